@@ -3,8 +3,13 @@ import { type History, type Operation, pairOperations } from '../../history/inde
 import { isPaired } from '../../history/paired.js'
 import { EventTable } from '../../history/table.js'
 import type { CheckResult, HistoryChecker, Limits } from '../verdict.js'
-import { type ColumnsVerdict, judgeColumns, operationsAbout } from './distinct-values/columns/index.js'
-import { type DistinctValuesVerdict, judgeDistinctValues } from './distinct-values/index.js'
+import {
+  type ColumnsVerdict,
+  type DistinctValuesVerdict,
+  judgeColumns,
+  judgeDistinctValues,
+  operationsAbout,
+} from './distinct-values/index.js'
 import {
   explainLinearizability,
   type Illegal,
@@ -105,8 +110,8 @@ function checkColumns<State>(
 ): CheckResult<LinearizabilityEvidence> | undefined {
   const judged = judgeColumns(specification, table)
   if (judged === undefined) return undefined
-  const { algorithm, finding } = judged
-  if (!finding.isLegal) return refutedBy(specification, table, judged, finding.values, shouldStop)
+  const { algorithm, legality } = judged
+  if (!legality.isLegal) return refutedBy(specification, table, judged, legality.values, shouldStop)
   return {
     verdict: 'valid',
     evidence: { type: 'linearizable', specification: specification.name, linearizations: [] },

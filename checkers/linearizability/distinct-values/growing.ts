@@ -9,8 +9,18 @@
 import { type Value, valueKey } from '../../../history/index.js'
 import type { Problem } from '../search/index.js'
 import type { Pattern } from '../specifications/index.js'
-import { type Span, spansOf } from './spans.js'
-import type { Inapplicable, Refuted } from './uses.js'
+
+/** Where an operation begins and ends in the history, and its index in `Problem.operations`. */
+interface Span {
+  readonly first: number
+  readonly last: number
+  readonly operation: number
+}
+
+interface Growth {
+  readonly isLegal: boolean
+  readonly suspects: readonly number[]
+}
 
 interface Read {
   readonly span: Span
@@ -20,27 +30,27 @@ interface Read {
 /** Operations in the groups in which they must come; within a group any order will do. */
 type Groups = Span[][]
 
-/** `undefined`: linearizable. O(n log n + length of all that was read). */
-export function growing<State>(
+/** `undefined` for a history of another kind. O(n log n + length of all that was read). */
+export function judgeGrowth<State>(
   { operations, required }: Problem<State>,
   pattern: Extract<Pattern, { add: string }>,
-): Refuted | Inapplicable | undefined {
-  const { spans } = spansOf(operations, required)
+): Growth | undefined {
   const additions = new Map<string, Span>()
   const reads: Read[] = []
-  for (const [i, { f, status, input, output = null }] of operations.entries()) {
-    if (status === 'fail') return { type: 'inapplicable' }
+  for (const [i, { f, status, input, output = null, invoked, completed }] of operations.entries()) {
+    const span = { first: invoked, last: required[i] ? completed! : Infinity, operation: i }
+    if (status === 'fail') return undefined
     if (f === pattern.add) {
       const tells = pattern.kind === 'set' && typeof output === 'boolean' && typeof input !== 'boolean'
-      if (tells || additions.has(valueKey(input))) return { type: 'inapplicable' }
-      additions.set(valueKey(input), spans[i]!)
-    } else if (f !== pattern.read) return { type: 'inapplicable' }
-    else if (!isReadable(output)) return { type: 'refuted', operations: [i] }
-    else reads.push({ span: spans[i]!, keys: keysOf(output, pattern.kind) })
+      if (tells || additions.has(valueKey(input))) return undefined
+      additions.set(valueKey(input), span)
+    } else if (f !== pattern.read) return undefined
+    else if (!isReadable(output)) return { isLegal: false, suspects: [i] }
+    else reads.push({ span, keys: keysOf(output, pattern.kind) })
   }
   reads.sort((a, b) => a.keys.length - b.keys.length)
   const groups = pattern.kind === 'set' ? nested(reads, additions) : prefixes(reads, additions)
-  if ('type' in groups) return groups
+  if ('isLegal' in groups) return groups
   const seen = new Set(groups.flat())
   groups.push([...additions.values()].filter((span) => !seen.has(span) && required[span.operation]))
   return outOfTime(groups)
@@ -55,7 +65,7 @@ function keysOf(output: null | readonly Value[], kind: 'set' | 'log'): readonly 
   return kind === 'set' ? [...new Set(keys)] : keys
 }
 
-function nested(reads: readonly Read[], additions: ReadonlyMap<string, Span>): Groups | Refuted {
+function nested(reads: readonly Read[], additions: ReadonlyMap<string, Span>): Groups | Growth {
   const groups: Groups = []
   const seen = new Set<string>()
   for (const { span, keys } of reads) {
@@ -63,40 +73,40 @@ function nested(reads: readonly Read[], additions: ReadonlyMap<string, Span>): G
     for (const key of keys) {
       if (seen.has(key)) continue
       const addition = additions.get(key)
-      if (addition === undefined) return { type: 'refuted', operations: [span.operation] }
+      if (addition === undefined) return { isLegal: false, suspects: [span.operation] }
       seen.add(key)
       fresh.push(addition)
     }
-    if (seen.size > keys.length) return { type: 'refuted', operations: [] }
+    if (seen.size > keys.length) return { isLegal: false, suspects: [] }
     if (fresh.length === 0 && groups.length > 0) groups.at(-1)!.push(span)
     else groups.push(fresh, [span])
   }
   return groups
 }
 
-function prefixes(reads: readonly Read[], additions: ReadonlyMap<string, Span>): Groups | Refuted {
+function prefixes(reads: readonly Read[], additions: ReadonlyMap<string, Span>): Groups | Growth {
   const longest = reads.at(-1)?.keys ?? []
   const groups: Groups = [[]]
   const seen = new Set<string>()
   for (const key of longest) {
     const addition = additions.get(key)
-    if (addition === undefined || seen.has(key)) return { type: 'refuted', operations: [reads.at(-1)!.span.operation] }
+    if (addition === undefined || seen.has(key)) return { isLegal: false, suspects: [reads.at(-1)!.span.operation] }
     seen.add(key)
     groups.push([addition], [])
   }
   for (const { span, keys } of reads) {
-    if (keys.some((key, i) => key !== longest[i])) return { type: 'refuted', operations: [] }
+    if (keys.some((key, i) => key !== longest[i])) return { isLegal: false, suspects: [] }
     groups[2 * keys.length]!.push(span)
   }
   return groups
 }
 
-function outOfTime(groups: Groups): Refuted | undefined {
+function outOfTime(groups: Groups): Growth {
   let latest: Span | undefined
   for (const group of groups) {
     const tooEarly = group.find(({ last }) => latest !== undefined && last < latest.first)
-    if (tooEarly) return { type: 'refuted', operations: [latest!.operation, tooEarly.operation] }
+    if (tooEarly) return { isLegal: false, suspects: [latest!.operation, tooEarly.operation] }
     for (const span of group) if (latest === undefined || span.first > latest.first) latest = span
   }
-  return undefined
+  return { isLegal: true, suspects: [] }
 }

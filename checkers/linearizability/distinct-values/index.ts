@@ -5,7 +5,7 @@
  * fit. Sources: Gibbons & Korach, "Testing shared memories" (1997), for registers; Henzinger, Sezgin & Vafeiadis,
  * "Aspect-oriented linearizability proofs" (2013), for queues; Lee & Mathur, "Efficient decrease-and-conquer
  * linearizability monitoring" (2025), for the rest. Assumes that the specification is one of those that come with
- * Faultline. O(n log n). Read next: `judge.ts`, which chooses the algorithm, then `zones.ts`. Long histories are judged
- * in `columns/`.
+ * Faultline. O(n log n). Read next: `judge.ts`, which chooses the algorithm, then `columns.ts` and `register.ts`.
  */
-export { type DistinctValuesVerdict, judgeDistinctValues } from './judge.js'
+export { type ColumnsVerdict, type DistinctValuesVerdict, judgeColumns, judgeDistinctValues } from './judge.js'
+export { operationsAbout } from './table-columns.js'

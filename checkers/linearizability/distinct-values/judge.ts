@@ -1,14 +1,34 @@
 /** Chooses the algorithm that fits an object and its history, if any does. */
-
+import type { Value } from '../../../history/index.js'
+import type { EventTable } from '../../../history/table.js'
 import type { Problem } from '../search/index.js'
 import { type Pattern, patternOf, type SequentialSpecification } from '../specifications/index.js'
-import { Cover } from './cover.js'
-import { growing } from './growing.js'
-import { inPriorityOrder } from './priority.js'
-import { emptyWhereFound, inQueueOrder } from './queue.js'
-import { inStackOrder } from './stack.js'
-import { hasUnfinishedRemoval, type Inapplicable, type Refuted, type Uses, usesOf } from './uses.js'
-import { zones } from './zones.js'
+import {
+  columnsOfProblem,
+  INSERT,
+  type Legality,
+  NIL,
+  type OperationColumns,
+  type OperationNames,
+  REMOVE,
+} from './columns.js'
+import { judgeGrowth } from './growing.js'
+import { judgePresence } from './presence.js'
+import { judgePriorityQueue } from './priority.js'
+import { judgeQueue } from './queue.js'
+import { boundsOfZone, judgeRegister } from './register.js'
+import { judgeStack } from './stack.js'
+import { columnsOfTable, type TableColumns } from './table-columns.js'
+import { usesOf } from './uses.js'
+
+const ALGORITHMS = {
+  register: 'zones',
+  set: 'presence',
+  queue: 'queue order',
+  stack: 'stack layers',
+  'greatest-first': 'priority order',
+  'least-first': 'priority order',
+} as const
 
 export interface DistinctValuesVerdict {
   readonly algorithm: string
@@ -24,45 +44,83 @@ export function judgeDistinctValues<State>(
 ): DistinctValuesVerdict | undefined {
   const pattern = patternOf(specification)
   if (pattern === undefined) return undefined
-  switch (pattern.kind) {
-    case 'register':
-      return verdict('zones', zones(specification, problem, pattern))
-    case 'set':
-    case 'log':
-      return verdict('growth', growing(problem, pattern))
-    default:
-      return collection(problem, pattern)
+  if ('add' in pattern) {
+    const growth = judgeGrowth(problem, pattern)
+    return growth && { algorithm: 'growth', ...growth }
   }
+  const { kind } = pattern
+  const columns = columnsOfProblem(problem, namesIn(pattern), initialValue(specification, pattern))
+  const legality = columns && legalityOf(columns, kind)
+  if (!columns || !legality) return undefined
+  const suspects = legality.isLegal ? [] : suspectsOf(columns, kind, legality.values)
+  return { algorithm: ALGORITHMS[kind], isLegal: legality.isLegal, suspects }
 }
 
-function verdict(algorithm: string, outcome: Refuted | Inapplicable | undefined): DistinctValuesVerdict | undefined {
-  if (outcome === undefined) return { algorithm, isLegal: true, suspects: [] }
-  return outcome.type === 'refuted' ? { algorithm, isLegal: false, suspects: outcome.operations } : undefined
+export interface ColumnsVerdict {
+  readonly algorithm: string
+  readonly legality: Legality
+  readonly columns: TableColumns
 }
 
-const names = {
-  queue: 'queue order',
-  stack: 'stack layers',
-  'greatest-first': 'priority order',
-  'least-first': 'priority order',
-} as const
-
-type Collection = Extract<Pattern, { remove: string }>
-
-/** Removals that nobody saw the end of are left out; what is illegal only because of that is left to the search. */
-function collection<State>(problem: Problem<State>, pattern: Collection): DistinctValuesVerdict | undefined {
-  const algorithm = names[pattern.kind]
-  const strict = refute(usesOf(problem, pattern, false), pattern.kind)
-  if (strict?.type !== 'refuted' || !hasUnfinishedRemoval(problem, pattern)) return verdict(algorithm, strict)
-  const lenient = refute(usesOf(problem, pattern, true), pattern.kind)
-  return lenient?.type === 'refuted' ? verdict(algorithm, lenient) : undefined
+/** The same for the table of a very long history of one object; `undefined` also if no operation observes anything. */
+export function judgeColumns<State>(
+  specification: SequentialSpecification<State>,
+  table: EventTable,
+): ColumnsVerdict | undefined {
+  const pattern = patternOf(specification)
+  if (pattern === undefined) return undefined
+  const { kind } = pattern
+  // A log is read as a whole, and a priority queue refuses what is no number: both need the operations themselves.
+  if (kind === 'log' || kind === 'greatest-first' || kind === 'least-first') return undefined
+  const columns = columnsOfTable(table, specification, namesIn(pattern), initialValue(specification, pattern))
+  if (columns === undefined || !observes(columns)) return undefined
+  const legality = kind === 'set' ? judgePresence(columns) : legalityOf(columns, kind)
+  return legality && { algorithm: ALGORITHMS[kind], legality, columns }
 }
 
-function refute(uses: Uses | Refuted | Inapplicable, kind: Collection['kind']): Refuted | Inapplicable | undefined {
-  if (uses.type !== 'uses') return uses
-  const empty = emptyWhereFound(uses, new Cover(uses.end + 1))
-  if (empty) return empty
-  if (kind === 'queue') return inQueueOrder(uses)
-  if (kind === 'stack') return inStackOrder(uses)
-  return inPriorityOrder(uses, kind === 'greatest-first')
+function namesIn(pattern: Pattern): OperationNames {
+  if (pattern.kind === 'register') return [pattern.write, undefined, pattern.read]
+  return 'add' in pattern ? [pattern.add, 'remove', 'contains'] : [pattern.insert, pattern.remove, pattern.peek]
+}
+
+function initialValue<State>({ initial }: SequentialSpecification<State>, { kind }: Pattern): Value {
+  return kind === 'register' ? (initial as Value) : null
+}
+
+/** An insertion can contradict something only if it brought a truth value. */
+function observes({ count, role, isEnded, truth }: TableColumns): boolean {
+  for (let i = 0; i < count; i += 1) if (isEnded[i] && (role[i] !== INSERT || truth[i] !== NIL)) return true
+  return false
+}
+
+type Kind = Exclude<Pattern['kind'], 'set' | 'log'>
+
+/**
+ * Removals that nobody saw the end of are left out at first. If that is illegal, they may take all values that nobody else
+ * removed; what is legal only then is left to the search.
+ */
+function legalityOf(columns: OperationColumns, kind: Kind): Legality | undefined {
+  if (kind === 'register') return judgeRegister(columns)
+  const { count, role, isEnded, first, end } = columns
+  const strict = judgeCollection(columns, kind, end)
+  if (strict?.isLegal !== false) return strict
+  const unfinished = role.findIndex((what, i) => i < count && what === REMOVE && !isEnded[i])
+  if (unfinished === -1) return strict
+  const lenient = judgeCollection(columns, kind, first[unfinished]!)
+  return lenient?.isLegal ? undefined : lenient
+}
+
+function judgeCollection(columns: OperationColumns, kind: Kind, gone: number): Legality | undefined {
+  const uses = usesOf(columns, gone)
+  if (uses === undefined || 'isLegal' in uses) return uses
+  if (kind === 'queue') return judgeQueue(uses)
+  if (kind === 'stack') return judgeStack(uses)
+  const sign = kind === 'greatest-first' ? 1 : -1
+  return judgePriorityQueue(uses, (id) => sign * Number(columns.valueAt(id)))
+}
+
+function suspectsOf(columns: OperationColumns, kind: Kind, values: readonly number[]): readonly number[] {
+  const byValue = new Map(values.map((id): [number, number[]] => [id, []]))
+  for (let i = 0; i < columns.count; i += 1) byValue.get(columns.value[i]!)?.push(i)
+  return [...byValue.values()].flatMap((all) => (kind === 'register' ? boundsOfZone(columns, all) : all))
 }

@@ -3,23 +3,70 @@
  * Source: Lee & Mathur, "Efficient decrease-and-conquer linearizability monitoring" (2025), section 5: from the highest
  * priority down, each poll or peek of a value must have a slot in which no higher value is there for certain.
  */
-import { Cover } from './cover.js'
-import type { Refuted, Uses } from './uses.js'
+import { grouped } from '../../../integers/index.js'
+import { LEGAL, type Legality, suspicious } from './columns.js'
+import type { UseColumns } from './uses.js'
 
-/** `undefined`: linearizable, as far as operations that found the queue empty are left out. O(n log n). */
-export function inPriorityOrder({ uses, end }: Uses, greatestFirst: boolean): Refuted | undefined {
-  const sign = greatestFirst ? -1 : 1
-  const byPriority = [...uses].sort((a, b) => sign * (Number(a.value) - Number(b.value)))
+/** O(n log n). */
+export function judgePriorityQueue(uses: UseColumns, priorityOf: (id: number) => number): Legality {
+  const { values, isThere, removeFirst, removeLast, peekValue, peekFirst, peekLast, from, to, end } = uses
+  const peeks = grouped(values, (put) => {
+    for (let peek = 0; peek < peekValue.length; peek += 1) put(peekValue[peek]!, peek)
+  })
   const higher = new Cover(end + 1)
-  for (const { insert, remove, peeks, from, to } of byPriority) {
-    const spans = remove.operation < 0 ? peeks : [...peeks, remove]
-    const refuted = (): Refuted => ({ type: 'refuted', operations: [] })
-    // A value that stays goes when everything is over, and so do higher ones: nothing is in its way then.
-    const lastSlot = remove.operation < 0 ? end : higher.previous(remove.last)
-    for (const { first, last } of spans) if (higher.next(first) > last) return refuted()
-    for (const { first } of peeks) if (higher.next(first) > lastSlot) return refuted()
-    for (const { last } of spans) if (higher.previous(last) < insert.first) return refuted()
-    higher.cover(from + 1, to - 1)
+  const byPriority = [...isThere.keys()].filter((id) => isThere[id]).sort((a, b) => priorityOf(b) - priorityOf(a))
+  for (const id of byPriority) {
+    // A value that stays goes in the last slot, which nothing covers.
+    const removed = higher.previous(removeLast[id]!)
+    if (removed < removeFirst[id]!) return suspicious([])
+    for (let at = peeks.start[id]!; at < peeks.start[id + 1]!; at += 1) {
+      const peek = peeks.items[at]!
+      if (higher.next(peekFirst[peek]!) > Math.min(peekLast[peek]!, removed)) return suspicious([])
+    }
+    higher.cover(from[id]! + 1, to[id]! - 1)
   }
-  return undefined
+  return LEGAL
+}
+
+/**
+ * A row of slots that are covered range by range, and never uncovered.
+ * Source: the union-find for ranges of Gabow & Tarjan, "A linear-time algorithm for a special case of disjoint set union"
+ * (1985), with path halving only: O(log n) amortised.
+ */
+class Cover {
+  private readonly up: Int32Array
+  private readonly down: Int32Array
+
+  /** @param size slots 0 … size − 1 */
+  constructor(private readonly size: number) {
+    this.up = Int32Array.from({ length: size + 1 }, (_, i) => i)
+    // Shifted by one, so that 0 stands for "none".
+    this.down = Int32Array.from({ length: size + 1 }, (_, i) => i)
+  }
+
+  cover(first: number, last: number): void {
+    for (let slot = this.next(first); slot <= last && slot < this.size; slot = this.next(slot)) {
+      this.up[slot] = slot + 1
+      this.down[slot + 1] = slot
+    }
+  }
+
+  /** The first slot from this one on that is not covered; `size` if there is none. */
+  next(slot: number): number {
+    return find(this.up, Math.max(0, slot))
+  }
+
+  /** The last slot up to this one that is not covered; −1 if there is none. */
+  previous(slot: number): number {
+    return find(this.down, slot + 1) - 1
+  }
+}
+
+function find(parent: Int32Array, start: number): number {
+  let at = start
+  while (parent[at] !== at) {
+    parent[at] = parent[parent[at]!]!
+    at = parent[at]!
+  }
+  return at
 }

@@ -7,96 +7,123 @@
  * Source: the pairs are those of Henzinger, Sezgin & Vafeiadis, "Aspect-oriented linearizability proofs" (2013), section 4;
  * peeks, and the narrowing that they need, are ours.
  */
-import type { Cover } from './cover.js'
-import { greatest, least, type Span } from './spans.js'
-import type { Refuted, Use, Uses } from './uses.js'
+import { LEGAL, type Legality, suspicious } from './columns.js'
+import type { UseColumns } from './uses.js'
 
-/** The span of slots in which the value comes to the front and leaves it. */
-interface Front {
-  readonly use: Use
-  readonly spans: Span[]
-  from: number
-  to: number
+/** O(operations). */
+export function judgeQueue(uses: UseColumns): Legality {
+  const { values, isThere } = uses
+  const fronts = frontsOf(uses)
+  const certain = certainFronts(uses, fronts)
+  if ('isLegal' in certain) return certain
+  const clash = narrow(uses, fronts, certain)
+  if (clash) return clash
+  for (let id = 0; id < values; id += 1) if (isThere[id]) edges(fronts, id)
+  return contradiction(uses, fronts)
 }
 
-/** `undefined`: linearizable, as far as operations that found the queue empty are left out. O(n log n). */
-export function inQueueOrder({ uses }: Uses): Refuted | undefined {
-  const fronts = uses.map((use) => frontOf(use))
-  const certain = fronts.filter(({ from, to }) => from < to).sort((a, b) => a.from - b.from)
-  for (const [i, front] of certain.entries()) {
-    const next = certain[i + 1]
-    if (next && next.from < front.to) return refuted(front, next)
+/** The spans of slots in which each value comes to the front and leaves it: its removal, and its peeks. */
+interface Fronts {
+  readonly first: Int32Array
+  readonly last: Int32Array
+  readonly owner: Int32Array
+  readonly from: Int32Array
+  readonly to: Int32Array
+  /** Spans of value `id` are those from `begins[id]` to before `begins[id + 1]`. */
+  readonly begins: Int32Array
+}
+
+function frontsOf({ values, isThere, removeFirst, removeLast, peekValue, peekFirst, peekLast }: UseColumns): Fronts {
+  const begins = new Int32Array(values + 1)
+  for (let id = 0; id < values; id += 1) begins[id + 1] = isThere[id]!
+  for (const id of peekValue) begins[id + 1]! += 1
+  for (let id = 0; id < values; id += 1) begins[id + 1]! += begins[id]!
+  const total = begins[values]!
+  const fronts: Fronts = {
+    first: new Int32Array(total),
+    last: new Int32Array(total),
+    owner: new Int32Array(total),
+    from: new Int32Array(values),
+    to: new Int32Array(values),
+    begins,
   }
-  for (const front of fronts) {
-    const around = narrowed(front, certain)
-    if (around) return refuted(front, around)
+  const next = begins.slice()
+  const put = (id: number, first: number, last: number) => {
+    const at = next[id]!
+    next[id] = at + 1
+    fronts.first[at] = first
+    fronts.last[at] = last
+    fronts.owner[at] = id
   }
-  return contradiction(fronts)
+  for (let id = 0; id < values; id += 1) if (isThere[id]) put(id, removeFirst[id]!, removeLast[id]!)
+  for (let i = 0; i < peekValue.length; i += 1) put(peekValue[i]!, peekFirst[i]!, peekLast[i]!)
+  for (let id = 0; id < values; id += 1) if (isThere[id]) edges(fronts, id)
+  return fronts
 }
 
-function frontOf(use: Use): Front {
-  const spans = [...use.peeks, use.remove].map((span) => ({ ...span }))
-  return { use, spans, ...edges(spans) }
+function edges({ first, last, from, to, begins }: Fronts, id: number): void {
+  let [least, greatest] = [Number.MAX_SAFE_INTEGER, -1]
+  for (let at = begins[id]!; at < begins[id + 1]!; at += 1) {
+    if (last[at]! < least) least = last[at]!
+    if (first[at]! > greatest) greatest = first[at]!
+  }
+  from[id] = least
+  to[id] = greatest
 }
 
-function edges(spans: readonly Span[]): { from: number; to: number } {
-  return { from: least(spans, ({ last }) => last), to: greatest(spans, ({ first }) => first) }
+/** For each slot, the last value that is at the front for certain from an earlier slot on. */
+function certainFronts({ values, isThere, end }: UseColumns, { from, to }: Fronts): Int32Array | Legality {
+  const starting = new Int32Array(end + 1).fill(-1)
+  for (let id = 0; id < values; id += 1) {
+    if (!isThere[id] || from[id]! >= to[id]!) continue
+    if (starting[from[id]!] !== -1) return suspicious([starting[from[id]!]!, id])
+    starting[from[id]!] = id
+  }
+  let latest = -1
+  for (let slot = 0; slot <= end; slot += 1) {
+    const id = starting[slot]!
+    starting[slot] = latest
+    if (id === -1) continue
+    if (latest !== -1 && slot < to[latest]!) return suspicious([latest, id])
+    latest = id
+  }
+  return starting
 }
 
-/** Cuts a front's spans off where another value is at the front; that value, if nothing is left of one of them. */
-function narrowed(front: Front, certain: readonly Front[]): Front | undefined {
-  for (const span of front.spans) {
-    const atFirst = lastStarting(certain, span.first)
-    if (atFirst && atFirst !== front && span.first < atFirst.to) {
-      if (span.last < atFirst.to) return atFirst
-      span.first = atFirst.to
+/** Cuts spans off where another value is at the front. The edges by which they are cut are those from before. */
+function narrow({ values }: UseColumns, fronts: Fronts, certain: Int32Array): Legality | undefined {
+  const { first, last, owner } = fronts
+  const [from, to] = [fronts.from.slice(), fronts.to.slice()]
+  const total = fronts.begins[values]!
+  for (let at = 0; at < total; at += 1) {
+    const atFirst = certain[first[at]!]!
+    if (atFirst !== -1 && atFirst !== owner[at] && first[at]! < to[atFirst]!) {
+      if (last[at]! < to[atFirst]!) return suspicious([atFirst, owner[at]!])
+      first[at] = to[atFirst]!
     }
-    const atLast = lastStarting(certain, span.last)
-    if (atLast && atLast !== front && span.last < atLast.to) span.last = atLast.from
+    const atLast = certain[last[at]!]!
+    if (atLast !== -1 && atLast !== owner[at] && last[at]! < to[atLast]!) last[at] = from[atLast]!
   }
-  Object.assign(front, edges(front.spans))
   return undefined
-}
-
-/** The last front for certain that starts before a slot. */
-function lastStarting(certain: readonly Front[], slot: number): Front | undefined {
-  let low = 0
-  let high = certain.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (certain[middle]!.from < slot) low = middle + 1
-    else high = middle
-  }
-  return certain[low - 1]
 }
 
 /** Two values of which each must be ahead of the other. */
-function contradiction(fronts: readonly Front[]): Refuted | undefined {
-  const enqueued = (front: Front) => Math.min(front.use.insert.last, front.from)
-  const byEnqueued = [...fronts].sort((a, b) => enqueued(a) - enqueued(b))
-  const byBegin = [...fronts].sort((a, b) => a.use.insert.first - b.use.insert.first)
-  // Of the values that were enqueued before this one began to be, the one that leaves the front last.
-  let latest: Front | undefined
-  let i = 0
-  for (const front of byBegin) {
-    while (i < byEnqueued.length && enqueued(byEnqueued[i]!) < front.use.insert.first) {
-      if (latest === undefined || byEnqueued[i]!.to > latest.to) latest = byEnqueued[i]!
-      i += 1
-    }
-    if (latest !== undefined && front.from < latest.to) return refuted(latest, front)
+function contradiction({ values, isThere, insertFirst, insertLast, end }: UseColumns, { from, to }: Fronts): Legality {
+  /** Of the values that are enqueued by a slot, the one that leaves the front last. */
+  const latest = new Int32Array(end + 1).fill(-1)
+  for (let id = 0; id < values; id += 1) {
+    if (!isThere[id]) continue
+    const slot = Math.min(insertLast[id]!, from[id]!)
+    if (latest[slot] === -1 || to[id]! > to[latest[slot]!]!) latest[slot] = id
   }
-  return undefined
-}
-
-function refuted(...fronts: readonly Front[]): Refuted {
-  const spans = fronts.flatMap(({ use, spans: seen }) => [use.insert, ...seen])
-  const operations = spans.map(({ operation }) => operation)
-  return { type: 'refuted', operations: [...new Set(operations)].filter((operation) => operation >= 0) }
-}
-
-/** Whether some slot of each operation that found nothing is not covered by a value that is there for certain. */
-export function emptyWhereFound({ uses, empties }: Uses, cover: Cover): Refuted | undefined {
-  for (const { from, to } of uses) cover.cover(from + 1, to - 1)
-  const wrong = empties.find(({ first, last }) => cover.next(first) > last)
-  return wrong && { type: 'refuted', operations: [] }
+  for (let slot = 1; slot <= end; slot += 1) {
+    const before = latest[slot - 1]!
+    if (latest[slot] === -1 || (before !== -1 && to[before]! > to[latest[slot]!]!)) latest[slot] = before
+  }
+  for (let id = 0; id < values; id += 1) {
+    if (!isThere[id]) continue
+    const ahead = insertFirst[id] === 0 ? -1 : latest[insertFirst[id]! - 1]!
+    if (ahead !== -1 && from[id]! < to[ahead]!) return suspicious([ahead, id])
+  }
+  return LEGAL
 }

@@ -1,31 +1,111 @@
-/** Stacks whose values are pushed once: judged as `columns/stack.ts` says. */
-import { stuckValues, type UseColumns } from './columns/index.js'
-import type { Span } from './spans.js'
-import type { Refuted, Use, Uses } from './uses.js'
+/**
+ * Stacks whose values are pushed once.
+ * Source: Lee & Mathur, "Efficient decrease-and-conquer linearizability monitoring" (2025), section 5. Lay a layer on the
+ * slots in which a value is there for certain. An operation that can take effect in a slot without layers need not be looked
+ * at any more, nor one of the value whose layer alone lies on a slot. When a value has no operations left, its layer goes.
+ * The history is linearizable exactly when no operation is left in the end.
+ */
+import { LEGAL, type Legality, suspicious } from './columns.js'
+import { Layers } from './layers.js'
+import { StabbingTree } from './stabbing.js'
+import type { UseColumns } from './uses.js'
 
-/** `undefined`: linearizable, as far as operations that found the stack empty are left out. O(n log n). */
-export function inStackOrder({ uses, end }: Uses): Refuted | undefined {
-  const stuck = stuckValues(columnsOf(uses, end))
-  if (stuck.length === 0) return undefined
-  const spans = stuck.flatMap((id): readonly Span[] => [uses[id]!.insert, ...uses[id]!.peeks, uses[id]!.remove])
-  return { type: 'refuted', operations: spans.map(({ operation }) => operation).filter((operation) => operation >= 0) }
+/** With more operations of one value than this, looking through them takes too long. */
+const fewMax = 64
+
+/** To blame are the values some operation of which cannot take effect anywhere. O(operations · log operations). */
+export function judgeStack(uses: UseColumns): Legality {
+  const { end } = uses
+  const spans = spansOf(uses)
+  const { begins, first, last, owner, left } = spans
+  const layers = new Layers(end + 1, spans.layerFirst, spans.layerLast)
+  const everybody = new StabbingTree(first, last, end)
+  /** Of values with many operations these alone. */
+  const own = new Map<number, StabbingTree>()
+  for (let name = 0; name < left.length; name += 1) {
+    if (left[name]! <= fewMax) continue
+    const [from, to] = [begins[name]!, begins[name + 1]!]
+    own.set(name, new StabbingTree(first.subarray(from, to), last.subarray(from, to), end))
+  }
+  const isGone = new Uint8Array(first.length)
+  /** Slots on which one layer lies, in a list for each layer. */
+  const single = new Int32Array(left.length).fill(-1)
+  const next = new Int32Array(end + 1)
+  const bare: number[] = []
+  const remove = (span: number) => {
+    isGone[span] = 1
+    everybody.remove(span)
+    const name = owner[span]!
+    left[name]! -= 1
+    if (left[name]! > 0) return
+    layers.takeOff(name)
+    for (let slot = single[name]!; slot !== -1; slot = next[slot]!) bare.push(slot)
+  }
+  const removeOwn = (name: number, slot: number) => {
+    const many = own.size === 0 ? undefined : own.get(name)
+    if (many !== undefined) {
+      for (let span = many.find(slot); span !== -1; span = many.find(slot)) {
+        many.remove(span)
+        if (isGone[begins[name]! + span] === 0) remove(begins[name]! + span)
+      }
+      return
+    }
+    for (let at = begins[name]!; at < begins[name + 1]!; at += 1)
+      if (isGone[at] === 0 && first[at]! <= slot && slot <= last[at]!) remove(at)
+  }
+  for (let slot = layers.take(); slot !== -1; slot = layers.take()) {
+    if (layers.count === 0) bare.push(slot)
+    else {
+      const { name } = layers
+      next[slot] = single[name]!
+      single[name] = slot
+      removeOwn(name, slot)
+    }
+    for (let slot = bare.pop(); slot !== undefined; slot = bare.pop())
+      for (let span = everybody.find(slot); span !== -1; span = everybody.find(slot)) remove(span)
+  }
+  const stuck = Array.from(spans.value).filter((_, name) => left[name]! > 0)
+  return stuck.length === 0 ? LEGAL : suspicious(stuck)
 }
 
-function columnsOf(uses: readonly Use[], end: number): UseColumns {
-  const column = (of: (use: Use) => number) => Int32Array.from(uses, of)
-  const peeks = uses.flatMap((use, id) => use.peeks.map(({ first, last }) => ({ id, first, last })))
-  return {
-    values: uses.length,
-    isThere: new Uint8Array(uses.length).fill(1),
-    insertFirst: column(({ insert }) => insert.first),
-    insertLast: column(({ insert }) => insert.last),
-    removeFirst: column(({ remove }) => remove.first),
-    removeLast: column(({ remove }) => remove.last),
-    from: column(({ from }) => from),
-    to: column(({ to }) => to),
-    peekValue: Int32Array.from(peeks, ({ id }) => id),
-    peekFirst: Int32Array.from(peeks, ({ first }) => first),
-    peekLast: Int32Array.from(peeks, ({ last }) => last),
-    end,
+/** The operations of values that are there for some time: all of another can take effect at once, and nobody notices. */
+function spansOf(uses: UseColumns) {
+  const { values, isThere, from, to, peekValue, peekFirst, peekLast } = uses
+  const names = new Int32Array(values).fill(-1)
+  let lasting = 0
+  for (let id = 0; id < values; id += 1) if (isThere[id] && from[id]! < to[id]!) names[id] = lasting++
+  const begins = new Int32Array(lasting + 1).fill(2, 1)
+  for (const id of peekValue) if (names[id] !== -1) begins[names[id]! + 1]! += 1
+  for (let name = 0; name < lasting; name += 1) begins[name + 1]! += begins[name]!
+  const total = begins[lasting]!
+  const spans = {
+    begins,
+    first: new Int32Array(total),
+    last: new Int32Array(total),
+    owner: new Int32Array(total),
+    /** How many operations of each value are not gone yet. */
+    left: new Int32Array(lasting),
+    layerFirst: new Int32Array(lasting),
+    layerLast: new Int32Array(lasting),
+    value: new Int32Array(lasting),
   }
+  const put = (name: number, first: number, last: number) => {
+    const at = begins[name]! + spans.left[name]!
+    spans.left[name]! += 1
+    spans.first[at] = first
+    spans.last[at] = last
+    spans.owner[at] = name
+  }
+  for (let id = 0; id < values; id += 1) {
+    const name = names[id]!
+    if (name === -1) continue
+    put(name, uses.insertFirst[id]!, uses.insertLast[id]!)
+    put(name, uses.removeFirst[id]!, uses.removeLast[id]!)
+    spans.layerFirst[name] = from[id]! + 1
+    spans.layerLast[name] = to[id]! - 1
+    spans.value[name] = id
+  }
+  for (let i = 0; i < peekValue.length; i += 1)
+    if (names[peekValue[i]!] !== -1) put(names[peekValue[i]!]!, peekFirst[i]!, peekLast[i]!)
+  return spans
 }

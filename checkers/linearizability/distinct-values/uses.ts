@@ -2,134 +2,126 @@
  * What a history of a collection does with each value: how it goes in, who sees it, how it comes out.
  * Source: the preprocessing of Lee & Mathur, "Efficient decrease-and-conquer linearizability monitoring" (2025), section 4.
  * Ours: operations that nobody saw the end of. An insertion is dropped unless its value was seen, for nobody misses it
- * then. A removal is dropped too, which can only make a history worse; `early` says from when on one may have happened.
+ * then. A removal is dropped too, which can only make a history worse.
  */
-import { type Value, valueKey } from '../../../history/index.js'
-import type { Problem } from '../search/index.js'
-import type { Pattern } from '../specifications/index.js'
-import { greatest, least, type Span, spansOf } from './spans.js'
+import { INSERT, type Legality, NIL, type OperationColumns, REMOVE, suspicious } from './columns.js'
 
-export interface Use {
-  readonly value: Value
-  readonly insert: Span
-  /** After the end, if the value is never removed. */
-  readonly remove: Span
-  readonly peeks: readonly Span[]
-  /** In every slot after `from` and before `to` the value is there, whatever the order. */
-  readonly from: number
-  readonly to: number
-}
-
-export interface Uses {
-  readonly type: 'uses'
-  readonly uses: readonly Use[]
-  /** Operations that found nothing. */
-  readonly empties: readonly Span[]
+/** By value id; values that nobody saw are not `isThere`. Spans are as narrow as the value's other operations allow. */
+export interface UseColumns {
+  readonly values: number
+  readonly isThere: Uint8Array
+  readonly insertFirst: Int32Array
+  readonly insertLast: Int32Array
+  readonly removeFirst: Int32Array
+  readonly removeLast: Int32Array
+  /** In every slot after `from` and before `to` the value is there. */
+  readonly from: Int32Array
+  readonly to: Int32Array
+  /** Peeks: whose, and when. */
+  readonly peekValue: Int32Array
+  readonly peekFirst: Int32Array
+  readonly peekLast: Int32Array
   readonly end: number
 }
 
-/** `refuted`: some value was seen that nobody put in, or was removed twice, or was seen too early. */
-export type Refuted = { readonly type: 'refuted'; readonly operations: readonly number[] }
-
-export interface Inapplicable {
-  readonly type: 'inapplicable'
-}
-
-type Collection = Extract<Pattern, { remove: string }>
-
-interface Draft {
-  readonly value: Value
-  insert?: Span
-  remove?: Span
-  readonly peeks: Span[]
-}
-
-/** @param early take never-removed values for ones that an unfinished removal may take, from its invocation on */
-export function usesOf<State>(
-  { operations, required }: Problem<State>,
-  pattern: Collection,
-  early: boolean,
-): Uses | Refuted | Inapplicable {
-  const { spans, end } = spansOf(operations, required)
-  const drafts = new Map<string, Draft>()
-  const empties: Span[] = []
-  let earliest = end
-  let twice: readonly number[] | undefined
-  for (const [i, { f, status, input, output = null }] of operations.entries()) {
-    const span = spans[i]!
-    if (status === 'fail') return { type: 'inapplicable' }
-    if (f === pattern.insert) {
-      const draft = draftOf(drafts, input)
-      if (draft.insert) return { type: 'inapplicable' }
-      draft.insert = span
-    } else if (f !== pattern.remove && f !== pattern.peek) return { type: 'inapplicable' }
-    else if (status !== 'ok') earliest = Math.min(earliest, span.first)
-    else if (output === null) empties.push(span)
-    else if (f === pattern.peek) draftOf(drafts, output).peeks.push(span)
-    else {
-      const draft = draftOf(drafts, output)
-      if (draft.remove) twice ??= [draft.remove.operation, i]
-      draft.remove = span
+/**
+ * Illegal where something was seen that cannot have been, or nothing where something was. O(operations).
+ * @param gone the slot from which on values may be gone that nobody was seen to remove
+ */
+export function usesOf(columns: OperationColumns, gone: number): UseColumns | Legality | undefined {
+  const { count, role, value, first, last, isEnded, end, values } = columns
+  const column = (fill: number) => new Int32Array(values).fill(fill)
+  const [inserts, removes] = [column(-1), column(-1)]
+  const [peekMin, peekMax] = [column(end + 1), column(-1)]
+  const peeks: number[] = []
+  let twice = -1
+  for (let i = 0; i < count; i += 1) {
+    const id = value[i]!
+    if (role[i] === INSERT) {
+      if (id === NIL || inserts[id] !== -1) return undefined
+      inserts[id] = i
+      continue
+    }
+    // What found nothing, and removals that nobody saw the end of.
+    if (id === NIL) continue
+    if (role[i] === REMOVE) {
+      if (removes[id] !== -1) twice = id
+      removes[id] = i
+    } else {
+      peeks.push(i)
+      peekMin[id] = Math.min(peekMin[id]!, last[i]!)
+      peekMax[id] = Math.max(peekMax[id]!, first[i]!)
     }
   }
-  // Only now, when it is known that no value was put in twice.
-  if (twice) return { type: 'refuted', operations: twice }
-  const uses: Use[] = []
-  for (const draft of drafts.values()) {
-    const use = useOf(draft, early ? earliest : end, end, required)
-    if (use === undefined) continue
-    if ('type' in use) return use
-    uses.push(use)
+  if (twice !== -1) return suspicious([twice])
+  const uses: UseColumns = {
+    values,
+    isThere: new Uint8Array(values),
+    insertFirst: column(0),
+    insertLast: column(0),
+    removeFirst: column(0),
+    removeLast: column(0),
+    from: column(0),
+    to: column(0),
+    peekValue: new Int32Array(peeks.map((i) => value[i]!)),
+    peekFirst: new Int32Array(peeks.map((i) => first[i]!)),
+    peekLast: new Int32Array(peeks.map((i) => last[i]!)),
+    end,
   }
-  return { type: 'uses', uses, empties, end }
-}
-
-export function hasUnfinishedRemoval<State>({ operations }: Problem<State>, { remove }: Collection): boolean {
-  return operations.some(({ f, status }) => f === remove && status !== 'ok')
-}
-
-function draftOf(drafts: Map<string, Draft>, value: Value): Draft {
-  const key = valueKey(value)
-  const known = drafts.get(key)
-  if (known) return known
-  const draft: Draft = { value, peeks: [] }
-  drafts.set(key, draft)
-  return draft
-}
-
-/** With spans no wider than the value's other operations allow. */
-function useOf(draft: Draft, gone: number, end: number, required: readonly boolean[]): Use | Refuted | undefined {
-  const { value, peeks, insert } = draft
-  const seen = draft.remove ? [...peeks, draft.remove] : peeks
-  const operations = [...(insert ? [insert] : []), ...seen].map(({ operation }) => operation)
-  if (insert === undefined) return { type: 'refuted', operations }
-  if (!required[insert.operation] && seen.length === 0) return undefined
-  const remove = draft.remove ?? { first: Math.max(gone, insert.first), last: end, operation: -1 }
-  const tight = {
-    value,
-    insert: {
-      ...insert,
-      last: Math.min(
-        insert.last,
-        remove.last,
-        least(peeks, ({ last }) => last),
-      ),
-    },
-    remove: {
-      ...remove,
-      first: Math.max(
-        remove.first,
-        insert.first,
-        greatest(peeks, ({ first }) => first),
-      ),
-    },
-    peeks: peeks.map((peek) => ({
-      ...peek,
-      first: Math.max(peek.first, insert.first),
-      last: Math.min(peek.last, remove.last),
-    })),
+  for (let id = 0; id < values; id += 1) {
+    const [insert, remove] = [inserts[id]!, removes[id]!]
+    const isSeen = remove !== -1 || peekMax[id] !== -1
+    if (insert === -1) {
+      if (isSeen) return suspicious([id])
+      continue
+    }
+    if (!isEnded[insert] && !isSeen) continue
+    uses.isThere[id] = 1
+    const begin = first[insert]!
+    const removeLast = remove === -1 ? end : last[remove]!
+    const removeFirst = Math.max(remove === -1 ? gone : first[remove]!, begin, peekMax[id]!)
+    const insertLast = Math.min(last[insert]!, removeLast, peekMin[id]!)
+    if (begin > insertLast || removeFirst > removeLast) return suspicious([id])
+    uses.insertFirst[id] = begin
+    uses.insertLast[id] = insertLast
+    uses.removeFirst[id] = removeFirst
+    uses.removeLast[id] = removeLast
+    // The narrowed spans of the peeks end no earlier, and begin no later.
+    uses.from[id] = Math.min(insertLast, removeLast)
+    uses.to[id] = Math.max(begin, removeFirst)
   }
-  const all = [tight.insert, tight.remove, ...tight.peeks]
-  if (all.some(({ first, last }) => first > last)) return { type: 'refuted', operations }
-  return { ...tight, from: least(all, ({ last }) => last), to: greatest(all, ({ first }) => first) }
+  for (let i = 0; i < peeks.length; i += 1) {
+    const id = uses.peekValue[i]!
+    uses.peekFirst[i] = Math.max(uses.peekFirst[i]!, uses.insertFirst[id]!)
+    uses.peekLast[i] = Math.min(uses.peekLast[i]!, uses.removeLast[id]!)
+    if (uses.peekFirst[i]! > uses.peekLast[i]!) return suspicious([id])
+  }
+  return emptyWhereFound(columns, uses) ?? uses
+}
+
+/** Whether some slot of each operation that found nothing is not covered by a value that is there for certain. */
+function emptyWhereFound(
+  { count, role, value, first, last, isEnded, end }: OperationColumns,
+  uses: UseColumns,
+): Legality | undefined {
+  const change = new Int32Array(end + 2)
+  for (let id = 0; id < uses.values; id += 1) {
+    if (!uses.isThere[id] || uses.from[id]! + 1 >= uses.to[id]!) continue
+    change[uses.from[id]! + 1]! += 1
+    change[uses.to[id]!]! -= 1
+  }
+  /** For each slot, the last one up to it that nothing covers. */
+  const bare = new Int32Array(end + 1)
+  let covers = 0
+  let latest = -1
+  for (let slot = 0; slot <= end; slot += 1) {
+    covers += change[slot]!
+    if (covers === 0) latest = slot
+    bare[slot] = latest
+  }
+  for (let i = 0; i < count; i += 1) {
+    if (role[i] === INSERT || !isEnded[i] || value[i] !== NIL) continue
+    if (bare[last[i]!]! < first[i]!) return suspicious([])
+  }
+  return undefined
 }

@@ -1,56 +1,31 @@
-/**
- * A history of one object as columns of numbers, for the algorithms that judge very long histories: no object an operation.
- *
- * Time is a row of slots, as in `../spans.ts`, but only those count that come right after an invocation and right before
- * a return. In any other slot no more operations are open than in one of these next to it, and no fewer values are there
- * for certain; so whatever can take effect there can take effect in that one as well.
- */
-import type { EventTable } from '../../../../history/table.js'
-import type { SequentialSpecification } from '../../specifications/index.js'
+/** The columns of a very long history, straight from its table of events: without an object for each operation. */
+import type { HistoryEvent, Operation, Value } from '../../../history/index.js'
+import type { EventTable } from '../../../history/table.js'
+import { patternOf, type SequentialSpecification } from '../specifications/index.js'
+import { INSERT, NIL, type OperationColumns, type OperationNames, PEEK, REMOVE } from './columns.js'
 import { ValueIds } from './value-ids.js'
 
-/** In place of a value: nil, or nobody saw it. */
-export const NIL = -1
-
-/** What an operation is for, by its place in `Roles.names`. */
-export interface Roles {
-  readonly names: readonly string[]
-  /** Which of them say what they found, so that what nobody saw the result of says nothing. */
-  readonly isPassive: readonly boolean[]
-  /** Whether the value of an operation is its result (instead of its argument). */
-  readonly byOutput: readonly boolean[]
-}
-
-export interface Columns {
-  /** Operations that matter, in order of invocation. */
-  readonly count: number
-  readonly role: Uint8Array
-  readonly value: Int32Array
+export interface TableColumns extends OperationColumns {
   /** −1 where the result is no truth value; only of those that were seen to end. */
   readonly truth: Int8Array
-  readonly first: Int32Array
-  readonly last: Int32Array
-  readonly isEnded: Uint8Array
+  /** Whether some argument is a truth value, so that one as a result may only repeat it. */
+  readonly takesTruth: boolean
   /** Where the events are in the history; the completion of an operation that nobody saw the end of is −1. */
   readonly invoked: Int32Array
   readonly completed: Int32Array
-  /** Slots are 0 (before everything) to `end` (after everything). */
-  readonly end: number
-  readonly ids: ValueIds
-  /** Whether some argument is a truth value, so that one as a result may only repeat it. */
-  readonly takesTruth: boolean
 }
 
 const [INVOKE, OK, FAIL] = [0, 1, 2]
-const SMALL_MAX = 65_536
+const SMALL_MAX = 4_096
 const NOBODY = -1
 
 /** `undefined` for what these algorithms are not for, or what is no history. O(events). */
-export function columnsOf<State>(
+export function columnsOfTable<State>(
   table: EventTable,
   specification: SequentialSpecification<State>,
-  roles: Roles,
-): Columns | undefined {
+  roles: OperationNames,
+  initialValue: Value,
+): TableColumns | undefined {
   const roleOf = rolesByCode(table, specification, roles)
   if (table.keys !== undefined || roleOf === undefined) return undefined
   const { types, processes, names, values, length } = table
@@ -67,7 +42,9 @@ export function columnsOf<State>(
     completed: new Int32Array(most).fill(-1),
   }
   const { role, value, truth, first, last, isEnded, invoked, completed } = columns
-  const { isPassive, byOutput } = roles
+  // The operations of a set name their value; those of other objects return it, unless they insert it.
+  const isSet = patternOf(specification)?.kind === 'set'
+  const byOutput = roles.map((_, role) => !isSet && role !== INSERT)
   const open = new Open()
   let count = 0
   let slot = 1
@@ -101,15 +78,17 @@ export function columnsOf<State>(
     if (byOutput[role[operation]!]) value[operation] = ids.of(values[at]!)
     else truth[operation] = ids.truthOf(values[at]!)
   }
-  return withoutIdle({ ...columns, count, end: slot, ids, takesTruth }, isPassive)
+  const initial = ids.ofValue(initialValue)
+  const valueAt = (id: number): Value => (id === initial ? initialValue : table.valueOf(ids.codes[id]!))
+  return withoutIdle({ ...columns, count, end: slot, values: ids.codes.length, initial, valueAt, takesTruth })
 }
 
 /** Leaves out what looked at the object without anybody seeing the result; what has no end lasts until after everything. */
-function withoutIdle(columns: Columns, isPassive: readonly boolean[]): Columns {
+function withoutIdle(columns: TableColumns): TableColumns {
   const { role, value, truth, first, last, isEnded, invoked, completed, end } = columns
   let count = 0
   for (let i = 0; i < columns.count; i += 1) {
-    if (isEnded[i] === 0 && isPassive[role[i]!]) continue
+    if (isEnded[i] === 0 && role[i] === PEEK) continue
     role[count] = role[i]!
     value[count] = value[i]!
     truth[count] = truth[i]!
@@ -127,7 +106,7 @@ function withoutIdle(columns: Columns, isPassive: readonly boolean[]): Columns {
 function rolesByCode<State>(
   table: EventTable,
   { operations }: SequentialSpecification<State>,
-  { names }: Roles,
+  names: OperationNames,
 ): ReadonlyMap<number, number> | undefined {
   const byCode = new Map<number, number>()
   for (let at = 0; at < table.length; at += 1) {
@@ -167,14 +146,35 @@ class Open {
   }
 }
 
-/** What an algorithm on columns finds out. */
-export type Finding =
-  | { readonly isLegal: true }
-  /** No order exists, probably because of what is done with these values (by their ids); maybe nobody knows which. */
-  | { readonly isLegal: false; readonly values: readonly number[] }
+/** With more of them, the history is judged as a whole. */
+const operationsMax = 2_000
 
-export const LEGAL: Finding = { isLegal: true }
-
-export function suspicious(values: readonly number[]): Finding {
-  return { isLegal: false, values }
+/**
+ * The operations about these values, in order of invocation, and the history with their events only, each in its place;
+ * `undefined` if there are none or too many.
+ */
+export function operationsAbout(
+  table: EventTable,
+  { count, role, value, isEnded, invoked, completed }: TableColumns,
+  values: ReadonlySet<number>,
+): { readonly operations: readonly Operation[]; readonly history: readonly HistoryEvent[] } | undefined {
+  const operations: Operation[] = []
+  const history: HistoryEvent[] = []
+  for (let i = 0; i < count; i += 1) {
+    // A removal that nobody saw the end of may be about any value.
+    if (!values.has(value[i]!) && (isEnded[i] || role[i] !== REMOVE)) continue
+    if (operations.length === operationsMax) return undefined
+    const call = table.event(invoked[i]!)
+    history[invoked[i]!] = call
+    const { process, f, value: input = null } = call
+    const common = { index: i, process, f, input: input as Value, invoked: invoked[i]! }
+    if (!isEnded[i]) {
+      operations.push({ ...common, status: 'pending' })
+      continue
+    }
+    const end = table.event(completed[i]!)
+    history[completed[i]!] = end
+    operations.push({ ...common, output: end.value ?? null, status: 'ok', completed: completed[i]! })
+  }
+  return operations.length === 0 ? undefined : { operations, history }
 }

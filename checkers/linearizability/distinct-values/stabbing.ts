@@ -1,11 +1,11 @@
-/** Spans from which those that contain a slot are taken one after another, on columns. */
-import { grouped } from '../../../../integers/index.js'
+/** Spans from which those that contain a slot are taken one after another. */
+import { grouped } from '../../../integers/index.js'
 
 /** With more slots than this for each span, a list of all slots is not worth its while. */
 const DENSE = 64
 
 /** A tree over the spans in order of their first slots, of their last slots. */
-export class StabbingColumns {
+export class StabbingTree {
   /** The spans in order. */
   private readonly order: Int32Array
   /** How many spans begin up to each slot; absent where there are few spans on many slots. */

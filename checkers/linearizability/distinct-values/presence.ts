@@ -4,21 +4,13 @@
  * The value comes as late, and goes as early, as its own operations and those that saw it allow; then each operation that
  * did not see it must have a slot up to the first or from the second on.
  */
-import { type Columns, type Finding, LEGAL, type Roles, suspicious } from './columns.js'
-
-const [ADD, REMOVE] = [0, 1]
-
-export const setRoles: Roles = {
-  names: ['add', 'remove', 'contains'],
-  isPassive: [false, false, true],
-  byOutput: [false, false, false],
-}
+import { INSERT, LEGAL, type Legality, REMOVE, suspicious } from './columns.js'
+import type { TableColumns } from './table-columns.js'
 
 /** O(operations). `undefined` where a value is added or removed twice, or nobody was told whether it was. */
-export function judgePresence(columns: Columns): Finding | undefined {
-  const { count, role, value, truth, first, last, isEnded, end, ids } = columns
+export function judgePresence(columns: TableColumns): Legality | undefined {
+  const { count, role, value, truth, first, last, isEnded, end, values } = columns
   if (columns.takesTruth) return undefined
-  const values = ids.codes.length
   const none = end + 1
   /** The slots in which the value may come, and may go. */
   const comeFirst = new Int32Array(values).fill(none)
@@ -31,9 +23,9 @@ export function judgePresence(columns: Columns): Finding | undefined {
     const id = value[i]!
     // An addition that does not tell is one: the value was not there before, unless it is added twice.
     const isUntold = truth[i] === -1
-    if (!isEnded[i] || (isUntold && role[i] !== ADD)) return undefined
+    if (!isEnded[i] || (isUntold && role[i] !== INSERT)) return undefined
     const changes = isUntold || truth[i] === 1
-    if (role[i] === ADD && changes) {
+    if (role[i] === INSERT && changes) {
       if (comeFirst[id] !== none) return undefined
       comeFirst[id] = first[i]!
       comeLast[id] = last[i]!
@@ -41,7 +33,7 @@ export function judgePresence(columns: Columns): Finding | undefined {
       if (goFirst[id] !== none) return undefined
       goFirst[id] = first[i]!
       goLast[id] = last[i]!
-    } else if (changes || role[i] === ADD) {
+    } else if (changes || role[i] === INSERT) {
       if (last[i]! < seenLast[id]!) seenLast[id] = last[i]!
       if (first[i]! > seenFirst[id]!) seenFirst[id] = first[i]!
     }
@@ -58,7 +50,7 @@ export function judgePresence(columns: Columns): Finding | undefined {
   }
   for (let i = 0; i < count; i += 1) {
     const id = value[i]!
-    const isAbsent = truth[i] === 0 && role[i] !== ADD
+    const isAbsent = truth[i] === 0 && role[i] !== INSERT
     if (isAbsent && comeLast[id]! < first[i]! && last[i]! < goFirst[id]!) return suspicious([id])
   }
   return LEGAL

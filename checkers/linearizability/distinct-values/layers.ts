@@ -1,10 +1,10 @@
-/** How many layers lie on each slot, and which one where only one does; layers are only taken off. On columns. */
+/** How many layers lie on each slot, and which one where only one does; layers are only taken off. */
 
 /** More than all layers together, less than half of what an integer holds. */
 const GONE = 1 << 29
 
 /** A segment tree over slots: the least count of a range, and the names of the layers on it combined by exclusive or. */
-export class LayerColumns {
+export class Layers {
   /** Of the slot that `take` gave: how many layers lay on it, and their names combined. */
   count = 0
   name = 0

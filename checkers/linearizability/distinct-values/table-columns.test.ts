@@ -1,16 +1,16 @@
 import seedrandom from 'seedrandom'
 import { describe, expect, test } from 'vitest'
-import { type History, type HistoryEvent, pairOperations } from '../../../../history/index.js'
-import { EventTable } from '../../../../history/table.js'
-import { linearizable } from '../../linearizable.js'
-import { Search } from '../../search/search.js'
-import { problemsOf } from '../../search/shares.js'
-import { specifications } from '../../specifications/named.js'
-import type { SequentialSpecification } from '../../specifications/specification.js'
-import { Histories } from '../../testing/histories.js'
-import { naiveObjects } from '../../testing/objects.js'
-import { disagreement } from '../../testing/shown.js'
-import { specified } from '../../testing/specified.js'
+import { type History, type HistoryEvent, pairOperations } from '../../../history/index.js'
+import { EventTable } from '../../../history/table.js'
+import { linearizable } from '../linearizable.js'
+import { Search } from '../search/search.js'
+import { problemsOf } from '../search/shares.js'
+import { specifications } from '../specifications/named.js'
+import type { SequentialSpecification } from '../specifications/specification.js'
+import { Histories } from '../testing/histories.js'
+import { naiveObjects } from '../testing/objects.js'
+import { disagreement } from '../testing/shown.js'
+import { specified } from '../testing/specified.js'
 import { judgeColumns } from './judge.js'
 
 const samples = Number(process.env.FAULTLINE_HISTORIES ?? 6_000)
@@ -63,7 +63,7 @@ test('a set’s columns and the search say the same', () => {
       new Search(problem).run(100_000),
     )
     const got = outcomes.includes('illegal') ? 'illegal' : 'legal'
-    const expected = judged.finding.isLegal ? 'legal' : 'illegal'
+    const expected = judged.legality.isLegal ? 'legal' : 'illegal'
     if (got !== expected) throw disagreement(history, `${expected} by columns`, `${got} by search`)
     counts[expected] += 1
   }
@@ -95,7 +95,7 @@ describe.each(objects)('$name, each value put in once', (naive) => {
           counts.undecided += 1
           continue
         }
-        const expected = judged.finding.isLegal ? 'legal' : 'illegal'
+        const expected = judged.legality.isLegal ? 'legal' : 'illegal'
         const outcomes = problemsOf(specification, pairOperations(history), () => false).map((problem) =>
           new Search(problem).run(100_000),
         )
@@ -197,5 +197,5 @@ test('equal values are the same however they are written down', () => {
     [1, 'ok', 'dequeue', { b: [2], a: 1 }],
   ]
   const history = lines.map(([process, type, f, value]): HistoryEvent => ({ process, type, f, value: value! }))
-  expect(judgeColumns(specifications.queue(), tableOf(history))?.finding).toEqual({ isLegal: true })
+  expect(judgeColumns(specifications.queue(), tableOf(history))?.legality).toEqual({ isLegal: true })
 })

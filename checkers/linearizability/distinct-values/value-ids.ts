@@ -1,9 +1,9 @@
 /** Numbers for the values of a history, from 0 on without gaps: equal values share one. */
-import { type Value, valueKey } from '../../../../history/index.js'
-import type { EventTable } from '../../../../history/table.js'
+import { type Value, valueKey } from '../../../history/index.js'
+import type { EventTable } from '../../../history/table.js'
+import { NIL } from './columns.js'
 
 const UNSEEN = -1
-const NIL = -1
 
 /** The greatest integer that has a code of its own, as long as it is not negative. */
 const INTEGER_MAX = 2 ** 30 - 1

@@ -1,0 +1,82 @@
+/**
+ * Registers whose values are written once.
+ * Source: Gibbons & Korach, "Testing shared memories" (1997), section 4. A value's cluster is its write and its reads. From
+ * the first return to the last invocation of a cluster, if that is how they come, the register holds the value for certain
+ * (forward zone); otherwise all of the cluster can take effect at once, anywhere from the last invocation to the first
+ * return (backward zone). An order exists exactly when no two forward zones overlap, and no backward zone is inside one.
+ * Ours: a write that nobody saw the end of lasts forever if somebody read it, and is dropped otherwise.
+ */
+import { INSERT, LEGAL, type Legality, NIL, type OperationColumns, suspicious } from './columns.js'
+
+/** O(operations). `undefined` where a value is written twice, or the initial one is written. */
+export function judgeRegister(columns: OperationColumns): Legality | undefined {
+  const { count, role, value, first, last, isEnded, end, initial } = columns
+  // One more, for nil.
+  const values = columns.values + 1
+  const nil = values - 1
+  const blame = (ids: readonly number[]): Legality => suspicious(ids.map((id) => (id === nil ? NIL : id)))
+  const start = new Int32Array(values).fill(end + 1)
+  const stop = new Int32Array(values).fill(-1)
+  const writeFirst = new Int32Array(values).fill(-1)
+  const hasRead = new Uint8Array(values)
+  const readLast = new Int32Array(values).fill(end + 1)
+  const isLost = new Uint8Array(values)
+  const see = (id: number, from: number, to: number) => {
+    if (to < start[id]!) start[id] = to
+    if (from > stop[id]!) stop[id] = from
+  }
+  const origin = initial === NIL ? nil : initial
+  writeFirst[origin] = 0
+  see(origin, 0, 0)
+  for (let i = 0; i < count; i += 1) {
+    const id = value[i] === NIL ? nil : value[i]!
+    see(id, first[i]!, last[i]!)
+    if (role[i] !== INSERT) {
+      hasRead[id] = 1
+      if (last[i]! < readLast[id]!) readLast[id] = last[i]!
+    } else {
+      if (writeFirst[id] !== -1) return undefined
+      writeFirst[id] = first[i]!
+      isLost[id] = 1 - isEnded[i]!
+    }
+  }
+  const forward = new Int32Array(end + 2).fill(-1)
+  for (let id = 0; id < values; id += 1) {
+    if (hasRead[id] && (writeFirst[id] === -1 || readLast[id]! < writeFirst[id]!)) return blame([id])
+    const isAbsent = writeFirst[id] === -1 || (isLost[id] && !hasRead[id])
+    if (isAbsent) start[id] = -1
+    else if (start[id]! < stop[id]!) {
+      const other = forward[start[id]!]!
+      if (other !== -1) return blame([other, id])
+      forward[start[id]!] = id
+    }
+  }
+  const both = overlap(forward, start, stop)
+  return both ? blame(both) : LEGAL
+}
+
+/** Two values of which each, or one all the time, must be there at once. */
+function overlap(forward: Int32Array, start: Int32Array, stop: Int32Array): readonly number[] | undefined {
+  /** For each slot, the last value that is there for certain from an earlier slot on. */
+  const before = new Int32Array(forward.length)
+  let latest = -1
+  for (let slot = 0; slot < forward.length; slot += 1) {
+    before[slot] = latest
+    const id = forward[slot]!
+    if (id === -1) continue
+    if (latest !== -1 && slot < stop[latest]!) return [latest, id]
+    latest = id
+  }
+  for (let id = 0; id < start.length; id += 1) {
+    if (start[id] === -1 || start[id]! < stop[id]!) continue
+    const around = before[stop[id]!]!
+    if (around !== -1 && start[id]! < stop[around]!) return [around, id]
+  }
+  return undefined
+}
+
+/** Of the operations on a value, those that make its zone: the write, the first to return, and the last to begin. */
+export function boundsOfZone({ role, last }: OperationColumns, cluster: readonly number[]): readonly number[] {
+  const earliest = cluster.reduce((best, i) => (last[i]! < last[best]! ? i : best), cluster[0] ?? 0)
+  return cluster.filter((i) => role[i] === INSERT || i === earliest || i === cluster.at(-1))
+}
