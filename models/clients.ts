@@ -2,17 +2,11 @@
  * Operations of clients in the configuration of a person's own: one list for each client. What is wrong with them is said
  * before a cluster is made of them.
  */
-import type { NodeId } from '../kernel/index.js'
 
 /** What a field of an operation holds; `?` where it may be left out. */
 type Kind = 'text' | 'number' | 'text or number' | 'text or null' | 'text?' | 'number?'
 /** For each operation its fields, apart from `f` and `at`. */
 export type Operations = Readonly<Record<string, Readonly<Record<string, Kind>>>>
-
-interface Operation {
-  readonly f: string
-  readonly at?: NodeId | readonly NodeId[]
-}
 
 const kindOf = (value: unknown): string =>
   value === null ? 'null' : typeof value === 'string' ? 'text' : Number.isFinite(value) ? 'number' : 'another'
@@ -38,18 +32,3 @@ export const flawIn =
     }
     return undefined
   }
-
-/** The nodes of a role: one alone bears its name. */
-export const nodesOf = (role: string, count: number): NodeId[] =>
-  count === 1 ? [role] : Array.from({ length: count }, (_, i) => `${role}${i + 1}`)
-
-/** What is wrong where an operation is sent to a node that there is not: a `conflict`. */
-export function misplaced(clients: readonly (readonly Operation[])[], nodes: readonly NodeId[]): string | undefined {
-  const stray = clients
-    .flat()
-    .flatMap(({ at = [] }) => at)
-    .find((node) => !nodes.includes(node))
-  return stray === undefined
-    ? undefined
-    : `expected operations at nodes that there are (${nodes.join(', ')}), got ${stray}`
-}

@@ -24,35 +24,22 @@ function isRequest(request: unknown, known: Known): boolean {
   return Object.entries(known[f]!).every(([field, example]) => typeof given[field] === typeof example)
 }
 
+/** The name of the node at `index` among so many of a role: one alone bears the name of the role. */
+export const nodeAt = (role: string, index: number, nodes: number): NodeId =>
+  nodes === 1 ? role : `${role}${index + 1}`
+
 /** The nodes of a role, as they are called when there are so many. */
 export const idsOf = (role: string, nodes: number): NodeId[] =>
-  nodes === 1 ? [role as NodeId] : Array.from({ length: nodes }, (_, i) => `${role}${i + 1}` as NodeId)
+  Array.from({ length: nodes }, (_, i) => nodeAt(role, i, nodes))
 
 /** What is wrong where a request names a node that there is not. */
 export function strangerAmong(
-  clients: readonly (readonly { readonly f: string; readonly at?: NodeId }[])[],
+  clients: readonly (readonly { readonly f: string; readonly at?: NodeId | readonly NodeId[] }[])[],
   ids: readonly NodeId[],
 ): string | undefined {
   const stranger = clients
     .flat()
     .flatMap(({ at }) => at ?? [])
     .find((id) => !ids.includes(id))
-  return stranger === undefined ? undefined : `expected clients to ask ${ids.join(' or ')}, got ${stranger}`
-}
-
-const isStep = (step: unknown): boolean =>
-  Array.isArray(step) &&
-  typeof step[1] === 'string' &&
-  (step[0] === 'r' ? (step[2] ?? null) === null : step[0] === 'append' && typeof step[2] === 'number')
-
-/** The same for clients with transactions, which read lists and append to them. */
-export function transactionsFlaw(clients: readonly (readonly unknown[])[]): string | undefined {
-  const transactions = clients.flat()
-  const odd = transactions.find((steps) => !Array.isArray(steps) || !steps.every(isStep))
-  if (odd !== undefined) return `transactions such as [["r","x",null],["append","y",1]], got ${JSON.stringify(odd)}`
-  const values = (transactions as (readonly unknown[])[][])
-    .flat()
-    .flatMap(([f, , value]) => (f === 'append' ? [value] : []))
-  const twice = values.find((value, i) => values.indexOf(value) < i)
-  return twice === undefined ? undefined : `transactions that append each value once, got ${twice} twice`
+  return stranger === undefined ? undefined : `expected operations at ${ids.join(' or ')}, got ${stranger}`
 }

@@ -1,4 +1,4 @@
-/** Smaller configurations for shrinking, where a configuration is made smaller by counting a field down. */
+/** Smaller configurations for shrinking: a field counted down, or a client left out. */
 
 /** One configuration for each of the given fields that is still above its least value. */
 export const withOneLess =
@@ -7,3 +7,9 @@ export const withOneLess =
     (Object.keys(least) as Name[])
       .filter((name) => config[name] > least[name])
       .map((name) => ({ ...config, [name]: config[name] - 1 }))
+
+/** One configuration without each client, unless it is the only one. */
+export const withOneClientLess = <Config extends { clients: readonly unknown[] }>(config: Config): Config[] =>
+  config.clients.length > 1
+    ? config.clients.map((_, i) => ({ ...config, clients: config.clients.toSpliced(i, 1) }))
+    : []

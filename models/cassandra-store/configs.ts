@@ -1,8 +1,9 @@
 /** Configurations of the Cassandra store, and what a configuration consists of. */
 import type { Fields } from '../../kernel/fields.js'
 import type { Faults, NodeId } from '../../kernel/index.js'
-import { flawIn, misplaced, nodesOf } from '../clients.js'
+import { flawIn } from '../clients.js'
 import { networkFaults } from '../faults.js'
+import { idsOf, strangerAmong } from '../requests.js'
 
 /**
  * `at`: the replica that coordinates. `timestamp`: what the clock of the client reads, as drivers send it by default; where
@@ -182,4 +183,4 @@ export const fields: Fields<Config> = {
 }
 
 export const conflict = ({ clients, replicas }: Config): string | undefined =>
-  misplaced(clients, nodesOf('replica', replicas))
+  strangerAmong(clients, idsOf('replica', replicas))

@@ -1,8 +1,8 @@
 /** Configurations of concurrent commits on a PostgreSQL primary, and what a configuration consists of. */
 import type { Fields } from '../../kernel/fields.js'
 import type { NodeId } from '../../kernel/index.js'
-import { idsOf, requestsFlaw, strangerAmong, transactionsFlaw } from '../requests.js'
-import type { Request } from '../snapshot-isolation/configs.js'
+import { type TransactionRequest, transactionsFlaw } from '../list-append.js'
+import { idsOf, requestsFlaw, strangerAmong } from '../requests.js'
 import type { SynchronousCommit } from '../streaming-replication/configs.js'
 import { fields as replication } from '../streaming-replication/fields.js'
 
@@ -13,11 +13,15 @@ export interface Config {
   synchronousStandbys: number
   /** `proc-array`: as in PostgreSQL. `wal-order`: as with commit sequence numbers, which have been proposed for it. */
   visibility: 'proc-array' | 'wal-order'
-  clients: readonly (readonly Request[])[]
+  clients: readonly (readonly TransactionRequest[])[]
 }
 
-const writer = (key: string, value: number): Request[] => [{ f: 'txn', value: [['append', key, value]], at: 'primary' }]
-const reader = (at: NodeId): Request[] => [{ f: 'txn', value: ['x', 'y'].map((key) => ['r', key, null]), at }]
+const writer = (key: string, value: number): TransactionRequest[] => [
+  { f: 'txn', value: [['append', key, value]], at: 'primary' },
+]
+const reader = (at: NodeId): TransactionRequest[] => [
+  { f: 'txn', value: ['x', 'y'].map((key) => ['r', key, null]), at },
+]
 
 /** Two clients write a row each, and on each of these servers a client reads both rows. */
 export const readersAt = (...servers: readonly NodeId[]): Config['clients'] => [

@@ -1,7 +1,7 @@
 /** What the servers hold and tell each other, and how a transaction runs on a snapshot. */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import type { Access, Request } from '../snapshot-isolation/configs.js'
+import type { Access, TransactionRequest } from '../list-append.js'
 import type { Config } from './configs.js'
 
 /** A row is a list, and a write appends to it, so that a read shows which writes it has seen. */
@@ -16,7 +16,7 @@ export interface CommitVisibility {
   /** Positions in the WAL (LSN) count records from 1. */
   message: { type: 'wal'; commit: Commit } | { type: 'report'; lsn: number }
   timer: 'replay' | { type: 'becomeVisible'; lsn: number }
-  operation: Request
+  operation: TransactionRequest
   config: Config
   rules: {
     /** Which of the records that wait on a standby is replayed next. */

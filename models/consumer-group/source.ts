@@ -3,6 +3,7 @@
  * `auto.offset.reset`; KIP-447 (offsets that a transaction may still move).
  */
 import type { NodeId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import { isWrittenMeanwhile } from './configs.js'
 import { Broker, type Context, FillingBroker, isFilling, next, Poll, type Received, send, Waiting } from './state.js'
 
@@ -31,10 +32,11 @@ const isPending = (state: Broker, partition: number) => state.transactions.some(
 export function answerWaiting(state: Broker, context: Context): Step {
   const ready = state.waiting.filterNot(({ partition }) => isPending(state, partition))
   const rest = state.update('waiting', (list) => list.filter(({ partition }) => isPending(state, partition)))
-  return ready.reduce((step: Step, { consumer: from, generation, partition }) => {
-    const then = read(step.state, { from, generation, partition, offset: null }, context)
-    return next(then.state, ...step.effects, ...then.effects)
-  }, next(rest))
+  return ready.reduce(
+    (step: Step, { consumer: from, generation, partition }) =>
+      sequence(step, (after) => read(after, { from, generation, partition, offset: null }, context)),
+    next(rest),
+  )
 }
 
 const endOf = (state: Broker, partition: number, { config }: Context): number =>
@@ -62,10 +64,8 @@ export function append(state: Broker, { partition }: Received<'append'>, context
   const longer = filling.setIn(['ends', partition], filling.ends.get(partition, 0) + 1)
   const ready = context.nodes.consumer.filter((id) => filling.polls.get(id)?.partition === partition)
   return ready.reduce(
-    (step: Step, from) => {
-      const then = read(step.state, { from, ...filling.polls.get(from)!.toObject() }, context)
-      return next(then.state, ...step.effects, ...then.effects)
-    },
+    (step: Step, from) =>
+      sequence(step, (after) => read(after, { from, ...filling.polls.get(from)!.toObject() }, context)),
     next(longer.set('polls', filling.polls.deleteAll(ready)) as Broker),
   )
 }

@@ -14,9 +14,9 @@
 import { is, Map, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
 import { readOf, Seen, watch } from './accepted.js'
+import { crdtCluster } from './cluster.js'
 import { type DeltaConfig, deltaConfigs, deltaFields } from './delta-configs.js'
-import { misfit, type Operation, workloadOf } from './requests.js'
-import { withFewer } from './state-configs.js'
+import type { Operation } from './requests.js'
 import { stateBased, type Update } from './types/index.js'
 
 interface Rules {
@@ -136,15 +136,9 @@ export const crdtDelta = protocol({
   source: 'Almeida, Shoker & Baquero, "Delta state replicated data types" (2018), section 6',
   roles: { replica },
   rules: { firstToSend: (acknowledged) => acknowledged },
-  cluster: ({ replicas }) => ({ replica: replicas }),
   configs: deltaConfigs,
   fields: deltaFields,
-  conflict: misfit,
-  workload: workloadOf,
-  faults: ({ faults }) => faults,
-  network: { delivery: 'repeated', ignored: 'kept' },
-  // Elements of lists, and of some sets, must not be added twice: operations keep their values.
-  simpler: { configs: withFewer, operations: 'optional' },
+  ...crdtCluster,
   observers: {
     accepted: {
       init: ({ dataType }: DeltaConfig) => Seen({ dataType }),

@@ -13,9 +13,9 @@
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
 import { type Accepted, accepted, readOf } from './accepted.js'
+import { crdtCluster } from './cluster.js'
 import { type OperationsConfig, operationsConfigs, operationsFields } from './operations-configs.js'
-import { misfit, type Operation, workloadOf } from './requests.js'
-import { withFewer } from './state-configs.js'
+import type { Operation } from './requests.js'
 import { type OperationBasedName, operationBased, type Update } from './types/index.js'
 
 /** How many updates of each replica have been delivered. */
@@ -150,15 +150,9 @@ export const crdtOperations = protocol({
     reception: inCausalOrder,
     effect: (type, content, update, prepared) => operationBased[type].effect(content, update, prepared),
   },
-  cluster: ({ replicas }) => ({ replica: replicas }),
   configs: operationsConfigs,
   fields: operationsFields,
-  conflict: misfit,
-  workload: workloadOf,
-  faults: ({ faults }) => faults,
-  network: { delivery: 'repeated', ignored: 'kept' },
-  // Elements of lists, and of some sets, must not be added twice: operations keep their values.
-  simpler: { configs: withFewer, operations: 'optional' },
+  ...crdtCluster,
   observers: {
     accepted: {
       init: () => Seen(),

@@ -1,7 +1,8 @@
 /** Operations of clients, as the workloads write them down. */
 import type { Field } from '../../kernel/fields.js'
 import type { NodeId } from '../../kernel/index.js'
-import { flawIn, nodesOf, type Operations } from '../clients.js'
+import { flawIn, type Operations } from '../clients.js'
+import { idsOf } from '../requests.js'
 import type { OperationBasedName, StateBasedName } from './types/index.js'
 
 type Value = string | number
@@ -45,7 +46,7 @@ const asElement = (request: Request): Request =>
 
 /** Unless they roam, each client asks one replica: the first one the first, and so on, and around again. */
 export function workloadOf({ dataType, clients, replicas, roaming = false }: Asked): Clients {
-  const nodes = nodesOf('replica', replicas)
+  const nodes = idsOf('replica', replicas)
   const asked = dataType.endsWith('set') ? clients.map((requests) => requests.map(asElement)) : clients
   return roaming
     ? asked

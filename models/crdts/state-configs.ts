@@ -80,10 +80,6 @@ export const stateConfigs = {
   list: { ...common, dataType: 'list', clients: list },
 } satisfies Record<string, StateConfig>
 
-/** A replica less; its clients ask others. */
-export const withFewer = <Config extends { replicas: number }>(config: Config): Config[] =>
-  config.replicas > 2 ? [{ ...config, replicas: config.replicas - 1 }] : []
-
 export const dataTypeField: Fields<Pick<StateConfig, 'dataType'>>['dataType'] = {
   about: 'the replicated data type',
   values: [

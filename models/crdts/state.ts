@@ -12,8 +12,9 @@
 import { is, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
 import { readOf, Seen, watch } from './accepted.js'
-import { misfit, type Operation, workloadOf } from './requests.js'
-import { type StateConfig, stateConfigs, stateFields, withFewer } from './state-configs.js'
+import { crdtCluster } from './cluster.js'
+import type { Operation } from './requests.js'
+import { type StateConfig, stateConfigs, stateFields } from './state-configs.js'
 import { type StateBasedName, stateBased, type Update } from './types/index.js'
 
 interface Rules {
@@ -84,15 +85,9 @@ export const crdtState = protocol({
   source: 'Shapiro, Preguiça, Baquero & Zawirski, INRIA RR-7506 (2011), section 2.2',
   roles: { replica },
   rules: { name: (self) => self, merge: (type, own, received) => stateBased[type].merge(own, received) },
-  cluster: ({ replicas }) => ({ replica: replicas }),
   configs: stateConfigs,
   fields: stateFields,
-  conflict: misfit,
-  workload: workloadOf,
-  faults: ({ faults }) => faults,
-  network: { delivery: 'repeated', ignored: 'kept' },
-  // Elements of lists, and of some sets, must not be added twice: operations keep their values.
-  simpler: { configs: withFewer, operations: 'optional' },
+  ...crdtCluster,
   observers: {
     accepted: {
       init: ({ dataType }: StateConfig) => Seen({ dataType }),

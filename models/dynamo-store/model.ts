@@ -15,6 +15,7 @@
  */
 import { Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
+import { nodeAt } from '../requests.js'
 import { app } from './app.js'
 import { configs, conflict, fields } from './configs.js'
 import { node } from './node.js'
@@ -33,9 +34,7 @@ export const dynamoStore = protocol({
   fields,
   conflict,
   workload: ({ clients }) =>
-    clients.map((requests, i) =>
-      requests.map((request) => ({ ...request, at: clients.length === 1 ? 'app' : `app${i + 1}` })),
-    ),
+    clients.map((requests, i) => requests.map((request) => ({ ...request, at: nodeAt('app', i, clients.length) }))),
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   simpler: { operations: 'optional' },

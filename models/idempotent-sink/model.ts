@@ -14,7 +14,7 @@
  */
 import { List, Map, Record } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
-
+import { nodeAt } from '../requests.js'
 import { type Config, configs, fields, withOneLess } from './configs.js'
 
 type Message =
@@ -189,9 +189,7 @@ export const idempotentSink = protocol({
   fields,
   // The scheduler starts a run when the one before has ended, or is given up.
   workload: ({ runs }) =>
-    runs.length === 0
-      ? []
-      : [runs.map((_, i) => ({ f: 'report', value: i + 1, at: runs.length === 1 ? 'run' : `run${i + 1}` }))],
+    runs.length === 0 ? [] : [runs.map((_, i) => ({ f: 'report', value: i + 1, at: nodeAt('run', i, runs.length) }))],
   faults: ({ faults }) => faults,
   bounds: ({ retries }) => ({ timeout: retries }),
   simpler: { configs: withOneLess },

@@ -7,6 +7,7 @@
  */
 import type { NodeId, OpId } from '../../kernel/index.js'
 import type { Invocation } from '../../kernel/vocabulary.js'
+import { sequence } from '../sequence.js'
 import { serveWaiting, watch } from './leader.js'
 import { endOffset, LogRecord, valuesOf } from './log.js'
 import type { Consume, Consumed, From, NotEnoughReplicas, NotLeader, Produce, Produced } from './messages.js'
@@ -23,7 +24,6 @@ import {
   Pending,
   type Step,
   send,
-  sequence,
   setTimer,
   WaitingProduce,
 } from './state.js'

@@ -4,6 +4,7 @@
  */
 import { Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import { giveUpProduces } from './clients.js'
 import { isrChanged, lead } from './leader.js'
 import { endOffset, type Log, lastEpoch, truncated } from './log.js'
@@ -18,7 +19,6 @@ import {
   next,
   type Step,
   send,
-  sequence,
   sync,
   WaitingFetch,
 } from './state.js'

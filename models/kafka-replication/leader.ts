@@ -5,6 +5,7 @@
  */
 import { Map, type Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import { divergence, endOffset, lastEpoch } from './log.js'
 import type { Fetch, From, NotAltered } from './messages.js'
 import {
@@ -19,7 +20,6 @@ import {
   others,
   type Step,
   send,
-  sequence,
   setTimer,
   WaitingFetch,
 } from './state.js'

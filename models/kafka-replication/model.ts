@@ -19,16 +19,18 @@
  * is no answer yet waits at the leader without end; the checkpoint of the high watermark is as new as the log. A power loss
  * (`unsynced`) takes all that a broker wrote since it started: the worst case, for Kafka leaves flushing to the system.
  */
+
+import type { NodeId } from '../../kernel/index.js'
+import { idsOf } from '../requests.js'
 import { append, begin, consume, consumed, produce, produced, read, redirected, refused, retry } from './clients.js'
-import { configs, conflict, fields, withFewerBrokers } from './configs.js'
+import { type Config, configs, conflict, fields, type Request, withFewerBrokers } from './configs.js'
 import { alterPartition, beginControlling, heartbeat, register, sessionTimeout } from './controller.js'
 import { beginReplicating, diverging, fetched, leaderAndIsrChanged, recover } from './follower.js'
 import { fetchRequested, lagTimeout, notAltered } from './leader.js'
-import { librariesOf, viaLibraries } from './libraries.js'
+import { hasRecord } from './log.js'
 import { acknowledged, consumption } from './observers.js'
 import * as ofProducer from './producer.js'
-import { rules } from './rules.js'
-import { Client, Producer, protocol, role } from './state.js'
+import { Client, Producer, protocol, type Rules, role } from './state.js'
 
 const controller = role({
   reliable: true,
@@ -75,6 +77,43 @@ const producer = role({
   },
   timeout: { retry: ofProducer.retry },
 })
+
+/** By role the clients that have such a library. With several records in flight, it is another one that sends. */
+export function librariesOf({ access, clients, maxInFlight = 1 }: Config): Record<'library' | 'producer', number[]> {
+  const all = access === 'library' ? [...clients.keys()] : []
+  if (maxInFlight === 1) return { library: all, producer: [] }
+  const asking = (name: Request['f']) => all.filter((i) => clients[i]!.some(({ f }) => f === name))
+  return { library: asking('receive'), producer: asking('send') }
+}
+
+/** The requests of each client, each with the library that takes it. */
+export function viaLibraries(config: Config): (Request & { at: NodeId })[][] {
+  const { library, producer } = librariesOf(config)
+  const idOf = (role: string, clients: readonly number[], i: number) => idsOf(role, clients.length)[clients.indexOf(i)]!
+  return config.clients.map((requests, i) =>
+    requests.map((request) => {
+      const isSent = request.f === 'send' && producer.length > 0
+      return { ...request, at: isSent ? idOf('producer', producer, i) : idOf('library', library, i) }
+    }),
+  )
+}
+
+/** The rules of replication, as Kafka has them. */
+export const rules: Rules = {
+  truncation: 'leader epoch',
+  mustHave: (isr, pendingIsr) => (pendingIsr === null ? isr : isr.union(pendingIsr)),
+  highWatermark: (leaderEnd, followerEnds) => Math.min(leaderEnd, ...followerEnds),
+  mayAdvance: (inSync, minInsyncReplicas) => inSync >= minInsyncReplicas,
+  isCaughtUp: (followerEnd, highWatermark, epochStart) => followerEnd >= highWatermark && followerEnd >= epochStart,
+  readableEnd: ({ highWatermark }) => highWatermark,
+  isRepeated: ({ log }, op) => hasRecord(log, op),
+  isNext: ({ log }, previous) => previous === null || hasRecord(log, previous),
+  isCurrent: ({ leader, leaderEpoch, partitionEpoch }, from, request) =>
+    leader === from && leaderEpoch === request.epoch && partitionEpoch === request.partitionEpoch,
+  isSameLife: (current, seen) => current === seen,
+  afterUncleanRestart: (isr, broker) => isr.delete(broker),
+  nextEpoch: (leaderEpoch) => leaderEpoch + 1,
+}
 
 export const kafkaReplication = protocol({
   name: 'kafka-replication',

@@ -133,11 +133,3 @@ export const controllerOf = ({ nodes }: Context): NodeId => nodes.controller[0]!
 /** As a list in a fixed order, for messages. */
 export const listed = (brokers: Set<NodeId>, { nodes }: Context): NodeId[] =>
   nodes.broker.filter((id) => brokers.has(id))
-
-/** One after the other, as one transition: the effects of all, and the state after the last. */
-export function sequence<S>(first: Transition<S>, ...more: readonly ((state: S) => Transition<S>)[]): Transition<S> {
-  return more.reduce((step, then) => {
-    const { state, effects } = then(step.state)
-    return next(state, ...step.effects, ...effects)
-  }, first)
-}

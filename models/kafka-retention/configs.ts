@@ -87,6 +87,3 @@ export const fields: Fields<Config> = {
   downtimeMinutes: { about: 'how long the consumer is down at most', least: 0, tried: 3 },
   faults: { about: 'how often the consumer may crash and restart', budgets: { crash: 2, restart: 2 } },
 }
-
-export const withOneLess = (config: Config): Config[] =>
-  config.records > 1 ? [{ ...config, records: config.records - 1 }] : []

@@ -10,8 +10,10 @@
  * Assumes: a running consumer keeps up, so only outages count towards retention, each by itself; producers may write more than
  * `retention.bytes` during an outage; connections keep order and lose nothing.
  */
+
+import { withOneLess } from '../simpler.js'
 import { broker } from './broker.js'
-import { configs, fields, withOneLess } from './configs.js'
+import { configs, fields } from './configs.js'
 import { consumer } from './consumer.js'
 import { next, Producer, protocol, role, send } from './state.js'
 
@@ -32,5 +34,5 @@ export const kafkaRetention = protocol({
   workload: () => [],
   faults: ({ faults }) => faults,
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess },
+  simpler: { configs: withOneLess({ records: 1 }) },
 })

@@ -1,5 +1,6 @@
 /** The transaction coordinator. It knows a transaction by the producer's epoch alone. Source: KIP-98, KIP-890. */
 import type { Transition } from '../../kernel/vocabulary.js'
+import { sequence } from '../sequence.js'
 import { bumpsEpoch, mayBeLate, type Outcome } from './configs.js'
 import {
   Call,
@@ -61,10 +62,7 @@ function markerWritten(state: Coordinator, { from, id }: Received<'ok'>, context
   if (!context.rules.isComplete(partitions)) return next(state.set('partitions', partitions))
   const complete = state.set('phase', 'complete').delete('partitions').delete('waiting')
   return state.waiting.reduce(
-    (step: Step, call) => {
-      const then = serve(step.state, call, context)
-      return next(then.state, ...step.effects, ...then.effects)
-    },
+    (step: Step, call) => sequence(step, (after) => serve(after, call, context)),
     next(complete, cancelTimer('request')),
   )
 }

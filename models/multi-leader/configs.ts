@@ -1,7 +1,8 @@
 /** Configurations of multi-leader replication, and what a configuration consists of. */
 import type { Fields } from '../../kernel/fields.js'
 import type { Faults, NodeId } from '../../kernel/index.js'
-import { flawIn, misplaced, nodesOf } from '../clients.js'
+import { flawIn } from '../clients.js'
+import { idsOf, strangerAmong } from '../requests.js'
 
 /** `at`: the leader of the client's region, or the one that it has moved to. */
 export type Request = { at: NodeId } & (
@@ -136,4 +137,4 @@ export const fields: Fields<Config> = {
 }
 
 export const conflict = ({ clients, leaders }: Config): string | undefined =>
-  misplaced(clients, nodesOf('leader', leaders))
+  strangerAmong(clients, idsOf('leader', leaders))

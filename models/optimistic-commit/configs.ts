@@ -1,18 +1,7 @@
 /** Configurations of the table on an object store, and what a configuration consists of. */
 import type { Fields } from '../../kernel/fields.js'
-import type { Faults, NodeId } from '../../kernel/index.js'
-import { transactionsFlaw } from '../requests.js'
-
-/**
- * One step of a transaction, as list-append histories write it. Keys are partitions of the table; the value of a partition
- * is the list of changes that were made to it, whether they added rows or took some away.
- */
-export type Access = readonly ['r', string, null] | readonly ['append', string, number]
-export interface Request {
-  f: 'txn'
-  value: readonly Access[]
-  at?: NodeId
-}
+import type { Faults } from '../../kernel/index.js'
+import { appendTo, readList, type TransactionClients, transactionsFlaw } from '../list-append.js'
 
 export interface Config {
   /**
@@ -30,36 +19,42 @@ export interface Config {
   commitRetries?: number
   /** One for each client. */
   jobs: number
-  /** The transactions of each client, in order. No value is appended twice. */
-  clients: readonly (readonly (readonly Access[])[])[]
+  /**
+   * The transactions of each client, in order. No value is appended twice.
+   * Keys are partitions of the table; the value of a partition is the list of changes that were made to it, whether they
+   * added rows or took some away.
+   */
+  clients: TransactionClients
   faults: Faults
   /** How often requests are sent again. */
   retries: number
 }
 
-const read = (partition: string): Access => ['r', partition, null]
-const append = (partition: string, value: number): Access => ['append', partition, value]
-const readBoth = [read('jan'), read('feb')]
+const readBoth = [readList('jan'), readList('feb')]
 
 const appends: Config = {
   isolation: 'serializable',
   listing: 'consistent',
   jobs: 3,
-  clients: [[[append('jan', 1)]], [[append('jan', 2)]], [[read('jan')]]],
+  clients: [[[appendTo('jan', 1)]], [[appendTo('jan', 2)]], [[readList('jan')]]],
   faults: {},
   retries: 0,
 }
 
-const insert = [append('feb', 1)]
+const insert = [appendTo('feb', 1)]
 /** Deletes from both partitions what it finds there, and finds nothing in the second. */
-const remove = [...readBoth, append('jan', 2)]
+const remove = [...readBoth, appendTo('jan', 2)]
 const deletion: Config = { ...appends, clients: [[insert], [remove], [readBoth]] }
 
 export const configs = {
   appends,
   updates: {
     ...appends,
-    clients: [[[read('jan'), append('jan', 1)]], [[read('jan'), append('jan', 2)]], [[read('feb'), append('feb', 3)]]],
+    clients: [
+      [[readList('jan'), appendTo('jan', 1)]],
+      [[readList('jan'), appendTo('jan', 2)]],
+      [[readList('feb'), appendTo('feb', 3)]],
+    ],
   },
   deletion,
   'write-serializable': { ...deletion, isolation: 'write-serializable' },
@@ -67,12 +62,12 @@ export const configs = {
   'write-serializable-copy': {
     ...deletion,
     isolation: 'write-serializable',
-    clients: [[insert], [remove], [[...readBoth, append('mar', 3)]]],
+    clients: [[insert], [remove], [[...readBoth, appendTo('mar', 3)]]],
   },
   lossy: {
     ...appends,
     jobs: 2,
-    clients: [[[append('jan', 1)]], [[read('jan'), append('jan', 2)]]],
+    clients: [[[appendTo('jan', 1)]], [[readList('jan'), appendTo('jan', 2)]]],
     faults: { loss: 1, duplication: 1 },
     retries: 2,
   },
@@ -83,7 +78,7 @@ export const configs = {
   'no-idempotency-check': {
     ...appends,
     jobs: 1,
-    clients: [[[append('jan', 1)], [read('jan')]]],
+    clients: [[[appendTo('jan', 1)], [readList('jan')]]],
     faults: { loss: 1 },
     retries: 1,
     recognisesOwn: false,
@@ -92,8 +87,8 @@ export const configs = {
     ...appends,
     jobs: 2,
     clients: [
-      [[append('jan', 1)], [read('jan'), append('jan', 2)]],
-      [[append('jan', 3)], [read('jan')]],
+      [[appendTo('jan', 1)], [readList('jan'), appendTo('jan', 2)]],
+      [[appendTo('jan', 3)], [readList('jan')]],
     ],
     faults: { crash: 1, restart: 1 },
   },
@@ -101,17 +96,17 @@ export const configs = {
     ...appends,
     listing: 'eventual',
     jobs: 2,
-    clients: [[[append('jan', 1)], [read('jan')]], [[read('jan'), append('jan', 2)]]],
+    clients: [[[appendTo('jan', 1)], [readList('jan')]], [[readList('jan'), appendTo('jan', 2)]]],
   },
   busy: {
     ...appends,
     clients: [
-      [[append('jan', 1)], [read('feb'), append('jan', 2)]],
+      [[appendTo('jan', 1)], [readList('feb'), appendTo('jan', 2)]],
       [
-        [...readBoth, append('feb', 3)],
-        [append('feb', 4), append('jan', 5)],
+        [...readBoth, appendTo('feb', 3)],
+        [appendTo('feb', 4), appendTo('jan', 5)],
       ],
-      [readBoth, [read('jan'), append('jan', 6)]],
+      [readBoth, [readList('jan'), appendTo('jan', 6)]],
     ],
     faults: { loss: 1, duplication: 1 },
     retries: 3,
@@ -157,8 +152,8 @@ export const fields: Fields<Config> = {
   clients: {
     about: 'the transactions of each client, as lists of reads and appends',
     tried: [
-      [[[append('jan', 1)], [read('jan')]], [readBoth], [[append('feb', 2), append('jan', 3)]]],
-      [[[read('jan'), append('feb', 1)]], [[read('feb'), append('jan', 2)]]],
+      [[[appendTo('jan', 1)], [readList('jan')]], [readBoth], [[appendTo('feb', 2), appendTo('jan', 3)]]],
+      [[[readList('jan'), appendTo('feb', 1)]], [[readList('feb'), appendTo('jan', 2)]]],
     ],
     flaw: transactionsFlaw,
   },
@@ -167,10 +162,4 @@ export const fields: Fields<Config> = {
     budgets: { loss: 1, duplication: 1, crash: 1, restart: 1, partition: 1, heal: 1, pause: 1, resume: 1 },
   },
   retries: { about: 'how often requests are sent again', least: 0, tried: 3 },
-}
-
-/** The last client left out: whatever is expected to hold, holds of fewer transactions. */
-export function withOneLess(config: Config): Config[] {
-  const { jobs } = config
-  return jobs > 1 ? [{ ...config, jobs: jobs - 1 }] : []
 }

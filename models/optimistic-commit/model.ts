@@ -19,7 +19,9 @@
  */
 import { List, Record, Set } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
-import { type Access, type Config, configs, fields, type Request, withOneLess } from './configs.js'
+import { type Access, type TransactionRequest, transactionsAt } from '../list-append.js'
+import { withOneLess } from '../simpler.js'
+import { type Config, configs, fields } from './configs.js'
 
 /** A step of a transaction; `value` is `null` for a read that was not made yet. */
 export const Step = Record({ f: 'r' as Access[0], key: '', value: null as number | List<number> | null })
@@ -57,7 +59,7 @@ export interface OptimisticCommit {
   message: Message
   timer: 'retry'
   /** Answered with the same steps, reads filled in. */
-  operation: Request
+  operation: TransactionRequest
   config: Config
   rules: Rules
 }
@@ -211,14 +213,10 @@ export const optimisticCommit = protocol({
   cluster: ({ jobs }) => ({ job: jobs, store: 1 }),
   configs,
   fields,
-  workload: ({ jobs, clients }) =>
-    clients.slice(0, jobs).map((transactions, i) => {
-      const at = jobs === 1 ? 'job' : `job${i + 1}`
-      return transactions.map((value) => ({ f: 'txn', value, at }))
-    }),
+  workload: ({ jobs, clients }) => transactionsAt('job', jobs, clients),
   faults: ({ faults }) => faults,
   bounds: ({ retries }) => ({ timeout: retries }),
-  simpler: { configs: withOneLess },
+  simpler: { configs: withOneLess({ jobs: 1 }) },
   observers: {
     /** Versions of which the log object was replaced by another one. */
     replaced: {

@@ -29,8 +29,3 @@ export const fields: Fields<Config> = {
     budgets: { crash: 1, restart: 1, pause: 1, resume: 1 },
   },
 }
-
-/** The last task left out. */
-export function withOneLess(config: Config): Config[] {
-  return config.tasks > 1 ? [{ ...config, tasks: config.tasks - 1 }] : []
-}

@@ -14,7 +14,9 @@
  */
 import { Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, vocabulary } from '../../kernel/index.js'
-import { type Config, configs, fields, withOneLess } from './configs.js'
+import { sequence } from '../sequence.js'
+import { withOneLess } from '../simpler.js'
+import { type Config, configs, fields } from './configs.js'
 
 /** Attempts of a task are told apart by number. */
 interface Attempt {
@@ -79,12 +81,6 @@ function run(state: Driver, task: number, executor: NodeId) {
   const started = known.merge({ attempts: attempt, running: known.running.set(attempt, executor) })
   return next(state.setIn(['tasks', task], started), send(executor, { type: 'run', task, attempt }))
 }
-
-const sequence = (first: ReturnType<typeof run>, ...more: readonly ((state: Driver) => ReturnType<typeof run>)[]) =>
-  more.reduce((step, then) => {
-    const { state, effects } = then(step.state)
-    return next(state, ...step.effects, ...effects)
-  }, first)
 
 /** Executors in turn get the tasks. */
 const begin = ({ nodes, config }: Context) => {
@@ -245,7 +241,7 @@ export const outputCommitter = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ speculations }) => ({ timeout: speculations }),
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess },
+  simpler: { configs: withOneLess({ tasks: 1 }) },
   observers: {
     /** For each task, the attempts whose files have been in the output. */
     committed: {

@@ -1,8 +1,9 @@
 /** Configurations of the quorum store, and what a configuration consists of. */
 import type { Fields } from '../../kernel/fields.js'
 import type { Faults } from '../../kernel/index.js'
-import { flawIn, misplaced, nodesOf } from '../clients.js'
+import { flawIn } from '../clients.js'
 import { networkFaults } from '../faults.js'
+import { idsOf, strangerAmong } from '../requests.js'
 
 export type Request = { f: 'read'; key: string } | { f: 'write'; key: string; value: number }
 
@@ -117,7 +118,7 @@ export const fields: Fields<Config> = {
 }
 
 export const conflict = ({ clients, replicas }: Config): string | undefined =>
-  misplaced(clients, nodesOf('replica', replicas))
+  strangerAmong(clients, idsOf('replica', replicas))
 
 /** One replica less, as long as the quorums intersect as before and find enough replicas whatever is lost. */
 export function withOneLess(config: Config): Config[] {

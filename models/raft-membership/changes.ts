@@ -1,11 +1,12 @@
 /** How a leader adds or removes one server. Source: thesis, sections 4.1 and 4.2.2. */
 import { Map } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { andThen, asRaft, inRaft } from '../raft/embedding.js'
+import { asRaft, inRaft } from '../raft/embedding.js'
 import { submit } from '../raft/leadership.js'
 import { Membership } from '../raft/log.js'
 import { rules as raftRules } from '../raft/rules.js'
 import { becomeFollower } from '../raft/state.js'
+import { sequence } from '../sequence.js'
 import { among, type Context, fail, isMembershipCommitted, type Member, membersOf, next, type Step } from './state.js'
 
 /** A leader steps down once its own removal is committed. Otherwise it begins the next change, if it may. */
@@ -18,7 +19,7 @@ export function reconfigure(state: Member, context: Context): Step {
   if (state.requested.isEmpty() || !rules.isLastChangeOver(state)) return next(state)
   // An earlier leader may have left a change in other logs. Committing in this term makes sure that it never wins an election.
   if (config.waitsForOwnTerm && !raftRules.knowsCommitIndex(asRaft(state))) return next(state)
-  return andThen(beginChange(state, context), (leader) => reconfigure(leader, context))
+  return sequence(beginChange(state, context), (leader) => reconfigure(leader, context))
 }
 
 function beginChange(state: Member, context: Context): Step {

@@ -14,7 +14,6 @@ import type { NodeId, OpId } from '../../kernel/index.js'
 import { invoked } from '../raft/clients.js'
 import { electionTimeout, requestVote, vote } from '../raft/election.js'
 import {
-  andThen,
   asRaft,
   DURABLE,
   electedSince,
@@ -30,6 +29,7 @@ import { appended } from '../raft/leadership.js'
 import { misdeeds } from '../raft/observers.js'
 import { appendEntries } from '../raft/replication.js'
 import type { Context as RaftContext, Step as RaftStep, Server } from '../raft/state.js'
+import { sequence } from '../sequence.js'
 import { reconfigure } from './changes.js'
 import { configs, conflict, fields } from './configs.js'
 import {
@@ -52,7 +52,7 @@ const mayStand = (state: Member, context: Context): boolean =>
 
 /** What follows every event. */
 function settle(step: Step, context: Context): Step {
-  const settled = andThen(step, (state) => reconfigure(state, context))
+  const settled = sequence(step, (state) => reconfigure(state, context))
   return withElectionTimer(settled, mayStand(settled.state, context))
 }
 

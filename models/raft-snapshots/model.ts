@@ -11,36 +11,40 @@
  * Assumes: what `raft` assumes; saving a database and installing a snapshot are atomic. With `elected`, runs start after the
  * first election.
  */
-import type { OpId } from '../../kernel/index.js'
+
+import type { List } from 'immutable'
+import type { NodeId, OpId } from '../../kernel/index.js'
 import type { Request } from '../raft/configs.js'
 import { electionTimeout, requestVote, vote } from '../raft/election.js'
 import {
-  andThen,
   asRaft,
   DURABLE,
   electedSince,
   initialServer,
   inRaft,
+  ledgerSince,
   raftContext,
   restarted,
+  type Start,
   withElectionTimer,
 } from '../raft/embedding.js'
 import { isLate } from '../raft/late.js'
 import { appended } from '../raft/leadership.js'
 import { isUpToDate, type Log, Read, Write } from '../raft/log.js'
 import type { From, RequestVote } from '../raft/messages.js'
+import { Committed } from '../raft/observers.js'
 import { replicate } from '../raft/replication.js'
 import { idsOf, strangerAmong } from '../requests.js'
+import { sequence } from '../sequence.js'
 import { configs, fields } from './configs.js'
 import { apply, load, saveDatabase, schedule } from './database.js'
-import { committed } from './observers.js'
 import { append, hasAllOf, installSnapshot, onWholeLog } from './snapshots.js'
 import { type Context, fail, next, paddedLog, protocol, Replica, role, type Step } from './state.js'
 
 /** What follows every event. */
 const settle = (step: Step, context: Context): Step =>
   withElectionTimer(
-    andThen(step, (state) => schedule(state, context)),
+    sequence(step, (state) => schedule(state, context)),
     step.state.currentTerm < context.config.terms,
   )
 
@@ -96,6 +100,16 @@ const server = role({
   },
   recover: (state, context) => settle(inRaft(load(state, state.saved), restarted), context),
 })
+
+/** What no server knows once logs are compacted: every entry that was ever committed. */
+export const committed = {
+  init: (start: Start): List<Committed> => ledgerSince.init(start).committed,
+  observe: (known: List<Committed>, { node, after }: { node: NodeId; after: Replica }): List<Committed> => {
+    if (after.commitIndex <= known.size) return known
+    const entries = paddedLog(after).slice(known.size, after.commitIndex)
+    return known.concat(entries.map((entry) => Committed({ entry, term: after.currentTerm, by: node })))
+  },
+}
 
 export const raftSnapshots = protocol({
   name: 'raft-snapshots',

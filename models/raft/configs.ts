@@ -2,6 +2,7 @@
 import type { Fields } from '../../kernel/fields.js'
 import type { Faults, NodeId } from '../../kernel/index.js'
 import { idsOf, requestsFlaw, strangerAmong } from '../requests.js'
+import { withOneClientLess } from '../simpler.js'
 
 export type Request = { f: 'read'; at?: NodeId } | { f: 'write'; value: number; at?: NodeId }
 
@@ -199,12 +200,10 @@ export function conflict({ servers, logs, first, access, clients }: Config): str
  * counterexample. And with clerks, one client less, for each client has a clerk of its own.
  */
 export function simplerConfigs(config: Config): Config[] {
-  const { servers, logs, access, clients } = config
+  const { servers, logs, access } = config
   const fewer = Array.from({ length: servers - 2 }, (_, i) => i + 2)
   return [
     ...(logs.length === 0 ? fewer.map((count) => ({ ...config, servers: count })) : []),
-    ...(access === 'clerk' && clients.length > 1
-      ? clients.map((_, i) => ({ ...config, clients: clients.toSpliced(i, 1) }))
-      : []),
+    ...(access === 'clerk' ? withOneClientLess(config) : []),
   ]
 }

@@ -1,21 +1,11 @@
 /** Leader election. Source: Raft, sections 5.2 and 5.4.1; thesis, section 9.6, for the pre-vote. */
 import { Set } from 'immutable'
+import { sequence } from '../sequence.js'
 import { becomeLeader } from './leadership.js'
 import { isBound, isEarly, restartTimer } from './lease.js'
 import { lastIndex, lastTerm } from './log.js'
 import type { From, PreVote, PreVoted, RequestVote, Vote } from './messages.js'
-import {
-  type Context,
-  isMajority,
-  next,
-  observeTerm,
-  peers,
-  type Server,
-  type Step,
-  send,
-  sequence,
-  setTimer,
-} from './state.js'
+import { type Context, isMajority, next, observeTerm, peers, type Server, type Step, send, setTimer } from './state.js'
 
 /** Nothing was heard of a leader for too long. A follower becomes a candidate; a candidate begins a new election. */
 export function electionTimeout(state: Server, context: Context): Step {

@@ -27,12 +27,6 @@ export const asRaft = (state: Extended): Server => state as Server
 export const inRaft = <S extends Extended>(state: S, handle: (server: Server) => Step): Transition<S> =>
   handle(asRaft(state)) as unknown as Transition<S>
 
-/** One after the other, as one transition. */
-export function andThen<S>(first: Transition<S>, then: (state: S) => Transition<S>): Transition<S> {
-  const { state, effects } = then(first.state)
-  return new Transition(state, [...first.effects, ...effects])
-}
-
 /** Replaces what Raft's handlers did to its timers: there are no heartbeats, and only some may stand for election. */
 export function withElectionTimer<S extends Extended>(
   { state, effects }: Transition<S>,

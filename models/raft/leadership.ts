@@ -1,23 +1,14 @@
 /** What a leader does. Source: Raft, section 5.3 and figure 2 ("Rules for Servers: Leaders"); section 8 for the no-op. */
 import { Map, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import { advanceCommitIndex } from './commitment.js'
 import { renewLease } from './lease.js'
 import { type Entry, lastIndex, NoOp } from './log.js'
 import type { Appended, Failure, From, Success } from './messages.js'
 import { beginReads, confirmReads } from './reads.js'
 import { nextIndexAfter, replicate, replicateTo } from './replication.js'
-import {
-  type Context,
-  cancelTimer,
-  next,
-  observeTerm,
-  peers,
-  type Server,
-  type Step,
-  sequence,
-  setTimer,
-} from './state.js'
+import { type Context, cancelTimer, next, observeTerm, peers, type Server, type Step, setTimer } from './state.js'
 
 /** Assumes that every follower's log is as long as its own, until they answer; that nothing of it is replicated. */
 export function becomeLeader(state: Server, context: Context): Step {

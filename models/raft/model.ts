@@ -13,7 +13,7 @@
  * as often as the configuration allows; faults are those of the configuration.
  */
 import { List } from 'immutable'
-import type { NodeId } from '../../kernel/index.js'
+import { nodeAt } from '../requests.js'
 import { answered, ask, begin, Clerk, invoked, requested } from './clients.js'
 import { configs, conflict, fields, simplerConfigs } from './configs.js'
 import { electionTimeout, preVote, preVoted, requestVote, vote } from './election.js'
@@ -70,11 +70,11 @@ export const raft = protocol({
   workload: ({ access, clients }) =>
     access === 'direct'
       ? clients
-      : clients.map((requests, i) => requests.map((request) => ({ ...request, at: clerkOf(i, clients.length) }))),
+      : clients.map((requests, i) =>
+          requests.map((request) => ({ ...request, at: nodeAt('clerk', i, clients.length) })),
+        ),
   faults: ({ faults }) => faults,
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   observers: { elected, ledger, misdeeds },
   simpler: { configs: simplerConfigs, operations: 'independent' },
 })
-
-const clerkOf = (client: number, clients: number): NodeId => (clients === 1 ? 'clerk' : `clerk${client + 1}`)

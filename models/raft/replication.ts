@@ -1,20 +1,11 @@
 /** Log replication. Source: Raft, section 5.3, with the accelerated search for the point where two logs part. */
 import type { NodeId, OpId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import { applyUpTo } from './commitment.js'
 import { hearLeader, timestamp } from './lease.js'
 import { entriesFrom, firstOfTerm, type Log, lastIndex, lastOfTerm, termAt } from './log.js'
 import type { AppendEntries, Failure, From } from './messages.js'
-import {
-  becomeFollower,
-  type Context,
-  next,
-  observeTerm,
-  peers,
-  type Server,
-  type Step,
-  send,
-  sequence,
-} from './state.js'
+import { becomeFollower, type Context, next, observeTerm, peers, type Server, type Step, send } from './state.js'
 
 /** Sends a follower what it does not have, as far as the leader knows. */
 export function replicateTo(

@@ -102,9 +102,3 @@ export const fields: Fields<Config> = {
 }
 
 export const conflict = ({ clients }: Config): string | undefined => strangerAmong(clients, idsOf('member', 3))
-
-/** One client less. */
-export const simplerConfigs = (config: Config): Config[] =>
-  config.clients.length > 1
-    ? config.clients.map((_, i) => ({ ...config, clients: config.clients.toSpliced(i, 1) }))
-    : []

@@ -16,7 +16,8 @@
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
 import type { Transition } from '../../kernel/vocabulary.js'
-import { type Config, configs, conflict, fields, type Request, simplerConfigs } from './configs.js'
+import { withOneClientLess } from '../simpler.js'
+import { type Config, configs, conflict, fields, type Request } from './configs.js'
 import { acknowledged, primaries, rolledBack } from './observers.js'
 
 /** What a primary did; the entry that it begins its term with has no operation. */
@@ -211,6 +212,6 @@ export const replicaSet = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ elections, giveUp }) => ({ timeout: elections, giveUp }),
   network: { order: 'fifo' },
-  simpler: { configs: simplerConfigs },
+  simpler: { configs: withOneClientLess },
   observers: { acknowledged, primaries, rolledBack },
 })

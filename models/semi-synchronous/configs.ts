@@ -111,9 +111,3 @@ export const fields: Fields<Config> = {
 }
 
 export const conflict = ({ clients }: Config): string | undefined => strangerAmong(clients, idsOf('server', 2))
-
-/** One client less. */
-export const simplerConfigs = (config: Config): Config[] =>
-  config.clients.length > 1
-    ? config.clients.map((_, i) => ({ ...config, clients: config.clients.toSpliced(i, 1) }))
-    : []

@@ -16,7 +16,8 @@
 import { List, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
 import type { Transition } from '../../kernel/vocabulary.js'
-import { type Config, configs, conflict, fields, type Request, simplerConfigs } from './configs.js'
+import { withOneClientLess } from '../simpler.js'
+import { type Config, configs, conflict, fields, type Request } from './configs.js'
 import { acknowledged } from './observers.js'
 
 /** A transaction in the binary log. */
@@ -199,6 +200,6 @@ export const semiSynchronous = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ giveUp }) => ({ giveUp }),
   network: { order: 'fifo' },
-  simpler: { configs: simplerConfigs },
+  simpler: { configs: withOneClientLess },
   observers: { acknowledged },
 })

@@ -2,6 +2,7 @@
 import type { Fields } from '../../kernel/fields.js'
 import type { Faults, NodeId } from '../../kernel/index.js'
 import { idsOf, requestsFlaw, strangerAmong } from '../requests.js'
+import { withOneClientLess } from '../simpler.js'
 
 export type Request = { f: 'read'; at?: NodeId } | { f: 'write'; value: number; at?: NodeId }
 
@@ -171,7 +172,5 @@ export const simplerConfigs = (config: Config): Config[] => [
   ...(config.sentinels > 1 && !config.sentinelsDown && config.clients.length > 0
     ? [{ ...config, sentinels: 1, quorum: 1 }]
     : []),
-  ...(config.clients.length > 1
-    ? config.clients.map((_, i) => ({ ...config, clients: config.clients.toSpliced(i, 1) }))
-    : []),
+  ...withOneClientLess(config),
 ]

@@ -14,6 +14,8 @@
  * Assumes: links keep their order and lose nothing; a crash is a loss of power, and a second one may lose recent writes that
  * the first had spared; faults and the number of timeouts are those of the configuration.
  */
+
+import { nodeAt } from '../requests.js'
 import { library, storage } from './clients.js'
 import { configs, conflict, fields, type Request, simplerConfigs } from './configs.js'
 import { acknowledged, leaders, misdeeds, wroteAlone } from './observers.js'
@@ -45,8 +47,7 @@ export const sentinelFailover = protocol({
   conflict,
   workload: ({ clients }) => {
     const asking = clients.filter(asksSentinels)
-    const nameOf = (requests: readonly Request[]) =>
-      asking.length === 1 ? 'library' : `library${asking.indexOf(requests) + 1}`
+    const nameOf = (requests: readonly Request[]) => nodeAt('library', asking.indexOf(requests), asking.length)
     return clients.map((requests) =>
       asksSentinels(requests) ? requests.map((request) => ({ ...request, at: nameOf(requests) })) : requests,
     )

@@ -1,18 +1,11 @@
 /** What no node can know: who led which failover, what was acknowledged, what was chosen from what. */
 import { Map, Record, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
+import { type ObservedStep, succeeded } from '../observed.js'
 import type { Config } from './configs.js'
 import type { Message, Redis, Sentinel } from './state.js'
 
-type Seen = {
-  readonly node: NodeId
-  readonly role: string
-  readonly event: { readonly type: string }
-  readonly before: unknown
-  readonly after: unknown
-  readonly sent: readonly { readonly message: Message }[]
-  readonly completed: readonly { readonly operation: OpId; readonly type: 'ok' | 'fail' }[]
-}
+type Seen = ObservedStep<Message>
 
 /** Sentinels that were elected, by epoch. */
 export const leaders = {
@@ -34,7 +27,7 @@ export const acknowledged = {
   observe: (known: Acknowledgements, { node, role, after, sent, completed }: Seen): Acknowledgements => {
     if (role !== 'redis') return known
     const answers = [
-      ...completed.filter(({ type }) => type === 'ok').map(({ operation }) => operation),
+      ...succeeded(completed),
       ...sent.flatMap(({ message }) => (message.type === 'reply' ? [message.op] : [])),
     ]
     if (answers.length === 0) return known

@@ -4,7 +4,8 @@
  */
 import { Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { Configuration, type Context, next, role, Sentinel, type Step, send, sequence, setTimer } from './state.js'
+import { sequence } from '../sequence.js'
+import { Configuration, type Context, next, role, Sentinel, type Step, send, setTimer } from './state.js'
 
 const others = ({ self, nodes }: Context) => nodes.sentinel.filter((id) => id !== self)
 const replicasOf = ({ configuration }: Sentinel, { nodes }: Context) =>

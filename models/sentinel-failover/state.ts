@@ -115,10 +115,4 @@ export const Sentinel = Record({
 export type Sentinel = ReturnType<typeof Sentinel>
 export type Step<S> = Transition<S>
 
-export const sequence = <S>(first: Step<S>, ...more: readonly ((state: S) => Step<S>)[]): Step<S> =>
-  more.reduce((step, then) => {
-    const { state, effects } = then(step.state)
-    return next(state, ...step.effects, ...effects)
-  }, first)
-
 export type From<T extends Message['type']> = Extract<Message, { type: T }> & { readonly from: NodeId }

@@ -1,15 +1,7 @@
 /** Configurations of the database with snapshots, and what a configuration consists of. */
 import type { Fields } from '../../kernel/fields.js'
-import type { Faults, NodeId } from '../../kernel/index.js'
-import { transactionsFlaw } from '../requests.js'
-
-/** One step of a transaction, as list-append histories write it. A read is asked with `null`. */
-export type Access = readonly ['r', string, null] | readonly ['append', string, number]
-export interface Request {
-  f: 'txn'
-  value: readonly Access[]
-  at?: NodeId
-}
+import type { Faults } from '../../kernel/index.js'
+import { appendTo, readList, type TransactionClients, transactionsFlaw } from '../list-append.js'
 
 export interface Config {
   /** `snapshot`: as Berenson et al. define it. `serializable`: with the conflict flags of Cahill et al. on top. */
@@ -17,20 +9,17 @@ export interface Config {
   /** One for each client. */
   sessions: number
   /** The transactions of each client, in order. No value is appended twice. */
-  clients: readonly (readonly (readonly Access[])[])[]
+  clients: TransactionClients
   faults: Faults
   /** How many transactions clients may give up on. */
   giveUp: number
 }
 
-const read = (key: string): Access => ['r', key, null]
-const append = (key: string, value: number): Access => ['append', key, value]
-
 /** Each of two reads what the other writes: two doctors on call who both leave, since each sees the other on duty. */
 const writeSkew: Config = {
   isolation: 'snapshot',
   sessions: 2,
-  clients: [[[read('x'), append('y', 1)]], [[read('y'), append('x', 2)]]],
+  clients: [[[readList('x'), appendTo('y', 1)]], [[readList('y'), appendTo('x', 2)]]],
   faults: {},
   giveUp: 0,
 }
@@ -39,7 +28,7 @@ const writeSkew: Config = {
 const readOnly: Config = {
   ...writeSkew,
   sessions: 3,
-  clients: [[[append('y', 1)]], [[read('y'), append('x', 2)]], [[read('y'), read('x')]]],
+  clients: [[[appendTo('y', 1)]], [[readList('y'), appendTo('x', 2)]], [[readList('y'), readList('x')]]],
 }
 
 const busy: Config = {
@@ -47,16 +36,16 @@ const busy: Config = {
   sessions: 3,
   clients: [
     [
-      [read('x'), append('y', 1)],
-      [read('x'), read('y')],
+      [readList('x'), appendTo('y', 1)],
+      [readList('x'), readList('y')],
     ],
     [
-      [read('y'), append('x', 2)],
-      [append('x', 3), append('y', 4)],
+      [readList('y'), appendTo('x', 2)],
+      [appendTo('x', 3), appendTo('y', 4)],
     ],
     [
-      [read('y'), read('x')],
-      [read('x'), append('x', 5), read('x')],
+      [readList('y'), readList('x')],
+      [readList('x'), appendTo('x', 5), readList('x')],
     ],
   ],
 }
@@ -65,12 +54,12 @@ export const configs = {
   'write-skew': writeSkew,
   'read-only-anomaly': readOnly,
   /** A transfer, and a sum of both accounts. */
-  transfer: { ...writeSkew, clients: [[[append('x', 1), append('y', 2)]], [[read('x'), read('y')]]] },
-  counter: { ...writeSkew, sessions: 3, clients: [1, 2, 3].map((i) => [[read('x'), append('x', i)]]) },
+  transfer: { ...writeSkew, clients: [[[appendTo('x', 1), appendTo('y', 2)]], [[readList('x'), readList('y')]]] },
+  counter: { ...writeSkew, sessions: 3, clients: [1, 2, 3].map((i) => [[readList('x'), appendTo('x', i)]]) },
   busy,
   lossy: {
     ...writeSkew,
-    clients: [[[read('x'), append('x', 1)], [read('x')]], [[read('x'), append('x', 2), read('x')]]],
+    clients: [[[readList('x'), appendTo('x', 1)], [readList('x')]], [[readList('x'), appendTo('x', 2), readList('x')]]],
     faults: { loss: 1, duplication: 1, crash: 1, restart: 1 },
     giveUp: 1,
   },
@@ -95,8 +84,8 @@ export const fields: Fields<Config> = {
   clients: {
     about: 'the transactions of each client, as lists of reads and appends',
     tried: [
-      [[[append('x', 1)], [read('x')]], [[read('x'), read('y')]], [[append('y', 2), append('x', 3)]]],
-      [[[read('x'), append('x', 1)]], [[read('x'), append('y', 2)]]],
+      [[[appendTo('x', 1)], [readList('x')]], [[readList('x'), readList('y')]], [[appendTo('y', 2), appendTo('x', 3)]]],
+      [[[readList('x'), appendTo('x', 1)]], [[readList('x'), appendTo('y', 2)]]],
     ],
     flaw: transactionsFlaw,
   },
@@ -105,10 +94,4 @@ export const fields: Fields<Config> = {
     budgets: { loss: 1, duplication: 1, crash: 1, restart: 1, partition: 1, heal: 1, pause: 1, resume: 1 },
   },
   giveUp: { about: 'how many transactions clients may give up on', least: 0, tried: 2 },
-}
-
-/** The last client left out: whatever is expected to hold, holds of fewer transactions. */
-export function withOneLess(config: Config): Config[] {
-  const { sessions } = config
-  return sessions > 1 ? [{ ...config, sessions: sessions - 1 }] : []
 }

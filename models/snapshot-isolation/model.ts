@@ -16,7 +16,9 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
-import { type Access, type Config, configs, fields, type Request, withOneLess } from './configs.js'
+import { type Access, type TransactionRequest, transactionsAt } from '../list-append.js'
+import { withOneLess } from '../simpler.js'
+import { type Config, configs, fields } from './configs.js'
 import { bothWrite, isConcurrent, isPivot, Transaction, type Writes, withConflicts } from './transactions.js'
 
 type Message =
@@ -44,7 +46,7 @@ export interface SnapshotIsolation {
   role: 'session' | 'database'
   message: Message
   /** Answered with the same steps, reads filled in. */
-  operation: Request
+  operation: TransactionRequest
   config: Config
   rules: Rules
 }
@@ -207,12 +209,8 @@ export const snapshotIsolation = protocol({
   cluster: ({ sessions }) => ({ session: sessions, database: 1 }),
   configs,
   fields,
-  workload: ({ sessions, clients }) =>
-    clients.slice(0, sessions).map((transactions, i) => {
-      const at = sessions === 1 ? 'session' : `session${i + 1}`
-      return transactions.map((value) => ({ f: 'txn', value, at }))
-    }),
+  workload: ({ sessions, clients }) => transactionsAt('session', sessions, clients),
   faults: ({ faults }) => faults,
   bounds: ({ giveUp }) => ({ giveUp }),
-  simpler: { configs: withOneLess },
+  simpler: { configs: withOneLess({ sessions: 1 }) },
 })

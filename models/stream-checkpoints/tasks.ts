@@ -4,6 +4,7 @@
  */
 import { List, Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import { cityOf, type Order } from './configs.js'
 import {
   type Context,
@@ -71,13 +72,6 @@ function count(state: Operator, order: Order, { nodes, config }: Context): Step 
 /** A buffered write is a timer: it goes out some time later, unless a crash comes first. */
 export const flush = (state: Operator, { order }: { order: Order }, { nodes }: Context): Step =>
   next(state, send(nodes.table[0]!, { type: 'increment', city: cityOf(order), order, transaction: null }))
-
-/** One after the other, as one transition. */
-const sequence = (first: Step, ...more: readonly ((state: Operator) => Step)[]): Step =>
-  more.reduce((step, then) => {
-    const { state, effects } = then(step.state)
-    return next(state, ...step.effects, ...effects)
-  }, first)
 
 /** All barriers have come: what was counted until now is the snapshot, and what was held back comes behind it. */
 function align(state: Operator, context: Context): Step {

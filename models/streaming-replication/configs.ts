@@ -197,9 +197,3 @@ export const readConfigs = {
     synchronousStandbys: first(2, 'server2', 'server3'),
   },
 } satisfies Record<string, Config>
-
-/** One client less. A server less would be another cluster: configurations name the servers that count. */
-export const simplerConfigs = (config: Config): Config[] =>
-  config.clients.length > 1
-    ? config.clients.map((_, i) => ({ ...config, clients: config.clients.toSpliced(i, 1) }))
-    : []

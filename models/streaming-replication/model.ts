@@ -14,7 +14,10 @@
  * shutdown is like a crash, without the last exchange of WAL.
  */
 import { List, Map } from 'immutable'
-import { configs, type Request, simplerConfigs } from './configs.js'
+import { nodeAt } from '../requests.js'
+import { sequence } from '../sequence.js'
+import { withOneClientLess } from '../simpler.js'
+import { configs, type Request } from './configs.js'
 import { conflict, fields } from './fields.js'
 import { manager } from './manager.js'
 import { acknowledged, discarded } from './observers.js'
@@ -33,19 +36,7 @@ import {
   rewound,
   wal,
 } from './standby.js'
-import {
-  type Context,
-  cancelTimer,
-  next,
-  Place,
-  protocol,
-  role,
-  Server,
-  type Step,
-  send,
-  sequence,
-  sync,
-} from './state.js'
+import { type Context, cancelTimer, next, Place, protocol, role, Server, type Step, send, sync } from './state.js'
 
 /** All servers hold the same, empty, database, and all standbys are connected. */
 function start({ self, nodes }: Context): Server {
@@ -120,8 +111,7 @@ export const streamingReplication = protocol({
   conflict,
   workload: ({ clients }) => {
     const sessions = clients.filter(isInSession)
-    const nameOf = (requests: readonly Request[]) =>
-      sessions.length === 1 ? 'session' : `session${sessions.indexOf(requests) + 1}`
+    const nameOf = (requests: readonly Request[]) => nodeAt('session', sessions.indexOf(requests), sessions.length)
     return clients.map((requests) =>
       isInSession(requests) ? requests.map((request) => ({ ...request, at: nameOf(requests) })) : requests,
     )
@@ -129,6 +119,7 @@ export const streamingReplication = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ giveUp }) => ({ giveUp }),
   network: { order: 'fifo' },
-  simpler: { configs: simplerConfigs, operations: 'independent' },
+  // A server less would be another cluster: configurations name the servers that count.
+  simpler: { configs: withOneClientLess, operations: 'independent' },
   observers: { acknowledged, discarded },
 })

@@ -1,17 +1,10 @@
 /** What no server can know: which writes clients were told are committed. */
 import { Map, Record, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
+import { type ObservedStep, succeeded } from '../observed.js'
 import type { Message, Server, Wal } from './state.js'
 
-type Seen = {
-  readonly node: NodeId
-  readonly role: string
-  readonly event: { readonly type: string }
-  readonly before: unknown
-  readonly after: unknown
-  readonly sent: readonly { readonly message: Message }[]
-  readonly completed: readonly { readonly operation: OpId; readonly type: 'ok' | 'fail' }[]
-}
+type Seen = ObservedStep<Message>
 
 type Acknowledgement = ReturnType<typeof Acknowledged>
 const Acknowledged = Record({ by: '' as NodeId, key: '', value: 0 })
@@ -22,7 +15,7 @@ export const acknowledged = {
   observe: (known: Map<OpId, Acknowledgement>, { node, role, after, sent, completed }: Seen) => {
     if (role !== 'server') return known
     const answers = [
-      ...completed.filter(({ type }) => type === 'ok').map(({ operation }) => operation),
+      ...succeeded(completed),
       ...sent.flatMap(({ message }) => (message.type === 'answer' ? [message.op] : [])),
     ]
     if (answers.length === 0) return known

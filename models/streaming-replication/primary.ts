@@ -4,6 +4,7 @@
  */
 import type { Map } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import type { SynchronousStandbys } from './configs.js'
 import {
   Commit,
@@ -18,7 +19,6 @@ import {
   type Server,
   type Step,
   send,
-  sequence,
   setTimer,
   syncWal,
   type Wal,

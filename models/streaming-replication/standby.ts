@@ -3,6 +3,7 @@
  * Source: PostgreSQL manual, "Log-Shipping Standby Servers", "Hot Standby" and `pg_rewind`.
  */
 import type { NodeId, OpId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import type { Config } from './configs.js'
 import {
   type Context,
@@ -18,7 +19,6 @@ import {
   type Step,
   seen,
   send,
-  sequence,
   setTimer,
   sync,
   syncWal,

@@ -107,14 +107,6 @@ export const Server = Record({
 export type Server = ReturnType<typeof Server>
 export type Step = Transition<Server>
 
-/** One after the other, as one transition: the effects of all, and the state after the last. */
-export function sequence(first: Step, ...more: readonly ((state: Server) => Step)[]): Step {
-  return more.reduce((step, then) => {
-    const { state, effects } = then(step.state)
-    return next(state, ...step.effects, ...effects)
-  }, first)
-}
-
 /** The value of a key that queries see. */
 export const seen = ({ wal, buffers, visible }: Server, key: string): number | null =>
   wal

@@ -12,7 +12,7 @@
 import { Record, Set } from 'immutable'
 import type { Fields } from '../../kernel/fields.js'
 import { type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { nodesOf } from '../clients.js'
+import { idsOf } from '../requests.js'
 
 export type Decision = 'commit' | 'abort'
 type Message =
@@ -82,7 +82,6 @@ const Participant = Record({
   vote: null as 'yes' | 'no' | null,
   decision: null as Decision | null,
 })
-export type ParticipantState = ReturnType<typeof Participant>
 
 const participant = role({
   init: () => Participant(),
@@ -131,7 +130,7 @@ export const twoPhaseCommit = protocol({
   },
   fields,
   conflict: ({ participants, unwilling }) => {
-    const nodes = nodesOf('participant', participants)
+    const nodes = idsOf('participant', participants)
     const stray = unwilling.find((id) => !nodes.includes(id))
     return stray === undefined
       ? undefined

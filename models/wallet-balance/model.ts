@@ -9,7 +9,7 @@
  */
 import { Record } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
-import { nodesOf } from '../clients.js'
+import { idsOf } from '../requests.js'
 import { withOneLess } from '../simpler.js'
 import { AMOUNT, type Config, configs, fields, OPENING_BALANCE } from './configs.js'
 
@@ -113,6 +113,6 @@ export const walletBalance = protocol({
   cluster: ({ topUps }) => ({ app: topUps, leader: 1, follower: 1 }),
   configs,
   fields,
-  workload: ({ topUps }) => nodesOf('app', topUps).map((at) => [{ f: 'add', value: AMOUNT, at }]),
+  workload: ({ topUps }) => idsOf('app', topUps).map((at) => [{ f: 'add', value: AMOUNT, at }]),
   simpler: { configs: withOneLess({ topUps: 1 }) },
 })

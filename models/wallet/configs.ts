@@ -53,8 +53,3 @@ export const fields: Fields<Config> = {
     flaw: flawIn({ add: { value: 'number' }, read: {} }),
   },
 }
-
-/** One try less. */
-export function withOneLess(config: Config): Config[] {
-  return config.retries > 0 ? [{ ...config, retries: config.retries - 1 }] : []
-}

@@ -12,8 +12,9 @@
  */
 import { Map, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { nodesOf } from '../clients.js'
-import { type Config, configs, fields, type Request, withOneLess } from './configs.js'
+import { idsOf } from '../requests.js'
+import { withOneLess } from '../simpler.js'
+import { type Config, configs, fields, type Request } from './configs.js'
 
 type Message =
   | { type: 'top-up'; op: OpId; attempt: number; key: string; amount: number }
@@ -121,10 +122,10 @@ export const wallet = protocol({
   configs,
   fields,
   workload: ({ apps }) => {
-    const nodes = nodesOf('app', apps.length)
+    const nodes = idsOf('app', apps.length)
     return apps.map((requests, i) => requests.map((request) => ({ ...request, at: nodes[i]! })))
   },
-  simpler: { configs: withOneLess },
+  simpler: { configs: withOneLess({ retries: 0 }) },
   observers: {
     /** What the user's bank was charged, by the key of the charge: it too knows a key that it has seen. */
     ledger: {

@@ -1,0 +1,17 @@
+/** For observers that stand in a file of their own, where the types of the roles are not inferred. */
+import type { NodeId, OpId } from '../kernel/index.js'
+
+/** One event at one node. */
+export interface ObservedStep<Message = unknown> {
+  readonly node: NodeId
+  readonly role: string
+  readonly event: { readonly type: string }
+  readonly before: unknown
+  readonly after: unknown
+  readonly sent: readonly { readonly message: Message }[]
+  readonly completed: readonly { readonly operation: OpId; readonly type: 'ok' | 'fail' }[]
+}
+
+/** The operations that a step completed with `ok`. */
+export const succeeded = (completed: ObservedStep['completed']): OpId[] =>
+  completed.filter(({ type }) => type === 'ok').map(({ operation }) => operation)
