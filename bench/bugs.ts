@@ -1,8 +1,9 @@
 /** Every planted bug: how soon random runs find it, and how short its counterexample gets, with the default scheduler. */
 import { counterexample, DEPTH_DEFAULT, PROOF_STATES, Sampler } from '../explore/index.js'
 import { canonicalText, type Json } from '../kernel/index.js'
-import { catalogue, type PlantedBug, type Suite } from '../properties/index.js'
-import { cpuSeconds } from './cpu.js'
+import type { PlantedBug, Suite } from '../properties/index.js'
+import { plantedBugsNamed } from './detection.js'
+import { cpuSeconds } from './measure.js'
 import { markdown, writeSection } from './results.js'
 import { percentile } from './shrinking.js'
 
@@ -44,14 +45,11 @@ export function bugs(only: string | undefined): void {
   ]
   const rows: string[][] = []
   process.stdout.write(`${header.join(' | ')}\n`)
-  for (const suite of catalogue)
-    for (const bug of suite.variants) {
-      const name = `${suite.protocol.name}/${bug.protocol.variant}`
-      if (only !== undefined && !name.includes(only)) continue
-      const cells = cellsOf(rowOf(name, suite, bug))
-      process.stdout.write(`${cells.join(' | ')}\n`)
-      rows.push(cells)
-    }
+  for (const { name, suite, bug } of plantedBugsNamed(only)) {
+    const cells = cellsOf(rowOf(name, suite, bug))
+    process.stdout.write(`${cells.join(' | ')}\n`)
+    rows.push(cells)
+  }
   if (only === undefined) writeSection({ ...SECTION, body: `${EXPLANATION}\n\n${markdown(header, rows)}` })
 }
 

@@ -2,6 +2,7 @@
  * Histories of concurrent transactions of our own making, on registers, in our own format: as clients of a database see them,
  * each with its beginning and its end.
  */
+import { seededRandom } from './generating.js'
 
 export interface ConcurrentAsked {
   readonly transactions: number
@@ -29,7 +30,7 @@ interface Running {
 /** One event a line; the same whenever it is made. */
 export function concurrentTransactions(asked: ConcurrentAsked): string {
   const { transactions, keys, isolation, staleOneIn } = asked
-  const below = generator(transactions + keys)
+  const below = seededRandom(transactions + keys)
   const versions = Array.from({ length: keys }, (): { value: number | null; at: number }[] => [{ value: null, at: 0 }])
   const clients: (Running | undefined)[] = Array.from({ length: CLIENTS }, () => undefined)
   const lines: string[] = []
@@ -78,15 +79,4 @@ export function concurrentTransactions(asked: ConcurrentAsked): string {
 function line(process: number, type: 'invoke' | 'ok' | 'fail', steps: readonly Step[]): string {
   const value = type === 'ok' ? steps : steps.map(([kind, key, found]) => [kind, key, kind === 'r' ? null : found])
   return `${JSON.stringify({ process, type, f: 'txn', value })}\n`
-}
-
-/** Marsaglia's xorshift with 32 bits: integers from 0 to below `limit`. */
-function generator(seed: number): (limit: number) => number {
-  let state = seed ^ 0x9e3779b9 || 1
-  return (limit) => {
-    state ^= state << 13
-    state ^= state >>> 17
-    state ^= state << 5
-    return (state >>> 0) % limit
-  }
 }

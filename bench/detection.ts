@@ -2,7 +2,7 @@
 
 import { DEPTH_DEFAULT, Sampler, type Scheduler, schedulers } from '../explore/index.js'
 import { catalogue, type PlantedBug, type Suite } from '../properties/index.js'
-import { cpuSeconds } from './cpu.js'
+import { cpuSeconds } from './measure.js'
 
 export interface Detection {
   readonly scheduler: string
@@ -29,12 +29,8 @@ export function* benchDetection(
   runsMax: number,
   only: string | undefined,
 ): IterableIterator<DetectionRow> {
-  for (const suite of catalogue)
-    for (const bug of suite.variants) {
-      const name = `${suite.protocol.name}/${bug.protocol.variant}`
-      if (only !== undefined && !name.includes(only)) continue
-      yield { bug: name, detections: schedulers.map((scheduler) => detect(suite, bug, scheduler, seeds, runsMax)) }
-    }
+  for (const { name, suite, bug } of plantedBugsNamed(only))
+    yield { bug: name, detections: schedulers.map((scheduler) => detect(suite, bug, scheduler, seeds, runsMax)) }
 }
 
 function detect(suite: Suite, bug: PlantedBug, scheduler: Scheduler, seeds: number, runsMax: number): Detection {
@@ -57,4 +53,13 @@ function detect(suite: Suite, bug: PlantedBug, scheduler: Scheduler, seeds: numb
     runs: median(({ runs }) => runs),
     seconds: median(({ seconds }) => seconds),
   }
+}
+
+/** The planted bugs of the catalogue whose name, `protocol/variant`, includes `only`. */
+export function plantedBugsNamed(only = ''): { name: string; suite: Suite; bug: PlantedBug }[] {
+  return catalogue
+    .flatMap((suite) =>
+      suite.variants.map((bug) => ({ name: `${suite.protocol.name}/${bug.protocol.variant}`, suite, bug })),
+    )
+    .filter(({ name }) => name.includes(only))
 }

@@ -3,7 +3,7 @@
  * linearizable, for each operation takes effect at one moment between its beginning and its end, and all are the same
  * whenever they are made.
  */
-import { closeSync, openSync, writeSync } from 'node:fs'
+import { type RandomBelow, seededRandom, writeBuffered } from './generating.js'
 
 export const generatedObjects = ['register', 'queue', 'stack', 'set'] as const
 export type GeneratedObject = (typeof generatedObjects)[number]
@@ -15,7 +15,6 @@ export type GeneratedFormat = 'jsonl' | 'fastlin'
 export const inFastlin: readonly GeneratedObject[] = ['queue', 'stack']
 
 const CLIENTS = 8
-const BUFFER_CHARACTERS = 2 ** 20
 
 interface Doing {
   readonly f: string
@@ -32,20 +31,10 @@ export function writeGenerated(
   operations: number,
   format: GeneratedFormat,
 ): void {
-  const descriptor = openSync(file, 'w')
-  let text = format === 'fastlin' ? `# ${object}\n` : ''
-  const write = (line: string) => {
-    text += line
-    if (text.length < BUFFER_CHARACTERS) return
-    writeSync(descriptor, text)
-    text = ''
-  }
-  try {
+  writeBuffered(file, (write) => {
+    if (format === 'fastlin') write(`# ${object}\n`)
     generate(object, operations, format === 'fastlin' ? lines(write) : events(write))
-    writeSync(descriptor, text)
-  } finally {
-    closeSync(descriptor)
-  }
+  })
 }
 
 interface Writer {
@@ -73,7 +62,7 @@ function lines(write: (line: string) => void): Writer {
 
 /** Each turn, some client begins an operation, lets it take effect, or ends it. */
 function generate(object: GeneratedObject, operations: number, { begin, end }: Writer): void {
-  const random = randomFrom(operations)
+  const random = seededRandom(operations)
   const { next, apply } = objects[object](random)
   const clients: (Doing | undefined)[] = Array.from({ length: CLIENTS }, () => undefined)
   let begun = 0
@@ -101,9 +90,7 @@ interface Simulated {
   apply(doing: Doing): number | boolean | null
 }
 
-type Random = (below: number) => number
-
-const objects: Record<GeneratedObject, (random: Random) => Simulated> = {
+const objects: Record<GeneratedObject, (random: RandomBelow) => Simulated> = {
   register: (random) => {
     let [held, values] = [0, 0]
     return {
@@ -154,7 +141,7 @@ const objects: Record<GeneratedObject, (random: Random) => Simulated> = {
 }
 
 function collection(
-  random: Random,
+  random: RandomBelow,
   insert: string,
   remove: string,
   { put, take }: { put(value: number): unknown; take(): number | null },
@@ -167,16 +154,5 @@ function collection(
       put(input)
       return input
     },
-  }
-}
-
-/** Marsaglia's xorshift with 32 bits: integers from 0 to below `below`. */
-function randomFrom(seed: number): Random {
-  let state = seed ^ 0x9e3779b9 || 1
-  return (below) => {
-    state ^= state << 13
-    state ^= state >>> 17
-    state ^= state << 5
-    return (state >>> 0) % below
   }
 }

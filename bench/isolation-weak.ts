@@ -12,7 +12,8 @@ import { type IsolationLevel, ruleOf } from '../checkers/isolation/levels/levels
 import { observe } from '../checkers/isolation/observations/observe.js'
 import { decideWeak, decideWeakLevels } from '../checkers/isolation/weak-levels/index.js'
 import { readTransactions } from '../history/index.js'
-import { measureProcess, once, type ProcessTimes, type Times } from './measure.js'
+import { seededRandom } from './generating.js'
+import { measureProcess, once, type ProcessTimes, type Times, withTimes } from './measure.js'
 
 export interface WeakShape {
   readonly operations: number
@@ -69,15 +70,15 @@ export function* benchWeak(shapes: readonly WeakShape[] = weakShapes): Generator
 }
 
 function benchFile(file: string, shape: WeakShape): WeakRow {
-  const [recorded, read] = timed(() => readTransactions(readFileSync(file), { file }))
-  const [observations, observed] = timed(() => observe(recorded))
+  const [recorded, read] = withTimes(() => readTransactions(readFileSync(file), { file }))
+  const [observations, observed] = withTimes(() => observe(recorded))
   const rules = levels.map((level) => ruleOf(level, 'biswas-enea'))
   return {
     shape,
     read,
     observed,
     levels: rules.map((rule) => {
-      const [{ verdict }, judged] = timed(() => decideWeak(observations, rule, {}))
+      const [{ verdict }, judged] = withTimes(() => decideWeak(observations, rule, {}))
       return { level: rule.level, verdict, judged }
     }),
     withoutSessions: once(() => decideWeak(observations, ruleOf('causal', 'adya'), {})),
@@ -86,18 +87,10 @@ function benchFile(file: string, shape: WeakShape): WeakRow {
   }
 }
 
-function timed<T>(run: () => T): [T, Times] {
-  let result: T | undefined
-  const times = once(() => {
-    result = run()
-  })
-  return [result as T, times]
-}
-
 /** Writes a history of a causal store, which is serializable if nobody lags. */
 export function writeWeak(file: string, shape: WeakShape): void {
   const { operations, perTransaction, keys, zipfian, lag = 0, staleOf, sessions = 50 } = shape
-  const random = randomFrom(operations + keys + perTransaction)
+  const random = seededRandom(operations + keys + perTransaction)
   const pick = zipfian ? zipf(keys, random) : () => random(keys)
   const texts = Array.from({ length: sessions }, (): string[] => [])
   // Of each key its versions: when they were committed, by whom, and what they are.
@@ -144,16 +137,5 @@ function zipf(n: number, random: (below: number) => number): () => number {
       else low = middle + 1
     }
     return low
-  }
-}
-
-/** Marsaglia's xorshift with 32 bits: integers from 0 to below `below`. */
-function randomFrom(seed: number): (below: number) => number {
-  let state = seed ^ 0x9e3779b9 || 1
-  return (below) => {
-    state ^= state << 13
-    state ^= state >>> 17
-    state ^= state << 5
-    return (state >>> 0) % below
   }
 }

@@ -11,7 +11,7 @@ import { observe } from '../checkers/isolation/observations/observe.js'
 import { historyInput } from '../cli/jobs/history/input.js'
 import { readTransactions } from '../history/index.js'
 import { dataFolder } from './histories.js'
-import { measureProcess, once, type ProcessTimes, type Times } from './measure.js'
+import { measureProcess, type ProcessTimes, type Times, withTimes } from './measure.js'
 import { table, thousands } from './text.js'
 import { type TransactionsAsked, writeTransactions } from './transactions.js'
 
@@ -64,9 +64,9 @@ export function nameAnomalies(file: string): void {
 }
 
 function benchFile(name: string, file: string): AnomalyBenchRow {
-  const [read, recorded] = timed(() => readTransactions(historyInput(file), { file }))
-  const [observing, seen] = timed(() => observe(recorded))
-  const [find, anomalies] = timed(() => anomaliesOf(seen))
+  const [recorded, read] = withTimes(() => readTransactions(historyInput(file), { file }))
+  const [seen, observing] = withTimes(() => observe(recorded))
+  const [anomalies, find] = withTimes(() => anomaliesOf(seen))
   return {
     name,
     transactions: recorded.transactions.length,
@@ -78,14 +78,6 @@ function benchFile(name: string, file: string): AnomalyBenchRow {
     anomalies: anomalies.map(({ name, count }) => `${name} ${thousands(count)}`),
     whole: measureProcess(main, ['isolation', file]),
   }
-}
-
-function timed<T>(run: () => T): [Times, T] {
-  let result: T | undefined
-  const times = once(() => {
-    result = run()
-  })
-  return [times, result as T]
 }
 
 /** `isolation`: prints it; `isolation <file>`: the names alone, of one file. */

@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks'
 import { DEPTH_DEFAULT, Sampler } from '../explore/index.js'
 import { isLiveness, propertiesFor } from '../properties/index.js'
 import { raftSuite } from '../properties/raft.js'
-import { cpuSeconds } from './cpu.js'
+import { cpuSeconds } from './measure.js'
 
 export interface LongRow {
   /** Since the beginning. */

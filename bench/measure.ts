@@ -28,12 +28,20 @@ export function lowest(a: Times, b: Times): Times {
   return { cpu: Math.min(a.cpu, b.cpu), wall: Math.min(a.wall, b.wall) }
 }
 
-export function once(run: () => void): Times {
-  const [cpu, wall] = [process.cpuUsage(), performance.now()]
-  run()
-  const { user, system } = process.cpuUsage(cpu)
-  return { cpu: (user + system) / 1e6, wall: (performance.now() - wall) / 1000 }
+/** Processor time of this process, its collector's threads included, in seconds: what other work on the machine disturbs least. */
+export function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1e6
 }
+
+/** What one call returns, and how long it took. */
+export function withTimes<T>(run: () => T): [T, Times] {
+  const [cpu, wall] = [cpuSeconds(), performance.now()]
+  const result = run()
+  return [result, { cpu: cpuSeconds() - cpu, wall: (performance.now() - wall) / 1000 }]
+}
+
+export const once = (run: () => void): Times => withTimes(run)[1]
 
 export function median(numbers: readonly number[]): number {
   return [...numbers].sort((a, b) => a - b)[numbers.length >> 1]!

@@ -1,7 +1,8 @@
 /** Files with histories of many objects, of our own making: many that are easy, and a few that are hard. */
-import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs'
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type RandomBelow, writeBuffered, xorshift } from './generating.js'
 import { benchCommand } from './histories.js'
 import type { ProcessTimes } from './measure.js'
 
@@ -32,16 +33,9 @@ export function benchObjects(): readonly ObjectsBenchRow[] {
 }
 
 function write(file: string, lines: Iterable<string>): void {
-  const descriptor = openSync(file, 'w')
-  let text = ''
-  for (const line of lines) {
-    text += `${line}\n`
-    if (text.length < 2 ** 20) continue
-    writeSync(descriptor, text)
-    text = ''
-  }
-  writeSync(descriptor, text)
-  closeSync(descriptor)
+  writeBuffered(file, (put) => {
+    for (const line of lines) put(`${line}\n`)
+  })
 }
 
 const event = (process: number, type: string, f: string, key: number, value: unknown) =>
@@ -85,13 +79,4 @@ function* repeated(keys: number, operations: number): Generator<string> {
   }
 }
 
-/** Marsaglia's xorshift with 32 bits: integers from 0 to below `below`. */
-function randomFrom(seed: number): (below: number) => number {
-  let state = (seed * 0x9e3779b9) | 0 || 1
-  return (below) => {
-    state ^= state << 13
-    state ^= state >>> 17
-    state ^= state << 5
-    return (state >>> 0) % below
-  }
-}
+const randomFrom = (seed: number): RandomBelow => xorshift(seed * 0x9e3779b9)

@@ -4,8 +4,9 @@
  */
 import { counterexample, DEPTH_DEFAULT, PROOF_STATES, Sampler } from '../explore/index.js'
 import { canonicalText, type Json } from '../kernel/index.js'
-import { catalogue, type PlantedBug, type Suite } from '../properties/index.js'
-import { cpuSeconds } from './cpu.js'
+import type { PlantedBug, Suite } from '../properties/index.js'
+import { plantedBugsNamed } from './detection.js'
+import { cpuSeconds } from './measure.js'
 
 export interface ShrinkingRow {
   readonly bug: string
@@ -31,11 +32,7 @@ export function* benchShrinking(
   runsMax: number,
   only: string | undefined,
 ): IterableIterator<ShrinkingRow> {
-  for (const suite of catalogue)
-    for (const bug of suite.variants) {
-      const name = `${suite.protocol.name}/${bug.protocol.variant}`
-      if (only === undefined || name.includes(only)) yield rowOf(name, suite, bug, seeds, runsMax)
-    }
+  for (const { name, suite, bug } of plantedBugsNamed(only)) yield rowOf(name, suite, bug, seeds, runsMax)
 }
 
 function rowOf(name: string, suite: Suite, bug: PlantedBug, seeds: number, runsMax: number): ShrinkingRow {

@@ -3,7 +3,7 @@
  * them, few keys at a time, each given up for a new one when its list is long. All are strictly serializable, for each
  * transaction takes effect at one moment between its beginning and its end; unless some reads are asked to be stale.
  */
-import { closeSync, openSync, writeSync } from 'node:fs'
+import { seededRandom, writeBuffered } from './generating.js'
 
 export type TransactionFormat = 'jsonl' | 'edn'
 
@@ -23,7 +23,6 @@ const STEPS_MAX = 18
 const LOST_ONE_IN = 50
 /** How old a stale read is, in appends to the key. */
 const STALE_APPENDS = 4
-const BUFFER_CHARACTERS = 2 ** 20
 
 type Step = { readonly key: number; readonly append?: number; read?: readonly number[] }
 
@@ -36,27 +35,13 @@ interface Doing {
 
 /** Writes a history to a file; how many transactions it has. The same whenever it is made. */
 export function writeTransactions(file: string, { steps, format, staleOneIn = 0 }: TransactionsAsked): number {
-  const descriptor = openSync(file, 'w')
-  let text = ''
-  const write = format === 'jsonl' ? jsonLine : ednLine
-  const put = (type: string, doing: Doing) => {
-    text += write(type, doing)
-    if (text.length < BUFFER_CHARACTERS) return
-    writeSync(descriptor, text)
-    text = ''
-  }
-  try {
-    const made = generate(steps, staleOneIn, put)
-    writeSync(descriptor, text)
-    return made
-  } finally {
-    closeSync(descriptor)
-  }
+  const lineOf = format === 'jsonl' ? jsonLine : ednLine
+  return writeBuffered(file, (write) => generate(steps, staleOneIn, (type, doing) => write(lineOf(type, doing))))
 }
 
 /** Each turn, some client begins a transaction, lets it take effect, or ends it. */
 function generate(stepsAsked: number, staleOneIn: number, put: (type: string, doing: Doing) => void): number {
-  const random = randomFrom(stepsAsked)
+  const random = seededRandom(stepsAsked)
   const lists = new Map<number, number[]>()
   const keys = Array.from({ length: KEYS }, (_, key) => key)
   const appended = new Map<number, number>()
@@ -121,15 +106,4 @@ function ednLine(type: string, { process, steps }: Doing): string {
       : `[:append ${key} ${append}]`,
   )
   return `{:process ${process}, :type :${type}, :f :txn, :value [${value.join(' ')}]}\n`
-}
-
-/** Marsaglia's xorshift with 32 bits: integers from 0 to below `below`. */
-function randomFrom(seed: number): (below: number) => number {
-  let state = seed ^ 0x9e3779b9 || 1
-  return (below) => {
-    state ^= state << 13
-    state ^= state >>> 17
-    state ^= state << 5
-    return (state >>> 0) % below
-  }
 }
