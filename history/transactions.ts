@@ -83,18 +83,26 @@ export function transactionsIn(history: History): RecordedTransactions {
   return transactionsOfOperations(pairOperations(history))
 }
 
+/** The transaction that an operation stands for, with these accesses. */
+export function operationAsTransaction(
+  { process, status, invoked, completed }: Operation,
+  index: number,
+  accesses: Transaction['accesses'],
+): Transaction {
+  return {
+    index,
+    session: process,
+    status: status === 'ok' ? 'committed' : status === 'fail' ? 'aborted' : 'unknown',
+    accesses,
+    invoked,
+    ...(completed === undefined ? {} : { completed }),
+  }
+}
+
 function transactionsOfOperations(operations: readonly Operation[]): RecordedTransactions {
-  const transactions = operations.map((operation): Transaction => {
-    const { index, process, status, invoked, completed } = operation
-    return {
-      index,
-      session: process,
-      status: status === 'ok' ? 'committed' : status === 'fail' ? 'aborted' : 'unknown',
-      accesses: accessesOf(operation),
-      invoked,
-      ...(completed === undefined ? {} : { completed }),
-    }
-  })
+  const transactions = operations.map((operation) =>
+    operationAsTransaction(operation, operation.index, accessesOf(operation)),
+  )
   const appends = transactions.some(({ accesses }) => {
     return accesses.some(({ type, value }) => type === 'append' || (type === 'read' && Array.isArray(value)))
   })

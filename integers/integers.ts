@@ -36,7 +36,7 @@ export class Integers {
 }
 
 /** A longer array that begins like this one. */
-export function grown<T extends Int8Array | Uint8Array | Int32Array>(array: T, length: number): T {
+export function grown<T extends Int8Array | Uint8Array | Int32Array | Float64Array>(array: T, length: number): T {
   const larger = new (array.constructor as new (length: number) => T)(length)
   larger.set(array)
   return larger

@@ -1,6 +1,6 @@
 /** Causal consistency of single reads and writes: each of them is judged as a transaction of one step. */
 import { type History, HistoryError, type Operation, pairOperations, type Value } from '../../history/index.js'
-import type { Access, RecordedTransactions, Transaction } from '../../history/transactions.js'
+import { type Access, operationAsTransaction, type RecordedTransactions } from '../../history/transactions.js'
 import { checkHistory, type IsolationEvidence, isolation } from '../isolation/index.js'
 import type { HistoryChecker } from '../verdict.js'
 
@@ -30,17 +30,9 @@ function singleSteps(history: History): RecordedTransactions {
   const operations = pairOperations(history)
   const isLog = operations.some(({ f }) => f === 'append')
   const told = operations.filter(({ f, status }) => !READS.includes(f) || status === 'ok')
-  const transactions = told.map((operation, index): Transaction => {
-    const { process, status, invoked, completed } = operation
-    return {
-      index,
-      session: process,
-      status: status === 'ok' ? 'committed' : status === 'fail' ? 'aborted' : 'unknown',
-      accesses: [accessOf(operation, isLog)],
-      invoked,
-      ...(completed === undefined ? {} : { completed }),
-    }
-  })
+  const transactions = told.map((operation, index) =>
+    operationAsTransaction(operation, index, [accessOf(operation, isLog)]),
+  )
   return {
     kind: 'transactions',
     format: 'events',

@@ -8,8 +8,9 @@
  */
 import type { TallyEvidence } from '../tally/index.js'
 import type { HistoryChecker } from '../verdict.js'
+import type { ConvergenceOptions } from './checker.js'
 import { noLostUpdates } from './lost-updates.js'
-import { type ConvergenceOptions, replicasAgree } from './replicas-agree.js'
+import { replicasAgree } from './replicas-agree.js'
 import { noResurrections } from './resurrections.js'
 
 interface ConvergenceCheckers {
@@ -25,4 +26,4 @@ export const convergenceCheckers: ConvergenceCheckers = {
   'no-resurrections': noResurrections,
 }
 
-export type { ConvergenceOptions } from './replicas-agree.js'
+export type { ConvergenceOptions } from './checker.js'

@@ -10,18 +10,9 @@
  * - `unexpected`: a replica holds what nobody put there.
  */
 import type { Operation, Value } from '../../history/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, plural, tallyChecker, valuesOf } from '../tally/index.js'
-import {
-  CONVERGENCE_OPERATIONS,
-  type Held,
-  heldInTheEnd,
-  isCertain,
-  isPossible,
-  quietOf,
-  shown,
-} from './final-reads.js'
-import { findPhantoms, phantomPhrases } from './phantoms.js'
-import type { ConvergenceOptions } from './replicas-agree.js'
+import { type Findings, type Judgement, mentionOf, type Phrases, plural, valuesOf } from '../tally/index.js'
+import { convergenceChecker } from './checker.js'
+import { type Held, isCertain, isPossible, shown } from './final-reads.js'
 
 const phrases: Phrases = {
   lost: {
@@ -35,26 +26,12 @@ const phrases: Phrases = {
       return `${gone} held ${shown(detail!.held)}${older} (${speaker.operation(read!)})`
     },
   },
-  ...phantomPhrases,
 }
 
 /** O(operations, elements read, and elements × replicas). */
-export const noLostUpdates = ({ initial = null }: ConvergenceOptions = {}) =>
-  tallyChecker({
-    name: 'no-lost-updates',
-    operations: CONVERGENCE_OPERATIONS,
-    isKeyed: true,
-    phrases,
-    judging: (all, history) => {
-      const quiet = quietOf(all, history)
-      return (operations) => {
-        const held = heldInTheEnd(operations, quiet)
-        const findings = new Findings()
-        findPhantoms(held, quiet.kind, initial, findings)
-        return quiet.kind === 'set' ? judgeSet(held, findings) : judgeRegister(held, initial, findings)
-      }
-    },
-  })
+export const noLostUpdates = convergenceChecker('no-lost-updates', phrases, (held, findings, kind, initial) =>
+  kind === 'set' ? judgeSet(held, findings) : judgeRegister(held, initial, findings),
+)
 
 function judgeSet({ values, reads, updates }: Held, findings: Findings): Judgement {
   /** By element, when its last removal was over, and the last acknowledged addition. */

@@ -10,25 +10,10 @@
  * Source: Shapiro, Preguiça, Baquero & Zawirski, "Conflict-free replicated data types" (2011), section 2.2: replicas that
  * have delivered the same updates have equivalent states.
  */
-import type { History, Operation, Value } from '../../history/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, tallyChecker } from '../tally/index.js'
-import {
-  CONVERGENCE_OPERATIONS,
-  type FinalRead,
-  type Held,
-  heldInTheEnd,
-  isCertain,
-  isPossible,
-  type Quiet,
-  quietOf,
-  shown,
-} from './final-reads.js'
-import { findPhantoms, phantomPhrases } from './phantoms.js'
-
-export interface ConvergenceOptions {
-  /** What registers hold at first; by default nil. */
-  readonly initial?: Value
-}
+import type { Value } from '../../history/index.js'
+import { type Findings, type Judgement, mentionOf, type Phrases } from '../tally/index.js'
+import { convergenceChecker } from './checker.js'
+import { type FinalRead, type Held, isCertain, isPossible, type Kind, shown } from './final-reads.js'
 
 const phrases: Phrases = {
   disagree: {
@@ -42,27 +27,14 @@ const phrases: Phrases = {
       return `${replica} held ${shown(first)} in the end (${speaker.operation(one!)}), and ${other} held ${shown(second)} (${speaker.operation(two!)})`
     },
   },
-  ...phantomPhrases,
 }
 
 /** O(operations and elements read). */
-export const replicasAgree = ({ initial = null }: ConvergenceOptions = {}) =>
-  tallyChecker({
-    name: 'replicas-agree',
-    operations: CONVERGENCE_OPERATIONS,
-    isKeyed: true,
-    phrases,
-    judging: (all: readonly Operation[], history: History) => {
-      const quiet = quietOf(all, history)
-      return (operations) => judge(heldInTheEnd(operations, quiet), quiet, initial)
-    },
-  })
+export const replicasAgree = convergenceChecker('replicas-agree', phrases, judge)
 
-function judge(held: Held, { kind }: Quiet, initial: Value): Judgement {
-  const findings = new Findings()
+function judge(held: Held, findings: Findings, kind: Kind): Judgement {
   const { reads, updates } = held
   const counts = { updates: updates.length, replicas: reads.length }
-  findPhantoms(held, kind, initial, findings)
   const [first, ...others] = reads
   if (first === undefined || others.length === 0)
     return { counts, findings, vacuous: 'fewer than two replicas were read once the updates were over' }
@@ -85,7 +57,7 @@ const isSame = (a: FinalRead, b: FinalRead) =>
   a.held.size === b.held.size && [...a.held].every((each) => b.held.has(each))
 
 /** Of sets only what the other does not hold. */
-function differences({ values }: Held, kind: Quiet['kind'], a: FinalRead, b: FinalRead): Record<string, Value> {
+function differences({ values }: Held, kind: Kind, a: FinalRead, b: FinalRead): Record<string, Value> {
   const valuesOf = (read: FinalRead, other: FinalRead) => {
     const held = [...read.held]
       .filter((each) => kind !== 'set' || !other.held.has(each))
@@ -96,7 +68,7 @@ function differences({ values }: Held, kind: Quiet['kind'], a: FinalRead, b: Fin
 }
 
 /** Whether everything that some hold and others do not may have come or gone between the reads. */
-function isExcused({ values, reads, updates }: Held, kind: Quiet['kind']): boolean {
+function isExcused({ values, reads, updates }: Held, kind: Kind): boolean {
   const uncertain = new Set<number>()
   for (const update of updates) if (isPossible(update) && !isCertain(update)) uncertain.add(values.of(update.input))
   const holders = new Map<number, number>()

@@ -10,18 +10,9 @@
  * should fail, or not be recorded: here, what is acknowledged has removed the element.
  */
 import type { Operation } from '../../history/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, plural, tallyChecker, valuesOf } from '../tally/index.js'
-import {
-  CONVERGENCE_OPERATIONS,
-  type Held,
-  heldInTheEnd,
-  isCertain,
-  isPossible,
-  quietOf,
-  shown,
-} from './final-reads.js'
-import { findPhantoms, phantomPhrases } from './phantoms.js'
-import type { ConvergenceOptions } from './replicas-agree.js'
+import { type Findings, type Judgement, mentionOf, type Phrases, plural, valuesOf } from '../tally/index.js'
+import { convergenceChecker } from './checker.js'
+import { type Held, isCertain, isPossible, shown } from './final-reads.js'
 
 const phrases: Phrases = {
   resurrected: {
@@ -30,26 +21,10 @@ const phrases: Phrases = {
     sentence: ({ value, operations: [add, remove, read], detail }, speaker) =>
       `${speaker.operation(add!)} was over when ${speaker.operation(remove!)} began${speaker.start(remove!)}, but in the end ${detail!.replica} held ${shown(value)} (${speaker.operation(read!)})`,
   },
-  ...phantomPhrases,
 }
 
 /** O(operations and elements read). */
-export const noResurrections = ({ initial = null }: ConvergenceOptions = {}) =>
-  tallyChecker({
-    name: 'no-resurrections',
-    operations: CONVERGENCE_OPERATIONS,
-    isKeyed: true,
-    phrases,
-    judging: (all, history) => {
-      const quiet = quietOf(all, history)
-      return (operations) => {
-        const held = heldInTheEnd(operations, quiet)
-        const findings = new Findings()
-        findPhantoms(held, quiet.kind, initial, findings)
-        return judge(held, findings)
-      }
-    },
-  })
+export const noResurrections = convergenceChecker('no-resurrections', phrases, judge)
 
 function judge({ values, reads, updates }: Held, findings: Findings): Judgement {
   /** By element, when its last addition was over, which one that is, and the last acknowledged removal. */

@@ -7,5 +7,4 @@
  * from each of up to 64 nodes. Read next: `strongly-connected.ts`.
  */
 export { Edges } from './cycle.js'
-export { Components } from './region.js'
-export { NO_MORE, PASSED, StronglyConnected } from './strongly-connected.js'
+export { Components, NO_MORE, PASSED, StronglyConnected } from './strongly-connected.js'

@@ -1,6 +1,6 @@
 /** The evidence in English: who wrote and found what, and why no order of the writes agrees with it. */
 import { showValue } from '../../history/index.js'
-import { Speaker } from '../tally/index.js'
+import { plural, Speaker } from '../tally/index.js'
 import type { Naming } from '../verdict.js'
 import type { Deed, OrderStep, SessionConflict, SessionEvidence, SessionsBroken, Version } from './evidence.js'
 
@@ -19,7 +19,7 @@ export function explainSessions(evidence: SessionEvidence, naming: Naming = {}):
   }
   const lines = conflictLines(evidence, new Speaker(naming))
   if (evidence.choices === undefined) return lines
-  const ways = `${plural(evidence.choices, 'way')} ${evidence.choices === 1 ? 'was' : 'were'} tried`
+  const ways = `${plural(evidence.choices, 'way', 'was')} tried`
   return [
     `Values were written several times; whichever of the equal writes each read found (${ways}), something goes wrong, such as:`,
     ...lines,
@@ -37,7 +37,6 @@ export function reasonOf(evidence: SessionsBroken): string {
   return told.length === conflict.steps.length ? stories : `${stories}, which was there at first`
 }
 
-const plural = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 const writesOf = ({ key }: SessionsBroken) => (key === undefined ? 'the writes' : `the writes of ${showValue(key)}`)
 
 function conflictLines(evidence: SessionsBroken, speaker: Speaker): readonly string[] {

@@ -1,5 +1,5 @@
 /** Which sessions found a version and overwrote it later: of each, the first read that found it. */
-import type { SparseIntegers } from '../../integers/index.js'
+import { grouped, type SparseIntegers } from '../../integers/index.js'
 import { isFinding, isWriting } from './guarantee.js'
 import { NONE, type Trails } from './trails.js'
 import type { Versions } from './versions.js'
@@ -14,9 +14,7 @@ export class Finders {
     versions: Versions,
   ) {
     const firsts = new Int32Array(trails.count).fill(NONE)
-    let count = 0
     const seenIn = new Int32Array(versions.count).fill(NONE)
-    this.#starts = new Int32Array(versions.count + 1)
     for (const [chain, first] of trails.firstOnKey.entries()) {
       let lastWrite = NONE
       for (let at = first; at !== NONE; at = trails.nextOnKey[at]!) if (isWriting(trails, versions, at)) lastWrite = at
@@ -24,20 +22,13 @@ export class Finders {
         if (!isFinding(trails, versions, at) || seenIn[versions.of[at]!] === chain) continue
         seenIn[versions.of[at]!] = chain
         firsts[at] = versions.of[at]!
-        this.#starts[versions.of[at]! + 1]! += 1
-        count += 1
       }
     }
-    for (let version = 0; version < versions.count; version += 1) {
-      this.#starts[version + 1]! += this.#starts[version]!
-    }
-    const next = this.#starts.slice()
-    this.#reads = new Int32Array(count)
-    for (let at = 0; at < trails.count; at += 1) {
-      if (firsts[at] === NONE) continue
-      this.#reads[next[firsts[at]!]!] = at
-      next[firsts[at]!]! += 1
-    }
+    const { start, items } = grouped(versions.count, (put) => {
+      for (let at = 0; at < trails.count; at += 1) if (firsts[at] !== NONE) put(firsts[at]!, at)
+    })
+    this.#starts = start
+    this.#reads = items
   }
 
   /**

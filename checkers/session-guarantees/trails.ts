@@ -1,6 +1,6 @@
 /** What each session wrote and found, in columns: the accesses of a history, session by session, each in its order. */
 import { type OperationStatus, showValue, type Value } from '../../history/index.js'
-import { Integers, Numbering } from '../../integers/index.js'
+import { accumulate, Integers, Numbering } from '../../integers/index.js'
 import type { Mention } from '../tally/index.js'
 
 export const [READ, WRITE] = [0, 1]
@@ -78,7 +78,7 @@ export class TrailsBuilder {
     const sessions = this.#sessions.size
     const starts = new Int32Array(sessions + 1)
     for (let i = 0; i < length; i += 1) starts[this.#session.at(i) + 1]! += 1
-    for (let s = 0; s < sessions; s += 1) starts[s + 1]! += starts[s]!
+    accumulate(starts)
     const next = starts.slice()
     const column = () => new Int32Array(length)
     const [kinds, keys, values, units, sessionOf] = [column(), column(), column(), column(), column()]

@@ -1,4 +1,6 @@
 /** Fingerprints of global states: a few array reads per position of the state vector. */
+
+import { grown } from '../../integers/index.js'
 import { canonicalText, type Json, type State, type System } from '../../kernel/index.js'
 import { type Fingerprint, Fingerprints, inOrder, numberOf, ofInteger, spreadA, spreadB } from './fingerprint.js'
 
@@ -30,13 +32,9 @@ class Lanes {
 
   #grow(id: number): void {
     const length = Math.max(id + 1, this.#a.length * 2)
-    const widened = <T extends Int32Array | Uint8Array>(old: T, made: T): T => {
-      made.set(old)
-      return made
-    }
-    this.#a = widened(this.#a, new Int32Array(length))
-    this.#b = widened(this.#b, new Int32Array(length))
-    this.#isKnown = widened(this.#isKnown, new Uint8Array(length))
+    this.#a = grown(this.#a, length)
+    this.#b = grown(this.#b, length)
+    this.#isKnown = grown(this.#isKnown, length)
   }
 }
 

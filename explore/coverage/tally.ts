@@ -1,4 +1,5 @@
 /** Counters by interned id, in typed arrays that grow. */
+import { grown } from '../../integers/index.js'
 
 export class IdTally {
   #counts = new Int32Array(1024)
@@ -21,8 +22,6 @@ export class IdTally {
   }
 
   #grow(id: number): void {
-    const wider = new Int32Array(Math.max(id + 1, this.#counts.length * 2))
-    wider.set(this.#counts)
-    this.#counts = wider
+    this.#counts = grown(this.#counts, Math.max(id + 1, this.#counts.length * 2))
   }
 }

@@ -1,20 +1,12 @@
 /** From what a search found to verdicts. Pure. */
-import type { Verdict } from '../../checkers/index.js'
 import { isLiveness } from '../../properties/liveness.js'
-import type { AnyProperty, Expectation, PropertyKind } from '../../properties/property.js'
+import type { AnyProperty, Expectation } from '../../properties/property.js'
 import { traceProperty } from '../../traces/property.js'
 import { count } from '../../traces/render/numbers.js'
+import type { PropertyVerdict } from '../sample/conclude.js'
 import type { SearchReport } from './judged-search.js'
 
-export interface ExhaustVerdict {
-  readonly name: string
-  readonly title?: string
-  readonly kind: PropertyKind
-  readonly verdict: Verdict
-  /** `null` where nothing is expected: a property of a variant other than the one that must catch it. */
-  readonly expected: Expectation | null
-  /** Always present with `unknown`; of a violation, what the property threw. */
-  readonly reason?: string
+export interface ExhaustVerdict extends Omit<PropertyVerdict, 'run'> {
   /** Steps of a shortest run to the state that decided it: the violation, or what a `sometimes` asks for. */
   readonly length?: number
   /** What a liveness property is valid up to, where a bound hides some of what it promises. */

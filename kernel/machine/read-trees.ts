@@ -2,7 +2,7 @@
  * What pure functions of a state vector answered, remembered by what they read. What such a function reads next is
  * determined by what it has read so far, so its answers are the leaves of a tree whose forks are the fields it reads.
  */
-import { PairTable } from '../../integers/index.js'
+import { grown, PairTable } from '../../integers/index.js'
 import { type Field, WIDE } from './fields.js'
 
 /** No answer yet. An answer is a leaf, negative; a fork is where its words begin, positive. */
@@ -93,11 +93,7 @@ export class ReadTrees {
   #fork(field: Field): number {
     const at = this.#used
     this.#used += HEAD + (isFar(field) ? 0 : field.mask + 1)
-    if (this.#used > this.#forks.length) {
-      const larger = new Int32Array(2 * this.#used)
-      larger.set(this.#forks)
-      this.#forks = larger
-    }
+    if (this.#used > this.#forks.length) this.#forks = grown(this.#forks, 2 * this.#used)
     this.#forks[at] = field.word
     this.#forks[at + 1] = field.shift
     this.#forks[at + 2] = isFar(field) ? WIDE : field.mask

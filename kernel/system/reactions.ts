@@ -16,7 +16,6 @@ import type { Timer } from './timers.js'
 
 /** What a node can be confronted with. `operand` is an envelope, a timer or an operation. */
 export const STIMULUS = { receive: 0, timeout: 1, invoke: 2, restart: 3, crash: 4, powerLoss: 5, start: 6, wipe: 7 }
-export type StimulusKind = keyof typeof STIMULUS
 const OPERAND_BITS = 26
 const OPERAND_MASK = (1 << OPERAND_BITS) - 1
 

@@ -1,4 +1,6 @@
 /** What an event leads to. */
+
+import { grown } from '../../integers/index.js'
 import { KernelBug } from '../errors.js'
 import { ClientLog } from './client-log.js'
 import { EVENT, KINDS, kindOf, operandOf } from './events.js'
@@ -192,11 +194,7 @@ export class Successors {
   }
 
   #push(envelope: number): void {
-    if (this.length === this.words.length) {
-      const larger = new Int32Array(2 * this.length)
-      larger.set(this.words)
-      this.words = larger
-    }
+    if (this.length === this.words.length) this.words = grown(this.words, 2 * this.length)
     this.words[this.length++] = envelope
   }
 

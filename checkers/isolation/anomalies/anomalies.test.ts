@@ -2,8 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { observe } from '../observations/observe.js'
 import { type Anomaly, anomaliesOf, findAnomalies } from './anomalies.js'
 import { cycleClasses, cycleForms } from './cycles.js'
-import { meaningOf } from './meanings.js'
-import { anomalyNames } from './names.js'
+import { anomalyNames, meaningOf } from './names.js'
 import { historyOf, type Steps, type Written } from './testing/histories.js'
 
 const lists = (...written: (Steps | Written)[]) => anomaliesOf(observe(historyOf('list-append', ...written)))

@@ -5,7 +5,7 @@ import type { TransactionHistory } from '../observations/index.js'
 import type { Anomaly, AnomalyExample } from './anomalies.js'
 import { assumptions, explainEdge } from './explain-edge.js'
 import { tellFlaw } from './flaw-words.js'
-import { meaningOf } from './meanings.js'
+import { meaningOf } from './names.js'
 import { Phrases, type TransactionNaming } from './phrases.js'
 
 /** One statement a line, without indentation: the meaning first, then what happened, then the contradiction. */

@@ -18,7 +18,6 @@ export {
 export { explainAnomaly } from './explain.js'
 export { explainEdge } from './explain-edge.js'
 export { tellFlaw } from './flaw-words.js'
-export { meaningOf } from './meanings.js'
-export { type AnomalyName, anomalyNames } from './names.js'
+export { type AnomalyName, anomalyNames, meaningOf } from './names.js'
 export { Phrases, type TransactionNaming } from './phrases.js'
 export type { KeyAssumptions, VersionSource } from './versions.js'

@@ -1,6 +1,7 @@
-/** The anomalies by name: what each is, and which level forbids it. */
+/** The anomalies by name: their order, and what each means, for somebody who works with data and not with the theory. */
 import type { FlawName } from '../observations/index.js'
 import type { CycleClass, CycleForm } from './cycles.js'
+import { isFlawName, meaningOfFlaw } from './flaw-words.js'
 
 export type AnomalyName =
   | FlawName
@@ -41,3 +42,36 @@ export const anomalyNames: readonly AnomalyName[] = [
   'G-nonadjacent-realtime',
   'G2-item-realtime',
 ]
+
+const classes = {
+  G0: 'transactions overwrote each other in a cycle: on one key the one came last, on another key the other one',
+  G1c: 'transactions depend on each other in a cycle: each read or overwrote what another one of them wrote',
+  'G-single': 'a transaction saw only a part of what another one did, or missed a write that it should have seen',
+  'G-nonadjacent':
+    'transactions missed the writes of others in a way that no snapshots, taken one after the other, could explain',
+  'G2-item': 'transactions read what others were overwriting, and missed these writes, in a cycle',
+} as const
+
+const forms = {
+  '': '',
+  '-process': ', once the order is counted in which each client made its transactions',
+  '-realtime': ', once it is counted which transactions had ended before others began',
+} as const
+
+const others: Readonly<
+  Record<Exclude<AnomalyName, FlawName | `${keyof typeof classes}${keyof typeof forms}`>, string>
+> = {
+  'lost-update':
+    'several transactions read one version of a key and wrote the next one, each without having seen the others',
+  'write-skew': 'two transactions each read what the other one was writing, and neither saw the write',
+  'long-fork':
+    'two readers saw two independent writes in opposite orders: each of them has one that the other is missing',
+  'cyclic-versions': 'the versions of a key follow each other in a cycle, if what was said of the keys is so',
+}
+
+export function meaningOf(name: AnomalyName): string {
+  if (isFlawName(name)) return meaningOfFlaw(name)
+  if (name in others) return others[name as keyof typeof others]
+  const [, base, form] = /^(.*?)(-process|-realtime)?$/.exec(name)!
+  return `${classes[base as keyof typeof classes]}${forms[(form ?? '') as keyof typeof forms]}`
+}

@@ -1,4 +1,6 @@
 /** The strongly connected parts of a graph, each as a graph of its own: a cycle never leaves one. */
+
+import { grouped } from '../../../integers/index.js'
 import { NEVER, NONE } from '../observations/index.js'
 import { components } from './components.js'
 import { ALL_KINDS, addRealTime, Edges, type Graph } from './graph.js'
@@ -14,20 +16,12 @@ export interface Part {
 /** Those with a cycle; O(nodes + edges), with real time O(n log n). */
 export function partsOf(graph: Graph, times: Times | undefined): readonly Part[] {
   const { of, count } = components(graph, ALL_KINDS, 1)
-  const size = new Int32Array(count + 1)
-  for (const component of of) if (component !== NONE) size[component + 1]! += 1
-  for (let i = 0; i < count; i += 1) size[i + 1]! += size[i]!
-  const members = new Int32Array(size[count]!)
-  const next = size.slice()
-  for (let node = 0; node < of.length; node += 1) {
-    const component = of[node]!
-    if (component === NONE) continue
-    members[next[component]!] = node
-    next[component]! += 1
-  }
+  const { start, items } = grouped(count, (put) => {
+    for (let node = 0; node < of.length; node += 1) if (of[node] !== NONE) put(of[node]!, node)
+  })
   const local = new Int32Array(graph.size).fill(NONE)
   const parts = Array.from({ length: count }, (_, i) =>
-    part(graph, times, members.subarray(size[i], size[i + 1]), local),
+    part(graph, times, items.subarray(start[i], start[i + 1]), local),
   )
   // In the order of the history, whatever the order in which they were found.
   return parts.sort((a, b) => a.nodes[0]! - b.nodes[0]!)

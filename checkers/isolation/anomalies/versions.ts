@@ -2,8 +2,10 @@
  * The order of the versions of registers, as far as the user tells it: nobody sees it in a register.
  * Source: Kingsbury & Alvaro, "Elle" (2020), 4.3.
  */
+
+import { Numbering } from '../../../integers/index.js'
+import { Edges } from '../../graphs/index.js'
 import { INITIAL, NEVER, type Observations } from '../observations/index.js'
-import { cycleOf } from './version-cycle.js'
 
 /** What the user says of every key by itself. */
 export interface KeyAssumptions {
@@ -71,6 +73,20 @@ export function versionsOf(
       for (const [i, earlier] of pairs.earlier.entries()) take(earlier, pairs.later[i]!, pairs.source[i]!)
     },
   }
+}
+
+/**
+ * A short cycle of the pairs, from earlier to later, or `undefined`. The initial version comes before all others without a
+ * pair that says so. O(pairs).
+ */
+export function cycleOf(earlier: readonly number[], later: readonly number[]): readonly number[] | undefined {
+  const overInitial = later.indexOf(INITIAL)
+  if (overInitial !== -1) return [INITIAL, earlier[overInitial]!]
+  const versions = new Numbering<number>()
+  const edges = new Edges(0)
+  for (const [i, version] of earlier.entries()) edges.add(versions.of(version), versions.of(later[i]!))
+  edges.nodes = versions.size
+  return edges.cycle()?.map((node) => versions.values[node]!)
 }
 
 class Pairs implements VersionPairs {

@@ -1,6 +1,6 @@
 /** Which levels a cycle refutes: the conditions on graphs, read the other way round. */
 import type { Edge } from './dependencies.js'
-import { type BaseLevel, type Definition, type IsolationLevel, isolationLevels, type Rule, ruleOf } from './levels.js'
+import type { BaseLevel, Definition, Rule } from './levels.js'
 
 /**
  * Whether no history in which these edges are true keeps a level; the edges form a cycle, each ending where the next
@@ -37,9 +37,4 @@ const CONDITIONS: Readonly<Record<BaseLevel, Condition>> = {
   prefix: (cycle) => cycle.every((edge, i) => edge.type !== 'rw' || isVisible(before(cycle, i))),
   'snapshot-isolation': (cycle) => cycle.every((edge, i) => edge.type !== 'rw' || before(cycle, i).type !== 'rw'),
   serializable: () => true,
-}
-
-/** The levels that a cycle refutes under a definition, weakest first. */
-export function levelsRefutedBy(cycle: readonly Edge[], definition: Definition): readonly IsolationLevel[] {
-  return isolationLevels.filter((level) => refutes(cycle, ruleOf(level, definition)))
 }

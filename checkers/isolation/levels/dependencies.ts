@@ -37,7 +37,6 @@ export type Edge =
       readonly overwrite: AccessAt
       readonly proof: OrderProof
     }
-export type EdgeType = Edge['type']
 
 /** Why one write of a key comes before another one. */
 export type OrderProof =

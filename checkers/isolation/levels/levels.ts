@@ -82,11 +82,6 @@ const IMPLIED: Readonly<Record<IsolationLevel, readonly IsolationLevel[]>> = {
   'strict-serializable': ['strong-session-serializable', 'strong-snapshot-isolation'],
 }
 
-/** The levels that a level implies directly: where it holds they hold. */
-export function impliedBy(level: IsolationLevel): readonly IsolationLevel[] {
-  return IMPLIED[level]
-}
-
 /** Whether every history that is good at `stronger` is good at `weaker`, under one definition. */
 export function implies(stronger: IsolationLevel, weaker: IsolationLevel): boolean {
   return stronger === weaker || IMPLIED[stronger].some((level) => implies(level, weaker))

@@ -1,4 +1,6 @@
 /** From observations to what is known and what is open. */
+
+import { grouped } from '../../../integers/index.js'
 import type { Order } from '../levels/index.js'
 import { AMBIGUOUS, INITIAL, NONE, type Observations, readsByKey } from '../observations/index.js'
 import { SHOWS } from './edge-list.js'
@@ -10,10 +12,7 @@ import { Polygraph, REAL_TIME, SESSION, WITHIN } from './polygraph.js'
 /** O(steps), but for reads of what keys held at first: those are O(reads × writers that follow no other). */
 export function polygraphOf(observations: Observations, layout: Layout, order: Order, isGuided = false): Polygraph {
   const isLists = observations.history.type === 'list-append'
-  const slots = isLists
-    ? { start: observations.unseenStart, node: observations.unseen }
-    : { start: new Int32Array(observations.keys.length + 1), node: new Int32Array(observations.writeKey.length) }
-  if (!isLists) fillSlots(observations, slots)
+  const slots = isLists ? { start: observations.unseenStart, node: observations.unseen } : slotsOfWrites(observations)
   const hasMoments = order === 'real-time' || (isGuided && observations.invoked.length > 0)
   const moments = hasMoments ? momentsOf(observations) : undefined
   const polygraph = new Polygraph(observations, layout, order, slots, moments)
@@ -31,20 +30,12 @@ export function polygraphOf(observations: Observations, layout: Layout, order: O
   return polygraph
 }
 
-function fillSlots(
-  { count, keys, writeStart, writeKey }: Observations,
-  { start, node }: { readonly start: Int32Array; readonly node: Int32Array },
-): void {
-  for (const key of writeKey) start[key + 1]! += 1
-  for (let key = 0; key < keys.length; key += 1) start[key + 1]! += start[key]!
-  const next = start.slice()
-  for (let n = 0; n < count; n += 1) {
-    for (let write = writeStart[n]!; write < writeStart[n + 1]!; write += 1) {
-      const key = writeKey[write]!
-      node[next[key]!] = n
-      next[key]! += 1
-    }
-  }
+function slotsOfWrites({ count, keys, writeStart, writeKey }: Observations): { start: Int32Array; node: Int32Array } {
+  const { start, items } = grouped(keys.length, (put) => {
+    for (let node = 0; node < count; node += 1)
+      for (let write = writeStart[node]!; write < writeStart[node + 1]!; write += 1) put(writeKey[write]!, node)
+  })
+  return { start, node: items }
 }
 
 function addSessions(polygraph: Polygraph): void {

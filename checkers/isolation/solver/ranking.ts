@@ -1,5 +1,5 @@
 /** Which variable is decided next: the one that took part in the most conflicts lately, in a binary heap. */
-import { Integers } from '../../../integers/index.js'
+import { grown, Integers } from '../../../integers/index.js'
 
 const DECAY = 0.95
 const TOO_LARGE = 1e100
@@ -14,10 +14,7 @@ export class Ranking {
   grow(): void {
     const variable = this.#place.length
     this.#place.push(-1)
-    if (variable < this.activity.length) return
-    const activity = new Float64Array(2 * variable)
-    activity.set(this.activity)
-    this.activity = activity
+    if (variable >= this.activity.length) this.activity = grown(this.activity, 2 * variable)
   }
 
   get isEmpty(): boolean {

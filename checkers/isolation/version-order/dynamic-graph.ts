@@ -5,7 +5,7 @@
  * when edges go, so that going back costs nothing.
  */
 
-import { type Groups, Integers } from '../../../integers/index.js'
+import { type Groups, grown, Integers } from '../../../integers/index.js'
 import { adjacencyOf, CLOSES, type EdgeList, SHOWS } from '../polygraph/index.js'
 import { ALWAYS } from '../solver/index.js'
 
@@ -66,11 +66,8 @@ export class DynamicGraph {
   grow(): void {
     const { count } = this.edges
     if (count <= this.#nextOut.length) return
-    const [nextOut, nextIn] = [new Int32Array(2 * count), new Int32Array(2 * count)]
-    nextOut.set(this.#nextOut)
-    nextIn.set(this.#nextIn)
-    this.#nextOut = nextOut
-    this.#nextIn = nextIn
+    this.#nextOut = grown(this.#nextOut, 2 * count)
+    this.#nextIn = grown(this.#nextIn, 2 * count)
   }
 
   /** Whether the edge can come; if not, it would close a cycle. */

@@ -7,6 +7,8 @@
  *
  * Assumes: it is known who read from whom, and ww shows where rw closes.
  */
+
+import { accumulate } from '../../../integers/index.js'
 import { NONE } from '../observations/index.js'
 import { CLOSES, type Polygraph } from '../polygraph/index.js'
 import { negate, type VariableSource } from '../solver/index.js'
@@ -40,7 +42,7 @@ export class Repair implements Chooser {
     this.#keyOf = new Int32Array(slotNode.length)
     this.#slotStart = new Int32Array(count + 1)
     for (const node of slotNode) this.#slotStart[node + 1]! += isSure[node]!
-    for (let node = 0; node < count; node += 1) this.#slotStart[node + 1]! += this.#slotStart[node]!
+    accumulate(this.#slotStart)
     this.#slots = new Int32Array(this.#slotStart[count]!)
     const next = this.#slotStart.slice()
     for (let key = 0; key < keys.length; key += 1) {

@@ -1,10 +1,10 @@
 /** What the algorithms of several levels share, each made when first asked for. */
 
+import { accumulate, PairTable, UNKNOWN } from '../../../integers/index.js'
 import type { Limits } from '../../verdict.js'
-import { type Observations, startsOf } from '../observations/index.js'
+import { NONE, type Observations, startsOf } from '../observations/index.js'
 import { type Precedence, precedenceOf } from './precedence.js'
 import { turnsOf } from './topological-order.js'
-import { Writes } from './writes.js'
 
 /** Both say the same: bits that flow from writers to readers, and vector clocks, which need sessions. */
 export type Way = 'flow' | 'clocks'
@@ -38,7 +38,7 @@ export class Ground {
         of[node] = start[session[node]! + 1]!
         start[session[node]! + 1]! += 1
       }
-      for (let i = 1; i <= sessions; i += 1) start[i]! += start[i - 1]!
+      accumulate(start)
       return { start, of }
     })
   }
@@ -118,4 +118,40 @@ class Watch {
   look(): void {
     if (this.limits.shouldStop?.()) throw new Stopped()
   }
+}
+
+/** Few writes are looked through faster than a table is. */
+const FEW = 8
+
+/** Whether a transaction writes a key, and where. */
+export class Writes {
+  #table: PairTable | undefined
+
+  constructor(private readonly observations: Observations) {}
+
+  /** Index of the write among `writeKey`, or `NONE`. */
+  indexOf(node: number, key: number): number {
+    const { writeStart, writeKey } = this.observations
+    const [from, to] = [writeStart[node]!, writeStart[node + 1]!]
+    if (to - from > FEW) return this.#find(node, key)
+    for (let write = from; write < to; write += 1) if (writeKey[write] === key) return write
+    return NONE
+  }
+
+  #find(node: number, key: number): number {
+    this.#table ??= tableOf(this.observations)
+    const write = this.#table.get(node, key)
+    return write === UNKNOWN ? NONE : write
+  }
+}
+
+/** The writes of the nodes with many. */
+function tableOf({ count, writeStart, writeKey }: Observations): PairTable {
+  const table = new PairTable(writeKey.length)
+  for (let node = 0; node < count; node += 1) {
+    if (writeStart[node + 1]! - writeStart[node]! <= FEW) continue
+    for (let write = writeStart[node]!; write < writeStart[node + 1]!; write += 1)
+      table.set(node, writeKey[write]!, write)
+  }
+  return table
 }

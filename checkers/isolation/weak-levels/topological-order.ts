@@ -1,4 +1,6 @@
 /** All transactions in one line, each after those that must come before it. */
+
+import { accumulate } from '../../../integers/index.js'
 import { NO_MORE } from '../../graphs/index.js'
 import type { Observations } from '../observations/index.js'
 import type { Precedence } from './precedence.js'
@@ -82,7 +84,7 @@ export function turnsOf({ count, session, sessions, invoked }: Observations): In
     done[of]! += 1
     start[slot[node]! + 1]! += 1
   }
-  for (let i = 1; i <= count; i += 1) start[i]! += start[i - 1]!
+  accumulate(start)
   for (let node = 0; node < count; node += 1) {
     turns[start[slot[node]!]!] = node
     start[slot[node]!]! += 1

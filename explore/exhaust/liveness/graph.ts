@@ -2,7 +2,7 @@
  * The graph on which liveness is judged: what a search explored, with the label of what each step does. Steps that change
  * nothing are not in it: to stay in a state forever is possible in every state, as far as fairness allows.
  */
-import { Integers as Ints } from '../../../integers/index.js'
+import { grouped, Integers as Ints } from '../../../integers/index.js'
 
 /** The target of a step that nobody took: a bound was in its way. */
 export const NOWHERE = -1
@@ -40,12 +40,9 @@ export class GraphBuilder {
 
   /** Where a label leads somewhere, that it was also in the way of a bound does not matter. */
   build(size: number, initial: readonly number[]): Graph {
-    const starts = new Int32Array(size + 1)
-    for (let i = 0; i < this.#sources.length; i++) starts[this.#sources.at(i) + 1]!++
-    for (let vertex = 0; vertex < size; vertex++) starts[vertex + 1]! += starts[vertex]!
-    const order = new Int32Array(this.#sources.length)
-    const next = starts.slice()
-    for (let i = 0; i < order.length; i++) order[next[this.#sources.at(i)]!++] = i
+    const { start: starts, items: order } = grouped(size, (put) => {
+      for (let i = 0; i < this.#sources.length; i++) put(this.#sources.at(i), i)
+    })
     const [labels, targets] = [new Int32Array(order.length), new Int32Array(order.length)]
     const offsets = new Int32Array(size + 1)
     let used = 0

@@ -5,7 +5,6 @@ import type { Graph } from './graph.js'
 import type { Label } from './labels.js'
 import { fairLasso, type Lasso } from './lasso.js'
 import { Owed, type Promise } from './owed.js'
-import { vacuity } from './vacuity.js'
 
 /** What is known of a liveness property once a search is over. */
 export interface LivenessFinding {
@@ -72,4 +71,15 @@ function settledForEver(graph: Graph, { isKept }: Promise, strengths: Strengths)
     owed.vertices.some((vertex) => mayStay(graph, vertex, strengths)) ||
     fairComponents(graph, owed.vertices, strengths).length > 0
   return goesOn ? { owed, lasso } : { owed, lasso, vacuous: 'every behaviour ends at a bound' }
+}
+
+/** Why a pass of the property would say nothing; empty where it says something. */
+export function vacuity(
+  { kind }: { readonly kind: LivenessKind },
+  { begun, keptAtOnce, kept }: Owed,
+): { readonly vacuous?: string } {
+  if (begun > 0) return kept > 0 ? {} : { vacuous: 'every behaviour on which it is still pending ends at a bound' }
+  if (kind === 'eventually') return { vacuous: 'it holds from the start' }
+  if (keptAtOnce === 0) return { vacuous: 'no reachable state requires it' }
+  return { vacuous: 'it already holds in every state that requires it' }
 }

@@ -1,0 +1,85 @@
+/** What all convergence checkers do: find the final reads, and in them values that nobody put there, which are always wrong. */
+import type { Operation, Value } from '../../history/index.js'
+import {
+  Findings,
+  type Judgement,
+  mentionOf,
+  type Phrases,
+  plural,
+  type TallyEvidence,
+  tallyChecker,
+  valuesOf,
+} from '../tally/index.js'
+import type { HistoryChecker } from '../verdict.js'
+import {
+  CONVERGENCE_OPERATIONS,
+  type Held,
+  heldInTheEnd,
+  isPossible,
+  type Kind,
+  quietOf,
+  shown,
+} from './final-reads.js'
+
+export interface ConvergenceOptions {
+  /** What registers hold at first; by default nil. */
+  readonly initial?: Value
+}
+
+/** Judges one object, and adds to the findings so far. */
+type JudgeHeld = (held: Held, findings: Findings, kind: Kind, initial: Value) => Judgement
+
+export const convergenceChecker =
+  (name: string, phrases: Phrases, judge: JudgeHeld) =>
+  ({ initial = null }: ConvergenceOptions = {}): HistoryChecker<TallyEvidence> =>
+    tallyChecker({
+      name,
+      operations: CONVERGENCE_OPERATIONS,
+      isKeyed: true,
+      phrases: { ...phrases, ...phantomPhrases },
+      judging: (all, history) => {
+        const quiet = quietOf(all, history)
+        return (operations) => {
+          const held = heldInTheEnd(operations, quiet)
+          const findings = new Findings()
+          findPhantoms(held, quiet.kind, initial, findings)
+          return judge(held, findings, quiet.kind, initial)
+        }
+      },
+    })
+
+const phantomPhrases: Phrases = {
+  unexpected: {
+    reason: (finding) =>
+      `${plural(finding.count, 'value', 'was')} found in the end that nobody had put there: ${valuesOf(finding)}`,
+    sentence: ({ value, operations: [read, failed] }, speaker) => {
+      const found = `${speaker.operation(read!)} found ${shown(value)}`
+      return failed
+        ? `${found}, but ${speaker.operation(failed)} did not happen`
+        : `${found}, which nobody had put there`
+    },
+  },
+}
+
+/** @param initial what registers hold at first */
+function findPhantoms({ values, reads, updates }: Held, kind: Kind, initial: Value, findings: Findings): void {
+  if (kind === 'values') return
+  const put = new Set<number>()
+  const failed = new Map<number, Operation>()
+  for (const update of updates) {
+    if (update.f === 'remove') continue
+    if (isPossible(update)) put.add(values.of(update.input))
+    else failed.set(values.of(update.input), update)
+  }
+  if (kind === 'register') put.add(values.of(initial))
+  for (const { operation, held } of reads) {
+    for (const value of held) {
+      if (put.has(value)) continue
+      const operations = [operation, ...(failed.has(value) ? [failed.get(value)!] : [])]
+      findings.add('unexpected', () => ({
+        value: values.values[value]!,
+        operations: operations.map((each) => mentionOf(each)),
+      }))
+    }
+  }
+}
