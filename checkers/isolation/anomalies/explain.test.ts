@@ -154,6 +154,15 @@ test('versions in a cycle: what was taken for granted, and where it leads', () =
   ])
 })
 
+test('a cycle of written versions is told in its order', () => {
+  const history = historyOf('register', 'rx3 wx1', 'rx1 wx2', 'rx2 wx3')
+  expect(steps(history, 'cyclic-versions', { options: { keys: { writesFollowReads: true } } }).slice(1, -1)).toEqual([
+    '1. What T3 wrote 3 to "x" comes before what T1 wrote 1 to "x".',
+    '2. What T1 wrote 1 to "x" comes before what T2 wrote 2 to "x".',
+    '3. What T2 wrote 2 to "x" comes before what T3 wrote 3 to "x".',
+  ])
+})
+
 test('of long lists the elements that matter are shown, and the end', () => {
   const values = Array.from({ length: 40 }, (_, i) => i)
   const history: TransactionHistory = {

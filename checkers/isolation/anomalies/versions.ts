@@ -79,9 +79,11 @@ export function versionsOf(
  * A short cycle of the pairs, from earlier to later, or `undefined`. The initial version comes before all others without a
  * pair that says so. O(pairs).
  */
-export function cycleOf(earlier: readonly number[], later: readonly number[]): readonly number[] | undefined {
+function cycleOf(earlier: readonly number[], later: readonly number[]): readonly number[] | undefined {
   const overInitial = later.indexOf(INITIAL)
   if (overInitial !== -1) return [INITIAL, earlier[overInitial]!]
+  // Where versions follow the order of the history, no graph needs to be built.
+  if (earlier.every((version, i) => version < later[i]!)) return undefined
   const versions = new Numbering<number>()
   const edges = new Edges(0)
   for (const [i, version] of earlier.entries()) edges.add(versions.of(version), versions.of(later[i]!))
