@@ -13,7 +13,7 @@ export interface Detection {
   readonly seconds: number
 }
 
-export interface DetectionRow {
+interface DetectionRow {
   readonly bug: string
   readonly detections: readonly Detection[]
 }

@@ -56,7 +56,7 @@ export interface HistoryBenchRow {
 }
 
 /** A public history, ready to be judged as often as anybody likes. */
-export interface Judged {
+interface Judged {
   readonly name: string
   readonly operations: number
   readonly verdict: Verdict
@@ -102,7 +102,7 @@ type Store = { readonly [key: string]: string }
 const heldBy = (store: Store, key: unknown) => store[String(key)] ?? ''
 
 /** The key-value store as a user might write it who does not know that it falls apart by key. */
-export const wholeStore: SequentialSpecification<Store> = {
+const wholeStore: SequentialSpecification<Store> = {
   name: 'store',
   initial: {},
   operations: {
@@ -151,7 +151,7 @@ export function benchCommand(files: readonly string[], model?: string, flags: re
   ])
 }
 
-export interface GeneratedBenchRow {
+interface GeneratedBenchRow {
   readonly object: GeneratedObject
   readonly format: GeneratedFormat
   readonly operations: number

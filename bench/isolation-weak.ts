@@ -15,7 +15,7 @@ import { readTransactions } from '../history/index.js'
 import { seededRandom } from './generating.js'
 import { measureProcess, once, type ProcessTimes, type Times, withTimes } from './measure.js'
 
-export interface WeakShape {
+interface WeakShape {
   readonly operations: number
   readonly perTransaction: number
   readonly keys: number
@@ -88,7 +88,7 @@ function benchFile(file: string, shape: WeakShape): WeakRow {
 }
 
 /** Writes a history of a causal store, which is serializable if nobody lags. */
-export function writeWeak(file: string, shape: WeakShape): void {
+function writeWeak(file: string, shape: WeakShape): void {
   const { operations, perTransaction, keys, zipfian, lag = 0, staleOf, sessions = 50 } = shape
   const random = seededRandom(operations + keys + perTransaction)
   const pick = zipfian ? zipf(keys, random) : () => random(keys)

@@ -17,7 +17,7 @@ import { type TransactionsAsked, writeTransactions } from './transactions.js'
 
 const main = fileURLToPath(new URL('main.js', import.meta.url))
 
-export interface AnomalyBenchRow {
+interface AnomalyBenchRow {
   readonly name: string
   readonly transactions: number
   readonly steps: number
@@ -39,7 +39,7 @@ const generated: readonly (readonly [name: string, asked: TransactionsAsked])[] 
 ]
 
 /** Row by row: each takes some seconds. */
-export function* benchAnomalies(): Generator<AnomalyBenchRow> {
+function* benchAnomalies(): Generator<AnomalyBenchRow> {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-anomalies-'))
   try {
     for (const [name, asked] of generated) {
@@ -55,7 +55,7 @@ export function* benchAnomalies(): Generator<AnomalyBenchRow> {
 }
 
 /** What the process of its own does: one file, once. */
-export function nameAnomalies(file: string): void {
+function nameAnomalies(file: string): void {
   process.stdout.write(
     `${anomaliesOf(observe(readTransactions(historyInput(file), { file })))
       .map(({ name }) => name)

@@ -5,7 +5,7 @@ import { isLiveness, propertiesFor } from '../properties/index.js'
 import { raftSuite } from '../properties/raft.js'
 import { cpuSeconds } from './measure.js'
 
-export interface LongRow {
+interface LongRow {
   /** Since the beginning. */
   readonly seconds: number
   readonly steps: number

@@ -6,7 +6,7 @@ import { type RandomBelow, writeBuffered, xorshift } from './generating.js'
 import { benchCommand } from './histories.js'
 import type { ProcessTimes } from './measure.js'
 
-export interface ObjectsBenchRow {
+interface ObjectsBenchRow {
   readonly name: string
   readonly mebibytes: number
   readonly one: ProcessTimes

@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks'
 import { DEPTH_DEFAULT, Sampler } from '../explore/index.js'
 import { catalogue, propertiesFor } from '../properties/index.js'
 
-export interface SamplingBenchRow {
+interface SamplingBenchRow {
   readonly name: string
   readonly steps: number
   /** Steps a second over the first 500 runs, tables empty. */

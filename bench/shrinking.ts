@@ -8,7 +8,7 @@ import type { PlantedBug, Suite } from '../properties/index.js'
 import { plantedBugsNamed } from './detection.js'
 import { cpuSeconds } from './measure.js'
 
-export interface ShrinkingRow {
+interface ShrinkingRow {
   readonly bug: string
   readonly shortestKnown: number | undefined
   /** Seeds under which the bug was found. */

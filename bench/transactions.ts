@@ -5,7 +5,7 @@
  */
 import { seededRandom, writeBuffered } from './generating.js'
 
-export type TransactionFormat = 'jsonl' | 'edn'
+type TransactionFormat = 'jsonl' | 'edn'
 
 export interface TransactionsAsked {
   /** Steps of all transactions together. */

@@ -52,7 +52,7 @@ export function forAll<T>(
 
 const sizeOf = ({ tables }: Exhibit): number => JSON.stringify(tables).length
 
-export type Measurement = Exhibit & Pick<Finding, 'holds' | 'basis'>
+type Measurement = Exhibit & Pick<Finding, 'holds' | 'basis'>
 
 /** Draws a whole number from 0 to `below - 1`. */
 export type Draw = (below: number) => number
@@ -65,7 +65,7 @@ export const measured =
   }
 
 /** Uniform: fast-check's bias towards small and extreme values would distort a measurement. */
-export function drawFrom(seed: number): Draw {
+function drawFrom(seed: number): Draw {
   const random = seedrandom.alea(String(seed))
   return (below) => Math.floor(random() * below)
 }

@@ -13,7 +13,7 @@ export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K
   return groups
 }
 
-export interface Load {
+interface Load {
   /** Partitions that got anything. */
   readonly used: number
   /** The share of all rows that the fullest partition got. */

@@ -15,7 +15,7 @@ import type { AnyProperty } from '../properties/index.js'
 import type { Judge } from './judge.js'
 import { type RandomSource, schedulerNamed } from './sample/schedulers/index.js'
 
-export interface Alternative {
+interface Alternative {
   readonly event: ScheduledEvent
   readonly isTaken: boolean
   /** What becomes of the property when this happens, and then what is left of the schedule, as far as it is possible. */
@@ -109,7 +109,7 @@ export function resumed(
 }
 
 /** How the runs from each state ended that were tried. */
-export interface Doom {
+interface Doom {
   /** Of each state, from the initial one on: how many of them violate the property. */
   readonly bad: readonly number[]
   /** How many were tried from each state. */

@@ -11,14 +11,14 @@ import type { Report, ReportCycle, ReportEvidence } from '../traces/report/index
 import { involvedIn, type VersionCycle, versionCycle } from './involved.js'
 
 /** The history that the clients of a trace saw, and for each of its events the operation and the step. */
-export interface ClientHistory {
+interface ClientHistory {
   readonly history: readonly HistoryEvent[]
   readonly operations: readonly string[]
   readonly steps: readonly number[]
 }
 
 /** A client that goes on after `info` is another process, as in the run that was recorded. */
-export function historyOfTrace({ steps, clients }: Trace): ClientHistory {
+function historyOfTrace({ steps, clients }: Trace): ClientHistory {
   const lives = new Map<number, number>()
   const told = steps.flatMap(({ client }, i) =>
     client.map((event) => {

@@ -36,7 +36,7 @@ function actionsOf({ definition }: AnyMachine, config: object): Map<string, AnyF
   return new Map([[`${MACHINE_NODE}.init`, init], [`${MACHINE_NODE}.receive.${START}`, init], ...steps])
 }
 
-export interface Call {
+interface Call {
   /** As in `functionsOf`. */
   readonly name: string
   /** Numbers of reactions: equal ones are the same call. */

@@ -7,7 +7,7 @@ import type { Mention } from '../checkers/tally/mention.js'
 import { showValue } from '../history/value.js'
 
 /** Positions in the history at which operations begin. */
-export interface Involved {
+interface Involved {
   /** What is wrong, and was the last thing that was wrong with the history: each with a reason. */
   readonly wrong: readonly { readonly invoked: number; readonly why: string }[]
   /** What the wrong ones contradict. */

@@ -21,7 +21,7 @@ import type { Crew } from './engine/engine.js'
 import { type EventKind, kindsOf, linkOf, linksOf, withNode } from './event-kinds.js'
 import { amongAll, amongAsMany, amongLike, budgetsUsed, isDecided, type Nearest, type NearestOptions } from './prove.js'
 
-export interface MinimalOptions extends ShrinkOptions {
+interface MinimalOptions extends ShrinkOptions {
   /** Most states of each search; 0 proves nothing. */
   readonly proofStates: number
   /** Told what there is before the first search, in which the model may never come to an end. */

@@ -6,7 +6,7 @@ import { isBegun, MACHINE_NODE, machineIn } from '../kernel/machine/as-protocol.
 import type { AnyMachine } from '../kernel/machine/index.js'
 import type { Past } from '../properties/past.js'
 
-export const at = (step: number): string => (step === 0 ? 'at the start' : `@${step}`)
+const at = (step: number): string => (step === 0 ? 'at the start' : `@${step}`)
 
 /** States are looked at when they are asked for. */
 export function pastOf(run: Run): Past<AnyView> {

@@ -19,7 +19,7 @@ export interface NearestOptions {
 }
 
 /** Runs on a system, of at most so many steps. */
-export type Within = Pick<Run, 'system' | 'length'>
+type Within = Pick<Run, 'system' | 'length'>
 
 export interface Nearest {
   /** No run among those that were looked for violates the property in fewer steps than the one to be proved. */
@@ -34,7 +34,7 @@ export interface Nearest {
  * Which runs a proof is about: all; those with no more faults and timeouts of each kind than the one to be proved; or of
  * these, those whose events are all of kinds that it has (messages of a type on a link, timers, operations of a client, …).
  */
-export type Among = 'all' | 'as many faults' | 'like events'
+type Among = 'all' | 'as many faults' | 'like events'
 
 /**
  * Looks for violating runs of at most the length of this one: among all, and if those are too many, among fewer and fewer.

@@ -40,7 +40,7 @@ export function meantBy(got: string, known: readonly string[]): string {
   return `the nearest are ${nearest.map(({ name }) => name).join(', ')}`
 }
 
-export interface Lookup {
+interface Lookup {
   /** Follows the name: `of raft`. */
   readonly where?: string
   /** The command that shows all names, where they are many. */

@@ -92,7 +92,7 @@ export function readHistory(input: Input, options: ReadOptions = {}): RecordedHi
 }
 
 /** @throws HistoryError for transactions, which have no operations in real time */
-export function operationsOf(recorded: Recorded, options: Pick<ReadOptions, 'file'>): RecordedHistory {
+function operationsOf(recorded: Recorded, options: Pick<ReadOptions, 'file'>): RecordedHistory {
   if (recorded.kind === 'events') return recorded
   throw new HistoryError({
     place: placeOf(options, 1, 1),

@@ -20,7 +20,7 @@ export interface SourceLine {
 }
 
 /** As much of a file as its format must be recognised from. */
-export const HEAD_BYTES = 65_536
+const HEAD_BYTES = 65_536
 
 /** Longer than any text that the engine can hold in one piece. */
 export const UNIT_BYTES_MAX = 2 ** 28

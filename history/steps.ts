@@ -12,7 +12,7 @@ const accessTypes: Readonly<Record<string, AccessType>> = {
   append: 'append',
 }
 
-export type Step = readonly [name: string, key: Value, value: Value]
+type Step = readonly [name: string, key: Value, value: Value]
 
 /** Whether a value is a list of steps such as `["r","x",nil]`. The empty transaction is one. */
 export function isTransaction(value: Value): value is readonly Step[] {

@@ -164,16 +164,6 @@ export class Memoised<T> {
     return this.#answers[this.#last]!
   }
 
-  /** As `of`, for states that differ from the one before in what is read: nothing is kept of what was read last. */
-  lookUp(state: State): T {
-    let at = this.#root
-    while (at >= 0 && (at & 1) === 0) {
-      const slot = this.#slots[at >> 1]!
-      at = this.#branches.get(at >> 1, slot >= 0 ? state[slot]! : this.#key(state, slot))
-    }
-    return at < 0 ? this.of(state) : this.#answers[at >> 1]!
-  }
-
   /** The position of the first state whose answer is wanted, or -1. A step that changed nothing of what was read costs nothing. */
   firstIndex({ states, changes }: Pick<Run, 'states' | 'changes'>, isWanted: (answer: T) => boolean): number {
     let unwanted = NONE

@@ -145,7 +145,7 @@ export function cells({ search, counts, theirs, ours, missing }: Compared): stri
   ]
 }
 
-export interface Report {
+interface Report {
   readonly peer: string
   readonly section: Omit<Section, 'body'>
   /** All that the section tells of, in this order. */
@@ -232,7 +232,7 @@ function runOurs(ours: OurSearch): Ran {
   return { ...asked, counts: countsOfOurs(asked) }
 }
 
-export type How = 'compared' | 'absent' | 'different'
+type How = 'compared' | 'absent' | 'different'
 
 /** 0 where all was compared, 2 where something was absent, and 1 where something differs, whatever else there is. */
 export function exitCodeAfter(before: number, how: How): number {
@@ -240,6 +240,6 @@ export function exitCodeAfter(before: number, how: How): number {
   return before === 0 || code === 1 ? code : before
 }
 
-export function endWith(how: How): void {
+function endWith(how: How): void {
   process.exitCode = exitCodeAfter(Number(process.exitCode ?? 0), how)
 }

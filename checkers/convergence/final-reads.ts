@@ -24,14 +24,14 @@ export const CONVERGENCE_OPERATIONS: readonly string[] = [...SET_UPDATES!, ...RE
 export type Kind = 'set' | 'register' | 'values'
 
 /** What holds for all objects of a history. */
-export interface Quiet {
+interface Quiet {
   readonly kind: Kind
   isFinal(operation: Operation): boolean
   /** The node or process that a read asked. */
   replicaOf(operation: Operation): string
 }
 
-export const isRead = ({ f }: Operation): boolean => READS!.includes(f)
+const isRead = ({ f }: Operation): boolean => READS!.includes(f)
 export const isCertain = ({ status }: Operation): boolean => status === 'ok'
 /** Whether it happened, or may have. */
 export const isPossible = ({ status }: Operation): boolean => status !== 'fail'

@@ -18,7 +18,7 @@ export interface DeliveryOptions {
   readonly receivers?: 'together' | 'each'
 }
 
-export const SENDS: readonly string[] = ['send', 'publish', 'enqueue']
+const SENDS: readonly string[] = ['send', 'publish', 'enqueue']
 export const MESSAGE_OPERATIONS: readonly string[] = [...SENDS, 'deliver', 'receive', 'dequeue', 'drain']
 
 export interface Message {
@@ -31,7 +31,7 @@ export interface Message {
   readonly deliveries: Delivery[]
 }
 
-export interface Delivery {
+interface Delivery {
   readonly operation: Operation
   /** Number of the receiver; `SOMEBODY` where they share. */
   readonly receiver: number

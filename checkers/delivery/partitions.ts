@@ -24,7 +24,7 @@ export interface Partition {
 }
 
 /** What one operation did to one partition, in its order. */
-export interface Visit {
+interface Visit {
   readonly partition: Partition
   readonly sent: readonly Sighting[]
   readonly polled: readonly Sighting[]

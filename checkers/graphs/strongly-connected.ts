@@ -7,10 +7,10 @@
 export const [NO_MORE, PASSED] = [-1, -2]
 
 /** The node to which an edge leads: the edges of a node are asked for one after the other, from place 0 on. */
-export type Successor = (node: number, place: number) => number
+type Successor = (node: number, place: number) => number
 
 /** What is found: the members are in `nodes`, from `start` up to `end`, in the order in which they were met. */
-export type Found = (nodes: Int32Array, start: number, end: number) => void
+type Found = (nodes: Int32Array, start: number, end: number) => void
 
 /** For graphs of up to `size` nodes; one after the other, or parts of one. */
 export class StronglyConnected {
@@ -78,7 +78,7 @@ export class StronglyConnected {
   }
 }
 
-export interface DirectedGraph {
+interface DirectedGraph {
   readonly size: number
   /** The edges of node n lead to `targets[offsets[n]]` up to `targets[offsets[n + 1]]`; below 0: nowhere. */
   readonly offsets: Int32Array

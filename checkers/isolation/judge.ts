@@ -84,12 +84,7 @@ export function explained(seen: Observations, rule: Rule, decision: Outcome, lim
 const VACUOUS = 'no committed transaction read anything, so hardly a level could have failed this history'
 
 /** What refutes a level in the transactions behind some nodes: made small, and proved. */
-export function evidenceOf(
-  seen: Observations,
-  rule: Rule,
-  nodes: readonly number[],
-  limits: Limits,
-): IsolationEvidence {
+function evidenceOf(seen: Observations, rule: Rule, nodes: readonly number[], limits: Limits): IsolationEvidence {
   const { shouldStop = () => false } = limits
   const { history } = seen
   const contradicted = rule.base === 'read-uncommitted' ? contradictedKeys(seen) : []

@@ -37,7 +37,7 @@ export interface Lattice {
 }
 
 /** Levels that a definition tells apart, of those that the history can be asked about. */
-export function levelsAsked(definition: Definition, { realTime }: { readonly realTime: boolean }): IsolationLevel[] {
+function levelsAsked(definition: Definition, { realTime }: { readonly realTime: boolean }): IsolationLevel[] {
   return isolationLevels.filter((level) => {
     if (level === 'strict-serializable' || level === 'strong-snapshot-isolation') return realTime
     // With session order in every level these are the plain ones; without predicates repeatable read is serializability.

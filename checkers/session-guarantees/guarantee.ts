@@ -23,7 +23,7 @@ export interface Overwritten {
   readonly accesses: readonly [number, number, number, number]
 }
 
-export interface Demanded {
+interface Demanded {
   /** Whether anything in the history could have broken the guarantee. */
   readonly isTested: boolean
   readonly overwritten?: Overwritten
@@ -108,7 +108,7 @@ function unlisted(trails: Trails, { count, of, writeOf, shown }: Versions, order
 }
 
 /** The write of the same session to the same key before an access, if it happened; or `NONE`. */
-export function previousWrite({ kinds, previousOnKey }: Trails, { of }: Versions, at: number): number {
+function previousWrite({ kinds, previousOnKey }: Trails, { of }: Versions, at: number): number {
   let before = previousOnKey[at]!
   while (before !== NONE && (kinds[before] !== WRITE || of[before] === NONE)) before = previousOnKey[before]!
   return before

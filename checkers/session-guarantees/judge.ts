@@ -14,7 +14,7 @@ export interface Refusal {
   readonly cycle?: readonly Step[]
 }
 
-export type Judged =
+type Judged =
   | { readonly type: 'kept'; readonly isTested: boolean }
   /** `choices`: how many were tried, where reads found values that were written several times. */
   | { readonly type: 'broken'; readonly refusal: Refusal; readonly choices?: number }
@@ -22,7 +22,7 @@ export type Judged =
   /** `reads` found values that were written several times, and not all choices were tried. */
   | { readonly type: 'undecided'; readonly reads: number; readonly tried: number }
 
-export interface Question {
+interface Question {
   readonly trails: Trails
   readonly found: Found
   readonly demands: readonly Demand[]

@@ -12,7 +12,7 @@ import { Edges } from '../graphs/index.js'
 import { NONE } from './trails.js'
 
 /** Why one version comes before another, or is the same. */
-export const rules = [
+const rules = [
   /** Part of a way through collecting points. */
   'through',
   /** The initial version is before all others. */

@@ -22,7 +22,7 @@ export interface Judgement {
   readonly unknown?: string
 }
 
-export interface TallyRules {
+interface TallyRules {
   readonly name: string
   /** The operations that it knows; without, it looks for itself. */
   readonly operations?: readonly string[]

@@ -7,7 +7,7 @@ import { sampleTarget, type TargetOutcome } from './sample.js'
 import type { Stop } from './stop.js'
 
 /** Told how far it is. */
-export interface Watcher {
+interface Watcher {
   batch(runs: number, steps: number): void
   targetDone(): void
 }

@@ -8,7 +8,7 @@ import type { WirePair } from '../plan/comparing.js'
 import { protocolIn } from '../plan/find-protocol.js'
 import { suitesOf } from '../plan/targets.js'
 
-export interface DivergenceRequest {
+interface DivergenceRequest {
   readonly seed: number
   readonly run: number
   readonly side: SideName

@@ -3,7 +3,7 @@ import { WorkerLost, type WorkerPool } from './pool.js'
 import type { Stop } from './stop.js'
 
 /** What a worker may take once the time is up: until it is told to finish, and after that for its last step of user code. */
-export interface Patience {
+interface Patience {
   readonly graceMs?: number
   readonly finishMs: number
 }
@@ -38,7 +38,7 @@ const delay = (ms: number): Promise<void> =>
     setTimeout(settle, ms).unref()
   })
 
-export interface Batches<B> {
+interface Batches<B> {
   readonly start: number
   readonly runs: number
   /** In work at a time. */

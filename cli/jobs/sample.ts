@@ -33,7 +33,7 @@ export interface CheckedProperty extends PropertyVerdict {
  * it does not, but it was found under larger fault budgets, so that says nothing. `expected`: the property is expected to
  * be refuted by now, or nothing is expected of it, so the entry is removed. `undecided`: re-running it was cut short.
  */
-export type SavedStatus = 'fails' | 'mended' | 'kept' | 'expected' | 'undecided'
+type SavedStatus = 'fails' | 'mended' | 'kept' | 'expected' | 'undecided'
 
 export interface SavedFailure {
   readonly file: string

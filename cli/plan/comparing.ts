@@ -12,7 +12,7 @@ import { modelWord } from './model-word.js'
 import { runsPlan } from './sampling.js'
 import { chosenConfig, suitesOf } from './targets.js'
 
-export interface ComparedSide {
+interface ComparedSide {
   readonly reference: ProtocolReference
   readonly suite: Suite
   readonly protocol: AnyProtocol
@@ -20,7 +20,7 @@ export interface ComparedSide {
   readonly name: string
 }
 
-export interface Sides {
+interface Sides {
   readonly base: ComparedSide
   readonly variant: ComparedSide
 }

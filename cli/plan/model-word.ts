@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import { NAMES } from '../places.js'
 
 /** A model file, and what is wanted of it: `counter.ts`, `counter.ts/fixed`. */
-export interface ModelWord {
+interface ModelWord {
   /** Absolute. */
   readonly file: string
   /** The file as it was typed. */

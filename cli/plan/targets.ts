@@ -72,7 +72,7 @@ export async function suitesOf(file: string | null, wanted?: string): Promise<Ma
 
 const loadCatalogue = async (): Promise<readonly Suite[]> => (await import('../../properties/catalogue.js')).catalogue
 
-export interface TargetOptions extends Pick<TargetFlags, 'config' | 'property' | 'modelFile'> {
+interface TargetOptions extends Pick<TargetFlags, 'config' | 'property' | 'modelFile'> {
   /** Take configurations that are there to be exhausted, and one of these where none is named. */
   readonly exhaustive?: boolean
 }

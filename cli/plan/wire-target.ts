@@ -27,7 +27,7 @@ export function wireTarget(target: Target, faults: Faults, scheduler = scheduler
   }
 }
 
-export interface WorkerModel {
+interface WorkerModel {
   readonly suite: Suite
   readonly protocol: AnyProtocol
   readonly properties: readonly AnyProperty[]

@@ -14,7 +14,7 @@ export const ENDS = ['rest', 'stuck', 'faultsLeft', 'depth'] as const
  */
 export type End = (typeof ENDS)[number]
 
-export interface HandlerCount {
+interface HandlerCount {
   /** Events that it handled. (Called it was less often: answers are remembered.) */
   readonly events: number
   /** Of the pairs of a node's local state and an event. */

@@ -3,7 +3,7 @@ import { type BatchCoverage, type BudgetCount, type End, type MessageCount, toge
 import { countDistinct, type DistinctCount, ERROR_PERCENT, limitOf } from './distinct.js'
 
 /** Distinct things, and whether their number is an estimate, which is within `errorPercent` as a rule. */
-export interface Distinct {
+interface Distinct {
   readonly distinct: number
   readonly estimate: boolean
   /** Only with an estimate: 98 of 100 are closer than this to the true number. */

@@ -39,7 +39,7 @@ export function inOrder(tag: number, parts: readonly Fingerprint[]): Fingerprint
 }
 
 /** Parts in any order, each as often as it occurs. */
-export function inAnyOrder(tag: number, parts: readonly Fingerprint[]): Fingerprint {
+function inAnyOrder(tag: number, parts: readonly Fingerprint[]): Fingerprint {
   let [a, b] = [tag, tag]
   for (const part of parts) {
     a = (a + spreadA(part.a)) | 0

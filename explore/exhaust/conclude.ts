@@ -27,7 +27,7 @@ export function coveredSteps({ end, order, statesPerDepth }: SearchReport): numb
 }
 
 /** What is known of the states that were looked at, for a property that they did not decide. */
-export function covered(report: SearchReport): string {
+function covered(report: SearchReport): string {
   const judged = `${count(report.judged, 'state')} judged`
   return report.order === 'depth-first'
     ? `${judged}, depth first`

@@ -39,7 +39,7 @@ export interface JudgedSearchOptions {
  * How a search ended: `complete` when every reachable state was looked at; `violation` behind the level of the first one;
  * otherwise what cut it. `running` is a search that has not ended yet.
  */
-export type SearchEnd = 'complete' | 'violation' | 'reached' | 'running' | Cut['by']
+type SearchEnd = 'complete' | 'violation' | 'reached' | 'running' | Cut['by']
 
 /** What a search found so far. Survives structured cloning, and knows no clock. */
 export interface SearchReport {

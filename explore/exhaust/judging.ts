@@ -28,7 +28,7 @@ export const goesOn = (given: { readonly untilDecided?: boolean; readonly until?
 export const [NOTHING, TELLING] = [0, 2]
 
 /** Properties of any kind of model. */
-export type Judged = Pick<AnyProperty, 'name' | 'kind'>
+type Judged = Pick<AnyProperty, 'name' | 'kind'>
 
 export class Tally<P extends Judged> {
   index: number | undefined

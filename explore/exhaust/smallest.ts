@@ -21,7 +21,7 @@ interface Setting {
 }
 
 /** What became of one setting. Survives structured cloning. */
-export interface SearchedSetting extends Pick<Setting, 'config' | 'isWhole'> {
+interface SearchedSetting extends Pick<Setting, 'config' | 'isWhole'> {
   readonly states: number
   readonly isComplete: boolean
   /** Every state within so many steps was judged. */
@@ -37,7 +37,7 @@ export interface Searched {
   readonly counterexamples: ReadonlyMap<string, Trace>
 }
 
-export interface SmallestOptions {
+interface SmallestOptions {
   /** Of all settings together. */
   readonly states: number
   readonly modelFile: string | null

@@ -15,7 +15,7 @@ import { Judge } from '../judge.js'
 import { type Minimal, minimal } from '../minimal.js'
 import { checkedTrace } from '../recorded.js'
 
-export interface CounterexampleOptions extends Limits {
+interface CounterexampleOptions extends Limits {
   readonly seed: number
   readonly run: number
   readonly modelFile: string | null
@@ -40,7 +40,7 @@ export function counterexample(found: Run, property: AnyProperty, judge: Judge, 
   return shrunkTrace(found, property, judge, { ...limits, modelFile, origin: { seed, run, steps: found.length } })
 }
 
-export interface ShrunkTraceOptions extends Limits {
+interface ShrunkTraceOptions extends Limits {
   readonly origin: TraceOrigin
   readonly modelFile: string | null
   /** The setting to which that of the trace is compared. Default: the one that the run was found in. */

@@ -1,8 +1,6 @@
 /** One random run: a walk over what is enabled. */
 import { Run, type System } from '../../kernel/index.js'
 
-export type { RandomSource } from './schedulers/index.js'
-
 import { type RandomSource, type Scheduler, schedulerDefault } from './schedulers/index.js'
 
 /**

@@ -6,7 +6,7 @@ import { shrinkRun } from '../../traces/shrink/index.js'
 import type { Judge } from '../judge.js'
 import { reachedTrace } from '../recorded.js'
 
-export interface WitnessOptions {
+interface WitnessOptions {
   readonly seed: number
   readonly run: number
   readonly modelFile: string | null

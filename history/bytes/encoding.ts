@@ -12,7 +12,7 @@ const [NEWLINE, RETURN] = [10, 13]
 const SAMPLE_BYTES = 4_096
 
 /** @throws HistoryError for UTF-32 */
-export function encodingOf(head: Uint8Array, file?: string): Encoding {
+function encodingOf(head: Uint8Array, file?: string): Encoding {
   const [a, b, c, d] = head
   if ((a === 0xff && b === 0xfe && c === 0 && d === 0) || (a === 0 && b === 0 && c === 0xfe && d === 0xff)) {
     const place = { ...(file === undefined ? {} : { file }), line: 1, column: 1 }

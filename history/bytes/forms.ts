@@ -9,7 +9,7 @@ import { skipMark, tooLong } from './lines.js'
 export type Notation = 'edn' | 'json'
 
 /** Takes the bytes of a form; `number` is the line of its first byte, `indent` the number of bytes in front of it. */
-export type FormVisitor = (bytes: Uint8Array, start: number, end: number, number: number, indent: number) => void
+type FormVisitor = (bytes: Uint8Array, start: number, end: number, number: number, indent: number) => void
 
 const code = (text: string) => text.charCodeAt(0)
 const [NEWLINE, QUOTE, ESCAPE, COMMENT, COMMA, TAG] = [10, code('"'), code('\\'), code(';'), code(','), code('#')]

@@ -6,7 +6,7 @@ import { markBytes } from './encoding.js'
 const [NEWLINE, RETURN, BLANK, TAB] = [10, 13, 32, 9]
 
 /** Takes a line as the bytes from `start` to `end`, without its ending; `number` counts from 1. */
-export type LineVisitor = (bytes: Uint8Array, start: number, end: number, number: number) => void
+type LineVisitor = (bytes: Uint8Array, start: number, end: number, number: number) => void
 
 /**
  * Visits every line that says something; blank lines are the only thing that is passed over. The

@@ -26,7 +26,7 @@ const TYPE_BYTES = ['invoke', 'ok', 'fail', 'info'].map(bytesOf)
 /** Longer values are read as texts. */
 const TOKEN_MAX = 256
 
-export interface ScannerOptions {
+interface ScannerOptions {
   readonly notation: Notation
   /** The value that a short text of the notation stands for, or the name; may throw. */
   readonly parse: (text: string, isName: boolean) => Value

@@ -167,19 +167,19 @@ function required(fields: FormFields, name: string): FormField {
   return item
 }
 
-export interface FormField {
+interface FormField {
   readonly item: EdnAt
   readonly nameOffset: number
 }
 
 /** The fields of an operation map in EDN. Whoever needs one of them reads it: the others may hold anything. */
-export interface FormFields extends ReadonlyMap<string, FormField> {
+interface FormFields extends ReadonlyMap<string, FormField> {
   /** Offset of the closing bracket. */
   readonly end: number
 }
 
 /** @throws EdnError for what is no map, or has a field twice */
-export function fieldsOfForm(text: string): FormFields {
+function fieldsOfForm(text: string): FormFields {
   const { value, end } = parseEdn(text)
   const rest = skipBlank(text, end)
   if (rest < text.length) throw new EdnError('the end of the form', rest)

@@ -7,7 +7,7 @@ import { isList } from '../value.js'
 import { isEventLike } from './json-event.js'
 import { isOpenAtEnd, isTooDeep, type JsonObject, parseExact } from './json-object.js'
 
-export type JsonShape = 'lines' | 'values' | 'wrapped'
+type JsonShape = 'lines' | 'values' | 'wrapped'
 
 /** Lines of a log that are looked at for one with an event. */
 const LINES_MAX = 500

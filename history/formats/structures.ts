@@ -7,7 +7,7 @@
 import type { Value } from '../event.js'
 import type { FormatDefaults } from '../recorded.js'
 
-export interface Said {
+interface Said {
   readonly input?: Value
   readonly output: Value
 }

@@ -5,7 +5,7 @@ import type { DrawnHistory, DrawnOperation } from './page.js'
 import { type OperationSource, sourceOf } from './source.js'
 
 /** Operations by their places in the order of invocation, by where they begin, or by lines that they stand in. */
-export interface Wanted {
+interface Wanted {
   readonly operations?: readonly number[]
   readonly positions?: readonly number[]
   readonly lines?: ReadonlySet<number>

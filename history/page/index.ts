@@ -1,5 +1,5 @@
 /** Recorded histories as data for a page. */
-export { type Drawing, type DrawOptions, drawHistory, type Wanted } from './draw.js'
+export { type Drawing, drawHistory } from './draw.js'
 export {
   type DrawnFault,
   type DrawnHistory,
@@ -10,6 +10,5 @@ export {
   type PageCycle,
   type PageLevel,
   type PagePart,
-  type PageVerdict,
 } from './page.js'
 export { cut } from './source.js'

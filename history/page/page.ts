@@ -5,7 +5,7 @@
 
 export const HISTORY_PAGE_VERSION = 1
 
-export type PageVerdict = 'valid' | 'invalid' | 'unknown'
+type PageVerdict = 'valid' | 'invalid' | 'unknown'
 
 export interface HistoryPage {
   readonly kind: 'history'

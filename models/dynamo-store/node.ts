@@ -8,7 +8,7 @@ import { historyOf, includes, merge, Version, type Versions } from './versions.j
 import { type Context, homes, type Message, Node, next, Put, role, send, setTimer, standIns } from './vocabulary.js'
 
 /** What it holds from now on. If that is new, it knows no longer who else has it. */
-export function absorb(state: Node, versions: Versions): Node {
+function absorb(state: Node, versions: Versions): Node {
   const merged = merge(state.versions, versions)
   return merged.equals(state.versions) ? state : state.merge({ versions: merged, agreed: Set<NodeId>() })
 }

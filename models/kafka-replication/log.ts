@@ -25,7 +25,7 @@ export interface EpochEnd {
   readonly endOffset: number
 }
 
-export function epochEnd(log: Log, epoch: number): EpochEnd {
+function epochEnd(log: Log, epoch: number): EpochEnd {
   const upTo = log.takeWhile((record) => record.epoch <= epoch)
   return { epoch: upTo.last()?.epoch ?? epoch, endOffset: upTo.size }
 }

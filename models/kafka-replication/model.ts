@@ -79,7 +79,7 @@ const producer = role({
 })
 
 /** By role the clients that have such a library. With several records in flight, it is another one that sends. */
-export function librariesOf({ access, clients, maxInFlight = 1 }: Config): Record<'library' | 'producer', number[]> {
+function librariesOf({ access, clients, maxInFlight = 1 }: Config): Record<'library' | 'producer', number[]> {
   const all = access === 'library' ? [...clients.keys()] : []
   if (maxInFlight === 1) return { library: all, producer: [] }
   const asking = (name: Request['f']) => all.filter((i) => clients[i]!.some(({ f }) => f === name))
@@ -87,7 +87,7 @@ export function librariesOf({ access, clients, maxInFlight = 1 }: Config): Recor
 }
 
 /** The requests of each client, each with the library that takes it. */
-export function viaLibraries(config: Config): (Request & { at: NodeId })[][] {
+function viaLibraries(config: Config): (Request & { at: NodeId })[][] {
   const { library, producer } = librariesOf(config)
   const idOf = (role: string, clients: readonly number[], i: number) => idsOf(role, clients.length)[clients.indexOf(i)]!
   return config.clients.map((requests, i) =>
@@ -99,7 +99,7 @@ export function viaLibraries(config: Config): (Request & { at: NodeId })[][] {
 }
 
 /** The rules of replication, as Kafka has them. */
-export const rules: Rules = {
+const rules: Rules = {
   truncation: 'leader epoch',
   mustHave: (isr, pendingIsr) => (pendingIsr === null ? isr : isr.union(pendingIsr)),
   highWatermark: (leaderEnd, followerEnds) => Math.min(leaderEnd, ...followerEnds),

@@ -54,7 +54,7 @@ const Leader = Record({
 })
 export type Leader = ReturnType<typeof Leader>
 
-export const revisionsOf = ({ rows }: Leader, key: string): Set<Revision> => rows.get(key, Set<Revision>())
+const revisionsOf = ({ rows }: Leader, key: string): Set<Revision> => rows.get(key, Set<Revision>())
 
 function apply(state: Leader, key: string, revision: Revision, { config, rules }: Context): Leader {
   const kept = rules.resolve(config, revisionsOf(state, key), revision, rules.isLater)

@@ -5,7 +5,7 @@ import { type Context, commit, Outbox, relay, resume, words } from './events.js'
 const { role, next, setTimer, complete } = words
 
 /** Where an order may stand, in the order in which it advances. The first four are pending states: nothing is promised. */
-export const STATUSES = ['PENDING', 'PAID', 'RESERVED', 'CANCEL_PENDING', 'CONFIRMED', 'CANCELLED'] as const
+const STATUSES = ['PENDING', 'PAID', 'RESERVED', 'CANCEL_PENDING', 'CONFIRMED', 'CANCELLED'] as const
 export type Status = (typeof STATUSES)[number]
 
 const Orders = Record({ role: 'order' as const, orders: Map<string, Status>(), outbox: Outbox() })

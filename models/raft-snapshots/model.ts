@@ -102,7 +102,7 @@ const server = role({
 })
 
 /** What no server knows once logs are compacted: every entry that was ever committed. */
-export const committed = {
+const committed = {
   init: (start: Start): List<Committed> => ledgerSince.init(start).committed,
   observe: (known: List<Committed>, { node, after }: { node: NodeId; after: Replica }): List<Committed> => {
     if (after.commitIndex <= known.size) return known

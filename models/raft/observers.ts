@@ -37,7 +37,7 @@ export type Elections = Map<NodeId, Set<NodeId>>
 export const Committed = Record({ entry: NoOp() as Entry, term: 0, by: '' as NodeId })
 export type Committed = ReturnType<typeof Committed>
 /** A server applied another entry than was applied before at this index. */
-export const Clash = Record({ index: 0, by: '' as NodeId, entry: null as Entry | null })
+const Clash = Record({ index: 0, by: '' as NodeId, entry: null as Entry | null })
 const Ledger = Record({
   committed: List<Committed>(),
   clash: null as ReturnType<typeof Clash> | null,
@@ -100,7 +100,7 @@ function misdeedsOf(by: NodeId, before: Server, after: Server, event: string): M
 }
 
 /** A read that a leader answered at once, and the term that it took itself for the leader of. */
-export const LeaseRead = Record({ by: '' as NodeId, term: 0 })
+const LeaseRead = Record({ by: '' as NodeId, term: 0 })
 type LastRead = ReturnType<typeof LeaseRead> | null
 
 /** The last event at a server, if it was that a leader answered a read at once; else `null`. */

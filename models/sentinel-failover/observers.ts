@@ -18,7 +18,7 @@ export const leaders = {
   },
 }
 
-export const Acknowledged = Record({ by: '' as NodeId, value: 0 })
+const Acknowledged = Record({ by: '' as NodeId, value: 0 })
 type Acknowledgements = Map<OpId, ReturnType<typeof Acknowledged>>
 
 /** Writes that a master has answered with OK. */

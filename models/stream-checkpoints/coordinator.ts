@@ -2,7 +2,7 @@
 import { Checkpoint, type Context, Coordinator, next, type Received, send, setTimer } from './state.js'
 
 /** Everything starts again: first the operator, from the last complete checkpoint, so that it is there when orders come. */
-export function restart(state: Coordinator, { nodes, rules }: Context) {
+function restart(state: Coordinator, { nodes, rules }: Context) {
   const { attempt } = state
   const from = rules.restoreFrom(state.complete, state.underWay)
   const stopped = state.merge({ isRunning: false, underWay: null, complete: from })

@@ -93,7 +93,7 @@ export function isConfirmed(
 }
 
 /** Ends the commit that waits once enough standbys have confirmed it: only then is it visible to others. */
-export function release(state: Server, context: Context): Step {
+function release(state: Server, context: Context): Step {
   const { config, rules } = context
   const { waiting } = state
   if (!waiting) return next(state)

@@ -110,7 +110,7 @@ const isForked = ({ timeline, switches }: Server, after: Place, { config }: Cont
 export const hasReached = (state: Server, after: Place, config: Config): boolean =>
   state.visible >= after.lsn && (config.sessions?.token !== 'timeline-and-lsn' || state.timeline >= after.timeline)
 
-export function answerWaiting(state: Server, context: Context): Step {
+function answerWaiting(state: Server, context: Context): Step {
   const ready = [...state.reads.keys()].sort()
   return ready.reduce((step, op) => {
     const { key, client, after } = step.state.reads.get(op)!

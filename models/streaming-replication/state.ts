@@ -113,7 +113,7 @@ export const seen = ({ wal, buffers, visible }: Server, key: string): number | n
     .concat(buffers)
     .take(visible)
     .findLast((record) => record.key === key)?.value ?? null
-export const placeOf = ({ timeline, visible }: Server): Place => Place({ timeline, lsn: visible })
+const placeOf = ({ timeline, visible }: Server): Place => Place({ timeline, lsn: visible })
 
 /** Where `timeline` ended, seen from a later one with this history. Never, for the one that goes on. */
 export const endOf = (timeline: number, switches: List<number>): number =>

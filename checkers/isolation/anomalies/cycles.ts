@@ -30,7 +30,7 @@ export interface FoundCycle {
   readonly isShortest: boolean
 }
 
-export interface Cycles {
+interface Cycles {
   readonly found: readonly FoundCycle[]
   /** What may be there too: the search for it ended too early. */
   readonly undecided: readonly (`${CycleClass}${CycleForm}` | 'long-fork')[]

@@ -7,17 +7,9 @@
  * versions but what the user says. Near-linear where cycles are short or few. Read next: `anomalies.ts`, then
  * `dependencies.ts` for the graph and `cycles.ts` for the classes.
  */
-export {
-  type Anomalies,
-  type Anomaly,
-  type AnomalyExample,
-  type AnomalyOptions,
-  anomaliesOf,
-  findAnomalies,
-} from './anomalies.js'
+export { type Anomalies, type AnomalyOptions, anomaliesOf, findAnomalies } from './anomalies.js'
 export { explainAnomaly } from './explain.js'
 export { explainEdge } from './explain-edge.js'
 export { tellFlaw } from './flaw-words.js'
-export { type AnomalyName, anomalyNames, meaningOf } from './names.js'
-export { Phrases, type TransactionNaming } from './phrases.js'
-export type { KeyAssumptions, VersionSource } from './versions.js'
+export { Phrases } from './phrases.js'
+export type { KeyAssumptions } from './versions.js'

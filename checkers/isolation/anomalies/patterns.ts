@@ -17,7 +17,7 @@ import type { Budget, Hop } from './shortest-cycle.js'
 import { hopsFrom } from './simple-cycle.js'
 
 /** Several committed transactions that read one version of a key and wrote the next one each. */
-export interface LostUpdate {
+interface LostUpdate {
   readonly key: number
   /** The write that they read; absent where it was the initial version. */
   readonly version?: AccessAt
@@ -65,7 +65,7 @@ export function lostUpdates(observations: Observations): { readonly count: numbe
 /** Who missed whose writes may be many: no more are looked at than these. */
 const HOPS_MAX = 5_000_000
 
-export interface WriteSkews {
+interface WriteSkews {
   /** At least so many pairs; not more, if it is decided. */
   readonly count: number
   readonly first?: readonly Hop[]

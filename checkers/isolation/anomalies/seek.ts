@@ -19,7 +19,7 @@ export interface SeekLimits {
   readonly edgesMax?: number
 }
 
-export interface Sighting {
+interface Sighting {
   readonly best?: readonly Hop[]
   /** In how many components there is one. */
   readonly count: number

@@ -57,7 +57,7 @@ function evidenceOfCycle(
 }
 
 /** All steps that some edges name. */
-export function stepsOfEdges(edges: readonly Edge[]): AccessAt[] {
+function stepsOfEdges(edges: readonly Edge[]): AccessAt[] {
   return edges.flatMap((edge) => {
     if (!('key' in edge)) return []
     if (edge.type === 'wr') return [edge.write, edge.read]

@@ -29,7 +29,7 @@ function orderEdges({ count, session, invoked, completed }: Observations, order:
 }
 
 /** The writer that a read met: a node, `INITIAL`, or `AMBIGUOUS` where nothing is decided yet. */
-export function sourceOf({ readWriter }: Observations, sources: ReadonlyMap<number, number>, read: number): number {
+function sourceOf({ readWriter }: Observations, sources: ReadonlyMap<number, number>, read: number): number {
   return readWriter[read] === AMBIGUOUS ? (sources.get(read) ?? AMBIGUOUS) : readWriter[read]!
 }
 

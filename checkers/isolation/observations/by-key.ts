@@ -2,7 +2,7 @@
 import { accumulate, type Groups, grouped } from '../../../integers/index.js'
 import type { Observations } from './observations.js'
 
-export interface ReadsByKey {
+interface ReadsByKey {
   /** From `start[key]` up to `start[key + 1]`: in the order of their transactions. */
   readonly start: Int32Array
   readonly reader: Int32Array

@@ -5,7 +5,7 @@ import { NOWHERE } from './layout.js'
 import type { Polygraph } from './polygraph.js'
 
 /** The reason of edges that are so because a list of a key shows it. */
-export function shownBy(key: number): number {
+function shownBy(key: number): number {
   return -2 - key
 }
 

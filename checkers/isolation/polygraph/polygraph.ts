@@ -28,7 +28,7 @@ export interface OpenRead {
 }
 
 /** Who read what a source had written: an entry of a list. */
-export class Readers {
+class Readers {
   /** Of each source its last reader. */
   readonly head: Int32Array
   readonly next = new Integers()

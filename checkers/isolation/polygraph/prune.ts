@@ -26,7 +26,7 @@ export type Refutation = { readonly round: number } & (
   | { readonly type: 'unread'; readonly read: OpenRead }
 )
 
-export type Pruned =
+type Pruned =
   | { readonly type: 'refuted'; readonly refutation: Refutation }
   | { readonly type: 'open' }
   | { readonly type: 'unfinished'; readonly reason: string }

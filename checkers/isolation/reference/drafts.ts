@@ -50,7 +50,7 @@ export interface About {
 }
 
 /** A read whose result somebody saw. */
-export interface Place {
+interface Place {
   readonly draft: Draft
   readonly at: number
   readonly step: Step

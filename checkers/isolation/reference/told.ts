@@ -10,7 +10,7 @@ import { initialOf } from '../../../history/value.js'
 
 export const FIRST = 0
 
-export interface ExternalRead {
+interface ExternalRead {
   readonly reader: number
   readonly key: number
   /** From whom it may be; several only where values are written more than once. */
@@ -231,7 +231,7 @@ class Listener {
 
 export const numbers = (n: number): number[] => [...Array(n).keys()]
 
-export const setOf = (members: readonly number[]): number => members.reduce((set, member) => set | (1 << member), 0)
+const setOf = (members: readonly number[]): number => members.reduce((set, member) => set | (1 << member), 0)
 
 export const has = (set: number, member: number): boolean => ((set >> member) & 1) === 1
 

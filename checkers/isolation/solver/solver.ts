@@ -16,9 +16,9 @@ import { Ranking } from './ranking.js'
 import { luby } from './restarts.js'
 import { NONE, type Theory, type VariableSource } from './theory.js'
 
-export type Answer = 'satisfiable' | 'unsatisfiable' | 'conflicts' | 'stopped'
+type Answer = 'satisfiable' | 'unsatisfiable' | 'conflicts' | 'stopped'
 
-export interface Budget {
+interface Budget {
   /** Conflicts after which the solver gives up. */
   readonly conflicts: number
   readonly shouldStop?: (() => boolean) | undefined

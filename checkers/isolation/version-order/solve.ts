@@ -7,10 +7,10 @@ import type { Formula } from './formula.js'
 import { type Chooser, OrderTheory } from './order-theory.js'
 
 /** Conflicts of the solver after which a search gives up, unless `configurations` says otherwise. */
-export const conflictsDefault = 1_000_000
+const conflictsDefault = 1_000_000
 
-export const SEARCH = 'search'
-export const STOPPED = { verdict: 'unknown', reason: 'the search was told to stop' } as const
+const SEARCH = 'search'
+const STOPPED = { verdict: 'unknown', reason: 'the search was told to stop' } as const
 
 /**
  * @param place an order of the nodes that all edges of the polygraph follow

@@ -124,7 +124,7 @@ class Watch {
 const FEW = 8
 
 /** Whether a transaction writes a key, and where. */
-export class Writes {
+class Writes {
   #table: PairTable | undefined
 
   constructor(private readonly observations: Observations) {}

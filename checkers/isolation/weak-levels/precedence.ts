@@ -11,7 +11,7 @@ export interface Precedence {
   readonly before: Int32Array
 }
 
-export interface Ties {
+interface Ties {
   /** The order of each session. */
   readonly sessions: boolean
   /** From writers to their readers. */

@@ -19,7 +19,7 @@ export interface Graph {
   readonly starts: Iterable<number>
 }
 
-export type Link =
+type Link =
   | { readonly type: 'so' | 'wr'; readonly from: number; readonly to: number }
   | {
       readonly type: 'shown'

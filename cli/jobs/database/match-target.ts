@@ -8,7 +8,7 @@ import { configName, suitesOf, type Target } from '../../plan/targets.js'
 import { type Entry, modelFileOf } from './entries.js'
 
 /** A target that the entry is to be re-run on; `undefined` when this check is about others; or what is wrong with it. */
-export type Match = { readonly target: Target | undefined } | { readonly problem: string }
+type Match = { readonly target: Target | undefined } | { readonly problem: string }
 
 export async function match(entry: Entry, targets: readonly Target[]): Promise<Match> {
   const misnamed = misnomer(entry, targets)

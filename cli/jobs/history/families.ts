@@ -17,7 +17,7 @@ import { families } from '../../plan/history-flags.js'
 
 type FamilyCheck = keyof typeof families
 
-export interface FamilyRequest {
+interface FamilyRequest {
   readonly check: string
   /** What `--options` says, as it was given. */
   readonly options: string | undefined
@@ -25,7 +25,7 @@ export interface FamilyRequest {
   readonly nil: string | undefined
 }
 
-export interface FamilyOutcome {
+interface FamilyOutcome {
   readonly operations: number
   readonly result: CheckResult<Evidence>
   readonly why: readonly string[]

@@ -7,7 +7,7 @@ import type { HistoryFlags } from '../../plan/history-flags.js'
 import { chunksOf, expectReadable, headOf } from './bytes.js'
 import { type HistorySource, sourceOf } from './sources.js'
 
-export type HistoryInput = Parameters<typeof readRecorded>[0]
+type HistoryInput = Parameters<typeof readRecorded>[0]
 
 /** What a path names: a file, or a folder with a history. Throws `UsageError` when there is neither, or it cannot be read. */
 export const historyInput = (path: string): HistoryInput => inputOf(sourceOf(path))
@@ -23,7 +23,7 @@ export function recognised({ file, logs }: HistorySource): string | undefined {
   return logs === undefined ? recogniseFormat(headOf(file)) : 'cobra'
 }
 
-export type ReadingFlags = Pick<HistoryFlags, 'format' | 'ties'>
+type ReadingFlags = Pick<HistoryFlags, 'format' | 'ties'>
 
 /** Throws `HistoryError` for what is no history, `UsageError` where it is one in another format than was named. */
 export function readSource(source: HistorySource, { format, ties }: ReadingFlags): Recorded {

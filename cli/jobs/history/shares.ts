@@ -17,7 +17,7 @@ const PAYS_MIN = 500_000
 const LOOK_MS = 5
 const LAST_WORDS_MS = 20
 
-export interface Helpers {
+interface Helpers {
   readonly workers: number
   readonly memoryLimit: number | undefined
   readonly specification: SpecificationReference

@@ -60,7 +60,7 @@ export interface TransactionsOutcome {
   readonly anomalies: readonly NamedAnomaly[]
 }
 
-export interface TransactionsRequest {
+interface TransactionsRequest {
   readonly check: string
   readonly definition: Definition | undefined
   readonly initial: Value | undefined

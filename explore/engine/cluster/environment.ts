@@ -10,7 +10,7 @@ import type { TimedLocals } from './timed.js'
 const CHANGE = 2 ** 31
 
 /** What the environment does: what becomes of the word, and how nodes change; `tick` where time waits for messages. */
-export interface Deed {
+interface Deed {
   readonly after: number
   readonly effects: readonly number[]
   readonly tick?: number

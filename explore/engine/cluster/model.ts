@@ -29,7 +29,7 @@ const OBSERVERS = -2
 /** Of reactions: they may come to nothing, if what they send is in flight already. */
 const MAY_BE_IDLE = 0x10000
 
-export interface ClusterModelOptions {
+interface ClusterModelOptions {
   /** Drop messages that are declared obsolete. Default: false. */
   readonly dropsDead?: boolean
   /** Which events to follow, of those that can happen. Default: all. */

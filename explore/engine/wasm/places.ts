@@ -4,9 +4,9 @@
  */
 
 /** Words of a state, and values that are folded from them. */
-export const VALUES_MAX: i32 = 256
-export const ROW: usize = 4 * VALUES_MAX
-export const NODES_MAX: i32 = 64
+const VALUES_MAX: i32 = 256
+const ROW: usize = 4 * VALUES_MAX
+const NODES_MAX: i32 = 64
 export const WAITING_MAX: u32 = 512
 
 /** Nothing is ever written to the first bytes: a table without slots has its slots there. */
@@ -88,7 +88,7 @@ export const CREW_WIDTH: usize = 128
 /** What each thread has for itself: rows, and states that wait to be added. */
 export const OWN: usize = 0x20000
 export const OWN_WIDTH: usize = 0x8000
-export const THREADS_MAX: usize = 64
+const THREADS_MAX: usize = 64
 export const PARENT: usize = 0
 export const CHILD: usize = ROW
 export const NEXT: usize = 2 * ROW

@@ -38,7 +38,7 @@ const PARTS: usize = 20
 
 const KEY_BITS: u32 = 64
 /** Of a word of a narrow machine. */
-export const WORD_BITS: u32 = 16
+const WORD_BITS: u32 = 16
 
 export function copyRow(from: usize, to: usize): void {
   const bytes = (<usize>(load<i32>(WORDS) + load<i32>(FOLDS))) << 2

@@ -7,7 +7,7 @@ import { LOOKED, RECENT, RECENT_BITS, SIZE, SIZE_MAX, SLOTS, STATES, STATES_END,
 import { endOfSlots, firstSlot, hashOf, held, heldKey, makeSlots, numberMask, resetSlots, tagOf } from './slots'
 
 /** Bytes of a state that waits: its key, its hash, and the state that it was reached from. */
-export const WAITING_WIDTH: usize = 24
+const WAITING_WIDTH: usize = 24
 
 /** So many look for their slots at once. */
 export const TOGETHER: u32 = 128

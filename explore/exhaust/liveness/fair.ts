@@ -78,7 +78,7 @@ function missingIn(
   return missing
 }
 
-export function isAnyPossible({ offsets, labels }: Graph, vertex: number, wanted: ReadonlySet<number>): boolean {
+function isAnyPossible({ offsets, labels }: Graph, vertex: number, wanted: ReadonlySet<number>): boolean {
   for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) if (wanted.has(labels[edge]!)) return true
   return false
 }

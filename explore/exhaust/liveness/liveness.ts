@@ -12,7 +12,7 @@ import type { FairModel } from './steps.js'
 type Property = LivenessProperty<never>
 
 /** What was explored: a set that begins with the initial states, and how many of its first ones are expanded. */
-export interface Explored {
+interface Explored {
   readonly set: States
   readonly initial: number
   readonly expanded: number

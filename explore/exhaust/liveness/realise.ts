@@ -41,7 +41,7 @@ export function realised(system: System, { stem, cycle, isShortest }: Lasso, gra
 }
 
 /** The cluster of a system, in which timers may fire as often as they like. */
-export function unbounded(system: System): System {
+function unbounded(system: System): System {
   const { cluster } = system
   if (cluster.budgets.timeout === Infinity || cluster.timers.names.length === 0) return system
   return new System(cluster.protocol, {

@@ -5,7 +5,7 @@ import { type Graph, NOWHERE } from './graph.js'
 import type { GraphStep } from './owed.js'
 
 /** What a way round must do: take a step with each of these labels, or, unless it must, pass where it is not possible. */
-export interface Dues {
+interface Dues {
   readonly dues: ReadonlySet<number>
   readonly mustTake: (label: number) => boolean
 }

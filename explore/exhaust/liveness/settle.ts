@@ -74,7 +74,7 @@ function settledForEver(graph: Graph, { isKept }: Promise, strengths: Strengths)
 }
 
 /** Why a pass of the property would say nothing; empty where it says something. */
-export function vacuity(
+function vacuity(
   { kind }: { readonly kind: LivenessKind },
   { begun, keptAtOnce, kept }: Owed,
 ): { readonly vacuous?: string } {

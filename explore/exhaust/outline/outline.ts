@@ -13,7 +13,7 @@ export interface Outlined {
   violatedIn(state: readonly number[]): string[]
 }
 
-export interface ActionNames {
+interface ActionNames {
   /** `deliver vote`. */
   readonly kind: string
   /** `deliver vote from node1 to node2`; asked for small spaces only. */

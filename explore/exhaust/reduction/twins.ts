@@ -6,7 +6,7 @@ import { type Reaction, STIMULUS, stimulusKind, stimulusOf, stimulusOperand } fr
 import type { Permuted } from './permuted.js'
 
 /** A reaction, as it should be under other names, that is not among those of the twin; and one that is there instead. */
-export interface Mismatch {
+interface Mismatch {
   readonly before: number
   readonly expected: string
   readonly got: string

@@ -5,14 +5,14 @@ import type { Scheduler } from './scheduler.js'
 import { swarm } from './swarm.js'
 import { uniform } from './uniform.js'
 
-export type { Policy, RandomSource, Scheduler } from './scheduler.js'
+export type { RandomSource, Scheduler } from './scheduler.js'
 
 const members: readonly Scheduler[] = [uniform, pct(2), pct(3), pos, swarm]
 
 /** No single scheduler finds everything first: each run draws one of `turns`. */
 const turns: readonly Scheduler[] = [uniform, uniform, swarm, swarm, swarm, pos, pct(3)]
 
-export const portfolio: Scheduler = {
+const portfolio: Scheduler = {
   name: 'portfolio',
   begin: (system, random, depthMax) => turns[random.nextInt(0, turns.length - 1)]!.begin(system, random, depthMax),
 }

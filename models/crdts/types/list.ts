@@ -21,7 +21,7 @@ export type Vertex = ReturnType<typeof Vertex>
 export type Rga = List<Vertex>
 
 /** Puts a vertex right behind the one that it follows, and behind all that are later. */
-export function inserted(list: Rga, vertex: Vertex): Rga {
+function inserted(list: Rga, vertex: Vertex): Rga {
   let at = list.findIndex(({ time }) => time.equals(vertex.follows)) + 1
   while (at < list.size && isLater(list.get(at)!.time, vertex.time)) at++
   return list.insert(at, vertex)

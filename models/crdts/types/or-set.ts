@@ -16,7 +16,7 @@ export type Tag = `${NodeId}:${number}`
 export type Tagged = Map<Tag, string>
 
 const elements = (additions: Tagged): string[] => sorted(additions.values())
-export const tagsOf = (additions: Tagged, element: string): Set<Tag> =>
+const tagsOf = (additions: Tagged, element: string): Set<Tag> =>
   additions
     .filter((each) => each === element)
     .keySeq()
