@@ -7,10 +7,10 @@
 export const [NO_MORE, PASSED] = [-1, -2]
 
 /** The node to which an edge leads: the edges of a node are asked for one after the other, from place 0 on. */
-export type Successor = (node: number, place: number) => number
+type Successor = (node: number, place: number) => number
 
 /** What is found: the members are in `nodes`, from `start` up to `end`, in the order in which they were met. */
-export type Found = (nodes: Int32Array, start: number, end: number) => void
+type Found = (nodes: Int32Array, start: number, end: number) => void
 
 /** For graphs of up to `size` nodes; one after the other, or parts of one. */
 export class StronglyConnected {
@@ -75,5 +75,43 @@ export class StronglyConnected {
         found(open, opened, end)
       }
     }
+  }
+}
+
+interface DirectedGraph {
+  readonly size: number
+  /** The edges of node n lead to `targets[offsets[n]]` up to `targets[offsets[n + 1]]`; below 0: nowhere. */
+  readonly offsets: Int32Array
+  readonly targets: Int32Array
+}
+
+/** Strongly connected components within parts of a large graph, which are looked at one after the other. */
+export class Components {
+  readonly #search: StronglyConnected
+
+  constructor(readonly graph: DirectedGraph) {
+    this.#search = new StronglyConnected(graph.size)
+  }
+
+  /**
+   * The components, of two nodes or more, of the part of the graph that consists of some nodes and the edges between them.
+   * `region` says of each node which part it belongs to, and `part` which is meant. The others lie on no cycle.
+   */
+  of(nodes: readonly number[], region: Int32Array, part: number): number[][] {
+    const { offsets, targets } = this.graph
+    const found: number[][] = []
+    this.#search.each(
+      (node, place) => {
+        const edge = offsets[node]! + place
+        if (edge >= offsets[node + 1]!) return NO_MORE
+        const target = targets[edge]!
+        return target < 0 || region[target] !== part ? PASSED : target
+      },
+      (members, start, end) => {
+        if (end - start > 1) found.push(Array.from(members.subarray(start, end)).reverse())
+      },
+      nodes,
+    )
+    return found
   }
 }

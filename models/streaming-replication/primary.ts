@@ -4,6 +4,7 @@
  */
 import type { Map } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
+import { sequence } from '../sequence.js'
 import type { SynchronousStandbys } from './configs.js'
 import {
   Commit,
@@ -18,7 +19,6 @@ import {
   type Server,
   type Step,
   send,
-  sequence,
   setTimer,
   syncWal,
   type Wal,
@@ -93,7 +93,7 @@ export function isConfirmed(
 }
 
 /** Ends the commit that waits once enough standbys have confirmed it: only then is it visible to others. */
-export function release(state: Server, context: Context): Step {
+function release(state: Server, context: Context): Step {
   const { config, rules } = context
   const { waiting } = state
   if (!waiting) return next(state)
