@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { tries } from '../test/thorough.js'
 import { convertHistory, writtenFormats } from './convert.js'
 import type { HistoryEvent, Value } from './event.js'
 import { writeEdn } from './formats/write-edn.js'
@@ -68,7 +69,7 @@ describe('what is written is read again as it was', () => {
         expect(readHistory(text, { format }).history).toEqual(events)
         expect(readHistory(text).format).toBe(format)
       }),
-      { numRuns: 1000, seed: 1 },
+      { numRuns: tries(300, 1_000), seed: 1 },
     )
   })
 

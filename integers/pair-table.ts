@@ -15,7 +15,7 @@ export class PairTable {
   #size = 0
 
   /** @param expected how many pairs there will be, as far as can be told */
-  constructor(expected = 1024) {
+  constructor(expected = 64) {
     let length = 16
     while (length < expected * 2) length *= 2
     this.#slots = new Int32Array(length * COLUMNS).fill(EMPTY)

@@ -48,7 +48,7 @@ test.each(protocols)('%s: a remembered answer equals the answer computed anew', 
         expect(memo.of(state)).toEqual(memo.compute(viewOf(system, state)))
       }
   }
-  fc.assert(fc.property(fc.nat(), answersAgree), { numRuns: tries(5, 20), seed: 3 })
+  fc.assert(fc.property(fc.nat(), answersAgree), { numRuns: tries(2, 20), seed: 3 })
   // Remembered at all: each function is computed far less often than it is asked.
   expect(memos.reduce((sum, { calls }) => sum + calls, 0)).toBeLessThan(asked * 0.9)
   expect(memos[memos.length - 1]!.calls).toBe(1)

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { tries } from '../../test/thorough.js'
 import { checkHistory } from './check.js'
 import { type Definition, implies, isolationLevels } from './levels/levels.js'
 import { parseTransactions } from './reference/notation.js'
@@ -14,7 +15,7 @@ const shapes = [
 test('each level of a lattice has the verdict that it has by itself', () => {
   for (const shape of shapes) {
     const histories = randomHistories('lattice', shape)
-    for (let i = 0; i < 60; i += 1) {
+    for (let i = 0; i < tries(20, 60); i += 1) {
       const history = histories.next().value
       for (const definition of definitions) {
         const { levels, verdict } = checkHistory(history, 'all', { definition })
@@ -29,7 +30,7 @@ test('each level of a lattice has the verdict that it has by itself', () => {
 test('the border runs between the strongest that hold and the weakest that fail', () => {
   const histories = randomHistories('border', { type: 'register', realTime: true })
   let borders = 0
-  for (let i = 0; i < 60; i += 1) {
+  for (let i = 0; i < tries(20, 60); i += 1) {
     const { levels, strongest, weakestFailing } = checkHistory(histories.next().value, 'all')
     for (const { level, verdict, because, impliedBy, result } of levels) {
       if (verdict === 'valid') expect(strongest.some((strong) => implies(strong, level))).toBe(true)

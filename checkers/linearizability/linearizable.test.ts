@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { type History, type HistoryEvent, pairOperations } from '../../history/index.js'
+import { tries } from '../../test/thorough.js'
 import { findConflict } from './explanation/conflict.js'
 import type { LinearizabilityEvidence, Linearization } from './explanation/evidence.js'
 import { linearizable } from './linearizable.js'
@@ -8,7 +9,7 @@ import { specificationNamed } from './specifications/named.js'
 import { type Model, randomHistory, type Shape } from './testing/random-history.js'
 import { apply, isCertain, isLinearizable, pair, type ReferenceOptions, type Store } from './testing/reference.js'
 
-const samples = 2_000
+const samples = tries(700, 10_000)
 
 const cases: readonly { readonly shape: Shape; readonly options: ReferenceOptions }[] = [
   sample('register', { initial: 0 }),

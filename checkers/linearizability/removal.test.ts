@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { type History, pairOperations } from '../../history/index.js'
+import { tries } from '../../test/thorough.js'
 import { coreOf, unitsOf, until, without } from './explanation/core.js'
 import { withoutSettled } from './explanation/settled.js'
 import { problemsOf } from './search/shares.js'
@@ -9,7 +10,7 @@ import { naiveObjects } from './testing/objects.js'
 import { disagreement } from './testing/shown.js'
 import { specified } from './testing/specified.js'
 
-const samples = Number(process.env.FAULTLINE_HISTORIES ?? 4_000)
+const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(1_500, 10_000))
 
 describe.each(naiveObjects)('what may be left out of a history of a $name', (naive) => {
   const specification = specified(naive.name)

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '../../history/index.js'
+import { tries } from '../../test/thorough.js'
 import { linearizable } from '../linearizability/linearizable.js'
 import { specifications } from '../linearizability/specifications/named.js'
 import { holds } from '../linearizability/testing/definition.js'
@@ -9,7 +10,7 @@ import { disagreement } from '../linearizability/testing/shown.js'
 import { specified } from '../linearizability/testing/specified.js'
 import { sequential } from './sequential.js'
 
-const samples = Number(process.env.FAULTLINE_HISTORIES ?? 2_500)
+const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(800, 10_000))
 
 describe.each(naiveObjects)('$name', (naive) => {
   test('agrees with the definition on random histories, and allows more than linearizability', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { tries } from '../../test/thorough.js'
 import type { SessionGuarantee } from './evidence.js'
 import { type SessionOptions, sessionGuarantees } from './index.js'
 import { keeps, type SmallHistory } from './testing/definition.js'
@@ -32,7 +33,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   'two lists': { sessionsMax: 3, accessesMax: 9, keys: ['x', 'y'], isLists: true, transactions: true },
 }
 /** 200 here; a hundred thousand histories, in all, were compared by hand. */
-const SEEDS = Number(process.env.FAULTLINE_TWIN_SEEDS ?? 200)
+const SEEDS = Number(process.env.FAULTLINE_TWIN_SEEDS ?? tries(100, 1_000))
 
 /** Compares every guarantee, and says how many histories keep and break each. */
 function compare(

@@ -7,7 +7,7 @@ import { allModels } from '../../test/models.js'
 import { failing, planted } from '../../test/planted.js'
 import { counters, pingPong, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { randomRun, randomSource } from '../../test/runs.js'
-import { tries } from '../../test/thorough.js'
+import { some, tries } from '../../test/thorough.js'
 import { schedulers } from './schedulers/index.js'
 import { Schedules, schedules } from './schedules.js'
 import { walk } from './walk.js'
@@ -112,7 +112,8 @@ const shown = ({ system, states, choices }: Run) =>
 test.each(schedulers.map((scheduler) => [scheduler.name, scheduler] as const))(
   'scheduler %s: a seed leads to the same run, whatever the system has seen before',
   (_, scheduler) => {
-    for (const [, protocol] of protocols) {
+    // Between them the schedulers see every protocol.
+    for (const [, protocol] of some(protocols, schedulers.length, schedulers.indexOf(scheduler))) {
       const warm = new System(protocol)
       const run = (system: System, seed: number) => shown(walk(system, randomSource(seed), 40, scheduler))
       for (let other = 100; other < 105; other++) run(warm, other)

@@ -80,8 +80,15 @@ test('a pass within a constraint says so', async () => {
     'init:',
     'constraint: () => ({ seen }) => seen.size < 2,\n    init:',
   )
-  const { stdout } = await quickly(['check', `${fileWith(text, 'bounded.ts')}/basket`, '--config', 'small'])
-  expect(stdout).toContain('valid up to 10,000 runs, and in every reachable state within the constraint')
+  const { stdout } = await quickly([
+    'check',
+    `${fileWith(text, 'bounded.ts')}/basket`,
+    '--config',
+    'small',
+    '--runs',
+    '200',
+  ])
+  expect(stdout).toContain('valid up to 200 runs, and in every reachable state within the constraint')
 })
 
 test('of a file machines are checked beside protocols, in all their configurations', async () => {

@@ -1,5 +1,6 @@
 /** The same seed gives the same answer, byte for byte, however many workers there are. */
 import { expect, test } from 'vitest'
+import { isThorough, tries } from '../thorough.js'
 import { type CheckOutput, targetOf } from './contract.js'
 import { type Ended, faultline, filesIn, folder, LONG, quickly } from './run.js'
 
@@ -29,11 +30,18 @@ test('a named target: traces and output are the same twice, and with one, two or
 })
 
 test(
-  'everything: traces and output are the same with one worker and with three',
+  'many targets: traces and output are the same with one worker and with three',
   async () => {
+    // Where there is time, all that there are.
+    const targets = isThorough
+      ? ''
+      : 'quorum-store snapshot-isolation crdt-state/shared-name two-phase-commit/silence-is-consent idempotent-sink/guarded-by-run-id --states 0 --expected'
     const all = await Promise.all(
       [quickly, faultline].map((ask, i) =>
-        leftBy(`check --runs 1 --depth 20 --out found --ascii --workers ${1 + 2 * i}`, ask),
+        leftBy(
+          `check ${targets} --runs ${tries(30, 1)} --depth ${tries(40, 20)} --out found --ascii --workers ${1 + 2 * i}`,
+          ask,
+        ),
       ),
     )
     expect(Object.keys(all[0]!.files).length).toBeGreaterThan(3)

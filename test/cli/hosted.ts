@@ -6,7 +6,11 @@ import type { Ended } from './run.js'
 
 const HOST = fileURLToPath(new URL('./host.mjs', import.meta.url))
 
-let host: ChildProcess | undefined
+/**
+ * Pages have a host of their own. To learn which functions of a model run, each has V8 walk the whole heap and discard all
+ * optimised code: that is slow where other commands have filled the heap, and slows these down in turn.
+ */
+const hosts: Record<'pages' | 'others', ChildProcess | undefined> = { pages: undefined, others: undefined }
 let last: Promise<unknown> = Promise.resolve()
 
 /** What `faultline` answers in this folder. A host that does not answer in this time is killed, and that is an error. */
@@ -17,8 +21,9 @@ export function hosted(main: string, args: readonly string[], cwd: string, hangM
 }
 
 function ask(main: string, request: { readonly args: readonly string[]; readonly cwd: string }, hangMs: number) {
-  host ??= started(main)
-  const asked = host
+  const kind = request.args.some((arg) => arg === '--html' || arg === '--report') ? 'pages' : 'others'
+  hosts[kind] ??= started(main)
+  const asked = hosts[kind]
   return new Promise<Ended>((settle, reject) => {
     const hang = setTimeout(() => asked.kill('SIGKILL'), hangMs)
     const done = () => {
@@ -34,7 +39,7 @@ function ask(main: string, request: { readonly args: readonly string[]; readonly
     })
     asked.once('exit', (code, signal) => {
       done()
-      host = undefined
+      hosts[kind] = undefined
       reject(new Error(`faultline ${request.args.join(' ')}: the process ended without an answer, ${signal ?? code}`))
     })
     asked.send(request)

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished } from 'vitest'
+import { V8_FLAGS } from '../v8-flags.js'
 import { hosted } from './hosted.js'
 
 /** `npm test` builds it. FAULTLINE_CLI tests another build, such as an installed package. */
@@ -34,7 +35,7 @@ export interface RunOptions {
 
 /** Runs `faultline` with these arguments, given as a list or as one string without quotes. */
 export function faultline(args: string | readonly string[], options: RunOptions = {}): Promise<Ended> {
-  return run(process.execPath, [MAIN, ...words(args)], options)
+  return run(process.execPath, [...V8_FLAGS, MAIN, ...words(args)], options)
 }
 
 const words = (args: string | readonly string[]): readonly string[] =>

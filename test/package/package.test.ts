@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Ended, filesIn, LONG, run } from '../cli/run.js'
+import { V8_FLAGS } from '../v8-flags.js'
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
 const PACK = ['pack', '--ignore-scripts', '--silent', '--pack-destination']
@@ -138,7 +139,10 @@ test('every entry point has declarations that TypeScript 5.6 accepts without ski
     entries.map((entry, i) => `export * as entry${i} from '${entry.replace('.', 'faultline')}'\n`).join(''),
   )
   const tsc = join(old, 'node_modules/typescript/bin/tsc')
-  const { stdout } = await sh(app, `node ${tsc} --strict --module nodenext --noEmit --pretty false all.ts`)
+  const { stdout } = await sh(
+    app,
+    `node ${V8_FLAGS.join(' ')} ${tsc} --skipDefaultLibCheck --strict --module nodenext --noEmit --pretty false all.ts`,
+  )
   // Declarations of other packages may want types of Node or of browsers.
   expect(stdout.split('\n').filter((line) => /^all\.ts|faultline/.test(line))).toEqual([])
   rmSync(join(app, 'all.ts'))

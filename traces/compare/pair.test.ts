@@ -44,7 +44,7 @@ describe('Pair', () => {
     '$name parts from its base exactly where everything that can be seen does',
     ({ name, protocol, variant, config }) => {
       const pair = new Pair(new System(protocol, { config }), new System(variant, { config }))
-      const partings: (number | undefined)[] = Array.from({ length: tries(6, 12) }, (_, seed) => {
+      const partings: (number | undefined)[] = Array.from({ length: tries(4, 12) }, (_, seed) => {
         const run = randomRun(seed % 2 === 0 ? pair.base : pair.variant, seed)
         const step = pair.part(run)?.step
         // What was sent to a node that crashed for good is seen by nobody: the reference may be later.

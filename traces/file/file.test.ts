@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BUDGETS } from '../../kernel/index.js'
+import { tries } from '../../test/thorough.js'
 import { arbitraryTrace } from '../render/arbitrary.js'
 import { failoverLosesWrite, fixtures, impatientParticipant } from '../render/fixtures.js'
 import type { Trace } from '../trace.js'
@@ -105,7 +106,7 @@ describe('parseTrace of a damaged file', () => {
         const message = messageOf(JSON.stringify(replaced(json, path, value), null, 1))
         expect(message).toMatch(/^no error$|^a\.json:\d+:\d+: expected .*(, got | — did you mean )/)
       }),
-      { numRuns: 500 },
+      { numRuns: tries(150, 500) },
     )
   })
 })

@@ -5,6 +5,7 @@ import { shortestTo } from '../../test/breadth-first.js'
 import { failing, type Planted, planted } from '../../test/planted.js'
 import { pingPong, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { randomRun, Steered } from '../../test/runs.js'
+import { tries } from '../../test/thorough.js'
 import { shorterRuns } from './candidates.js'
 import { shrinkRun } from './shrink.js'
 
@@ -26,7 +27,7 @@ const bugs = Object.entries(planted)
 test.each(bugs)(
   '%s: the result fails, ends in the step that makes it fail, and is not longer than before',
   (_, bug) => {
-    const { failsAt, runs } = failingRuns(bug, 10)
+    const { failsAt, runs } = failingRuns(bug, tries(4, 10))
     for (const found of runs) {
       const { run, isMinimal } = shrinkRun(found, failsAt)
       expect(failsAt(run)).toBe(run.length)
@@ -41,7 +42,7 @@ test.each(bugs)(
 )
 
 test.each(bugs)('%s: no single event, and no pair of events, can be left out of the result', (_, bug) => {
-  const { system, failsAt, runs } = failingRuns(bug, 6)
+  const { system, failsAt, runs } = failingRuns(bug, tries(3, 6))
   for (const found of runs) {
     const schedule = shrinkRun(found, failsAt).run.schedule()
     const fails = (isKept: (index: number) => boolean) =>
@@ -57,7 +58,7 @@ test.each(bugs)('%s: no single event, and no pair of events, can be left out of 
 })
 
 test.each(bugs)('%s: shrinking what was shrunk changes nothing', (_, bug) => {
-  const { failsAt, runs } = failingRuns(bug, 6)
+  const { failsAt, runs } = failingRuns(bug, tries(3, 6))
   for (const found of runs) {
     const { run } = shrinkRun(found, failsAt)
     expect(shrinkRun(run, failsAt).run.schedule()).toEqual(run.schedule())
@@ -65,7 +66,7 @@ test.each(bugs)('%s: shrinking what was shrunk changes nothing', (_, bug) => {
 })
 
 test.each(bugs)('%s: the result depends on the schedule alone, not on what the system has seen before', (_, bug) => {
-  const { failsAt, runs } = failingRuns(bug, 5)
+  const { failsAt, runs } = failingRuns(bug, tries(2, 5))
   for (const found of runs) {
     const fresh = new System(bug.protocol)
     const again = replayExactly(fresh, found.schedule()).run
@@ -77,7 +78,7 @@ test.each(bugs)('%s: the result depends on the schedule alone, not on what the s
 })
 
 test.each(bugs)('%s: the median length over many runs is within two steps of the shortest there is', (name, bug) => {
-  const { system, failsAt, isFailure, runs } = failingRuns(bug, 25)
+  const { system, failsAt, isFailure, runs } = failingRuns(bug, tries(9, 25))
   const shortest = shortestTo(system, isFailure)
   const lengths = runs.map((found) => shrinkRun(found, failsAt).run.length).sort((a, b) => a - b)
   expect(lengths[0]).toBeGreaterThanOrEqual(shortest)

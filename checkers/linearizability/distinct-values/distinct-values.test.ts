@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { type History, type HistoryEvent, pairOperations } from '../../../history/index.js'
+import { tries } from '../../../test/thorough.js'
 import type { NotLinearizableEvidence } from '../explanation/evidence.js'
 import { linearizable } from '../linearizable.js'
 import { Search } from '../search/search.js'
@@ -11,7 +12,7 @@ import { disagreement } from '../testing/shown.js'
 import { specified } from '../testing/specified.js'
 import { judgeDistinctValues } from './judge.js'
 
-const samples = Number(process.env.FAULTLINE_HISTORIES ?? 5_000)
+const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(2_000, 50_000))
 const names = ['register', 'growing set', 'log', 'queue', 'stack', 'priority-queue']
 const objects = naiveObjects.filter(({ name }) => names.includes(name))
 

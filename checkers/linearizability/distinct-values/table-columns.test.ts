@@ -2,6 +2,7 @@ import seedrandom from 'seedrandom'
 import { describe, expect, test } from 'vitest'
 import { type History, type HistoryEvent, pairOperations } from '../../../history/index.js'
 import { EventTable } from '../../../history/table.js'
+import { tries } from '../../../test/thorough.js'
 import { linearizable } from '../linearizable.js'
 import { Search } from '../search/search.js'
 import { problemsOf } from '../search/shares.js'
@@ -13,7 +14,7 @@ import { disagreement } from '../testing/shown.js'
 import { specified } from '../testing/specified.js'
 import { judgeColumns } from './judge.js'
 
-const samples = Number(process.env.FAULTLINE_HISTORIES ?? 6_000)
+const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(2_000, 50_000))
 const names = ['register', 'queue', 'stack']
 const objects = naiveObjects.filter(({ name }) => names.includes(name))
 

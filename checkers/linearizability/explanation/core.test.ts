@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { History, HistoryEvent, Value } from '../../../history/index.js'
+import { tries } from '../../../test/thorough.js'
 import { sequential } from '../../sequential-consistency/sequential.js'
 import type { HistoryChecker } from '../../verdict.js'
 import { linearizable } from '../linearizable.js'
@@ -11,7 +12,7 @@ import { disagreement } from '../testing/shown.js'
 import { specified } from '../testing/specified.js'
 import type { LinearizabilityEvidence, NotLinearizableEvidence } from './evidence.js'
 
-const samples = Number(process.env.FAULTLINE_HISTORIES ?? 500)
+const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(200, 2_000))
 
 describe.each(naiveObjects)('$name', (naive) => {
   test.each<[Level, typeof linearizable]>([

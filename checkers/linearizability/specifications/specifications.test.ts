@@ -13,7 +13,7 @@ import { specificationNames } from './named.js'
  * Random histories for each specification. `npm run test:thorough` takes forty times as many. Millions by hand:
  * `FAULTLINE_HISTORIES=2000000 npx vitest run checkers/linearizability/specifications`.
  */
-const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(2_500, 100_000))
+const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(1_000, 100_000))
 
 /** Objects that are tried against one specification share its histories: its name, once for each of them. */
 const specificationsTried = naiveObjects.map(({ name }) => specified(name).name)
@@ -52,7 +52,7 @@ describe.each(naiveObjects)('$name', (naive) => {
 
   test('gives verdicts that names, idle time and more knowledge do not change', () => {
     const histories = new Histories(naive, { operationsMax: 8, unique: false }, `${naive.name} again`)
-    for (let i = 0; i < 600; i += 1) {
+    for (let i = 0; i < tries(200, 600); i += 1) {
       const history = histories.next()
       const before = verdict(history)
       for (const [what, other] of Object.entries(same(history))) {
