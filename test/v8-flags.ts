@@ -6,5 +6,5 @@ import { isThorough } from './thorough.js'
 
 export const V8_FLAGS: readonly string[] =
   process.versions.node.startsWith('20.') && !isThorough
-    ? ['--interrupt-budget=600000', '--no-turbo-inlining', '--single-threaded-gc']
+    ? ['--interrupt-budget=600000', '--no-turbo-inlining', '--single-threaded-gc', '--min-semi-space-size=16']
     : []

@@ -30,7 +30,7 @@ test('each level of a lattice has the verdict that it has by itself', () => {
 test('the border runs between the strongest that hold and the weakest that fail', () => {
   const histories = randomHistories('border', { type: 'register', realTime: true })
   let borders = 0
-  for (let i = 0; i < tries(20, 60); i += 1) {
+  for (let i = 0; i < 60; i += 1) {
     const { levels, strongest, weakestFailing } = checkHistory(histories.next().value, 'all')
     for (const { level, verdict, because, impliedBy, result } of levels) {
       if (verdict === 'valid') expect(strongest.some((strong) => implies(strong, level))).toBe(true)

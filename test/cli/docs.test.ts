@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { V8_FLAGS } from '../v8-flags.js'
 import { type Ended, folder, LONG, quickly, run } from './run.js'
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
@@ -42,8 +43,19 @@ function project(page: string, cwd = folder()): string {
 }
 
 const tool = (cwd: string, name: string, args: readonly string[]): Promise<Ended> =>
-  run(process.execPath, [join(REPOSITORY, 'node_modules', name), ...args], { cwd, env: { NO_COLOR: '1' }, ...LONG })
-const vitest = (cwd: string, ...files: string[]) => tool(cwd, 'vitest/vitest.mjs', ['run', ...files])
+  run(process.execPath, [...V8_FLAGS, join(REPOSITORY, 'node_modules', name), ...args], {
+    cwd,
+    env: { NO_COLOR: '1' },
+    ...LONG,
+  })
+const vitest = (cwd: string, ...files: string[]) =>
+  tool(cwd, 'vitest/vitest.mjs', [
+    'run',
+    '--no-isolate',
+    '--maxWorkers=1',
+    ...V8_FLAGS.map((flag) => `--execArgv=${flag}`),
+    ...files,
+  ])
 
 test(
   'all that pages show type-checks',

@@ -55,7 +55,7 @@ export function quickly(
 
 /** Runs a shell command line in which `faultline` is the command under test. */
 export function shell(command: string, options: RunOptions = {}): Promise<Ended> {
-  const defined = `faultline() { "${process.execPath}" "${MAIN}" "$@"; }; ${command}`
+  const defined = `faultline() { "${process.execPath}" ${V8_FLAGS.join(' ')} "${MAIN}" "$@"; }; ${command}`
   return run('bash', ['-c', defined], options)
 }
 
