@@ -59,6 +59,12 @@ it.each([
   expect(() => read({ [file]: text })).toThrow(message)
 })
 
+it('knows no delivery guarantee of upsert-kafka before 1.17', () => {
+  const files = { a: `connector=upsert-kafka\n${EXACTLY}` }
+  expect(() => read(files, '1.16')).toThrow(/always at-least-once/)
+  expect(() => read(files, '1.17')).not.toThrow()
+})
+
 const LARGER = [
   ['exact-state', '', 'holds'],
   ['exact-state', 'execution.checkpointing.mode=AT_LEAST_ONCE', 'broken'],

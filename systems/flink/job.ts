@@ -1,6 +1,6 @@
 /** From Flink's settings to the job of the model: where its checkpoints go, and how its sink writes. */
 import type { Config, Sink } from '../../models/stream-checkpoints/configs.js'
-import { schemeOf } from '../setting.js'
+import { isSince, schemeOf } from '../setting.js'
 import { type FlinkValues, millisecondsOf } from './settings.js'
 
 const intervalOf = (values: FlinkValues): number => millisecondsOf(values['execution.checkpointing.interval'])
@@ -40,7 +40,13 @@ export const mayExpire = (values: FlinkValues): boolean =>
   hasKafkaTransactions(values) &&
   intervalOf(values) + millisecondsOf(values['job.downtime']) >= values['properties.transaction.timeout.ms']
 
-export function conflict(values: FlinkValues, isSet: (name: keyof FlinkValues) => boolean): string | undefined {
+export function conflict(
+  values: FlinkValues,
+  isSet: (name: keyof FlinkValues) => boolean,
+  version: string,
+): string | undefined {
+  if (values.connector === 'upsert-kafka' && isSet('sink.delivery-guarantee') && !isSince(version, '1.17'))
+    return `upsert-kafka has no sink.delivery-guarantee in ${version}, where it is always at-least-once: the job would not start`
   if (values['execution.checkpointing.storage'] === 'filesystem' && values['execution.checkpointing.dir'] === '')
     return 'checkpoint storage filesystem needs execution.checkpointing.dir (before 1.20: state.checkpoints.dir), got none: the job would not start'
   if (!hasKafkaTransactions(values)) return undefined

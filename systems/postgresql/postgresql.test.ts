@@ -74,6 +74,12 @@ it.each([
   expect(() => setup(text)).toThrow(cause)
 })
 
+it('knows FIRST and ANY since version 10', () => {
+  const files = [{ file: 'postgresql.conf', text: `synchronous_standby_names = '${LIST}'` }]
+  expect(() => setupOf(postgresql, '9.6', files)).toThrow(/without FIRST or ANY/)
+  expect(() => setupOf(postgresql, '10', files)).not.toThrow()
+})
+
 it('points out misspelt names, repeated ones and includes', () => {
   expect(setup("syncronous_commit = off\nfsync = on\nfsync = off\ninclude_dir 'conf.d'").remarks).toEqual([
     expect.stringContaining('did you mean synchronous_commit?'),

@@ -1,5 +1,5 @@
 /** The settings of PostgreSQL on which its promises depend. */
-import { type Kind, oneOf, type Settings, type ValuesOf, wholeNumber } from '../setting.js'
+import { isSince, type Kind, oneOf, type Settings, type ValuesOf, wholeNumber } from '../setting.js'
 import { standbyNames, standbysIn } from './standbys.js'
 
 const MANUAL = 'https://www.postgresql.org/docs/current'
@@ -101,12 +101,14 @@ export type Values = ValuesOf<typeof settings>
 export const wantsStandby = ({ target_session_attrs: wanted }: Values): boolean =>
   wanted === 'standby' || wanted === 'read-only'
 
-export function conflict(values: Values): string | undefined {
+export function conflict(values: Values, _isSet: unknown, version: string): string | undefined {
   const { wal_level, max_wal_senders, synchronous_standby_names: list, hot_standby, target_session_attrs } = values
   if (wal_level === 'minimal' && max_wal_senders > 0)
     return `expected max_wal_senders=0 with wal_level=minimal, got ${max_wal_senders}: the server would not start`
   if (wantsStandby(values) && (hot_standby === 'off' || max_wal_senders === 0))
     return `expected a standby that answers queries for target_session_attrs=${target_session_attrs}, got ${hot_standby === 'off' ? 'hot_standby=off' : 'max_wal_senders=0'}`
+  if (!isSince(version, '10') && /^(FIRST|ANY)\s+\d/i.test(list))
+    return `expected synchronous_standby_names without FIRST or ANY before version 10, got '${list}': the server would not start`
   const wanted = standbysIn(list)
   if (!wanted || values.synchronous_commit === 'off' || values.synchronous_commit === 'local') return undefined
   if (wanted.count > max_wal_senders)
