@@ -5,6 +5,18 @@ import machineSchema from '../machine-trace.schema.json' with { type: 'json' }
 import schema from '../trace.schema.json' with { type: 'json' }
 import { type Finding, type Path, placeName, shown } from './place.js'
 
+const OPTIONS = {
+  allErrors: true,
+  discriminator: true,
+  verbose: true,
+  strictTypes: false,
+  // Compiling takes longer than reading a trace, and four times as long without these. Tests validate the schemas themselves.
+  validateSchema: false,
+  meta: false,
+  inlineRefs: false,
+  code: { optimize: false },
+}
+
 const compiled = new Map<object, ValidateFunction>()
 
 /** What the schema objects to, in no particular order; empty when the value is a trace. */
@@ -16,8 +28,7 @@ export const machineShapeFindings = (value: unknown): Finding[] => findingsOf(ma
 function findingsOf(wanted: object, value: unknown): Finding[] {
   // Compiled on first use: most commands never read a trace.
   const known = compiled.get(wanted)
-  const options = { allErrors: true, discriminator: true, verbose: true, strictTypes: false }
-  const validate = known ?? new Ajv2020(options).compile(wanted)
+  const validate = known ?? new Ajv2020(OPTIONS).compile(wanted)
   compiled.set(wanted, validate)
   return validate(value) ? [] : (validate.errors ?? []).map((error) => inOurWords(error, value))
 }
