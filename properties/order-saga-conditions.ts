@@ -1,5 +1,5 @@
 /**
- * What is known of an order saga by who listens to what. Of other listeners than those of the text, with what was added to
+ * What is known of an order saga by who listens to what. Of other listeners than those of the tutorial, with what was added to
  * them, nobody can say how it ends.
  */
 import { canonicalText, toJson, type ViewOf } from '../kernel/index.js'
@@ -7,10 +7,10 @@ import { neverBack } from '../models/faults.js'
 import { hastyListeners, type orderSaga, repairedListeners, textListeners } from '../models/order-saga/index.js'
 
 export type Config = ViewOf<typeof orderSaga>['config']
-type Known = 'as the text has it' | 'each undoes his own step' | 'logistics is last'
+type Known = 'as the tutorial has it' | 'each undoes his own step' | 'logistics is last'
 
 const KNOWN: readonly (readonly [Known, Config['listeners'], Config['confirmedBy']])[] = [
-  ['as the text has it', textListeners, 'inventory.reserved'],
+  ['as the tutorial has it', textListeners, 'inventory.reserved'],
   ['each undoes his own step', hastyListeners, 'inventory.reserved'],
   ['logistics is last', repairedListeners, 'delivery.assigned'],
 ]
@@ -21,7 +21,7 @@ function designOf({ listeners, confirmedBy, deadline, faults }: Config): Known |
   if (neverBack(faults) > 0) return undefined
   // The first two were made for a day on which nothing else goes wrong.
   const isCalm = Object.values(faults).every((budget) => !budget)
-  const isPatient = !deadline || design === 'as the text has it'
+  const isPatient = !deadline || design === 'as the tutorial has it'
   return design === 'logistics is last' || (isCalm && isPatient) ? design : undefined
 }
 
@@ -39,7 +39,7 @@ export const refutedIn =
     if (own === undefined) return null
     if (own === design && services.some((service) => mayFail(config, service))) return because
     // Who loses patience asks for a cancellation, and there nobody hears of it.
-    return design !== null && own === 'as the text has it' && config.deadline ? null : undefined
+    return design !== null && own === 'as the tutorial has it' && config.deadline ? null : undefined
   }
 
 /** Held by all designs that are known. */

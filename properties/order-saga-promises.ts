@@ -1,6 +1,6 @@
 /**
  * What a saga of orders promises: to those who wrote it, and to the customer. Source: Garcia-Molina & Salem, "Sagas"
- * (1987), section 1, for the first; the text's takeaway for the others.
+ * (1987), section 1, for the first; the tutorial's takeaway for the others.
  */
 import type { ViewOf } from '../kernel/index.js'
 import { type Entry, isSettled, type orderSaga } from '../models/order-saga/index.js'
@@ -45,7 +45,7 @@ function unread({ nodes }: View): string[] {
   return left && !left.isEmpty() ? [`No service listens to ${left.join(', ')}.`] : []
 }
 
-const AS_WRITTEN = 'as the text has it'
+const AS_WRITTEN = 'as the tutorial has it'
 const HASTY = 'each undoes his own step'
 
 export const atomic = finallyHolds<View>(

@@ -1,4 +1,4 @@
-/** The order saga: what holds of it as the text writes it and repaired, and the bugs planted in it. */
+/** The order saga: what holds of it as the tutorial writes it and repaired, and the bugs planted in it. */
 import {
   chargeWithoutKey,
   doubleRefund,

@@ -1,7 +1,7 @@
 /**
  * Two producers take turns to publish the events of one order, each caused by the one before. Can a consumer sort them?
  *
- * Source: the module's text, "Clocks in Distributed Systems", whose 80 ms of skew are one tick here; Lamport (1978) for
+ * Source: a tutorial, "Clocks in Distributed Systems", whose 80 ms of skew are one tick here; Lamport (1978) for
  * logical clocks; Kulkarni et al. (2014) for hybrid ones.
  * Faithful: the producer stamps an event and the broker gives it an offset, in order of arrival and per partition; a
  * logical clock knows only what messages have told it.

@@ -27,7 +27,7 @@ export interface Config {
   faults: Faults
 }
 
-/** Every line of the text about who listens to what, and no other. */
+/** Every line of the tutorial about who listens to what, and no other. */
 export const textListeners: Listeners = {
   'order.placement.requested': ['payment'],
   'payment.completed': ['inventory'],

@@ -20,7 +20,7 @@ function reserve(state: Inventory, order: string, context: Context) {
   return commit(reserved, context, { type: 'inventory.reserved', order })
 }
 
-/** The text has it publish two events for one failure: what happened, and what is to be done about it. */
+/** The tutorial has it publish two events for one failure: what happened, and what is to be done about it. */
 function fail(state: Inventory, order: string, reason: string, context: Context) {
   const failed = state.setIn(['reservations', order], 'failed')
   return commit(

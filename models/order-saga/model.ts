@@ -1,7 +1,7 @@
 /**
  * An order saga by choreography: order, payment, inventory, logistics and notification know each other's events only.
  *
- * Source: the module's text, section "The Saga Pattern — Distributed Transactions Without Two-Phase Commit", whose
+ * Source: a tutorial, section "The Saga Pattern — Distributed Transactions Without Two-Phase Commit", whose
  * events, states and listeners are those of the config `as-written`; Garcia-Molina & Salem, "Sagas" (1987), for what a
  * saga promises; Richardson, "Microservices Patterns" (2018), chapter 4, for pending states and the last step that
  * decides, and chapter 3 for the outbox.
@@ -10,7 +10,7 @@
  * Left out: how Kafka keeps its log; amounts per item; customers who cancel by themselves; notifications that fail.
  * Assumes: a topic for each service, partitioned by order: what one service publishes arrives in order, what different
  * services publish in any. An event is never lost once it is published, and may be delivered again, behind later ones:
- * a consumer crashed before it committed its offset, or a relay before it deleted the row. The text does not say what
+ * a consumer crashed before it committed its offset, or a relay before it deleted the row. The tutorial does not say what
  * logistics does when nobody is free; here it says so, and in `as-written` nobody listens.
  */
 import { List, Map, Record } from 'immutable'
@@ -37,7 +37,7 @@ const itemEntry = (taken: number) =>
 export const orderSaga = words.protocol({
   name: 'order-saga',
   source:
-    'the text’s order saga; Garcia-Molina & Salem, "Sagas" (1987); Richardson, "Microservices Patterns", chapters 3 and 4',
+    'a tutorial’s order saga; Garcia-Molina & Salem, "Sagas" (1987); Richardson, "Microservices Patterns", chapters 3 and 4',
   roles: { order, payment, inventory, logistics, notification, kafka },
   cluster: ({ confirmedBy, listeners }) => ({
     order: 1,

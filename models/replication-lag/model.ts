@@ -1,7 +1,7 @@
 /**
  * A monitor measures once how far a PostgreSQL standby is behind its primary.
  *
- * Source: the module's text, on replication lag; PostgreSQL's recovery information functions.
+ * Source: a tutorial, on replication lag; PostgreSQL's recovery information functions.
  * Faithful: a commit record carries the primary's time, and now() is the standby's; receiving and replaying are separate
  * steps; the standby knows nothing of WAL that has not reached it; the replay timestamp is NULL before the first commit.
  * Left out: WAL other than commits, heartbeat tables, the lag columns of pg_stat_replication; why replay is slow (see

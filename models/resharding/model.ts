@@ -1,7 +1,7 @@
 /**
  * A key range moves from one server to another while a client writes to it through a router with a cached shard map.
  *
- * Source: the module's text, "Consistent hashing"; the sharded key/value service of MIT 6.824, for numbered
+ * Source: a tutorial, "Consistent hashing"; the sharded key/value service of MIT 6.824, for numbered
  * configurations that are applied in order and servers that turn away keys they do not own. It follows no single product.
  * Faithful: the owner keeps serving during the bulk copy, then stops and sends the rows written since; the new owner
  * holds requests until it has them; every move has a higher epoch; the router hears of a move late, or by a redirect.

@@ -1,7 +1,7 @@
 /** Configurations of the wallet that sets its balance. */
 import type { Fields } from '../../kernel/fields.js'
 
-/** Rupees, as in the text: 350 become 500. */
+/** Rupees, as in the tutorial: 350 become 500. */
 export const OPENING_BALANCE = 350
 export const AMOUNT = 150
 

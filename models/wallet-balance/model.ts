@@ -1,7 +1,7 @@
 /**
  * A wallet whose top-up reads the balance, adds to it and writes the sum. In `wallet` the database does the adding.
  *
- * Source: the module's text, "Consistency models": `write_wallet_balance(new_balance=500_00)`, a read that may still show
+ * Source: a tutorial, "Consistency models": `write_wallet_balance(new_balance=500_00)`, a read that may still show
  * 350, and a user who then retries.
  * Faithful: the write carries the whole balance; the app reads it back, and retries once if it is too low.
  * Left out: the payment, which needs an idempotency key however the balance is written (see `wallet`); spending; failures.
@@ -107,7 +107,7 @@ const follower = role({
 
 export const walletBalance = protocol({
   name: 'wallet-balance',
-  source: 'the text’s wallet ("Consistency models"), as its code is written',
+  source: 'a tutorial’s wallet ("Consistency models"), as its code is written',
   roles: { app, leader, follower },
   rules: { afterConflict: (current) => current + AMOUNT },
   cluster: ({ topUps }) => ({ app: topUps, leader: 1, follower: 1 }),

@@ -1,13 +1,13 @@
 /**
  * A wallet on two replicas, and a user who tops it up again when the balance shown is old.
  *
- * Source: the module's text, "Consistency models", the PhonePe wallet: with linearizable reads the new balance is
+ * Source: a tutorial, "Consistency models", the PhonePe wallet: with linearizable reads the new balance is
  * guaranteed; with eventual consistency users see the old one, "think the top-up failed", retry, and have topped up
  * twice. Helland, "Idempotence Is Not a Medical Condition" (2012), for the key.
  * Faithful: whichever replica is asked accepts a top-up and tells the other later; a balance is what the replica knows of;
  * the user sees answers and balances, and nothing else.
  * Left out: the bank, other than in the ledger; spending; a leader that fails (see the replicated stores for that).
- * Assumes: requests and answers may be slow and overtake each other, and none is lost. A top-up is added. (The text
+ * Assumes: requests and answers may be slow and overtake each other, and none is lost. A top-up is added. (The tutorial
  * writes the new balance as a whole; `wallet-balance` models that.)
  */
 import { Map, Record } from 'immutable'
@@ -115,7 +115,7 @@ const replica = role({
 
 export const wallet = protocol({
   name: 'wallet',
-  source: 'the text’s wallet ("Consistency models"); Helland, "Idempotence Is Not a Medical Condition" (2012)',
+  source: 'a tutorial’s wallet ("Consistency models"); Helland, "Idempotence Is Not a Medical Condition" (2012)',
   roles: { app, replica },
   rules: { keyOf: (op, attempt, { key }) => (key === 'of the wish' ? op : `${op}, try ${attempt}`) },
   cluster: ({ apps }) => ({ app: apps.length, replica: 2 }),
