@@ -1,6 +1,9 @@
 /** `faultline history`: judge recorded histories, each in a worker. */
+
+import { existsSync } from 'node:fs'
 import { worst } from '../../checkers/verdict.js'
-import { EXIT, exitCodeOf } from '../errors.js'
+import { nearestName } from '../../history/nearest.js'
+import { EXIT, exitCodeOf, unknownName } from '../errors.js'
 import { judgeAll } from '../jobs/history/judge-all.js'
 import type { FileOutcome } from '../jobs/history/outcome.js'
 import type { OutputFlags } from '../plan/flags.js'
@@ -12,6 +15,9 @@ import { saveCores } from '../report/save-cores.js'
 
 /** One that cannot be read takes no other's verdict away; where there is no other, its error is that of the command. */
 export async function history(files: readonly string[], flags: HistoryFlags & OutputFlags): Promise<number> {
+  const [first = ''] = files
+  if (/^[a-z]+$/.test(first) && !existsSync(first) && nearestName(first, ['convert']) !== undefined)
+    throw unknownName('file or command', first, ['convert'])
   expectKnown(flags)
   if (flags.out !== undefined) (await import('../files.js')).expectWritableFolder(flags.out)
   const check = flags.check === undefined ? undefined : checkNamed(flags.check)

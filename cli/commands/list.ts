@@ -1,5 +1,6 @@
 /** `faultline list`: protocols, configurations, properties, variants, and what is expected of each. */
 
+import { nearestName } from '../../history/nearest.js'
 import { aboutField, valuesText } from '../../kernel/fields.js'
 import { catalogue } from '../../properties/catalogue.js'
 import type { Exhaustive } from '../../properties/exhaustive.js'
@@ -8,7 +9,7 @@ import { actorSpecs, machineSpecs } from '../../properties/specs/index.js'
 import { expectationOf, propertiesFor } from '../../properties/suite.js'
 import { systems } from '../../systems/index.js'
 import { traceProperty } from '../../traces/property.js'
-import { UsageError } from '../errors.js'
+import { UsageError, unknownName } from '../errors.js'
 import type { OutputFlags } from '../plan/flags.js'
 import { lookedUp, suitesOf } from '../plan/targets.js'
 import { print, printJson } from '../print.js'
@@ -46,6 +47,11 @@ export async function list(word: string | undefined, flags: ListFlags): Promise<
 /** Those that the word is about: of a planted bug the suite that it is in. */
 async function suitesNamed(word: string | undefined, flags: ListFlags): Promise<readonly Suite[]> {
   if (word === undefined) return [...(await suitesOf(flags.modelFile!)).values()]
+  if (flags.modelFile === undefined && /^[\w-]+$/.test(word)) {
+    const names = [...catalogue.map(({ protocol }) => protocol), ...systems].map(({ name }) => name)
+    const meant = nearestName(word, names)
+    if (systems.some(({ name }) => name === meant)) throw unknownName('protocol or system', word, names)
+  }
   const { suites, found } = await lookedUp(word, flags)
   return found.map(({ suite }) => suites.get(suite)!)
 }

@@ -13,7 +13,7 @@ import {
 } from '../../systems/index.js'
 import { UsageError, unknownName } from '../errors.js'
 import { expectWritableFolder, readText } from '../files.js'
-import type { Faults } from './machines.js'
+import { expectKnownFaults, type Faults } from './machines.js'
 
 export interface AuditFlags {
   /** `name=value`, instead of what the files say. */
@@ -61,6 +61,7 @@ export function auditPlan(words: readonly string[], flags: AuditFlags): AuditPla
   if (flags.html !== undefined) expectWritableFolder(dirname(flags.html))
   if (flags.require !== undefined && listed(flags.require).length === 0)
     throw new UsageError('expected --require with names of promises, got none')
+  expectKnownFaults(flags.faults)
   const assumed = { ...(flags.markdown ? system.example : {}), ...assumptions(flags.assume) }
   const names = system.promises.map((promise) => promise.name)
   for (const wanted of [...listed(flags.require), ...(flags.show === undefined ? [] : [flags.show])])

@@ -17,6 +17,10 @@ export const faultsFor = (target: OfProtocol, faults: Faults): Faults => (isMach
 export function expectFaultsOfProtocols(targets: readonly OfProtocol[], faults: Faults): void {
   if (faults === undefined) return
   if (targets.every(isMachine)) throw new UsageError('expected no --faults: a plain machine has none but its own')
+  expectKnownFaults(faults)
+}
+
+export function expectKnownFaults(faults: Faults = {}): void {
   const odd = Object.keys(faults).find((name) => !(BUDGETS as readonly string[]).includes(name))
   if (odd !== undefined) throw unknownName('fault or bound', odd, BUDGETS, { where: 'for --faults' })
 }

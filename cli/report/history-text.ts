@@ -47,7 +47,10 @@ export function factsOf(outcome: FileOutcome): string[] {
   const { format, model, operations, error } = outcome
   if (outcome.isolation !== undefined) return isolationFacts(outcome)
   if (error !== undefined) return []
-  return [`${operations} operations`, model === '' ? format : `${format} as ${model}`]
+  return [
+    `${operations} ${operations === 1 ? 'operation' : 'operations'}`,
+    model === '' ? format : `${format} as ${model}`,
+  ]
 }
 
 function bodyOf({ result, core, operations, isolation, why: told = [] }: FileOutcome, style: Style): string[] {
