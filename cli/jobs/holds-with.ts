@@ -1,108 +1,125 @@
-/** What to change where the protocol is as it should be, and its setting is not. */
-import { type AnyField, settingsIn } from '../../kernel/fields.js'
-import { canonicalText, type Json, ModelError, toJson } from '../../kernel/index.js'
+/** What to change where the protocol is as it should be, and a promise is refuted all the same. */
+import { settingsIn } from '../../kernel/fields.js'
+import { toJson } from '../../kernel/index.js'
+import { levelsAmong, strongestOf } from '../../properties/lattices/strongest.js'
 import type { AnyProperty } from '../../properties/property.js'
-import { expectationIn, propertiesFor, type Suite } from '../../properties/suite.js'
+import { propertiesFor, type Suite } from '../../properties/suite.js'
 import { propertyTitle } from '../../traces/property.js'
 import { valueWords } from '../../traces/render/words/value.js'
 import type { Target } from '../plan/targets.js'
+import { ADVICE, type Advice } from './holds-with-advice.js'
+import {
+  bestCure,
+  type Cure,
+  cureOf,
+  differingFields,
+  expectedTo,
+  fewerFaults,
+  valuesOfConfig,
+} from './holds-with-search.js'
 
-/** One field with another value, and the configuration that this makes. */
-interface Change {
-  readonly field: string
-  readonly value: Json
-  readonly config: string | object
-}
-
-interface Cure extends Change {
-  readonly breaks: readonly AnyProperty[]
-}
-
-/** `with isolation serializable instead of snapshot, this is expected to hold`. */
-export function holdsWith({ suite, config }: Pick<Target, 'suite' | 'config'>, name: string): string | undefined {
-  const property = suite.properties.find((each) => each.name === name)
-  if (property === undefined || typeof config !== 'string') return undefined
-  const change = cureOf(suite, config, property)
-  if (change === undefined) return undefined
-  const { fields, configs } = suite.protocol.definition
-  const { field, value, breaks } = change
-  const was = fieldsOf(configs[config]).get(field)!
-  const setting = (given: Json) => settingsIn(fields, { [field]: given })[0]
-  const instead = ` instead of ${setting(was) ?? valueWords(was)}`
-  const more = breaks.length > 1 ? ` and ${breaks.length - 1} more` : ''
-  const cost = breaks[0] === undefined ? '' : `, at the cost of '${propertyTitle(breaks[0])}'${more}`
-  const flag = typeof change.config === 'string' ? `: --config ${change.config}` : ''
-  return `with ${setting(value) ?? `${field} ${valueWords(value)}`}${instead}, this is expected to hold${cost}${flag}`
-}
+type Place = Pick<Target, 'suite' | 'config' | 'exhaustive'> & { readonly reference: Pick<Target['reference'], 'file'> }
 
 /**
- * A change of one field after which the suite expects the property to hold, with the same clients and faults: the one that
- * breaks the fewest other promises.
+ * `with isolation serializable instead of snapshot, this is expected to hold`. Where no setting helps: the faults or the
+ * configuration with which it holds, and the weaker level that holds as things are.
  */
-export function cureOf(suite: Suite, config: string, property: AnyProperty): Cure | undefined {
-  const kept = suite.properties.filter((each) => expectedOf(suite, each, config) === 'holds')
-  return [...namedNeighbours(suite, config), ...otherSettings(suite, config)]
-    .filter((change) => expectedOf(suite, property, change.config) === 'holds')
-    .map((change) => ({
-      ...change,
-      breaks: kept.filter((each) => expectedOf(suite, each, change.config) === 'refuted'),
-    }))
-    .sort((a, b) => a.breaks.length - b.breaks.length)[0]
+export function holdsWith(place: Place, name: string): string | undefined {
+  const { suite, config } = place
+  const property = suite.properties.find((each) => each.name === name)
+  if (property === undefined) return undefined
+  const advised = adviceOn(place, property)
+  if (advised !== undefined) return advised.sentence
+  const cure = cureOf(suite, config, property)
+  if (cure !== undefined) return cureSentence(settingsWords(place, cure), cure)
+  const milder = fewerFaults(suite, config, property)
+  const first = milder === undefined ? elsewhere(place, property) : cureSentence(faultsWords(place, milder), milder)
+  return [first, ...weakerLevel(place, property)].join('. ')
 }
 
-function namedNeighbours({ protocol }: Suite, config: string): Change[] {
-  const { configs } = protocol.definition
-  const here = fieldsOf(configs[config])
-  return Object.entries(configs).flatMap(([other, given]) => {
-    const there = fieldsOf(given)
-    const names = [...new Set([...here.keys(), ...there.keys()])]
-    const [field = '', ...others] = names.filter((each) => textOf(here.get(each)) !== textOf(there.get(each)))
-    const value = there.get(field)
-    return others.length === 0 && isPlain(here.get(field)) && isPlain(value) ? [{ field, value, config: other }] : []
-  })
+interface Advised {
+  readonly advice: Advice
+  readonly sentence: string
 }
 
-/** Settings of the real system come first. */
-function otherSettings({ protocol }: Suite, config: string): Change[] {
-  const { configs, fields = {} } = protocol.definition
-  const here = configs[config]
-  return Object.entries<AnyField>(fields)
-    .sort(([, a], [, b]) => Number(a.setting === undefined) - Number(b.setting === undefined))
-    .flatMap(([field, about]) =>
-      choicesOf(about, fieldsOf(here).get(field)).map((value) => ({
-        field,
-        value,
-        config: { ...here, [field]: value },
-      })),
-    )
-}
-
-/** Switches and counts that are no settings describe the scenario; to have fewer nodes or no timeouts is no cure. */
-function choicesOf(field: AnyField, now: Json | undefined): Json[] {
-  // A field that the configuration leaves out is not what it is about.
-  if (now === undefined) return []
-  const isSetting = field.setting !== undefined
-  if ('values' in field) return field.values.filter(isPlain).filter((value) => isSetting || typeof value === 'string')
-  return isSetting && typeof now === 'number' ? [now + 1] : []
-}
-
-function expectedOf(suite: Suite, property: AnyProperty, config: string | object): 'holds' | 'refuted' | undefined {
-  try {
-    return propertiesFor(suite, config).includes(property)
-      ? expectationIn(suite, property, config)?.expected
-      : undefined
-  } catch (error) {
-    // The values do not go together.
-    if (error instanceof ModelError) return undefined
-    throw error
+export function adviceOn(place: Place, property: AnyProperty): Advised | undefined {
+  const { suite, config, exhaustive, reference } = place
+  // A user's protocol may have the name of one of ours.
+  if (reference.file !== null) return undefined
+  const name = exhaustive?.config ?? config
+  for (const advice of ADVICE[suite.protocol.name] ?? []) {
+    if (!advice.in.some((each) => each === name) || advice.of?.includes(property.name) === false) continue
+    const sentence = adviceSentence(place, property, advice)
+    if (sentence !== undefined) return { advice, sentence }
   }
+  return undefined
 }
 
-const fieldsOf = (config: unknown): ReadonlyMap<string, Json> =>
-  new Map(Object.entries(toJson(config ?? {}) as { readonly [field: string]: Json }))
+function adviceSentence(place: Place, property: AnyProperty, { text, set, see, rely }: Advice): string | undefined {
+  const { suite, config } = place
+  if (set !== undefined) {
+    const cure = bestCure(suite, config, property, [set])
+    return cure && cureSentence(text === undefined ? settingsWords(place, cure) : `with ${text}`, cure)
+  }
+  if (see !== undefined) {
+    if (!expectedTo(suite, see, 'holds').includes(property)) return undefined
+    const differing = differingFields(valuesOfConfig(suite, config), valuesOfConfig(suite, see))
+    return `${text}. This is expected to hold with --config ${see}${differing.includes('faults') ? ', under other faults' : ''}`
+  }
+  if (rely === undefined) return [text, ...weakerLevel(place, property)].join('. ')
+  const weaker = expectedTo(suite, config, 'holds').find(({ name }) => name === rely)
+  return weaker && `${text}. ${STILL} '${propertyTitle(weaker)}'`
+}
 
-const textOf = (value: Json | undefined): string => canonicalText(value ?? null)
+const STILL = 'In this scenario you still have:'
 
-/** Other values, such as what clients do, are not there to be chosen. */
-const isPlain = (value: unknown): value is string | number | boolean =>
-  ['string', 'number', 'boolean'].includes(typeof value)
+function cureSentence(condition: string, { config, breaks }: Cure): string {
+  const more = breaks.length > 1 ? ` and ${breaks.length - 1} more` : ''
+  const cost = breaks[0] === undefined ? '' : `, at the cost of '${propertyTitle(breaks[0])}'${more}`
+  return `${condition}, this is expected to hold${cost}${typeof config === 'string' ? `: --config ${config}` : ''}`
+}
+
+function settingsWords({ suite, config }: Place, { changed }: Cure): string {
+  const here = valuesOfConfig(suite, config)
+  const parts = Object.entries(changed).map(([field, value]) => changeWords(suite, field, here[field], value))
+  return `with ${parts.join(', and ')}`
+}
+
+function changeWords({ protocol }: Suite, field: string, was: unknown, value: unknown): string {
+  const setting = (given: unknown) => settingsIn(protocol.definition.fields, { [field]: given })[0]
+  const words = (given: unknown) => valueWords(toJson(given))
+  const instead = was == null ? '' : ` instead of ${setting(was) ?? words(was)}`
+  return `${setting(value) ?? `${field} ${words(value)}`}${instead}`
+}
+
+function faultsWords({ suite, config }: Place, { changed }: Cure): string {
+  type Budgets = Readonly<Record<string, number>>
+  const [field, budgets] = Object.entries(changed)[0] as [string, Budgets]
+  const before = valuesOfConfig(suite, config)[field] as Budgets
+  const fault = Object.keys(budgets).find((name) => budgets[name] !== before[name])
+  if (fault === undefined) return 'without faults'
+  return budgets[fault] === 0
+    ? `without ${fault} faults`
+    : `with a ${fault} budget of ${budgets[fault]} instead of ${before[fault]}`
+}
+
+function elsewhere({ suite, config }: Place, property: AnyProperty): string {
+  const here = valuesOfConfig(suite, config)
+  const [nearest] = Object.keys(suite.protocol.definition.configs)
+    .filter((name) => expectedTo(suite, name, 'holds').includes(property))
+    .map((name) => ({ name, fields: differingFields(here, valuesOfConfig(suite, name)) }))
+    .sort((a, b) => a.fields.length - b.fields.length)
+  return nearest === undefined
+    ? `no named configuration of ${suite.protocol.name} is expected to keep this promise`
+    : `this is expected to hold with --config ${nearest.name}, which differs in ${nearest.fields.join(', ')}`
+}
+
+function weakerLevel({ suite, config }: Place, property: AnyProperty): string[] {
+  const asked = levelsAmong(propertiesFor(suite, config))
+  if (!asked.includes(property)) return []
+  const kept = expectedTo(suite, config, 'holds')
+  const { levels } = strongestOf(
+    asked.map((each) => ({ name: each.name, kind: each.kind, holds: kept.includes(each) })),
+  )!
+  return levels.length === 0 ? [] : [`${STILL} ${levels.join(', ')}`]
+}
