@@ -3,7 +3,8 @@ import { otherThan } from './beside.js'
 import { Controls } from './controls.js'
 import { Diagram } from './diagram/diagram.js'
 import { Header } from './header.js'
-import { Help } from './help.js'
+import { HelpDialog, type Sign } from './help-dialog.js'
+import { KEYS } from './keys.js'
 import { Pair } from './panels/pair.js'
 import { Standing } from './panels/standing.js'
 import { Table } from './panels/table.js'
@@ -38,4 +39,25 @@ export function App({ view }: { view: View }) {
       {view.isHelpOpen.value && <Help view={view} />}
     </>
   )
+}
+
+const SIGNS: readonly Sign[] = [
+  ['═ ─ ┄', 'the line of a node: two lines for who leads, or for the rarest role; then one, dashes, dots'],
+  ['╲►', 'a message, from where it was sent to where it arrives: the steeper, the longer it took'],
+  ['┄×', 'a message that was lost, or can never arrive'],
+  ['┄○', 'a message still in flight at the end'],
+  ['▮', 'a client waits for a response'],
+  ['▨', 'a node that is down; between lanes: a partition'],
+  ['[ ]', 'a timer that fires, or a fault'],
+  ['▸', 'a step that WHY names'],
+  ['▂▄█', 'over the scrubber: the share of random ends from each step that violate the property (a sample)'],
+  ['◆', 'history: linearization point of an operation'],
+  ['▒', 'history: an operation without a linearization point'],
+]
+
+/** Keys, and what the picture's signs mean. */
+function Help({ view }: { view: View }) {
+  const hasModel = view.exploration.model.value !== undefined
+  const keys = KEYS.filter(({ isOfModel }) => !isOfModel || hasModel)
+  return <HelpDialog isOpen={view.isHelpOpen} keys={keys} signs={SIGNS} />
 }

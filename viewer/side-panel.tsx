@@ -2,10 +2,10 @@
 import type { FunctionComponent } from 'preact'
 import { Found } from './panels/found.js'
 import { HistoryPanel } from './panels/history.js'
-import { Messages } from './panels/messages.js'
 import { WhatIf } from './panels/next.js'
 import { SourcePanel } from './panels/source.js'
 import { StatePanel } from './panels/state.js'
+import { shown } from './text.js'
 import type { View } from './view.js'
 
 interface Tab {
@@ -74,5 +74,22 @@ export function SidePanel({ view }: { view: View }) {
       </div>
       <Messages view={view} />
     </section>
+  )
+}
+
+/** What the model does at the moment, and what came of that. */
+function Messages({ view }: { view: View }) {
+  const { busy, trouble, notice } = view.exploration
+  return (
+    <div class="messages">
+      <p class="aside" role="status">
+        {busy.value === undefined ? shown(notice.value ?? '') : `The model ${busy.value} …`}
+      </p>
+      {trouble.value !== undefined && (
+        <p class="bad" role="alert">
+          {shown(trouble.value)}
+        </p>
+      )}
+    </div>
   )
 }

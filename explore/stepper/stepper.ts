@@ -1,7 +1,9 @@
 /** A stepper: each question is answered from the model, and says all that it is about. */
-import { canonicalText, type Json, type ScheduledEvent, System } from '../../kernel/index.js'
+import { BUDGETS, canonicalText, type Json, type ScheduledEvent, System } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
+import { differing } from '../../traces/compare/index.js'
 import { formatTrace, recordTrace, wholeOf } from '../../traces/index.js'
+import { recordStart } from '../../traces/record.js'
 import {
   choicesIn,
   type Stepper,
@@ -15,9 +17,9 @@ import {
 } from '../../traces/report/index.js'
 import { optionsAt, resumed } from '../alternatives.js'
 import { beginOf, offerOf, settingText } from './begin.js'
-import { partingOf, type Side, sameBudgets } from './compare.js'
 import { seek } from './goals.js'
 import { expectGoal, expectPath, expectSetting, expectWhole, QuestionError } from './questions.js'
+import type { Taken } from './session.js'
 import { Session } from './session.js'
 import { alternativeWords, contextOf, judgementOf, lanesIn, type Origin, tell, traceOf } from './told.js'
 
@@ -154,4 +156,40 @@ class SuiteStepper implements Stepper {
     const whole = wholeOf(new System(session.protocol, { config: session.configName ?? setting.config }))
     return { text, session, origin: { modelFile: this.context.modelFile ?? null, whole } }
   }
+}
+
+/** The same path in two protocols, told of both, and the first step at which they part. */
+interface Side {
+  readonly session: Session
+  readonly taken: Taken
+  readonly origin: Origin
+}
+
+/** `undefined` where each does what the other does, step by step. */
+function partingOf(base: Side, variant: Side, path: readonly ScheduledEvent[]): StepperCompared['parting'] {
+  const [left, right] = [base, variant].map(recordOf)
+  if (canonicalText(left!.start) !== canonicalText(right!.start))
+    return { step: 0, kind: 'effects', differsIn: ['start'] }
+  let step = 0
+  for (const place of path.keys()) {
+    const [isHere, isThere] = [base, variant].map(({ taken }) => !taken.skipped.includes(place))
+    if (!isHere && !isThere) continue
+    step += 1
+    if (isHere !== isThere) return { step, kind: 'enabled', differsIn: [] }
+    const differsIn = differing(left!.steps[step - 1]!, right!.steps[step - 1]!)
+    if (differsIn.length > 0) return { step, kind: 'effects', differsIn }
+  }
+  return undefined
+}
+
+function recordOf({ session, taken }: Side) {
+  const { nodes, initially } = recordStart(session.system)
+  return { start: { nodes, initially: initially ?? null } as unknown as Json, steps: taken.steps }
+}
+
+/** What the base allows, so that both are compared under the same assumptions. */
+function sameBudgets(setting: StepperSetting, { system }: Session): StepperSetting {
+  const { budgets } = system.cluster
+  const faults = BUDGETS.map((name) => [name, budgets[name] === Infinity ? null : budgets[name]] as const)
+  return { ...setting, faults: Object.fromEntries(faults) }
 }

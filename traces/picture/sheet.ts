@@ -1,7 +1,6 @@
 /** A picture as a file: its colours, its text, and marks as elements. */
 import { neutralised } from '../render/text.js'
 import { HATCHES, type Ink, LABEL_FONT, type Mark } from './mark.js'
-import { comment, content, element, type Markup, NEWLINE } from './markup.js'
 import { wrapped } from './widths.js'
 
 const FONT = "system-ui, 'Segoe UI', 'Liberation Sans', 'DejaVu Sans', sans-serif"
@@ -128,3 +127,34 @@ interface TextStyle {
   readonly size?: number
   readonly anchor?: 'middle' | 'end'
 }
+
+declare const markup: unique symbol
+/** Well-formed SVG. Only this module makes it, so that no text of a model can pass for one. */
+type Markup = string & { readonly [markup]: true }
+
+type Attributes = Readonly<Record<string, string | number | undefined>>
+
+/** An element; attributes that are undefined are left out, numbers have two decimals at most. */
+function element(name: string, attributes: Attributes, ...children: readonly (Markup | readonly Markup[])[]): Markup {
+  const written = Object.entries(attributes).flatMap(([key, value]) =>
+    value === undefined ? [] : [` ${key}="${typeof value === 'number' ? short(value) : escaped(value)}"`],
+  )
+  const inner = children.flat().join('')
+  const start = `<${name}${written.join('')}`
+  return (inner === '' ? `${start}/>` : `${start}>${inner}</${name}>`) as Markup
+}
+
+/** Text as the content of an element. What could not be seen, or would turn the text round, is written as an escape. */
+const content = (text: string): Markup => escaped(neutralised(text)) as Markup
+
+/** Two hyphens would end a comment too early. */
+const comment = (text: string): Markup =>
+  `<!-- ${escaped(neutralised(text)).replaceAll(/-(?=-|$)/g, '- ')} -->` as Markup
+
+/** Elements of SVG as text. What is written inside is text or another element, and never taken for anything else. */
+
+const NEWLINE = '\n' as Markup
+
+const escaped = (text: string): string => text.replaceAll(/[<>&"']/g, (character) => `&#${character.charCodeAt(0)};`)
+
+const short = (value: number): string => String(Math.round(value * 100) / 100)

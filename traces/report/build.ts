@@ -1,5 +1,11 @@
 /** From a trace to what a page shows of it. */
+
+import { START } from '../../kernel/machine/as-protocol.js'
+import { changesBetween } from '../changes.js'
+import { begunBy, endedBy } from '../conditions.js'
+import { actionIn, stateChanges, statesIn } from '../machine/index.js'
 import { reasonsOf } from '../render/answer.js'
+import { barriersOf, homesOf } from '../render/barriers.js'
 import { aboutPhrases, budgetPhrases, startPhrases, variantName } from '../render/header.js'
 import { type Lane, lanesOf, nodeKey } from '../render/lanes.js'
 import { endWords, isWitness } from '../render/lasso.js'
@@ -11,8 +17,7 @@ import { Room } from '../render/words/room.js'
 import type { Phrase } from '../render/wrap.js'
 import type { Trace } from '../trace.js'
 import { messagesOf, operationsOf } from './flights.js'
-import { afflictionsOf, barriersIn } from './lasting-faults.js'
-import { machineReport } from './machine.js'
+import type { ReportAffliction, ReportBarrier } from './report.js'
 import { REPORT_VERSION, type Report, type ReportLane, type ReportNode } from './report.js'
 import { type ReportMemory, stepsOf } from './steps.js'
 
@@ -79,4 +84,61 @@ const texts = (phrases: readonly Phrase[]): string[] => phrases.map(({ text }) =
 function reportLane(trace: Trace, { key, kind, name, rank }: Lane): ReportLane {
   const role = trace.nodes.find(({ id }) => nodeKey(id) === key)?.role
   return { kind, name: neutralised(name), rank, ...(role === undefined ? {} : { role: neutralised(role) }) }
+}
+
+/** The barriers, in the order in which they go up. */
+function barriersIn({ scene: { trace }, lanes }: Setting): ReportBarrier[] {
+  const homes = homesOf(trace)
+  const changes = trace.steps.flatMap(({ event }, i) =>
+    event.type === 'partition' || event.type === 'heal' ? [{ event, at: i + 1 }] : [],
+  )
+  return changes.flatMap(({ event, at }, i) => {
+    if (event.type !== 'partition') return []
+    const end = changes[i + 1]?.at
+    return barriersOf(event, lanes, homes).map((barrier) => ({
+      ...barrier,
+      from: at,
+      ...(end === undefined ? {} : { to: end }),
+    }))
+  })
+}
+
+/** In the order in which they begin. */
+function afflictionsOf({ scene, places }: Setting): ReportAffliction[] {
+  const found: { lane: number; kind: ReportAffliction['kind']; from: number; to?: number }[] = []
+  for (const [i, { event }] of scene.trace.steps.entries()) {
+    const lane = 'node' in event ? places.get(nodeKey(event.node)) : undefined
+    if (lane === undefined) continue
+    for (const each of found) {
+      if (each.lane === lane && each.to === undefined && endedBy(event).includes(each.kind)) each.to = i + 1
+    }
+    const kind = begunBy(event)
+    if (kind !== undefined && kind !== 'slow') found.push({ lane, kind, from: i + 1 })
+  }
+  return found
+}
+
+/** The report on a machine that was run as a protocol: actions and what they change, without messages and faults. */
+function machineReport(report: Report, trace: Trace): Report {
+  const states = statesIn(trace)
+  const [node] = report.nodes
+  return {
+    ...report,
+    machine: true,
+    budgets: [],
+    messages: [],
+    nodes: [{ ...node!, initial: states[0]! }],
+    steps: report.steps.map(({ message: _, notes: __, ...step }, i) => {
+      const action = actionIn(trace.steps[i]!.event)
+      const [before, after] = [states[i]!, states[i + 1]!]
+      return {
+        ...step,
+        type: 'action',
+        tone: 'plain',
+        words: neutralised(action),
+        effects: [neutralised(stateChanges(action === START ? undefined : before, after))],
+        changes: changesBetween(before, after).map((change) => ({ node: node!.id, ...change })),
+      }
+    }),
+  }
 }

@@ -8,18 +8,20 @@ import {
   HATCHES,
   isStrong,
   LABEL_FONT,
+  LEGEND_HEIGHT,
   type Look,
+  legendOf,
   marksIn,
   newsIn,
   told,
 } from '../../traces/picture/index.js'
+import { visible } from '../state/words.js'
 import { shown } from '../text.js'
 import { goTo, type View } from '../view.js'
 import { drawn } from './drawn.js'
 import { foldingOf } from './folding.js'
 import { FoldingButtons } from './folding-buttons.js'
 import { Heads } from './heads.js'
-import { Legend } from './legend.js'
 import { remarksOn } from './remarks.js'
 
 /** Rows that are drawn beyond those in sight. */
@@ -257,5 +259,22 @@ function Drawing({ view, geometry, look, first, last }: DrawingProps) {
       {drawn(HATCHES)}
       {marksIn(geometry, view.lines, look, first, last).map(drawn)}
     </svg>
+  )
+}
+
+/** What the lines and signs in the picture mean: only those that are there. */
+function Legend({ view }: { view: View }) {
+  return (
+    <div class="legend" aria-hidden="true">
+      {legendOf(view.report, view.lines).map(({ text, width, marks }) => (
+        <span key={text}>
+          <svg aria-hidden="true" width={width} height={LEGEND_HEIGHT}>
+            {marks.map(drawn)}
+          </svg>
+          {visible(text)}
+        </span>
+      ))}
+      {view.cited.length > 0 && <span>▸ see Why</span>}
+    </div>
   )
 }

@@ -1,11 +1,12 @@
 /** What clients saw: a bar an operation, from its beginning to its end, with the moment at which it may have taken effect. */
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { shortened } from '../../traces/picture/index.js'
 import type { Report, ReportEvidence, ReportOperation } from '../../traces/report/index.js'
+import type { Stage } from '../state/branches.js'
 import { visible } from '../state/words.js'
+import { shown } from '../text.js'
 import { goTo, type View } from '../view.js'
-import { useEvidence } from './evidence.js'
-import { Operations } from './operations.js'
+import { Extent } from './extent.js'
 
 const LANE = 30
 const NAMES = 76
@@ -178,4 +179,73 @@ function factsOf({ operations }: Report, evidence: ReportEvidence | undefined) {
     stuck,
     marked: new Set([...(evidence?.marked ?? []), ...inCycle].filter((each) => !stuck.has(each))),
   }
+}
+
+/**
+ * That of the property that the page tells of. Where that is none of histories, the model is asked about one that is
+ * violated as well: a read is as stale, whatever else went wrong.
+ */
+function useEvidence({ exploration, report }: View): ReportEvidence | undefined {
+  const [asked, setAsked] = useState<{ readonly of: Stage; readonly evidence: ReportEvidence | undefined }>()
+  const { value: stage } = exploration.stage
+  const { value: model } = exploration.model
+  const { setting } = exploration.branch.value
+  const isCompared = exploration.comparison.value !== undefined
+  useEffect(() => {
+    if (report.evidence !== undefined || model === undefined || isCompared) return
+    const isOfHistories = (name: string) =>
+      model.offer.properties.some((property) => property.name === name && property.kind === 'history')
+    const violated = stage.violated.find(({ property }) => isOfHistories(property))
+    if (violated === undefined) return
+    let isLeft = false
+    Promise.resolve(model.stepper.tell({ ...setting, property: violated.property }, stage.path)).then(
+      (told) => {
+        if (!isLeft) setAsked({ of: stage, evidence: told.report.evidence })
+      },
+      // Without it the history is drawn as it is.
+      () => undefined,
+    )
+    return () => {
+      isLeft = true
+    }
+  }, [stage, model, isCompared])
+  return report.evidence ?? (asked?.of === stage ? asked.evidence : undefined)
+}
+
+/** Around the step that is looked at. */
+const SHOWN_MAX = 40
+
+interface OperationsProps {
+  readonly view: View
+  /** By their places: why no order explains them. */
+  readonly stuck: ReadonlyMap<number, string>
+  readonly marked: ReadonlySet<number>
+}
+
+/** The operations of all clients in words: in the picture most of them have no room for what they found. */
+function Operations({ view, stuck, marked }: OperationsProps) {
+  const { operations, lanes } = view.report
+  const now = operations.findIndex(({ beganAt }) => beganAt > view.step.value)
+  const middle = now < 0 ? operations.length : now
+  const from = Math.max(0, Math.min(operations.length - SHOWN_MAX, middle - SHOWN_MAX / 2))
+  return (
+    <ul class="operations">
+      {operations.slice(from, from + SHOWN_MAX).map(({ id, lane, call, end }, i) => {
+        const why = stuck.get(from + i)
+        return (
+          <li key={id} class={why !== undefined ? 'stuck' : marked.has(from + i) ? 'marked' : ''}>
+            {why !== undefined && <span class="bad">✗ </span>}
+            <b>{shown(lanes[lane]?.name ?? '')}</b> {shown(call)} {end === undefined ? '…' : shown(end.result)}{' '}
+            <Extent view={view} operation={from + i} />
+            {why !== undefined && <span class="bad"> {shown(why)}</span>}
+          </li>
+        )
+      })}
+      {operations.length > SHOWN_MAX && (
+        <li class="aside">
+          {SHOWN_MAX} of {operations.length} operations
+        </li>
+      )}
+    </ul>
+  )
 }

@@ -1,17 +1,17 @@
 /** The steps as a table: the same as the picture, for who cannot see it, or wants to copy it. */
+
 import { useState } from 'preact/hooks'
 import { shortened } from '../../traces/picture/index.js'
 import { visible } from '../state/words.js'
+import { ColumnHeads, PAGE_ROWS, Pager, Scroller } from '../tables.js'
 import { shown } from '../text.js'
 import { goTo, type View } from '../view.js'
 
-const PAGE_ROWS = 200
 const NAME_MAX = 18
 
 export function Table({ view }: { view: View }) {
   const { report, step } = view
   const [page, setPage] = useState(Math.floor(Math.max(0, step.value - 1) / PAGE_ROWS))
-  const pages = Math.ceil(report.steps.length / PAGE_ROWS)
   const from = page * PAGE_ROWS
   const names = shortened(
     report.lanes.map(({ name }) => visible(name)),
@@ -19,17 +19,9 @@ export function Table({ view }: { view: View }) {
   )
   return (
     <div class="panel diagram">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
-      <section class="scroller" tabIndex={0} aria-label="Steps as a table" data-scrolls>
+      <Scroller label="Steps as a table">
         <table>
-          <thead>
-            <tr>
-              <th scope="col">Step</th>
-              <th scope="col">Where</th>
-              <th scope="col">What happens</th>
-              <th scope="col">What changes</th>
-            </tr>
-          </thead>
+          <ColumnHeads names={['Step', 'Where', 'What happens', 'What changes']} />
           <tbody>
             {report.steps
               .slice(from, from + PAGE_ROWS)
@@ -57,16 +49,8 @@ export function Table({ view }: { view: View }) {
               })}
           </tbody>
         </table>
-        {pages > 1 && (
-          <nav class="pages" aria-label="Pages of the table">
-            {Array.from({ length: pages }, (_, i) => (
-              <button key={i} type="button" aria-current={i === page ? 'page' : undefined} onClick={() => setPage(i)}>
-                {i * PAGE_ROWS + 1}
-              </button>
-            ))}
-          </nav>
-        )}
-      </section>
+        <Pager rows={report.steps.length} page={page} onTurn={setPage} />
+      </Scroller>
     </div>
   )
 }

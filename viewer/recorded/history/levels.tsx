@@ -1,6 +1,8 @@
 /** The lattice of levels: the strongest at the top, and from each a line to what it implies. */
+
 import type { PageLevel } from '../../../history/page/index.js'
 import { visible } from '../../state/words.js'
+import { ColumnHeads } from '../../tables.js'
 import { Mark } from '../frame.js'
 
 const [WIDTH, BOX, ROW, TALL] = [620, 284, 42, 26]
@@ -20,13 +22,7 @@ export function Levels({ levels, isTable }: { levels: readonly PageLevel[]; isTa
 function Table({ levels }: { levels: readonly PageLevel[] }) {
   return (
     <table>
-      <thead>
-        <tr>
-          <th scope="col">Level</th>
-          <th scope="col">Holds</th>
-          <th scope="col">Why</th>
-        </tr>
-      </thead>
+      <ColumnHeads names={['Level', 'Holds', 'Why']} />
       <tbody>
         {[...levels].reverse().map(({ name, verdict, because = '' }) => (
           <tr key={name}>

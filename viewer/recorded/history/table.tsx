@@ -1,10 +1,10 @@
 /** The operations as a table: the same as the picture. */
+
 import { useEffect, useState } from 'preact/hooks'
 import type { DrawnHistory } from '../../../history/page/index.js'
+import { ColumnHeads, PAGE_ROWS, Pager, Scroller } from '../../tables.js'
 import { shown } from '../../text.js'
 import type { HistoryView } from './view.js'
-
-const PAGE_ROWS = 200
 
 const ENDS = { ok: 'ended', fail: 'failed', info: 'outcome unknown', pending: 'open at the end' } as const
 
@@ -19,21 +19,11 @@ export function Table({ view, drawn }: { view: HistoryView; drawn: DrawnHistory 
   const order = new Map(
     [...(part?.points ?? [])].sort((a, b) => a.at - b.at).map(({ operation }, i) => [operation, i + 1]),
   )
-  const pages = Math.ceil(operations.length / PAGE_ROWS)
   const from = page * PAGE_ROWS
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard
-    <section class="scroller" tabIndex={0} aria-label="Operations as a table" data-scrolls>
+    <Scroller label="Operations as a table">
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{unit === 'line' ? 'Lines' : 'Byte'}</th>
-            <th scope="col">Who</th>
-            <th scope="col">Operation</th>
-            <th scope="col">Result</th>
-            <th scope="col">What is said of it</th>
-          </tr>
-        </thead>
+        <ColumnHeads names={[unit === 'line' ? 'Lines' : 'Byte', 'Who', 'Operation', 'Result', 'What is said of it']} />
         <tbody>
           {operations.slice(from, from + PAGE_ROWS).map(({ lane, name, call, result, status, begin, end }, i) => {
             const at = from + i
@@ -69,15 +59,7 @@ export function Table({ view, drawn }: { view: HistoryView; drawn: DrawnHistory 
           })}
         </tbody>
       </table>
-      {pages > 1 && (
-        <nav class="pages" aria-label="Pages of the table">
-          {Array.from({ length: pages }, (_, i) => (
-            <button key={i} type="button" aria-current={i === page ? 'page' : undefined} onClick={() => setPage(i)}>
-              {i * PAGE_ROWS + 1}
-            </button>
-          ))}
-        </nav>
-      )}
-    </section>
+      <Pager rows={operations.length} page={page} onTurn={setPage} />
+    </Scroller>
   )
 }

@@ -1,14 +1,17 @@
 /** The run of a plain machine: its steps, and the state after the one that is looked at, with what differs. */
+
 import { type Signal, signal } from '@preact/signals'
 import { useEffect, useMemo } from 'preact/hooks'
 import type { MachinePage } from '../../../traces/report/space.js'
 import type { Sign } from '../../help-dialog.js'
+import { Code, Heading, useSources } from '../../panels/code.js'
 import { Changes, Value } from '../../panels/value.js'
 import { differences } from '../../state/diff.js'
+import { sourcesAt } from '../../state/sources.js'
 import { type Tree, treeOf } from '../../state/tree.js'
+import { ColumnHeads, Scroller } from '../../tables.js'
 import { shown } from '../../text.js'
 import { type Frame, Framed, type Key } from '../frame.js'
-import { ActionSource } from './action.js'
 
 export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
   const step = useMemo(() => signal(page.steps.length - 1), [page])
@@ -56,16 +59,9 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
               </small>
             )}
           </h2>
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
-          <section class="scroller" tabIndex={0} aria-label="Steps in their order" data-scrolls>
+          <Scroller label="Steps in their order">
             <table>
-              <thead>
-                <tr>
-                  <th scope="col">Step</th>
-                  <th scope="col">Action</th>
-                  <th scope="col">{frame.isTable.value ? 'State' : 'What changes'}</th>
-                </tr>
-              </thead>
+              <ColumnHeads names={['Step', 'Action', frame.isTable.value ? 'State' : 'What changes']} />
               <tbody>
                 {rowsInSight(page.steps.length, step.value).map((i) => (
                   <tr
@@ -91,7 +87,7 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
                 ))}
               </tbody>
             </table>
-          </section>
+          </Scroller>
           {page.steps.length > ROWS && (
             <p class="aside">
               Of {page.steps.length.toLocaleString('en')} states those around the chosen one are listed.
@@ -160,3 +156,21 @@ const SIGNS: readonly Sign[] = [
   ['+ −', 'what was added to a set or a map, and what was taken from it'],
   ['✗', 'the state that violates the property, or with which a cycle closes that does'],
 ]
+
+/** `label` is the action with what it was taken for, as in `Prepare(rm1)`; null at the start. */
+function ActionSource({ label }: { label: string | null }) {
+  const sources = useSources()
+  if (!sources) return null
+  const action = label?.replace(/\(.*/s, '')
+  const name = action === undefined ? 'machine.init' : `machine.receive.${action}`
+  const { handler } = sourcesAt(sources, sources.base, name)
+  if (handler === undefined) return null
+  return (
+    <section class="panel source" aria-labelledby="source-title">
+      <h2 id="source-title">
+        <Heading called={action ?? 'init'} source={handler} />
+      </h2>
+      <Code called={action ?? 'init'} source={handler} />
+    </section>
+  )
+}

@@ -1,6 +1,8 @@
 /** Numbers as bars; the same numbers as a table. */
+
 import { useState } from 'preact/hooks'
 import type { SpaceSteps } from '../../../traces/report/space.js'
+import { ColumnHeads, Scroller } from '../../tables.js'
 import { shown } from '../../text.js'
 import { useWidth } from '../frame.js'
 
@@ -36,19 +38,9 @@ export function Depths({ title, about, columns, rows, isTable }: DepthsProps) {
 
 function DepthTable({ title, columns, rows }: Omit<DepthsProps, 'about' | 'isTable'>) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard
-    <section class="scroller" tabIndex={0} aria-label={title} data-scrolls>
+    <Scroller label={title}>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">Depth</th>
-            {columns.map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeads names={['Depth', ...columns]} />
         <tbody>
           {rows.map((numbers, depth) => (
             <tr key={depth}>
@@ -60,7 +52,7 @@ function DepthTable({ title, columns, rows }: Omit<DepthsProps, 'about' | 'isTab
           ))}
         </tbody>
       </table>
-    </section>
+    </Scroller>
   )
 }
 
@@ -141,13 +133,7 @@ export function Actions({ steps: { actions, isAll, states } }: { steps: SpaceSte
         </small>
       </h2>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">Action</th>
-            <th scope="col">Steps</th>
-            <th scope="col">Share</th>
-          </tr>
-        </thead>
+        <ColumnHeads names={['Action', 'Steps', 'Share']} />
         <tbody>
           {listed.map(({ name, steps }) => (
             <tr key={name}>

@@ -1,9 +1,11 @@
 /** A small space as a graph: the first state at the top, each other one as deep as it is far from there. */
+
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { Value } from '../../panels/value.js'
 import { differences } from '../../state/diff.js'
 import { type Tree, treeOf } from '../../state/tree.js'
 import { visible, words } from '../../state/words.js'
+import { ColumnHeads, Scroller } from '../../tables.js'
 import { shown } from '../../text.js'
 import type { GraphView } from './graph-view.js'
 
@@ -218,18 +220,9 @@ function Steps({
 function Table({ view }: { view: GraphView }) {
   const { graph, out } = view
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard
-    <section class="scroller" tabIndex={0} aria-label="The states as a table" data-scrolls>
+    <Scroller label="The states as a table">
       <table>
-        <thead>
-          <tr>
-            <th scope="col">State</th>
-            <th scope="col">Depth</th>
-            <th scope="col">What it is like</th>
-            <th scope="col">Leads to</th>
-            <th scope="col">Violates</th>
-          </tr>
-        </thead>
+        <ColumnHeads names={['State', 'Depth', 'What it is like', 'Leads to', 'Violates']} />
         <tbody>
           {graph.states.map(({ depth, fields, violates }, i) => (
             <tr key={i} class={i === view.chosen.value ? 'chosen' : ''}>
@@ -253,6 +246,6 @@ function Table({ view }: { view: GraphView }) {
           ))}
         </tbody>
       </table>
-    </section>
+    </Scroller>
   )
 }

@@ -1,7 +1,9 @@
 /** The whole page of a state space. */
+
 import { useMemo } from 'preact/hooks'
 import type { SpacePage } from '../../../traces/report/space.js'
 import type { Sign } from '../../help-dialog.js'
+import { ColumnHeads } from '../../tables.js'
 import { shown } from '../../text.js'
 import { type Frame, Framed, type Key, Mark } from '../frame.js'
 import { Actions, Depths } from './charts.js'
@@ -89,14 +91,7 @@ function Properties({ page: { properties } }: { page: SpacePage }) {
     <section class="panel properties" aria-labelledby="properties-title">
       <h2 id="properties-title">Properties</h2>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">Property</th>
-            <th scope="col">Kind</th>
-            <th scope="col">Outcome</th>
-            <th scope="col">Expected</th>
-          </tr>
-        </thead>
+        <ColumnHeads names={['Property', 'Kind', 'Outcome', 'Expected']} />
         <tbody>
           {properties.map(({ name, kind, verdict, story, expected, page }) => (
             <tr key={name}>

@@ -1,0 +1,41 @@
+/** What the tables of all pages are made of. */
+import type { ComponentChildren } from 'preact'
+
+export const PAGE_ROWS = 200
+
+export function ColumnHeads({ names }: { names: readonly string[] }) {
+  return (
+    <thead>
+      <tr>
+        {names.map((name) => (
+          <th key={name} scope="col">
+            {name}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  )
+}
+
+export function Scroller({ label, children }: { label: string; children: ComponentChildren }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard
+    <section class="scroller" tabIndex={0} aria-label={label} data-scrolls>
+      {children}
+    </section>
+  )
+}
+
+/** A button for each page of a long table, named after its first row. */
+export function Pager({ rows, page, onTurn }: { rows: number; page: number; onTurn: (page: number) => void }) {
+  if (rows <= PAGE_ROWS) return null
+  return (
+    <nav class="pages" aria-label="Pages of the table">
+      {Array.from({ length: Math.ceil(rows / PAGE_ROWS) }, (_, i) => (
+        <button key={i} type="button" aria-current={i === page ? 'page' : undefined} onClick={() => onTurn(i)}>
+          {i * PAGE_ROWS + 1}
+        </button>
+      ))}
+    </nav>
+  )
+}
