@@ -1,6 +1,8 @@
 /** What is looked at: the branch whose report is shown, and which part of it the reader has chosen. */
+
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import { type DiagramIndex, indexOf } from '../traces/picture/index.js'
+import { titleIn } from '../traces/property.js'
 import type { Report } from '../traces/report/index.js'
 import type { FoldingChoice } from './diagram/folding.js'
 import { type Choices, choicesOn } from './explore/choices.js'
@@ -172,3 +174,7 @@ function stepsWith({ steps }: Report, query: string): readonly number[] {
     [words, ...notes, ...effects, ...ends].some((text) => text.toLowerCase().includes(wanted)) ? [i + 1] : [],
   )
 }
+
+/** What a reader calls the property that the model knows by this name. */
+export const titleOfProperty = ({ report, exploration }: View, name: string): string =>
+  titleIn(exploration.model.value?.offer.properties ?? [report.property], name)

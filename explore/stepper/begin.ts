@@ -3,6 +3,7 @@ import { type AnyProtocol, BUDGETS, canonicalText, type Json, ModelError, System
 import { buildCluster } from '../../kernel/system/cluster.js'
 import { propertiesFor, type Suite } from '../../properties/suite.js'
 import type { Trace } from '../../traces/index.js'
+import { traceProperty } from '../../traces/property.js'
 import type { StepperOffer, StepperSetting } from '../../traces/report/index.js'
 import { nameOf, optionsOf } from './session.js'
 
@@ -27,8 +28,7 @@ export function offerOf(suite: Suite, begin: Pick<StepperOffer, 'setting' | 'pat
       budgets: budgetsOf(suite.protocol, config, budgets),
     })),
     properties: suite.properties.map((property) => ({
-      name: property.name,
-      kind: property.kind,
+      ...traceProperty(property),
       ...(property.only === undefined ? {} : { only: property.only }),
     })),
     budgets,

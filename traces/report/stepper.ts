@@ -40,6 +40,7 @@ export interface StepperOffer {
   }[]
   readonly properties: readonly {
     readonly name: string
+    readonly title?: string
     readonly kind: string
     /** Configurations to which it applies; absent where it applies to all. */
     readonly only?: readonly string[]

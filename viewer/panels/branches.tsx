@@ -5,7 +5,7 @@ import { show } from '../explore/explorer.js'
 import { type Branch, descendantsOf, lengthOf, MAIN, restOf, rowsOf, type Skipped, stageOf } from '../state/branches.js'
 import { visible } from '../state/words.js'
 import { shown } from '../text.js'
-import { isEndless, type View } from '../view.js'
+import { isEndless, titleOfProperty, type View } from '../view.js'
 
 export function BranchList({ view }: { view: View }) {
   const { exploration } = view
@@ -98,8 +98,8 @@ function Rows({ view }: { view: View }) {
             role="treeitem"
             aria-level={depth + 1}
             aria-selected={isCurrent}
-            aria-label={`${titleOf(branch)}: ${storyOf(branch)}`}
-            title={storyOf(branch)}
+            aria-label={`${titleOf(branch)}: ${storyOf(view, branch)}`}
+            title={storyOf(view, branch)}
             tabIndex={isCurrent ? 0 : -1}
             data-branch={branch.name}
             onClick={() => show(exploration, branch.name)}
@@ -113,7 +113,7 @@ function Rows({ view }: { view: View }) {
             <span class="lines" aria-hidden="true">
               {lines}
             </span>
-            <b>{titleOf(branch)}</b> <span class={`story ${toneOf(branch)}`}>{storyOf(branch)}</span>
+            <b>{titleOf(branch)}</b> <span class={`story ${toneOf(branch)}`}>{storyOf(view, branch)}</span>
           </div>
         )
       })}
@@ -138,7 +138,7 @@ function toneOf(branch: Branch): string {
 }
 
 /** `✗ agreement @12`, `✓ holds, 9 steps`. */
-function storyOf(branch: Branch): string {
+function storyOf(view: View, branch: Branch): string {
   const { violated, report } = stageOf(branch)
   const worst = violated.find(({ property }) => property === report.property.name) ?? violated[0]
   const length = lengthOf(branch)
@@ -147,7 +147,7 @@ function storyOf(branch: Branch): string {
     ? isEndless(report)
       ? steps
       : `✓ holds, ${steps}`
-    : `✗ ${visible(worst.property.slice(0, 60))} @${worst.step}`
+    : `✗ ${visible(titleOfProperty(view, worst.property).slice(0, 60))} @${worst.step}`
 }
 
 const LEFT_OUT_MAX = 30

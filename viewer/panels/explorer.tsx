@@ -4,7 +4,7 @@ import type { StepperOffer, StepperSetting } from '../../traces/report/index.js'
 import { begin, compare, save } from '../explore/acts.js'
 import { visible } from '../state/words.js'
 import { shown } from '../text.js'
-import type { View } from '../view.js'
+import { titleOfProperty, type View } from '../view.js'
 import { propertiesOf, RunForm } from './run-form.js'
 
 export function Explorer({ view }: { view: View }) {
@@ -84,7 +84,7 @@ function SettingForm({ view, offer }: { view: View; offer: StepperOffer }) {
       )}
       {bug !== undefined && (
         <p class="aside">
-          {shown(bug.about ?? bug.name)}. It violates ‘{shown(bug.caughtBy)}’.
+          {shown(bug.about ?? bug.name)}. It violates ‘{shown(titleOfProperty(view, bug.caughtBy))}’.
         </p>
       )}
       <label>
@@ -113,7 +113,7 @@ function SettingForm({ view, offer }: { view: View; offer: StepperOffer }) {
           <option value="">whichever breaks first</option>
           {propertiesOf(offer, setting).map(({ name, kind }) => (
             <option key={name} value={name}>
-              {optionText(name)} ({kind})
+              {optionText(titleOfProperty(view, name))} ({kind})
             </option>
           ))}
         </select>

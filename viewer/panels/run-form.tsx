@@ -4,7 +4,7 @@ import type { StepperGoal, StepperOffer, StepperSetting } from '../../traces/rep
 import { runUntil } from '../explore/acts.js'
 import type { Json } from '../state/tree.js'
 import { visible } from '../state/words.js'
-import type { View } from '../view.js'
+import { titleOfProperty, type View } from '../view.js'
 
 const GOALS = {
   property: 'a property is violated, or reached',
@@ -65,7 +65,7 @@ export function RunForm({ view }: { view: View }) {
           <select value={property ?? ''} onChange={({ currentTarget }) => setName(currentTarget.value)}>
             {properties.map((each) => (
               <option key={each.name} value={each.name}>
-                {visible(each.name).slice(0, 120)} ({each.kind})
+                {visible(titleOfProperty(view, each.name)).slice(0, 120)} ({each.kind})
               </option>
             ))}
           </select>

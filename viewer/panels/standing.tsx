@@ -4,7 +4,7 @@ import { show } from '../explore/explorer.js'
 import { promisedOf } from '../explore/known.js'
 import { type Branch, MAIN, restOf, stageOf } from '../state/branches.js'
 import { StepLink, shown } from '../text.js'
-import type { View } from '../view.js'
+import { titleOfProperty, type View } from '../view.js'
 import { BesideButton } from './beside-button.js'
 import { ComparisonBar } from './comparison.js'
 
@@ -76,7 +76,7 @@ function Outcome({ view }: { view: View }) {
           {i > 0 ? ', ' : ''}
           <span class="bad">✗</span>{' '}
           {property === view.report.property.name ? (
-            <span class="bad">{shown(property)}</span>
+            <span class="bad">{shown(titleOfProperty(view, property))}</span>
           ) : (
             <button
               type="button"
@@ -84,7 +84,7 @@ function Outcome({ view }: { view: View }) {
               title="Explain why it is violated"
               onClick={() => judgeBy(exploration, property)}
             >
-              {shown(property)}
+              {shown(titleOfProperty(view, property))}
             </button>
           )}{' '}
           <StepLink view={view} step={step} />

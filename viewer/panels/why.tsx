@@ -1,7 +1,7 @@
 /** On top of the page: why the property does not hold, and what to change. */
 import { notesIn, reasonsIn } from '../../traces/report/headline.js'
 import { Linked, StepLink, shown } from '../text.js'
-import { isEndless, type View } from '../view.js'
+import { isEndless, titleOfProperty, type View } from '../view.js'
 import { BesideButton } from './beside-button.js'
 import { Extent } from './extent.js'
 import { Ring } from './ring.js'
@@ -61,7 +61,7 @@ function EdgeType({ view, text }: { view: View; text: string }) {
 /** Of a witness, or of a branch in which the property holds so far. */
 function Holds({ view }: { view: View }) {
   const { report, exploration } = view
-  const others = exploration.stage.value.violated.map(({ property }) => property)
+  const others = exploration.stage.value.violated.map(({ property }) => titleOfProperty(view, property))
   return (
     <section class="answer" aria-labelledby="why-title">
       <div class="why">
