@@ -9,6 +9,7 @@ import type { HistoryEvent, Operation } from '../history/index.js'
 import type { Trace } from '../traces/index.js'
 import type { Report, ReportCycle, ReportEvidence } from '../traces/report/index.js'
 import { involvedIn, type VersionCycle, versionCycle } from './involved.js'
+import { conflictRing, earliestPoints, whyStuck } from './partial-linearization.js'
 
 /** The history that the clients of a trace saw, and for each of its events the operation and the step. */
 export interface ClientHistory {
@@ -103,23 +104,11 @@ function ofOperations(evidence: NotLinearizableEvidence, level: string, teller: 
   const { conflict, prefixes } = evidence
   const [prefix] = prefixes
   const edges = conflict?.type === 'cycle' ? conflict.edges : []
-  const nodes = [...new Map(edges.flatMap(({ from, to }) => [from, to]).map((each) => [each.index, each])).values()]
-  const at = new Map(nodes.map(({ index }, i) => [index, i]))
-  const cycle: ReportCycle | undefined =
-    edges.length === 0
-      ? undefined
-      : {
-          nodes: nodes.map((operation) => node(operation.text, operation, teller)),
-          edges: edges.map(({ from, to, type }, i) => ({
-            from: at.get(from.index)!,
-            to: at.get(to.index)!,
-            type: type === 'value' ? 'value' : type === 'process' ? 'same client' : 'real time',
-            text: teller.reasons.length === edges.length ? teller.reasons[i]! : '',
-          })),
-        }
+  const ring = conflictRing(edges, teller.reasons.length === edges.length ? teller.reasons : [])
+  const nodes = ring.operations.map((operation) => node(operation.text, operation, teller))
   return {
     level,
-    ...(cycle === undefined ? {} : { cycle }),
+    ...(edges.length === 0 ? {} : { cycle: { nodes, edges: ring.edges } }),
     ...(prefix === undefined
       ? {}
       : { points: pointsOf(prefix.order, teller), stuck: stuckOf(prefix.obstacles, teller) }),
@@ -138,14 +127,9 @@ function node(
 /** Between two steps there is room for many moments. */
 const NEXT = 0.2
 
-/** Each as early as the ones before it and its own beginning allow; real time allows that. */
 function pointsOf(order: readonly Operation[], { placeOf, stepOf }: Teller): NonNullable<ReportEvidence['points']> {
-  let at = 0
-  return order.flatMap(({ invoked, completed }) => {
+  return earliestPoints(order, stepOf, NEXT).flatMap(({ invoked, at }) => {
     const operation = placeOf(invoked)
-    const begin = stepOf(invoked)
-    const end = completed === undefined ? Number.POSITIVE_INFINITY : stepOf(completed)
-    at = Math.min(Math.max(at, begin) + NEXT, Math.max(end, at))
     return operation === undefined ? [] : [{ operation, at }]
   })
 }
@@ -159,13 +143,7 @@ function stuckOf(
     // What nobody saw need not have a place.
     if (operation === undefined || obstacle.type === 'no-use' || report.operations[operation]?.end === undefined)
       return []
-    const why =
-      obstacle.type === 'specification'
-        ? obstacle.why
-        : obstacle.type === 'real-time'
-          ? `it began after ${obstacle.after.text} had returned`
-          : 'another operation could not be linearized then'
-    return [{ operation, why }]
+    return [{ operation, why: whyStuck(obstacle) }]
   })
 }
 

@@ -1,4 +1,5 @@
 /** Of single operations: the longest partial linearization, and the operations that it leaves out. */
+
 import type { LinearizabilityEvidence } from '../../checkers/index.js'
 import {
   type ConflictEdge,
@@ -8,6 +9,7 @@ import {
   neededOf,
   type Obstacle,
 } from '../../checkers/linearizability/explanation/evidence.js'
+import { conflictRing, earliestPoints, whyStuck } from '../../explore/partial-linearization.js'
 import type { Drawing, PageCycle, PagePart } from '../../history/page/index.js'
 import type { Recorded } from '../../history/recorded.js'
 import { grouped } from '../../traces/render/numbers.js'
@@ -91,17 +93,12 @@ type Whence = (position: number) => number
 /** Between two events there is room for many moments. */
 const NEXT = 0.15
 
-/** Each as early as the ones before it and its own beginning allow. */
 function pointsOf(
   order: readonly NamedOperation[],
   { placeAt, rankOf }: Drawing,
   whence: Whence,
 ): NonNullable<PagePart['points']> {
-  let at = 0
-  return order.flatMap(({ invoked, completed }) => {
-    const begin = rankOf(whence(invoked))
-    const end = completed === undefined ? Number.POSITIVE_INFINITY : rankOf(whence(completed))
-    at = Math.min(Math.max(at, begin) + NEXT, Math.max(end, at))
+  return earliestPoints(order, (position) => rankOf(whence(position)), NEXT).flatMap(({ invoked, at }) => {
     const operation = placeAt(whence(invoked))
     return operation === undefined ? [] : [{ operation, at: Math.round(at * 100) / 100 }]
   })
@@ -112,17 +109,9 @@ function stuckOf(obstacles: readonly Obstacle[], { placeAt }: Drawing, whence: W
     const operation = placeAt(whence(obstacle.operation.invoked))
     // What nobody saw the end of need not have a place.
     if (operation === undefined || obstacle.type === 'no-use' || obstacle.operation.status !== 'ok') return []
-    const why =
-      obstacle.type === 'specification'
-        ? obstacle.why
-        : obstacle.type === 'real-time'
-          ? `it began after ${obstacle.after.text} had returned`
-          : 'another operation could not be linearized then'
-    return [{ operation, why: briefly(why) }]
+    return [{ operation, why: briefly(whyStuck(obstacle)) }]
   })
 }
-
-const TYPES = { value: 'value', process: 'same client', 'real-time': 'real time' } as const
 
 function cycleOf(
   edges: readonly ConflictEdge[],
@@ -130,22 +119,16 @@ function cycleOf(
   { placeAt }: Drawing,
   whence: Whence,
 ): PageCycle {
-  const nodes = [...new Map(edges.flatMap(({ from, to }) => [from, to]).map((each) => [each.index, each])).values()]
-  const at = new Map(nodes.map(({ index }, i) => [index, i]))
   const texts = sentenceFor(
     edges.map(({ from, to }) => ({ from: from.text, to: to.text })),
     why,
   )
+  const ring = conflictRing(edges, texts)
   return {
-    nodes: nodes.map(({ text, process, invoked }) => {
+    nodes: ring.operations.map(({ text, process, invoked }) => {
       const operation = placeAt(whence(invoked))
       return { name: briefly(text), text: `by client ${process}`, ...(operation === undefined ? {} : { operation }) }
     }),
-    edges: edges.map(({ from, to, type }, i) => ({
-      from: at.get(from.index)!,
-      to: at.get(to.index)!,
-      type: TYPES[type],
-      text: texts[i]!,
-    })),
+    edges: ring.edges,
   }
 }

@@ -1,0 +1,57 @@
+/** What pages draw of a history that is not linearizable, whether a model made it or a real system. */
+import type { ConflictEdge, NamedOperation, Obstacle } from '../checkers/linearizability/explanation/evidence.js'
+import type { Operation } from '../history/index.js'
+
+/**
+ * A linearization point for each operation, as early as the ones before it and its own beginning allow.
+ * @param timeOf where a position of the history is on the page's axis
+ * @param apart how far a point is from the one before
+ */
+export function earliestPoints(
+  order: readonly Operation[],
+  timeOf: (position: number) => number,
+  apart: number,
+): { readonly invoked: number; readonly at: number }[] {
+  let at = 0
+  return order.map(({ invoked, completed }) => {
+    const end = completed === undefined ? Number.POSITIVE_INFINITY : timeOf(completed)
+    at = Math.min(Math.max(at, timeOf(invoked)) + apart, Math.max(end, at))
+    return { invoked, at }
+  })
+}
+
+export function whyStuck(obstacle: Obstacle): string {
+  if (obstacle.type === 'specification') return obstacle.why
+  if (obstacle.type === 'real-time') return `it began after ${obstacle.after.text} had returned`
+  return 'another operation could not be linearized then'
+}
+
+const TYPES = { value: 'value', process: 'same client', 'real-time': 'real time' } as const
+
+interface ConflictRing {
+  readonly operations: readonly NamedOperation[]
+  /** Between places in `operations`. */
+  readonly edges: readonly {
+    readonly from: number
+    readonly to: number
+    readonly type: (typeof TYPES)[keyof typeof TYPES]
+    readonly text: string
+  }[]
+}
+
+/** @param texts a sentence for each edge, where there are any */
+export function conflictRing(edges: readonly ConflictEdge[], texts: readonly string[]): ConflictRing {
+  const operations = [
+    ...new Map(edges.flatMap(({ from, to }) => [from, to]).map((each) => [each.index, each])).values(),
+  ]
+  const at = new Map(operations.map(({ index }, i) => [index, i]))
+  return {
+    operations,
+    edges: edges.map(({ from, to, type }, i) => ({
+      from: at.get(from.index)!,
+      to: at.get(to.index)!,
+      type: TYPES[type],
+      text: texts[i] ?? '',
+    })),
+  }
+}
