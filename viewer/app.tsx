@@ -10,19 +10,20 @@ import { Standing } from './panels/standing.js'
 import { Table } from './panels/table.js'
 import { Answer } from './panels/why.js'
 import { SidePanel } from './side-panel.js'
-import { useKeptHeight } from './steady.js'
+import { useFixedBottom } from './steady.js'
 import type { View } from './view.js'
 
 export function App({ view }: { view: View }) {
   const other = view.isBeside.value && !view.isTable.value ? otherThan(view) : undefined
-  const top = useKeptHeight<HTMLDivElement>()
+  const top = useFixedBottom<HTMLDivElement>()
   return (
     <>
       <Header view={view} />
       <main>
-        <div class="top" ref={top}>
-          <Answer view={view} />
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
+        <div class={`top ${view.report.steps.length === 0 ? 'unanswered' : ''}`} ref={top} tabIndex={0} data-scrolls>
           <Standing view={view} />
+          <Answer view={view} />
         </div>
         <section class="panel run" aria-label="Steps">
           <Controls view={view} />

@@ -7,7 +7,6 @@ import type { Report } from '../traces/report/index.js'
 import { CopyLink } from './copy-link.js'
 import { ExportMenu } from './export-menu.js'
 import { Menu } from './menu.js'
-import { useKeptHeight } from './steady.js'
 import { shown } from './text.js'
 import { isEndless, type View } from './view.js'
 
@@ -25,7 +24,6 @@ function unviolated(report: Report): string {
 
 export function Header({ view }: { view: View }) {
   const { report } = view
-  const header = useKeptHeight<HTMLElement>()
   const isBad = view.violatedAt !== undefined
   const headline = headlineOf({ ...report, notes: notesOn(view) })
   const property = titleName(propertyTitle(report.property))
@@ -35,7 +33,7 @@ export function Header({ view }: { view: View }) {
   const isOpen = isEndless(report) || (report.property.kind === 'sometimes' && !report.isWitness)
   const length = report.steps.length
   return (
-    <header ref={header}>
+    <header>
       <div class="title">
         <h1>
           <span class={isBad ? 'bad' : 'good'} aria-hidden="true">

@@ -10,25 +10,32 @@ export function keepInPanel(element: Element | null | undefined): void {
   panel.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom))
 }
 
-/** For an element that keeps the greatest height it has had at this width, so that a shorter text moves nothing below it. */
-export function useKeptHeight<Kept extends HTMLElement>(): RefObject<Kept | null> {
-  const kept = useRef<Kept>(null)
+/**
+ * For an element whose lower edge stays where it first was at this width, so that nothing below it moves: a longer text scrolls
+ * inside it, and a longer header takes its room.
+ */
+export function useFixedBottom<Fixed extends HTMLElement>(): RefObject<Fixed | null> {
+  const fixed = useRef<Fixed>(null)
   useLayoutEffect(() => {
-    const element = kept.current!
-    const keep = () => {
-      element.style.minHeight = `${element.getBoundingClientRect().height}px`
+    const element = fixed.current!
+    const header = document.querySelector('header')!
+    const heightOf = (each: Element) => each.getBoundingClientRect().height
+    let [width, together] = [0, 0]
+    const resize = () => {
+      if (width !== window.innerWidth) {
+        element.style.height = ''
+        width = window.innerWidth
+        together = heightOf(header) + heightOf(element)
+      }
+      element.style.height = `${Math.max(HEIGHT_MIN, together - heightOf(header))}px`
     }
-    const measureAgain = () => {
-      element.style.minHeight = ''
-      keep()
-    }
-    const observer = new ResizeObserver(keep)
-    observer.observe(element)
-    window.addEventListener('resize', measureAgain)
-    return () => {
-      observer.disconnect()
-      window.removeEventListener('resize', measureAgain)
-    }
+    resize()
+    const observer = new ResizeObserver(resize)
+    observer.observe(header)
+    return () => observer.disconnect()
   }, [])
-  return kept
+  return fixed
 }
+
+/** A heading and two lines: less could not be read, even by scrolling. */
+const HEIGHT_MIN = 64

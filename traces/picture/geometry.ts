@@ -10,6 +10,8 @@ export const GUTTER = 56
 const GAP_MIN = 54
 const GAP_MAX = 168
 const WORDS_MIN = 260
+/** Where words stand above what happens: their height, that of the whole row, and the least gap between lanes. */
+const STACKED = { words: 36, row: 78, gap: 38 } as const
 /** The share of a wide picture that words have. */
 const WORDS_SHARE = 0.37
 /** Of a character of a label. */
@@ -23,6 +25,8 @@ export interface Frame {
   readonly width: number
   /** Of it, for the words beside the lanes. */
   readonly words?: number
+  /** Words go above what happens in their row if there is no room beside the lanes. Default: the picture gets wider. */
+  readonly mayStack?: boolean
   /** What few rows leave of it is theirs. */
   readonly height?: number
   /** Of each row, where they differ: as high as its words. */
@@ -37,6 +41,8 @@ export class Geometry {
   readonly gap: number
   /** Of the part where lanes are. */
   readonly lanesWidth: number
+  readonly isStacked: boolean
+  readonly wordsLeft: number
   readonly wordsWidth: number
   readonly width: number
   readonly #tops: readonly number[] | undefined
@@ -44,20 +50,23 @@ export class Geometry {
   constructor(
     readonly report: Report,
     readonly folding: Folding,
-    { width, words = Math.max(WORDS_MIN, width * WORDS_SHARE), height = 0, heights }: Frame,
+    { width, words = Math.max(WORDS_MIN, width * WORDS_SHARE), height = 0, heights, mayStack = false }: Frame,
   ) {
     this.foot =
       4 +
       STUB.apart *
         (report.messages.filter(({ sentAt, end }) => end === undefined && sentAt === report.steps.length).length + 1)
     const each = Math.floor((height - this.foot) / folding.rows.length)
-    this.row = Math.max(ROW_MIN, Math.min(ROW_MAX, each))
     const count = Math.max(1, folding.columns)
-    const fitting = (width - GUTTER - words) / count
-    this.gap = Math.floor(Math.max(GAP_MIN, Math.min(GAP_MAX, fitting)))
+    const leastWords = WORDS_MIN - 30
+    this.isStacked = mayStack && GUTTER + count * GAP_MIN + leastWords > width
+    this.row = this.isStacked ? STACKED.row : Math.max(ROW_MIN, Math.min(ROW_MAX, each))
+    const [beside, leastGap] = this.isStacked ? [0, STACKED.gap] : [words, GAP_MIN]
+    this.gap = Math.floor(Math.max(leastGap, Math.min(GAP_MAX, (width - GUTTER - beside) / count)))
     this.lanesWidth = this.gap * count
-    this.wordsWidth = Math.max(WORDS_MIN - 30, width - GUTTER - this.lanesWidth)
-    this.width = GUTTER + this.lanesWidth + this.wordsWidth
+    this.wordsLeft = GUTTER + (this.isStacked ? 0 : this.lanesWidth)
+    this.wordsWidth = Math.max(leastWords, width - this.wordsLeft)
+    this.width = Math.max(GUTTER + this.lanesWidth, this.wordsLeft + this.wordsWidth)
     this.#tops = heights && sums(heights)
   }
 
@@ -87,7 +96,7 @@ export class Geometry {
 
   /** Where in its row a step happens. */
   y(step: number): number {
-    return this.top(step) + this.row / 2
+    return this.top(step) + (this.row + (this.isStacked ? STACKED.words : 0)) / 2
   }
 
   #topOf(row: number): number {

@@ -41,7 +41,7 @@ export function Diagram({ view }: { view: View }) {
     [report, isPastOnly, isIdleHidden, chosen],
   )
   const geometry = useMemo(
-    () => new Geometry(report, folding, { width: size.width, height: size.height - size.around }),
+    () => new Geometry(report, folding, { width: size.width, height: size.height - size.around, mayStack: true }),
     [report, folding, size.width, size.height, size.around],
   )
   const { row } = geometry
@@ -91,7 +91,10 @@ export function Diagram({ view }: { view: View }) {
         onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop)}
       >
         <Heads view={view} geometry={geometry} />
-        <div class="rows" style={{ height: `${geometry.height}px`, width: `${geometry.width}px` }}>
+        <div
+          class={`rows ${geometry.isStacked ? 'stacked' : ''}`}
+          style={{ height: `${geometry.height}px`, width: `${geometry.width}px` }}
+        >
           {rows.map((each) =>
             each.isFolded ? (
               <FoldedSteps key={`folded ${each.from}`} view={view} row={each} geometry={geometry} />
@@ -163,10 +166,7 @@ function Row({ view, number, geometry, isStrong }: RowProps) {
         {isViolated ? '✗ ' : view.cited.includes(number) ? '▸ ' : ''}
         {number}
       </span>
-      <span
-        class="words"
-        style={{ left: `${GUTTER + geometry.lanesWidth + 6}px`, width: `${geometry.wordsWidth - 14}px` }}
-      >
+      <span class="words" style={{ left: `${geometry.wordsLeft + 6}px`, width: `${geometry.wordsWidth - 14}px` }}>
         {step === undefined ? (
           <b>the start</b>
         ) : (
@@ -191,10 +191,7 @@ function FoldedSteps({ view, row: { from, to }, geometry }: { view: View; row: F
       <span class="number" style={{ width: `${GUTTER}px` }}>
         ⋮
       </span>
-      <span
-        class="words"
-        style={{ left: `${GUTTER + geometry.lanesWidth + 6}px`, width: `${geometry.wordsWidth - 14}px` }}
-      >
+      <span class="words" style={{ left: `${geometry.wordsLeft + 6}px`, width: `${geometry.wordsWidth - 14}px` }}>
         ⋮ {count} {count === 1 ? 'step' : 'steps'} folded
       </span>
     </button>

@@ -41,8 +41,11 @@ export function Heads({ view, geometry }: { view: View; geometry: Geometry }) {
           </div>
         )
       })}
-      <div class="head time" style={{ left: `${GUTTER + geometry.lanesWidth + 6}px` }}>
-        {step?.time === undefined ? 'what happens' : `what happens · time ${step.time}`}
+      <div class="head time" style={{ left: `${(geometry.isStacked ? 0 : geometry.wordsLeft) + 6}px` }}>
+        {[
+          ...(geometry.isStacked ? [] : ['what happens']),
+          ...(step?.time === undefined ? [] : [`time ${step.time}`]),
+        ].join(' · ')}
       </div>
     </div>
   )
