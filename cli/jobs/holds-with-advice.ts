@@ -34,11 +34,11 @@ const COORDINATION =
 /** By protocol. The first that fits is given. */
 export const ADVICE: Readonly<Record<string, readonly Advice[]>> = {
   'quorum-store': [
-    { in: ['weak'], set: { readQuorum: 2, writeQuorum: 2 }, text: 'R = W = 2, so that R + W > N' },
+    { in: ['weak'], set: { readQuorum: 2, writeQuorum: 2 }, text: 'quorums of R = W = 2, so that R + W > N' },
     {
       in: ['weak'],
       set: { readQuorum: 2, writeQuorum: 2, reads: 'write-back' },
-      text: 'R = W = 2 and reads that write back what they return',
+      text: 'quorums of R = W = 2 and reads that write back what they return',
     },
   ],
   'dynamo-store': [

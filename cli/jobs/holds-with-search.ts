@@ -1,7 +1,6 @@
 /** The nearest configuration in which a suite expects a refuted property to hold. Nothing is run: the suite's conditions are asked. */
 import { type AnyField, configWith } from '../../kernel/fields.js'
 import { canonicalText, ModelError, toJson } from '../../kernel/index.js'
-import { nameOfConfig } from '../../properties/conditions.js'
 import type { AnyProperty, Expectation } from '../../properties/property.js'
 import { expectationIn, propertiesFor, type Suite } from '../../properties/suite.js'
 
@@ -51,19 +50,19 @@ export function bestCure(
   changes: readonly Values[],
 ): Cure | undefined {
   const here = valuesOfConfig(suite, from)
-  const cures = changes.filter((changed) => isKept(suite, property, { ...here, ...changed }))
-  if (cures.length === 0) return undefined
+  const named = new Map(Object.entries(suite.protocol.definition.configs).map(([name, each]) => [textOf(each), name]))
   const kept = expectedTo(suite, from, 'holds')
-  return cures
-    .map((changed) => {
+  return changes
+    .flatMap((changed) => {
       const values = { ...here, ...changed }
-      const config = nameOfConfig(suite.protocol, values) ?? values
-      return { changed, config, breaks: expectedTo(suite, config, 'refuted').filter((each) => kept.includes(each)) }
+      const config = named.get(textOf(values)) ?? values
+      if (!isKept(suite, property, config)) return []
+      return [{ changed, config, breaks: expectedTo(suite, config, 'refuted').filter((each) => kept.includes(each)) }]
     })
     .sort((a, b) => a.breaks.length - b.breaks.length)[0]
 }
 
-function isKept(suite: Suite, property: AnyProperty, config: Values): boolean {
+function isKept(suite: Suite, property: AnyProperty, config: string | object): boolean {
   try {
     return (
       expectationIn(suite, property, config)?.expected === 'holds' && propertiesFor(suite, config).includes(property)

@@ -47,7 +47,7 @@ test('where no setting helps, fewer faults may', () => {
 
 test("a user's protocol gets what its suite says, not the advice for ours of the same name", () => {
   expect(holdsWith(placeOf('multi-leader', 'ring', 'model.ts'), 'linearizable')).toBe(
-    'no named configuration of multi-leader is expected to keep this promise. In this scenario you still have: sequential',
+    'In this scenario you still have: sequential',
   )
 })
 

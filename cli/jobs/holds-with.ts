@@ -34,7 +34,7 @@ export function holdsWith(place: Place, name: string): string | undefined {
   if (cure !== undefined) return cureSentence(settingsWords(place, cure), cure)
   const milder = fewerFaults(suite, config, property)
   const first = milder === undefined ? elsewhere(place, property) : cureSentence(faultsWords(place, milder), milder)
-  return [first, ...weakerLevel(place, property)].join('. ')
+  return [first ?? [], weakerLevel(place, property)].flat().join('. ') || undefined
 }
 
 interface Advised {
@@ -103,14 +103,14 @@ function faultsWords({ suite, config }: Place, { changed }: Cure): string {
     : `with a ${fault} budget of ${budgets[fault]} instead of ${before[fault]}`
 }
 
-function elsewhere({ suite, config }: Place, property: AnyProperty): string {
+function elsewhere({ suite, config }: Place, property: AnyProperty): string | undefined {
   const here = valuesOfConfig(suite, config)
   const [nearest] = Object.keys(suite.protocol.definition.configs)
     .filter((name) => expectedTo(suite, name, 'holds').includes(property))
     .map((name) => ({ name, fields: differingFields(here, valuesOfConfig(suite, name)) }))
     .sort((a, b) => a.fields.length - b.fields.length)
   return nearest === undefined
-    ? `no named configuration of ${suite.protocol.name} is expected to keep this promise`
+    ? undefined
     : `this is expected to hold with --config ${nearest.name}, which differs in ${nearest.fields.join(', ')}`
 }
 
