@@ -20,8 +20,13 @@ export function App({ view }: { view: View }) {
     <>
       <Header view={view} />
       <main>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
-        <div class={`top ${view.report.steps.length === 0 ? 'unanswered' : ''}`} ref={top} tabIndex={0} data-scrolls>
+        <div
+          class={`top ${view.report.steps.length === 0 && view.violatedAt === undefined ? 'unanswered' : ''}`}
+          ref={top}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard
+          tabIndex={0}
+          data-scrolls
+        >
           <Standing view={view} />
           <Answer view={view} />
         </div>

@@ -58,6 +58,11 @@ function Strip({ view }: { view: View }) {
   const { report, faults, cited, found, step } = view
   const last = Math.max(1, report.steps.length)
   const at = (number: number) => (number / last) * 1000
+  // One path for all: hundreds of elements would be painted again with every frame of the page.
+  const ticks = (numbers: readonly number[], y: number, width: number, height: number) =>
+    thinned(numbers)
+      .map((number) => `M${(at(number) - width / 2).toFixed(1)},${y}h${width}v${height}h${-width}z`)
+      .join('')
   const doom = report.alternatives?.doom
   return (
     <svg class="strip" viewBox="0 0 1000 26" preserveAspectRatio="none" aria-hidden="true">
@@ -66,15 +71,9 @@ function Strip({ view }: { view: View }) {
         return <rect key={i} class="doom" x={at(i - 0.4)} width={at(0.8)} y={15 - height} height={height} />
       })}
       <line class="base" x1={0} x2={1000} y1={20} y2={20} />
-      {thinned(faults).map((number) => (
-        <rect key={`fault ${number}`} class="fault" x={at(number) - 2.5} width={5} y={15} height={10} />
-      ))}
-      {thinned(cited).map((number) => (
-        <rect key={`cited ${number}`} class="cited" x={at(number) - 2} width={4} y={17} height={6} />
-      ))}
-      {thinned(found.value).map((number) => (
-        <rect key={`found ${number}`} class="found" x={at(number) - 2} width={4} y={22} height={4} />
-      ))}
+      <path class="fault" d={ticks(faults, 15, 5, 10)} />
+      <path class="cited" d={ticks(cited, 17, 4, 6)} />
+      <path class="found" d={ticks(found.value, 22, 4, 4)} />
       <line class="now" x1={at(step.value)} x2={at(step.value)} y1={0} y2={26} />
     </svg>
   )

@@ -16,10 +16,11 @@ describe.skipIf(EXECUTABLE === undefined)('the page', () => {
     expect(await page.locator('.settings').textContent()).toContain('acks=all')
     expect(await page.locator('.node .field').first().textContent()).toBe('log[]')
     const heads = page.locator('.head b')
-    expect((await heads.allTextContents()).sort()).toEqual(['broker1', 'broker2', 'client1', 'cont…ler'])
+    expect((await heads.allTextContents()).sort()).toEqual(['broker1', 'broker2', 'client1', 'controller'])
     expect(await heads.evaluateAll((all) => all.some((each) => each.scrollWidth > each.clientWidth))).toBe(false)
+    expect(await page.locator('.scroller').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0)
 
-    const top = async () => (await page.locator('.run').boundingBox())!.y
+    const top = () => page.locator('.run').evaluate((each) => each.getBoundingClientRect().y + window.scrollY)
     const before = await top()
     await page.evaluate("location.hash = '#field=log&step=2'")
     await page.waitForSelector('.grid .entry')
@@ -27,6 +28,11 @@ describe.skipIf(EXECUTABLE === undefined)('the page', () => {
     await page.waitForSelector('.change button:enabled')
     await page.keyboard.press('2')
     await page.waitForSelector('.standing')
+    expect(await top()).toBe(before)
+    await page.keyboard.press('e')
+    expect(await page.locator('.explorer').textContent()).toContain('two brokers both believe')
+    await page.getByRole('button', { name: 'Compare' }).click()
+    await page.waitForSelector('.comparison')
     expect(await top()).toBe(before)
   })
 

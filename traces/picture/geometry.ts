@@ -10,8 +10,8 @@ export const GUTTER = 56
 const GAP_MIN = 54
 const GAP_MAX = 168
 const WORDS_MIN = 260
-/** Where words stand above what happens: their height, that of the whole row, and the least gap between lanes. */
-const STACKED = { words: 36, row: 78, gap: 38 } as const
+/** Where words stand above what happens: how far down in its row that is, the height of the row, and the least gap between lanes. */
+const STACKED = { y: 52, row: 86, gap: 38 } as const
 /** The share of a wide picture that words have. */
 const WORDS_SHARE = 0.37
 /** Of a character of a label. */
@@ -96,7 +96,7 @@ export class Geometry {
 
   /** Where in its row a step happens. */
   y(step: number): number {
-    return this.top(step) + (this.row + (this.isStacked ? STACKED.words : 0)) / 2
+    return this.top(step) + (this.isStacked ? STACKED.y : this.row / 2)
   }
 
   #topOf(row: number): number {

@@ -20,9 +20,10 @@ export function laneMarks(geometry: Geometry, index: DiagramIndex, first: number
             line(x, span.top, x, span.bottom, { stroke: 'lane', width: 1, dash: '1 5' }),
           ]),
         ]
-      return (index.roles[lane] ?? []).filter(isNear).flatMap(({ role, from, to }) => {
+      const roles = index.roles[lane] ?? []
+      return roles.filter(isNear).flatMap(({ role, from, to }) => {
         const top = Math.max(span.top, from === 0 ? 0 : geometry.y(from))
-        const bottom = Math.min(span.bottom, to >= report.steps.length ? geometry.height : geometry.y(to))
+        const bottom = Math.min(span.bottom, from === roles.at(-1)!.from ? geometry.height : geometry.y(to))
         if (bottom <= top) return []
         return [group('lane', `lane ${lane} ${from}`, laneLine(index.rankOf(role), x, top, bottom))]
       })

@@ -102,8 +102,9 @@ export const group = (name: string, key: string, parts: readonly Mark[]): Mark =
 export function faint(mark: Mark): Mark {
   if (mark.parts !== undefined) return { ...mark, parts: mark.parts.map(faint) }
   if (mark.name === 'text') return { ...mark, fill: 'soft' }
-  const isFramed = mark.fill !== undefined && mark.stroke !== undefined
-  return { ...mark, attributes: { ...mark.attributes, [isFramed ? 'stroke-opacity' : 'opacity']: 0.42 } }
+  // Not `opacity`, for which a browser paints each mark on a layer of its own.
+  const opacity = mark.stroke === undefined ? 'fill-opacity' : 'stroke-opacity'
+  return { ...mark, attributes: { ...mark.attributes, [opacity]: 0.42 } }
 }
 
 /** A triangle whose tip is at the end of a line. */

@@ -23,7 +23,7 @@ export function operationMark(operation: ReportOperation, geometry: Geometry): M
       width: 8,
       height: Math.max(4, bottom - top),
       rx: 3,
-      opacity: end === undefined || end.type === 'info' ? 0.4 : 0.75,
+      'fill-opacity': end === undefined || end.type === 'info' ? 0.4 : 0.75,
     },
   }
   return group('call', operation.id, [

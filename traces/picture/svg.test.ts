@@ -144,7 +144,9 @@ describe('the picture of a counterexample', () => {
     const [begin, end] = [heightOf(elements, 9), heightOf(elements, 12)]
     const since = lanes.filter(({ y1, y2 }) => Number(y1) === begin && Number(y2) > end)
     expect(since).toHaveLength(2)
-    const faint = elements.filter(({ attributes }) => attributes.opacity === '0.42')
+    const faint = elements.filter(
+      ({ attributes }) => (attributes['stroke-opacity'] ?? attributes['fill-opacity']) === '0.42',
+    )
     expect(faint.length).toBeGreaterThan(3)
     expect(texts(elements).filter((text) => text.startsWith('▸ '))).toEqual(['▸ 2', '▸ 5', '▸ 9', '▸ see WHY'])
   })

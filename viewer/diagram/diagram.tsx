@@ -1,4 +1,5 @@
 /** The space-time diagram, with the words of each step beside it. Only rows in sight exist. */
+import { type ReadonlySignal, useSignal } from '@preact/signals'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import {
   eventIn,
@@ -15,6 +16,7 @@ import {
   newsIn,
   told,
 } from '../../traces/picture/index.js'
+import { proseWidth } from '../../traces/picture/widths.js'
 import { visible } from '../state/words.js'
 import { shown } from '../text.js'
 import { goTo, type View } from '../view.js'
@@ -30,7 +32,8 @@ const MARGIN_ROWS = 6
 export function Diagram({ view }: { view: View }) {
   const scroller = useRef<HTMLDivElement>(null)
   const [size, setSize] = useState({ width: 700, height: 600, around: 84 })
-  const [scrolled, setScrolled] = useState(0)
+  // Read by the rows alone, so that scrolling renders nothing else.
+  const scrolled = useSignal(0)
   const { report } = view
   const step = view.step.value
   const { isPastOnly, isIdleHidden } = view.folding.value
@@ -40,9 +43,11 @@ export function Diagram({ view }: { view: View }) {
     () => foldingOf(report, { isPastOnly, isIdleHidden }, chosen),
     [report, isPastOnly, isIdleHidden, chosen],
   )
+  // Rows that grow to fill the panel would be of two heights in two runs side by side.
+  const spare = view.isBeside.value ? 0 : size.height - size.around
   const geometry = useMemo(
-    () => new Geometry(report, folding, { width: size.width, height: size.height - size.around, mayStack: true }),
-    [report, folding, size.width, size.height, size.around],
+    () => new Geometry(report, folding, { width: size.width, height: spare, mayStack: true }),
+    [report, folding, size.width, spare],
   )
   const { row } = geometry
   const { cited, violatedAt } = view
@@ -74,11 +79,6 @@ export function Diagram({ view }: { view: View }) {
     if (element !== null) keepInSight(element, folding.rowOf(step), row)
   }, [step, row, size.height, folding])
 
-  const rows = folding.rows.slice(
-    Math.max(0, Math.floor(scrolled / row) - MARGIN_ROWS),
-    Math.ceil((scrolled + size.height) / row) + MARGIN_ROWS + 1,
-  )
-  const [first, last] = [rows[0]?.from ?? 0, rows.at(-1)?.to ?? 0]
   return (
     <div class="panel diagram">
       <section
@@ -88,28 +88,12 @@ export function Diagram({ view }: { view: View }) {
         tabIndex={0}
         aria-label="Space-time diagram: steps, from the first to the last"
         data-scrolls
-        onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop)}
+        onScroll={({ currentTarget }) => {
+          scrolled.value = currentTarget.scrollTop
+        }}
       >
         <Heads view={view} geometry={geometry} />
-        <div
-          class={`rows ${geometry.isStacked ? 'stacked' : ''}`}
-          style={{ height: `${geometry.height}px`, width: `${geometry.width}px` }}
-        >
-          {rows.map((each) =>
-            each.isFolded ? (
-              <FoldedSteps key={`folded ${each.from}`} view={view} row={each} geometry={geometry} />
-            ) : (
-              <Row
-                key={each.from}
-                view={view}
-                number={each.from}
-                geometry={geometry}
-                isStrong={isStrong(look, each.from)}
-              />
-            ),
-          )}
-          <Drawing view={view} geometry={geometry} look={look} first={first} last={last} />
-        </div>
+        <Rows view={view} geometry={geometry} look={look} scrolled={scrolled} height={size.height} />
         <div class="foot">
           <Legend view={view} />
           <FoldingButtons view={view} folding={folding} />
@@ -117,6 +101,62 @@ export function Diagram({ view }: { view: View }) {
       </section>
     </div>
   )
+}
+
+interface RowsProps {
+  readonly view: View
+  readonly geometry: Geometry
+  readonly look: Look
+  readonly scrolled: ReadonlySignal<number>
+  /** Of what is in sight. */
+  readonly height: number
+}
+
+function Rows({ view, geometry, look, scrolled: { value: scrolled }, height }: RowsProps) {
+  const { folding, row } = geometry
+  const margin = useMargin(scrolled, height)
+  const rows = folding.rows.slice(
+    Math.max(0, Math.floor(scrolled / row) - margin),
+    Math.ceil((scrolled + height) / row) + margin + 1,
+  )
+  const [first, last] = [rows[0]?.from ?? 0, rows.at(-1)?.to ?? 0]
+  return (
+    <div
+      class={`rows ${geometry.isStacked ? 'stacked' : ''}`}
+      style={{ height: `${geometry.height}px`, width: `${geometry.width}px` }}
+    >
+      {rows.map((each) =>
+        each.isFolded ? (
+          <FoldedSteps key={`folded ${each.from}`} view={view} row={each} geometry={geometry} />
+        ) : (
+          <Row
+            key={each.from}
+            view={view}
+            number={each.from}
+            geometry={geometry}
+            isStrong={isStrong(look, each.from)}
+          />
+        ),
+      )}
+      <Drawing view={view} geometry={geometry} look={look} first={first} last={last} />
+    </div>
+  )
+}
+
+const SETTLED_MS = 100
+
+/** While the scrollbar is dragged, each frame has other rows, and none beyond those in sight is ever seen: they wait until it rests. */
+function useMargin(scrolled: number, height: number): number {
+  const before = useRef(scrolled)
+  const [, settle] = useState({})
+  const isLeap = Math.abs(scrolled - before.current) > height
+  before.current = scrolled
+  useLayoutEffect(() => {
+    if (!isLeap) return
+    const timer = setTimeout(() => settle({}), SETTLED_MS)
+    return () => clearTimeout(timer)
+  })
+  return isLeap ? 0 : MARGIN_ROWS
 }
 
 /** Height of what stays where it is when rows are scrolled. */
@@ -206,18 +246,17 @@ function Words({ view, number, width, isStrong }: { view: View; number: number; 
   const words = told(view.report, view.lines, number, view.violatedAt)
   const news = newsIn(words, NEWS_SIZE, width)
   const isAlone = news.length === 0
+  const remarks = remarksOn(view).filter(({ step }) => step === number)
+  const room = remarks.reduce((left, { text }) => left - proseWidth(text, BOLD_SIZE), isAlone ? 1.8 * width : width)
   return (
     <>
       <span class={`event ${isAlone ? 'alone' : ''}`}>
-        {remarksOn(view).map(
-          ({ step, text }) =>
-            step === number && (
-              <span key={text} class="chip">
-                {text}
-              </span>
-            ),
-        )}
-        {shown(eventIn(words, isStrong ? BOLD_SIZE : SIZE, isAlone ? 1.8 * width : width))}
+        {remarks.map(({ text }) => (
+          <span key={text} class="chip">
+            {text}
+          </span>
+        ))}
+        {shown(eventIn(words, isStrong ? BOLD_SIZE : SIZE, room))}
       </span>
       {!isAlone && (
         <span class="effects">

@@ -12,6 +12,8 @@ const LANE = 30
 const NAMES = 76
 const STEPS_MAX = 160
 const AXIS = 20
+/** With less than this behind a bar, its label stands before it. */
+const LABEL_ROOM = 66
 
 export function HistoryPanel({ view }: { view: View }) {
   const { report, step } = view
@@ -42,6 +44,16 @@ export function HistoryPanel({ view }: { view: View }) {
   const inSight = report.operations.flatMap((operation, i) =>
     (operation.end?.step ?? last) >= first && operation.beganAt <= first + count ? [[i, operation] as const] : [],
   )
+  const endOf = (i: number) => x(report.operations[i]!.end?.step ?? last + 0.45)
+  const nextBegin = (i: number) => x(report.operations[facts.next.get(i) ?? -1]?.beganAt ?? first + count + 0.4)
+  const isLeft = (i: number | undefined) => i !== undefined && nextBegin(i) - endOf(i) < LABEL_ROOM
+  // Two labels in one gap have half of it each.
+  const roomOf = (i: number) => {
+    if (!isLeft(i)) return (nextBegin(i) - endOf(i)) / (isLeft(facts.next.get(i)) ? 2 : 1)
+    const before = facts.before.get(i)
+    const begin = x(report.operations[i]!.beganAt)
+    return before === undefined ? begin - x(first) : (begin - endOf(before)) / (isLeft(before) ? 1 : 2)
+  }
   const every = Math.ceil(count / Math.max(1, Math.floor((width - NAMES) / 34)))
   return (
     <>
@@ -81,9 +93,9 @@ export function HistoryPanel({ view }: { view: View }) {
               operation={operation}
               y={lanes.indexOf(operation.lane) * LANE}
               x={x}
-              end={x(operation.end?.step ?? last + 0.45)}
-              free={x(facts.next.get(i) ?? first + count + 0.4)}
-              taken={x(facts.before.get(i) ?? first)}
+              end={endOf(i)}
+              isLeft={isLeft(i)}
+              room={roomOf(i)}
               point={facts.points.get(i)}
               stuck={facts.stuck.get(i)}
               isMarked={facts.marked.has(i)}
@@ -109,17 +121,16 @@ interface BarProps {
   readonly y: number
   readonly x: (at: number) => number
   readonly end: number
-  /** Where the next bar of the lane begins. */
-  readonly free: number
-  /** Where the bar before it in the lane ends. */
-  readonly taken: number
+  /** A label that does not fit inside stands behind the bar, or else before it, and has this much room. */
+  readonly isLeft: boolean
+  readonly room: number
   readonly point: number | undefined
   readonly stuck: string | undefined
   readonly isMarked: boolean
   readonly onChoose: () => void
 }
 
-function Bar({ operation, y, x, end, free, taken, point, stuck, isMarked, onChoose }: BarProps) {
+function Bar({ operation, y, x, end, isLeft, room, point, stuck, isMarked, onChoose }: BarProps) {
   const start = x(operation.beganAt)
   const width = Math.max(6, end - start)
   const type = operation.end?.type ?? 'pending'
@@ -128,9 +139,6 @@ function Bar({ operation, y, x, end, free, taken, point, stuck, isMarked, onChoo
   const labels = [whole, `${operation.brief} ${outcome}`, operation.brief, operation.brief.split(' ')[0]!]
   const text = labels.find((label) => label.length * 6.4 + (point === undefined ? 12 : 30) <= width)
   const middle = y + LANE / 2
-  // What does not fit inside stands behind it, or at the right end of the picture before it.
-  const isLeft = free - (start + width) < 60
-  const room = isLeft ? start - taken : free - start - width
   const outside = labels.find((label) => label.length * 6.4 + 12 <= room) ?? ''
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the steps are reached by keyboard in the diagram
@@ -160,13 +168,13 @@ function Bar({ operation, y, x, end, free, taken, point, stuck, isMarked, onChoo
 
 function factsOf({ operations }: Report, evidence: ReportEvidence | undefined) {
   const next = new Map<number, number>()
-  const ends = new Map<number, number>()
+  const previous = new Map<number, number>()
   const latest = new Map<number, number>()
-  for (const [i, { lane, beganAt }] of operations.entries()) {
+  for (const [i, { lane }] of operations.entries()) {
     const before = latest.get(lane)
     if (before !== undefined) {
-      next.set(before, beganAt)
-      ends.set(i, operations[before]?.end?.step ?? 0)
+      next.set(before, i)
+      previous.set(i, before)
     }
     latest.set(lane, i)
   }
@@ -174,7 +182,7 @@ function factsOf({ operations }: Report, evidence: ReportEvidence | undefined) {
   const inCycle = evidence?.cycle?.nodes.flatMap(({ operation }) => operation ?? []) ?? []
   return {
     next,
-    before: ends,
+    before: previous,
     points: new Map(evidence?.points?.map(({ operation, at }) => [operation, at])),
     stuck,
     marked: new Set([...(evidence?.marked ?? []), ...inCycle].filter((each) => !stuck.has(each))),
