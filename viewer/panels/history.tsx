@@ -1,16 +1,19 @@
 /** What clients saw: a bar an operation, from its beginning to its end, with the moment at which it may have taken effect. */
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { shortened } from '../../traces/picture/index.js'
 import type { Report, ReportEvidence, ReportOperation } from '../../traces/report/index.js'
+import type { Stage } from '../state/branches.js'
 import { visible } from '../state/words.js'
+import { shown } from '../text.js'
 import { goTo, type View } from '../view.js'
-import { useEvidence } from './evidence.js'
-import { Operations } from './operations.js'
+import { Extent } from './extent.js'
 
 const LANE = 30
 const NAMES = 76
 const STEPS_MAX = 160
 const AXIS = 20
+/** With less than this behind a bar, its label stands before it. */
+const LABEL_ROOM = 66
 
 export function HistoryPanel({ view }: { view: View }) {
   const { report, step } = view
@@ -41,6 +44,16 @@ export function HistoryPanel({ view }: { view: View }) {
   const inSight = report.operations.flatMap((operation, i) =>
     (operation.end?.step ?? last) >= first && operation.beganAt <= first + count ? [[i, operation] as const] : [],
   )
+  const endOf = (i: number) => x(report.operations[i]!.end?.step ?? last + 0.45)
+  const nextBegin = (i: number) => x(report.operations[facts.next.get(i) ?? -1]?.beganAt ?? first + count + 0.4)
+  const isLeft = (i: number | undefined) => i !== undefined && nextBegin(i) - endOf(i) < LABEL_ROOM
+  // Two labels in one gap have half of it each.
+  const roomOf = (i: number) => {
+    if (!isLeft(i)) return (nextBegin(i) - endOf(i)) / (isLeft(facts.next.get(i)) ? 2 : 1)
+    const before = facts.before.get(i)
+    const begin = x(report.operations[i]!.beganAt)
+    return before === undefined ? begin - x(first) : (begin - endOf(before)) / (isLeft(before) ? 1 : 2)
+  }
   const every = Math.ceil(count / Math.max(1, Math.floor((width - NAMES) / 34)))
   return (
     <>
@@ -80,9 +93,9 @@ export function HistoryPanel({ view }: { view: View }) {
               operation={operation}
               y={lanes.indexOf(operation.lane) * LANE}
               x={x}
-              end={x(operation.end?.step ?? last + 0.45)}
-              free={x(facts.next.get(i) ?? first + count + 0.4)}
-              taken={x(facts.before.get(i) ?? first)}
+              end={endOf(i)}
+              isLeft={isLeft(i)}
+              room={roomOf(i)}
               point={facts.points.get(i)}
               stuck={facts.stuck.get(i)}
               isMarked={facts.marked.has(i)}
@@ -108,17 +121,16 @@ interface BarProps {
   readonly y: number
   readonly x: (at: number) => number
   readonly end: number
-  /** Where the next bar of the lane begins. */
-  readonly free: number
-  /** Where the bar before it in the lane ends. */
-  readonly taken: number
+  /** A label that does not fit inside stands behind the bar, or else before it, and has this much room. */
+  readonly isLeft: boolean
+  readonly room: number
   readonly point: number | undefined
   readonly stuck: string | undefined
   readonly isMarked: boolean
   readonly onChoose: () => void
 }
 
-function Bar({ operation, y, x, end, free, taken, point, stuck, isMarked, onChoose }: BarProps) {
+function Bar({ operation, y, x, end, isLeft, room, point, stuck, isMarked, onChoose }: BarProps) {
   const start = x(operation.beganAt)
   const width = Math.max(6, end - start)
   const type = operation.end?.type ?? 'pending'
@@ -127,9 +139,6 @@ function Bar({ operation, y, x, end, free, taken, point, stuck, isMarked, onChoo
   const labels = [whole, `${operation.brief} ${outcome}`, operation.brief, operation.brief.split(' ')[0]!]
   const text = labels.find((label) => label.length * 6.4 + (point === undefined ? 12 : 30) <= width)
   const middle = y + LANE / 2
-  // What does not fit inside stands behind it, or at the right end of the picture before it.
-  const isLeft = free - (start + width) < 60
-  const room = isLeft ? start - taken : free - start - width
   const outside = labels.find((label) => label.length * 6.4 + 12 <= room) ?? ''
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the steps are reached by keyboard in the diagram
@@ -159,13 +168,13 @@ function Bar({ operation, y, x, end, free, taken, point, stuck, isMarked, onChoo
 
 function factsOf({ operations }: Report, evidence: ReportEvidence | undefined) {
   const next = new Map<number, number>()
-  const ends = new Map<number, number>()
+  const previous = new Map<number, number>()
   const latest = new Map<number, number>()
-  for (const [i, { lane, beganAt }] of operations.entries()) {
+  for (const [i, { lane }] of operations.entries()) {
     const before = latest.get(lane)
     if (before !== undefined) {
-      next.set(before, beganAt)
-      ends.set(i, operations[before]?.end?.step ?? 0)
+      next.set(before, i)
+      previous.set(i, before)
     }
     latest.set(lane, i)
   }
@@ -173,9 +182,78 @@ function factsOf({ operations }: Report, evidence: ReportEvidence | undefined) {
   const inCycle = evidence?.cycle?.nodes.flatMap(({ operation }) => operation ?? []) ?? []
   return {
     next,
-    before: ends,
+    before: previous,
     points: new Map(evidence?.points?.map(({ operation, at }) => [operation, at])),
     stuck,
     marked: new Set([...(evidence?.marked ?? []), ...inCycle].filter((each) => !stuck.has(each))),
   }
+}
+
+/**
+ * That of the property that the page tells of. Where that is none of histories, the model is asked about one that is
+ * violated as well: a read is as stale, whatever else went wrong.
+ */
+function useEvidence({ exploration, report }: View): ReportEvidence | undefined {
+  const [asked, setAsked] = useState<{ readonly of: Stage; readonly evidence: ReportEvidence | undefined }>()
+  const { value: stage } = exploration.stage
+  const { value: model } = exploration.model
+  const { setting } = exploration.branch.value
+  const isCompared = exploration.comparison.value !== undefined
+  useEffect(() => {
+    if (report.evidence !== undefined || model === undefined || isCompared) return
+    const isOfHistories = (name: string) =>
+      model.offer.properties.some((property) => property.name === name && property.kind === 'history')
+    const violated = stage.violated.find(({ property }) => isOfHistories(property))
+    if (violated === undefined) return
+    let isLeft = false
+    Promise.resolve(model.stepper.tell({ ...setting, property: violated.property }, stage.path)).then(
+      (told) => {
+        if (!isLeft) setAsked({ of: stage, evidence: told.report.evidence })
+      },
+      // Without it the history is drawn as it is.
+      () => undefined,
+    )
+    return () => {
+      isLeft = true
+    }
+  }, [stage, model, isCompared])
+  return report.evidence ?? (asked?.of === stage ? asked.evidence : undefined)
+}
+
+/** Around the step that is looked at. */
+const SHOWN_MAX = 40
+
+interface OperationsProps {
+  readonly view: View
+  /** By their places: why no order explains them. */
+  readonly stuck: ReadonlyMap<number, string>
+  readonly marked: ReadonlySet<number>
+}
+
+/** The operations of all clients in words: in the picture most of them have no room for what they found. */
+function Operations({ view, stuck, marked }: OperationsProps) {
+  const { operations, lanes } = view.report
+  const now = operations.findIndex(({ beganAt }) => beganAt > view.step.value)
+  const middle = now < 0 ? operations.length : now
+  const from = Math.max(0, Math.min(operations.length - SHOWN_MAX, middle - SHOWN_MAX / 2))
+  return (
+    <ul class="operations">
+      {operations.slice(from, from + SHOWN_MAX).map(({ id, lane, call, end }, i) => {
+        const why = stuck.get(from + i)
+        return (
+          <li key={id} class={why !== undefined ? 'stuck' : marked.has(from + i) ? 'marked' : ''}>
+            {why !== undefined && <span class="bad">✗ </span>}
+            <b>{shown(lanes[lane]?.name ?? '')}</b> {shown(call)} {end === undefined ? '…' : shown(end.result)}{' '}
+            <Extent view={view} operation={from + i} />
+            {why !== undefined && <span class="bad"> {shown(why)}</span>}
+          </li>
+        )
+      })}
+      {operations.length > SHOWN_MAX && (
+        <li class="aside">
+          {SHOWN_MAX} of {operations.length} operations
+        </li>
+      )}
+    </ul>
+  )
 }

@@ -1,9 +1,9 @@
 /** On top of the page: why the property does not hold, and what to change. */
 import { notesIn, reasonsIn } from '../../traces/report/headline.js'
 import { Linked, StepLink, shown } from '../text.js'
-import { isEndless, type View } from '../view.js'
+import { isEndless, titleOfProperty, type View } from '../view.js'
 import { BesideButton } from './beside-button.js'
-import { Involved } from './involved.js'
+import { Extent } from './extent.js'
 import { Ring } from './ring.js'
 
 export function Answer({ view }: { view: View }) {
@@ -61,7 +61,7 @@ function EdgeType({ view, text }: { view: View; text: string }) {
 /** Of a witness, or of a branch in which the property holds so far. */
 function Holds({ view }: { view: View }) {
   const { report, exploration } = view
-  const others = exploration.stage.value.violated.map(({ property }) => property)
+  const others = exploration.stage.value.violated.map(({ property }) => titleOfProperty(view, property))
   return (
     <section class="answer" aria-labelledby="why-title">
       <div class="why">
@@ -79,5 +79,33 @@ function Holds({ view }: { view: View }) {
         </div>
       </div>
     </section>
+  )
+}
+
+/** The operations that show what is wrong, where no cycle does: the wrong ones, and those that they contradict. */
+function Involved({ view }: { view: View }) {
+  const { evidence, operations, lanes } = view.report
+  const { stuck = [], marked = [] } = evidence ?? {}
+  if (evidence?.cycle !== undefined || evidence?.points !== undefined || stuck.length + marked.length === 0) return null
+  const line = (place: number, why: string | undefined) => {
+    const operation = operations[place]
+    if (operation === undefined) return null
+    const { call, end, lane } = operation
+    return (
+      <li key={place} class={why === undefined ? 'marked' : 'stuck'}>
+        <b>{shown(lanes[lane]?.name ?? '')}</b> {shown(call)} {end === undefined ? '' : shown(end.result)}{' '}
+        <Extent view={view} operation={place} />
+        {why !== undefined && <span class="fate"> {shown(why)}</span>}
+      </li>
+    )
+  }
+  return (
+    <>
+      <h3>Operations</h3>
+      <ul class="involved">
+        {stuck.map(({ operation, why }) => line(operation, why))}
+        {marked.map((operation) => line(operation, undefined))}
+      </ul>
+    </>
   )
 }
