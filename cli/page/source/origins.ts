@@ -22,11 +22,6 @@ interface Place {
   readonly end: Position
 }
 
-interface Found {
-  readonly place: Place | undefined
-  readonly source: SourceFunction | SourceLacking | undefined
-}
-
 interface SourceMap {
   readonly mapping: Mapping
   readonly text: SourceMapText
@@ -36,7 +31,8 @@ interface SourceMap {
 export class Origins {
   readonly #maps = new Map<Script, SourceMap | undefined>()
   readonly #texts = new Map<string, readonly string[] | SourceLacking>()
-  readonly #found = new Map<Script, Map<number, Found>>()
+  readonly #places = new Map<Script, Map<number, Place | undefined>>()
+  readonly #sources = new Map<Place, SourceFunction | SourceLacking>()
 
   /** `modelFile` is absolute; null for a model that comes with Faultline. */
   constructor(readonly modelFile: string | null) {}
@@ -44,27 +40,30 @@ export class Origins {
   /** Of a function that a protocol names, wherever it is from. */
   of(span: Span | undefined): SourceFunction | SourceLacking {
     if (span === undefined) return { lacking: 'it is built into JavaScript, or was made by `bind`' }
-    return this.#at(span).source ?? { lacking: 'it was not loaded from a file' }
+    const place = this.#at(span)
+    return place ? this.#sourceAt(place) : { lacking: 'it was not loaded from a file' }
   }
 
   /** `undefined` for what is no part of a model: functions of Faultline, of other packages and of the compiler. */
   ofModel(span: Span): SourceFunction | SourceLacking | undefined {
-    const { place, source } = this.#at(span)
+    const place = this.#at(span)
     if (place === undefined) return undefined
     const isOfModel = place.isOurs ? Object.hasOwn(digests(), inPackage(place.path)) : !INSTALLED.test(place.path)
-    return isOfModel ? source : undefined
+    return isOfModel ? this.#sourceAt(place) : undefined
   }
 
   /** The same functions run in most steps. */
-  #at(span: Span): Found {
-    const inScript = this.#found.get(span.script) ?? new Map<number, Found>()
-    this.#found.set(span.script, inScript)
-    const known = inScript.get(span.start)
-    if (known !== undefined) return known
-    const place = this.#placeOf(span)
-    const found = { place, source: place && this.#shown(place) }
-    inScript.set(span.start, found)
-    return found
+  #at(span: Span): Place | undefined {
+    const inScript = this.#places.get(span.script) ?? new Map<number, Place | undefined>()
+    this.#places.set(span.script, inScript)
+    if (!inScript.has(span.start)) inScript.set(span.start, this.#placeOf(span))
+    return inScript.get(span.start)
+  }
+
+  /** Only on demand: most functions that run are no part of the model. */
+  #sourceAt(place: Place): SourceFunction | SourceLacking {
+    if (!this.#sources.has(place)) this.#sources.set(place, this.#shown(place))
+    return this.#sources.get(place)!
   }
 
   #placeOf({ script, start, end }: Span): Place | undefined {
