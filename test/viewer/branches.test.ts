@@ -154,7 +154,7 @@ describe.skipIf(EXECUTABLE === undefined)('what if', () => {
     for (const key of ['2', '3', 'ArrowLeft', '1']) await page.keyboard.press(key, { delay: 100 })
     await soon(() => current(page)).toBe('B')
     await page.keyboard.press('b')
-    expect(await page.evaluate(() => document.activeElement?.getAttribute('data-branch'))).toBe('B')
+    await soon(() => page.evaluate(() => document.activeElement?.getAttribute('data-branch'))).toBe('B')
     await page.keyboard.press('ArrowLeft')
     expect(await current(page)).toBe('A')
     await page.keyboard.press('Home')
