@@ -156,3 +156,7 @@ function kindOf(value: unknown): string {
 }
 
 const shown = (value: unknown): string => JSON.stringify(value) ?? String(value)
+
+/** What the real system calls those fields that are its settings. */
+export const settingNames = (fields: Declared['fields'] = {}): string[] =>
+  Object.values(fields).flatMap(({ setting }) => (setting === undefined ? [] : [nameOf(setting)]))

@@ -1,7 +1,7 @@
 /** What is to be checked: names on the command line, resolved to protocols in configurations. */
 import { resolve } from 'node:path'
 import { shownNames } from '../../history/nearest.js'
-import { inFields } from '../../kernel/fields.js'
+import { inFields, settingNames } from '../../kernel/fields.js'
 import { type AnyProtocol, protocolName } from '../../kernel/index.js'
 import { nameOfConfig } from '../../properties/conditions.js'
 import { type Exhaustive, exhaustiveSystem } from '../../properties/exhaustive.js'
@@ -225,7 +225,8 @@ export function chosenConfig(
   const given = inFields(definition.fields, parsedConfig(wanted))
   const fields = Object.keys(definition.fields ?? definition.configs[names[0]!]!)
   const odd = Object.keys(given).find((field) => !fields.includes(field))
-  if (odd !== undefined) throw unknownName('field', odd, fields, { ...lookup, where: `in configs of ${owner}` })
+  const known = [...new Set([...fields, ...settingNames(definition.fields)])]
+  if (odd !== undefined) throw unknownName('field', odd, known, { ...lookup, where: `in configs of ${owner}` })
   return nameOfConfig(protocol, given) ?? given
 }
 

@@ -24,6 +24,7 @@ test('a misspelled command, flag, protocol, variant, config or property is answe
       ['check', 'two-phase-commit', '--property', 'no participant commits while another abort'],
       /no property '.*' of two-phase-commit: did you mean no participant commits while another aborts\?/,
     ],
+    ['check kafka-replication --config {"min.insync.replica":1}', /did you mean min\.insync\.replicas\?/],
     ['list kafak', /no protocol or system 'kafak': did you mean kafka\?/],
     ['history convrt a.jsonl', /no file or command 'convrt': did you mean convert\?/],
     ['audit kafka --faults {"crsh":1}', /no fault or bound 'crsh' for --faults: did you mean crash\?/],
