@@ -12,8 +12,8 @@ import { type HistoryChecker, historyMatchers, type IsolationLevel, type Isolati
 import {
   counterexample,
   DEPTH_DEFAULT,
-  Findings,
   PROOF_STATES,
+  PropertyFindings,
   type PropertyVerdict,
   Sampler,
   type Scheduler,
@@ -126,7 +126,7 @@ function testBug(suite: Suite, { protocol, caughtBy, config }: PlantedBug, setti
 
 /** Ends with the first batch after which nothing is open any more. */
 function sample(sampler: Sampler, { runs, seed, depth }: Settings) {
-  const findings = new Findings(sampler.properties)
+  const findings = new PropertyFindings(sampler.properties)
   for (let start = 0; start < runs && findings.open.length > 0; start += BATCH_RUNS)
     findings.add(sampler.batch({ seed, start, count: Math.min(BATCH_RUNS, runs - start), depth, open: findings.open }))
   return { sampler, findings }

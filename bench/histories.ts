@@ -14,7 +14,7 @@ import {
   specifications,
   type Verdict,
 } from '../checkers/index.js'
-import { judge } from '../checkers/linearizability/linearizable.js'
+import { linearizabilityOutcome } from '../checkers/linearizability/linearizable.js'
 import { historyInput } from '../cli/jobs/history/input.js'
 import { pairOperations, type RecordedHistory, readHistory } from '../history/index.js'
 import { type GeneratedFormat, type GeneratedObject, generatedObjects, inFastlin, writeGenerated } from './generated.js'
@@ -76,7 +76,7 @@ export function judged({ name, file, model }: PublicHistory): Judged {
     name,
     operations,
     verdict: linearizable(specification).check(history).verdict,
-    judge: () => judge(specification, paired),
+    judge: () => linearizabilityOutcome(specification, paired),
     explain: () => JSON.stringify(linearizable(specification).check(history).evidence),
   }
 }
@@ -133,7 +133,7 @@ export function benchMultiRegister(budget: number): HistoryBenchRow | undefined 
     name: 'c10-bad.txt as multi-register',
     operations,
     verdict,
-    judged: measure(() => judge(specification, paired), budget),
+    judged: measure(() => linearizabilityOutcome(specification, paired), budget),
     explained: measure(() => linearizable(specification).check(history), budget),
   }
 }

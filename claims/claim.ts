@@ -31,7 +31,7 @@ export interface Claim {
   /** What to do about it. Every claim with evidence has it. */
   readonly advice?: string
   /** The first counterexample that refutes or limits the claim is the one that its story shows. */
-  readonly evidence: readonly Evidence[]
+  readonly evidence: readonly ClaimEvidence[]
   /** The part of the claim that no model decides, and why. */
   readonly open?: string
 }
@@ -42,7 +42,7 @@ export interface Claim {
  */
 export type Bearing = 'supports' | 'refutes' | 'limits' | 'repairs' | 'explains'
 
-export interface Evidence {
+export interface ClaimEvidence {
   readonly bearing: Bearing
   /** The situation that is checked, not the result: `acks=1, and the leader crashes`. */
   readonly situation: string
@@ -118,7 +118,7 @@ export const slower = (
 
 const evidence =
   (bearing: Bearing) =>
-  (situation: string, check: Check): Evidence => ({ bearing, situation, check })
+  (situation: string, check: Check): ClaimEvidence => ({ bearing, situation, check })
 
 export const supports = evidence('supports')
 export const refutes = evidence('refutes')

@@ -4,12 +4,12 @@ export type { Bearing, Check, Claim, DataCheck, ModelCheck } from './claim.js'
 export { latencyOutcome } from './latency.js'
 export {
   type Chapter,
-  type Checked,
+  type CheckedEvidence,
   type ClaimVerdict,
   chaptersOf,
+  type EvidenceOutcome,
   isSurprise,
-  type Judged,
-  judged,
-  type Outcome,
+  type JudgedClaim,
+  judgeClaim,
   VERDICTS,
 } from './verdict.js'

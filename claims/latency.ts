@@ -2,9 +2,9 @@
 import { latenciesOf } from '../explore/latency.js'
 import { type AnyProtocol, System } from '../kernel/index.js'
 import type { LatencyCheck } from './claim.js'
-import type { Outcome } from './verdict.js'
+import type { EvidenceOutcome } from './verdict.js'
 
-export function latencyOutcome({ operation, weak, strong }: LatencyCheck, protocol: AnyProtocol): Outcome {
+export function latencyOutcome({ operation, weak, strong }: LatencyCheck, protocol: AnyProtocol): EvidenceOutcome {
   const property = `the stronger ${operation} takes longer`
   const [fast, slow] = [weak, strong].map((config) => latenciesOf(new System(protocol, { config }))[operation])
   if (fast === undefined || slow === undefined)

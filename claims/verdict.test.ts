@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { type Claim, type Evidence, holds, limits, refutes, repairs, supports, violated } from './claim.js'
-import { type ClaimVerdict, chaptersOf, type Judged, judged, type Outcome } from './verdict.js'
+import { type Claim, type ClaimEvidence, holds, limits, refutes, repairs, supports, violated } from './claim.js'
+import { type ClaimVerdict, chaptersOf, type EvidenceOutcome, type JudgedClaim, judgeClaim } from './verdict.js'
 
 const pro = supports('usually', holds('store', 'safe'))
 const contra = refutes('as stated', violated('store', 'safe'))
 const exception = limits('after a crash', violated('store', 'safe'))
 const remedy = repairs('with fencing', holds('store', 'safe'))
 
-const judge = (evidence: Evidence[], results: string, more: Partial<Claim> = {}): Judged =>
-  judged(
+const judge = (evidence: ClaimEvidence[], results: string, more: Partial<Claim> = {}): JudgedClaim =>
+  judgeClaim(
     { id: 'x', topic: 'cap', says: 'It is safe.', systems: [], evidence, ...more },
-    results.split(' ').map((result) => ({ result: result as Outcome['result'], property: 'safe', basis: '' })),
+    results.split(' ').map((result) => ({ result: result as EvidenceOutcome['result'], property: 'safe', basis: '' })),
   )
 
-test.each<[ClaimVerdict, boolean | null, string, Evidence[]]>([
+test.each<[ClaimVerdict, boolean | null, string, ClaimEvidence[]]>([
   ['holds', true, 'holds', [pro]],
   ['conditional', true, 'holds violated', [pro, exception]],
   ['refuted', true, 'holds violated violated', [pro, exception, contra]],

@@ -2,10 +2,10 @@
 import type { Exhibit } from '../data/index.js'
 import type { Budgets } from '../kernel/index.js'
 import type { Trace } from '../traces/index.js'
-import { type Bearing, type Claim, type Evidence, type Result, TOPICS } from './claim.js'
+import { type Bearing, type Claim, type ClaimEvidence, type Result, TOPICS } from './claim.js'
 
 /** What one check found. */
-export interface Outcome {
+export interface EvidenceOutcome {
   readonly result: Result | 'unreachable' | 'unknown'
   readonly property: string
   /** What the result rests on: `500 random runs`, `6 steps`. With `unknown`, the reason. */
@@ -18,7 +18,7 @@ export interface Outcome {
   readonly exhibit?: Exhibit
 }
 
-export type Checked = Evidence & Outcome
+export type CheckedEvidence = ClaimEvidence & EvidenceOutcome
 
 export const VERDICTS = {
   refuted: 'false as stated',
@@ -30,21 +30,22 @@ export const VERDICTS = {
 
 export type ClaimVerdict = keyof typeof VERDICTS
 
-export interface Judged {
+export interface JudgedClaim {
   readonly claim: Claim
   readonly verdict: ClaimVerdict
   /** The verdict if every check ends as the claim's text assumes. */
   readonly expected: ClaimVerdict
   /** `null` if a check did not finish and no other was a surprise. */
   readonly asExpected: boolean | null
-  readonly checks: readonly Checked[]
+  readonly checks: readonly CheckedEvidence[]
   /** The check that shows the verdict best. */
-  readonly decisive: Checked | undefined
+  readonly decisive: CheckedEvidence | undefined
   /** The check whose run or tables illustrate the story: the decisive one, or else the first with a run. */
-  readonly shown: Checked | undefined
+  readonly shown: CheckedEvidence | undefined
 }
 
-export const isSurprise = ({ result, check }: Checked): boolean => result !== 'unknown' && result !== check.expected
+export const isSurprise = ({ result, check }: CheckedEvidence): boolean =>
+  result !== 'unknown' && result !== check.expected
 
 /** What a check means when it ends the other way. */
 const REVERSED: Readonly<Record<Bearing, Bearing>> = {
@@ -59,9 +60,9 @@ const REVERSED: Readonly<Record<Bearing, Bearing>> = {
 const DECIDING: readonly Bearing[] = ['refutes', 'limits', 'supports']
 
 /** `outcomes` are in the order of the claim's evidence. */
-export function judged(claim: Claim, outcomes: readonly Outcome[]): Judged {
+export function judgeClaim(claim: Claim, outcomes: readonly EvidenceOutcome[]): JudgedClaim {
   const checks = claim.evidence
-    .map((evidence, i): Checked => ({ ...evidence, ...outcomes[i]! }))
+    .map((evidence, i): CheckedEvidence => ({ ...evidence, ...outcomes[i]! }))
     .map((each) => (isSurprise(each) ? { ...each, bearing: REVERSED[each.bearing] } : each))
   const finished = checks.filter(({ result }) => result !== 'unknown')
   const missing = checks.find(({ result, bearing }) => result === 'unknown' && DECIDING.includes(bearing))
@@ -80,15 +81,15 @@ export function judged(claim: Claim, outcomes: readonly Outcome[]): Judged {
   }
 }
 
-function strongest<E extends Evidence>(evidence: readonly E[]): E[] {
+function strongest<E extends ClaimEvidence>(evidence: readonly E[]): E[] {
   const bearing = DECIDING.find((wanted) => evidence.some((each) => each.bearing === wanted))
   return evidence.filter((each) => each.bearing === bearing)
 }
 
-const mostTelling = (checks: readonly Checked[]): Checked | undefined =>
+const mostTelling = (checks: readonly CheckedEvidence[]): CheckedEvidence | undefined =>
   checks.find(({ trace, exhibit }) => trace !== undefined || exhibit !== undefined) ?? checks[0]
 
-function verdictFrom(evidence: readonly Evidence[], { open }: Claim): ClaimVerdict {
+function verdictFrom(evidence: readonly ClaimEvidence[], { open }: Claim): ClaimVerdict {
   switch (strongest(evidence)[0]?.bearing) {
     case 'refutes':
       return 'refuted'
@@ -104,19 +105,19 @@ function verdictFrom(evidence: readonly Evidence[], { open }: Claim): ClaimVerdi
 export interface Chapter {
   readonly id: string
   readonly title: string
-  readonly claims: readonly Judged[]
+  readonly claims: readonly JudgedClaim[]
 }
 
 const CHAPTERS = { wrong: 'Popular and wrong', catch: 'Popular, with a catch', ...TOPICS, undecided: 'Undecided' }
 
-function chapterOf({ claim, verdict }: Judged): keyof typeof CHAPTERS {
+function chapterOf({ claim, verdict }: JudgedClaim): keyof typeof CHAPTERS {
   if (verdict === 'undecided') return 'undecided'
   if (claim.isPopular && verdict === 'refuted') return 'wrong'
   return claim.isPopular && verdict === 'conditional' ? 'catch' : claim.topic
 }
 
 /** The order of reading. Each claim is in one chapter, and no chapter is empty. */
-export const chaptersOf = (all: readonly Judged[]): Chapter[] =>
+export const chaptersOf = (all: readonly JudgedClaim[]): Chapter[] =>
   Object.entries(CHAPTERS)
     .map(([id, title]) => ({ id, title, claims: all.filter((each) => chapterOf(each) === id) }))
     .filter(({ claims }) => claims.length > 0)

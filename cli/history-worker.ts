@@ -1,6 +1,6 @@
 /** The worker thread that reads and judges histories, or single objects of one: a user's specification may never end. */
 import { answerJobs, isWrapUp } from './jobs/answering.js'
-import { judge, withoutOrders } from './jobs/history/judge.js'
+import { judgeHistoryFile, withoutOrders } from './jobs/history/judge.js'
 import { searchShare } from './jobs/history/shares.js'
 import { specificationOf } from './jobs/history/specification.js'
 
@@ -12,7 +12,7 @@ answerJobs(async (job) => {
   if (job.type !== 'history') throw new Error(`expected a history to judge, got ${job.type}`)
   const { source, flags, progress } = job
   const onRead = (operations: number) => void Atomics.store(progress, 0, operations)
-  const { outcome, ...judged } = await judge({ source, flags, shouldStop: isWrapUp, onRead })
+  const { outcome, ...judged } = await judgeHistoryFile({ source, flags, shouldStop: isWrapUp, onRead })
   // What a page shows of a history is chosen here: neither the history nor all that was found goes over to another thread.
   const page =
     flags.html === undefined

@@ -5,7 +5,7 @@ import { ModelError } from '../kernel/index.js'
 import type { Stepper } from '../traces/report/index.js'
 import { UsageError } from './errors.js'
 import { redirectConsole } from './jobs/answering.js'
-import { type LiveAnswer, type LiveModel, type Question, READY } from './live/questions.js'
+import { type LiveAnswer, type LiveModel, READY, type StepperCall } from './live/questions.js'
 import { suitesOf } from './plan/targets.js'
 
 async function begun({ reference, ...context }: LiveModel): Promise<Stepper> {
@@ -13,7 +13,7 @@ async function begun({ reference, ...context }: LiveModel): Promise<Stepper> {
   return stepperOf(suites.get(reference.suite)!, context)
 }
 
-async function answerOf({ method, given }: Question): Promise<LiveAnswer> {
+async function answerOf({ method, given }: StepperCall): Promise<LiveAnswer> {
   try {
     const asked = (await stepper)[method] as (...given: readonly unknown[]) => Promise<unknown>
     return { answer: await asked.call(await stepper, ...given) }
@@ -27,6 +27,6 @@ redirectConsole()
 const stepper = begun(workerData as LiveModel)
 // What went wrong, each question hears of.
 void stepper.catch(() => {}).then(() => parentPort!.postMessage(READY))
-parentPort!.on('message', (question: Question) => {
+parentPort!.on('message', (question: StepperCall) => {
   void answerOf(question).then((answer) => parentPort!.postMessage(answer))
 })

@@ -20,8 +20,8 @@ import {
   duration,
   type ExhaustFlags,
   faultsOption,
+  nonEmptyPath,
   type OutputFlags,
-  path,
   proofOption,
   seedOption,
   size,
@@ -35,7 +35,7 @@ import type { HistoryFlags } from './plan/history-flags.js'
 import { mayBeTarget, modelWord } from './plan/model-word.js'
 import { complain } from './print.js'
 import { stackOf } from './stack.js'
-import { setVerbose, tell } from './verbose.js'
+import { logVerbose, setVerbose } from './verbose.js'
 
 const { version } = JSON.parse(readFileSync(PACKAGE, 'utf8')) as { version: string }
 
@@ -98,13 +98,17 @@ function program(finish: (code: number) => void): Command {
     .option(
       '--against <variant>',
       'compare with this protocol: the first step at which they differ on the same schedule',
-      path,
+      nonEmptyPath,
     )
     .option(
       '--expected',
       'exit code 0 if everything is as expected (the default without a target), instead of the verdict',
     )
-    .option('--report <dir>', 'write pages: an index of the targets, and one page for each counterexample', path)
+    .option(
+      '--report <dir>',
+      'write pages: an index of the targets, and one page for each counterexample',
+      nonEmptyPath,
+    )
     .addHelpText('after', TARGETS_HELP)
     .action(async (targets: string[], flags: CheckFlags & OutputFlags) => {
       if (flags.watch) {
@@ -118,7 +122,11 @@ function program(finish: (code: number) => void): Command {
       })
     })
   withSearchFlags(add('exhaust <target>', 'visit every reachable state of one configuration (model checking)'))
-    .option('--html <file>', 'also write a page of charts, and beside it one page for each counterexample', path)
+    .option(
+      '--html <file>',
+      'also write a page of charts, and beside it one page for each counterexample',
+      nonEmptyPath,
+    )
     .addHelpText('after', '\nA target is a protocol, protocol/variant, a file that exports a suite, or file.ts/name.')
     .action(async (target: string, flags: ExhaustFlags & OutputFlags) => {
       await withPool(1, [target], flags, async (pool) => {
@@ -131,7 +139,7 @@ function program(finish: (code: number) => void): Command {
     .option('--require <names>', 'the exit code is about these promises only, with commas (default: all)')
     .option('--show <name>', 'draw the shortest run that breaks this promise')
     .addOption(faultsOption())
-    .option('--html <file>', 'write the report as a page, with the runs that break promises', path)
+    .option('--html <file>', 'write the report as a page, with the runs that break promises', nonEmptyPath)
     .option('--markdown', 'print the reference of the system: settings, versions, promises, counterexamples')
     .option('--time-limit <duration>', 'stop after this time with what was found, such as 30s or 5m', duration)
     .addOption(workersOption())
@@ -143,25 +151,25 @@ function program(finish: (code: number) => void): Command {
       })
     })
   add('claims [id]', 'judge common claims about distributed systems, or tell the story of one')
-    .option('--html <file>', 'also write a page to read from top to bottom', path)
+    .option('--html <file>', 'also write a page to read from top to bottom', nonEmptyPath)
     .addOption(seedOption())
     .option('--time-limit <duration>', 'stop after this time with what was found, such as 30s', duration)
     .addOption(workersOption())
     .addHelpText('after', CLAIMS_HELP)
     .action(async (id: string | undefined, flags: ClaimsFlags & OutputFlags) => {
       await withPool(flags.workers, [], {}, async (pool) => {
-        const { claims } = await import('./commands/claims.js')
-        finish(await claims(id, flags, pool))
+        const { claimsCommand } = await import('./commands/claims.js')
+        finish(await claimsCommand(id, flags, pool))
       })
     })
   add('init', 'create a project: a small protocol, its properties, and a test')
-    .argument('<dir>', 'a folder that is new or empty', path)
+    .argument('<dir>', 'a folder that is new or empty', nonEmptyPath)
     .action(async (folder: string, flags: OutputFlags) => {
       const { init } = await import('./commands/init.js')
       finish(init(folder, flags))
     })
   add('list [target]', 'list protocols, configurations, properties and variants, with what is expected of each')
-    .option('--model-file <path>', 'list the suites of this TypeScript file', path)
+    .option('--model-file <path>', 'list the suites of this TypeScript file', nonEmptyPath)
     .option('--markdown', 'as a page, with bounds, states and the strongest levels that hold')
     .addHelpText('after', LIST_HELP)
     .action(async (target: string | undefined, flags: ListFlags) => {
@@ -169,19 +177,19 @@ function program(finish: (code: number) => void): Command {
       finish(await list(target, flags))
     })
   add('replay <trace>', 'replay a trace against the current model')
-    .option('--model-file <path>', 'the model, if not the one that the trace names', path)
+    .option('--model-file <path>', 'the model, if not the one that the trace names', nonEmptyPath)
     .option(
       '--against <variant>',
       'replay it on this protocol too, and show the first step at which the two differ',
-      path,
+      nonEmptyPath,
     )
     .action(async (file: string, flags: OutputFlags) => {
       const { replay } = await import('./commands/replay.js')
       finish(await replay(file, flags))
     })
   add('shrink <trace>', 'shrink a trace, and write the result beside it')
-    .option('--model-file <path>', 'the model, if not the one that the trace names', path)
-    .option('--out <dir>', 'where to write the result (default: beside the trace)', path)
+    .option('--model-file <path>', 'the model, if not the one that the trace names', nonEmptyPath)
+    .option('--out <dir>', 'where to write the result (default: beside the trace)', nonEmptyPath)
     .option('--in-place', 'write the result over the trace')
     .addOption(proofOption())
     .option('--time-limit <duration>', 'stop after this time with the best so far, such as 30s', duration)
@@ -190,19 +198,19 @@ function program(finish: (code: number) => void): Command {
       finish(await shrink(file, flags))
     })
   add('show <trace>', 'draw a trace, write it as a page, or in the format of another tool')
-    .option('--html <file>', 'write a page instead, for any browser', path)
+    .option('--html <file>', 'write a page instead, for any browser', nonEmptyPath)
     .option('--export <format>', `write it as ${exportNames.join(', ')}`)
-    .option('--out <file>', 'where to (default: standard output)', path)
+    .option('--out <file>', 'where to (default: standard output)', nonEmptyPath)
     .addHelpText('after', SHOW_HELP)
     .action(async (file: string, flags: ShowFlags & OutputFlags) => {
-      const { show } = await import('./commands/show.js')
-      finish(await show(file, flags))
+      const { showCommand } = await import('./commands/show.js')
+      finish(await showCommand(file, flags))
     })
   withExploreFlags(add('explore <target>', 'step through a protocol, or continue a trace, in a local page'))
     .addHelpText('after', EXPLORE_HELP)
     .action(async (target: string, flags: ExploreFlags & OutputFlags) => {
-      const { explore } = await import('./commands/explore.js')
-      finish(await explore(target, flags))
+      const { exploreCommand } = await import('./commands/explore.js')
+      finish(await exploreCommand(target, flags))
     })
   addHistory(add, finish)
   return faultline
@@ -244,16 +252,16 @@ function addHistory(add: (usage: string, description: string) => Command, finish
     .option('--ties <meaning>', 'operations whose times are equal: concurrent or sequential')
     .option('--time-limit <duration>', 'stop after this time, such as 30s', duration)
     .option('--memory-limit <size>', 'heap of each worker, such as 2g', size)
-    .option('--out <dir>', 'where to write the part of an invalid history that is invalid by itself', path)
-    .option('--html <file>', 'also write a page, for any browser', path)
+    .option('--out <dir>', 'where to write the part of an invalid history that is invalid by itself', nonEmptyPath)
+    .option('--html <file>', 'also write a page, for any browser', nonEmptyPath)
     .addOption(workersOption())
     .action(async (files: string[], flags: HistoryFlags & OutputFlags) => {
-      const { history } = await import('./commands/history.js')
-      finish(await history(files, flags))
+      const { historyCommand } = await import('./commands/history.js')
+      finish(await historyCommand(files, flags))
     })
   withGeneralFlags(judging.command('convert <in>').description('write a history in another format').exitOverride())
     .requiredOption('--to <format>', 'the format to write: jsonl or edn')
-    .option('--out <file>', 'where to (default: standard output)', path)
+    .option('--out <file>', 'where to (default: standard output)', nonEmptyPath)
     .option('--format <name>', 'the format of the input (default: recognised from the content)')
     .option('--ties <meaning>', 'operations whose times are equal: concurrent or sequential')
     .option('--pairs', 'EDN with keys as the first parts of values, as jepsen.independent writes them')
@@ -267,7 +275,7 @@ async function main(): Promise<void> {
   let code: number = EXIT.valid
   // Not left to the parser: what it refuses is told as well.
   setVerbose(process.argv.includes('--verbose'), process.argv.includes('--ascii'))
-  tell(() => `faultline ${version}, Node ${process.version}: ${commandLine(process.argv.slice(2))}`)
+  logVerbose(() => `faultline ${version}, Node ${process.version}: ${commandLine(process.argv.slice(2))}`)
   try {
     await program((finished) => {
       code = finished
@@ -275,7 +283,7 @@ async function main(): Promise<void> {
   } catch (error) {
     code = await report(error)
   }
-  tell(() => `exit code ${code} after ${(performance.now() / 1000).toFixed(1)} s`)
+  logVerbose(() => `exit code ${code} after ${(performance.now() / 1000).toFixed(1)} s`)
   process.exitCode = code
 }
 
@@ -287,7 +295,7 @@ async function report(error: unknown): Promise<number> {
   if (problem !== undefined) {
     complain(`error: ${problem}`)
     // Of a file that cannot be loaded, the stack has been told.
-    if (!(error instanceof UsageError)) tell(() => stackOf(error))
+    if (!(error instanceof UsageError)) logVerbose(() => stackOf(error))
     return EXIT.badInput
   }
   complain(`internal error, please report it: ${stackOf(error)}`)

@@ -19,6 +19,6 @@ export const OWN_FOLDER = new URL('..', import.meta.url)
 /** What the build made for models in pages: see `bundleParts` in scripts/build.mjs. */
 export const PARTS = new URL('../parts/', import.meta.url)
 /** What the command line calls the models that come with Faultline. */
-export const NAMES = new URL('names.json', PARTS)
+export const MODEL_NAMES = new URL('names.json', PARTS)
 /** What the sources of the models that come with Faultline were when they were built. */
 export const DIGESTS = new URL('digests.json', PARTS)

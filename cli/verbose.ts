@@ -12,7 +12,7 @@ export function setVerbose(isVerbose: boolean, ascii: boolean): void {
 export const isVerbose = (): boolean => getEnvironmentData(KEY) !== undefined
 
 /** Nothing without `--verbose`. */
-export function tell(what: () => string): void {
+export function logVerbose(what: () => string): void {
   const kind = getEnvironmentData(KEY)
   if (kind === undefined) return
   const lines = what().split('\n').map(neutralised)

@@ -1,6 +1,6 @@
 /** Probabilities that claims quote, computed exactly. */
 import { measured } from './experiment.js'
-import { grouped, percent, times } from './figures.js'
+import { percent, times, withThousands } from './figures.js'
 
 const basis = 'arithmetic'
 /** Of one machine on one day. Machines are assumed to fail independently. */
@@ -19,13 +19,13 @@ export const arithmeticExperiments = {
   'failure-certain': measured(`the daily chance of a failure is at least ${percent(NEAR_CERTAIN, 0)}`, () => {
     const needed = Math.ceil(Math.log(1 - NEAR_CERTAIN) / Math.log(1 - FAILURE))
     const rows = [200, 1_000, needed].map((machines) => [
-      grouped(machines),
+      withThousands(machines),
       ...[1, 7, 30].map((days) => percent(anyFailure(machines, days))),
     ])
     return {
       holds: anyFailure(200) >= NEAR_CERTAIN,
       basis,
-      summary: `The daily chance of a failure is ${percent(anyFailure(200))}. Reaching ${percent(NEAR_CERTAIN, 0)} takes ${grouped(needed)} machines.`,
+      summary: `The daily chance of a failure is ${percent(anyFailure(200))}. Reaching ${percent(NEAR_CERTAIN, 0)} takes ${withThousands(needed)} machines.`,
       tables: [
         { title: 'chance of at least one failure', columns: ['machines', 'in a day', 'in a week', 'in 30 days'], rows },
       ],
@@ -36,7 +36,7 @@ export const arithmeticExperiments = {
     return {
       holds: chance > 0.5,
       basis,
-      summary: `The chance is 10! / 10^10, or 1 in ${grouped(Math.round(1 / chance))}.`,
+      summary: `The chance is 10! / 10^10, or 1 in ${withThousands(Math.round(1 / chance))}.`,
       tables: [],
     }
   }),

@@ -1,7 +1,7 @@
 /** Experiments on data: a property of many generated inputs, or of one measured workload. Both are functions of a seed. */
 import fc from 'fast-check'
 import seedrandom from 'seedrandom'
-import { grouped } from './figures.js'
+import { withThousands } from './figures.js'
 
 export interface Table {
   readonly title: string
@@ -15,7 +15,7 @@ export interface Exhibit {
   readonly tables: readonly Table[]
 }
 
-export interface Finding {
+export interface ExperimentFinding {
   readonly property: string
   readonly holds: boolean
   /** What the result rests on: `300 generated cases`. */
@@ -24,7 +24,7 @@ export interface Finding {
   readonly exhibit?: Exhibit
 }
 
-export type Experiment = (seed: number) => Finding
+export type Experiment = (seed: number) => ExperimentFinding
 
 const CASES = 500
 /** Shrinking can stop at a local minimum, such as two rows whose keys would have to change together. */
@@ -41,7 +41,7 @@ export function forAll<T>(
   const shrunk = (seed: number): T[] => fc.check(checked, { seed, numRuns: cases }).counterexample ?? []
   return (seed) => {
     const first = shrunk(seed)
-    if (first.length === 0) return { property, holds: true, basis: `${grouped(cases)} generated cases` }
+    if (first.length === 0) return { property, holds: true, basis: `${withThousands(cases)} generated cases` }
     const others = Array.from({ length: SHRINK_ATTEMPTS - 1 }, (_, i) => shrunk(seed + i + 1))
     // fast-check takes an exception for a violation. Calling `violation` again lets it surface as the bug that it is.
     const exhibits = [first, ...others].flat().map((input) => violation(input)!)
@@ -52,7 +52,7 @@ export function forAll<T>(
 
 const sizeOf = ({ tables }: Exhibit): number => JSON.stringify(tables).length
 
-type Measurement = Exhibit & Pick<Finding, 'holds' | 'basis'>
+type Measurement = Exhibit & Pick<ExperimentFinding, 'holds' | 'basis'>
 
 /** Draws a whole number from 0 to `below - 1`. */
 export type Draw = (below: number) => number

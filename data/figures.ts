@@ -32,6 +32,6 @@ export const median = (values: readonly number[]): number => values.toSorted((a,
 export const isNear = (value: number, wanted: number, tolerance: number): boolean =>
   Math.abs(value - wanted) <= wanted * tolerance
 
-export const grouped = (value: number): string => value.toLocaleString('en-US')
+export const withThousands = (value: number): string => value.toLocaleString('en-US')
 
 export const percent = (share: number, digits = 1): string => `${(share * 100).toFixed(digits)}%`

@@ -7,7 +7,7 @@ import { growthExperiments } from './placement/growth.js'
 import { scanExperiments } from './placement/scans.js'
 import { spillingExperiments } from './spilling.js'
 
-export type { Exhibit, Finding, Table } from './experiment.js'
+export type { Exhibit, ExperimentFinding, Table } from './experiment.js'
 
 export const experiments = {
   ...balanceExperiments,

@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import type { Experiment } from './experiment.js'
 
-export type Key = string | null
+export type RowKey = string | null
 
 /** Few, so that they meet. `a_1` looks like a salted `a`. Shrinks towards the first. */
-export const messyKeys: fc.Arbitrary<Key> = fc.constantFrom(
+export const messyKeys: fc.Arbitrary<RowKey> = fc.constantFrom(
   'a',
   'b',
   null,
@@ -24,7 +24,7 @@ export const messyKeys: fc.Arbitrary<Key> = fc.constantFrom(
  * a reader would take an odd key for the cause.
  */
 export const overKeys =
-  (experiment: (keys: fc.Arbitrary<Key>) => Experiment): Experiment =>
+  (experiment: (keys: fc.Arbitrary<RowKey>) => Experiment): Experiment =>
   (seed) => {
     const messy = experiment(messyKeys)(seed)
     if (messy.holds) return messy
@@ -33,17 +33,17 @@ export const overKeys =
   }
 
 /** Up to eight rows, possibly none. In some tables every row has the same key. */
-export function tablesOf<T extends { readonly key: Key }>(rows: fc.Arbitrary<T>): fc.Arbitrary<T[]> {
+export function tablesOf<T extends { readonly key: RowKey }>(rows: fc.Arbitrary<T>): fc.Arbitrary<T[]> {
   return fc
     .tuple(fc.constantFrom(false, false, false, true), fc.array(rows, { maxLength: 8 }))
     .map(([hasOneKey, table]) => (hasOneKey ? table.map((row) => ({ ...row, key: table[0]!.key })) : table))
 }
 
 /** Binary order, nulls first. */
-export function compareKeys(a: Key, b: Key): number {
+export function compareKeys(a: RowKey, b: RowKey): number {
   if (a === b) return 0
   return a === null || (b !== null && a < b) ? -1 : 1
 }
 
 /** As an SQL literal, so that blanks show. */
-export const keyText = (key: Key): string => (key === null ? 'NULL' : `'${key}'`)
+export const keyText = (key: RowKey): string => (key === null ? 'NULL' : `'${key}'`)

@@ -8,10 +8,10 @@
 import fc from 'fast-check'
 import { type Experiment, forAll } from './experiment.js'
 import { groupBy } from './figures.js'
-import { type Key, keyText, messyKeys, tablesOf } from './keys.js'
+import { keyText, messyKeys, type RowKey, tablesOf } from './keys.js'
 
 interface Row {
-  readonly key: Key
+  readonly key: RowKey
   readonly amount: number | null
   readonly spillsAfter: boolean
 }
@@ -30,7 +30,7 @@ function aggregateOf(rows: readonly Row[]): Aggregate {
   }
 }
 
-function merge(into: Map<Key, Aggregate>, key: Key, part: Aggregate): void {
+function merge(into: Map<RowKey, Aggregate>, key: RowKey, part: Aggregate): void {
   const { count, sum, min, max } = into.get(key) ?? aggregateOf([])
   into.set(key, {
     count: count + part.count,
@@ -40,16 +40,16 @@ function merge(into: Map<Key, Aggregate>, key: Key, part: Aggregate): void {
   })
 }
 
-function withSpills(rows: readonly Row[]): Map<Key, Aggregate> {
-  const memory = new Map<Key, Aggregate>()
-  const disk: [Key, Aggregate][] = []
+function withSpills(rows: readonly Row[]): Map<RowKey, Aggregate> {
+  const memory = new Map<RowKey, Aggregate>()
+  const disk: [RowKey, Aggregate][] = []
   for (const row of rows) {
     merge(memory, row.key, aggregateOf([row]))
     if (!row.spillsAfter) continue
     disk.push(...memory)
     memory.clear()
   }
-  const result = new Map<Key, Aggregate>()
+  const result = new Map<RowKey, Aggregate>()
   for (const [key, part] of [...disk, ...memory]) merge(result, key, part)
   return result
 }

@@ -1,7 +1,7 @@
 /** What else could have happened in a run: one other event in it, or, where it violates a property, any other end. */
 import seedrandom from 'seedrandom'
 import {
-  type Choice,
+  type ChosenEvent,
   canonicalText,
   describe,
   type Json,
@@ -71,7 +71,7 @@ export function optionsAt(system: System, state: State): Option[] {
 }
 
 /** Where the handler of an event fails, so that nobody knows its labels: the event as it is. */
-function choicesOf(system: System, state: State, event: number): { choice: Choice; event: ScheduledEvent }[] {
+function choicesOf(system: System, state: State, event: number): { choice: ChosenEvent; event: ScheduledEvent }[] {
   try {
     return Array.from({ length: system.alternativeCount(state, event) }, (_, alternative) => {
       const choice = { event, alternative }
@@ -86,7 +86,7 @@ function choicesOf(system: System, state: State, event: number): { choice: Choic
 
 /** Something that is enabled. */
 export interface Option {
-  readonly choice: Choice
+  readonly choice: ChosenEvent
   readonly event: ScheduledEvent
   readonly text: string
   readonly isFault: boolean
@@ -95,7 +95,7 @@ export interface Option {
 /** The run after one choice, and what is still possible of a schedule. */
 export function resumed(
   run: Run,
-  choice: Choice,
+  choice: ChosenEvent,
   schedule: readonly ScheduledEvent[],
 ): { other: Run; skipped: number } {
   run.take(choice)

@@ -1,6 +1,6 @@
 /** Events without what messages say: messages of a type on a link, timers, operations of a client, faults of a node. */
 import { EVENT, eventOf, kindOf, operandOf, type Run, type System } from '../kernel/index.js'
-import { KINDS, type Kind } from '../kernel/system/events.js'
+import { type EventDefinition, KINDS } from '../kernel/system/events.js'
 import type { EventFilterOf } from './exhaust/exhaustion.js'
 
 /** `type from to message` for what happens to messages, the number of the event for the others. */
@@ -61,7 +61,7 @@ export function withNode(kind: EventKind, node: number, other: number): EventKin
 }
 
 /** By what an operand is: how many of its bits are not the node, where it has one. */
-const LOW_BITS: { readonly [of in Kind['of']]?: number } = { timer: 5, request: 6, node: 0, jump: 6 }
+const LOW_BITS: { readonly [of in EventDefinition['of']]?: number } = { timer: 5, request: 6, node: 0, jump: 6 }
 
 /** Events on no message are the same numbers in all systems of one setting. */
 function kindOfEvent({ messages, cluster }: System, event: number): EventKind {

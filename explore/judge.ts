@@ -14,13 +14,13 @@ import {
 import type { AnyProperty } from '../properties/index.js'
 
 /** `true`, `false`, or the message of what the property threw, which counts as a violation. */
-export type Answer = boolean | string
+export type PropertyAnswer = boolean | string
 
 /** How much a history checker may visit before it answers `unknown`. */
 const CONFIGURATIONS_MAX = 200_000
 
 export class Judge {
-  readonly #answers = new Map<AnyProperty, readonly Memoised<Answer>[]>()
+  readonly #answers = new Map<AnyProperty, readonly Memoised<PropertyAnswer>[]>()
   readonly #verdicts = new Map<HistoryChecker, Map<number, CheckResult>>()
   readonly #quiet = new Map<string, boolean>()
   /** Checkers that are asked about one history in turn may remember what they found out about it. */
@@ -68,7 +68,7 @@ export class Judge {
     return index < 0 ? undefined : index
   }
 
-  answer(property: AnyProperty, state: State): Answer {
+  answer(property: AnyProperty, state: State): PropertyAnswer {
     return conjunction(this.memosOf(property), state)
   }
 
@@ -80,7 +80,7 @@ export class Judge {
   }
 
   /** The parts that a property is put together of, all of which must answer `true`. */
-  memosOf(property: AnyProperty): readonly Memoised<Answer>[] {
+  memosOf(property: AnyProperty): readonly Memoised<PropertyAnswer>[] {
     if (property.kind === 'history') throw new Error('a history property is judged by its checker')
     let memos = this.#answers.get(property)
     if (!memos) {
@@ -120,10 +120,10 @@ export class Judge {
   }
 }
 
-const isFailure = (answer: Answer): boolean => answer !== true
+const isFailure = (answer: PropertyAnswer): boolean => answer !== true
 
 /** The first answer that is not `true`. */
-function conjunction(memos: readonly Memoised<Answer>[], state: State): Answer {
+function conjunction(memos: readonly Memoised<PropertyAnswer>[], state: State): PropertyAnswer {
   for (const memo of memos) {
     const answer = memo.of(state)
     if (answer !== true) return answer
@@ -131,7 +131,7 @@ function conjunction(memos: readonly Memoised<Answer>[], state: State): Answer {
   return true
 }
 
-function ask(holds: (view: AnyView) => boolean, view: AnyView): Answer {
+function ask(holds: (view: AnyView) => boolean, view: AnyView): PropertyAnswer {
   try {
     const answer: unknown = holds(view)
     return typeof answer === 'boolean' ? answer : `expected the property to answer true or false, got ${String(answer)}`

@@ -5,17 +5,17 @@
 import { BUDGETS, type Run, type System } from '../kernel/index.js'
 import type { AnyProperty } from '../properties/index.js'
 import {
-  type Place,
+  type FailingSystem,
   Rank,
   renamedSettings,
-  type Setting,
-  type Settings,
+  type Scenario,
+  type ScenarioChanges,
   type ShrinkOptions,
   type Simplified,
-  settingOf,
+  scenarioOf,
+  scheduleKey,
   shrinkRun,
   shrinkWithSetting,
-  storyOf,
 } from '../traces/shrink/index.js'
 import type { Crew } from './engine/engine.js'
 import { type EventKind, kindsOf, linkOf, linksOf, withNode } from './event-kinds.js'
@@ -38,8 +38,8 @@ export interface Minimal extends Simplified {
 /** Expects a run that fails in this place. Deterministic. */
 export function minimal(
   found: Run,
-  place: Place,
-  settings: Settings,
+  place: FailingSystem,
+  settings: ScenarioChanges,
   property: AnyProperty,
   options: MinimalOptions,
 ): Minimal {
@@ -59,11 +59,11 @@ const isAsFaulty = (run: Run, { among, run: near }: Nearest): boolean =>
 
 class Minimiser {
   /** Settings with the configuration as it is. */
-  readonly #here: Settings
+  readonly #here: ScenarioChanges
   readonly #limits: NearestOptions
 
   constructor(
-    readonly settings: Settings,
+    readonly settings: ScenarioChanges,
     readonly property: AnyProperty,
     readonly options: MinimalOptions,
   ) {
@@ -72,7 +72,7 @@ class Minimiser {
     this.#limits = { states: proofStates, crew, ...(shouldStop === undefined ? {} : { shouldStop }) }
   }
 
-  from(found: Run, place: Place): Minimal {
+  from(found: Run, place: FailingSystem): Minimal {
     const shrunk = shrinkWithSetting(found, place, this.#here, this.options)
     if (!shrunk.isMinimal) return shrunk
     this.options.onUnproved?.(shrunk)
@@ -86,7 +86,7 @@ class Minimiser {
   }
 
   /** Searches for a shorter run, and again from each that is found, in whatever smaller setting that fits into. */
-  #prove(simplified: Simplified, settings: Settings): Minimal {
+  #prove(simplified: Simplified, settings: ScenarioChanges): Minimal {
     let known: Minimal = simplified
     while (known.isMinimal) {
       const near = this.#nearest(known.run)
@@ -118,8 +118,8 @@ class Minimiser {
     return proved
   }
 
-  #simplerSettings(system: System): Setting[] {
-    const { config, workload } = settingOf(system)
+  #simplerSettings(system: System): Scenario[] {
+    const { config, workload } = scenarioOf(system)
     const configs = this.settings.simplerConfigs(config).map((simpler) => ({ config: simpler, workload }))
     if (this.settings.operations !== 'independent') return configs
     return [...configs, ...renamedSettings(system, []).map(({ setting }) => setting)].slice(0, SETTINGS_MAX)
@@ -139,7 +139,7 @@ class Minimiser {
       if (near.run === undefined) return { ...known, place, run, near }
       const told = shrinkWithSetting(near.run, place, this.#here, this.options)
       if (!told.isMinimal) break
-      const isTheSame = storyOf(told.run) === storyOf(run)
+      const isTheSame = scheduleKey(told.run) === scheduleKey(run)
       ;({ place, run } = told)
       if (isTheSame && near.isShortest) return { ...known, place, run, near }
     }
@@ -147,7 +147,7 @@ class Minimiser {
   }
 
   /** A simpler run among those of which the kinds of event are nearly the same: on other links, or on fewer. */
-  #likeButSimpler(run: Run, { system, failsAt }: Place): Run | undefined {
+  #likeButSimpler(run: Run, { system, failsAt }: FailingSystem): Run | undefined {
     const rank = new Rank(run)
     for (const kinds of alternatives(system, kindsOf(run))) {
       const near = amongLike(run, kinds, this.property, this.#limits)

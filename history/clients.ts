@@ -16,7 +16,7 @@ export const isNemesis = (name: string): boolean => /nemesis/i.test(name)
 /** How many clients a note names. */
 const NAMES_MAX = 6
 
-export class Clients {
+export class ClientNumbers {
   readonly #known = new Set<string>()
 
   /** The number of a client, or its name as long as it has none; `undefined` for whoever is no client. */

@@ -1,6 +1,6 @@
 /** What a reader of a history format returns, and what every such reader shares. */
 
-import { Clients, numberClients } from './clients.js'
+import { ClientNumbers, numberClients } from './clients.js'
 import { HistoryError } from './error.js'
 import type { EventType, History, HistoryEvent, Value } from './event.js'
 import type { EdnValues } from './formats/edn-value.js'
@@ -92,7 +92,7 @@ export class Collector {
   readonly notes: string[] = []
   /** How the values of an EDN text were spelled. */
   edn?: EdnValues
-  readonly #clients = new Clients()
+  readonly #clients = new ClientNumbers()
   #hasNames = false
   #index = -1
   #time = Number.NEGATIVE_INFINITY

@@ -66,7 +66,7 @@ export function joined(chunks: readonly Uint8Array[]): Uint8Array {
 }
 
 /** @throws HistoryError for bytes that are no UTF-8 */
-export function textOf(source: Source, bytes: Uint8Array, line: number, indent = 0): string {
+export function decodeText(source: Source, bytes: Uint8Array, line: number, indent = 0): string {
   return decoded(bytes, source.file, (before) => {
     const lines = before.split('\n')
     const column = lines.at(-1)!.length + 1 + (lines.length === 1 ? indent : 0)

@@ -33,7 +33,7 @@ export function showValue(value: Value, widthMax = 60): string {
   return `${text.slice(0, half)}…${text.slice(text.length - half)}`
 }
 
-export function isList(value: Value): value is readonly Value[] {
+export function isList(value: Value | undefined): value is readonly Value[] {
   return Array.isArray(value)
 }
 

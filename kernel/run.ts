@@ -2,14 +2,14 @@
 import { ModelError } from './errors.js'
 import type { ScheduledEvent } from './event.js'
 import { protocolName } from './system/cluster.js'
-import { type Choice, describe, resolve } from './system/labels.js'
+import { type ChosenEvent, describe, resolveEvent } from './system/labels.js'
 import { ANYTHING_ELSE, placeBit, type State } from './system/layout.js'
 import type { System } from './system/system.js'
 
 /** `states` has one entry more than `choices`; `choices[i]` leads from `states[i]` to `states[i + 1]`. */
 export class Run {
   readonly states: State[]
-  readonly choices: Choice[] = []
+  readonly choices: ChosenEvent[] = []
   /** For each choice the id of the node's reaction; -1 for events that no node hears of. */
   readonly reactions: number[] = []
   readonly #changes: number[] = []
@@ -35,7 +35,7 @@ export class Run {
   }
 
   /** Takes one enabled choice. A `ModelError` leaves with the schedule that led to it. */
-  take(choice: Choice): void {
+  take(choice: ChosenEvent): void {
     try {
       const next = this.system.successor(this.last, choice.event, choice.alternative)
       this.choices.push(choice)
@@ -47,9 +47,9 @@ export class Run {
   }
 
   /** The choice that a schedule's entry names, if it is enabled now. */
-  resolve(scheduled: ScheduledEvent): Choice | undefined {
+  resolve(scheduled: ScheduledEvent): ChosenEvent | undefined {
     try {
-      return resolve(this.system, this.last, scheduled)
+      return resolveEvent(this.system, this.last, scheduled)
     } catch (error) {
       if (error instanceof ModelError && error.schedule.length === 0) error.schedule = [...this.schedule(), scheduled]
       throw error
@@ -57,7 +57,7 @@ export class Run {
   }
 
   /** Adds to a `ModelError` the schedule of this run and, where it is known, the choice at which the model failed. */
-  blame(error: unknown, choice?: Choice): unknown {
+  blame(error: unknown, choice?: ChosenEvent): unknown {
     if (error instanceof ModelError && error.schedule.length === 0) {
       const failing = choice === undefined ? [] : [describe(this.system, this.last, choice, false)]
       error.schedule = [...this.schedule(), ...failing]

@@ -1,6 +1,6 @@
 /** What one step did, in the words of a trace: for those who draw runs, not for those who search. */
 import type { HistoryEvent } from '../history/event.js'
-import type { Choice } from './system/labels.js'
+import type { ChosenEvent } from './system/labels.js'
 import type { State } from './system/layout.js'
 import type { Reaction } from './system/reactions.js'
 import type { StepLog } from './system/successor.js'
@@ -20,7 +20,7 @@ export interface StepEffects {
   readonly events: readonly HistoryEvent[]
 }
 
-export function stepEffects(system: System, before: State, choice: Choice): StepEffects {
+export function stepEffects(system: System, before: State, choice: ChosenEvent): StepEffects {
   const log: StepLog = { reaction: undefined, removed: [], added: [], vanished: [] }
   const after = system.successor(before, choice.event, choice.alternative, log)
   const { reaction, removed, added, vanished } = log

@@ -8,28 +8,30 @@ import { consistencyLattice } from './lattices/index.js'
 import { canReadWritten, untestedBy } from './workload.js'
 
 type View = ViewOf<typeof cassandraStore>
-export type Config = View['config']
-type Request = Config['clients'][number][number]
+export type CassandraStoreConfig = View['config']
+type Request = CassandraStoreConfig['clients'][number][number]
 /** A write or a deletion, with its client and its place among the operations of that client. */
 type Update = Exclude<Request, { f: 'read' }> & { readonly client: number; readonly place: number }
 
-export const updatesOf = ({ clients }: Config): Update[] =>
+export const updatesOf = ({ clients }: CassandraStoreConfig): Update[] =>
   clients.flatMap((requests, client) =>
     requests.flatMap((request, place) => (request.f === 'read' ? [] : [{ ...request, client, place }])),
   )
-export const deletes = ({ clients }: Config): boolean => clients.flat().some(({ f }) => f === 'delete')
+export const deletes = ({ clients }: CassandraStoreConfig): boolean => clients.flat().some(({ f }) => f === 'delete')
 
 /** Every read meets every write that was acknowledged before it. */
-export const meets = ({ readLevel, writeLevel, replicas }: Config): boolean => readLevel + writeLevel > replicas
-export const hasLevels = ({ readLevel, writeLevel, replicas }: Config): boolean =>
+export const meets = ({ readLevel, writeLevel, replicas }: CassandraStoreConfig): boolean =>
+  readLevel + writeLevel > replicas
+export const hasLevels = ({ readLevel, writeLevel, replicas }: CassandraStoreConfig): boolean =>
   Math.max(readLevel, writeLevel) <= replicas
 
 /** Whether loss of power may take from a replica what it has acknowledged. */
-export const forgets = (config: Config): boolean => {
+export const losesAcknowledged = (config: CassandraStoreConfig): boolean => {
   const { commitlogSync = 'periodic', faults } = config
   return commitlogSync === 'periodic' && powerLosses(faults) > 0 && updatesOf(config).length > 0
 }
-export const powerLosses = ({ crash = 0, unsynced = 0 }: Config['faults']): number => Math.min(crash, unsynced)
+export const powerLosses = ({ crash = 0, unsynced = 0 }: CassandraStoreConfig['faults']): number =>
+  Math.min(crash, unsynced)
 
 const stampOf = (update: Update): number | undefined => (update.f === 'write' ? update.timestamp : undefined)
 /** At equal timestamps: a tombstone, or the larger value. */
@@ -37,7 +39,7 @@ const winsTie = (a: Update, b: Update): boolean =>
   a.f === 'delete' ? b.f === 'write' : b.f === 'write' && a.value > b.value
 
 /** Whether an update may have the higher timestamp, though it is over when the other one begins. */
-export function mayOutrank(early: Update, late: Update, config: Config): boolean {
+export function mayOutrank(early: Update, late: Update, config: CassandraStoreConfig): boolean {
   const [a, b] = [stampOf(early), stampOf(late)]
   if (a !== undefined && b !== undefined) return a > b || (a === b && winsTie(early, late))
   if (a !== undefined || b !== undefined) return true
@@ -51,7 +53,7 @@ export function mayOutrank(early: Update, late: Update, config: Config): boolean
 const isBefore = (a: Update, b: Update): boolean => a.client !== b.client || a.place < b.place
 
 /** Updates that may be over before another begins, and win against it all the same. */
-export const outranking = (config: Config): (readonly [Update, Update])[] => {
+export const outranking = (config: CassandraStoreConfig): (readonly [Update, Update])[] => {
   const updates = updatesOf(config)
   return updates.flatMap((late) =>
     updates
@@ -61,33 +63,34 @@ export const outranking = (config: Config): (readonly [Update, Update])[] => {
 }
 
 /** Whether some client reads when both are over. */
-const isSeen = ({ clients }: Config, pair: readonly Update[]): boolean =>
+const isSeen = ({ clients }: CassandraStoreConfig, pair: readonly Update[]): boolean =>
   clients.some((requests, client) =>
     requests.some(({ f }, place) => f === 'read' && pair.every((each) => each.client !== client || each.place < place)),
   )
 
 const readsOf = (requests: readonly Request[]) => requests.filter(({ f }) => f === 'read')
 /** Whether a client reads twice and is not answered by the one replica that has all of it first. */
-const looksElsewhere = ({ clients }: Config): boolean =>
+const looksElsewhere = ({ clients }: CassandraStoreConfig): boolean =>
   clients.some((requests, client) => {
     const others = clients.filter((_, i) => i !== client).flat()
     const reads = readsOf(requests)
     return reads.length > 1 && others.some((write) => write.f === 'write' && reads.every(({ at }) => at !== write.at))
   })
 
-const isAtOneReplica = ({ clients }: Config): boolean => new Set(clients.flat().map(({ at }) => at)).size === 1
+const isAtOneReplica = ({ clients }: CassandraStoreConfig): boolean =>
+  new Set(clients.flat().map(({ at }) => at)).size === 1
 /** Each client reads where it wrote. */
-const isSticky = ({ clients }: Config): boolean =>
+const isSticky = ({ clients }: CassandraStoreConfig): boolean =>
   clients.every((requests) =>
     requests.every(
       (read, i) => read.f !== 'read' || requests.slice(0, i).every(({ f, at }) => f === 'read' || at === read.at),
     ),
   )
 
-export const levels = consistencyLattice<View>((config) => {
+export const cassandraLevels = consistencyLattice<View>((config) => {
   const { clients, readLevel, writeLevel, replicas, readRepair } = config
   if (deletes(config) || !canReadWritten(clients) || !hasLevels(config)) return undefined
-  if (forgets(config)) return null
+  if (losesAcknowledged(config)) return null
   const untested = untestedBy(clients)
   const outranked = outranking(config).filter((pair) => isSeen(config, pair))
   const isOwn = outranked.some(

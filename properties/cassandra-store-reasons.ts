@@ -5,7 +5,15 @@
  * "Query timestamps".
  */
 import { neverBack, staysSplit } from '../models/faults.js'
-import { type Config, forgets, hasLevels, meets, outranking, powerLosses, updatesOf } from './cassandra-store-levels.js'
+import {
+  type CassandraStoreConfig,
+  hasLevels,
+  losesAcknowledged,
+  meets,
+  outranking,
+  powerLosses,
+  updatesOf,
+} from './cassandra-store-levels.js'
 import { besides, canReadWritten, onSomeKey } from './workload.js'
 
 type Update = ReturnType<typeof updatesOf>[number]
@@ -14,10 +22,10 @@ const isLast = (update: Update, updates: readonly Update[]): boolean =>
   updates.every(({ client, place }) => client !== update.client || place <= update.place)
 
 /** Writes that nobody replaces in the end, and that are gone: an earlier update, or one at the same time, wins. */
-export function droppedBecause(config: Config): string | null | undefined {
+export function writeDroppedBecause(config: CassandraStoreConfig): string | null | undefined {
   const updates = updatesOf(config)
   if (!hasLevels(config)) return undefined
-  if (forgets(config))
+  if (losesAcknowledged(config))
     return powerLosses(config.faults) >= config.replicas && updates.some((each) => each.f === 'write')
       ? 'with commitlog_sync: periodic replicas acknowledge a write before it is on disk, and all of them lose power before the next sync'
       : null
@@ -32,11 +40,11 @@ export function droppedBecause(config: Config): string | null | undefined {
     : undefined
 }
 
-const isReadAfterDeletion = ({ clients }: Config): boolean =>
+const isReadAfterDeletion = ({ clients }: CassandraStoreConfig): boolean =>
   onSomeKey(clients, (each) => each.some((mine) => /d.*r/.test(mine)) || besides(each, /d/, /r/))
 
 /** Whether a client writes, deletes, and then asks another replica than the one that took the deletion. */
-const readsElsewhere = ({ clients }: Config): boolean =>
+const readsElsewhere = ({ clients }: CassandraStoreConfig): boolean =>
   clients.some((requests) => {
     const deletion = requests.findIndex(({ f }) => f === 'delete')
     const isWritten = requests.slice(0, Math.max(0, deletion)).some(({ f }) => f === 'write')
@@ -44,10 +52,10 @@ const readsElsewhere = ({ clients }: Config): boolean =>
   })
 
 /** Why a value may come back; `null` where several things would have to come together. */
-export function resurrectedBecause(config: Config): string | null | undefined {
+export function resurrectedBecause(config: CassandraStoreConfig): string | null | undefined {
   const { clock, faults, grace, purge, timeouts, replicas, antiEntropy } = config
   if (!hasLevels(config) || !isReadAfterDeletion(config)) return undefined
-  if (forgets(config)) return null
+  if (losesAcknowledged(config)) return null
   const isOutranked = outranking(config).some(([early, late]) => early.f === 'write' && late.f === 'delete')
   if (!meets(config) && readsElsewhere(config))
     return 'R + W is not more than N: a read need not meet a replica that has heard of the deletion'
@@ -62,7 +70,14 @@ export function resurrectedBecause(config: Config): string | null | undefined {
     : null
 }
 
-export function unansweredBecause({ clients, replicas, readLevel, writeLevel, readRepair, faults }: Config) {
+export function unansweredBecause({
+  clients,
+  replicas,
+  readLevel,
+  writeLevel,
+  readRepair,
+  faults,
+}: CassandraStoreConfig) {
   const needed = Math.max(...clients.flat().map(({ f }) => (f === 'read' ? readLevel : writeLevel)))
   const out = neverBack(faults) + (faults.loss ?? 0)
   const left = Math.max(1, replicas - out)
@@ -75,13 +90,13 @@ export function unansweredBecause({ clients, replicas, readLevel, writeLevel, re
 }
 
 /** Whether a message may take so long that it counts as lost. */
-const mayBeLate = ({ grace, clock, faults }: Config): boolean =>
+const mayBeLate = ({ grace, clock, faults }: CassandraStoreConfig): boolean =>
   grace > 0 && clock.horizon >= grace && !(clock.prompt && !faults.partition && !faults.pause)
 
-export function separatedBecause(config: Config): string | null | undefined {
+export function separatedBecause(config: CassandraStoreConfig): string | null | undefined {
   const { faults, hints, antiEntropy, replicas, readLevel, writeLevel, readRepair } = config
   const { loss = 0, crash = 0 } = faults
-  if (replicas > 1 && forgets(config))
+  if (replicas > 1 && losesAcknowledged(config))
     return antiEntropy ? null : 'a replica that lost power lacks what the others have, and nobody sends it again'
   if (replicas === 1 || antiEntropy || !(loss > 0 || mayBeLate(config))) return undefined
   if (hints) return crash === 0 && writeLevel <= replicas - loss && !mayBeLate(config) ? undefined : null

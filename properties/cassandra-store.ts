@@ -12,8 +12,13 @@ import {
   tieGoesToValue,
 } from '../models/cassandra-store/index.js'
 import { neverBack, staysSplit } from '../models/faults.js'
-import { type Config, deletes, hasLevels, levels, updatesOf } from './cassandra-store-levels.js'
-import { droppedBecause, resurrectedBecause, separatedBecause, unansweredBecause } from './cassandra-store-reasons.js'
+import { type CassandraStoreConfig, cassandraLevels, deletes, hasLevels, updatesOf } from './cassandra-store-levels.js'
+import {
+  resurrectedBecause,
+  separatedBecause,
+  unansweredBecause,
+  writeDroppedBecause,
+} from './cassandra-store-reasons.js'
 import { always, finallyHolds, sometimes } from './property.js'
 import { suite } from './suite.js'
 import { canReadWritten } from './workload.js'
@@ -47,7 +52,7 @@ const dropped = (view: View) => {
 }
 
 const notDropped = finallyHolds<View>('no acknowledged write is lost silently', (view) => dropped(view).length === 0, {
-  refuted: droppedBecause,
+  refuted: writeDroppedBecause,
   explain: (view) => [
     ...dropped(view).map(
       ({ value }) => `The write of ${value} was acknowledged, no later one replaced it, and it is gone.`,
@@ -111,7 +116,7 @@ const converged = finallyHolds<View>(
 )
 
 /** Writes whose timestamps come from the clocks of several coordinators. */
-const writesAtSeveral = (config: Config): boolean => {
+const writesAtSeveral = (config: CassandraStoreConfig): boolean => {
   const writes = updatesOf(config).filter((each) => each.f === 'write' && each.timestamp === undefined)
   return new Set(writes.map(({ at }) => at)).size > 1
 }
@@ -126,7 +131,7 @@ const readAt = (replica: number) => ({ f: 'read', at: `replica${replica}` }) as 
 export const cassandraStoreSuite = suite(
   cassandraStore,
   [
-    ...levels,
+    ...cassandraLevels,
     notDropped,
     stayDeleted,
     available,

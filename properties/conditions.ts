@@ -48,7 +48,7 @@ type Configs = Readonly<Record<string, object>>
  * With the names of the configurations for which its conditions hold. They are looked for when somebody asks: most commands
  * are about one protocol of many.
  */
-export function named<P extends Conditions>(property: P, configs: Configs): P {
+export function withConfigNames<P extends Conditions>(property: P, configs: Configs): P {
   const { appliesTo, refutedBecause } = property
   if (appliesTo === undefined && refutedBecause === undefined) return property
   const names = Object.keys(configs)

@@ -8,11 +8,11 @@ import {
   pendingOffsets,
   uncheckedGeneration,
 } from '../models/consumer-group/index.js'
-import type { Config } from './consumer-group-conditions.js'
-import { atMostOnce, fenced, nothingLost, offsetsAdvance } from './consumer-group-promises.js'
+import type { ConsumerGroupConfig } from './consumer-group-conditions.js'
+import { fenced, noRecordLost, noRecordTwice, offsetsAdvance } from './consumer-group-promises.js'
 import type { ExhaustiveOptions } from './exhaustive.js'
 
-type Declared = Readonly<Record<string, ExhaustiveOptions<Config>>>
+type Declared = Readonly<Record<string, ExhaustiveOptions<ConsumerGroupConfig>>>
 
 export const consumerGroupExhaustive = {
   'fenced-upsert': { found: { distinct: 167_755, generated: 420_039, depth: 56 } },
@@ -45,7 +45,7 @@ export const consumerGroupExhaustive = {
 export const consumerGroupBugs = [
   {
     variant: commitBeforeEffect,
-    caughtBy: nothingLost.name,
+    caughtBy: noRecordLost.name,
     config: 'fenced-upsert',
     shortest: 6,
     exhaustive: { 'fenced-upsert': { found: { distinct: 494, generated: 855, depth: 7, length: 6 } } },
@@ -80,7 +80,7 @@ export const consumerGroupBugs = [
   },
   {
     variant: offsetOutsideTransaction,
-    caughtBy: atMostOnce.name,
+    caughtBy: noRecordTwice.name,
     config: 'transaction-one-consumer',
     shortest: 21,
     about: 'the offset is committed after the transaction, not in it, and a crash between the two repeats the output',
@@ -97,7 +97,7 @@ export const consumerGroupBugs = [
         found: { distinct: 5255, generated: 10_874, depth: 24, length: 23 },
       },
     },
-    caughtBy: atMostOnce.name,
+    caughtBy: noRecordTwice.name,
     config: 'transaction',
     about: 'who takes over a partition does not take over the transactional id, so the old owner is not fenced',
     fix: 'derive transactional.id from the input partition, or pass the group metadata to sendOffsetsToTransaction (KIP-447)',
@@ -112,7 +112,7 @@ export const consumerGroupBugs = [
         found: { distinct: 5417, generated: 11_218, depth: 25, length: 24 },
       },
     },
-    caughtBy: atMostOnce.name,
+    caughtBy: noRecordTwice.name,
     config: 'transaction-by-generation',
     about: 'the offsets of a transaction are taken from a consumer that was thrown out, and its output with them',
     fix: 'check the generation of offsets in a transaction too: pass the group metadata to sendOffsetsToTransaction',
@@ -127,7 +127,7 @@ export const consumerGroupBugs = [
         found: { distinct: 5440, generated: 11_171, depth: 24, length: 23 },
       },
     },
-    caughtBy: atMostOnce.name,
+    caughtBy: noRecordTwice.name,
     config: 'transaction-by-generation',
     about: 'the new owner starts at an offset that the transaction of the old owner is about to move',
     fix: 'make the new owner wait until no transaction with an offset of its partition is pending (KIP-447)',

@@ -9,31 +9,32 @@ import {
   dropsInHand,
   hasHistory,
   hasTable,
-  inTransactions,
   mayStop,
-  repeats,
+  repeatedBecause,
   skips,
   succeeds,
+  writesInTransactions,
 } from './consumer-group-conditions.js'
 import { always, finallyHolds } from './property.js'
 
-export type View = ViewOf<typeof consumerGroup>
+export type ConsumerGroupView = ViewOf<typeof consumerGroup>
 
 /** All records of the source. */
-const records = ({ config }: View) => config.partitions.flat()
+const records = ({ config }: ConsumerGroupView) => config.partitions.flat()
 const quoted = (changes: Iterable<string>) => [...changes].map((change) => `'${change}'`).join(' and ')
-const effectsOf = ({ observers }: View, change: string) => observers.ledger.get(change)?.effects ?? 0
-export const committed = ({ nodes }: View, partition: number) => nodes.broker[0]!.committed.get(partition, 0)
+const effectsOf = ({ observers }: ConsumerGroupView, change: string) => observers.ledger.get(change)?.effects ?? 0
+export const committedOffset = ({ nodes }: ConsumerGroupView, partition: number) =>
+  nodes.broker[0]!.committed.get(partition, 0)
 
-const repeated = (view: View) => records(view).filter((change) => effectsOf(view, change) > 1)
-const missing = (view: View) => records(view).filter((change) => effectsOf(view, change) === 0)
+const repeated = (view: ConsumerGroupView) => records(view).filter((change) => effectsOf(view, change) > 1)
+const missing = (view: ConsumerGroupView) => records(view).filter((change) => effectsOf(view, change) === 0)
 
 /** Missing records that the group will not read again, and that neither a consumer nor the network holds. */
-const lost = (view: View) => {
+const lost = (view: ConsumerGroupView) => {
   const isBehind = (change: string) =>
     view.config.partitions.some((changes, partition) => {
       const offset = changes.indexOf(change)
-      return offset >= 0 && offset < committed(view, partition)
+      return offset >= 0 && offset < committedOffset(view, partition)
     })
   const behind = missing(view).filter(isBehind)
   if (behind.length === 0) return behind
@@ -45,26 +46,30 @@ const lost = (view: View) => {
   )
 }
 
-export const atMostOnce = always<View>('no record takes effect twice', (view) => repeated(view).length === 0, {
-  refuted: repeats({
-    insert: 'after a crash the last record is read again, and without a key the table gets a second row',
-    increment: 'after a crash the last record is read again, and the counter is incremented again',
-    upsert: 'a consumer that was thrown out writes late, and overwrites what its successor has written since',
-    transaction:
-      'with isolation.level=read_uncommitted readers see what an aborted transaction wrote, and then see it again',
-  }),
-  explain: (view) =>
-    repeated(view).map((change) => {
-      const aborted =
-        inTransactions(view.config) && view.config.isolationLevel === 'read_uncommitted'
-          ? ' With read_uncommitted, readers also get the copy whose transaction does not commit.'
-          : ''
-      const { effects, by } = view.observers.ledger.get(change)!
-      return `'${change}' took effect ${effects} times, written by ${[...by].sort().join(' and ')}.${aborted}`
+export const noRecordTwice = always<ConsumerGroupView>(
+  'no record takes effect twice',
+  (view) => repeated(view).length === 0,
+  {
+    refuted: repeatedBecause({
+      insert: 'after a crash the last record is read again, and without a key the table gets a second row',
+      increment: 'after a crash the last record is read again, and the counter is incremented again',
+      upsert: 'a consumer that was thrown out writes late, and overwrites what its successor has written since',
+      transaction:
+        'with isolation.level=read_uncommitted readers see what an aborted transaction wrote, and then see it again',
     }),
-})
+    explain: (view) =>
+      repeated(view).map((change) => {
+        const aborted =
+          writesInTransactions(view.config) && view.config.isolationLevel === 'read_uncommitted'
+            ? ' With read_uncommitted, readers also get the copy whose transaction does not commit.'
+            : ''
+        const { effects, by } = view.observers.ledger.get(change)!
+        return `'${change}' took effect ${effects} times, written by ${[...by].sort().join(' and ')}.${aborted}`
+      }),
+  },
+)
 
-export const nothingLost = always<View>('no record is lost', (view) => lost(view).length === 0, {
+export const noRecordLost = always<ConsumerGroupView>('no record is lost', (view) => lost(view).length === 0, {
   // While nobody has committed an offset, even the last record may yet be read.
   refuted: (config) =>
     (isWrittenMeanwhile(config) && config.partitions.some(({ length }) => length > 1) ? skips(config) : undefined) ??
@@ -77,7 +82,7 @@ export const nothingLost = always<View>('no record is lost', (view) => lost(view
     ...view.config.partitions.flatMap((changes, partition) =>
       changes.some((change) => lost(view).includes(change))
         ? [
-            `The group has committed offset ${committed(view, partition)} of partition ${partition}, ` +
+            `The group has committed offset ${committedOffset(view, partition)} of partition ${partition}, ` +
               'so it will not be read again.',
           ]
         : [],
@@ -85,13 +90,13 @@ export const nothingLost = always<View>('no record is lost', (view) => lost(view
   ],
 })
 
-export const offsetsAdvance = always<View>(
+export const offsetsAdvance = always<ConsumerGroupView>(
   'committed offsets never go back',
   ({ observers }) => observers.regressed.isEmpty(),
   { explain: ({ observers }) => [...observers.regressed].sort() },
 )
 
-export const fenced = always<View>(
+export const fenced = always<ConsumerGroupView>(
   'a consumer that was thrown out changes nothing once its successor writes',
   ({ observers }) => observers.late.changes.isEmpty(),
   {
@@ -111,10 +116,10 @@ export const fenced = always<View>(
 )
 
 /** The last change of each order in the source. */
-const lastChanges = (view: View) => new Map(records(view).map((change) => [orderOf(change), change]))
+const lastChanges = (view: ConsumerGroupView) => new Map(records(view).map((change) => [orderOf(change), change]))
 
 /** Where the result differs from what a run without failures gives, as a sentence; `null` where it does not. */
-const difference = (view: View): string | null => {
+const difference = (view: ConsumerGroupView): string | null => {
   const expected = records(view)
   const { nodes, config } = view
   const rows = config.sink === 'transaction' ? nodes.broker[0]!.output : nodes.sink[0]!.rows
@@ -139,13 +144,13 @@ const difference = (view: View): string | null => {
   }
 }
 
-export const sameResult = finallyHolds<View>(
+export const sameRecordsAsFailureFree = finallyHolds<ConsumerGroupView>(
   'the result equals that of a run without failures',
   (view) => difference(view) === null,
   {
     refuted: (config) =>
       skips(config) ??
-      repeats({
+      repeatedBecause({
         insert: 'the record that was read again is there twice',
         increment: 'the record that was read again is counted twice',
         upsert: 'what a consumer that was thrown out wrote late is there to stay',
@@ -156,22 +161,26 @@ export const sameResult = finallyHolds<View>(
   },
 )
 
-export const allEffective = finallyHolds<View>('every record takes effect', (view) => missing(view).length === 0, {
-  refuted: (config) => skips(config) ?? (mayStop(config) ? null : dropsInHand(config)),
-  explain: (view) => `The group has read everything, and ${quoted(missing(view))} took no effect.`,
-})
+export const allEffective = finallyHolds<ConsumerGroupView>(
+  'every record takes effect',
+  (view) => missing(view).length === 0,
+  {
+    refuted: (config) => skips(config) ?? (mayStop(config) ? null : dropsInHand(config)),
+    explain: (view) => `The group has read everything, and ${quoted(missing(view))} took no effect.`,
+  },
+)
 
 /** What can be read in the output topic although the transaction with its offset has not been committed. */
-const uncommitted = (view: View) =>
+const uncommitted = (view: ConsumerGroupView) =>
   view.config.partitions.flatMap((changes, partition) =>
-    changes.slice(committed(view, partition)).filter((change) => view.nodes.broker[0]!.output.includes(change)),
+    changes.slice(committedOffset(view, partition)).filter((change) => view.nodes.broker[0]!.output.includes(change)),
   )
 
-export const committedOnly = always<View>(
+export const committedOnly = always<ConsumerGroupView>(
   'readers see only committed output',
   (view) => uncommitted(view).length === 0,
   {
-    only: inTransactions,
+    only: writesInTransactions,
     refuted: ({ isolationLevel }) =>
       isolationLevel === 'read_uncommitted'
         ? "with read_uncommitted, the default, readers see open and aborted transactions (Kafka's documentation of isolation.level)"

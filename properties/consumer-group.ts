@@ -1,23 +1,23 @@
 /** What a consumer group promises, what can happen in it, and what was planted to break it. */
 import { commitsFirst, consumerGroup, isFilling, isWrittenMeanwhile } from '../models/consumer-group/index.js'
-import { beginsAtEnd, hasTable, inTransactions, readsAgain, succeeds } from './consumer-group-conditions.js'
+import { beginsAtEnd, hasTable, readsAgain, succeeds, writesInTransactions } from './consumer-group-conditions.js'
 import { consumerGroupBugs, consumerGroupExhaustive } from './consumer-group-exhaustive.js'
 import {
   allEffective,
-  atMostOnce,
-  committed,
+  type ConsumerGroupView,
+  committedOffset,
   committedOnly,
   fenced,
-  nothingLost,
+  noRecordLost,
+  noRecordTwice,
   offsetsAdvance,
-  sameResult,
-  type View,
+  sameRecordsAsFailureFree,
 } from './consumer-group-promises.js'
 import { sometimes } from './property.js'
 import { suite } from './suite.js'
 
 /** Writes under way of consumers that are members no more, or of an earlier generation. */
-const zombieWrites = ({ nodes, inFlight }: View) => {
+const zombieWrites = ({ nodes, inFlight }: ConsumerGroupView) => {
   const { generation, members } = nodes.broker[0]!
   return inFlight.filter(
     ({ from, message }) =>
@@ -29,15 +29,15 @@ const zombieWrites = ({ nodes, inFlight }: View) => {
 export const consumerGroupSuite = suite(
   consumerGroup,
   [
-    atMostOnce,
-    nothingLost,
+    noRecordTwice,
+    noRecordLost,
     offsetsAdvance,
     fenced,
     committedOnly,
     allEffective,
-    sameResult,
+    sameRecordsAsFailureFree,
     sometimes('every offset is committed', (view) =>
-      view.config.partitions.every((changes, partition) => committed(view, partition) === changes.length),
+      view.config.partitions.every((changes, partition) => committedOffset(view, partition) === changes.length),
     ),
     sometimes(
       'a record is handed to the sink twice',
@@ -50,7 +50,7 @@ export const consumerGroupSuite = suite(
     sometimes(
       'the consumer crashes with a transaction open',
       ({ nodes, isUp }) => !isUp('consumer') && nodes.broker[0]!.transactions.some(({ rows }) => !rows.isEmpty()),
-      { only: (config) => config.consumers === 1 && inTransactions(config) && (config.faults.crash ?? 0) > 0 },
+      { only: (config) => config.consumers === 1 && writesInTransactions(config) && (config.faults.crash ?? 0) > 0 },
     ),
     sometimes(
       'a commit of an earlier generation is refused',
@@ -62,7 +62,7 @@ export const consumerGroupSuite = suite(
       ({ inFlight }) => inFlight.some(({ message }) => message.type === 'refused' && message.because === 'fenced'),
       {
         only: (config) =>
-          succeeds(config) && !beginsAtEnd(config) && (config.sink === 'fenced-upsert' || inTransactions(config)),
+          succeeds(config) && !beginsAtEnd(config) && (config.sink === 'fenced-upsert' || writesInTransactions(config)),
       },
     ),
     sometimes(
@@ -82,7 +82,7 @@ export const consumerGroupSuite = suite(
     ),
     sometimes('a consumer waits for a pending transaction', ({ nodes }) => !nodes.broker[0]!.waiting.isEmpty(), {
       only: (config) =>
-        succeeds(config) && inTransactions(config) && config.transactions === 'generation' && config.timeouts > 1,
+        succeeds(config) && writesInTransactions(config) && config.transactions === 'generation' && config.timeouts > 1,
     }),
   ],
   { exhaustive: consumerGroupExhaustive, variants: consumerGroupBugs },

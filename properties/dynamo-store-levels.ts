@@ -9,18 +9,19 @@ import { consistencyLattice } from './lattices/index.js'
 import { canReadWritten, isReadByTwo, readsTwice, untestedBy } from './workload.js'
 
 type View = ViewOf<typeof dynamoStore>
-export type Config = View['config']
+export type DynamoStoreConfig = View['config']
 
-export const isCart = ({ object }: Config): boolean => object === 'cart'
-export const updatesOf = (requests: Config['clients'][number]) => requests.filter(({ f }) => f !== 'read')
-export const writersOf = ({ clients }: Config) => clients.filter((requests) => updatesOf(requests).length > 0)
+export const isCart = ({ object }: DynamoStoreConfig): boolean => object === 'cart'
+export const updatesAmong = (requests: DynamoStoreConfig['clients'][number]) => requests.filter(({ f }) => f !== 'read')
+export const writerCount = ({ clients }: DynamoStoreConfig) =>
+  clients.filter((requests) => updatesAmong(requests).length > 0)
 /** Whether nodes may stand in for others: only where somebody gets tired of waiting for these. */
-export const standsIn = ({ quorum, timeouts }: Config): boolean => quorum === 'sloppy' && timeouts > 0
+export const standsIn = ({ quorum, timeouts }: DynamoStoreConfig): boolean => quorum === 'sloppy' && timeouts > 0
 
-export const levels = consistencyLattice<View>((config) => {
+export const dynamoLevels = consistencyLattice<View>((config) => {
   const { object, clients, homes, readQuorum, writeQuorum, faults } = config
   // Of several writers there may be siblings, and a read that finds more than one value.
-  if (object === 'cart' || writersOf(config).length > 1 || !canReadWritten(clients)) return undefined
+  if (object === 'cart' || writerCount(config).length > 1 || !canReadWritten(clients)) return undefined
   if (Math.max(readQuorum, writeQuorum) > homes) return undefined
   const untested = untestedBy(clients)
   const tested = (level: ConsistencyLevel) => (untested.includes(level) ? [] : [level])

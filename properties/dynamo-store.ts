@@ -15,7 +15,14 @@ import {
   type Versions,
 } from '../models/dynamo-store/index.js'
 import { neverBack } from '../models/faults.js'
-import { type Config, isCart, levels, standsIn, updatesOf, writersOf } from './dynamo-store-levels.js'
+import {
+  type DynamoStoreConfig,
+  dynamoLevels,
+  isCart,
+  standsIn,
+  updatesAmong,
+  writerCount,
+} from './dynamo-store-levels.js'
 import { always, finallyHolds, history, sometimes } from './property.js'
 import { suite } from './suite.js'
 import { canReadWritten } from './workload.js'
@@ -66,9 +73,9 @@ const oneLine = always<View>(
   'one writer who says what it knows leaves no siblings',
   ({ nodes }) => nodes.node.every(({ versions }) => versions.size < 2),
   {
-    only: (config) => !isCart(config) && writersOf(config).length < 2,
+    only: (config) => !isCart(config) && writerCount(config).length < 2,
     refuted: (config) =>
-      config.faults.duplication && writersOf(config).length > 0
+      config.faults.duplication && writerCount(config).length > 0
         ? 'a write that arrives twice makes two versions, of which neither knows of the other'
         : undefined,
     explain: (view) =>
@@ -86,7 +93,7 @@ const converged = finallyHolds<View>(
     only: ({ readRepair, faults }) => !(readRepair && faults.loss),
     refuted: (config) => {
       const { homes, antiEntropy, faults } = config
-      if (homes === 1 || writersOf(config).length === 0) return undefined
+      if (homes === 1 || writerCount(config).length === 0) return undefined
       if (neverBack(faults) > 0) return 'a node that is down for good does not hear of writes'
       if (!faults.loss || antiEntropy) return undefined
       if (standsIn(config)) return faults.crash ? null : undefined
@@ -101,7 +108,7 @@ const stayAway = history<View>('what was removed stays away', convergenceChecker
   refuted: (config) => {
     const { clients, readQuorum, writeQuorum, homes } = config
     const removes = clients.find((requests) => /add.*remove.*read/.test(requests.map(({ f }) => f).join()))
-    if (removes !== undefined && writersOf(config).length > 1)
+    if (removes !== undefined && writerCount(config).length > 1)
       return 'an addition made meanwhile had read the cart before the removal; its version has the item in it, and the union of both brings it back'
     return clients.length === 1 && readQuorum + writeQuorum > homes && !standsIn(config) ? undefined : null
   },
@@ -110,20 +117,21 @@ const stayAway = history<View>('what was removed stays away', convergenceChecker
 const siblings = sometimes<View>(
   'there are siblings',
   ({ nodes }) => nodes.node.some(({ versions }) => versions.size > 1),
-  { only: (config) => isCart(config) && writersOf(config).length > 1 },
+  { only: (config) => isCart(config) && writerCount(config).length > 1 },
 )
 
-const itemsOf = ({ clients }: Config) =>
-  new Set(clients.flatMap(updatesOf).map((update) => 'value' in update && update.value))
+const itemsOf = ({ clients }: DynamoStoreConfig) =>
+  new Set(clients.flatMap(updatesAmong).map((update) => 'value' in update && update.value))
 /** Whether some application goes on with a cart after siblings may have come about, and none removes anything. */
-const isJoined = (config: Config): boolean =>
+const isJoined = (config: DynamoStoreConfig): boolean =>
   isCart(config) &&
   config.nodes === config.homes &&
   Math.max(config.readQuorum, config.writeQuorum) <= config.homes &&
-  writersOf(config).length > 1 &&
-  config.clients.some((requests) => updatesOf(requests).length > 1) &&
+  writerCount(config).length > 1 &&
+  config.clients.some((requests) => updatesAmong(requests).length > 1) &&
   config.clients.flat().every(({ f }) => f !== 'remove')
-const keepsHints = (config: Config): boolean => standsIn(config) && config.homes > 1 && writersOf(config).length > 0
+const keepsHints = (config: DynamoStoreConfig): boolean =>
+  standsIn(config) && config.homes > 1 && writerCount(config).length > 0
 
 const read = { f: 'read' } as const
 const write = { f: 'write', value: 1 } as const
@@ -133,7 +141,7 @@ const [milk, bread] = [add('milk'), add('bread')]
 export const dynamoStoreSuite = suite(
   dynamoStore,
   [
-    ...levels,
+    ...dynamoLevels,
     neverLost,
     keeps,
     oneLine,

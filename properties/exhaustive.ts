@@ -17,11 +17,11 @@ export interface ExhaustiveOptions<Config extends object = object> {
   readonly symmetry?: boolean
   /** Properties that it is too small for, by name: what must be reached sometimes, and cannot be here. */
   readonly without?: readonly string[]
-  readonly found?: Found
+  readonly found?: SearchCounts
 }
 
 /** What a search finds: with dead messages dropped, and up to the first violation, or that of the planted bug. */
-export interface Found {
+export interface SearchCounts {
   readonly distinct: number
   readonly generated: number
   /** States on the longest shortest path. */

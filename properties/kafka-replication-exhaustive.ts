@@ -16,11 +16,11 @@ import {
   shrinksBeforeConfirmed,
   truncatesToHighWatermark,
 } from '../models/kafka-replication/index.js'
-import type { ExhaustiveOptions, Found } from './exhaustive.js'
+import type { ExhaustiveOptions, SearchCounts } from './exhaustive.js'
 import {
+  agreeBelowWatermarks,
   inSyncHasAll,
-  logMatching,
-  nothingLost,
+  noAcknowledgedRecordLost,
   nothingVanishes,
   oneLeader,
   storedInOrder,
@@ -80,7 +80,7 @@ export const kafkaExhaustive: Declared = {
 
 /** One append is enough, on so many brokers and with no more faults than these. */
 const found = (
-  found: Found,
+  found: SearchCounts,
   brokers: number,
   faults: Readonly<Record<string, number>>,
   fields: Partial<Config> = {},
@@ -89,7 +89,7 @@ const found = (
 export const kafkaBugs = [
   {
     variant: truncatesToHighWatermark,
-    caughtBy: nothingLost.name,
+    caughtBy: noAcknowledgedRecordLost.name,
     config: 'kip-101',
     shortest: 9,
     about:
@@ -99,7 +99,7 @@ export const kafkaBugs = [
   },
   {
     variant: divergesAtHighWatermark,
-    caughtBy: logMatching.name,
+    caughtBy: agreeBelowWatermarks.name,
     config: 'kip-101-power-loss',
     shortest: 13,
     about:
@@ -109,7 +109,7 @@ export const kafkaBugs = [
   },
   {
     variant: lastReplicaStays,
-    caughtBy: nothingLost.name,
+    caughtBy: noAcknowledgedRecordLost.name,
     config: 'durable',
     shortest: 9,
     about: 'the last replica in sync loses what it had not flushed, and leads again as if it had not (KIP-966)',
@@ -122,7 +122,7 @@ export const kafkaBugs = [
   },
   {
     variant: countsMinInsync,
-    caughtBy: nothingLost.name,
+    caughtBy: noAcknowledgedRecordLost.name,
     config: 'durable',
     shortest: 5,
     about: 'a record is acknowledged when min.insync.replicas have it, and not when all replicas in sync have it',
@@ -133,7 +133,7 @@ export const kafkaBugs = [
   },
   {
     variant: advancesBelowMinInsync,
-    caughtBy: nothingLost.name,
+    caughtBy: noAcknowledgedRecordLost.name,
     config: 'durable',
     shortest: 7,
     about: 'a record that was accepted in time is committed by fewer replicas than min.insync.replicas (KIP-966)',
@@ -164,7 +164,7 @@ export const kafkaBugs = [
   },
   {
     variant: shrinksBeforeConfirmed,
-    caughtBy: nothingLost.name,
+    caughtBy: noAcknowledgedRecordLost.name,
     config: 'durable',
     shortest: 4,
     about: 'a leader commits without the followers that it asked to take out of the ISR, and one of them is elected',

@@ -1,12 +1,12 @@
 /** How consistent what consumers read is, by the settings of Kafka's replication. */
 import type { ConsistencyLevel } from '../checkers/index.js'
 import {
-  acknowledgedLost,
-  type Config,
   committedLost,
   hasLibrary,
+  type KafkaReplicationConfig,
   leadersChange,
   reads,
+  recordLostBecause,
   suspects,
 } from './kafka-replication-settings.js'
 import type { Pinned } from './lattices/pinned.js'
@@ -18,11 +18,12 @@ const POLLS =
 const UNCOMMITTED = 'a record is acknowledged before consumers may read it'
 
 /** The levels that a client breaks by itself, where it reads after it has written, or has read. */
-const readsBroken = ({ clients }: Config) => sessionsTested(clients).filter((level) => level !== 'writes-follow-reads')
+const readsBroken = ({ clients }: KafkaReplicationConfig) =>
+  sessionsTested(clients).filter((level) => level !== 'writes-follow-reads')
 
-export function levelsOf(config: Config): Pinned<ConsistencyLevel> | null | undefined {
+export function kafkaLevelsOf(config: KafkaReplicationConfig): Pinned<ConsistencyLevel> | null | undefined {
   if (hasLibrary(config) || !reads(config)) return undefined
-  const lost = acknowledgedLost(config)
+  const lost = recordLostBecause(config)
   if (lost === null) return null
   if (lost !== undefined) return lossy(config)
   if (config.acks !== 'all')
@@ -45,7 +46,7 @@ export function levelsOf(config: Config): Pinned<ConsistencyLevel> | null | unde
 }
 
 /** Where records are lost, the later ones of a client may survive the earlier ones, and consumers see both come and go. */
-function lossy(config: Config): Pinned<ConsistencyLevel> {
+function lossy(config: KafkaReplicationConfig): Pinned<ConsistencyLevel> {
   const because = 'records that were acknowledged are lost'
   const broken = readsBroken(config)
   if (committedLost(config) === undefined)

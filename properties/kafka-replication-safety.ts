@@ -13,16 +13,23 @@ import type {
   LogRecord,
 } from '../models/kafka-replication/index.js'
 import { hasRecord, valuesOf } from '../models/kafka-replication/index.js'
-import { acknowledgedLost, committedLost, hasLibrary, reads, reordered, resends } from './kafka-replication-settings.js'
+import {
+  committedLost,
+  hasLibrary,
+  reads,
+  recordLostBecause,
+  reordered,
+  resends,
+} from './kafka-replication-settings.js'
 import type { Past } from './past.js'
 import { always, forEachPair } from './property.js'
 
-export type View = ViewOf<typeof kafkaReplication>
+export type KafkaReplicationView = ViewOf<typeof kafkaReplication>
 
 const shown = (log: Log): string => (log.isEmpty() ? 'nothing' : `[${valuesOf(log).join(', ')}]`)
 
 /** Whom the controller has elected last, if it is alive and has heard of it. */
-function electedLeader({ nodes, ids, isUp }: View): { id: NodeId; state: Broker } | undefined {
+function electedLeader({ nodes, ids, isUp }: KafkaReplicationView): { id: NodeId; state: Broker } | undefined {
   const { leader, leaderEpoch } = nodes.controller[0]!
   const i = leader === null ? -1 : ids.broker.indexOf(leader)
   const state = nodes.broker[i]
@@ -38,13 +45,13 @@ const missingIn = (log: Log, acknowledged: Map<OpId, Acknowledged>): Acknowledge
 const told = ({ op, record, by, epoch }: Acknowledged): string =>
   `${record === null ? `The record of ${op}` : `Record ${record.value}`} was acknowledged by ${by} in epoch ${epoch}`
 
-function toldWhen(missing: Acknowledged, past: Past<View>): string {
+function toldWhen(missing: Acknowledged, past: Past<KafkaReplicationView>): string {
   return `${told(missing)}, ${past.at(past.since(({ observers }) => observers.acknowledged.has(missing.op)))}`
 }
 
 /** When a broker that once had a record ceased to have it. */
-function droppedBy(broker: NodeId, { op }: Acknowledged, past: Past<View>): readonly string[] {
-  const logIn = ({ nodes, ids }: View) => nodes.broker[ids.broker.indexOf(broker)]!.log
+function droppedBy(broker: NodeId, { op }: Acknowledged, past: Past<KafkaReplicationView>): readonly string[] {
+  const logIn = ({ nodes, ids }: KafkaReplicationView) => nodes.broker[ids.broker.indexOf(broker)]!.log
   const [stored, gone] = [
     past.since((view) => hasRecord(logIn(view), op)),
     past.since((view) => !hasRecord(logIn(view), op)),
@@ -55,7 +62,7 @@ function droppedBy(broker: NodeId, { op }: Acknowledged, past: Past<View>): read
 }
 
 /** A record of which a producer heard that it is stored, and which the elected leader does not have. */
-function lost(view: View): { leader: NodeId; state: Broker; missing: Acknowledged } | undefined {
+function lost(view: KafkaReplicationView): { leader: NodeId; state: Broker; missing: Acknowledged } | undefined {
   const { acknowledged } = view.observers
   if (acknowledged.isEmpty()) return undefined
   const leader = electedLeader(view)
@@ -64,21 +71,25 @@ function lost(view: View): { leader: NodeId; state: Broker; missing: Acknowledge
   return missing && { leader: leader.id, state: leader.state, missing }
 }
 
-export const nothingLost = always<View>('no acknowledged record is lost', (view) => lost(view) === undefined, {
-  refuted: acknowledgedLost,
-  explain: (view, past) => {
-    const { leader, state, missing } = lost(view)!
-    const elected = past.since((then) => electedLeader(then)?.id === leader)
-    return [
-      `${toldWhen(missing, past)}.`,
-      ...droppedBy(leader, missing, past),
-      `${leader} leads epoch ${state.leaderEpoch} without it since ${past.at(elected)}: its log holds ${shown(state.log)}.`,
-    ]
+export const noAcknowledgedRecordLost = always<KafkaReplicationView>(
+  'no acknowledged record is lost',
+  (view) => lost(view) === undefined,
+  {
+    refuted: recordLostBecause,
+    explain: (view, past) => {
+      const { leader, state, missing } = lost(view)!
+      const elected = past.since((then) => electedLeader(then)?.id === leader)
+      return [
+        `${toldWhen(missing, past)}.`,
+        ...droppedBy(leader, missing, past),
+        `${leader} leads epoch ${state.leaderEpoch} without it since ${past.at(elected)}: its log holds ${shown(state.log)}.`,
+      ]
+    },
   },
-})
+)
 
 /** A live replica that the controller takes for one in sync, and that lacks an acknowledged record. */
-function behind(view: View): { id: NodeId; state: Broker; missing: Acknowledged } | undefined {
+function behind(view: KafkaReplicationView): { id: NodeId; state: Broker; missing: Acknowledged } | undefined {
   const { acknowledged } = view.observers
   if (acknowledged.isEmpty()) return undefined
   const { isr, registrations } = view.nodes.controller[0]!
@@ -92,7 +103,7 @@ function behind(view: View): { id: NodeId; state: Broker; missing: Acknowledged 
   return undefined
 }
 
-export const inSyncHasAll = always<View>(
+export const inSyncHasAll = always<KafkaReplicationView>(
   'replicas in sync have all that is acknowledged',
   (view) => behind(view) === undefined,
   {
@@ -116,7 +127,12 @@ const counts = (leader: Broker, follower: Broker, leaderId: NodeId, followerId: 
   leader.followers.has(followerId)
 
 /** The first offset at which the logs of a leader and its follower differ, where both count it as committed. */
-function difference(a: Broker, b: Broker, { isUp }: View, [idA, idB]: readonly [NodeId, NodeId]): number | undefined {
+function difference(
+  a: Broker,
+  b: Broker,
+  { isUp }: KafkaReplicationView,
+  [idA, idB]: readonly [NodeId, NodeId],
+): number | undefined {
   const isFollowing = counts(a, b, idA, idB) || counts(b, a, idB, idA)
   if (a.log === b.log || !isFollowing || !isUp(idA) || !isUp(idB)) return undefined
   const end = Math.min(a.highWatermark, b.highWatermark)
@@ -124,9 +140,9 @@ function difference(a: Broker, b: Broker, { isUp }: View, [idA, idB]: readonly [
   return undefined
 }
 
-export const logMatching = always<View>(
+export const agreeBelowWatermarks = always<KafkaReplicationView>(
   'a leader and its followers agree below their high watermarks',
-  forEachPair<View, 'broker'>('broker', (a, b, view, ids) => difference(a, b, view, ids) === undefined),
+  forEachPair<KafkaReplicationView, 'broker'>('broker', (a, b, view, ids) => difference(a, b, view, ids) === undefined),
   {
     explain: (view) => {
       const {
@@ -150,7 +166,7 @@ export const logMatching = always<View>(
 )
 
 /** What a consumer got, and the elected leader does not have at that offset. */
-function vanished(view: View): { leader: NodeId; state: Broker; seen: Consumed } | undefined {
+function vanished(view: KafkaReplicationView): { leader: NodeId; state: Broker; seen: Consumed } | undefined {
   const { consumed } = view.observers
   if (consumed.isEmpty()) return undefined
   const leader = electedLeader(view)
@@ -162,7 +178,7 @@ function vanished(view: View): { leader: NodeId; state: Broker; seen: Consumed }
   return seen && { leader: leader.id, state: leader.state, seen }
 }
 
-export const nothingVanishes = always<View>(
+export const nothingVanishes = always<KafkaReplicationView>(
   'what a consumer has seen is not lost',
   (view) => vanished(view) === undefined,
   {
@@ -181,7 +197,9 @@ export const nothingVanishes = always<View>(
 )
 
 /** A record that the elected leader has twice. */
-function repeated(view: View): { leader: NodeId; record: LogRecord; offsets: readonly number[] } | undefined {
+function repeated(
+  view: KafkaReplicationView,
+): { leader: NodeId; record: LogRecord; offsets: readonly number[] } | undefined {
   const leader = electedLeader(view)
   if (leader === undefined) return undefined
   const { log } = leader.state
@@ -191,20 +209,24 @@ function repeated(view: View): { leader: NodeId; record: LogRecord; offsets: rea
   return { leader: leader.id, record, offsets }
 }
 
-export const storedOnce = always<View>('a record is stored once', (view) => repeated(view) === undefined, {
-  only: hasLibrary,
-  refuted: (config) =>
-    resends(config) && !config.idempotent
-      ? 'without idempotence, a leader cannot tell a retry from another record with the same value'
-      : undefined,
-  explain: (view) => {
-    const { leader, record, offsets } = repeated(view)!
-    return `${leader} has record ${record.value}, which its producer sent again, at offsets ${offsets.join(' and ')}.`
+export const storedOnce = always<KafkaReplicationView>(
+  'a record is stored once',
+  (view) => repeated(view) === undefined,
+  {
+    only: hasLibrary,
+    refuted: (config) =>
+      resends(config) && !config.idempotent
+        ? 'without idempotence, a leader cannot tell a retry from another record with the same value'
+        : undefined,
+    explain: (view) => {
+      const { leader, record, offsets } = repeated(view)!
+      return `${leader} has record ${record.value}, which its producer sent again, at offsets ${offsets.join(' and ')}.`
+    },
   },
-})
+)
 
 /** Two records of one producer that the elected leader has the other way round. */
-function exchanged(view: View): { leader: NodeId; first: LogRecord; second: LogRecord } | undefined {
+function exchanged(view: KafkaReplicationView): { leader: NodeId; first: LogRecord; second: LogRecord } | undefined {
   const leader = electedLeader(view)
   if (leader === undefined) return undefined
   const { log } = leader.state
@@ -218,7 +240,7 @@ function exchanged(view: View): { leader: NodeId; first: LogRecord; second: LogR
   return undefined
 }
 
-export const storedInOrder = always<View>(
+export const storedInOrder = always<KafkaReplicationView>(
   'the records of a producer are stored in their order',
   (view) => exchanged(view) === undefined,
   {
@@ -231,9 +253,9 @@ export const storedInOrder = always<View>(
   },
 )
 
-export const oneLeader = always<View>(
+export const oneLeader = always<KafkaReplicationView>(
   'one leader per epoch',
-  forEachPair<View, 'broker'>('broker', (a, b, view, ids) => !areRivals(a, b, view, ids)),
+  forEachPair<KafkaReplicationView, 'broker'>('broker', (a, b, view, ids) => !areRivals(a, b, view, ids)),
   {
     explain: (view) => {
       const { nodes, ids } = view
@@ -246,7 +268,7 @@ export const oneLeader = always<View>(
 )
 
 /** Both are up, and believe they are the leader of one epoch. */
-function areRivals(a: Broker, b: Broker, view: View, [idA, idB]: readonly [NodeId, NodeId]): boolean {
+function areRivals(a: Broker, b: Broker, view: KafkaReplicationView, [idA, idB]: readonly [NodeId, NodeId]): boolean {
   const bothLead = a.leader === idA && b.leader === idB && a.leaderEpoch === b.leaderEpoch
   return bothLead && view.isUp(idA) && view.isUp(idB)
 }

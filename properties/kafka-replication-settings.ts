@@ -3,32 +3,37 @@
 import type { ViewOf } from '../kernel/index.js'
 import type { kafkaReplication } from '../models/kafka-replication/index.js'
 
-export type Config = ViewOf<typeof kafkaReplication>['config']
+export type KafkaReplicationConfig = ViewOf<typeof kafkaReplication>['config']
 type Reason = string | null | undefined
 
-const asksFor = ({ clients }: Config, ...names: readonly string[]): boolean =>
+const asksFor = ({ clients }: KafkaReplicationConfig, ...names: readonly string[]): boolean =>
   clients.some((requests) => requests.some(({ f }) => names.includes(f)))
-export const writes = (config: Config): boolean => asksFor(config, 'append', 'send')
-export const reads = (config: Config): boolean => asksFor(config, 'read', 'receive')
-export const hasLibrary = ({ access }: Config): boolean => access === 'library'
-export const resends = (config: Config): boolean => writes(config) && config.timeouts > 0 && config.retries !== 0
+export const hasProducers = (config: KafkaReplicationConfig): boolean => asksFor(config, 'append', 'send')
+export const reads = (config: KafkaReplicationConfig): boolean => asksFor(config, 'read', 'receive')
+export const hasLibrary = ({ access }: KafkaReplicationConfig): boolean => access === 'library'
+export const resends = (config: KafkaReplicationConfig): boolean =>
+  hasProducers(config) && config.timeouts > 0 && config.retries !== 0
 /** Else clients do not know in which order their records are stored. */
-export const waitsForAnswers = (config: Config): boolean => hasLibrary(config) && (config.maxInFlight ?? 1) === 1
+export const waitsForAnswers = (config: KafkaReplicationConfig): boolean =>
+  hasLibrary(config) && (config.maxInFlight ?? 1) === 1
 
 /** Timers that make the controller, or a leader, take a live broker for a dead or a slow one. */
-export const suspects = ({ brokers, sessions, timeouts }: Config): boolean => brokers > 1 && sessions && timeouts > 0
-export const lags = ({ brokers, lagTimer, timeouts }: Config): boolean => brokers > 1 && lagTimer && timeouts > 0
-const restarts = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
-export const leadersChange = (config: Config): boolean => suspects(config) || (config.brokers > 1 && restarts(config))
+export const suspects = ({ brokers, sessions, timeouts }: KafkaReplicationConfig): boolean =>
+  brokers > 1 && sessions && timeouts > 0
+export const lags = ({ brokers, lagTimer, timeouts }: KafkaReplicationConfig): boolean =>
+  brokers > 1 && lagTimer && timeouts > 0
+const restarts = ({ faults: { crash = 0, restart = 0 } }: KafkaReplicationConfig): boolean => crash > 0 && restart > 0
+export const leadersChange = (config: KafkaReplicationConfig): boolean =>
+  suspects(config) || (config.brokers > 1 && restarts(config))
 
 /** How many brokers may come back without what they had not flushed. */
-const forgetful = ({ faults: { crash = 0, restart = 0, unsynced = 0 } }: Config): number =>
+const forgetful = ({ faults: { crash = 0, restart = 0, unsynced = 0 } }: KafkaReplicationConfig): number =>
   restart > 0 ? Math.min(crash, unsynced) : 0
 
 /** Why a record may be lost that all replicas in sync had. */
-export function committedLost(config: Config): Reason {
+export function committedLost(config: KafkaReplicationConfig): Reason {
   const { brokers, minInsyncReplicas, eligibleLeaderReplicas, uncleanLeaderElection } = config
-  if (!writes(config) || minInsyncReplicas > brokers) return undefined
+  if (!hasProducers(config) || minInsyncReplicas > brokers) return undefined
   if (uncleanLeaderElection && leadersChange(config))
     return suspects(config) && lags(config) && config.timeouts > 2
       ? 'a replica that was not in sync is elected, and the others cut off what it does not have (KIP-106)'
@@ -46,8 +51,8 @@ export function committedLost(config: Config): Reason {
 }
 
 /** Why a record may be lost that a producer was told is stored. */
-export function acknowledgedLost(config: Config): Reason {
-  if (!writes(config)) return undefined
+export function recordLostBecause(config: KafkaReplicationConfig): Reason {
+  if (!hasProducers(config)) return undefined
   const { acks, brokers } = config
   if (acks === 'all') return committedLost(config)
   const isLost = leadersChange(config) || forgetful(config) > 0
@@ -61,7 +66,7 @@ export function acknowledgedLost(config: Config): Reason {
 }
 
 /** Why the records of one producer may change places. */
-export function reordered(config: Config): Reason {
+export function reordered(config: KafkaReplicationConfig): Reason {
   const { idempotent, clients, timeouts } = config
   const sendsMore = clients.some((requests) => requests.filter(({ f }) => f === 'send').length > 1)
   if (waitsForAnswers(config) || !hasLibrary(config) || idempotent || !sendsMore || !resends(config)) return undefined

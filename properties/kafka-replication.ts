@@ -3,27 +3,27 @@ import { deliveryCheckers, specificationNamed } from '../checkers/index.js'
 import { hasRecord, kafkaReplication } from '../models/kafka-replication/index.js'
 import { staysWritable } from './kafka-replication-availability.js'
 import { kafkaBugs, kafkaExhaustive } from './kafka-replication-exhaustive.js'
-import { levelsOf } from './kafka-replication-levels.js'
+import { kafkaLevelsOf } from './kafka-replication-levels.js'
 import {
+  agreeBelowWatermarks,
   inSyncHasAll,
-  logMatching,
-  nothingLost,
+  type KafkaReplicationView,
+  noAcknowledgedRecordLost,
   nothingVanishes,
   oneLeader,
   storedInOrder,
   storedOnce,
-  type View,
 } from './kafka-replication-safety.js'
 import {
-  acknowledgedLost,
   hasLibrary,
+  hasProducers,
   lags,
   leadersChange,
   reads,
+  recordLostBecause,
   resends,
   suspects,
   waitsForAnswers,
-  writes,
 } from './kafka-replication-settings.js'
 import { consistencyLattice } from './lattices/index.js'
 import { history, sometimes } from './property.js'
@@ -31,30 +31,32 @@ import { suite } from './suite.js'
 
 /** Consumers ask for one record after the other, and producers have their libraries send again what was not answered. */
 const delivery = [
-  history<View>('at most once', deliveryCheckers['at-most-once'](), {
+  history<KafkaReplicationView>('at most once', deliveryCheckers['at-most-once'](), {
     only: hasLibrary,
     refuted: (config) =>
       resends(config) && reads(config) && !config.idempotent
         ? 'a record whose acknowledgement was slow, or got lost with the leader, is appended again'
         : undefined,
   }),
-  history<View>('in order', deliveryCheckers['ordered-delivery']({ senders: 'each' }), { only: waitsForAnswers }),
-  history<View>('without gaps', deliveryCheckers['no-gaps']({ senders: 'each' }), {
+  history<KafkaReplicationView>('in order', deliveryCheckers['ordered-delivery']({ senders: 'each' }), {
     only: waitsForAnswers,
-    refuted: (config) => (acknowledgedLost(config) === undefined ? undefined : null),
+  }),
+  history<KafkaReplicationView>('without gaps', deliveryCheckers['no-gaps']({ senders: 'each' }), {
+    only: waitsForAnswers,
+    refuted: (config) => (recordLostBecause(config) === undefined ? undefined : null),
   }),
 ]
 
-const levels = consistencyLattice<View>(levelsOf, { specification: specificationNamed('log')! })
+const levels = consistencyLattice<KafkaReplicationView>(kafkaLevelsOf, { specification: specificationNamed('log')! })
 
-const isRefused = ({ history }: View, why: string) => history.some(({ error }) => error?.includes(why))
+const isRefused = ({ history }: KafkaReplicationView, why: string) => history.some(({ error }) => error?.includes(why))
 
 export const kafkaReplicationSuite = suite(
   kafkaReplication,
   [
-    nothingLost,
+    noAcknowledgedRecordLost,
     inSyncHasAll,
-    logMatching,
+    agreeBelowWatermarks,
     nothingVanishes,
     oneLeader,
     storedOnce,
@@ -67,7 +69,7 @@ export const kafkaReplicationSuite = suite(
       only: (config) =>
         !hasLibrary(config) &&
         config.acks === 'all' &&
-        writes(config) &&
+        hasProducers(config) &&
         config.minInsyncReplicas > 1 &&
         config.timeouts > 1 &&
         lags(config),
@@ -88,7 +90,7 @@ export const kafkaReplicationSuite = suite(
       'a follower is taken out of the ISR, and joins again',
       ({ nodes: { controller } }) =>
         controller[0]!.partitionEpoch > 1 && controller[0]!.leaderEpoch === 0 && controller[0]!.isr.size > 2,
-      { only: (config) => config.brokers > 2 && lags(config) && writes(config) },
+      { only: (config) => config.brokers > 2 && lags(config) && hasProducers(config) },
     ),
     sometimes(
       'a replica is eligible that is not in sync',
@@ -109,7 +111,7 @@ export const kafkaReplicationSuite = suite(
     sometimes(
       'a follower cuts off what its leader does not have',
       ({ inFlight }) => inFlight.some(({ message }) => message.type === 'diverging'),
-      { only: (config) => suspects(config) && writes(config) },
+      { only: (config) => suspects(config) && hasProducers(config) },
     ),
   ],
   { exhaustive: kafkaExhaustive, variants: kafkaBugs },

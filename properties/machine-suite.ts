@@ -3,7 +3,7 @@ import { misnamed } from '../kernel/errors.js'
 import { ModelError } from '../kernel/index.js'
 import type { AnyMachine, Machine, MachineView, Variables } from '../kernel/machine/index.js'
 import { fileCalling } from './caller.js'
-import { named } from './conditions.js'
+import { withConfigNames } from './conditions.js'
 import { isLiveness, type LivenessProperty } from './liveness.js'
 import type { Property, StateProperty } from './property.js'
 
@@ -30,7 +30,7 @@ export function machineSuite<C extends object, V extends Variables>(
   const twice = names.find((each, i) => names.indexOf(each) < i)
   if (twice !== undefined) throw new ModelError(name, `expected each property once, got '${twice}' twice`)
   const checked = properties.map((given) => {
-    const property = named(given, definition.configs)
+    const property = withConfigNames(given, definition.configs)
     if (property.kind !== 'always' && property.kind !== 'sometimes' && !isLiveness(property))
       throw new ModelError(
         name,

@@ -10,32 +10,32 @@ import { consistencyLattice } from './lattices/index.js'
 import { canReadWritten, onSomeKey, untestedBy } from './workload.js'
 
 type View = ViewOf<typeof multiLeader>
-export type Config = View['config']
-type Request = Config['clients'][number][number]
+export type MultiLeaderConfig = View['config']
+type Request = MultiLeaderConfig['clients'][number][number]
 
 export const isWrite = ({ f }: Request): boolean => f !== 'read'
 const keyOf = ({ f, ...request }: Request): string =>
   f === 'add' ? 'cart' : ((request as { key?: string }).key ?? 'cart')
 /** For each key the writes of each client. */
-export const writersByKey = ({ clients }: Config): Request[][][] =>
+export const clientWritesByKey = ({ clients }: MultiLeaderConfig): Request[][][] =>
   [...new Set(clients.flat().map(keyOf))].map((key) =>
     clients
       .map((requests) => requests.filter((request) => isWrite(request) && keyOf(request) === key))
       .filter((requests) => requests.length > 0),
   )
-export const goesBack = ({ clock, faults }: Config): boolean =>
+export const goesBack = ({ clock, faults }: MultiLeaderConfig): boolean =>
   (faults.clock ?? 0) > 0 && clock.jumps.some((jump) => jump < 0)
 
 const leadersOf = (requests: readonly Request[]): Set<string> => new Set(requests.map(({ at }) => at))
-const isSticky = ({ clients }: Config): boolean => clients.every((requests) => leadersOf(requests).size < 2)
+const isSticky = ({ clients }: MultiLeaderConfig): boolean => clients.every((requests) => leadersOf(requests).size < 2)
 /** Whoever reads before it writes does so where clocks that read the same decide for it. */
-export const winsTies = ({ clients, leaders }: Config): boolean =>
+export const winsTies = ({ clients, leaders }: MultiLeaderConfig): boolean =>
   leadersOf(clients.flat().filter(isWrite)).size < 2 ||
   clients.every(
     (requests) => !/^r.*w/.test(requests.map(({ f }) => f[0]).join('')) || leadersOf(requests).has(`leader${leaders}`),
   )
 /** A change may overtake one that its writer had read, or written elsewhere. */
-const overtakes = ({ leaders, topology, dependencies }: Config): boolean =>
+const overtakes = ({ leaders, topology, dependencies }: MultiLeaderConfig): boolean =>
   leaders > 2 && topology === 'all-to-all' && !dependencies
 
 /** Clients that see writes to two keys in some order; two of them may see them in different orders. */
@@ -44,7 +44,7 @@ const seesTwoKeys = (requests: readonly Request[]): boolean =>
 
 const BEFORE_IT_ARRIVES = 'a region reads its own leader, which has not heard yet of what another one has acknowledged'
 
-export const levels = consistencyLattice<View>((config) => {
+export const multiLeaderLevels = consistencyLattice<View>((config) => {
   const { clients, conflicts, faults } = config
   if (conflicts !== 'last-write-wins' || neverBack(faults) > 0 || !canReadWritten(clients)) return undefined
   if (clients.flat().some(({ f }) => f === 'add')) return undefined
@@ -58,7 +58,7 @@ export const levels = consistencyLattice<View>((config) => {
       because: 'a write is older, by its timestamp, than what its client had read or written before',
     }
   const isOne = leadersOf(clients.flat()).size === 1
-  const keys = writersByKey(config)
+  const keys = clientWritesByKey(config)
   if (isOne) return { strongest: ['linearizable'], untested }
   if (keys.length > 1 && overtakes(config))
     return {

@@ -15,7 +15,14 @@ import {
   noTieBreak,
   replacedComesBack,
 } from '../models/multi-leader/index.js'
-import { type Config, goesBack, isWrite, levels, winsTies, writersByKey } from './multi-leader-levels.js'
+import {
+  clientWritesByKey,
+  goesBack,
+  isWrite,
+  type MultiLeaderConfig,
+  multiLeaderLevels,
+  winsTies,
+} from './multi-leader-levels.js'
 import { always, finallyHolds, sometimes } from './property.js'
 import { suite } from './suite.js'
 import { canReadWritten, onSomeKey } from './workload.js'
@@ -59,9 +66,9 @@ const lost = (view: View) => {
   )
 }
 
-function lostBecause(config: Config): string | null | undefined {
+function lostBecause(config: MultiLeaderConfig): string | null | undefined {
   const { conflicts } = config
-  const keys = writersByKey(config)
+  const keys = clientWritesByKey(config)
   if (conflicts !== 'last-write-wins') return undefined
   if (keys.some((writers) => writers.length > 1 && new Set(writers.flat().map(({ at }) => at)).size > 1))
     return goesBack(config)
@@ -85,7 +92,7 @@ const notLost = finallyHolds<View>('no acknowledged write is lost silently', (vi
   ],
 })
 
-const writesWhatItRead = ({ clients }: Config): boolean =>
+const writesWhatItRead = ({ clients }: MultiLeaderConfig): boolean =>
   onSomeKey(clients, (each) => each.some((mine) => /r.*w/.test(mine)))
 
 /** Acknowledged writes of clients that had read what is there instead. */
@@ -175,7 +182,7 @@ const reads = (view: View) => operations(view).filter(({ f, isOk }) => f === 're
 export const multiLeaderSuite = suite(
   multiLeader,
   [
-    ...levels,
+    ...multiLeaderLevels,
     notLost,
     prevails,
     converged,
@@ -189,7 +196,9 @@ export const multiLeaderSuite = suite(
     }),
     sometimes('a reader is shown both of two writes', (view) => reads(view).some(({ value }) => Array.isArray(value)), {
       only: (config) =>
-        config.conflicts === 'siblings' && canReadWritten(config.clients) && writersByKey(config).some(isAtSeveral),
+        config.conflicts === 'siblings' &&
+        canReadWritten(config.clients) &&
+        clientWritesByKey(config).some(isAtSeveral),
     }),
     sometimes('a change waits for another', ({ nodes }) => nodes.leader.some(({ waiting }) => !waiting.isEmpty()), {
       only: (config) => {

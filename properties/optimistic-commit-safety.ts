@@ -6,28 +6,29 @@ import type { Access, Commit, optimisticCommit } from '../models/optimistic-comm
 import { givesUp, hasBlindAppends, losesCommits, repeatsCommits } from './optimistic-commit-workloads.js'
 import { always } from './property.js'
 
-export type View = ViewOf<typeof optimisticCommit>
+export type OptimisticCommitView = ViewOf<typeof optimisticCommit>
 
 /** Where winners that have read nothing do not count. */
-export const isWeak = ({ isolation }: View['config']): boolean => isolation === 'write-serializable'
+export const ignoresBlindAppends = ({ isolation }: OptimisticCommitView['config']): boolean =>
+  isolation === 'write-serializable'
 
 /** Whether a transaction changes the table, or was to. */
-export const writes = ({ input }: Operation): boolean =>
+export const changesTable = ({ input }: Operation): boolean =>
   (input as unknown as readonly Access[]).some(([f]) => f === 'append')
 
 /** Transactions that change the table, by how they ended. */
-export const transactions = ({ history }: View, status: Operation['status']) =>
-  pairOperations(history).filter((operation) => operation.status === status && writes(operation))
+export const writingTransactions = ({ history }: OptimisticCommitView, status: Operation['status']) =>
+  pairOperations(history).filter((operation) => operation.status === status && changesTable(operation))
 
 /** Where in the log the changes of a transaction stand. */
-export const placesOf = ({ nodes }: View, { input }: Operation): readonly number[] => {
+export const placesOf = ({ nodes }: OptimisticCommitView, { input }: Operation): readonly number[] => {
   const [, , value] = (input as unknown as readonly Access[]).find(([f]) => f === 'append')!
   return [...nodes.store[0]!.log.entries()]
     .filter(([, { changes }]) => changes.some((c) => c.value === value))
     .map(([i]) => i)
 }
 
-const shown = (view: View): string => {
+const shown = (view: OptimisticCommitView): string => {
   const commits = view.nodes.store[0]!.log.toArray()
   const names = commits.map(
     ({ op, changes }) => `${op} (${changes.map(({ key, value }) => `${key} ${value}`).join(', ')})`,
@@ -40,37 +41,52 @@ const named = ({ input }: Operation): string =>
     .map(([, key, value]) => `append ${key} ${value}`)
     .join(', ')
 
-const lost = (view: View) => transactions(view, 'ok').find((operation) => placesOf(view, operation).length === 0)
+const lost = (view: OptimisticCommitView) =>
+  writingTransactions(view, 'ok').find((operation) => placesOf(view, operation).length === 0)
 
-export const durable = always<View>('an acknowledged commit stays in the log', (view) => lost(view) === undefined, {
-  refuted: losesCommits,
-  explain: (view) => [
-    `A client was told that ${named(lost(view)!)} is committed, and it is not in the log.`,
-    shown(view),
-  ],
-})
+export const durable = always<OptimisticCommitView>(
+  'an acknowledged commit stays in the log',
+  (view) => lost(view) === undefined,
+  {
+    refuted: losesCommits,
+    explain: (view) => [
+      `A client was told that ${named(lost(view)!)} is committed, and it is not in the log.`,
+      shown(view),
+    ],
+  },
+)
 
-const doubled = ({ nodes }: View): Commit | undefined => {
+const doubled = ({ nodes }: OptimisticCommitView): Commit | undefined => {
   const { log } = nodes.store[0]!
   return log.find(({ op }, i) => log.findIndex((commit) => commit.op === op) < i)
 }
 
-export const once = always<View>('a transaction commits once', (view) => doubled(view) === undefined, {
+export const once = always<OptimisticCommitView>('a transaction commits once', (view) => doubled(view) === undefined, {
   refuted: repeatsCommits,
   explain: (view) => [`${doubled(view)!.op} has committed twice.`, shown(view)],
 })
 
-const undead = (view: View) => transactions(view, 'fail').find((operation) => placesOf(view, operation).length > 0)
+const undead = (view: OptimisticCommitView) =>
+  writingTransactions(view, 'fail').find((operation) => placesOf(view, operation).length > 0)
 
-export const failed = always<View>('what has failed is not in the log', (view) => undead(view) === undefined, {
-  refuted: (config) => (repeatsCommits(config) === undefined ? undefined : null),
-  explain: (view) => [`A client was told that ${named(undead(view)!)} has failed, and it is in the log.`, shown(view)],
-})
+export const failed = always<OptimisticCommitView>(
+  'what has failed is not in the log',
+  (view) => undead(view) === undefined,
+  {
+    refuted: (config) => (repeatsCommits(config) === undefined ? undefined : null),
+    explain: (view) => [
+      `A client was told that ${named(undead(view)!)} has failed, and it is in the log.`,
+      shown(view),
+    ],
+  },
+)
 
-const refusedAppend = (view: View) =>
-  transactions(view, 'fail').find(({ input }) => (input as unknown as readonly Access[]).every(([f]) => f === 'append'))
+const refusedAppend = (view: OptimisticCommitView) =>
+  writingTransactions(view, 'fail').find(({ input }) =>
+    (input as unknown as readonly Access[]).every(([f]) => f === 'append'),
+  )
 
-export const appendsCommit = always<View>(
+export const appendsCommit = always<OptimisticCommitView>(
   'a transaction that reads nothing never fails',
   (view) => refusedAppend(view) === undefined,
   {
@@ -80,7 +96,7 @@ export const appendsCommit = always<View>(
   },
 )
 
-export const immutable = always<View>(
+export const immutable = always<OptimisticCommitView>(
   'a log object is never replaced',
   ({ observers }) => observers.replaced.isEmpty(),
   {
@@ -93,7 +109,7 @@ export const immutable = always<View>(
 )
 
 /** A commit, and another one between the version that it has read and the one that it made, which changed what it read. */
-const overtaken = ({ nodes }: View) => {
+const overtaken = ({ nodes }: OptimisticCommitView) => {
   const { log } = nodes.store[0]!
   const between = ({ op, read }: Commit, i: number): List<Commit> =>
     log.slice(read, i).filter((other) => other.op !== op)
@@ -107,11 +123,11 @@ const overtaken = ({ nodes }: View) => {
     .find(({ mine, other }) => other.changes.some(({ key }) => mine.reads.has(key)))
 }
 
-export const upToDate = always<View>(
+export const upToDate = always<OptimisticCommitView>(
   'nobody changes what a commit has read, before it',
   (view) => overtaken(view) === undefined,
   {
-    only: (config) => !isWeak(config),
+    only: (config) => !ignoresBlindAppends(config),
     explain: (view) => {
       const { mine, other } = overtaken(view)!
       return [

@@ -3,28 +3,30 @@ import type { ViewOf } from '../kernel/index.js'
 import type { optimisticCommit } from '../models/optimistic-commit/index.js'
 import { type Program, programsOf, share } from './snapshot-isolation-workloads.js'
 
-export type Config = ViewOf<typeof optimisticCommit>['config']
+export type OptimisticCommitConfig = ViewOf<typeof optimisticCommit>['config']
 
-export const programs = ({ jobs, clients }: Config): Program[] => programsOf({ sessions: jobs, clients })
+export const programs = ({ jobs, clients }: OptimisticCommitConfig): Program[] =>
+  programsOf({ sessions: jobs, clients })
 const writes = ({ writes }: Program): boolean => writes.size > 0
 const isBlind = ({ reads, writes }: Program): boolean => writes.size > 0 && reads.size === 0
 
-export const hasWriters = (config: Config): boolean => programs(config).some(writes)
-export const hasReadersAndWriters = (config: Config): boolean =>
+export const hasWriters = (config: OptimisticCommitConfig): boolean => programs(config).some(writes)
+export const hasReadWriteOverlap = (config: OptimisticCommitConfig): boolean =>
   programs(config).some((a, _, all) => all.some((b) => a.client !== b.client && share(a.reads, b.writes)))
 
 /** Two jobs that may race for a version: does the one that loses fail, since the winner has changed what it has read? */
-const races = (config: Config): boolean[] =>
+const races = (config: OptimisticCommitConfig): boolean[] =>
   (config.puts === 'always' ? [] : programs(config)).flatMap((loser, _, all) =>
     all
       .filter((winner) => winner.client !== loser.client && writes(winner) && writes(loser))
       .map((winner) => share(loser.reads, winner.writes) && (config.isolation === 'serializable' || !isBlind(winner))),
   )
-export const canFail = (config: Config): boolean => races(config).includes(true)
-export const canGoOn = (config: Config): boolean => config.commitRetries !== 0 && races(config).includes(false)
+export const canFail = (config: OptimisticCommitConfig): boolean => races(config).includes(true)
+export const canGoOn = (config: OptimisticCommitConfig): boolean =>
+  config.commitRetries !== 0 && races(config).includes(false)
 
 /** Why commits are lost. `null`: only a crash or an old listing may lead there. */
-export function losesCommits(config: Config): string | null | undefined {
+export function losesCommits(config: OptimisticCommitConfig): string | null | undefined {
   if (config.puts !== 'always') return undefined
   const writers = new Set(
     programs(config)
@@ -34,11 +36,11 @@ export function losesCommits(config: Config): string | null | undefined {
   return writers.size > 1 ? 'two clusters see that a log object is missing, and both put it' : null
 }
 
-export const hasBlindAppends = (config: Config): boolean => programs(config).some(isBlind)
-export const onlyAppends = (config: Config): boolean => programs(config).filter(writes).every(isBlind)
+export const hasBlindAppends = (config: OptimisticCommitConfig): boolean => programs(config).some(isBlind)
+export const onlyAppends = (config: OptimisticCommitConfig): boolean => programs(config).filter(writes).every(isBlind)
 
 /** Why an append fails, though nothing that it has read was changed. */
-export function givesUp(config: Config): string | null | undefined {
+export function givesUp(config: OptimisticCommitConfig): string | null | undefined {
   const { commitRetries = Number.POSITIVE_INFINITY, puts } = config
   if (puts === 'always') return undefined
   const rivals = (append: Program) =>
@@ -49,7 +51,7 @@ export function givesUp(config: Config): string | null | undefined {
 }
 
 /** Why a transaction commits twice. `null`: unless it always finds itself in conflict with its own commit. */
-export function repeatsCommits(config: Config): string | null | undefined {
+export function repeatsCommits(config: OptimisticCommitConfig): string | null | undefined {
   const { recognisesOwn = true, puts, retries } = config
   if (recognisesOwn || puts === 'always' || retries === 0) return undefined
   return programs(config).some((program) => writes(program) && !share(program.reads, program.writes))
@@ -58,7 +60,7 @@ export function repeatsCommits(config: Config): string | null | undefined {
 }
 
 /** Whether the only transaction that reads is all that its client does, and reads what every other one appends to. */
-export function hasOneReader(config: Config): boolean {
+export function hasOneReader(config: OptimisticCommitConfig): boolean {
   const [reader, ...others] = programs(config).toSorted((a, b) => b.reads.size - a.reads.size)
   return (
     reader !== undefined &&
@@ -68,7 +70,7 @@ export function hasOneReader(config: Config): boolean {
 }
 
 /** Whether a client reads what it has written before: it notices when a listing leaves that out. */
-export const readsOwn = (config: Config): boolean =>
+export const readsOwn = (config: OptimisticCommitConfig): boolean =>
   programs(config).some((first, i, all) =>
     all.slice(i + 1).some((later) => later.client === first.client && share(first.writes, later.reads)),
   )
@@ -77,7 +79,7 @@ export const readsOwn = (config: Config): boolean =>
  * A blind append commits in front of a transaction that has not seen it, and a third one sees the first and not the second:
  * one that only reads, or one that writes as well. `possible`: not that, but perhaps another way to notice.
  */
-export function unseen(config: Config): 'by a reader' | 'by a writer' | 'possible' | undefined {
+export function unseenAppend(config: OptimisticCommitConfig): 'by a reader' | 'by a writer' | 'possible' | undefined {
   const all = programs(config)
   const overtaken = all.flatMap((append) =>
     all

@@ -16,47 +16,47 @@ import {
 import { isolationLattice, type Pinned } from './lattices/index.js'
 import {
   appendsCommit,
+  changesTable,
   durable,
   failed,
+  ignoresBlindAppends,
   immutable,
-  isWeak,
+  type OptimisticCommitView,
   once,
   placesOf,
-  transactions,
   upToDate,
-  type View,
-  writes,
+  writingTransactions,
 } from './optimistic-commit-safety.js'
 import {
   canFail,
   canGoOn,
   hasOneReader,
-  hasReadersAndWriters,
+  hasReadWriteOverlap,
   hasWriters,
   losesCommits,
   onlyAppends,
   readsOwn,
   repeatsCommits,
-  unseen,
+  unseenAppend,
 } from './optimistic-commit-workloads.js'
 import { finallyHolds, history, sometimes } from './property.js'
 import { suite } from './suite.js'
 
 const UNSEEN = 'a deletion that has not seen a row commits after the insertion of the row'
 
-const keepsLog = (config: View['config']): boolean =>
+const keepsLog = (config: OptimisticCommitView['config']): boolean =>
   losesCommits(config) === undefined && repeatsCommits(config) === undefined
 
 /** What a reader notices of commits that are lost, or there twice. */
-function noticed(config: View['config']): Pinned<IsolationLevel> | null {
+function noticed(config: OptimisticCommitView['config']): Pinned<IsolationLevel> | null {
   const [lost, repeated] = [losesCommits(config), repeatsCommits(config)]
   if (repeated && onlyAppends(config) && readsOwn(config)) return { strongest: [], because: repeated }
   return lost && hasOneReader(config) ? { strongest: ['strong-session-serializable'], because: lost } : null
 }
 
-const levels = isolationLattice<View>((config) => {
+const levels = isolationLattice<OptimisticCommitView>((config) => {
   if (!keepsLog(config)) return noticed(config)
-  const found = isWeak(config) ? unseen(config) : undefined
+  const found = ignoresBlindAppends(config) ? unseenAppend(config) : undefined
   if (config.listing === 'eventual')
     return found !== undefined
       ? null
@@ -84,7 +84,7 @@ function amongWriters(checker: HistoryChecker): HistoryChecker {
     check: (history: History, limits) => {
       const kept = new Set(
         pairOperations(history)
-          .filter(writes)
+          .filter(changesTable)
           .flatMap(({ invoked, completed = invoked }) => [invoked, completed]),
       )
       return checker.check(
@@ -95,29 +95,33 @@ function amongWriters(checker: HistoryChecker): HistoryChecker {
   }
 }
 
-const writeSerializable = history<View>('writes are serializable', amongWriters(isolation('serializable')), {
-  only: isWeak,
-  refuted: (config) => {
-    const found = unseen(config)
-    if (!keepsLog(config)) return null
-    if (found === 'possible' || (found !== undefined && config.listing === 'eventual')) return null
-    return found === 'by a writer'
-      ? `${UNSEEN}; that a copy of both was made in between does not keep it from doing so`
-      : undefined
+const writeSerializable = history<OptimisticCommitView>(
+  'writes are serializable',
+  amongWriters(isolation('serializable')),
+  {
+    only: ignoresBlindAppends,
+    refuted: (config) => {
+      const found = unseenAppend(config)
+      if (!keepsLog(config)) return null
+      if (found === 'possible' || (found !== undefined && config.listing === 'eventual')) return null
+      return found === 'by a writer'
+        ? `${UNSEEN}; that a copy of both was made in between does not keep it from doing so`
+        : undefined
+    },
   },
-})
+)
 
-const unanswered = ({ history }: View): number =>
+const unanswered = ({ history }: OptimisticCommitView): number =>
   history.filter(({ type }) => type === 'invoke').length - history.filter(({ type }) => type !== 'invoke').length
 
-const answered = finallyHolds<View>('every transaction ends', (view) => unanswered(view) === 0, {
+const answered = finallyHolds<OptimisticCommitView>('every transaction ends', (view) => unanswered(view) === 0, {
   // Nobody asks again when the retries are spent.
   refuted: ({ faults: { loss = 0 }, retries }) => (loss > retries ? null : undefined),
   explain: (view) => `${unanswered(view)} transactions neither committed nor failed.`,
 })
 
 /** A commit that its job does not know to be in the log, and that a transaction which is over has read. */
-const unacknowledged = ({ nodes, history }: View): boolean => {
+const unacknowledged = ({ nodes, history }: OptimisticCommitView): boolean => {
   const own = nodes.job.flatMap(({ running }) => nodes.store[0]!.log.filter(({ op }) => op === running?.op).toArray())
   const found = history
     .filter(({ type }) => type === 'ok')
@@ -137,7 +141,7 @@ export const optimisticCommitSuite = suite(
     immutable,
     upToDate,
     answered,
-    sometimes('a change of the table is acknowledged', (view) => transactions(view, 'ok').length > 0, {
+    sometimes('a change of the table is acknowledged', (view) => writingTransactions(view, 'ok').length > 0, {
       only: hasWriters,
     }),
     sometimes(
@@ -159,7 +163,7 @@ export const optimisticCommitSuite = suite(
       { only: (config) => config.retries > 0 && config.puts !== 'always' && hasWriters(config) },
     ),
     sometimes('a read finds a commit that is not acknowledged yet', unacknowledged, {
-      only: hasReadersAndWriters,
+      only: hasReadWriteOverlap,
     }),
     sometimes(
       'a job is told of a log that has grown since',
@@ -171,7 +175,7 @@ export const optimisticCommitSuite = suite(
     ),
     sometimes(
       'a transaction commits of which its client does not know',
-      (view) => transactions(view, 'info').some((operation) => placesOf(view, operation).length > 0),
+      (view) => writingTransactions(view, 'info').some((operation) => placesOf(view, operation).length > 0),
       {
         title: 'a transaction commits, and its client does not learn it',
         only: (config) => (config.faults.crash ?? 0) > 0 && hasWriters(config),

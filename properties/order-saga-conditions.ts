@@ -6,16 +6,16 @@ import { canonicalText, toJson, type ViewOf } from '../kernel/index.js'
 import { neverBack } from '../models/faults.js'
 import { hastyListeners, type orderSaga, repairedListeners, textListeners } from '../models/order-saga/index.js'
 
-export type Config = ViewOf<typeof orderSaga>['config']
+export type OrderSagaConfig = ViewOf<typeof orderSaga>['config']
 type Known = 'as the tutorial has it' | 'each undoes his own step' | 'logistics is last'
 
-const KNOWN: readonly (readonly [Known, Config['listeners'], Config['confirmedBy']])[] = [
+const KNOWN: readonly (readonly [Known, OrderSagaConfig['listeners'], OrderSagaConfig['confirmedBy']])[] = [
   ['as the tutorial has it', textListeners, 'inventory.reserved'],
   ['each undoes his own step', hastyListeners, 'inventory.reserved'],
   ['logistics is last', repairedListeners, 'delivery.assigned'],
 ]
 
-function designOf({ listeners, confirmedBy, deadline, faults }: Config): Known | undefined {
+function designOf({ listeners, confirmedBy, deadline, faults }: OrderSagaConfig): Known | undefined {
   const text = canonicalText(toJson(listeners))
   const [design] = KNOWN.find(([, each, event]) => event === confirmedBy && canonicalText(toJson(each)) === text) ?? []
   if (neverBack(faults) > 0) return undefined
@@ -25,7 +25,7 @@ function designOf({ listeners, confirmedBy, deadline, faults }: Config): Known |
   return design === 'logistics is last' || (isCalm && isPatient) ? design : undefined
 }
 
-export const mayFail = (config: Config, service: 'payment' | 'inventory' | 'logistics'): boolean => {
+export const mayFail = (config: OrderSagaConfig, service: 'payment' | 'inventory' | 'logistics'): boolean => {
   const { orders, price, wallet, stock } = config
   if (config.mayFail.includes(service)) return true
   return service === 'payment' ? wallet < price * orders.length : service === 'inventory' && stock < orders.length
@@ -34,7 +34,7 @@ export const mayFail = (config: Config, service: 'payment' | 'inventory' | 'logi
 /** Refuted in one design, where one of these services may fail; held by the others. */
 export const refutedIn =
   (design: Known | null, services: readonly ('payment' | 'inventory' | 'logistics')[], because: string) =>
-  (config: Config): string | null | undefined => {
+  (config: OrderSagaConfig): string | null | undefined => {
     const own = designOf(config)
     if (own === undefined) return null
     if (own === design && services.some((service) => mayFail(config, service))) return because

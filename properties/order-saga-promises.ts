@@ -6,31 +6,32 @@ import type { ViewOf } from '../kernel/index.js'
 import { type Entry, isSettled, type orderSaga } from '../models/order-saga/index.js'
 import { leadsTo } from './liveness.js'
 import { heldByAll, refutedIn } from './order-saga-conditions.js'
-import { type Past, steps } from './past.js'
+import { type Past, stepReferences } from './past.js'
 import { always, finallyHolds } from './property.js'
 
-export type View = ViewOf<typeof orderSaga>
+export type OrderSagaView = ViewOf<typeof orderSaga>
 
 /** What each service holds of an order. */
-export const outcome = ({ nodes }: View, id: string) => ({
+export const outcome = ({ nodes }: OrderSagaView, id: string) => ({
   status: nodes.order[0]!.orders.get(id),
   isCharged: nodes.payment[0]!.payments.get(id)?.status === 'charged',
   isReserved: nodes.inventory[0]!.reservations.get(id) === 'reserved',
   isAssigned: nodes.logistics[0]!.deliveries.get(id) === 'assigned',
 })
-export type Outcome = ReturnType<typeof outcome>
+export type OrderOutcome = ReturnType<typeof outcome>
 
-export const placed = ({ nodes }: View): string[] => [...nodes.order[0]!.orders.keys()].sort()
+export const placed = ({ nodes }: OrderSagaView): string[] => [...nodes.order[0]!.orders.keys()].sort()
 
-const isComplete = ({ status, isCharged, isReserved, isAssigned }: Outcome): boolean =>
+const isComplete = ({ status, isCharged, isReserved, isAssigned }: OrderOutcome): boolean =>
   status === 'CONFIRMED' && isCharged && isReserved && isAssigned
-const isUndone = ({ status, isCharged, isReserved, isAssigned }: Outcome): boolean =>
+const isUndone = ({ status, isCharged, isReserved, isAssigned }: OrderOutcome): boolean =>
   status === 'CANCELLED' && !isCharged && !isReserved && !isAssigned
 
 /** Orders that are neither whole nor gone. */
-const half = (view: View) => placed(view).filter((id) => !isComplete(outcome(view, id)) && !isUndone(outcome(view, id)))
+const half = (view: OrderSagaView) =>
+  placed(view).filter((id) => !isComplete(outcome(view, id)) && !isUndone(outcome(view, id)))
 
-function describe(view: View, id: string): string {
+function describe(view: OrderSagaView, id: string): string {
   const { status, isCharged, isReserved, isAssigned } = outcome(view, id)
   const steps = [
     isCharged ? 'the customer has paid' : 'the customer has not paid',
@@ -40,7 +41,7 @@ function describe(view: View, id: string): string {
   return `Order ${id} stays ${status} forever: ${steps.join(', ')}.`
 }
 
-function unread({ nodes }: View): string[] {
+function unread({ nodes }: OrderSagaView): string[] {
   const left = nodes.kafka[0]?.unread.filter((type) => type !== 'delivery.assigned').sort()
   return left && !left.isEmpty() ? [`No service listens to ${left.join(', ')}.`] : []
 }
@@ -48,7 +49,7 @@ function unread({ nodes }: View): string[] {
 const AS_WRITTEN = 'as the tutorial has it'
 const HASTY = 'each undoes his own step'
 
-export const atomic = finallyHolds<View>(
+export const atomic = finallyHolds<OrderSagaView>(
   'all steps succeed, or the completed ones are compensated',
   (view) => half(view).length === 0,
   {
@@ -62,10 +63,10 @@ export const atomic = finallyHolds<View>(
 )
 
 /** Orders that were paid, and that nobody delivers. */
-const paidInVain = (view: View) =>
+const paidInVain = (view: OrderSagaView) =>
   placed(view).filter((id) => outcome(view, id).isCharged && !outcome(view, id).isAssigned)
 
-export const fair = finallyHolds<View>(
+export const fair = finallyHolds<OrderSagaView>(
   'no customer is charged for an order that does not come',
   (view) => paidInVain(view).length === 0,
   {
@@ -78,9 +79,9 @@ export const fair = finallyHolds<View>(
   },
 )
 
-const unsettled = (view: View) => placed(view).filter((id) => !isSettled(outcome(view, id).status))
+const unsettled = (view: OrderSagaView) => placed(view).filter((id) => !isSettled(outcome(view, id).status))
 
-export const settled = finallyHolds<View>('no order is stuck', (view) => unsettled(view).length === 0, {
+export const noOrderStuck = finallyHolds<OrderSagaView>('no order is stuck', (view) => unsettled(view).length === 0, {
   refuted: refutedIn(
     AS_WRITTEN,
     ['payment'],
@@ -90,23 +91,23 @@ export const settled = finallyHolds<View>('no order is stuck', (view) => unsettl
 })
 
 /** The amounts that were charged for an order, or refunded. */
-const amounts = ({ observers }: View, id: string, what: Entry['what']): number[] =>
+const amounts = ({ observers }: OrderSagaView, id: string, what: Entry['what']): number[] =>
   [...(observers.ledger.get(id) ?? [])].flatMap((entry) => (entry.what === what ? [entry.amount] : []))
 const total = (rupees: readonly number[]) => rupees.reduce((sum, amount) => sum + amount, 0)
 const times = (count: number) => (count === 2 ? 'twice' : `${count} times`)
 
 /** In which steps that was done with the money for an order. */
-function stepsOf(id: string, what: Entry['what'], past: Past<View>, count: number): string {
+function stepsOf(id: string, what: Entry['what'], past: Past<OrderSagaView>, count: number): string {
   const nth = (n: number) => past.since((view) => amounts(view, id, what).length > n)
-  return steps(
+  return stepReferences(
     past,
     Array.from({ length: count }, (_, n) => nth(n)),
   )
 }
 
-const overcharged = (view: View) => placed(view).filter((id) => amounts(view, id, 'charge').length > 1)
+const overcharged = (view: OrderSagaView) => placed(view).filter((id) => amounts(view, id, 'charge').length > 1)
 
-export const chargedOnce = always<View>('charged at most once', (view) => overcharged(view).length === 0, {
+export const chargedOnce = always<OrderSagaView>('charged at most once', (view) => overcharged(view).length === 0, {
   refuted: heldByAll,
   explain: (view, past) =>
     overcharged(view).map((id) => {
@@ -119,13 +120,13 @@ export const chargedOnce = always<View>('charged at most once', (view) => overch
     }),
 })
 
-const overRefunded = (view: View) =>
+const overRefunded = (view: OrderSagaView) =>
   placed(view).filter((id) => {
     const refunds = amounts(view, id, 'refund')
     return refunds.length > 1 || total(refunds) > total(amounts(view, id, 'charge'))
   })
 
-export const refundedOnce = always<View>(
+export const refundedOnce = always<OrderSagaView>(
   'refunded at most once, and only what was charged',
   (view) => overRefunded(view).length === 0,
   {
@@ -144,7 +145,7 @@ export const refundedOnce = always<View>(
 )
 
 /** Orders whose money went back while their items were still set aside. */
-const disordered = ({ observers }: View) => {
+const disordered = ({ observers }: OrderSagaView) => {
   const isEarly = (entries: Iterable<Entry>) => {
     let isReserved = false
     return [...entries].some(({ what }) => {
@@ -155,52 +156,69 @@ const disordered = ({ observers }: View) => {
   return [...observers.ledger].flatMap(([id, entries]) => (isEarly(entries) ? [id] : [])).sort()
 }
 
-export const reversed = always<View>('compensations run in reverse order', (view) => disordered(view).length === 0, {
-  refuted: refutedIn(
-    HASTY,
-    ['logistics'],
-    'payment and inventory both listen to delivery.failed: the money may go back before the items do',
-  ),
-  explain: (view) =>
-    disordered(view).map(
-      (id) => `The money for ${id} went back while the items, which were taken later, still stood aside.`,
+export const reversed = always<OrderSagaView>(
+  'compensations run in reverse order',
+  (view) => disordered(view).length === 0,
+  {
+    refuted: refutedIn(
+      HASTY,
+      ['logistics'],
+      'payment and inventory both listen to delivery.failed: the money may go back before the items do',
     ),
-})
-
-export const forward = always<View>('no order goes backwards', ({ observers }) => observers.setBack.order === null, {
-  refuted: heldByAll,
-  explain: ({ observers }) => {
-    const { order, from, to } = observers.setBack
-    return `Order ${order} was ${from} already, and an event that came late set it back to ${to}.`
+    explain: (view) =>
+      disordered(view).map(
+        (id) => `The money for ${id} went back while the items, which were taken later, still stood aside.`,
+      ),
   },
-})
+)
+
+export const forward = always<OrderSagaView>(
+  'no order goes backwards',
+  ({ observers }) => observers.setBack.order === null,
+  {
+    refuted: heldByAll,
+    explain: ({ observers }) => {
+      const { order, from, to } = observers.setBack
+      return `Order ${order} was ${from} already, and an event that came late set it back to ${to}.`
+    },
+  },
+)
 
 /** Orders that are delivered although the money went back. */
-const gifts = (view: View) =>
+const gifts = (view: OrderSagaView) =>
   placed(view).filter((id) => outcome(view, id).isAssigned && amounts(view, id, 'refund').length > 0)
 
-export const exclusive = always<View>('no order is both delivered and refunded', (view) => gifts(view).length === 0, {
-  refuted: heldByAll,
-  explain: (view) => gifts(view).map((id) => `The money for ${id} went back, and a partner delivers it all the same.`),
-})
+export const exclusive = always<OrderSagaView>(
+  'no order is both delivered and refunded',
+  (view) => gifts(view).length === 0,
+  {
+    refuted: heldByAll,
+    explain: (view) =>
+      gifts(view).map((id) => `The money for ${id} went back, and a partner delivers it all the same.`),
+  },
+)
 
 /** Orders of which the customer heard both. */
-const broken = ({ nodes, config }: View) => {
+const broken = ({ nodes, config }: OrderSagaView) => {
   const { told } = nodes.notification[0]!
   return config.orders.filter((id) => told.filter((text) => text.startsWith(id)).size > 1)
 }
 
-export const truthful = always<View>('an order once confirmed is not cancelled', (view) => broken(view).length === 0, {
-  refuted: refutedIn(
-    HASTY,
-    ['logistics'],
-    'the customer hears that the order is confirmed before the last step that may fail',
-  ),
-  explain: (view) =>
-    broken(view).map((id) => `The customer was told that ${id} is confirmed, and then that it is not.`),
-})
+export const truthful = always<OrderSagaView>(
+  'an order once confirmed is not cancelled',
+  (view) => broken(view).length === 0,
+  {
+    refuted: refutedIn(
+      HASTY,
+      ['logistics'],
+      'the customer hears that the order is confirmed before the last step that may fail',
+    ),
+    explain: (view) =>
+      broken(view).map((id) => `The customer was told that ${id} is confirmed, and then that it is not.`),
+  },
+)
 
-export const told = finallyHolds<View>(
+export const customerIsTold = finallyHolds<OrderSagaView>(
   'the customer hears what becomes of the order',
   (view) => placed(view).every((id) => view.nodes.notification[0]!.told.some((text) => text.startsWith(id))),
   {
@@ -209,7 +227,7 @@ export const told = finallyHolds<View>(
   },
 )
 
-export const settles = leadsTo<View>(
+export const settles = leadsTo<OrderSagaView>(
   'every order is confirmed or cancelled in the end, if what crashed is restarted',
   (view) => unsettled(view).length > 0,
   (view) => unsettled(view).length === 0,

@@ -11,25 +11,26 @@ import { mayFail } from './order-saga-conditions.js'
 import {
   atomic,
   chargedOnce,
+  customerIsTold,
   exclusive,
   fair,
   forward,
+  noOrderStuck,
+  type OrderSagaView,
   outcome,
   placed,
   refundedOnce,
   reversed,
-  settled,
   settles,
-  told,
   truthful,
-  type View,
 } from './order-saga-promises.js'
 import { sometimes } from './property.js'
 import { suite } from './suite.js'
 
 /** Whether some order that was placed is in such a state. */
-const some = (holds: (state: ReturnType<typeof outcome>, view: View, id: string) => boolean) => (view: View) =>
-  placed(view).some((id) => holds(outcome(view, id), view, id))
+const some =
+  (holds: (state: ReturnType<typeof outcome>, view: OrderSagaView, id: string) => boolean) => (view: OrderSagaView) =>
+    placed(view).some((id) => holds(outcome(view, id), view, id))
 
 export const orderSagaSuite = suite(
   orderSaga,
@@ -42,8 +43,8 @@ export const orderSagaSuite = suite(
     truthful,
     atomic,
     fair,
-    settled,
-    told,
+    noOrderStuck,
+    customerIsTold,
     settles,
     sometimes(
       'an order is confirmed',

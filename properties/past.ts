@@ -14,7 +14,7 @@ export interface Past<View> {
 }
 
 /** `@4, @7 and @9`. */
-export function steps<View>(past: Past<View>, numbers: readonly number[]): string {
+export function stepReferences<View>(past: Past<View>, numbers: readonly number[]): string {
   const named = [...new Set(numbers)].sort((a, b) => a - b).map((step) => past.at(step))
   return named.length < 2 ? named.join('') : `${named.slice(0, -1).join(', ')} and ${named.at(-1)}`
 }

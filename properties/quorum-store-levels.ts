@@ -10,32 +10,32 @@ import { consistencyLattice } from './lattices/index.js'
 import { besides, canReadWritten, isReadByTwo, onSomeKey, readsTwice, untestedBy } from './workload.js'
 
 type View = ViewOf<typeof quorumStore>
-export type Config = View['config']
+export type QuorumStoreConfig = View['config']
 
 /** Every read quorum has a replica in common with every write quorum. */
-const meets = ({ readQuorum, writeQuorum, replicas }: Config): boolean => readQuorum + writeQuorum > replicas
+const meets = ({ readQuorum, writeQuorum, replicas }: QuorumStoreConfig): boolean => readQuorum + writeQuorum > replicas
 /** A later write never counts as the older one. */
-const inOrder = (config: Config): boolean =>
+const inOrder = (config: QuorumStoreConfig): boolean =>
   config.versions === 'asked' ? meets(config) : config.writeQuorum === config.replicas
 /** What one read has found, the next one finds, too. */
-const keepsFound = ({ reads, readQuorum, replicas }: Config): boolean =>
+const keepsFound = ({ reads, readQuorum, replicas }: QuorumStoreConfig): boolean =>
   reads === 'write-back' || readQuorum === replicas
-export const hasQuorums = ({ readQuorum, writeQuorum, replicas }: Config): boolean =>
+export const hasQuorums = ({ readQuorum, writeQuorum, replicas }: QuorumStoreConfig): boolean =>
   Math.max(readQuorum, writeQuorum) <= replicas
 
 /** Whether a write may end without its client knowing whether it happened. */
-export const mayLeaveWrites = ({ giveUp, faults: { crash = 0 } }: Config): boolean => giveUp > 0 || crash > 0
+export const mayLeaveWrites = ({ giveUp, faults: { crash = 0 } }: QuorumStoreConfig): boolean => giveUp > 0 || crash > 0
 
 /** Somebody reads a key twice, and may find a write the first time and miss it the second time. */
-const losesSight = (config: Config): boolean =>
+const losesSight = (config: QuorumStoreConfig): boolean =>
   readsTwice(config.clients) ||
   (mayLeaveWrites(config) && onSomeKey(config.clients, (each) => each.some((mine) => /w.*r.*r/.test(mine))))
-const isReadAndWrittenOnce = ({ clients }: Config): boolean =>
+const isReadAndWrittenOnce = ({ clients }: QuorumStoreConfig): boolean =>
   onSomeKey(clients, (each) => each.length > 0) &&
   onSomeKey(clients, (each) => each.every((mine) => mine.length < 2 || /^(rw|wr)$/.test(mine)))
 
 /** Lynch & Shvartsman's theorem for ABD; where reads do not write back, what is left of it. */
-export const levels = consistencyLattice<View>((config) => {
+export const quorumLevels = consistencyLattice<View>((config) => {
   const { clients, reads, readQuorum, writeQuorum, replicas } = config
   if (!canReadWritten(clients) || !hasQuorums(config)) return undefined
   const untested = untestedBy(clients)

@@ -15,13 +15,13 @@ import {
   quorumStore,
 } from '../models/quorum-store/index.js'
 import { always, finallyHolds, sometimes } from './property.js'
-import { type Config, hasQuorums, levels, mayLeaveWrites } from './quorum-store-levels.js'
+import { hasQuorums, mayLeaveWrites, type QuorumStoreConfig, quorumLevels } from './quorum-store-levels.js'
 import { suite } from './suite.js'
 import { canReadWritten } from './workload.js'
 
 type View = ViewOf<typeof quorumStore>
 
-const atomic = levels.find(({ name }) => name === 'linearizable')!
+const atomic = quorumLevels.find(({ name }) => name === 'linearizable')!
 
 const monotone = always<View>(
   'no replica goes back to an older copy',
@@ -50,10 +50,10 @@ const unanswered = ({ history }: View): number =>
   history.filter(({ type }) => type === 'invoke').length - history.filter(({ type }) => type !== 'invoke').length
 
 /** Whether any copy is ever stored: where no read quorum answers, writes do not come so far. */
-const isWritten = ({ clients, versions, readQuorum, replicas }: Config): boolean =>
+const isWritten = ({ clients, versions, readQuorum, replicas }: QuorumStoreConfig): boolean =>
   (versions === 'own' || readQuorum <= replicas) && clients.flat().some(({ f }) => f === 'write')
 /** How many replicas the operations of the clients must hear of, the coordinator among them. */
-const needed = ({ clients, reads, versions, readQuorum, writeQuorum }: Config): number =>
+const needed = ({ clients, reads, versions, readQuorum, writeQuorum }: QuorumStoreConfig): number =>
   Math.max(
     ...clients.flat().map(({ f }) => {
       const asks = f === 'read' || versions === 'asked'
@@ -62,7 +62,7 @@ const needed = ({ clients, reads, versions, readQuorum, writeQuorum }: Config): 
     }),
   )
 /** How many of them can be heard of, whatever goes wrong. */
-const reachable = ({ replicas, faults }: Config): number => replicas - neverBack(faults) - (faults.loss ?? 0)
+const reachable = ({ replicas, faults }: QuorumStoreConfig): number => replicas - neverBack(faults) - (faults.loss ?? 0)
 
 const answered = finallyHolds<View>('every operation is answered', (view) => unanswered(view) === 0, {
   // Where clients give up, every operation ends, one way or the other.
@@ -111,10 +111,10 @@ const converged = finallyHolds<View>(
 /** Values that reads returned. */
 const reads = ({ history }: View) => history.filter(({ f, type }) => f === 'read' && type === 'ok').map((e) => e.value)
 
-const canFindWrites = (config: Config): boolean => canReadWritten(config.clients) && hasQuorums(config)
+const canFindWrites = (config: QuorumStoreConfig): boolean => canReadWritten(config.clients) && hasQuorums(config)
 
 /** Whether a read and a write may be under way at the same time: neither is answered by its coordinator alone. */
-const overlaps = ({ clients, replicas, reads, versions, readQuorum, writeQuorum }: Config): boolean => {
+const overlaps = ({ clients, replicas, reads, versions, readQuorum, writeQuorum }: QuorumStoreConfig): boolean => {
   const isReadSlow =
     readQuorum > 1 || (reads === 'write-back' && writeQuorum > 1) || (reads === 'repair' && replicas > 1)
   const isWriteSlow = writeQuorum > 1 || (versions === 'asked' && readQuorum > 1)
@@ -128,7 +128,7 @@ const read = { f: 'read', key: 'x' } as const
 export const quorumStoreSuite = suite(
   quorumStore,
   [
-    ...levels,
+    ...quorumLevels,
     monotone,
     unambiguous,
     answered,

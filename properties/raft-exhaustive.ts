@@ -1,6 +1,6 @@
 /** Configurations of Raft that exhaustive search comes to the end of in seconds. */
 import { at, type Config, read, write } from '../models/raft/configs.js'
-import type { ExhaustiveOptions, Found } from './exhaustive.js'
+import type { ExhaustiveOptions, SearchCounts } from './exhaustive.js'
 
 type Declared = Readonly<Record<string, ExhaustiveOptions<Config>>>
 
@@ -87,7 +87,7 @@ export const raftExhaustive: Declared = {
   },
 }
 
-const electionsOfOneWrite = (found: Found) =>
+const electionsOfOneWrite = (found: SearchCounts) =>
   ({ 'one-write': { fields: { clients: oneWrite }, faults: twoElections, found } }) satisfies Declared
 
 /** By the name of the variant. */

@@ -34,14 +34,14 @@ function majorities({ observers, nodes, ids, config }: View): string[] {
     const members = membersIn(nodes.server[i]!.log, ids.server, config)
     return leaders.has(id)
       ? [
-          `By the log of ${id} the members are ${raft.named(members)}, so any ${Math.floor(members.size / 2) + 1} of these are a majority.`,
+          `By the log of ${id} the members are ${raft.nodeList(members)}, so any ${Math.floor(members.size / 2) + 1} of these are a majority.`,
         ]
       : []
   })
 }
 
 /** One of Raft's properties that rest on any two majorities having a server in common. */
-function byOverlap(property: Property<raft.View>, refuted: typeof withoutFix): Property<View> {
+function byOverlap(property: Property<raft.RaftView>, refuted: typeof withoutFix): Property<View> {
   const own = raft.embedded<View>(property)
   const explain = (view: View, past: Past<View>) => [
     ...[own.explain!(view, past)].flat(),

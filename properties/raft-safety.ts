@@ -4,15 +4,15 @@
  */
 import type { NodeId, ViewOf } from '../kernel/index.js'
 import type { Committed, Elections, Entry, Log, Misdeed, raft, Server } from '../models/raft/index.js'
-import { type Past, steps } from './past.js'
+import { type Past, stepReferences } from './past.js'
 import { always, forEachNode, forEachPair, type Property } from './property.js'
 
-export type View = ViewOf<typeof raft>
+export type RaftView = ViewOf<typeof raft>
 
 /** For a protocol whose servers and observers have all that the property reads of Raft's. */
-export const embedded = <Other>(property: Property<View>): Property<Other> => property as unknown as Property<Other>
+export const embedded = <Other>(property: Property<RaftView>): Property<Other> => property as unknown as Property<Other>
 
-export function named(ids: Iterable<NodeId>): string {
+export function nodeList(ids: Iterable<NodeId>): string {
   const sorted = [...ids].sort()
   return sorted.length < 3 ? sorted.join(' and ') : `${sorted.slice(0, -1).join(', ')} and ${sorted.at(-1)}`
 }
@@ -21,7 +21,7 @@ const shown = (entry: Entry): string =>
 /** `entry 2 (write 1 of term 1)`. */
 export const entryNamed = (index: number, entry: Entry): string => `entry ${index} (${shown(entry)})`
 
-export const electionSafety = always<View>(
+export const electionSafety = always<RaftView>(
   'election safety',
   ({ observers }) => observers.elected.every((leaders) => leaders.size === 1),
   {
@@ -31,22 +31,22 @@ export const electionSafety = always<View>(
         .flatMap(([term, leaders]) => {
           const elections = [...leaders.keys()].map((leader) => electedAt(leader, term, past))
           return [
-            `${named(leaders.keys())} were both elected leader of term ${term} (${steps(past, elections)}).`,
+            `${nodeList(leaders.keys())} were both elected leader of term ${term} (${stepReferences(past, elections)}).`,
             howBoth(leaders),
           ]
         }),
   },
 )
 
-const electedAt = (leader: NodeId, term: number, past: Past<View>): number =>
+const electedAt = (leader: NodeId, term: number, past: Past<RaftView>): number =>
   past.since(({ observers }) => observers.elected.get(term)?.has(leader) === true)
 
 /** How a term came to have two leaders: who voted twice; and if nobody did, how few votes were enough. */
 function howBoth(leaders: Elections): string {
   const [first, ...others] = [...leaders.values()]
   const twice = others.reduce((common, voters) => common.intersect(voters), first!)
-  if (!twice.isEmpty()) return `${named(twice)} voted for both of them.`
-  const each = [...leaders].map(([leader, voters]) => `${leader} had the votes of ${named(voters)}`)
+  if (!twice.isEmpty()) return `${nodeList(twice)} voted for both of them.`
+  const each = [...leaders].map(([leader, voters]) => `${leader} had the votes of ${nodeList(voters)}`)
   return `Nobody voted for both: ${each.sort().join(', ')}.`
 }
 
@@ -59,7 +59,7 @@ function falseMatch(a: Log, b: Log): number | undefined {
 }
 
 /** Two servers whose logs contradict log matching. */
-function mismatched({ nodes: { server }, ids }: View) {
+function mismatched({ nodes: { server }, ids }: RaftView) {
   for (let i = 0; i < server.length; i++)
     for (let j = i + 1; j < server.length; j++) {
       const index = server[i]!.log === server[j]!.log ? undefined : falseMatch(server[i]!.log, server[j]!.log)
@@ -68,24 +68,24 @@ function mismatched({ nodes: { server }, ids }: View) {
   return undefined
 }
 
-const logsMatch = forEachPair<View, 'server'>(
+const logsMatch = forEachPair<RaftView, 'server'>(
   'server',
   (a, b) => a.log === b.log || falseMatch(a.log, b.log) === undefined,
 )
 
-export const logMatching = always<View>('log matching', logsMatch, {
+export const logMatching = always<RaftView>('log matching', logsMatch, {
   explain: (view) => {
     const { index, servers } = mismatched(view)!
-    return `${named(servers)} both have an entry ${index} of the same term, and yet their logs differ up to there.`
+    return `${nodeList(servers)} both have an entry ${index} of the same term, and yet their logs differ up to there.`
   },
 })
 
 /** What a leader lacks of that which was committed in earlier terms: the position of the first entry, or -1. */
-const gapOf = ({ role, currentTerm, log }: Server, { observers: { ledger } }: View): number =>
+const gapOf = ({ role, currentTerm, log }: Server, { observers: { ledger } }: RaftView): number =>
   role === 'leader' ? ledger.committed.findIndex(isMissingIn(log, currentTerm)) : -1
 
 /** A leader without an entry that was committed in an earlier term. */
-function incomplete(view: View) {
+function incomplete(view: RaftView) {
   const { nodes, ids } = view
   for (const [i, server] of nodes.server.entries()) {
     const at = gapOf(server, view)
@@ -99,9 +99,9 @@ function incomplete(view: View) {
 const isMissingIn = (log: Log, currentTerm: number) => (item: Committed, at: number) =>
   item.term < currentTerm && !item.entry.equals(log.get(at))
 
-const leadersAreComplete = forEachNode<View, 'server'>('server', (server, view) => gapOf(server, view) < 0)
+const leadersAreComplete = forEachNode<RaftView, 'server'>('server', (server, view) => gapOf(server, view) < 0)
 
-export const leaderCompleteness = always<View>('leader completeness', leadersAreComplete, {
+export const leaderCompleteness = always<RaftView>('leader completeness', leadersAreComplete, {
   explain: (view, past) => {
     const { leader, term, index, missing } = incomplete(view)!
     const lacks = `${leader} does not have it, and leads term ${term} since ${past.at(electedAt(leader, term, past))}.`
@@ -118,19 +118,19 @@ export const leaderCompleteness = always<View>('leader completeness', leadersAre
 type Commitment = Pick<Committed, 'entry' | 'by' | 'term'>
 
 /** Who committed it, when, and where it was then. */
-function committedWords({ entry, by, term }: Commitment, index: number, past: Past<View>): string {
+function committedWords({ entry, by, term }: Commitment, index: number, past: Past<RaftView>): string {
   const step = past.since(({ observers: { ledger } }) => ledger.committed.get(index - 1)?.entry.equals(entry) === true)
   const then = holdersOf(entry, index, past.view(step))
-  const where = `${then.length === 1 ? 'log' : 'logs'} of ${named(then)}, ${then.length} of ${past.view(step).ids.server.length}`
+  const where = `${then.length === 1 ? 'log' : 'logs'} of ${nodeList(then)}, ${then.length} of ${past.view(step).ids.server.length}`
   return `${by}, leader of term ${term}, committed ${entryNamed(index, entry)} ${past.at(step)}: it was in the ${where}.`
 }
 
 /** Whose log has the entry at its place. */
-const holdersOf = (entry: Entry, index: number, { ids, nodes }: View): readonly NodeId[] =>
+const holdersOf = (entry: Entry, index: number, { ids, nodes }: RaftView): readonly NodeId[] =>
   ids.server.filter((_, i) => entry.equals(nodes.server[i]!.log.get(index - 1)))
 
 /** Whether an entry of an earlier term was committed by itself, and not along with one of the leader's own term. */
-function wasCounted({ entry, term }: Commitment, { observers: { ledger } }: View): boolean {
+function wasCounted({ entry, term }: Commitment, { observers: { ledger } }: RaftView): boolean {
   return entry.term < term && !ledger.committed.some((other) => other.term === term && other.entry.term === term)
 }
 
@@ -140,7 +140,7 @@ const notByCounting = ({ entry, by, term }: Commitment): string =>
   'Whoever has a last entry of a later term than that can still be elected without it.'
 
 /** A committed entry that half of the servers, or more, do not have. */
-function scarce({ observers: { ledger }, nodes, ids }: View) {
+function scarce({ observers: { ledger }, nodes, ids }: RaftView) {
   const { committed } = ledger
   if (committed.isEmpty()) return undefined
   const logs = nodes.server.map(({ log }) => log)
@@ -151,27 +151,31 @@ function scarce({ observers: { ledger }, nodes, ids }: View) {
     : { ...committed.get(at)!.toObject(), index: at + 1, on: holders(committed.get(at)!.entry, at) }
 }
 
-export const onMajority = always<View>('committed entries are on a majority', (view) => scarce(view) === undefined, {
-  explain: (view, past) => {
-    const { index, entry, by, on, term } = scarce(view)!
-    const committed = { entry, by, term }
-    const where = on.length === 0 ? 'in no log any more' : `in the log of ${named(on)} alone`
-    return [
-      `Lost: ${entryNamed(index, entry)}. It was committed, and is ${where}, ${on.length} of ${view.ids.server.length}.`,
-      committedWords(committed, index, past),
-      ...(wasCounted(committed, view) ? [notByCounting(committed)] : []),
-      ...losses(entry, index, view, past),
-    ]
+export const onMajority = always<RaftView>(
+  'committed entries are on a majority',
+  (view) => scarce(view) === undefined,
+  {
+    explain: (view, past) => {
+      const { index, entry, by, on, term } = scarce(view)!
+      const committed = { entry, by, term }
+      const where = on.length === 0 ? 'in no log any more' : `in the log of ${nodeList(on)} alone`
+      return [
+        `Lost: ${entryNamed(index, entry)}. It was committed, and is ${where}, ${on.length} of ${view.ids.server.length}.`,
+        committedWords(committed, index, past),
+        ...(wasCounted(committed, view) ? [notByCounting(committed)] : []),
+        ...losses(entry, index, view, past),
+      ]
+    },
   },
-})
+)
 
 /** Each server that had the entry, and has something else in its place, or nothing. */
-function losses(entry: Entry, index: number, { ids, nodes }: View, past: Past<View>): string[] {
-  const hadAt = (i: number) => (view: View) => entry.equals(view.nodes.server[i]!.log.get(index - 1))
+function losses(entry: Entry, index: number, { ids, nodes }: RaftView, past: Past<RaftView>): string[] {
+  const hadAt = (i: number) => (view: RaftView) => entry.equals(view.nodes.server[i]!.log.get(index - 1))
   return ids.server.flatMap((server, i) => {
     const { log, currentTerm } = nodes.server[i]!
     const step = past.since((view) => !hadAt(i)(view))
-    if (hadAt(i)({ nodes } as View) || step === 0) return []
+    if (hadAt(i)({ nodes } as RaftView) || step === 0) return []
     const leader = ids.server.find(
       (_, at) => nodes.server[at]!.role === 'leader' && nodes.server[at]!.currentTerm === currentTerm,
     )
@@ -185,7 +189,7 @@ function losses(entry: Entry, index: number, { ids, nodes }: View, past: Past<Vi
   })
 }
 
-export const stateMachineSafety = always<View>(
+export const stateMachineSafety = always<RaftView>(
   'state machine safety',
   ({ observers }) => observers.ledger.clash === null,
   {
@@ -200,7 +204,7 @@ export const stateMachineSafety = always<View>(
         ? clash
         : [
             committedWords(first, index, past),
-            ...(wasCounted(first, { observers } as View) ? [notByCounting(first)] : []),
+            ...(wasCounted(first, { observers } as RaftView) ? [notByCounting(first)] : []),
             clash,
           ]
     },
@@ -209,8 +213,8 @@ export const stateMachineSafety = always<View>(
 
 /** A property that no server does this. */
 const never = (name: string, what: Misdeed['what']) => {
-  const found = ({ observers }: View) => observers.misdeeds.filter((misdeed) => misdeed.what === what)
-  return always<View>(name, (view) => found(view).isEmpty(), {
+  const found = ({ observers }: RaftView) => observers.misdeeds.filter((misdeed) => misdeed.what === what)
+  return always<RaftView>(name, (view) => found(view).isEmpty(), {
     explain: (view) =>
       found(view)
         .toArray()

@@ -10,7 +10,7 @@ import {
   votesWithoutSnapshot,
 } from '../models/raft-snapshots/index.js'
 import { always, forEachNode, history, sometimes } from './property.js'
-import { electionSafety, embedded, entryNamed, named } from './raft-safety.js'
+import { electionSafety, embedded, entryNamed, nodeList } from './raft-safety.js'
 import { suite } from './suite.js'
 
 type View = ViewOf<typeof raftSnapshots>
@@ -95,7 +95,7 @@ const onMajority = always<View>('committed entries are on a majority', (view) =>
   explain: (view, past) => {
     const { by, index, entry, holders } = scarce(view)!
     const step = past.since(({ observers }) => observers.committed.size >= index)
-    return `${by} committed ${entryNamed(index, entry)} ${past.at(step)}, but a server that had acknowledged it has dropped it. It is left on ${named(holders) || 'no server'}.`
+    return `${by} committed ${entryNamed(index, entry)} ${past.at(step)}, but a server that had acknowledged it has dropped it. It is left on ${nodeList(holders) || 'no server'}.`
   },
 })
 

@@ -25,12 +25,12 @@ import {
   leaderCompleteness,
   matchGrows,
   onMajority,
+  type RaftView,
   safety,
-  type View,
 } from './raft-safety.js'
 import { suite } from './suite.js'
 
-type Config = View['config']
+type Config = RaftView['config']
 
 const asks = ({ clients }: Config, ...names: readonly string[]): boolean =>
   clients.some((requests) => requests.some(({ f }) => names.includes(f)))
@@ -40,11 +40,11 @@ const canWrite = (config: Config): boolean => asks(config, 'write') && succeeds(
 /** A leader answers no read by itself before it has committed an entry of its own term. */
 const canRead = (config: Config): boolean => asks(config, 'read') && (config.reads === 'log' || config.noOp)
 
-const levels = consistencyLattice<View>((config) =>
+const levels = consistencyLattice<RaftView>((config) =>
   asks(config, 'read') ? { strongest: ['linearizable'] } : undefined,
 )
 
-const answers = ({ history }: View, f: 'read' | 'write') => history.filter((e) => e.f === f && e.type === 'ok')
+const answers = ({ history }: RaftView, f: 'read' | 'write') => history.filter((e) => e.f === f && e.type === 'ok')
 
 export const raftSuite = suite(
   raft,

@@ -8,15 +8,15 @@ import type { sentinelFailover } from '../models/sentinel-failover/index.js'
 import { OLD_DATA, persistenceOf } from '../models/sentinel-failover/persistence.js'
 import { always, sometimes } from './property.js'
 
-export type View = ViewOf<typeof sentinelFailover>
-export type Config = View['config']
+export type SentinelView = ViewOf<typeof sentinelFailover>
+export type SentinelConfig = SentinelView['config']
 
-const restarts = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
-export const liveSentinels = ({ sentinels, sentinelsDown = 0 }: Config): number => sentinels - sentinelsDown
-const votesNeeded = ({ sentinels, quorum }: Config): number => Math.max(quorum, Math.floor(sentinels / 2) + 1)
-export const canElect = (config: Config): boolean => liveSentinels(config) >= votesNeeded(config)
+const restarts = ({ faults: { crash = 0, restart = 0 } }: SentinelConfig): boolean => crash > 0 && restart > 0
+export const liveSentinels = ({ sentinels, sentinelsDown = 0 }: SentinelConfig): number => sentinels - sentinelsDown
+const votesNeeded = ({ sentinels, quorum }: SentinelConfig): number => Math.max(quorum, Math.floor(sentinels / 2) + 1)
+export const canElect = (config: SentinelConfig): boolean => liveSentinels(config) >= votesNeeded(config)
 /** Whether clients write to this instance, knowing its name. */
-export const writesTo = ({ clients }: Config, instance: string): boolean =>
+export const writesToInstance = ({ clients }: SentinelConfig, instance: string): boolean =>
   clients.some((requests) => requests.some(({ f, at }) => f === 'write' && at === instance))
 
 const LOST_IN_RESTART = {
@@ -29,12 +29,12 @@ const LOST_IN_RESTART = {
 }
 
 /** Why a restart may lose writes, if it may. */
-export const lostInRestart = (config: Config): string | undefined =>
+export const lostInRestart = (config: SentinelConfig): string | undefined =>
   restarts(config) ? LOST_IN_RESTART[persistenceOf(config) ?? 'synced-aof'] : undefined
 
-const hasOldData = ({ nodes }: View, i: number): boolean => nodes.redis[i]!.data.includes(OLD_DATA)
+const hasOldData = ({ nodes }: SentinelView, i: number): boolean => nodes.redis[i]!.data.includes(OLD_DATA)
 
-const dataSetSurvives = always<View>(
+const dataSetSurvives = always<SentinelView>(
   'a restart does not wipe the data set',
   (view) => view.ids.redis.some((_, i) => hasOldData(view, i)),
   {
@@ -52,14 +52,14 @@ const dataSetSurvives = always<View>(
   },
 )
 
-const stopsAlone = always<View>(
+const stopsAlone = always<SentinelView>(
   'a master without replicas refuses writes',
   ({ observers }) => observers.wroteAlone?.isEmpty() ?? true,
   {
     only: ({ maxLag }) => maxLag !== undefined,
     refuted: (config) => {
       if (replicasNeeded(config) > 0) return undefined
-      return writesTo(config, 'redis1') && config.timeouts > 0
+      return writesToInstance(config, 'redis1') && config.timeouts > 0
         ? 'a master counts its replicas only if min-replicas-to-write and min-replicas-max-lag are both above 0'
         : null
     },
@@ -71,7 +71,7 @@ const stopsAlone = always<View>(
 )
 
 /** A sentinel that has the support of all that are left, and still cannot go on. */
-function blocked({ nodes, ids }: View): NodeId | undefined {
+function blocked({ nodes, ids }: SentinelView): NodeId | undefined {
   const live = ids.sentinel.length
   return ids.sentinel.find((_, i) => {
     const { isDown, phase, agree, votes } = nodes.sentinel[i]!
@@ -79,20 +79,24 @@ function blocked({ nodes, ids }: View): NodeId | undefined {
   })
 }
 
-const enoughSentinels = always<View>('the remaining sentinels can authorize a failover', (view) => !blocked(view), {
-  only: ({ sentinelsDown, noticesOutage = true }) => sentinelsDown !== undefined && noticesOutage,
-  refuted: (config) => {
-    if (canElect(config)) return undefined
-    return config.timeouts >= liveSentinels(config)
-      ? 'a failover needs the quorum and a majority of all sentinels, those that are down included'
-      : null
+const enoughSentinels = always<SentinelView>(
+  'the remaining sentinels can authorize a failover',
+  (view) => !blocked(view),
+  {
+    only: ({ sentinelsDown, noticesOutage = true }) => sentinelsDown !== undefined && noticesOutage,
+    refuted: (config) => {
+      if (canElect(config)) return undefined
+      return config.timeouts >= liveSentinels(config)
+        ? 'a failover needs the quorum and a majority of all sentinels, those that are down included'
+        : null
+    },
+    explain: (view) =>
+      `${blocked(view)} finds the master down and has the support of every sentinel that is left, ${liveSentinels(view.config)} of ` +
+      `${view.config.sentinels}. A failover needs ${votesNeeded(view.config)}: the quorum of ${view.config.quorum}, and a majority of all.`,
   },
-  explain: (view) =>
-    `${blocked(view)} finds the master down and has the support of every sentinel that is left, ${liveSentinels(view.config)} of ` +
-    `${view.config.sentinels}. A failover needs ${votesNeeded(view.config)}: the quorum of ${view.config.quorum}, and a majority of all.`,
-})
+)
 
-const resynchronises = sometimes<View>(
+const resynchronises = sometimes<SentinelView>(
   'a replica copies a master that has restarted',
   ({ nodes: { redis } }) =>
     redis[0]!.role === 'master' && redis[0]!.lineage.id !== 'first' && redis[0]!.lineage.equals(redis[1]!.lineage),

@@ -17,21 +17,30 @@ import {
 import { consistencyLattice } from './lattices/index.js'
 import type { Pinned } from './lattices/pinned.js'
 import { always, finallyHolds, sometimes } from './property.js'
-import { type Config, canElect, lostInRestart, outages, type View, writesTo } from './sentinel-failover-outages.js'
+import {
+  canElect,
+  lostInRestart,
+  outages,
+  type SentinelConfig,
+  type SentinelView,
+  writesToInstance,
+} from './sentinel-failover-outages.js'
 import { brokenByLag, sessionsUntested } from './sessions-tested.js'
 import { suite } from './suite.js'
 
 /** Whether sentinels can promote a replica: enough of them may find the master down, rightly or wrongly. */
-const failsOver = (config: Config): boolean =>
+const failsOver = (config: SentinelConfig): boolean =>
   config.instances > 1 && config.noticesOutage !== false && canElect(config) && config.quorum <= config.timeouts
-const writes = ({ clients }: Config): boolean => clients.some((requests) => requests.some(({ f }) => f === 'write'))
-const asksSentinels = ({ clients }: Config): boolean =>
+const writes = ({ clients }: SentinelConfig): boolean =>
+  clients.some((requests) => requests.some(({ f }) => f === 'write'))
+const asksSentinels = ({ clients }: SentinelConfig): boolean =>
   clients.some((requests) => requests.length > 0 && requests.every(({ at }) => at === undefined))
-const hasStorage = ({ storage }: Config): boolean => storage !== 'none'
+const hasStorage = ({ storage }: SentinelConfig): boolean => storage !== 'none'
 /** Whether the old master and the new one are both asked to write. */
-const bothWrite = (config: Config): boolean => writesTo(config, 'redis1') && writesTo(config, 'redis2')
+const bothWrite = (config: SentinelConfig): boolean =>
+  writesToInstance(config, 'redis1') && writesToInstance(config, 'redis2')
 
-const electionSafety = always<View>(
+const electionSafety = always<SentinelView>(
   'one sentinel is elected per epoch',
   ({ observers }) => observers.leaders.every((elected) => elected.size === 1),
   {
@@ -42,14 +51,14 @@ const electionSafety = always<View>(
   },
 )
 
-const named = (view: View): Map<number, Set<NodeId>> => {
+const named = (view: SentinelView): Map<number, Set<NodeId>> => {
   const masters = new Map<number, Set<NodeId>>()
   for (const { configuration } of view.nodes.sentinel)
     masters.set(configuration.epoch, (masters.get(configuration.epoch) ?? new Set()).add(configuration.master))
   return masters
 }
 
-const oneMaster = always<View>(
+const oneMaster = always<SentinelView>(
   'a configuration epoch names one master',
   (view) => [...named(view).values()].every((masters) => masters.size === 1),
   {
@@ -61,8 +70,8 @@ const oneMaster = always<View>(
 )
 
 const misdeed = (name: string, what: string) => {
-  const found = ({ observers }: View) => [...observers.misdeeds].filter((told) => told.startsWith(what)).sort()
-  return always<View>(name, (view) => found(view).length === 0, {
+  const found = ({ observers }: SentinelView) => [...observers.misdeeds].filter((told) => told.startsWith(what)).sort()
+  return always<SentinelView>(name, (view) => found(view).length === 0, {
     explain: (view) => found(view).map((told) => told.slice(what.length + 2)),
   })
 }
@@ -70,14 +79,14 @@ const epochGrows = misdeed("a sentinel's configuration never goes back to an old
 const bestOffset = misdeed('the replica that has processed most is promoted', 'choice')
 
 /** The master of the newest epoch, also while it is down. */
-function newestMaster({ nodes, ids }: View): { id: NodeId; master: Redis } | undefined {
+function newestMaster({ nodes, ids }: SentinelView): { id: NodeId; master: Redis } | undefined {
   let newest: { id: NodeId; master: Redis } | undefined
   for (const [i, master] of nodes.redis.entries())
     if (master.role === 'master' && master.epoch >= (newest?.master.epoch ?? 0)) newest = { id: ids.redis[i]!, master }
   return newest
 }
 
-const lost = (view: View) => {
+const lost = (view: SentinelView) => {
   if (view.observers.acknowledged.isEmpty()) return []
   const newest = newestMaster(view)
   if (newest === undefined) return []
@@ -87,13 +96,13 @@ const lost = (view: View) => {
     .map(([, { by, value }]) => ({ by, value, ...newest }))
 }
 
-const nothingLost = always<View>('no acknowledged write is lost', (view) => lost(view).length === 0, {
+const nothingLost = always<SentinelView>('no acknowledged write is lost', (view) => lost(view).length === 0, {
   only: writes,
   refuted: (config) => {
     const minReplicas = replicasNeeded(config)
     const inRestart = lostInRestart(config)
     if ((!failsOver(config) && inRestart === undefined) || minReplicas >= config.instances) return undefined
-    if (!writesTo(config, 'redis1') && !asksSentinels(config)) return null
+    if (!writesToInstance(config, 'redis1') && !asksSentinels(config)) return null
     if (inRestart !== undefined) return inRestart
     return minReplicas > 0
       ? 'replicas that kept up a moment ago count as good, so an isolated master goes on for as long as min-replicas-max-lag'
@@ -107,10 +116,10 @@ const nothingLost = always<View>('no acknowledged write is lost', (view) => lost
     ),
 })
 
-const masters = ({ nodes, ids, isUp }: View) =>
+const masters = ({ nodes, ids, isUp }: SentinelView) =>
   ids.redis.filter((id, i) => nodes.redis[i]!.role === 'master' && isUp(id))
 
-const onlyMaster = always<View>('one master at a time accepts writes', (view) => masters(view).length < 2, {
+const onlyMaster = always<SentinelView>('one master at a time accepts writes', (view) => masters(view).length < 2, {
   refuted: (config) =>
     failsOver(config)
       ? 'the old master, if it is out of reach, does not learn that another one was promoted'
@@ -119,7 +128,7 @@ const onlyMaster = always<View>('one master at a time accepts writes', (view) =>
 })
 
 /** A write that storage took of a master after it had taken one of a newer master. */
-const stale = ({ nodes }: View) => {
+const stale = ({ nodes }: SentinelView) => {
   const rows = nodes.storage[0]?.rows.toArray() ?? []
   for (const [i, row] of rows.entries()) {
     const newer = rows.slice(0, i).find(({ epoch }) => epoch > row.epoch)
@@ -128,7 +137,7 @@ const stale = ({ nodes }: View) => {
   return undefined
 }
 
-const fenced = always<View>(
+const fenced = always<SentinelView>(
   'storage takes no write of a master after one of a newer master',
   (view) => stale(view) === undefined,
   {
@@ -146,10 +155,10 @@ const fenced = always<View>(
   },
 )
 
-const unsaved = ({ nodes, observers }: View) =>
+const unsaved = ({ nodes, observers }: SentinelView) =>
   [...observers.acknowledged].filter(([op]) => !nodes.storage[0]!.rows.some((row) => row.op === op))
 
-const stored = always<View>('storage has every acknowledged write', (view) => unsaved(view).length === 0, {
+const stored = always<SentinelView>('storage has every acknowledged write', (view) => unsaved(view).length === 0, {
   only: hasStorage,
   explain: (view) =>
     unsaved(view).map(([, { by, value }]) => `${by} acknowledged ${value}, which storage has not taken.`),
@@ -158,7 +167,7 @@ const stored = always<View>('storage has every acknowledged write', (view) => un
 const isBeginning = (data: Redis['data'], of: Redis['data']) => data.size <= of.size && data.equals(of.take(data.size))
 
 /** A replica whose data is not a beginning of that of the master whose history it follows. */
-const diverged = ({ nodes, ids }: View) => {
+const diverged = ({ nodes, ids }: SentinelView) => {
   for (const [i, replica] of nodes.redis.entries()) {
     if (replica.role !== 'replica') continue
     const master = nodes.redis.find(({ role, lineage }) => role === 'master' && lineage.id === replica.lineage.id)
@@ -167,11 +176,15 @@ const diverged = ({ nodes, ids }: View) => {
   return undefined
 }
 
-const prefix = always<View>("a replica's data is a prefix of its master's", (view) => diverged(view) === undefined, {
-  explain: (view) => `${diverged(view)} has writes that the master whose history it follows does not have.`,
-})
+const prefix = always<SentinelView>(
+  "a replica's data is a prefix of its master's",
+  (view) => diverged(view) === undefined,
+  {
+    explain: (view) => `${diverged(view)} has writes that the master whose history it follows does not have.`,
+  },
+)
 
-const agreed = finallyHolds<View>(
+const agreed = finallyHolds<SentinelView>(
   'live sentinels name the same master',
   ({ nodes, ids, isUp }) =>
     new Set(nodes.sentinel.filter((_, i) => isUp(ids.sentinel[i]!)).map(({ configuration }) => configuration.master))
@@ -181,7 +194,7 @@ const agreed = finallyHolds<View>(
 const BEHIND = 'a replica answers, or is promoted, that has not received what its master acknowledged'
 
 /** Of clients that choose an instance to read from. Others see what they see by way of the sentinels. */
-function levelsOf(config: Config): Pinned<ConsistencyLevel> | null | undefined {
+function levelsOf(config: SentinelConfig): Pinned<ConsistencyLevel> | null | undefined {
   const { clients } = config
   if (!clients.some((requests) => requests.some(({ f, at }) => f === 'read' && at !== undefined))) return undefined
   // No client has written the old data, so a history cannot explain a read of it.
@@ -189,7 +202,7 @@ function levelsOf(config: Config): Pinned<ConsistencyLevel> | null | undefined {
   if (lostInRestart(config) !== undefined) return null
   const isAlone = clients.every((requests) => requests.every(({ at }) => at === 'redis1'))
   if (isAlone && !failsOver(config) && !hasStorage(config)) return { strongest: ['linearizable'] }
-  const broken = writesTo(config, 'redis1') && !hasStorage(config) ? brokenByLag(clients) : []
+  const broken = writesToInstance(config, 'redis1') && !hasStorage(config) ? brokenByLag(clients) : []
   return { strongest: sessionsUntested(clients), broken, because: BEHIND }
 }
 
@@ -209,7 +222,7 @@ export const sentinelFailoverSuite = suite(
     prefix,
     agreed,
     ...outages,
-    ...consistencyLattice<View>(levelsOf),
+    ...consistencyLattice<SentinelView>(levelsOf),
     sometimes(
       'sentinels agree that the master is down',
       ({ nodes }) => nodes.sentinel.some(({ phase }) => phase === 'electing'),

@@ -15,36 +15,41 @@ import {
 } from '../models/snapshot-isolation/index.js'
 import { always } from './property.js'
 
-export type View = ViewOf<typeof snapshotIsolation>
+export type SnapshotIsolationView = ViewOf<typeof snapshotIsolation>
 
-export const isSerializable = ({ isolation }: View['config']): boolean => isolation === 'serializable'
+export const isSerializable = ({ isolation }: SnapshotIsolationView['config']): boolean => isolation === 'serializable'
 
 /** All that have committed, in order. */
-export const committed = ({ nodes }: View): readonly Transaction[] => nodes.database[0]!.committed.toArray()
+export const committedTransactions = ({ nodes }: SnapshotIsolationView): readonly Transaction[] =>
+  nodes.database[0]!.committed.toArray()
 
 /** Two that were running at the same time, committed both, and wrote the same key. */
-const bothCommitted = (view: View) =>
-  committed(view)
+const bothCommitted = (view: SnapshotIsolationView) =>
+  committedTransactions(view)
     .flatMap((second, i, all) => all.slice(0, i).map((first) => ({ first, second })))
     .find(({ first, second }) => isConcurrent(first, second) && bothWrite(first, second).length > 0)
 
-export const firstCommitterWins = always<View>('first committer wins', (view) => bothCommitted(view) === undefined, {
-  explain: (view) => {
-    const { first, second } = bothCommitted(view)!
-    const key = bothWrite(first, second)[0]!
-    return [
-      `${second.op} began before ${first.op} committed, and wrote ${key} as well: it must not commit any more.`,
-      `${key} is [${valueAt(view.nodes.database[0]!, key, second.commit).join(', ')}] now.`,
-    ]
+export const firstCommitterWins = always<SnapshotIsolationView>(
+  'first committer wins',
+  (view) => bothCommitted(view) === undefined,
+  {
+    explain: (view) => {
+      const { first, second } = bothCommitted(view)!
+      const key = bothWrite(first, second)[0]!
+      return [
+        `${second.op} began before ${first.op} committed, and wrote ${key} as well: it must not commit any more.`,
+        `${key} is [${valueAt(view.nodes.database[0]!, key, second.commit).join(', ')}] now.`,
+      ]
+    },
   },
-})
+)
 
 /** Values that a transaction appends to a key in its first steps. */
 const appends = (steps: List<Step>, key: string) =>
   steps.filter((step) => step.f === 'append' && step.key === key).map(({ value }) => value as number)
 
 /** What sessions have read in the transactions under way, and what they were to read. */
-const readings = ({ nodes }: View) =>
+const readings = ({ nodes }: SnapshotIsolationView) =>
   nodes.session.flatMap(({ running }) =>
     (running?.steps.toArray() ?? []).flatMap(({ f, key, value }, i) => {
       if (f !== 'r' || value === null) return []
@@ -54,9 +59,10 @@ const readings = ({ nodes }: View) =>
     }),
   )
 
-const notOfSnapshot = (view: View) => readings(view).find(({ value, promised }) => !value.equals(promised))
+const notOfSnapshot = (view: SnapshotIsolationView) =>
+  readings(view).find(({ value, promised }) => !value.equals(promised))
 
-export const oneSnapshot = always<View>(
+export const oneSnapshot = always<SnapshotIsolationView>(
   'a transaction reads what was committed when it began',
   (view) => notOfSnapshot(view) === undefined,
   {
@@ -68,7 +74,7 @@ export const oneSnapshot = always<View>(
 )
 
 /** A transaction that has seen one write of another, and not the other one, although it looked. */
-const fractured = (view: View) => {
+const fractured = (view: SnapshotIsolationView) => {
   const reads = readings(view)
   for (const writes of view.config.clients.flat().map((steps) => steps.filter(([f]) => f === 'append')))
     for (const { op, steps } of reads) {
@@ -83,19 +89,23 @@ const fractured = (view: View) => {
   return undefined
 }
 
-export const atomicVisibility = always<View>('no fractured reads', (view) => fractured(view) === undefined, {
-  explain: (view) => {
-    const { op, seen, missed } = fractured(view)!
-    return [
-      `One transaction appended ${seen.appended} to ${seen.key} and ${missed.appended} to ${missed.key}.`,
-      `${op} has read ${seen.key} → [${seen.value.join(', ')}] and ${missed.key} → [${missed.value.join(', ')}]: half of that.`,
-    ]
+export const atomicVisibility = always<SnapshotIsolationView>(
+  'no fractured reads',
+  (view) => fractured(view) === undefined,
+  {
+    explain: (view) => {
+      const { op, seen, missed } = fractured(view)!
+      return [
+        `One transaction appended ${seen.appended} to ${seen.key} and ${missed.appended} to ${missed.key}.`,
+        `${op} has read ${seen.key} → [${seen.value.join(', ')}] and ${missed.key} → [${missed.value.join(', ')}]: half of that.`,
+      ]
+    },
   },
-})
+)
 
 /** Three transactions (two of which may be one) of which each had to come before the next, while it was running. */
-const dangerous = (view: View) => {
-  const all = committed(view)
+const dangerous = (view: SnapshotIsolationView) => {
+  const all = committedTransactions(view)
   const overlap = (a: Transaction, b: Transaction) => (a.commit < b.commit ? isConcurrent(a, b) : isConcurrent(b, a))
   const before = (a: Transaction, b: Transaction) => a !== b && overlap(a, b) && isOverwritten(a, b)
   for (const pivot of all) {
@@ -105,7 +115,7 @@ const dangerous = (view: View) => {
   return undefined
 }
 
-export const noPivot = always<View>('no pivot commits', (view) => dangerous(view) === undefined, {
+export const noPivot = always<SnapshotIsolationView>('no pivot commits', (view) => dangerous(view) === undefined, {
   only: isSerializable,
   explain: (view) => {
     const { first, pivot, last } = dangerous(view)!

@@ -21,7 +21,7 @@ import {
   isSerializable,
   noPivot,
   oneSnapshot,
-  type View,
+  type SnapshotIsolationView,
 } from './snapshot-isolation-safety.js'
 import { danger, hasReadersAndWriters, hasRivals } from './snapshot-isolation-workloads.js'
 import { suite } from './suite.js'
@@ -29,25 +29,30 @@ import { suite } from './suite.js'
 const SKEW = 'each of two transactions reads what the other writes; they write different keys, so both commit (A5B)'
 const READER = 'a reader sees one of two concurrent commits, and is so the first to show in which order they were'
 
-const levels = isolationLattice<View>((config) => {
+const levels = isolationLattice<SnapshotIsolationView>((config) => {
   const found = isSerializable(config) ? undefined : danger(config)
   return found === undefined
     ? { strongest: ['strict-serializable'] }
     : { strongest: ['strong-snapshot-isolation'], because: found === 'skew' ? SKEW : READER }
 })
 
-const unanswered = ({ history }: View): number =>
+const unanswered = ({ history }: SnapshotIsolationView): number =>
   history.filter(({ type }) => type === 'invoke').length - history.filter(({ type }) => type !== 'invoke').length
 
-const answered = finallyHolds<View>('every transaction commits or is aborted', (view) => unanswered(view) === 0, {
-  only: ({ faults: { loss = 0, crash = 0 } }) => loss === 0 && crash === 0,
-  explain: (view) => `${unanswered(view)} transactions were neither committed nor aborted.`,
-})
+const answered = finallyHolds<SnapshotIsolationView>(
+  'every transaction commits or is aborted',
+  (view) => unanswered(view) === 0,
+  {
+    only: ({ faults: { loss = 0, crash = 0 } }) => loss === 0 && crash === 0,
+    explain: (view) => `${unanswered(view)} transactions were neither committed nor aborted.`,
+  },
+)
 
-const isAborted = ({ history }: View, reason: string) => history.some(({ error }) => error?.includes(reason))
+const isAborted = ({ history }: SnapshotIsolationView, reason: string) =>
+  history.some(({ error }) => error?.includes(reason))
 
 /** What transactions appended of which nobody told the client whether they committed. */
-const inDoubt = ({ history }: View): readonly number[] =>
+const inDoubt = ({ history }: SnapshotIsolationView): readonly number[] =>
   history
     .filter(({ type }) => type === 'info')
     .flatMap(
@@ -57,7 +62,7 @@ const inDoubt = ({ history }: View): readonly number[] =>
     )
     .flatMap(([f, , value]) => (f === 'append' ? [value] : []))
 
-const isWritten = ({ nodes }: View, value: number): boolean =>
+const isWritten = ({ nodes }: SnapshotIsolationView, value: number): boolean =>
   nodes.database[0]!.versions.some((versions) => versions.last()!.value.includes(value))
 
 export const snapshotIsolationSuite = suite(

@@ -5,19 +5,26 @@
 import { answersAtOnce, forgetsReads, standbyReads } from '../models/streaming-replication/index.js'
 import { consistencyLattice } from './lattices/index.js'
 import { sometimes } from './property.js'
-import { levelsOf } from './streaming-replication-levels.js'
-import { nothingLost, onDisk, onePerTimeline, onePrimary, prefix, type View } from './streaming-replication-safety.js'
-import { type Config, failsOver, waits, writesFirst } from './streaming-replication-settings.js'
+import { streamingLevelsOf } from './streaming-replication-levels.js'
+import {
+  noAcknowledgedWriteLost,
+  onDisk,
+  onePerTimeline,
+  onePrimary,
+  prefix,
+  type StreamingView,
+} from './streaming-replication-safety.js'
+import { failsOver, type StreamingConfig, waits, writesFirst } from './streaming-replication-settings.js'
 import { suite } from './suite.js'
 
-const lattice = consistencyLattice<View>(levelsOf)
+const lattice = consistencyLattice<StreamingView>(streamingLevelsOf)
 const guarantee = (name: string) => lattice.find((property) => property.name === name)!
 
 /** Whether a commit is visible on standbys before it is on the primary. */
-const appliesFirst = (config: Config): boolean => waits(config) && config.synchronousCommit === 'remote_apply'
+const appliesFirst = (config: StreamingConfig): boolean => waits(config) && config.synchronousCommit === 'remote_apply'
 
 /** A standby answers queries from less than its primary shows. */
-const isBehind = ({ nodes }: View) => {
+const isBehind = ({ nodes }: StreamingView) => {
   const primary = nodes.server.find(({ role }) => role === 'primary')
   return nodes.server.some(
     ({ role, timeline, visible }) =>
@@ -28,7 +35,7 @@ const isBehind = ({ nodes }: View) => {
 export const standbyReadsSuite = suite(
   standbyReads,
   [
-    nothingLost,
+    noAcknowledgedWriteLost,
     onePrimary,
     onePerTimeline,
     prefix,

@@ -2,11 +2,11 @@
 import type { ViewOf } from '../kernel/index.js'
 import type { streamCheckpoints } from '../models/stream-checkpoints/index.js'
 
-export type View = ViewOf<typeof streamCheckpoints>
+export type CheckpointsView = ViewOf<typeof streamCheckpoints>
 
-type Config = View['config']
+type Config = CheckpointsView['config']
 
-export const inTransactions = ({ sink }: Config): boolean => sink === 'transaction'
+export const hasTransactionalSink = ({ sink }: Config): boolean => sink === 'transaction'
 export const adds = ({ sink }: Config): boolean => sink !== 'upsert'
 /** Whether tasks may be lost, and the job goes on after that. */
 export const recovers = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
@@ -23,14 +23,14 @@ export const countsBehind = ({ mode, partitions, timeouts, checkpoints }: Config
 export const repeatsBehind = (config: Config): Reason => (recovers(config) ? countsBehind(config) : undefined)
 /** Why a transaction that belongs to a complete checkpoint may be gone. */
 export const expires = (config: Config): Reason =>
-  inTransactions(config) && config.longOutage && recovers(config)
+  hasTransactionalSink(config) && config.longOutage && recovers(config)
     ? 'the job was away for longer than transaction.timeout.ms, and the transaction that waited for it was aborted (the documentation of the Kafka connector)'
     : undefined
 
 export const takesCheckpoints = ({ checkpoints }: Config): boolean => checkpoints !== 'off'
 
 /** Why the operator may restart without its state. */
-export function forgets(config: Config): Reason {
+export function stateLostBecause(config: Config): Reason {
   if (!recovers(config)) return undefined
   if (!takesCheckpoints(config))
     return 'the job takes no checkpoints, so a restart loses its state and the orders in flight'
@@ -41,15 +41,17 @@ export function forgets(config: Config): Reason {
 export function drops(config: Config): Reason {
   if ((config.faults.crash ?? 0) > (config.faults.restart ?? 0)) return null
   if (!takesCheckpoints(config))
-    return inTransactions(config) ? 'the sink commits at checkpoints, and the job takes none' : forgets(config)
+    return hasTransactionalSink(config)
+      ? 'the sink commits at checkpoints, and the job takes none'
+      : stateLostBecause(config)
   if (config.sink === 'unflushed' && recovers(config))
     return "a checkpoint does not wait for the sink's buffer, which a crash loses (the documentation of DeliveryGuarantee.NONE)"
-  if (inTransactions(config)) return expires(config) ?? forgets(config)
-  return config.sink === 'upsert' && forgets(config) ? null : undefined
+  if (hasTransactionalSink(config)) return expires(config) ?? stateLostBecause(config)
+  return config.sink === 'upsert' && stateLostBecause(config) ? null : undefined
 }
 
 /** Why an order may be counted again. */
-export const repeats = (config: Config): Reason =>
-  adds(config) && !inTransactions(config) && recovers(config)
+export const recountedBecause = (config: Config): Reason =>
+  adds(config) && !hasTransactionalSink(config) && recovers(config)
     ? 'orders behind the last checkpoint are read again, and each adds one to the table again'
     : repeatsBehind(config)

@@ -1,10 +1,16 @@
 /** What the job's state and the table hold, compared with the orders that there are. */
 import { cityOf } from '../models/stream-checkpoints/index.js'
 import { always, finallyHolds } from './property.js'
-import { drops, forgets, repeats, repeatsBehind, type View } from './stream-checkpoints-conditions.js'
+import {
+  type CheckpointsView,
+  drops,
+  recountedBecause,
+  repeatsBehind,
+  stateLostBecause,
+} from './stream-checkpoints-conditions.js'
 
 type Counts = Iterable<readonly [string, number]>
-export const told = (counts: Counts) => {
+export const countsText = (counts: Counts) => {
   const parts = [...counts].sort().map(([city, count]) => `${city} ${count}`)
   return parts.length === 0 ? 'nothing' : parts.join(', ')
 }
@@ -14,13 +20,13 @@ export const countsOf = (orders: readonly string[]) => {
   return counts
 }
 
-const result = ({ config }: View) => countsOf(config.partitions.flat())
+const result = ({ config }: CheckpointsView) => countsOf(config.partitions.flat())
 
 /** For each city, how many more orders the table shows than there are. */
-const surplus = (view: View): number[] =>
+const surplus = (view: CheckpointsView): number[] =>
   [...result(view)].map(([city, count]) => view.nodes.table[0]!.counts.get(city, 0) - count)
 
-const differences = (view: View, holder: string, counts: Counts): string =>
+const differences = (view: CheckpointsView, holder: string, counts: Counts): string =>
   [...result(view)]
     .map(([city, orders]) => ({ city, orders, counted: new Map(counts).get(city) ?? 0 }))
     .filter(({ orders, counted }) => orders !== counted)
@@ -29,16 +35,16 @@ const differences = (view: View, holder: string, counts: Counts): string =>
         `The input has ${orders} order${orders === 1 ? '' : 's'} from ${city}, but ${holder} counts ${counted}.`,
     )
     .join(' ')
-const compared = (view: View): string => differences(view, 'the table', view.nodes.table[0]!.counts)
+const compared = (view: CheckpointsView): string => differences(view, 'the table', view.nodes.table[0]!.counts)
 const cause = (reason: string | null | undefined): string[] => (reason ? [`Cause: ${reason}.`] : [])
 
-export const sameResult = finallyHolds<View>(
+export const sameCountsAsFailureFree = finallyHolds<CheckpointsView>(
   'the result equals that of a run without failures',
   (view) => surplus(view).every((more) => more === 0),
-  { refuted: (config) => repeats(config) ?? drops(config), explain: compared },
+  { refuted: (config) => recountedBecause(config) ?? drops(config), explain: compared },
 )
 
-export const allArrive = finallyHolds<View>(
+export const allArrive = finallyHolds<CheckpointsView>(
   'every order reaches the table',
   (view) => surplus(view).every((more) => more >= 0),
   {
@@ -47,20 +53,20 @@ export const allArrive = finallyHolds<View>(
   },
 )
 
-export const noSurplus = always<View>(
+export const noSurplus = always<CheckpointsView>(
   'the table never shows more orders than there are',
   (view) => surplus(view).every((more) => more <= 0),
   {
-    refuted: repeats,
-    explain: (view) => [compared(view), ...cause(repeats(view.config))],
+    refuted: recountedBecause,
+    explain: (view) => [compared(view), ...cause(recountedBecause(view.config))],
   },
 )
 
-const miscounts = (config: View['config']) => forgets(config) ?? repeatsBehind(config)
+const miscounts = (config: CheckpointsView['config']) => stateLostBecause(config) ?? repeatsBehind(config)
 
-export const exactState = finallyHolds<View>(
+export const exactState = finallyHolds<CheckpointsView>(
   "the operator's state counts each order once",
-  (view) => told(view.nodes.operator[0]!.counts) === told(result(view)),
+  (view) => countsText(view.nodes.operator[0]!.counts) === countsText(result(view)),
   {
     only: ({ faults: { crash = 0, restart = 0 } }) => crash <= restart,
     refuted: miscounts,

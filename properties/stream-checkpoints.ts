@@ -13,28 +13,39 @@ import {
 import { always, sometimes } from './property.js'
 import {
   adds,
+  type CheckpointsView,
   countsBehind,
   drops,
-  forgets,
-  inTransactions,
+  hasTransactionalSink,
+  recountedBecause,
   recovers,
-  repeats,
   repeatsBehind,
+  stateLostBecause,
   takesCheckpoints,
-  type View,
 } from './stream-checkpoints-conditions.js'
-import { allArrive, countsOf, exactState, noSurplus, sameResult, told } from './stream-checkpoints-results.js'
+import {
+  allArrive,
+  countsOf,
+  countsText,
+  exactState,
+  noSurplus,
+  sameCountsAsFailureFree,
+} from './stream-checkpoints-results.js'
 import { suite } from './suite.js'
 
-const repeated = ({ observers }: View) => [...observers.added.filter((times) => times > 1)].sort()
+const repeated = ({ observers }: CheckpointsView) => [...observers.added.filter((times) => times > 1)].sort()
 
-const atMostOnce = always<View>('no order is counted twice in the table', (view) => repeated(view).length === 0, {
-  only: adds,
-  refuted: repeats,
-  explain: (view) => repeated(view).map(([order, times]) => `${order} was counted ${times} times.`),
-})
+const atMostOnce = always<CheckpointsView>(
+  'no order is counted twice in the table',
+  (view) => repeated(view).length === 0,
+  {
+    only: adds,
+    refuted: recountedBecause,
+    explain: (view) => repeated(view).map(([order, times]) => `${order} was counted ${times} times.`),
+  },
+)
 
-const neverTakenBack = always<View>(
+const neverTakenBack = always<CheckpointsView>(
   'what the table has shown is never taken back',
   ({ observers }) => observers.takenBack.isEmpty(),
   {
@@ -47,18 +58,18 @@ const neverTakenBack = always<View>(
 )
 
 /** The orders in front of the offsets of the last complete checkpoint. */
-const inFront = ({ nodes, ids, config }: View) => {
+const inFront = ({ nodes, ids, config }: CheckpointsView) => {
   const { offsets } = nodes.coordinator[0]!.complete
   return config.partitions.flatMap((orders, i) => orders.slice(0, offsets.get(ids.source[i]!, 0)))
 }
 
-const readBefore = (view: View) => countsOf(inFront(view))
+const readBefore = (view: CheckpointsView) => countsOf(inFront(view))
 
-const consistent = always<View>(
+const consistent = always<CheckpointsView>(
   'a complete checkpoint is a consistent cut',
   (view) => {
     const { snapshot } = view.nodes.coordinator[0]!.complete
-    return snapshot === null || told(snapshot.counts) === told(readBefore(view))
+    return snapshot === null || countsText(snapshot.counts) === countsText(readBefore(view))
   },
   {
     only: ({ checkpoints = 'shared' }) => checkpoints === 'shared',
@@ -66,35 +77,35 @@ const consistent = always<View>(
     explain: (view) => {
       const { number, snapshot } = view.nodes.coordinator[0]!.complete
       return (
-        `Up to the offsets of checkpoint ${number} the sources have read ${told(readBefore(view))}; ` +
-        `the operator's state in that checkpoint counts ${told(snapshot!.counts)}.`
+        `Up to the offsets of checkpoint ${number} the sources have read ${countsText(readBefore(view))}; ` +
+        `the operator's state in that checkpoint counts ${countsText(snapshot!.counts)}.`
       )
     },
   },
 )
 
-const restored = always<View>(
+const restored = always<CheckpointsView>(
   'a restored operator matches the restored offsets',
   (view) => {
     const { attempt, isRunning } = view.nodes.coordinator[0]!
     const { counts, attempt: restored } = view.nodes.operator[0]!
-    return isRunning || restored !== attempt || told(counts) === told(readBefore(view))
+    return isRunning || restored !== attempt || countsText(counts) === countsText(readBefore(view))
   },
   {
     only: takesCheckpoints,
-    refuted: (config) => forgets(config) ?? repeatsBehind(config),
+    refuted: (config) => stateLostBecause(config) ?? repeatsBehind(config),
     explain: (view) => {
       const { number } = view.nodes.coordinator[0]!.complete
       return (
-        `Up to the offsets of checkpoint ${number} the sources have read ${told(readBefore(view))}, and will not again; ` +
-        `the operator goes on with ${told(view.nodes.operator[0]!.counts)}.`
+        `Up to the offsets of checkpoint ${number} the sources have read ${countsText(readBefore(view))}, and will not again; ` +
+        `the operator goes on with ${countsText(view.nodes.operator[0]!.counts)}.`
       )
     },
   },
 )
 
 /** Of these, the ones that readers do not see, in transactions that nobody knows of any more. */
-const lost = (view: View): string[] => {
+const lost = (view: CheckpointsView): string[] => {
   const { nodes, observers, inFlight } = view
   const operator = nodes.operator[0]!
   if (operator.attempt !== nodes.coordinator[0]!.attempt) return []
@@ -107,18 +118,22 @@ const lost = (view: View): string[] => {
   return unseen.filter((order) => !known.some((orders) => orders.includes(order)))
 }
 
-const nothingLost = always<View>('no order of a complete checkpoint is lost', (view) => lost(view).length === 0, {
-  only: (config) => inTransactions(config) && takesCheckpoints(config),
-  refuted: drops,
-  explain: (view) =>
-    `${lost(view).join(' and ')} will not be read again, and the transaction that counts them will never be committed.`,
-})
+const nothingLost = always<CheckpointsView>(
+  'no order of a complete checkpoint is lost',
+  (view) => lost(view).length === 0,
+  {
+    only: (config) => hasTransactionalSink(config) && takesCheckpoints(config),
+    refuted: drops,
+    explain: (view) =>
+      `${lost(view).join(' and ')} will not be read again, and the transaction that counts them will never be committed.`,
+  },
+)
 
-const invisible = always<View>(
+const invisible = always<CheckpointsView>(
   'readers see only what belongs to a complete checkpoint',
   (view) => view.observers.added.every((_, order) => inFront(view).includes(order)),
   {
-    only: inTransactions,
+    only: hasTransactionalSink,
     refuted: countsBehind,
     explain: (view) => {
       const early = [...view.observers.added.keys()].filter((order) => !inFront(view).includes(order)).sort()
@@ -136,7 +151,7 @@ export const streamCheckpointsSuite = suite(
     nothingLost,
     invisible,
     neverTakenBack,
-    sameResult,
+    sameCountsAsFailureFree,
     allArrive,
     noSurplus,
     exactState,
@@ -159,7 +174,7 @@ export const streamCheckpointsSuite = suite(
     }),
     sometimes('the job starts all over again', ({ observers }) => observers.recovery.from.has(0), { only: recovers }),
     sometimes('a transaction is committed after a restart', ({ observers }) => observers.recovery.commits > 0, {
-      only: (config) => inTransactions(config) && recovers(config) && !forgets(config),
+      only: (config) => hasTransactionalSink(config) && recovers(config) && !stateLostBecause(config),
     }),
   ],
   {

@@ -3,12 +3,12 @@ import type { ConsistencyLevel } from '../checkers/index.js'
 import type { Pinned } from './lattices/pinned.js'
 import { asksFor, brokenByLag, sessionsTested, sessionsUntested } from './sessions-tested.js'
 import {
-  acknowledgedLost,
-  type Config,
   failsOver,
   losesFlushed,
   restarts,
+  type StreamingConfig,
   waits,
+  writeLostBecause,
   writesFirst,
   writesToPromoted,
 } from './streaming-replication-settings.js'
@@ -18,7 +18,7 @@ type Pin = Pinned<ConsistencyLevel>
 const ORDERED = ['monotonic-writes', 'writes-follow-reads'] as const
 const STALE = 'a standby answers from what it has applied, which may be less than its primary has acknowledged'
 
-export function levelsOf(config: Config): Pin | null | undefined {
+export function streamingLevelsOf(config: StreamingConfig): Pin | null | undefined {
   const { clients, sessions, hotStandby } = config
   if (!asksFor(clients, 'read')) return undefined
   if (losesFlushed(config)) return null
@@ -28,10 +28,10 @@ export function levelsOf(config: Config): Pin | null | undefined {
 }
 
 /** Standbys answer nothing: what was read comes from a primary, or one that was. */
-function fromPrimaries(config: Config): Pin | null {
+function fromPrimaries(config: StreamingConfig): Pin | null {
   const { clients, synchronousCommit } = config
   const untested = sessionsUntested(clients)
-  const lost = acknowledgedLost(config)
+  const lost = writeLostBecause(config)
   if (lost === null) return null
   if (!failsOver(config)) {
     if (lost === undefined) return { strongest: ['linearizable'] }
@@ -67,16 +67,16 @@ function fromPrimaries(config: Config): Pin | null {
 }
 
 /** Whether a client asks the old primary after it has asked another server. */
-const returns = ({ clients }: Config): boolean =>
+const returns = ({ clients }: StreamingConfig): boolean =>
   clients.some((requests) =>
     requests.some(({ at }, i) => at === 'server1' && requests.slice(0, i).some((r) => r.at !== at)),
   )
 
 /** Of clients that only read: those that write know that their write is confirmed. */
-const readersBroken = ({ clients }: Config) =>
+const readersBroken = ({ clients }: StreamingConfig) =>
   brokenByLag(clients.filter((requests) => requests.every(({ f }) => f === 'read')))
 
-function fromStandbys(config: Config): Pin | null {
+function fromStandbys(config: StreamingConfig): Pin | null {
   if (failsOver(config) || restarts(config) || !writesFirst(config)) return null
   const { clients, synchronousCommit, synchronousStandbys, servers } = config
   if (!waits(config) || synchronousCommit !== 'remote_apply')
@@ -95,7 +95,7 @@ function fromStandbys(config: Config): Pin | null {
   }
 }
 
-function inSessions(config: Config): Pin | null {
+function inSessions(config: StreamingConfig): Pin | null {
   const { writes, reads, balance, token } = config.sessions!
   const isAlone = config.clients.every((requests) => requests.every(({ at }) => at === undefined))
   if (waits(config) || config.synchronousCommit === 'off' || writes !== 'server1') return null
@@ -119,7 +119,7 @@ function inSessions(config: Config): Pin | null {
 }
 
 /** A session that stays with the primary goes to the standby that was promoted, which lacks the last writes. */
-function afterFailover(config: Config): Pin | null {
+function afterFailover(config: StreamingConfig): Pin | null {
   const { reads, balance, token } = config.sessions!
   const goesOn =
     balance === 'sticky' && reads[0] === 'server1' && reads.length === 2 && reads[1] === config.failover!.promotes

@@ -5,12 +5,12 @@
 import type { NodeId, OpId, ViewOf } from '../kernel/index.js'
 import { allWal, type Server, type streamingReplication } from '../models/streaming-replication/index.js'
 import { always, finallyHolds } from './property.js'
-import { acknowledgedLost, type Config, losesFlushed, waits } from './streaming-replication-settings.js'
+import { losesFlushed, type StreamingConfig, waits, writeLostBecause } from './streaming-replication-settings.js'
 
-export type View = ViewOf<typeof streamingReplication>
+export type StreamingView = ViewOf<typeof streamingReplication>
 
 /** The primary of the newest timeline, also while it is down. Of several: the first. */
-function newestPrimary({ nodes, ids }: View): { id: NodeId; server: Server } | undefined {
+function newestPrimary({ nodes, ids }: StreamingView): { id: NodeId; server: Server } | undefined {
   let newest: { id: NodeId; server: Server } | undefined
   for (const [i, server] of nodes.server.entries())
     if (server.role === 'primary' && server.timeline > (newest?.server.timeline ?? 0))
@@ -19,7 +19,7 @@ function newestPrimary({ nodes, ids }: View): { id: NodeId; server: Server } | u
 }
 
 /** Acknowledged writes that the newest primary does not have, with the server that acknowledged each. */
-function lost(view: View): { op: OpId; by: NodeId; value: string; from: NodeId; timeline: number }[] {
+function lost(view: StreamingView): { op: OpId; by: NodeId; value: string; from: NodeId; timeline: number }[] {
   const { acknowledged } = view.observers
   if (acknowledged.isEmpty()) return []
   const primary = newestPrimary(view)
@@ -35,47 +35,55 @@ function lost(view: View): { op: OpId; by: NodeId; value: string; from: NodeId; 
   }))
 }
 
-export const nothingLost = always<View>('no acknowledged write is lost', (view) => lost(view).length === 0, {
-  refuted: acknowledgedLost,
-  explain: (view) =>
-    lost(view).map(({ by, value, from, timeline }) =>
-      by === from
-        ? `${by} had acknowledged ${value}, and has no record of it any more.`
-        : `${by} had acknowledged ${value}; ${from}, the primary of timeline ${timeline}, never received it.`,
-    ),
-})
+export const noAcknowledgedWriteLost = always<StreamingView>(
+  'no acknowledged write is lost',
+  (view) => lost(view).length === 0,
+  {
+    refuted: writeLostBecause,
+    explain: (view) =>
+      lost(view).map(({ by, value, from, timeline }) =>
+        by === from
+          ? `${by} had acknowledged ${value}, and has no record of it any more.`
+          : `${by} had acknowledged ${value}; ${from}, the primary of timeline ${timeline}, never received it.`,
+      ),
+  },
+)
 
 /** Servers that take writes: primaries that are up. */
-const primaries = ({ nodes, ids, isUp }: View): NodeId[] =>
+const primaries = ({ nodes, ids, isUp }: StreamingView): NodeId[] =>
   ids.server.filter((id, i) => nodes.server[i]!.role === 'primary' && isUp(id))
 
 /** Without a standby that follows it, an old primary can begin commits, and end none (manual, section 26.2.8). */
-const isHeldUp = (config: Config): boolean => waits(config) && !config.cancels
+const isHeldUp = (config: StreamingConfig): boolean => waits(config) && !config.cancels
 
-export const onePrimary = always<View>('one server at a time accepts writes', (view) => primaries(view).length < 2, {
-  refuted: (config) => {
-    if (config.failover === null || config.failover.stopsPrimary) return undefined
-    return isHeldUp(config)
-      ? 'the old primary does not know that it was replaced, and takes writes; it acknowledges none that its standbys do not confirm'
-      : 'the old primary does not know that it was replaced, and takes writes that no other server will ever have'
+export const onePrimary = always<StreamingView>(
+  'one server at a time accepts writes',
+  (view) => primaries(view).length < 2,
+  {
+    refuted: (config) => {
+      if (config.failover === null || config.failover.stopsPrimary) return undefined
+      return isHeldUp(config)
+        ? 'the old primary does not know that it was replaced, and takes writes; it acknowledges none that its standbys do not confirm'
+        : 'the old primary does not know that it was replaced, and takes writes that no other server will ever have'
+    },
+    explain: (view) => {
+      const timelineOf = (id: NodeId) => view.nodes.server[view.ids.server.indexOf(id)]!.timeline
+      const each = primaries(view).map((id) => `${id} as primary of timeline ${timelineOf(id)}`)
+      const both = `${each.join(' and ')} both take writes: the old primary was not told.`
+      return isHeldUp(view.config)
+        ? [both, 'Its commits wait for synchronous standbys: it acknowledges none that these do not confirm.']
+        : [both]
+    },
   },
-  explain: (view) => {
-    const timelineOf = (id: NodeId) => view.nodes.server[view.ids.server.indexOf(id)]!.timeline
-    const each = primaries(view).map((id) => `${id} as primary of timeline ${timelineOf(id)}`)
-    const both = `${each.join(' and ')} both take writes: the old primary was not told.`
-    return isHeldUp(view.config)
-      ? [both, 'Its commits wait for synchronous standbys: it acknowledges none that these do not confirm.']
-      : [both]
-  },
-})
+)
 
-export const onePerTimeline = always<View>('a timeline has one primary', ({ nodes }) => {
+export const onePerTimeline = always<StreamingView>('a timeline has one primary', ({ nodes }) => {
   const timelines = nodes.server.filter(({ role }) => role === 'primary').map(({ timeline }) => timeline)
   return new Set(timelines).size === timelines.length
 })
 
 /** A standby, and the primary of its timeline, whose WAL does not begin with the standby's. */
-function diverged({ nodes, ids }: View) {
+function diverged({ nodes, ids }: StreamingView) {
   for (const [i, standby] of nodes.server.entries()) {
     if (standby.role !== 'standby') continue
     const at = nodes.server.findIndex(({ role, timeline }) => role === 'primary' && timeline === standby.timeline)
@@ -92,9 +100,9 @@ const shown = (wal: Server['wal']): string =>
     ? 'nothing'
     : wal.map(({ key, value, timeline }) => `${key} = ${value} (timeline ${timeline})`).join(', ')
 
-const unlessFlushedIsLost = (config: Config): null | undefined => (losesFlushed(config) ? null : undefined)
+const unlessFlushedIsLost = (config: StreamingConfig): null | undefined => (losesFlushed(config) ? null : undefined)
 
-export const prefix = always<View>("a standby's WAL is a prefix of its primary's", (view) => !diverged(view), {
+export const prefix = always<StreamingView>("a standby's WAL is a prefix of its primary's", (view) => !diverged(view), {
   refuted: unlessFlushedIsLost,
   explain: (view) => {
     const { standby, primary, has, of } = diverged(view)!
@@ -105,14 +113,14 @@ export const prefix = always<View>("a standby's WAL is a prefix of its primary's
   },
 })
 
-export const onDisk = always<View>(
+export const onDisk = always<StreamingView>(
   'queries see only what is on disk',
   ({ nodes }) => nodes.server.every(({ visible, flushed }) => visible <= flushed),
   // Otherwise commits do not wait for the disk.
   { only: ({ synchronousCommit, fsync, standbyFsync }) => ![synchronousCommit, fsync, standbyFsync].includes('off') },
 )
 
-export const converged = finallyHolds<View>(
+export const converged = finallyHolds<StreamingView>(
   'servers that follow one another hold the same WAL',
   ({ nodes, ids, isUp }) => {
     const live = nodes.server.filter(({ role }, i) => isUp(ids.server[i]!) && role !== 'stopped')

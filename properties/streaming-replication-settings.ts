@@ -6,28 +6,30 @@ import type { ViewOf } from '../kernel/index.js'
 import type { streamingReplication } from '../models/streaming-replication/index.js'
 import { asksFor } from './sessions-tested.js'
 
-export type Config = ViewOf<typeof streamingReplication>['config']
+export type StreamingConfig = ViewOf<typeof streamingReplication>['config']
 
 /** Whether commits wait for standbys. */
-export const waits = ({ synchronousStandbys, synchronousCommit }: Config): boolean =>
+export const waits = ({ synchronousStandbys, synchronousCommit }: StreamingConfig): boolean =>
   synchronousStandbys !== null && synchronousCommit !== 'off' && synchronousCommit !== 'local'
-export const failsOver = ({ failover }: Config): boolean => failover !== null
-export const restarts = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
+export const failsOver = ({ failover }: StreamingConfig): boolean => failover !== null
+export const restarts = ({ faults: { crash = 0, restart = 0 } }: StreamingConfig): boolean => crash > 0 && restart > 0
 /** Whether a power failure may take WAL from a server that has reported it as flushed. */
-export const losesFlushed = ({ fsync, standbyFsync, faults: { crash = 0, unsynced = 0 } }: Config): boolean =>
+export const losesFlushed = ({ fsync, standbyFsync, faults: { crash = 0, unsynced = 0 } }: StreamingConfig): boolean =>
   (fsync === 'off' || standbyFsync === 'off') && crash > 0 && unsynced > 0
 /** Clients whose requests name no server write where their sessions do. */
-export const writesTo = ({ clients, sessions }: Config, server: string): boolean =>
+export const writesToServer = ({ clients, sessions }: StreamingConfig, server: string): boolean =>
   asksFor(clients, 'write', server) ||
   (sessions?.writes === server &&
     clients.some((requests) => requests.some(({ f, at }) => f === 'write' && at === undefined)))
-export const writesFirst = (config: Config): boolean => writesTo(config, 'server1')
-export const writesToPromoted = (config: Config): boolean =>
+export const writesFirst = (config: StreamingConfig): boolean => writesToServer(config, 'server1')
+export const writesToPromoted = (config: StreamingConfig): boolean =>
   config.failover !== null &&
-  (config.failover.promotes === 'furthest' ? writesTo(config, 'server2') : writesTo(config, config.failover.promotes))
+  (config.failover.promotes === 'furthest'
+    ? writesToServer(config, 'server2')
+    : writesToServer(config, config.failover.promotes))
 
 /** Whether the server that is promoted has all that synchronous standbys have confirmed. */
-function promotesSynchronous({ failover, synchronousStandbys, servers }: Config): boolean {
+function promotesSynchronous({ failover, synchronousStandbys, servers }: StreamingConfig): boolean {
   const { method, count, names } = synchronousStandbys!
   const standbys = names.filter((name) => name !== 'server1')
   if (failover!.promotes === 'furthest' || standbys.length < count) return true
@@ -35,7 +37,7 @@ function promotesSynchronous({ failover, synchronousStandbys, servers }: Config)
 }
 
 /** Why a write may be lost that was acknowledged. */
-export function acknowledgedLost(config: Config): string | null | undefined {
+export function writeLostBecause(config: StreamingConfig): string | null | undefined {
   const { synchronousCommit, faults, cancels, writesApart } = config
   if (losesFlushed(config))
     return config.fsync === 'off' && writesFirst(config) && !waits(config)

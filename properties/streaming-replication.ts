@@ -13,31 +13,32 @@ import {
 } from '../models/streaming-replication/index.js'
 import { consistencyLattice } from './lattices/index.js'
 import { sometimes } from './property.js'
-import { levelsOf } from './streaming-replication-levels.js'
+import { streamingLevelsOf } from './streaming-replication-levels.js'
 import {
   converged,
-  nothingLost,
+  noAcknowledgedWriteLost,
   onDisk,
   onePerTimeline,
   onePrimary,
   prefix,
-  type View,
+  type StreamingView,
 } from './streaming-replication-safety.js'
 import { failsOver, restarts, waits, writesFirst, writesToPromoted } from './streaming-replication-settings.js'
 import { suite } from './suite.js'
 
-const isPromoted = ({ nodes }: View) => nodes.server.some(({ role, timeline }) => role === 'primary' && timeline > 1)
+const isPromoted = ({ nodes }: StreamingView) =>
+  nodes.server.some(({ role, timeline }) => role === 'primary' && timeline > 1)
 
 export const streamingReplicationSuite = suite(
   streamingReplication,
   [
-    nothingLost,
+    noAcknowledgedWriteLost,
     onePrimary,
     onePerTimeline,
     prefix,
     onDisk,
     converged,
-    ...consistencyLattice<View>(levelsOf),
+    ...consistencyLattice<StreamingView>(streamingLevelsOf),
     sometimes('a commit waits for a standby', ({ nodes }) => nodes.server.some(({ waiting }) => waiting !== null), {
       only: (config) => waits(config) && writesFirst(config),
     }),
@@ -106,7 +107,7 @@ export const streamingReplicationSuite = suite(
       },
       {
         variant: countsAnyStandby,
-        caughtBy: nothingLost.name,
+        caughtBy: noAcknowledgedWriteLost.name,
         config: 'other-standby',
         shortest: 7,
         about: 'a commit is content with any standby, whether or not its name is in synchronous_standby_names',
@@ -115,7 +116,7 @@ export const streamingReplicationSuite = suite(
       },
       {
         variant: receivesWhileCounted,
-        caughtBy: nothingLost.name,
+        caughtBy: noAcknowledgedWriteLost.name,
         config: 'quorum',
         shortest: 9,
         about: 'standbys say how far they have come, and go on receiving, so the one promoted need not be the furthest',

@@ -5,7 +5,7 @@ import { configWith } from '../kernel/fields.js'
 import { type AnyProtocol, ModelError, type Protocol, type ViewOf } from '../kernel/index.js'
 import type { ConfigOf, Roles, VocabularyShape } from '../kernel/vocabulary.js'
 import { fileCalling } from './caller.js'
-import { named, nameOfConfig } from './conditions.js'
+import { nameOfConfig, withConfigNames } from './conditions.js'
 import { type Exhaustive, type ExhaustiveOptions, exhaustiveOf, exhaustiveSystem } from './exhaustive.js'
 import type { AnyProperty, Expectation, Property } from './property.js'
 
@@ -63,7 +63,9 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
 ): Suite {
   const erased = protocol as unknown as AnyProtocol
   const configs = Object.keys(erased.definition.configs)
-  const known = (properties as unknown as readonly AnyProperty[]).map((each) => named(each, erased.definition.configs))
+  const known = (properties as unknown as readonly AnyProperty[]).map((each) =>
+    withConfigNames(each, erased.definition.configs),
+  )
   const made: Suite = {
     protocol: erased,
     properties: known,

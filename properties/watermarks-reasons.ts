@@ -29,7 +29,7 @@ export function droppedInTimeBecause(config: Config): string | undefined {
     : 'the watermark moves on without a partition that is marked idle, so its events count as late when it resumes'
 }
 
-export const droppedBecause = (config: Config): string | undefined =>
+export const eventDroppedBecause = (config: Config): string | undefined =>
   droppedInTimeBecause(config) ??
   (canBePassed(config, config.disorder, config.allowedLateness)
     ? 'an event that is later than the watermark delay can find its window closed, and is dropped without an error'

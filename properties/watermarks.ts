@@ -5,7 +5,13 @@ import { windowEnd } from '../models/watermarks/model.js'
 import type { Past } from './past.js'
 import { always, finallyHolds, sometimes } from './property.js'
 import { suite } from './suite.js'
-import { canBePassed, droppedBecause, droppedInTimeBecause, dueWindows, stalledBecause } from './watermarks-reasons.js'
+import {
+  canBePassed,
+  droppedInTimeBecause,
+  dueWindows,
+  eventDroppedBecause,
+  stalledBecause,
+} from './watermarks-reasons.js'
 
 type View = ViewOf<typeof watermarks>
 
@@ -41,7 +47,7 @@ const inTime = always<View>(
 )
 
 const noneDropped = always<View>('no event is dropped', (view) => operatorOf(view).dropped.isEmpty(), {
-  refuted: droppedBecause,
+  refuted: eventDroppedBecause,
   explain: explainDrop,
 })
 

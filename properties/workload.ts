@@ -5,17 +5,18 @@ interface Operation {
   readonly f: string
   readonly key?: string | null | undefined
 }
-export type Clients = readonly (readonly Operation[])[]
+export type ClientOperations = readonly (readonly Operation[])[]
 
 const LETTERS: Readonly<Record<string, string>> = { read: 'r', delete: 'd' }
-const keysOf = (clients: Clients) => [...new Set(clients.flat().map(({ key }) => key))]
+const keysOf = (clients: ClientOperations) => [...new Set(clients.flat().map(({ key }) => key))]
 /** What a client does, in order: `r` for a read, `d` for a deletion, `w` for all else. */
-const lettersOf = (operations: Clients[number]): string => operations.map(({ f }) => LETTERS[f] ?? 'w').join('')
-const onKey = (clients: Clients, key: string | null | undefined): string[] =>
+const lettersOf = (operations: ClientOperations[number]): string =>
+  operations.map(({ f }) => LETTERS[f] ?? 'w').join('')
+const onKey = (clients: ClientOperations, key: string | null | undefined): string[] =>
   clients.map((operations) => lettersOf(operations.filter((operation) => operation.key === key)))
 
 /** Whether it is so of what each client does with some key: a text of letters. */
-export const onSomeKey = (clients: Clients, isSo: (each: readonly string[]) => boolean): boolean =>
+export const onSomeKey = (clients: ClientOperations, isSo: (each: readonly string[]) => boolean): boolean =>
   keysOf(clients).some((key) => isSo(onKey(clients, key)))
 
 /** Whether one client fits the pattern while another one fits the other. */
@@ -23,19 +24,20 @@ export const besides = (each: readonly string[], one: RegExp, other: RegExp): bo
   each.some((mine, i) => one.test(mine) && each.some((its, j) => i !== j && other.test(its)))
 
 /** Whether a read may find what was written. */
-export const canReadWritten = (clients: Clients): boolean =>
+export const canReadWritten = (clients: ClientOperations): boolean =>
   onSomeKey(clients, (each) => each.some((mine) => /w[^d]*r/.test(mine)) || besides(each, /w/, /r/))
 
 /** Whether a client reads twice what another one writes: it may find a write, and then miss it. */
-export const readsTwice = (clients: Clients): boolean => onSomeKey(clients, (each) => besides(each, /r.*r/, /w/))
+export const readsTwice = (clients: ClientOperations): boolean =>
+  onSomeKey(clients, (each) => besides(each, /r.*r/, /w/))
 /** Whether two clients read what a third one writes. */
-export const isReadByTwo = (clients: Clients): boolean =>
+export const isReadByTwo = (clients: ClientOperations): boolean =>
   onSomeKey(clients, (each) =>
     each.some((mine, i) => /w/.test(mine) && each.filter((its, j) => i !== j && /r/.test(its)).length > 1),
   )
 
 /** Sessions that are too few, or do too little, to break these levels. */
-export function untestedBy(clients: Clients): ConsistencyLevel[] {
+export function untestedBy(clients: ClientOperations): ConsistencyLevel[] {
   const all = clients.map(lettersOf)
   const isTested = {
     'read-your-writes': onSomeKey(clients, (each) => each.some((mine) => /w.*r/.test(mine))),

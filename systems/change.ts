@@ -1,10 +1,10 @@
 /** Which changes of settings may keep a promise, the smallest first. */
-import { isSince, type Value } from './setting.js'
+import { isSince, type SettingValue } from './setting.js'
 import { conflictIn, type Setup } from './setup.js'
 import type { AnyPromise } from './system.js'
 
 export interface Change {
-  readonly settings: Readonly<Record<string, Value>>
+  readonly settings: Readonly<Record<string, SettingValue>>
   /** The later version that it takes, if it takes one. */
   readonly upgrade?: string
 }
@@ -28,7 +28,7 @@ export function changesFor(setup: Setup, promise: AnyPromise): Change[] {
     )
   })
   return changes
-    .filter((change) => sizeOf(change) > 0 && conflictIn(changed(setup, change)) === undefined)
+    .filter((change) => sizeOf(change) > 0 && conflictIn(changedSetup(setup, change)) === undefined)
     .sort((a, b) => sizeOf(a) - sizeOf(b))
 }
 
@@ -39,7 +39,7 @@ const sizeOf = ({ settings, upgrade }: Change): number =>
   Object.keys(settings).length + (upgrade === undefined ? 0 : 1.5)
 
 /** After an upgrade all other settings keep the values that they have now. */
-export const changed = (setup: Setup, { settings, upgrade }: Change): Setup => ({
+export const changedSetup = (setup: Setup, { settings, upgrade }: Change): Setup => ({
   ...setup,
   version: later(setup.version, upgrade),
   values: { ...setup.values, ...settings },

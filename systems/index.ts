@@ -10,18 +10,18 @@ import { postgresql } from './postgresql/index.js'
 import { redis } from './redis/index.js'
 import type { AnySystem } from './system.js'
 
-export { type Change, changed, changesFor } from './change.js'
-export type { Setting, Value } from './setting.js'
+export { type Change, changedSetup, changesFor } from './change.js'
+export type { Setting, SettingValue } from './setting.js'
 export { defaultIn, isSince, valuesToTry } from './setting.js'
 export {
   conflictIn,
   namesKnown,
-  type Origin,
-  recognised,
+  recogniseSystem,
+  type SettingOrigin,
   SettingsError,
   type Setup,
+  settingValueText,
   setupOf,
-  textOf,
   whyInapplicable,
 } from './setup.js'
 export type { AnyPromise, AnySystem, Question, SettingsFile } from './system.js'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { configWith } from '../kernel/fields.js'
 import { catalogue, propertiesFor } from '../properties/index.js'
-import { changed, changesFor, isSince, setupOf, systems } from './index.js'
+import { changedSetup, changesFor, isSince, setupOf, systems } from './index.js'
 
 describe.each(systems.map((system) => ({ system, name: system.name })))('$name', ({ system }) => {
   const { versions, settings, promises } = system
@@ -13,7 +13,7 @@ describe.each(systems.map((system) => ({ system, name: system.name })))('$name',
       const setup = setupOf(system, version, [], system.example)
       for (const promise of promises) {
         for (const change of [{ settings: {} }, ...changesFor(setup, promise)]) {
-          const after = changed(setup, change)
+          const after = changedSetup(setup, change)
           const question = promise.question(after.values, after.version)
           if (typeof question === 'string') continue
           const suite = catalogue.find(({ protocol }) => protocol.name === question.protocol)!

@@ -1,9 +1,9 @@
 /** Settings of a real system: what people may write in its files, and what applies where they write nothing. */
 
-export type Value = string | number | boolean
+export type SettingValue = string | number | boolean
 
 /** How a value is written. */
-export interface Kind<V extends Value = Value> {
+export interface SettingType<V extends SettingValue = SettingValue> {
   /** As a message says it: `true or false`. */
   readonly expected: string
   /** All of them where there are few; of numbers, the least. */
@@ -11,9 +11,9 @@ export interface Kind<V extends Value = Value> {
   readonly read: (text: string) => V | undefined
 }
 
-export interface Setting<V extends Value = Value> {
+export interface Setting<V extends SettingValue = SettingValue> {
   readonly about: string
-  readonly kind: Kind<V>
+  readonly kind: SettingType<V>
   /** What applies where nobody sets it, and since which version: the oldest first. */
   readonly defaults: readonly (readonly [since: string, value: V])[]
   /** The first version that knows it, where that is later than the oldest one. */
@@ -28,10 +28,10 @@ export interface Setting<V extends Value = Value> {
 
 export type Settings = Readonly<Record<string, Setting>>
 export type ValuesOf<S extends Settings> = {
-  readonly [Name in keyof S]: S[Name]['kind'] extends Kind<infer V> ? V : never
+  readonly [Name in keyof S]: S[Name]['kind'] extends SettingType<infer V> ? V : never
 }
 
-export const trueOrFalse: Kind<boolean> = {
+export const trueOrFalse: SettingType<boolean> = {
   expected: 'true or false',
   values: [true, false],
   read: (text) => {
@@ -40,7 +40,7 @@ export const trueOrFalse: Kind<boolean> = {
   },
 }
 
-export const wholeNumber = (least: number, most = Number.MAX_SAFE_INTEGER): Kind<number> => ({
+export const wholeNumber = (least: number, most = Number.MAX_SAFE_INTEGER): SettingType<number> => ({
   expected:
     most === Number.MAX_SAFE_INTEGER ? `a whole number from ${least} on` : `a whole number from ${least} to ${most}`,
   values: [least],
@@ -51,10 +51,10 @@ export const wholeNumber = (least: number, most = Number.MAX_SAFE_INTEGER): Kind
 })
 
 /** One of some words, in any case; `spellings` are other ways to write them. */
-export const oneOf = <const Word extends string>(
+export const oneWordOf = <const Word extends string>(
   words: readonly Word[],
   spellings: Readonly<Record<string, Word>> = {},
-): Kind<Word> => ({
+): SettingType<Word> => ({
   expected: `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`,
   values: words,
   read: (text) => {
@@ -67,13 +67,13 @@ export const oneOf = <const Word extends string>(
 })
 
 /** A class of Java. */
-export const className: Kind<string> = {
+export const className: SettingType<string> = {
   expected: 'the name of a class',
   read: (text) => (/^[\w$]+(\.[\w$]+)*$/.test(text) ? text : undefined),
 }
 
 /** A path, or a URL of a store: `s3a://bucket/tables`. */
-export const location: Kind<string> = {
+export const location: SettingType<string> = {
   expected: 'a path or URL',
   read: (text) => (text === '' ? undefined : text),
 }
@@ -90,10 +90,10 @@ export function isSince(version: string, since: string): boolean {
 }
 
 /** What applies in a version where nobody sets it. Before the first version that is known, the oldest default. */
-export const defaultIn = <V extends Value>({ defaults }: Setting<V>, version: string): V =>
+export const defaultIn = <V extends SettingValue>({ defaults }: Setting<V>, version: string): V =>
   (defaults.findLast(([since]) => isSince(version, since)) ?? defaults[0]!)[1]
 
 /** Those of its kind, those that are proposed, and the default of every version. */
-export const valuesToTry = ({ kind, proposed = [], defaults }: Setting): readonly Value[] => [
+export const valuesToTry = ({ kind, proposed = [], defaults }: Setting): readonly SettingValue[] => [
   ...new Set([...(kind.values ?? []), ...proposed, ...defaults.map(([, value]) => value)]),
 ]

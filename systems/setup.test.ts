@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { recognised, SettingsError, setupOf, systems } from './index.js'
+import { recogniseSystem, SettingsError, setupOf, systems } from './index.js'
 import { kafka } from './kafka/index.js'
 
 const file = (text: string, name = 'server.properties') => ({ file: name, text })
@@ -56,6 +56,6 @@ it('says that a setting has no effect before the system knows it', () => {
 })
 
 it('recognises a system by its settings', () => {
-  expect(recognised(systems, [file('acks=all')])).toBe(kafka)
-  expect(recognised(systems, [file('maxconn = 1GB')])).toBeUndefined()
+  expect(recogniseSystem(systems, [file('acks=all')])).toBe(kafka)
+  expect(recogniseSystem(systems, [file('maxconn = 1GB')])).toBeUndefined()
 })

@@ -1,8 +1,8 @@
 /** From settings files to a value for each setting, and where each comes from. */
 import { distance } from 'fastest-levenshtein'
 import { noSuchName } from '../history/nearest.js'
-import { defaultIn, isSince, type Setting, type Value } from './setting.js'
-import type { AnyPromise, AnySystem, Entry, SettingsFile } from './system.js'
+import { defaultIn, isSince, type Setting, type SettingValue } from './setting.js'
+import type { AnyPromise, AnySystem, SettingLine, SettingsFile } from './system.js'
 
 /** A text of settings that cannot be taken as it is: what was expected, and where. */
 export class SettingsError extends Error {
@@ -15,13 +15,13 @@ interface Place {
 }
 
 /** `default`: nobody sets it. `assumed`: it was given on the command line. */
-export type Origin = 'default' | 'assumed' | Place
+export type SettingOrigin = 'default' | 'assumed' | Place
 
 export interface Setup {
   readonly system: AnySystem
   readonly version: string
-  readonly values: Readonly<Record<string, Value>>
-  readonly origins: Readonly<Record<string, Origin>>
+  readonly values: Readonly<Record<string, SettingValue>>
+  readonly origins: Readonly<Record<string, SettingOrigin>>
   /** What whoever wrote the files should know: the last of two values applies, a name is probably misspelt. */
   readonly remarks: readonly string[]
   /** Settings in the files on which no promise depends. */
@@ -51,7 +51,7 @@ const entriesIn = (
   file: SettingsFile,
   all: readonly SettingsFile[],
   version: string,
-): readonly Entry[] => system.read(plain(file).text, file.file, all.map(plain), version)
+): readonly SettingLine[] => system.read(plain(file).text, file.file, all.map(plain), version)
 
 /** What `grep --color` and cqlsh leave around a name. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: each code begins with the escape character
@@ -66,8 +66,8 @@ const plain = ({ file, text }: SettingsFile): SettingsFile => ({
 })
 
 class Draft {
-  private readonly values: Record<string, Value>
-  private readonly origins: Record<string, Origin>
+  private readonly values: Record<string, SettingValue>
+  private readonly origins: Record<string, SettingOrigin>
   private readonly remarks: string[] = []
   private readonly others = new Set<string>()
   private readonly names: ReadonlyMap<string, string>
@@ -82,7 +82,7 @@ class Draft {
     this.names = namesIn(system.settings)
   }
 
-  read({ name: written, text, line, remark }: Entry, file: string): void {
+  read({ name: written, text, line, remark }: SettingLine, file: string): void {
     const place = { file, line }
     if (remark !== undefined) {
       this.remarks.push(`${remark}${placeWords(place)}`)
@@ -109,7 +109,7 @@ class Draft {
     this.take(name, text, 'assumed')
   }
 
-  private take(name: string, text: string, origin: Exclude<Origin, 'default'>): void {
+  private take(name: string, text: string, origin: Exclude<SettingOrigin, 'default'>): void {
     const { kind, since } = this.system.settings[name]!
     const value = kind.read(text.trim())
     if (value === undefined)
@@ -123,7 +123,7 @@ class Draft {
     const before = this.origins[name]!
     if (typeof before === 'object' && this.values[name] !== value)
       this.remarks.push(
-        `${name}=${textOf(value)}${placeWords(origin)} applies, not ${textOf(this.values[name]!)}${placeWords(before)}`,
+        `${name}=${settingValueText(value)}${placeWords(origin)} applies, not ${settingValueText(this.values[name]!)}${placeWords(before)}`,
       )
     this.values[name] = value
     this.origins[name] = origin
@@ -163,13 +163,13 @@ const misspelt = (written: string, names: ReadonlyMap<string, string>): string |
     (name) => distance(written.toLowerCase(), name.toLowerCase()) <= (name.length > 8 ? 2 : name.length > 2 ? 1 : 0),
   )
 
-const placeWords = (origin: Exclude<Origin, 'default'>): string =>
+const placeWords = (origin: Exclude<SettingOrigin, 'default'>): string =>
   origin === 'assumed' ? ' (assumed)' : ` (${origin.file}:${origin.line})`
 
-export const textOf = (value: Value): string => String(value)
+export const settingValueText = (value: SettingValue): string => String(value)
 
 /** The system whose settings the files have: the one that knows the most names. */
-export function recognised(systems: readonly AnySystem[], files: readonly SettingsFile[]): AnySystem | undefined {
+export function recogniseSystem(systems: readonly AnySystem[], files: readonly SettingsFile[]): AnySystem | undefined {
   const counts = systems.map((system) => files.reduce((sum, file) => sum + namesKnown(system, file), 0))
   const most = Math.max(...counts)
   return most > 0 && counts.filter((count) => count === most).length === 1 ? systems[counts.indexOf(most)] : undefined

@@ -7,7 +7,7 @@ export interface SettingsFile {
 }
 
 /** A line of a settings file. */
-export interface Entry {
+export interface SettingLine {
   readonly name: string
   readonly text: string
   readonly line: number
@@ -41,7 +41,7 @@ export interface SystemPromise<S extends Settings> {
   readonly question: (values: ValuesOf<S>, version: string) => Question | string
 }
 
-export interface System<S extends Settings = Settings> {
+export interface RealSystem<S extends Settings = Settings> {
   readonly name: string
   readonly title: string
   readonly versions: { readonly oldest: string; readonly newest: string }
@@ -53,7 +53,7 @@ export interface System<S extends Settings = Settings> {
   /** The same of values, where the names are those of an engine that it runs in. */
   readonly typicalValue?: RegExp
   /** `file` is its name, for messages; `all` are the files that are audited together, this one among them. */
-  readonly read: (text: string, file: string, all: readonly SettingsFile[], version: string) => readonly Entry[]
+  readonly read: (text: string, file: string, all: readonly SettingsFile[], version: string) => readonly SettingLine[]
   /** What is wrong with settings that contradict each other; `isSet` tells those that somebody has set. */
   readonly conflict?: (values: ValuesOf<S>, isSet: (name: keyof S) => boolean, version: string) => string | undefined
   readonly promises: readonly SystemPromise<S>[]
@@ -64,8 +64,8 @@ export interface System<S extends Settings = Settings> {
 }
 
 /** A system whose settings do not matter to the one who holds it. */
-export type AnySystem = System
+export type AnySystem = RealSystem
 export type AnyPromise = SystemPromise<Settings>
 
 /** Checks that functions read the settings that there are, and then forgets which. */
-export const system = <S extends Settings>(definition: System<S>): AnySystem => definition as unknown as AnySystem
+export const system = <S extends Settings>(definition: RealSystem<S>): AnySystem => definition as unknown as AnySystem

@@ -2,7 +2,16 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { isInJunkFolder, leavesTestsOut, namesMachine, sleeps, touchesWorld } from './tidy/never.js'
-import { isTooLong, isTooWide, LINES_NOTABLE, linesOf, namesOf, saysNothing, withoutFacade } from './tidy/shape.js'
+import {
+  declaredTwice,
+  isTooLong,
+  isTooWide,
+  LINES_NOTABLE,
+  linesOf,
+  namesOf,
+  saysNothing,
+  withoutFacade,
+} from './tidy/shape.js'
 import { codeOf, filesBelow, importsOf, type Source } from './tidy/source.js'
 
 const top = new URL('../', import.meta.url)
@@ -37,6 +46,12 @@ describe('imports', () => {
     // Vitest is the user's own where its matchers are used.
     expect([...new Set(bare)].filter((name) => !shipped.includes(name) && name !== 'vitest')).toEqual([])
   })
+})
+
+test('an exported name means one thing', () => {
+  expect(declaredTwice(sources)).toEqual([])
+  const both = [file('kernel/a.ts', 'export interface Step {}'), file('cli/b.ts', 'export function Step() {}')]
+  expect(declaredTwice(both)).toEqual(['Step: expected one meaning, got one each in kernel/a.ts, cli/b.ts'])
 })
 
 describe('sizes', () => {

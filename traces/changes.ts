@@ -31,14 +31,14 @@ function entriesOf(json: Json): { kind: string; entries: Entries } | undefined {
   const object = json as { readonly [field: string]: Json }
   if (Array.isArray(object.$map)) {
     const pairs = object.$map as readonly (readonly [Json, Json])[]
-    return { kind: 'map', entries: new Map(pairs.map(([key, value]) => [nameOf(key), value])) }
+    return { kind: 'map', entries: new Map(pairs.map(([key, value]) => [entryName(key), value])) }
   }
   if (Array.isArray(object.$set)) {
     const values = object.$set as readonly Json[]
-    return { kind: 'set', entries: new Map(values.map((value) => [nameOf(value), value])) }
+    return { kind: 'set', entries: new Map(values.map((value) => [entryName(value), value])) }
   }
   return { kind: 'record', entries: new Map(Object.entries(object)) }
 }
 
 /** What the path of a change calls an entry of a map or set. */
-export const nameOf = (key: Json): string => (typeof key === 'string' ? key : JSON.stringify(key))
+export const entryName = (key: Json): string => (typeof key === 'string' ? key : JSON.stringify(key))

@@ -16,11 +16,11 @@ export const begunBy = ({ type }: ScheduledEvent): Condition | undefined => BEGI
 export const endedBy = ({ type }: ScheduledEvent): readonly Condition[] => ENDS[type] ?? []
 
 /** Which nodes are in which condition, from event to event. */
-export class Conditions {
+export class NodeConditions {
   readonly #nodes: Readonly<Record<Condition, Set<string>>>
 
   /** Goes on from where another one is, which stays there. */
-  constructor(other?: Conditions) {
+  constructor(other?: NodeConditions) {
     const of = (condition: Condition) => new Set(other?.in(condition))
     this.#nodes = { down: of('down'), paused: of('paused'), gray: of('gray'), slow: of('slow') }
   }

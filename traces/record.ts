@@ -18,7 +18,7 @@ import {
 import { localJson } from '../kernel/machine/as-protocol.js'
 import { budgetsJson } from '../kernel/system/budgets.js'
 import { changesBetween } from './changes.js'
-import { Conditions } from './conditions.js'
+import { NodeConditions } from './conditions.js'
 import {
   type ClientEvent,
   type SentMessage,
@@ -38,17 +38,17 @@ export interface TraceContext
     'modelFile' | 'property' | 'verdict' | 'minimality' | 'searched' | 'origin' | 'why' | 'needs' | 'lasso'
   > {
   /** The setting in which the run was found, where it is smaller by now. Default: the one of the run. */
-  readonly whole?: Whole
+  readonly whole?: UnshrunkScenario
 }
 
 /** What a setting was before it was shrunk: the configuration, and how many clients and operations there were. */
-export interface Whole {
+export interface UnshrunkScenario {
   readonly config: Trace['config']
   readonly of: NonNullable<Trace['workload']>['of']
 }
 
 /** The setting of a system whose setting is whole. */
-export function wholeOf({ cluster: { configName, config, clients } }: System): Whole {
+export function wholeOf({ cluster: { configName, config, clients } }: System): UnshrunkScenario {
   return {
     config: { name: configName, value: toJson(config) },
     of: { clients: clients.length, operations: clients.flat().length },
@@ -88,7 +88,7 @@ export function recordDraft(
 
 type Fields = { readonly [field: string]: Json }
 
-function recordSetting({ cluster }: System, { config, of }: Whole): Pick<Trace, 'config' | 'workload'> {
+function recordSetting({ cluster }: System, { config, of }: UnshrunkScenario): Pick<Trace, 'config' | 'workload'> {
   const value = toJson(cluster.config) as Fields
   const full: Fields = { ...(config.value as Fields), ...config.instead }
   const changed = Object.entries(full).filter(
@@ -116,13 +116,13 @@ export function recordSteps(run: Run): TraceStep[] {
 export class StepRecorder {
   readonly #network: MessageNames
   readonly #clients: ClientNames
-  readonly #conditions: Conditions
+  readonly #conditions: NodeConditions
 
   /** Goes on from where another one is, which stays there. */
   constructor(system: System, other?: StepRecorder) {
     this.#network = new MessageNames(system, other === undefined ? undefined : other.#network)
     this.#clients = new ClientNames(system.cluster.clients.length, other === undefined ? undefined : other.#clients)
-    this.#conditions = new Conditions(other === undefined ? undefined : other.#conditions)
+    this.#conditions = new NodeConditions(other === undefined ? undefined : other.#conditions)
   }
 
   /** Expects the step at each place in turn. */

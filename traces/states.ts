@@ -1,6 +1,6 @@
 /** The state of every node at every step: a trace writes down the first in full, and then only what changes. */
 import { compareJson, type Json } from '../kernel/index.js'
-import { nameOf } from './changes.js'
+import { entryName } from './changes.js'
 import type { StateChange, Trace } from './trace.js'
 
 type Change = Pick<StateChange, 'path' | 'before' | 'after'>
@@ -54,12 +54,12 @@ function inList(list: readonly Json[], index: number, inner: Inner): Json {
 }
 
 function inSet(members: readonly Json[], name: string, after: Json | undefined): Json {
-  const others = members.filter((member) => nameOf(member) !== name)
+  const others = members.filter((member) => entryName(member) !== name)
   return { $set: after === undefined ? others : [...others, after].sort(compareJson) }
 }
 
 function inMap(entries: readonly Entry[], name: string, inner: Inner): Json {
-  const known = entries.find(([key]) => nameOf(key) === name)
+  const known = entries.find(([key]) => entryName(key) === name)
   const others = entries.filter((entry) => entry !== known)
   const value = inner(known?.[1])
   if (value === undefined) return { $map: others }

@@ -1,5 +1,5 @@
 /** Traces as files and as pictures. The run of a plain machine is written and drawn as that of a machine. */
-import { formatTrace as formatProtocolTrace, parseTrace } from './file/index.js'
+import { formatProtocolTrace, parseTrace } from './file/index.js'
 import {
   formatMachineTrace,
   isMachineTrace,
@@ -8,7 +8,7 @@ import {
   renderMachineTrace,
   traceOfMachine,
 } from './machine/index.js'
-import { type Note, renderTrace as renderProtocolTrace } from './render/index.js'
+import { type Note, renderProtocolTrace } from './render/index.js'
 import type { RenderOptions } from './render/render.js'
 import type { Trace } from './trace.js'
 

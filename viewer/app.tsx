@@ -2,23 +2,23 @@
 import { otherThan } from './beside.js'
 import { Controls } from './controls.js'
 import { Diagram } from './diagram/diagram.js'
-import { Header } from './header.js'
+import { PageHeader } from './header.js'
 import { HelpDialog, type Sign } from './help-dialog.js'
 import { KEYS } from './keys.js'
-import { Pair } from './panels/pair.js'
+import { SideBySide } from './panels/pair.js'
 import { Standing } from './panels/standing.js'
-import { Table } from './panels/table.js'
-import { Answer } from './panels/why.js'
+import { StepTable } from './panels/table.js'
+import { AnswerPanel } from './panels/why.js'
 import { SidePanel } from './side-panel.js'
 import { useFixedBottom } from './steady.js'
-import type { View } from './view.js'
+import type { TraceView } from './view.js'
 
-export function App({ view }: { view: View }) {
+export function App({ view }: { view: TraceView }) {
   const other = view.isBeside.value && !view.isTable.value ? otherThan(view) : undefined
   const top = useFixedBottom<HTMLDivElement>()
   return (
     <>
-      <Header view={view} />
+      <PageHeader view={view} />
       <main>
         <div
           class={`top ${view.report.steps.length === 0 && view.violatedAt === undefined ? 'unanswered' : ''}`}
@@ -28,16 +28,16 @@ export function App({ view }: { view: View }) {
           data-scrolls
         >
           <Standing view={view} />
-          <Answer view={view} />
+          <AnswerPanel view={view} />
         </div>
         <section class="panel run" aria-label="Steps">
           <Controls view={view} />
           {view.isTable.value ? (
-            <Table view={view} />
+            <StepTable view={view} />
           ) : other === undefined ? (
             <Diagram view={view} />
           ) : (
-            <Pair view={view} other={other} />
+            <SideBySide view={view} other={other} />
           )}
         </section>
         <SidePanel view={view} />
@@ -62,7 +62,7 @@ const SIGNS: readonly Sign[] = [
 ]
 
 /** Keys, and what the picture's signs mean. */
-function Help({ view }: { view: View }) {
+function Help({ view }: { view: TraceView }) {
   const hasModel = view.exploration.model.value !== undefined
   const keys = KEYS.filter(({ isOfModel }) => !isOfModel || hasModel)
   return <HelpDialog isOpen={view.isHelpOpen} keys={keys} signs={SIGNS} />

@@ -1,13 +1,13 @@
 /** Another run to look at beside the one that is shown: the counterexample, or the same schedule in another variant. */
 import { computed, signal } from '@preact/signals'
-import { compare } from './explore/acts.js'
-import { type Branch, rootOf, type Stage, stageOf } from './state/branches.js'
-import { factsOf, type View, violatedIn } from './view.js'
+import { compareWithVariant } from './explore/acts.js'
+import { type Branch, type ReportedPath, rootOf, stageOf } from './state/branches.js'
+import { reportFacts, type TraceView, violatedIn } from './view.js'
 
 export interface Other {
   readonly title: string
   readonly own: string
-  readonly stage: Stage
+  readonly stage: ReportedPath
   /** The first step in which the two runs differ. */
   readonly partingAt: number | undefined
   /** Whether it stands at the left: what was found does, and the variant with the bug. */
@@ -15,7 +15,7 @@ export interface Other {
 }
 
 /** `undefined` where there is nothing to compare with yet. */
-export function otherThan({ exploration }: View): Other | undefined {
+export function otherThan({ exploration }: TraceView): Other | undefined {
   const { value: comparison } = exploration.comparison
   if (comparison !== undefined) {
     const { variant, side, compared } = comparison
@@ -43,24 +43,24 @@ function leavingAt(branches: readonly Branch[], branch: Branch): number {
 }
 
 /** Of a planted bug, the protocol without it can be asked at any time. */
-export const hasOther = (view: View): boolean =>
+export const hasOther = (view: TraceView): boolean =>
   otherThan(view) !== undefined ||
   (view.exploration.model.value !== undefined && view.exploration.branch.value.setting.variant !== null)
 
 /** Shows another run beside this one, or this one alone again. */
-export async function toggleBeside(view: View): Promise<void> {
+export async function toggleBeside(view: TraceView): Promise<void> {
   const { variant } = view.exploration.branch.value.setting
   if (!view.isBeside.value && otherThan(view) === undefined && variant !== null)
-    await compare(view.exploration, variant)
+    await compareWithVariant(view.exploration, variant)
   view.isBeside.value = !view.isBeside.value && otherThan(view) !== undefined
 }
 
 /** The other run, with a step and a message of its own: what else the reader has chosen holds for both. */
-export function viewOfOther(view: View, { stage, partingAt }: Other): View {
+export function viewOfOther(view: TraceView, { stage, partingAt }: Other): TraceView {
   const { report } = stage
   return {
     ...view,
-    ...factsOf(report),
+    ...reportFacts(report),
     report,
     violatedAt: violatedIn(stage),
     forks: [],

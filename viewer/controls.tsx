@@ -1,8 +1,8 @@
 /** Moving through the steps: buttons, the scrubber with the strip of faults over it, and the search. */
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { goTo, nextOf, type View } from './view.js'
+import { goTo, nextOf, type TraceView } from './view.js'
 
-export function Controls({ view }: { view: View }) {
+export function Controls({ view }: { view: TraceView }) {
   const { report, step } = view
   const last = report.steps.length
   const doom = report.alternatives?.doom
@@ -41,7 +41,7 @@ export function Controls({ view }: { view: View }) {
   )
 }
 
-function Button({ view, to, label, sign }: { view: View; to: number; label: string; sign: string }) {
+function Button({ view, to, label, sign }: { view: TraceView; to: number; label: string; sign: string }) {
   const isNowhere = Math.max(0, Math.min(view.report.steps.length, to)) === view.step.value
   return (
     <button type="button" aria-label={label} title={label} aria-disabled={isNowhere} onClick={() => goTo(view, to)}>
@@ -54,7 +54,7 @@ function Button({ view, to, label, sign }: { view: View; to: number; label: stri
 const MARKS_MAX = 400
 
 /** Where faults and timeouts are, which steps WHY names, and how bad it is by then, where that is known. */
-function Strip({ view }: { view: View }) {
+function Strip({ view }: { view: TraceView }) {
   const { report, faults, cited, found, step } = view
   const last = Math.max(1, report.steps.length)
   const at = (number: number) => (number / last) * 1000
@@ -84,7 +84,7 @@ function thinned(numbers: readonly number[]): readonly number[] {
   return every <= 1 ? numbers : numbers.filter((_, i) => i % every === 0)
 }
 
-function Search({ view }: { view: View }) {
+function Search({ view }: { view: TraceView }) {
   const field = useRef<HTMLInputElement>(null)
   const { isSearching, query, found, step } = view
   useLayoutEffect(() => {

@@ -1,15 +1,15 @@
 /** A link to what is looked at: its step, its branches, its comparison. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { placeOf } from './place.js'
-import { shown } from './text.js'
-import type { View } from './view.js'
+import { addressOfView } from './place.js'
+import { isolatedText } from './text.js'
+import type { TraceView } from './view.js'
 
 interface Told {
   readonly link: string
   readonly isCopied: boolean
 }
 
-export function CopyLink({ view }: { view: View }) {
+export function CopyLink({ view }: { view: TraceView }) {
   const [told, setTold] = useState<Told>()
   const field = useRef<HTMLInputElement>(null)
   const button = useRef<HTMLButtonElement>(null)
@@ -53,8 +53,8 @@ export function CopyLink({ view }: { view: View }) {
 const isFile = ({ protocol }: Location): boolean => protocol === 'file:'
 
 /** Of a page on disk only what follows its address: where the file is says nothing to anybody else. */
-function linkTo(view: View, page: Location): string {
-  const place = placeOf(view)
+function linkTo(view: TraceView, page: Location): string {
+  const place = addressOfView(view)
   return isFile(page) ? place : `${page.href.split('#')[0]}${place}`
 }
 
@@ -63,7 +63,8 @@ function whereItWorks(page: Location) {
   const name = decodeURIComponent(page.pathname.split('/').at(-1) ?? '')
   return (
     <>
-      It belongs at the end of the address of this file. Who gets it needs the file as well: send {shown(name)} with it.
+      It belongs at the end of the address of this file. Who gets it needs the file as well: send {isolatedText(name)}{' '}
+      with it.
     </>
   )
 }

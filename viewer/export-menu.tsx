@@ -1,11 +1,13 @@
 /** Saves the run in other formats; each says what it loses. */
+
 import { useState } from 'preact/hooks'
-import { type Picture, pictureOf } from '../traces/picture/index.js'
+import type { PageExport } from '../traces/export/formats.js'
+import { pictureOf, type SvgPicture } from '../traces/picture/index.js'
 import { foldingOf } from './diagram/folding.js'
 import { remarksOn } from './diagram/remarks.js'
-import { exportsOf, type PageExport, pngOf, save } from './exports.js'
+import { download, exportsOf, pngOf } from './exports.js'
 import { MAIN } from './state/branches.js'
-import type { View } from './view.js'
+import type { TraceView } from './view.js'
 
 const NAMES: Readonly<Record<string, string>> = {
   mermaid: 'Mermaid: a sequence diagram',
@@ -16,7 +18,7 @@ const NAMES: Readonly<Record<string, string>> = {
 }
 
 /** The run, the folding and the branch that the diagram has at the moment. */
-function shownPicture(view: View): Picture {
+function shownPicture(view: TraceView): SvgPicture {
   const { report, folding, forks, violatedAt, exploration } = view
   const { value: comparison } = exploration.comparison
   return pictureOf(report, {
@@ -32,9 +34,9 @@ function shownPicture(view: View): Picture {
 const STEPS_MAX = 500
 
 /** Pictures are of what is shown; the other formats of the run that the page was written of. */
-export function ExportMenu({ view }: { view: View }) {
+export function ExportMenu({ view }: { view: TraceView }) {
   const [formats, setFormats] = useState<readonly PageExport[]>([])
-  const [picture, setPicture] = useState<Picture>()
+  const [picture, setPicture] = useState<SvgPicture>()
   const [trouble, setTrouble] = useState('')
   const { exploration, report } = view
   const isFound = exploration.branch.value.isFixed && exploration.comparison.value === undefined
@@ -43,7 +45,7 @@ export function ExportMenu({ view }: { view: View }) {
   const stem = `${report.target.replace(/[^A-Za-z0-9]+/g, '-')}${branch}`
   const saving = async (file: string, content: Blob | Promise<Blob>) => {
     try {
-      save(document, `${stem}.${file}`, await content)
+      download(document, `${stem}.${file}`, await content)
       setTrouble('')
     } catch (error) {
       setTrouble(`Not saved: ${error instanceof Error ? error.message : String(error)}`)

@@ -1,12 +1,6 @@
 /** The run in other formats, as the document holds them: to be saved as files. */
+import type { PageExport } from '../traces/export/formats.js'
 import { inflated } from './payload.js'
-
-export interface PageExport {
-  readonly name: string
-  readonly file: string
-  readonly text: string
-  readonly losses: readonly string[]
-}
 
 const ID = 'exports-gzip'
 
@@ -15,7 +9,7 @@ export async function exportsOf(page: Document): Promise<readonly PageExport[]> 
   return packed ? (JSON.parse(await inflated(packed)) as readonly PageExport[]) : []
 }
 
-export function save(page: Document, file: string, content: Blob): void {
+export function download(page: Document, file: string, content: Blob): void {
   const link = page.createElement('a')
   const address = URL.createObjectURL(content)
   link.href = address

@@ -2,16 +2,16 @@
 
 import { titleName } from '../traces/picture/names.js'
 import { propertyTitle } from '../traces/property.js'
-import { headlineOf } from '../traces/report/headline.js'
+import { reportHeadline } from '../traces/report/headline.js'
 import type { Report } from '../traces/report/index.js'
 import { CopyLink } from './copy-link.js'
 import { ExportMenu } from './export-menu.js'
 import { Menu } from './menu.js'
-import { shown } from './text.js'
-import { isEndless, type View } from './view.js'
+import { isolatedText } from './text.js'
+import { isEndless, type TraceView } from './view.js'
 
 /** What the suite says of the protocol with the bug is true of any run of it. */
-function notesOn({ report, exploration }: View): NonNullable<Report['notes']> {
+function notesOn({ report, exploration }: TraceView): NonNullable<Report['notes']> {
   const found = exploration.tree.value.branches[0]!.first?.report
   const isSame = found?.target === report.target && found.property.name === report.property.name
   return report.notes ?? (isSame ? (found.notes ?? []) : [])
@@ -22,13 +22,13 @@ function unviolated(report: Report): string {
   return report.property.kind === 'sometimes' ? 'is the goal' : 'holds so far'
 }
 
-export function Header({ view }: { view: View }) {
+export function PageHeader({ view }: { view: TraceView }) {
   const { report } = view
   const isBad = view.violatedAt !== undefined
-  const headline = headlineOf({ ...report, notes: notesOn(view) })
+  const headline = reportHeadline({ ...report, notes: notesOn(view) })
   const property = titleName(propertyTitle(report.property))
   // A promise of several words would read as part of the sentence.
-  const name = property.includes(' ') ? <>‘{shown(property)}’</> : shown(property)
+  const name = property.includes(' ') ? <>‘{isolatedText(property)}’</> : isolatedText(property)
   const verdict = isBad ? 'does not hold' : unviolated(report)
   const isOpen = isEndless(report) || (report.property.kind === 'sometimes' && !report.isWitness)
   const length = report.steps.length
@@ -44,7 +44,7 @@ export function Header({ view }: { view: View }) {
               {name} {verdict}
             </>
           ) : (
-            shown(headline)
+            isolatedText(headline)
           )}
         </h1>
         <div class="buttons">
@@ -59,7 +59,8 @@ export function Header({ view }: { view: View }) {
             <span class="property">{name}</span> {verdict} ·{' '}
           </>
         )}
-        <span class="target">{shown(titleName(report.target))}</span> · {length} {length === 1 ? 'step' : 'steps'}
+        <span class="target">{isolatedText(titleName(report.target))}</span> · {length}{' '}
+        {length === 1 ? 'step' : 'steps'}
       </p>
     </header>
   )

@@ -1,4 +1,4 @@
 /** The page that shows a counterexample: it finds its data in the document, and needs nothing else. */
-import { start } from './start.js'
+import { startTracePage } from './start.js'
 
-start(document)
+startTracePage(document)

@@ -6,19 +6,19 @@ import { resume, turnOver, undo } from './explore/acts.js'
 import { takeNumber } from './explore/choices.js'
 import { focusOn } from './panels/branches.js'
 import { switchTheme } from './theme.js'
-import { goTo, nextOf, type View, WHAT_IF } from './view.js'
+import { goTo, nextOf, type TraceView, WHAT_IF } from './view.js'
 
-export interface Key {
+export interface TraceShortcut {
   readonly keys: readonly string[]
   readonly does: string
-  readonly act: (view: View, key: string) => void
+  readonly act: (view: TraceView, key: string) => void
   /** Only where the page has a model. */
   readonly isOfModel?: true
 }
 
 const PAGE_STEPS = 10
 
-export const KEYS: readonly Key[] = [
+export const KEYS: readonly TraceShortcut[] = [
   { keys: ['ArrowRight', 'ArrowDown', 'j'], does: 'next step', act: (view) => goTo(view, view.step.value + 1) },
   { keys: ['ArrowLeft', 'ArrowUp', 'k'], does: 'step before', act: (view) => goTo(view, view.step.value - 1) },
   { keys: ['PageDown'], does: `${PAGE_STEPS} steps on`, act: (view) => goTo(view, view.step.value + PAGE_STEPS) },
@@ -65,7 +65,7 @@ export const KEYS: readonly Key[] = [
     act: inWhatIf(() => requestAnimationFrame(() => focusOn())),
     isOfModel: true,
   },
-  { keys: ['e'], does: 'explorer: other settings, random runs, comparisons', act: explore, isOfModel: true },
+  { keys: ['e'], does: 'explorer: other settings, random runs, comparisons', act: toggleExplorer, isOfModel: true },
   {
     keys: ['v'],
     does: 'the other side of a comparison',
@@ -82,7 +82,7 @@ export const KEYS: readonly Key[] = [
   { keys: ['Escape'], does: 'close what is open', act: close },
 ]
 
-export function listenToKeys(view: View, page: Document): void {
+export function listenToKeys(view: TraceView, page: Document): void {
   page.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return
     if (isForTheField(event)) return
@@ -101,20 +101,20 @@ function isForTheField({ target, key }: KeyboardEvent): boolean {
   return (isField && key !== 'Escape') || isScrolling
 }
 
-function nextCited(view: View): void {
+function nextCited(view: TraceView): void {
   const next = nextOf(view.cited, view.step.value, 1)
   goTo(view, next === view.step.value ? (view.cited[0] ?? next) : next)
 }
 
 /** What is done with events and branches is seen where they are. */
-function inWhatIf(act: Key['act']): Key['act'] {
+function inWhatIf(act: TraceShortcut['act']): TraceShortcut['act'] {
   return (view, key) => {
     view.tab.value = WHAT_IF
     act(view, key)
   }
 }
 
-export function explore({ isExploring, tab }: View): void {
+export function toggleExplorer({ isExploring, tab }: TraceView): void {
   isExploring.value = !isExploring.value || tab.value !== WHAT_IF
   tab.value = WHAT_IF
   if (isExploring.value) requestAnimationFrame(() => document.querySelector<HTMLElement>('.explorer select')?.focus())
@@ -124,11 +124,11 @@ function focusTabs(): void {
   document.querySelector<HTMLElement>('[role=tab][aria-selected=true]')?.focus()
 }
 
-function pinBase({ base, step }: View): void {
+function pinBase({ base, step }: TraceView): void {
   base.value = base.value === 'previous' ? step.value : 'previous'
 }
 
-function follow(view: View): void {
+function follow(view: TraceView): void {
   const { report, step, followed } = view
   const index = report.steps[step.value - 1]?.message ?? followed.value
   const message = index === undefined ? undefined : report.messages[index]
@@ -144,7 +144,7 @@ const toggle = (signal: { value: boolean }): void => {
   signal.value = !signal.value
 }
 
-function close({ isHelpOpen, isSearching, isExploring, query, followed }: View): void {
+function close({ isHelpOpen, isSearching, isExploring, query, followed }: TraceView): void {
   isExploring.value = isExploring.value && isHelpOpen.value
   isHelpOpen.value = false
   isSearching.value = false

@@ -1,10 +1,10 @@
 /** What a reader rarely needs, behind one button. */
 import { useRef } from 'preact/hooks'
-import { explore } from './keys.js'
+import { toggleExplorer } from './keys.js'
 import { switchTheme } from './theme.js'
-import type { View } from './view.js'
+import type { TraceView } from './view.js'
 
-export function Menu({ view }: { view: View }) {
+export function Menu({ view }: { view: TraceView }) {
   const menu = useRef<HTMLDetailsElement>(null)
   const close = () => {
     if (menu.current !== null) menu.current.open = false
@@ -14,7 +14,7 @@ export function Menu({ view }: { view: View }) {
     ['Light or dark', 'c', () => switchTheme(view)],
     ...(view.exploration.model.value === undefined
       ? []
-      : [['Explorer: other settings, random runs, comparisons', 'e', () => explore(view)] as const]),
+      : [['Explorer: other settings, random runs, comparisons', 'e', () => toggleExplorer(view)] as const]),
     ['Help: keys and signs', '?', () => flip(view.isHelpOpen)],
   ]
   return (

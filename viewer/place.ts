@@ -1,14 +1,14 @@
 /** The view in the address, so that a link restores it: `#step=7&diff=3&branch=A&tree=A-main-5-2.r12`. */
 import { effect, signal } from '@preact/signals'
-import { compare, judgeBy, turnOver } from './explore/acts.js'
+import { compareWithVariant, judgeBy, turnOver } from './explore/acts.js'
 import { isJudged } from './explore/explorer.js'
 import { restoreBranches, showNamed } from './explore/restore.js'
 import { MAIN } from './state/branches.js'
-import { linkOf } from './state/link.js'
-import { goTo, type View } from './view.js'
+import { encodeBranches } from './state/link.js'
+import { goTo, type TraceView } from './view.js'
 
 /** Reads the address, and from now on writes it. Branches are made when the model is there. */
-export function keepInAddress(view: View, page: Window, attached: Promise<void>): void {
+export function keepInAddress(view: TraceView, page: Window, attached: Promise<void>): void {
   // What the address tells is not written over before the branches that it names are there.
   const reading = signal(0)
   const read = async () => {
@@ -18,17 +18,17 @@ export function keepInAddress(view: View, page: Window, attached: Promise<void>)
   }
   void read()
   page.addEventListener('hashchange', () => {
-    if (page.location.hash !== placeOf(view)) void read()
+    if (page.location.hash !== addressOfView(view)) void read()
   })
   effect(() => {
-    const hash = placeOf(view)
+    const hash = addressOfView(view)
     if (reading.value === 0 && page.location.hash !== hash) page.history.replaceState(null, '', hash)
   })
 }
 
-export function placeOf({ step, base, isTable, folding, tab, field, isBeside, exploration }: View): string {
+export function addressOfView({ step, base, isTable, folding, tab, field, isBeside, exploration }: TraceView): string {
   const diff = base.value === 'previous' ? '' : `&diff=${base.value}`
-  const tree = linkOf(exploration.tree.value)
+  const tree = encodeBranches(exploration.tree.value)
   const { value: comparison } = exploration.comparison
   return [
     `#step=${step.value}${diff}${isTable.value ? '&table' : ''}`,
@@ -46,7 +46,7 @@ export function placeOf({ step, base, isTable, folding, tab, field, isBeside, ex
   ].join('&')
 }
 
-async function restore(view: View, hash: string, attached: Promise<void>): Promise<void> {
+async function restore(view: TraceView, hash: string, attached: Promise<void>): Promise<void> {
   const { exploration } = view
   const given = new URLSearchParams(hash.replace(/^#/, ''))
   const [step, diff] = [numberIn(given, 'step'), numberIn(given, 'diff')]
@@ -66,7 +66,7 @@ async function restore(view: View, hash: string, attached: Promise<void>): Promi
   if (isModelNeeded) await restoreBranches(exploration, tree)
   const isThere = showNamed(exploration, branch, branch === exploration.name.value ? (step ?? view.step.value) : step)
   if (variant !== null && isThere) {
-    await compare(exploration, variant)
+    await compareWithVariant(exploration, variant)
     if (exploration.comparison.value !== undefined && given.get('side') === 'base') turnOver(exploration)
   }
   view.isBeside.value = given.has('beside')

@@ -1,20 +1,20 @@
 /** Beside the diagram: one panel with tabs. A tab more is an entry in the list here. */
 import type { FunctionComponent } from 'preact'
-import { Found } from './panels/found.js'
+import { ProvenancePanel } from './panels/found.js'
 import { HistoryPanel } from './panels/history.js'
 import { WhatIf } from './panels/next.js'
 import { SourcePanel } from './panels/source.js'
 import { StatePanel } from './panels/state.js'
-import { shown } from './text.js'
-import type { View } from './view.js'
+import { isolatedText } from './text.js'
+import type { TraceView } from './view.js'
 
 interface Tab {
   /** As the address has it. */
   readonly name: string
   readonly title: string
-  readonly Panel: FunctionComponent<{ view: View }>
+  readonly Panel: FunctionComponent<{ view: TraceView }>
   /** Default: always. */
-  readonly isThere?: (view: View) => boolean
+  readonly isThere?: (view: TraceView) => boolean
 }
 
 /** The first is open unless the reader, or the address, says otherwise. */
@@ -23,10 +23,10 @@ const TABS: readonly Tab[] = [
   { name: 'history', title: 'History', Panel: HistoryPanel, isThere: ({ report }) => report.operations.length > 0 },
   { name: 'what-if', title: 'What if', Panel: WhatIf },
   { name: 'source', title: 'Source', Panel: SourcePanel },
-  { name: 'found', title: 'How it was found', Panel: Found },
+  { name: 'found', title: 'How it was found', Panel: ProvenancePanel },
 ]
 
-export function SidePanel({ view }: { view: View }) {
+export function SidePanel({ view }: { view: TraceView }) {
   const tabs = TABS.filter(({ isThere }) => isThere?.(view) ?? true)
   const chosen = tabs.find(({ name }) => name === view.tab.value) ?? tabs[0]!
   const choose = (index: number, list: Element | null) => {
@@ -78,16 +78,16 @@ export function SidePanel({ view }: { view: View }) {
 }
 
 /** What the model does at the moment, and what came of that. */
-function Messages({ view }: { view: View }) {
+function Messages({ view }: { view: TraceView }) {
   const { busy, trouble, notice } = view.exploration
   return (
     <div class="messages">
       <p class="aside" role="status">
-        {busy.value === undefined ? shown(notice.value ?? '') : `The model ${busy.value} …`}
+        {busy.value === undefined ? isolatedText(notice.value ?? '') : `The model ${busy.value} …`}
       </p>
       {trouble.value !== undefined && (
         <p class="bad" role="alert">
-          {shown(trouble.value)}
+          {isolatedText(trouble.value)}
         </p>
       )}
     </div>

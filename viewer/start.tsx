@@ -7,13 +7,13 @@ import { listenToKeys } from './keys.js'
 import { payloadOf } from './payload.js'
 import { keepInAddress } from './place.js'
 import { keepTheme } from './theme.js'
-import { type View, viewOf } from './view.js'
+import { type TraceView, traceViewOf } from './view.js'
 
-export async function start(page: Document): Promise<void> {
+export async function startTracePage(page: Document): Promise<void> {
   const root = page.getElementById('app')
   if (root === null) return
   try {
-    const view = viewOf(await payloadOf(page))
+    const view = traceViewOf(await payloadOf(page))
     keepTheme(view, page)
     listenToKeys(view, page)
     root.replaceChildren()
@@ -25,7 +25,7 @@ export async function start(page: Document): Promise<void> {
 }
 
 /** A page whose model does not work shows its counterexample nonetheless. */
-async function attachModel({ exploration }: View): Promise<void> {
+async function attachModel({ exploration }: TraceView): Promise<void> {
   try {
     const { faultlineStepper } = globalThis as { readonly faultlineStepper?: StepperFactory }
     if (faultlineStepper !== undefined) await attach(exploration, faultlineStepper())

@@ -1,24 +1,24 @@
 /** Texts as the reader sees them: text nodes only, never longer than a page can bear, each with its own direction. */
 import { visible } from './state/words.js'
-import { goTo, type View } from './view.js'
+import { goTo, type TraceView } from './view.js'
 
 const TEXT_MAX = 2_000
 
 /** The text in its own direction, so that it cannot turn what stands beside it. */
-export function shown(text: string) {
+export function isolatedText(text: string) {
   const cut = text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text
   return /^[ -~]*$/.test(cut) ? cut : <bdi>{visible(cut)}</bdi>
 }
 
 /** A sentence in which each `@7` leads to step 7. */
-export function Linked({ view, text }: { view: View; text: string }) {
+export function Linked({ view, text }: { view: TraceView; text: string }) {
   const parts = text.split(/(@\d+)/)
   return (
     <>
       {parts.map((part, i) => {
         const number = /^@(\d+)$/.exec(part)?.[1]
         return number === undefined ? (
-          <span key={i}>{shown(part)}</span>
+          <span key={i}>{isolatedText(part)}</span>
         ) : (
           <StepLink key={i} view={view} step={Number(number)} />
         )
@@ -27,7 +27,7 @@ export function Linked({ view, text }: { view: View; text: string }) {
   )
 }
 
-export function StepLink({ view, step }: { view: View; step: number }) {
+export function StepLink({ view, step }: { view: TraceView; step: number }) {
   const words = view.report.steps[step - 1]?.words ?? 'the start'
   const isHere = view.step.value === step
   return (

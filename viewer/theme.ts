@@ -1,10 +1,10 @@
 /** Light or dark: as the system has it, or as the reader wants it. */
 import { effect } from '@preact/signals'
-import type { View } from './view.js'
+import type { TraceView } from './view.js'
 
 const KEY = 'faultline theme'
 
-export function keepTheme({ theme }: Pick<View, 'theme'>, page: Document): void {
+export function keepTheme({ theme }: Pick<TraceView, 'theme'>, page: Document): void {
   const saved = stored()
   if (saved === 'light' || saved === 'dark') theme.value = saved
   effect(() => {
@@ -16,7 +16,7 @@ export function keepTheme({ theme }: Pick<View, 'theme'>, page: Document): void 
   })
 }
 
-export function switchTheme({ theme }: Pick<View, 'theme'>): void {
+export function switchTheme({ theme }: Pick<TraceView, 'theme'>): void {
   const isDark =
     theme.value === 'dark' || (theme.value === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
   theme.value = isDark ? 'light' : 'dark'

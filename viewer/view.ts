@@ -7,15 +7,15 @@ import type { Report } from '../traces/report/index.js'
 import type { FoldingChoice } from './diagram/folding.js'
 import { type Choices, choicesOn } from './explore/choices.js'
 import { type Exploration, explorationOf } from './explore/explorer.js'
-import { forksOf, type Stage } from './state/branches.js'
-import { States } from './state/states.js'
+import { forksOf, type ReportedPath } from './state/branches.js'
+import { StateTrees } from './state/states.js'
 
 export type Theme = 'light' | 'dark' | 'system'
 
-export interface View {
+export interface TraceView {
   /** Of the branch that is shown, and so are the things that are made from it. Who reads them while drawing, draws again. */
   readonly report: Report
-  readonly states: States
+  readonly states: StateTrees
   readonly lines: DiagramIndex
   /** Numbers of the steps that WHY names. */
   readonly cited: readonly number[]
@@ -58,7 +58,7 @@ export interface View {
 /** Where events are taken, and branches are. */
 export const WHAT_IF = 'what-if'
 
-export function viewOf(report: Report): View {
+export function traceViewOf(report: Report): TraceView {
   const step = signal(report.steps.length)
   const base = signal<number | 'previous'>('previous')
   const query = signal('')
@@ -67,7 +67,7 @@ export function viewOf(report: Report): View {
   const tab = signal(isEmpty ? WHAT_IF : 'state')
   const exploration = explorationOf(report, step)
   const shown = computed(() => exploration.stage.value.report)
-  const facts = computed(() => factsOf(shown.value))
+  const facts = computed(() => reportFacts(shown.value))
   const violatedAt = computed(() => violatedIn(exploration.stage.value))
   const forks = computed(() =>
     exploration.comparison.value === undefined ? forksOf(exploration.tree.value, exploration.branch.value) : [],
@@ -123,7 +123,7 @@ export function viewOf(report: Report): View {
 }
 
 interface Facts {
-  readonly states: States
+  readonly states: StateTrees
   readonly lines: DiagramIndex
   readonly cited: readonly number[]
   readonly faults: readonly number[]
@@ -132,12 +132,12 @@ interface Facts {
 const known = new WeakMap<Report, Facts>()
 
 /** Made once of each report: who goes back to a branch does not wait. */
-export function factsOf(report: Report): Facts {
+export function reportFacts(report: Report): Facts {
   const before = known.get(report)
   if (before !== undefined) return before
   const cited = report.why.flatMap((text) => [...text.matchAll(/@(\d+)/g)].map(([, number]) => Number(number)))
   const facts: Facts = {
-    states: new States(report),
+    states: new StateTrees(report),
     lines: indexOf(report),
     cited: [...new Set(cited)].sort((a, b) => a - b),
     faults: report.steps.flatMap(({ tone }, i) => (tone === 'fault' ? [i + 1] : [])),
@@ -146,7 +146,7 @@ export function factsOf(report: Report): Facts {
   return facts
 }
 
-export function violatedIn({ report, violated }: Stage): number | undefined {
+export function violatedIn({ report, violated }: ReportedPath): number | undefined {
   if (report.verdict === 'holds') return undefined
   return violated.find(({ property }) => property === report.property.name)?.step ?? report.steps.length
 }
@@ -157,7 +157,7 @@ const LIVENESS: readonly string[] = ['eventually', 'eventuallyAlways', 'leadsTo'
 export const isEndless = ({ property: { kind } }: Report): boolean => LIVENESS.includes(kind)
 
 /** Goes to a step; beyond the ends, to the end. */
-export function goTo({ step, report }: View, number: number): void {
+export function goTo({ step, report }: TraceView, number: number): void {
   step.value = Math.max(0, Math.min(report.steps.length, number))
 }
 
@@ -176,5 +176,5 @@ function stepsWith({ steps }: Report, query: string): readonly number[] {
 }
 
 /** What a reader calls the property that the model knows by this name. */
-export const titleOfProperty = ({ report, exploration }: View, name: string): string =>
+export const titleOfProperty = ({ report, exploration }: TraceView, name: string): string =>
   titleIn(exploration.model.value?.offer.properties ?? [report.property], name)

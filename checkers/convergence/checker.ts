@@ -1,24 +1,24 @@
 /** What all convergence checkers do: find the final reads, and in them values that nobody put there, which are always wrong. */
 import type { Operation, Value } from '../../history/index.js'
 import {
+  exampleValues,
+  type FindingPhrases,
   Findings,
-  type Judgement,
   mentionOf,
-  type Phrases,
+  type ObjectJudgement,
   plural,
   type TallyEvidence,
   tallyChecker,
-  valuesOf,
 } from '../tally/index.js'
 import type { HistoryChecker } from '../verdict.js'
 import {
   CONVERGENCE_OPERATIONS,
-  type Held,
+  exampleText,
+  type FinalValues,
   heldInTheEnd,
-  isPossible,
-  type Kind,
+  mayHaveHappened,
+  type ObjectKind,
   quietOf,
-  shown,
 } from './final-reads.js'
 
 export interface ConvergenceOptions {
@@ -27,10 +27,10 @@ export interface ConvergenceOptions {
 }
 
 /** Judges one object, and adds to the findings so far. */
-type JudgeHeld = (held: Held, findings: Findings, kind: Kind, initial: Value) => Judgement
+type JudgeHeld = (held: FinalValues, findings: Findings, kind: ObjectKind, initial: Value) => ObjectJudgement
 
 export const convergenceChecker =
-  (name: string, phrases: Phrases, judge: JudgeHeld) =>
+  (name: string, phrases: FindingPhrases, judge: JudgeHeld) =>
   ({ initial = null }: ConvergenceOptions = {}): HistoryChecker<TallyEvidence> =>
     tallyChecker({
       name,
@@ -48,12 +48,12 @@ export const convergenceChecker =
       },
     })
 
-const phantomPhrases: Phrases = {
+const phantomPhrases: FindingPhrases = {
   unexpected: {
     reason: (finding) =>
-      `${plural(finding.count, 'value', 'was')} found in the end that nobody had put there: ${valuesOf(finding)}`,
+      `${plural(finding.count, 'value', 'was')} found in the end that nobody had put there: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [read, failed] }, speaker) => {
-      const found = `${speaker.operation(read!)} found ${shown(value)}`
+      const found = `${speaker.operation(read!)} found ${exampleText(value)}`
       return failed
         ? `${found}, but ${speaker.operation(failed)} did not happen`
         : `${found}, which nobody had put there`
@@ -62,13 +62,18 @@ const phantomPhrases: Phrases = {
 }
 
 /** @param initial what registers hold at first */
-function findPhantoms({ values, reads, updates }: Held, kind: Kind, initial: Value, findings: Findings): void {
+function findPhantoms(
+  { values, reads, updates }: FinalValues,
+  kind: ObjectKind,
+  initial: Value,
+  findings: Findings,
+): void {
   if (kind === 'values') return
   const put = new Set<number>()
   const failed = new Map<number, Operation>()
   for (const update of updates) {
     if (update.f === 'remove') continue
-    if (isPossible(update)) put.add(values.of(update.input))
+    if (mayHaveHappened(update)) put.add(values.of(update.input))
     else failed.set(values.of(update.input), update)
   }
   if (kind === 'register') put.add(values.of(initial))

@@ -21,11 +21,11 @@ const [SET_UPDATES, REGISTER_UPDATES, READS] = [
 export const CONVERGENCE_OPERATIONS: readonly string[] = [...SET_UPDATES!, ...REGISTER_UPDATES!, ...READS!]
 
 /** `values`: without updates nobody knows what is read. */
-export type Kind = 'set' | 'register' | 'values'
+export type ObjectKind = 'set' | 'register' | 'values'
 
 /** What holds for all objects of a history. */
 interface Quiet {
-  readonly kind: Kind
+  readonly kind: ObjectKind
   isFinal(operation: Operation): boolean
   /** The node or process that a read asked. */
   replicaOf(operation: Operation): string
@@ -34,7 +34,7 @@ interface Quiet {
 const isRead = ({ f }: Operation): boolean => READS!.includes(f)
 export const isCertain = ({ status }: Operation): boolean => status === 'ok'
 /** Whether it happened, or may have. */
-export const isPossible = ({ status }: Operation): boolean => status !== 'fail'
+export const mayHaveHappened = ({ status }: Operation): boolean => status !== 'fail'
 
 /** @throws HistoryError when both sets and registers are updated */
 export function quietOf(operations: readonly Operation[], history: History): Quiet {
@@ -52,7 +52,7 @@ export function quietOf(operations: readonly Operation[], history: History): Qui
   }
 }
 
-function kindOf(updates: readonly Operation[]): Kind {
+function kindOf(updates: readonly Operation[]): ObjectKind {
   const isSet = ({ f }: Operation) => SET_UPDATES!.includes(f)
   const first = updates[0]
   if (first === undefined) return 'values'
@@ -76,13 +76,13 @@ export interface FinalRead {
 }
 
 /** The final reads of one object, and numbers for all that was read and updated. */
-export interface Held {
+export interface FinalValues {
   readonly values: Numbering
   readonly reads: readonly FinalRead[]
   readonly updates: readonly Operation[]
 }
 
-export function heldInTheEnd(operations: readonly Operation[], { kind, isFinal, replicaOf }: Quiet): Held {
+export function heldInTheEnd(operations: readonly Operation[], { kind, isFinal, replicaOf }: Quiet): FinalValues {
   const values = new Numbering()
   const last = new Map<string, Operation>()
   for (const operation of operations) {
@@ -99,4 +99,4 @@ export function heldInTheEnd(operations: readonly Operation[], { kind, isFinal, 
 }
 
 /** The value of an example, which has one. */
-export const shown = (value: Value | undefined): string => showValue(value ?? null)
+export const exampleText = (value: Value | undefined): string => showValue(value ?? null)

@@ -10,20 +10,28 @@
  * - `unexpected`: a replica holds what nobody put there.
  */
 import type { Operation, Value } from '../../history/index.js'
-import { type Findings, type Judgement, mentionOf, type Phrases, plural, valuesOf } from '../tally/index.js'
+import {
+  exampleValues,
+  type FindingPhrases,
+  type Findings,
+  mentionOf,
+  type ObjectJudgement,
+  plural,
+} from '../tally/index.js'
 import { convergenceChecker } from './checker.js'
-import { type Held, isCertain, isPossible, shown } from './final-reads.js'
+import { exampleText, type FinalValues, isCertain, mayHaveHappened } from './final-reads.js'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   lost: {
-    reason: (finding) => `${plural(finding.count, 'acknowledged update', 'was')} gone in the end: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'acknowledged update', 'was')} gone in the end: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [update, read, kept], detail }, speaker) => {
       const gone = `${speaker.operation(update!)} was acknowledged, but in the end ${detail!.replica}`
-      if (detail!.held === undefined) return `${gone} did not hold ${shown(value)} (${speaker.operation(read!)})`
+      if (detail!.held === undefined) return `${gone} did not hold ${exampleText(value)} (${speaker.operation(read!)})`
       const older = kept
         ? `, of ${speaker.operation(kept)}, which was over when that began${speaker.start(update!)}`
         : ', the initial value'
-      return `${gone} held ${shown(detail!.held)}${older} (${speaker.operation(read!)})`
+      return `${gone} held ${exampleText(detail!.held)}${older} (${speaker.operation(read!)})`
     },
   },
 }
@@ -33,14 +41,14 @@ export const noLostUpdates = convergenceChecker('no-lost-updates', phrases, (hel
   kind === 'set' ? judgeSet(held, findings) : judgeRegister(held, initial, findings),
 )
 
-function judgeSet({ values, reads, updates }: Held, findings: Findings): Judgement {
+function judgeSet({ values, reads, updates }: FinalValues, findings: Findings): ObjectJudgement {
   /** By element, when its last removal was over, and the last acknowledged addition. */
   const removed = new Map<number, number>()
   const added = new Map<number, Operation>()
   for (const update of updates) {
     const element = values.of(update.input)
     if (update.f === 'add' && isCertain(update)) added.set(element, update)
-    if (update.f !== 'remove' || !isPossible(update)) continue
+    if (update.f !== 'remove' || !mayHaveHappened(update)) continue
     const over = isCertain(update) ? update.completed! : Number.POSITIVE_INFINITY
     removed.set(element, Math.max(over, removed.get(element) ?? 0))
   }
@@ -58,7 +66,7 @@ function judgeSet({ values, reads, updates }: Held, findings: Findings): Judgeme
   return judgement({ updates: updates.length, kept: kept.length, replicas: reads.length }, findings)
 }
 
-function judgeRegister({ values, reads, updates }: Held, initial: Value, findings: Findings): Judgement {
+function judgeRegister({ values, reads, updates }: FinalValues, initial: Value, findings: Findings): ObjectJudgement {
   const last = updates.filter(isCertain).at(-1)
   /** By value, a write of it that may have been the last one; otherwise any. */
   const writes = new Map<number, Operation>()
@@ -66,7 +74,7 @@ function judgeRegister({ values, reads, updates }: Held, initial: Value, finding
   for (const write of updates) {
     const value = values.of(write.input)
     const known = writes.get(value)
-    if (isPossible(write) && (known === undefined || isOver(known))) writes.set(value, write)
+    if (mayHaveHappened(write) && (known === undefined || isOver(known))) writes.set(value, write)
   }
   for (const { replica, operation, held } of reads) {
     const [value] = held as ReadonlySet<number>
@@ -82,7 +90,7 @@ function judgeRegister({ values, reads, updates }: Held, initial: Value, finding
   return judgement({ updates: updates.length, kept: last ? 1 : 0, replicas: reads.length }, findings)
 }
 
-function judgement(counts: { updates: number; kept: number; replicas: number }, findings: Findings): Judgement {
+function judgement(counts: { updates: number; kept: number; replicas: number }, findings: Findings): ObjectJudgement {
   if (counts.replicas === 0) return { counts, findings, vacuous: 'no replica was read once the updates were over' }
   return counts.kept > 0
     ? { counts, findings }

@@ -11,11 +11,18 @@
  * have delivered the same updates have equivalent states.
  */
 import type { Value } from '../../history/index.js'
-import { type Findings, type Judgement, mentionOf, type Phrases } from '../tally/index.js'
+import { type FindingPhrases, type Findings, mentionOf, type ObjectJudgement } from '../tally/index.js'
 import { convergenceChecker } from './checker.js'
-import { type FinalRead, type Held, isCertain, isPossible, type Kind, shown } from './final-reads.js'
+import {
+  exampleText,
+  type FinalRead,
+  type FinalValues,
+  isCertain,
+  mayHaveHappened,
+  type ObjectKind,
+} from './final-reads.js'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   disagree: {
     reason: ({ count, examples: [first] }) => {
       const { replica, other } = first!.detail!
@@ -24,7 +31,7 @@ const phrases: Phrases = {
     },
     sentence: ({ operations: [one, two], detail }, speaker) => {
       const { replica, other, first, second } = detail as Readonly<Record<string, Value>>
-      return `${replica} held ${shown(first)} in the end (${speaker.operation(one!)}), and ${other} held ${shown(second)} (${speaker.operation(two!)})`
+      return `${replica} held ${exampleText(first)} in the end (${speaker.operation(one!)}), and ${other} held ${exampleText(second)} (${speaker.operation(two!)})`
     },
   },
 }
@@ -32,7 +39,7 @@ const phrases: Phrases = {
 /** O(operations and elements read). */
 export const replicasAgree = convergenceChecker('replicas-agree', phrases, judge)
 
-function judge(held: Held, findings: Findings, kind: Kind): Judgement {
+function judge(held: FinalValues, findings: Findings, kind: ObjectKind): ObjectJudgement {
   const { reads, updates } = held
   const counts = { updates: updates.length, replicas: reads.length }
   const [first, ...others] = reads
@@ -57,7 +64,7 @@ const isSame = (a: FinalRead, b: FinalRead) =>
   a.held.size === b.held.size && [...a.held].every((each) => b.held.has(each))
 
 /** Of sets only what the other does not hold. */
-function differences({ values }: Held, kind: Kind, a: FinalRead, b: FinalRead): Record<string, Value> {
+function differences({ values }: FinalValues, kind: ObjectKind, a: FinalRead, b: FinalRead): Record<string, Value> {
   const valuesOf = (read: FinalRead, other: FinalRead) => {
     const held = [...read.held]
       .filter((each) => kind !== 'set' || !other.held.has(each))
@@ -68,9 +75,10 @@ function differences({ values }: Held, kind: Kind, a: FinalRead, b: FinalRead): 
 }
 
 /** Whether everything that some hold and others do not may have come or gone between the reads. */
-function isExcused({ values, reads, updates }: Held, kind: Kind): boolean {
+function isExcused({ values, reads, updates }: FinalValues, kind: ObjectKind): boolean {
   const uncertain = new Set<number>()
-  for (const update of updates) if (isPossible(update) && !isCertain(update)) uncertain.add(values.of(update.input))
+  for (const update of updates)
+    if (mayHaveHappened(update) && !isCertain(update)) uncertain.add(values.of(update.input))
   const holders = new Map<number, number>()
   for (const { held } of reads) for (const value of held) holders.set(value, (holders.get(value) ?? 0) + 1)
   const open = [...holders].filter(([value, count]) => count < reads.length && !uncertain.has(value))

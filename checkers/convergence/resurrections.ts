@@ -10,29 +10,36 @@
  * should fail, or not be recorded: here, what is acknowledged has removed the element.
  */
 import type { Operation } from '../../history/index.js'
-import { type Findings, type Judgement, mentionOf, type Phrases, plural, valuesOf } from '../tally/index.js'
+import {
+  exampleValues,
+  type FindingPhrases,
+  type Findings,
+  mentionOf,
+  type ObjectJudgement,
+  plural,
+} from '../tally/index.js'
 import { convergenceChecker } from './checker.js'
-import { type Held, isCertain, isPossible, shown } from './final-reads.js'
+import { exampleText, type FinalValues, isCertain, mayHaveHappened } from './final-reads.js'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   resurrected: {
     reason: (finding) =>
-      `${plural(finding.count, 'removed element', 'was')} there again in the end: ${valuesOf(finding)}`,
+      `${plural(finding.count, 'removed element', 'was')} there again in the end: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [add, remove, read], detail }, speaker) =>
-      `${speaker.operation(add!)} was over when ${speaker.operation(remove!)} began${speaker.start(remove!)}, but in the end ${detail!.replica} held ${shown(value)} (${speaker.operation(read!)})`,
+      `${speaker.operation(add!)} was over when ${speaker.operation(remove!)} began${speaker.start(remove!)}, but in the end ${detail!.replica} held ${exampleText(value)} (${speaker.operation(read!)})`,
   },
 }
 
 /** O(operations and elements read). */
 export const noResurrections = convergenceChecker('no-resurrections', phrases, judge)
 
-function judge({ values, reads, updates }: Held, findings: Findings): Judgement {
+function judge({ values, reads, updates }: FinalValues, findings: Findings): ObjectJudgement {
   /** By element, when its last addition was over, which one that is, and the last acknowledged removal. */
   const over = new Map<number, number>()
   const added = new Map<number, Operation>()
   const removed = new Map<number, Operation>()
   for (const update of updates) {
-    if (!isPossible(update)) continue
+    if (!mayHaveHappened(update)) continue
     const element = values.of(update.input)
     if (update.f === 'remove') {
       if (isCertain(update)) removed.set(element, update)

@@ -1,5 +1,5 @@
 /**
- * How often messages are delivered: `at-most-once`, `at-least-once` and `exactly-once`, which is both. `Messages` says what
+ * How often messages are delivered: `at-most-once`, `at-least-once` and `exactly-once`, which is both. `DeliveredMessages` says what
  * sendings and deliveries are. The history must go on until nothing is under way any more. Findings:
  *
  * - `repeated` (not with at-least-once): a message was delivered again, more often than somebody tried to send it;
@@ -9,29 +9,38 @@
  * Deliveries that nobody saw the result of may have been of what is missing: `unknown`, as long as not more is missing.
  */
 import { type History, type Operation, showValue, type Value } from '../../history/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, plural, tallyChecker, valuesOf } from '../tally/index.js'
 import {
+  exampleValues,
+  type FindingPhrases,
+  Findings,
+  mentionOf,
+  type ObjectJudgement,
+  plural,
+  tallyChecker,
+} from '../tally/index.js'
+import {
+  DeliveredMessages,
   type DeliveryOptions,
   findUnsent,
   MESSAGE_OPERATIONS,
   type Message,
-  Messages,
-  unseen,
+  unseenDeliveries,
   unsentPhrases,
 } from './messages.js'
 
 type HowOften = 'at-most-once' | 'at-least-once' | 'exactly-once'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   undelivered: {
-    reason: (finding) => `${plural(finding.count, 'acknowledged message', 'was')} not delivered: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'acknowledged message', 'was')} not delivered: ${exampleValues(finding)}`,
     sentence: ({ operations: [send], detail }, speaker) => {
       const to = detail ? ` to ${showValue(detail.receiver!)}` : ''
       return `${speaker.operation(send!)} was acknowledged, but not delivered${to}`
     },
   },
   repeated: {
-    reason: (finding) => `${plural(finding.count, 'message', 'was')} delivered again: ${valuesOf(finding)}`,
+    reason: (finding) => `${plural(finding.count, 'message', 'was')} delivered again: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [again, before] }, speaker) =>
       `${speaker.operation(again!)} got ${showValue(value!)}, which ${speaker.operation(before!)} had got before`,
   },
@@ -59,14 +68,14 @@ function judge(
   operations: readonly Operation[],
   history: History,
   options: DeliveryOptions,
-): Judgement {
+): ObjectJudgement {
   const findings = new Findings()
-  const messages = new Messages(operations, history, options)
+  const messages = new DeliveredMessages(operations, history, options)
   const { counts } = messages
   findUnsent(messages, findings)
   if (name !== 'at-least-once') for (const message of messages.all) findRepeated(message, findings)
   const missing = name === 'at-most-once' ? [] : messages.all.flatMap((message) => missingOf(message, messages))
-  const isExcused = missing.length <= unseen(messages)
+  const isExcused = missing.length <= unseenDeliveries(messages)
   if (missing.length > 0 && isExcused && findings.count('repeated') + findings.count('never-sent') === 0) {
     const what = plural(missing.length, 'acknowledged message', 'was')
     return { counts, findings, unknown: `${what} not delivered, unless by a delivery whose result nobody saw` }
@@ -89,7 +98,7 @@ interface Missing {
 }
 
 /** The acknowledged sendings that have no delivery; of equal ones the last. */
-function missingOf(message: Message, messages: Messages): readonly Missing[] {
+function missingOf(message: Message, messages: DeliveredMessages): readonly Missing[] {
   const { value, sends, deliveries } = message
   const acknowledged = sends.filter(({ status }) => status === 'ok')
   if (acknowledged.length === 0) return []

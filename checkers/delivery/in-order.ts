@@ -1,5 +1,5 @@
 /**
- * Order and completeness of delivery, key by key: `ordered-delivery` and `no-gaps`. `Messages` says what sendings and
+ * Order and completeness of delivery, key by key: `ordered-delivery` and `no-gaps`. `DeliveredMessages` says what sendings and
  * deliveries are. A message was sent before another one of its key if its sending had been acknowledged before that of
  * the other began; where they overlap, either order will do. Only first deliveries count. Findings:
  *
@@ -13,14 +13,22 @@
  * not more.
  */
 import { type History, type Operation, showValue, type Value } from '../../history/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, plural, tallyChecker, valuesOf } from '../tally/index.js'
 import {
+  exampleValues,
+  type FindingPhrases,
+  Findings,
+  mentionOf,
+  type ObjectJudgement,
+  plural,
+  tallyChecker,
+} from '../tally/index.js'
+import {
+  DeliveredMessages,
   type DeliveryOptions,
   findUnsent,
   MESSAGE_OPERATIONS,
   type Message,
-  Messages,
-  unseen,
+  unseenDeliveries,
   unsentPhrases,
 } from './messages.js'
 
@@ -29,16 +37,16 @@ export interface OrderOptions extends DeliveryOptions {
   readonly senders?: 'together' | 'each'
 }
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   'out-of-order': {
     reason: (finding) =>
-      `${plural(finding.count, 'message', 'was')} delivered before one that was sent earlier: ${valuesOf(finding)}`,
+      `${plural(finding.count, 'message', 'was')} delivered before one that was sent earlier: ${exampleValues(finding)}`,
     sentence: ({ operations: [first, second, secondGot, firstGot] }, speaker) =>
       `${speaker.operation(first!)} was over when ${speaker.operation(second!)} began${speaker.start(second!)}, but ${speaker.operation(secondGot!)} was over when ${speaker.operation(firstGot!)} began${speaker.start(firstGot!)}`,
   },
   gap: {
     reason: (finding) =>
-      `${plural(finding.count, 'message', 'was')} left out, though later ones were delivered: ${valuesOf(finding)}`,
+      `${plural(finding.count, 'message', 'was')} left out, though later ones were delivered: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [missing, later, delivery] }, speaker) =>
       `${speaker.operation(missing!)} was over when ${speaker.operation(later!)} began${speaker.start(later!)}, which ${speaker.operation(delivery!)} got; ${showValue(value!)} was never delivered`,
   },
@@ -73,9 +81,9 @@ function judge(
   history: History,
   options: OrderOptions,
   judgeLane: typeof judgeOrder,
-): Judgement {
+): ObjectJudgement {
   const findings = new Findings()
-  const messages = new Messages(operations, history, options)
+  const messages = new DeliveredMessages(operations, history, options)
   const { counts } = messages
   findUnsent(messages, findings)
   const wrong: Wrong[] = []
@@ -86,7 +94,7 @@ function judge(
     for (const each of judged.wrong) wrong.push(each)
   }
   const gaps = wrong.filter(({ what }) => what === 'gap').length
-  if (gaps > 0 && gaps <= unseen(messages) && findings.count('never-sent') === 0) {
+  if (gaps > 0 && gaps <= unseenDeliveries(messages) && findings.count('never-sent') === 0) {
     const unknown = `${plural(gaps, 'message', 'was')} left out, unless delivered where nobody saw the result`
     return { counts, findings, unknown }
   }
@@ -110,7 +118,7 @@ interface Wrong {
 }
 
 /** The messages that have an order: of one key, to one receiver, and, if senders do not share it, from one sender. */
-function lanes(messages: Messages, { senders }: OrderOptions): Iterable<readonly Sent[]> {
+function lanes(messages: DeliveredMessages, { senders }: OrderOptions): Iterable<readonly Sent[]> {
   const lanes = new Map<string, Sent[]>()
   for (const message of messages.all) {
     const send = message.sends[0]

@@ -11,19 +11,19 @@ import {
   type BankOptions,
   bank,
   type CounterOptions,
-  counter,
+  counterChecker,
   type LongForkOptions,
   longFork,
-  queue,
+  queueChecker,
   type SetFullOptions,
-  set,
+  setChecker,
   setFull,
   totalQueue,
   uniqueIds,
 } from '../workloads/index.js'
 import { atLeastOnce, atMostOnce, exactlyOnce } from './exactly-once.js'
 import { noGaps, type OrderOptions, orderedDelivery } from './in-order.js'
-import { kafka } from './kafka.js'
+import { kafkaChecker } from './kafka.js'
 import type { DeliveryOptions } from './messages.js'
 
 type Checker = HistoryChecker<TallyEvidence>
@@ -47,11 +47,11 @@ interface DeliveryCheckers {
 
 /** By the names that `--check` knows. Each module begins with what its checker asks of a history, and what it finds. */
 export const deliveryCheckers: DeliveryCheckers = {
-  set,
+  set: setChecker,
   'set-full': setFull,
-  queue,
+  queue: queueChecker,
   'total-queue': totalQueue,
-  counter,
+  counter: counterChecker,
   bank,
   'unique-ids': uniqueIds,
   'long-fork': longFork,
@@ -60,7 +60,7 @@ export const deliveryCheckers: DeliveryCheckers = {
   'exactly-once': exactlyOnce,
   'ordered-delivery': orderedDelivery,
   'no-gaps': noGaps,
-  kafka,
+  kafka: kafkaChecker,
 }
 
 export type { Example as TallyExample, Finding as TallyFinding, TallyEvidence } from '../tally/index.js'

@@ -18,17 +18,17 @@
 import { type Operation, showValue, type Value } from '../../history/index.js'
 import {
   type Example,
+  exampleValues,
+  type FindingPhrase,
+  type FindingPhrases,
   Findings,
-  type Judgement,
   mentionOf,
-  type Phrase,
-  type Phrases,
+  type ObjectJudgement,
   plural,
   tallyChecker,
-  valuesOf,
 } from '../tally/index.js'
 import { inOrderOfEnd } from './messages.js'
-import { type Partition, Partitions, type Sighting } from './partitions.js'
+import { type MessageSighting, Partitions, type TopicPartition } from './partitions.js'
 
 const OPERATIONS = ['send', 'poll', 'txn', 'assign', 'subscribe', 'crash', 'debug-topic-partitions']
 
@@ -36,15 +36,15 @@ const place = ({ value, detail }: Example) =>
   `${showValue(value!)} of partition ${detail!.key}${detail!.offset === undefined ? '' : ` at offset ${detail!.offset}`}`
 
 /** What two operations, or one, have to do with a message. */
-const phrase = (reason: string, sentence: (place: string, first: string, second: string) => string): Phrase => ({
-  reason: (finding) => `${plural(finding.count, 'message')} ${reason}: ${valuesOf(finding)}`,
+const phrase = (reason: string, sentence: (place: string, first: string, second: string) => string): FindingPhrase => ({
+  reason: (finding) => `${plural(finding.count, 'message')} ${reason}: ${exampleValues(finding)}`,
   sentence: (example, speaker) => {
     const [first, second = first] = example.operations.map((each) => speaker.operation(each))
     return sentence(place(example), first!, second!)
   },
 })
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   'never-sent': phrase('polled that nobody had sent', (place, poll, attempt) =>
     attempt === poll
       ? `${poll} got ${place}, which nobody had sent`
@@ -70,10 +70,10 @@ const phrases: Phrases = {
 }
 
 /** O(n log n). */
-export const kafka = () =>
+export const kafkaChecker = () =>
   tallyChecker({ name: 'kafka', operations: OPERATIONS, isKeyed: false, phrases, judging: () => judge })
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ObjectJudgement {
   const findings = new Findings()
   const partitions = new Partitions(operations)
   const counts = { sent: 0, acknowledged: 0, polled: 0, unseen: 0 }
@@ -104,15 +104,15 @@ function judge(operations: readonly Operation[]): Judgement {
 function add(
   findings: Findings,
   what: string,
-  { key }: Partition,
-  { value, offset, operation }: Sighting,
+  { key }: TopicPartition,
+  { value, offset, operation }: MessageSighting,
   other?: Operation,
 ) {
   const operations = [operation, ...(other ? [other] : [])].map((each) => mentionOf(each))
   findings.add(what, () => ({ value, operations, detail: { key, ...(offset === undefined ? {} : { offset }) } }))
 }
 
-function findUnsent(partition: Partition, findings: Findings): void {
+function findUnsent(partition: TopicPartition, findings: Findings): void {
   for (const [message, poll] of partition.polled) {
     const attempt = partition.attempts.get(message)
     if (attempt === undefined || attempt.invoked > poll.operation.completed!)
@@ -121,8 +121,8 @@ function findUnsent(partition: Partition, findings: Findings): void {
 }
 
 /** The acknowledged messages that nobody polled: before the last one that somebody did, and behind. */
-function missing({ sent, polled }: Partition) {
-  let last: Sighting | undefined
+function missing({ sent, polled }: TopicPartition) {
+  let last: MessageSighting | undefined
   for (const poll of polled.values()) if ((poll.offset ?? -1) > (last?.offset ?? -1)) last = poll
   const never = [...sent].filter(([message]) => !polled.has(message)).map(([, send]) => send)
   const lost = never.filter(({ offset = Number.POSITIVE_INFINITY }) => offset < (last?.offset ?? -1))
@@ -130,7 +130,7 @@ function missing({ sent, polled }: Partition) {
 }
 
 function findMoved({ visits }: Partitions, findings: Findings): void {
-  const [byOffset, byMessage] = [new Map<string, Sighting>(), new Map<string, Sighting>()]
+  const [byOffset, byMessage] = [new Map<string, MessageSighting>(), new Map<string, MessageSighting>()]
   const told = new Set<string>()
   for (const { partition, sent, polled } of [...visits.values()].flat()) {
     for (const seen of [...sent, ...polled]) {
@@ -153,7 +153,7 @@ function findMoved({ visits }: Partitions, findings: Findings): void {
 function findDisorder(operations: readonly Operation[], partitions: Partitions, findings: Findings): void {
   const isSubscribed = operations.some(({ f }) => f === 'subscribe')
   const known = new Map([...partitions.all.values()].map((partition) => [partition, knownOf(partition)]))
-  const [lastSent, lastPolled] = [new Map<string, Sighting>(), new Map<string, Sighting>()]
+  const [lastSent, lastPolled] = [new Map<string, MessageSighting>(), new Map<string, MessageSighting>()]
   for (const operation of inOrderOfEnd(operations)) {
     const { process, index, f, status } = operation
     if (f === 'assign' || f === 'crash' || status !== 'ok') forget(lastPolled, process)
@@ -180,17 +180,17 @@ function findDisorder(operations: readonly Operation[], partitions: Partitions, 
   }
 }
 
-function forget(last: Map<string, Sighting>, process: number): void {
+function forget(last: Map<string, MessageSighting>, process: number): void {
   for (const lane of last.keys()) if (lane.startsWith(`${process} `)) last.delete(lane)
 }
 
 /** The messages of which it is known that they are there, by offset. */
-function knownOf({ sent, polled }: Partition): readonly Sighting[] {
+function knownOf({ sent, polled }: TopicPartition): readonly MessageSighting[] {
   const known = [...sent.values(), ...polled.values()].filter(({ offset }) => offset !== undefined)
   return known.sort((a, b) => a.offset! - b.offset!)
 }
 
-function nextAfter(known: readonly Sighting[], offset: number): Sighting | undefined {
+function nextAfter(known: readonly MessageSighting[], offset: number): MessageSighting | undefined {
   let [low, high] = [0, known.length]
   while (low < high) {
     const middle = (low + high) >> 1

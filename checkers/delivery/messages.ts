@@ -7,7 +7,7 @@
  */
 import { type History, type Operation, showValue, type Value } from '../../history/index.js'
 import { Numbering } from '../../integers/index.js'
-import { type Findings, listRead, mentionOf, type Phrases, plural, valuesOf } from '../tally/index.js'
+import { exampleValues, type FindingPhrases, type Findings, listRead, mentionOf, plural } from '../tally/index.js'
 import { whyNot } from '../workloads/index.js'
 
 export interface DeliveryOptions {
@@ -40,7 +40,7 @@ interface Delivery {
 /** In place of a receiver. */
 const SOMEBODY = -1
 
-export class Messages {
+export class DeliveredMessages {
   readonly all: Message[] = []
   /** Operations that may have got messages, without anybody having seen which. */
   readonly seenByNobody: Operation[] = []
@@ -130,7 +130,7 @@ function delivered(operation: Operation): readonly Value[] {
 }
 
 /** Whether some delivery was of a message that nobody had begun to send. Deliveries of others go on to be judged. */
-export function findUnsent({ all }: Messages, findings: Findings): void {
+export function findUnsent({ all }: DeliveredMessages, findings: Findings): void {
   for (const { value, sends, failed, deliveries } of all) {
     const first = sends[0]
     for (const { operation } of deliveries) {
@@ -142,9 +142,9 @@ export function findUnsent({ all }: Messages, findings: Findings): void {
   }
 }
 
-export const unsentPhrases: Phrases = {
+export const unsentPhrases: FindingPhrases = {
   'never-sent': {
-    reason: (finding) => `${plural(finding.count, 'delivery')} of what nobody had sent: ${valuesOf(finding)}`,
+    reason: (finding) => `${plural(finding.count, 'delivery')} of what nobody had sent: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [delivery, attempt] }, speaker) => {
       const got = `${speaker.operation(delivery!)} got ${showValue(value!)}`
       return attempt ? `${got}, but ${whyNot(attempt, speaker)}` : `${got}, which nobody had sent`
@@ -153,6 +153,6 @@ export const unsentPhrases: Phrases = {
 }
 
 /** How many deliveries nobody saw the result of; each may have been of a message, those of a drain of any number. */
-export function unseen({ seenByNobody }: Messages): number {
+export function unseenDeliveries({ seenByNobody }: DeliveredMessages): number {
   return seenByNobody.some(({ f }) => f === 'drain') ? Number.POSITIVE_INFINITY : seenByNobody.length
 }

@@ -7,33 +7,33 @@ import { HistoryError, type Operation, showValue, type Value, valueKey } from '.
 import { Numbering } from '../../integers/index.js'
 
 /** A message at its place, as an operation saw it; the offset is absent where nobody told. */
-export interface Sighting {
+export interface MessageSighting {
   readonly operation: Operation
   readonly value: Value
   readonly offset?: number
 }
 
-export interface Partition {
+export interface TopicPartition {
   readonly key: string
   readonly messages: Numbering
   /** By the numbers of their messages: those that were acknowledged, and what may have been sent or failed to be. */
-  readonly sent: Map<number, Sighting>
+  readonly sent: Map<number, MessageSighting>
   readonly attempts: Map<number, Operation>
   readonly failed: Map<number, Operation>
-  readonly polled: Map<number, Sighting>
+  readonly polled: Map<number, MessageSighting>
 }
 
 /** What one operation did to one partition, in its order. */
 interface Visit {
-  readonly partition: Partition
-  readonly sent: readonly Sighting[]
-  readonly polled: readonly Sighting[]
+  readonly partition: TopicPartition
+  readonly sent: readonly MessageSighting[]
+  readonly polled: readonly MessageSighting[]
 }
 
 const MESSAGES = ['send', 'poll', 'txn']
 
 export class Partitions {
-  readonly all = new Map<string, Partition>()
+  readonly all = new Map<string, TopicPartition>()
   /** Of each completed operation, by its index. */
   readonly visits = new Map<number, readonly Visit[]>()
   /** Operations that may have polled something, without anybody having seen what. */
@@ -55,7 +55,7 @@ export class Partitions {
       if (status !== 'fail' && !asked.every(isSend)) this.seenByNobody.push(operation)
       return
     }
-    const visits = new Map<string, { sent: Sighting[]; polled: Sighting[] }>()
+    const visits = new Map<string, { sent: MessageSighting[]; polled: MessageSighting[] }>()
     const visit = (key: string) => {
       const known = visits.get(key) ?? { sent: [], polled: [] }
       visits.set(key, known)
@@ -71,8 +71,8 @@ export class Partitions {
     )
   }
 
-  #visit(partition: Partition, sent: readonly Sighting[], polled: readonly Sighting[]): Visit {
-    const note = (seen: Map<number, Sighting>, sighting: Sighting) => {
+  #visit(partition: TopicPartition, sent: readonly MessageSighting[], polled: readonly MessageSighting[]): Visit {
+    const note = (seen: Map<number, MessageSighting>, sighting: MessageSighting) => {
       const message = partition.messages.of(sighting.value)
       if (!seen.has(message)) seen.set(message, sighting)
     }
@@ -81,10 +81,10 @@ export class Partitions {
     return { partition, sent, polled }
   }
 
-  #partition(key: string): Partition {
+  #partition(key: string): TopicPartition {
     const known = this.all.get(key)
     if (known) return known
-    const [sent, polled] = [new Map<number, Sighting>(), new Map<number, Sighting>()]
+    const [sent, polled] = [new Map<number, MessageSighting>(), new Map<number, MessageSighting>()]
     const partition = { key, messages: new Numbering(), sent, polled, attempts: new Map(), failed: new Map() }
     this.all.set(key, partition)
     return partition
@@ -105,12 +105,15 @@ function stepsOf(operation: Operation, value: Value): readonly Step[] {
   throw wrong(operation, 'a list of steps ["send", key, value] or ["poll"]', value)
 }
 
-function sentOf(operation: Operation, told: Value, asked: Value | undefined): Sighting {
+function sentOf(operation: Operation, told: Value, asked: Value | undefined): MessageSighting {
   const isPlaced = isList(told) && told.length === 2 && asked !== undefined && valueKey(told[1]!) === valueKey(asked)
   return isPlaced ? sighting(operation, told) : { operation, value: told }
 }
 
-function polledOf(operation: Operation, [, found = null]: Step): readonly (readonly [string, readonly Sighting[]])[] {
+function polledOf(
+  operation: Operation,
+  [, found = null]: Step,
+): readonly (readonly [string, readonly MessageSighting[]])[] {
   if (found === null) return []
   if (typeof found !== 'object' || isList(found)) throw wrong(operation, 'what was polled, by key', found)
   return Object.entries(found).map(([key, pairs]) => {
@@ -119,7 +122,7 @@ function polledOf(operation: Operation, [, found = null]: Step): readonly (reado
   })
 }
 
-function sighting(operation: Operation, pair: Value): Sighting {
+function sighting(operation: Operation, pair: Value): MessageSighting {
   if (!isList(pair) || pair.length !== 2) throw wrong(operation, 'a pair [offset, value]', pair)
   const [offset, value] = pair as readonly [Value, Value]
   return { operation, value, ...(typeof offset === 'number' ? { offset } : {}) }

@@ -7,4 +7,4 @@
  * from each of up to 64 nodes. Read next: `strongly-connected.ts`.
  */
 export { Edges } from './cycle.js'
-export { Components, NO_MORE, PASSED, StronglyConnected } from './strongly-connected.js'
+export { ComponentSearch, NO_MORE, PASSED, StronglyConnected } from './strongly-connected.js'

@@ -86,7 +86,7 @@ interface DirectedGraph {
 }
 
 /** Strongly connected components within parts of a large graph, which are looked at one after the other. */
-export class Components {
+export class ComponentSearch {
   readonly #search: StronglyConnected
 
   constructor(readonly graph: DirectedGraph) {

@@ -6,15 +6,15 @@ import {
   anomalyName,
   type CoreTransaction,
   certainEvidence,
-  coreOf,
   coreOfPart,
   type IsolationEvidence,
   inTheWhole,
   minimise,
   namedIn,
-  type Part,
   prove,
   refutedNearby,
+  type Subhistory,
+  subhistoryOf,
 } from './explanation/index.js'
 import {
   type Contradiction,
@@ -23,30 +23,30 @@ import {
   type Definition,
   type IsolationLevel,
   implies,
-  type Rule,
+  type LevelRule,
   ruleOf,
 } from './levels/index.js'
 import { type Flaw, type Observations, observe, type TransactionHistory } from './observations/index.js'
 import { decideBySearch } from './version-order/index.js'
-import { decideWeak, isWeak } from './weak-levels/index.js'
+import { decideWeak, isWeakLevel } from './weak-levels/index.js'
 
 export type IsolationResult = CheckResult<IsolationEvidence>
 
 /** What was decided of a level, or the flaw that refutes it at once. */
-export type Outcome = Decision | { readonly verdict: 'flawed'; readonly flaw: Flaw }
+export type LevelResult = Decision | { readonly verdict: 'flawed'; readonly flaw: Flaw }
 
 /**
  * The verdict alone, of a history whose observations are known already.
  * @param decided what an algorithm has said before, unless a flaw refutes the level at once
  */
-export function decideLevel(seen: Observations, rule: Rule, limits: Limits, decided?: Decision): Outcome {
+export function decideLevel(seen: Observations, rule: LevelRule, limits: Limits, decided?: Decision): LevelResult {
   if (rule.order === 'real-time' && !seen.history.realTime)
     return { verdict: 'unknown', reason: `${rule.level} asks about real time, of which this history tells nothing` }
   const flaw = seen.flaws.find(({ refutes }) => implies(rule.level, refutes))
   return flaw === undefined ? (decided ?? decide(seen, rule, limits)) : { verdict: 'flawed', flaw }
 }
 
-export function isRefuted(history: TransactionHistory, rule: Rule, limits: Limits): boolean {
+export function isRefuted(history: TransactionHistory, rule: LevelRule, limits: Limits): boolean {
   const { verdict } = decideLevel(observe(history), rule, limits)
   return verdict === 'invalid' || verdict === 'flawed'
 }
@@ -62,7 +62,7 @@ export function judgeLevel(
 }
 
 /** The result of a level that has been decided. */
-export function explained(seen: Observations, rule: Rule, decision: Outcome, limits: Limits): IsolationResult {
+export function explained(seen: Observations, rule: LevelRule, decision: LevelResult, limits: Limits): IsolationResult {
   switch (decision.verdict) {
     case 'unknown':
       return decision
@@ -84,7 +84,7 @@ export function explained(seen: Observations, rule: Rule, decision: Outcome, lim
 const VACUOUS = 'no committed transaction read anything, so hardly a level could have failed this history'
 
 /** What refutes a level in the transactions behind some nodes: made small, and proved. */
-function evidenceOf(seen: Observations, rule: Rule, nodes: readonly number[], limits: Limits): IsolationEvidence {
+function evidenceOf(seen: Observations, rule: LevelRule, nodes: readonly number[], limits: Limits): IsolationEvidence {
   const { shouldStop = () => false } = limits
   const { history } = seen
   const contradicted = rule.base === 'read-uncommitted' ? contradictedKeys(seen) : []
@@ -134,7 +134,7 @@ function parted(
   return { transactions: all.filter(({ transaction }) => named.has(transaction)), others }
 }
 
-function flawInTheWhole(flaw: Flaw, part: Part): Flaw {
+function flawInTheWhole(flaw: Flaw, part: Subhistory): Flaw {
   const [first, ...others] = flaw.accesses.map(({ transaction, access }) => ({
     transaction: part.transactions[transaction]!,
     access: part.accesses[transaction]![access]!,
@@ -143,13 +143,13 @@ function flawInTheWhole(flaw: Flaw, part: Part): Flaw {
 }
 
 /** A flaw is explained by the steps that it names. */
-function flawEvidence({ history }: Observations, { level, definition }: Rule, flaw: Flaw): IsolationEvidence {
+function flawEvidence({ history }: Observations, { level, definition }: LevelRule, flaw: Flaw): IsolationEvidence {
   return {
     type: 'isolation',
     level,
     definition,
     anomaly: flaw.name,
-    transactions: coreOf(history, flaw.accesses),
+    transactions: subhistoryOf(history, flaw.accesses),
     flaw,
     keys: [flaw.key],
   }
@@ -167,5 +167,5 @@ function reasonOf({ level, anomaly, transactions }: IsolationEvidence): string {
  */
 const decide: Decide = (seen, rule, limits) => {
   const isKnown = seen.candidates.size === 0 || rule.base === 'read-uncommitted'
-  return isWeak(rule) && isKnown ? decideWeak(seen, rule, limits) : decideBySearch(seen, rule, limits)
+  return isWeakLevel(rule) && isKnown ? decideWeak(seen, rule, limits) : decideBySearch(seen, rule, limits)
 }

@@ -5,7 +5,7 @@ import { anomaliesIn } from './explanation/index.js'
 import { explained, type IsolationResult } from './judge.js'
 import { type Definition, type IsolationLevel, implies, isolationLevels, ruleOf } from './levels/index.js'
 import type { Observations } from './observations/index.js'
-import { type Outcomes, settleLevels } from './settle.js'
+import { type LevelResults, settleLevels } from './settle.js'
 
 export interface LatticeLevel {
   readonly level: IsolationLevel
@@ -87,7 +87,7 @@ function levelsOf(
   limits: Limits,
 ): LatticeLevel[] {
   const results = new Map<IsolationLevel, IsolationResult>()
-  const explain = (outcomes: Outcomes) => {
+  const explain = (outcomes: LevelResults) => {
     for (const level of borderOf(outcomes).weakest)
       results.set(level, explained(seen, ruleOf(level, definition), outcomes.get(level)!, limits))
   }
@@ -104,7 +104,7 @@ function levelsOf(
 }
 
 /** The strongest levels that hold, and the weakest that fail, as far as they have been decided. */
-function borderOf(outcomes: Outcomes) {
+function borderOf(outcomes: LevelResults) {
   const decided = [...outcomes].filter(([, { verdict }]) => verdict !== 'unknown')
   const held = decided.filter(([, { verdict }]) => verdict === 'valid').map(([level]) => level)
   const failed = decided.filter(([, { verdict }]) => verdict !== 'valid').map(([level]) => level)

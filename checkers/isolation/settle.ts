@@ -4,10 +4,10 @@
  */
 import type { Limits } from '../verdict.js'
 import { partOfTransactions } from './explanation/index.js'
-import { decideLevel, isRefuted, type Outcome } from './judge.js'
-import { type Decision, type Definition, type IsolationLevel, implies, type Rule, ruleOf } from './levels/index.js'
+import { decideLevel, isRefuted, type LevelResult } from './judge.js'
+import { type Decision, type Definition, type IsolationLevel, implies, type LevelRule, ruleOf } from './levels/index.js'
 import type { Observations } from './observations/index.js'
-import { decideWeakLevels, isWeak } from './weak-levels/index.js'
+import { decideWeakLevels, isWeakLevel } from './weak-levels/index.js'
 
 /** Strongest first: the more a level asks, the sooner a search ends; but weak levels take the least. */
 const ORDER: readonly IsolationLevel[] = [
@@ -25,7 +25,7 @@ const ORDER: readonly IsolationLevel[] = [
   'prefix',
 ]
 
-export type Outcomes = ReadonlyMap<IsolationLevel, Outcome>
+export type LevelResults = ReadonlyMap<IsolationLevel, LevelResult>
 
 /** Dead ends that a search may meet before the other levels have their turn. */
 const PATIENCE = [2_000, 50_000] as const
@@ -41,13 +41,13 @@ export function settleLevels(
   definition: Definition,
   asked: readonly IsolationLevel[],
   limits: Limits,
-  explain: (outcomes: Outcomes) => void,
-): Outcomes {
+  explain: (outcomes: LevelResults) => void,
+): LevelResults {
   return new Settling(seen, definition, asked, limits).run(explain)
 }
 
 class Settling {
-  readonly #outcomes = new Map<IsolationLevel, Outcome>()
+  readonly #outcomes = new Map<IsolationLevel, LevelResult>()
   /** Transactions that sufficed to refute some level. */
   readonly #cores: (readonly number[])[] = []
 
@@ -58,7 +58,7 @@ class Settling {
     private readonly limits: Limits,
   ) {}
 
-  run(explain: (outcomes: Outcomes) => void): Outcomes {
+  run(explain: (outcomes: LevelResults) => void): LevelResults {
     const { configurations = Number.POSITIVE_INFINITY } = this.limits
     const top = this.asked.at(-1)!
     this.#decide(top, Math.min(PATIENCE[0], configurations))
@@ -94,7 +94,7 @@ class Settling {
   }
 
   /** Some levels differ in what histories do not tell. */
-  #likeOther({ base, order }: Rule): Outcome | undefined {
+  #likeOther({ base, order }: LevelRule): LevelResult | undefined {
     for (const [level, outcome] of this.#outcomes) {
       const other = ruleOf(level, this.definition)
       if (other.base === base && other.order === order && outcome.verdict !== 'unknown') return outcome
@@ -102,7 +102,7 @@ class Settling {
     return undefined
   }
 
-  #byCore(rule: Rule): Decision | undefined {
+  #byCore(rule: LevelRule): Decision | undefined {
     const { history, transactionOf } = this.seen
     const nodes = this.#cores.find((core) => {
       const { history: part } = partOfTransactions(
@@ -117,7 +117,7 @@ class Settling {
   /** On one ground; not where it is open who read from whom. */
   #decideWeak(): void {
     if (this.seen.candidates.size > 0) return
-    const rules = this.asked.map((level) => ruleOf(level, this.definition)).filter(isWeak)
+    const rules = this.asked.map((level) => ruleOf(level, this.definition)).filter(isWeakLevel)
     for (const [i, decision] of decideWeakLevels(this.seen, rules, this.limits).entries())
       this.#outcomes.set(rules[i]!.level, decideLevel(this.seen, rules[i]!, this.limits, decision))
   }

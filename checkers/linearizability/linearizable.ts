@@ -18,13 +18,20 @@ import {
   type LinearizableEvidence,
   type Linearization,
   lazily,
-  named,
+  operationNamer,
   stateText,
 } from './explanation/index.js'
-import { type IllegalShare, judgeInRounds, type Legal, type Outcome, type Rounds, type Undecided } from './rounds.js'
+import {
+  type IllegalShare,
+  judgeInRounds,
+  type Legal,
+  type Rounds,
+  type RoundsOutcome,
+  type Undecided,
+} from './rounds.js'
 import { type Problem, problemIn, Search, type Shares, sharesOf, sharesOfTable } from './search/index.js'
 import { patternOf, type SequentialSpecification } from './specifications/index.js'
-import { attempted, type Searched, Searcher, stateAfter, type Turn } from './turns.js'
+import { attempted, Searcher, stateAfter, type Turn, type TurnResult } from './turns.js'
 
 /** From this many events on, histories are judged from their columns where that can be, and no order is made. */
 const longMin = 10_000
@@ -57,11 +64,11 @@ export function linearizable<State>(
 }
 
 /** A judgement under way: it asks for rounds of turns, which anybody may take. */
-export interface Judgement {
+export interface PendingJudgement {
   readonly rounds: Rounds<CheckResult<LinearizabilityEvidence>>
   readonly shares: Shares
   /** Takes turns in this thread, up to the first that decides. */
-  take(turns: readonly Turn[]): readonly Searched[]
+  take(turns: readonly Turn[]): readonly TurnResult[]
   /** From now on others take the turns. */
   handOver(): void
 }
@@ -74,7 +81,7 @@ export function judgementOfTable<State>(
   specification: SequentialSpecification<State>,
   table: EventTable,
   limits: Limits = {},
-): CheckResult<LinearizabilityEvidence> | Judgement | undefined {
+): CheckResult<LinearizabilityEvidence> | PendingJudgement | undefined {
   if (isPaired(table) === undefined) return undefined
   return (
     (isLong(specification, table.length) ? checkColumns(specification, table, limits) : undefined) ??
@@ -82,7 +89,7 @@ export function judgementOfTable<State>(
   )
 }
 
-function inThisThread({ rounds, take }: Judgement): CheckResult<LinearizabilityEvidence> {
+function inThisThread({ rounds, take }: PendingJudgement): CheckResult<LinearizabilityEvidence> {
   let round = rounds.next()
   while (!round.done) round = rounds.next(take(round.value))
   return round.value
@@ -150,7 +157,7 @@ function judgement<State>(
   specification: SequentialSpecification<State>,
   shares: Shares,
   { shouldStop = () => false, configurations }: Limits,
-): Judgement {
+): PendingJudgement {
   const searcher = new Searcher(specification, shares, shouldStop)
   const limits = { shouldStop, configurations }
   const judged = { specification, shares }
@@ -169,7 +176,10 @@ function judgement<State>(
 }
 
 /** The verdict alone, with what led to it. */
-export function judge<State>(specification: SequentialSpecification<State>, operations: readonly Operation[]): Outcome {
+export function linearizabilityOutcome<State>(
+  specification: SequentialSpecification<State>,
+  operations: readonly Operation[],
+): RoundsOutcome {
   const shares = sharesOf(specification, operations, [])
   const shouldStop = () => false
   const searcher = new Searcher(specification, shares, shouldStop)
@@ -234,7 +244,7 @@ function orderOf<State>(
   const placed = known ?? searchedOrder(specification, problem)
   if (placed === undefined) return []
   const { key } = problem
-  const name = named(specification)
+  const name = operationNamer(specification)
   return [
     {
       ...(key === undefined ? {} : { key }),

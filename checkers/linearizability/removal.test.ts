@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type History, pairOperations } from '../../history/index.js'
 import { tries } from '../../test/thorough.js'
-import { coreOf, unitsOf, until, without } from './explanation/core.js'
+import { coreOf, unitsOf, until, withoutOperations } from './explanation/core.js'
 import { withoutSettled } from './explanation/settled.js'
 import { problemsOf } from './search/shares.js'
 import { holds, type Level } from './testing/definition.js'
@@ -25,7 +25,7 @@ describe.each(naiveObjects)('what may be left out of a history of a $name', (nai
       for (const { operations } of problemsOf(specification, pairOperations(history), () => false)) {
         const all = pairOperations(history).filter(({ status }) => status !== 'fail')
         for (const unit of unitsOf(specification, operations)) {
-          const rest = coreOf(at(history), without(all, unit)).history
+          const rest = coreOf(at(history), withoutOperations(all, unit)).history
           removals += 1
           if (!holds(rest, naive, level)) throw disagreement(history, 'good without a unit', JSON.stringify(unit))
         }

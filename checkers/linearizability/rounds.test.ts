@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import type { History, HistoryEvent } from '../../history/index.js'
 import { EventTable } from '../../history/table.js'
 import type { CheckResult } from '../verdict.js'
-import { type Judgement, judgementOfTable, linearizable } from './linearizable.js'
+import { judgementOfTable, linearizable, type PendingJudgement } from './linearizable.js'
 import { problemOf } from './search/problem.js'
 import { Search } from './search/search.js'
 import { specificationNamed } from './specifications/named.js'
 import { randomHistory } from './testing/random-history.js'
-import { type Searched, searchedUntil, type Turn } from './turns.js'
+import { searchedUntil, type Turn, type TurnResult } from './turns.js'
 
 const specification = specificationNamed('cas-register', { initial: 0, failedCas: 'constrains' })!
 const checker = linearizable(specification)
@@ -47,13 +47,13 @@ function tableOf(history: History): EventTable {
 /** Each turn by somebody who knows nothing but the operations of the object, and begins again; `order` says who is first. */
 function byStrangers(history: History, order: (turns: readonly Turn[]) => readonly Turn[], configurations?: number) {
   const limits = configurations === undefined ? {} : { configurations }
-  const judgement = judgementOfTable(specification, tableOf(history), limits) as Judgement
+  const judgement = judgementOfTable(specification, tableOf(history), limits) as PendingJudgement
   const { rounds, shares } = judgement
   let turnsTaken = 0
   judgement.handOver()
   let round = rounds.next()
   while (!round.done) {
-    const answers = new Map<Turn, Searched>()
+    const answers = new Map<Turn, TurnResult>()
     for (const turn of order(round.value)) {
       const { share, target } = turn
       const operations = structuredClone(shares.operations(share))
@@ -95,10 +95,10 @@ test('a search that ends early ends at the same place, whoever takes the turns',
 
 test('what is lost leaves its object undecided, and hides no illegal one', () => {
   const lose = (badKeys: readonly number[]) => {
-    const { rounds, take } = judgementOfTable(specification, tableOf(swaps(3, 17, badKeys))) as Judgement
+    const { rounds, take } = judgementOfTable(specification, tableOf(swaps(3, 17, badKeys))) as PendingJudgement
     let round = rounds.next()
     while (!round.done) {
-      const answer = (turn: Turn): Searched =>
+      const answer = (turn: Turn): TurnResult =>
         turn.share === 0 ? { type: 'lost', why: 'no memory' } : take([turn])[0]!
       round = rounds.next(round.value.map(answer))
     }

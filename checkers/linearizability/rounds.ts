@@ -4,7 +4,7 @@ import { type DistinctValuesVerdict, judgeDistinctValues } from './distinct-valu
 import type { Orders } from './explanation/index.js'
 import { problemIn, type Shares } from './search/index.js'
 import type { SequentialSpecification } from './specifications/index.js'
-import { firstTurn, type Searched, type Searcher, type Turn } from './turns.js'
+import { firstTurn, type Searcher, type Turn, type TurnResult } from './turns.js'
 
 /** With its state a configuration takes a few hundred bytes, so that this many fit a small machine. */
 const configurationsDefault = 2_000_000
@@ -40,10 +40,10 @@ export interface Undecided {
   readonly total: number
 }
 
-export type Outcome = Legal | IllegalShare | Undecided
+export type RoundsOutcome = Legal | IllegalShare | Undecided
 
 /** Asks for rounds of turns, and goes on with what came of them, in the same order; what is not known yet may be missing. */
-export type Rounds<Result> = Generator<readonly Turn[], Result, readonly (Searched | undefined)[]>
+export type Rounds<Result> = Generator<readonly Turn[], Result, readonly (TurnResult | undefined)[]>
 
 /**
  * Each object has a turn, in order of appearance, or is judged by the algorithm that fits it. Those that are undecided then
@@ -55,7 +55,7 @@ export function* judgeInRounds<State>(
   shares: Shares,
   searcher: Searcher<State>,
   { configurations, shouldStop }: { readonly configurations?: number | undefined; readonly shouldStop: () => boolean },
-): Rounds<Outcome> {
+): Rounds<RoundsOutcome> {
   const budget = configurations ?? configurationsDefault + configurationsEach * shares.total
   const judging = new Judging(shares, budget)
   for (let share = 0; share < shares.count; share += 1) {
@@ -106,7 +106,7 @@ class Judging {
   }
 
   /** What came of a turn; says something when that is the end. */
-  take({ share, spent }: Turn, searched: Searched): Outcome | undefined {
+  take({ share, spent }: Turn, searched: TurnResult): RoundsOutcome | undefined {
     if (searched.type === 'interrupted') return this.#undecided('when told to stop')
     if (searched.type === 'lost') {
       this.#spent.delete(share)
@@ -137,14 +137,14 @@ class Judging {
     return turns
   }
 
-  end(): Outcome {
+  end(): RoundsOutcome {
     if (this.#spent.size > 0) return this.#undecided(`after ${this.budget} configurations`)
     if (this.#lost.length > 0) return this.#undecided(`early (${this.#lost[0]})`)
     const { observes } = this
     return { type: 'legal', algorithms: this.#algorithms, observes, orders: this.#orders }
   }
 
-  #undecided(why: string): Outcome {
+  #undecided(why: string): RoundsOutcome {
     const { count: total } = this.shares
     return { type: 'undecided', why, count: total - this.#legal, total }
   }

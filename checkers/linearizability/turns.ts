@@ -16,7 +16,7 @@ export interface Turn {
 }
 
 /** What came of a turn: plain data, for it may come from another thread. */
-export type Searched =
+export type TurnResult =
   /** With the operations in their order, by number. */
   | { readonly type: 'legal'; readonly cost: number; readonly placed: Int32Array }
   /** Without the longest orders where the search gave orders up early. */
@@ -36,7 +36,7 @@ export function firstTurn(operations: number): number {
   return Math.max(turnFirst, perOperation * operations)
 }
 
-export function searchedUntil<State>(search: Search<State>, target: number): Searched {
+export function searchedUntil<State>(search: Search<State>, target: number): TurnResult {
   try {
     const type = search.run(target - search.cost)
     const { cost } = search
@@ -76,7 +76,7 @@ export class Searcher<State> {
   ) {}
 
   /** @param known the problem, if somebody has it already */
-  take({ share, target }: Omit<Turn, 'spent'>, known?: Problem<State>): Searched {
+  take({ share, target }: Omit<Turn, 'spent'>, known?: Problem<State>): TurnResult {
     const search =
       this.#open.get(share) ?? new Search(known ?? problemIn(this.specification, this.shares, share, this.shouldStop))
     const searched = searchedUntil(search, target)
@@ -86,8 +86,8 @@ export class Searcher<State> {
   }
 
   /** The first turn that shows an object to be illegal is the last one that counts. */
-  takeAll(turns: readonly Turn[]): readonly Searched[] {
-    const all: Searched[] = []
+  takeAll(turns: readonly Turn[]): readonly TurnResult[] {
+    const all: TurnResult[] = []
     for (const turn of turns) {
       const searched = this.take(turn)
       all.push(searched)

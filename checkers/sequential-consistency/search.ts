@@ -7,7 +7,7 @@
  */
 
 import { Sequences } from '../../integers/index.js'
-import type { Place } from '../linearizability/explanation/index.js'
+import type { OperationIndex } from '../linearizability/explanation/index.js'
 import { type Problem, REJECTED } from '../linearizability/search/index.js'
 
 interface Frame {
@@ -21,9 +21,9 @@ const longestMax = 4
 
 export class SequentialSearch<State> {
   /** Of the longest orders, some, without what is unfinished and can follow at the end. */
-  longest: (readonly Place[])[] = []
-  readonly placed: Place[] = []
-  private readonly lines: readonly (readonly Place[])[]
+  longest: (readonly OperationIndex[])[] = []
+  readonly placed: OperationIndex[] = []
+  private readonly lines: readonly (readonly OperationIndex[])[]
   private readonly reached: Int32Array
   private readonly states: number[]
   /** The states before each placed operation. */
@@ -36,7 +36,7 @@ export class SequentialSearch<State> {
   private longestLength = -1
 
   constructor(private readonly problems: readonly Problem<State>[]) {
-    const processes = new Map<number, Place[]>()
+    const processes = new Map<number, OperationIndex[]>()
     const all = problems.flatMap(({ operations }, object) => operations.map((_, at) => ({ object, at })))
     all.sort((a, b) => this.invoked(a) - this.invoked(b))
     for (const place of all) {
@@ -131,7 +131,7 @@ export class SequentialSearch<State> {
     }
   }
 
-  private place(line: number, place: Place, next: number): void {
+  private place(line: number, place: OperationIndex, next: number): void {
     this.before.push(line, this.states[place.object]!)
     this.placed.push(place)
     this.states[place.object] = next
@@ -139,28 +139,28 @@ export class SequentialSearch<State> {
     if (this.isRequired(place)) this.requiredPlaced += 1
   }
 
-  private head(line: number): Place | undefined {
+  private head(line: number): OperationIndex | undefined {
     return this.lines[line]![this.reached[line]!]
   }
 
-  private step({ object, at }: Place): number {
+  private step({ object, at }: OperationIndex): number {
     const { transitions, calls } = this.problems[object]!
     return transitions.step(this.states[object]!, calls[at]!)
   }
 
-  private isEager({ object, at }: Place): boolean {
+  private isEager({ object, at }: OperationIndex): boolean {
     return this.problems[object]!.eager[at]!
   }
 
-  private isRequired({ object, at }: Place): boolean {
+  private isRequired({ object, at }: OperationIndex): boolean {
     return this.problems[object]!.required[at]!
   }
 
-  private operation({ object, at }: Place) {
+  private operation({ object, at }: OperationIndex) {
     return this.problems[object]!.operations[at]!
   }
 
-  private invoked(place: Place): number {
+  private invoked(place: OperationIndex): number {
     return this.operation(place).invoked
   }
 }

@@ -12,8 +12,8 @@ import {
   type LinearizableEvidence,
   longestOf,
   type NotLinearizableEvidence,
-  named,
-  type Place,
+  type OperationIndex,
+  operationNamer,
   prefixOf,
   reduced,
   stateText,
@@ -79,8 +79,8 @@ function unknown(why: string): CheckResult<LinearizabilityEvidence> {
  * The objects' own linearizations in one order, if they have any and they are soon found: each operation stands at the last
  * invocation up to it in its object's order, which is a moment between its own invocation and its return.
  */
-function linearized<State>(problems: readonly Problem<State>[]): readonly Place[] | undefined {
-  const order: { readonly place: Place; readonly moment: number; readonly rank: number }[] = []
+function linearized<State>(problems: readonly Problem<State>[]): readonly OperationIndex[] | undefined {
+  const order: { readonly place: OperationIndex; readonly moment: number; readonly rank: number }[] = []
   for (const [object, problem] of problems.entries()) {
     const search = new Search(problem)
     if (search.run(shortCutMin + shortCut * problem.operations.length) !== 'legal') return undefined
@@ -97,9 +97,9 @@ function linearized<State>(problems: readonly Problem<State>[]): readonly Place[
 function valid<State>(
   specification: SequentialSpecification<State>,
   problems: readonly Problem<State>[],
-  order: readonly Place[],
+  order: readonly OperationIndex[],
 ): CheckResult<LinearizabilityEvidence> {
-  const name = named(specification)
+  const name = operationNamer(specification)
   const states = problems.map(({ transitions }) => transitions.initial)
   for (const { object, at } of order) {
     const { transitions, calls } = problems[object]!
@@ -140,7 +140,7 @@ function invalid<State>(
   specification: SequentialSpecification<State>,
   history: History,
   problems: readonly Problem<State>[],
-  longest: readonly (readonly Place[])[],
+  longest: readonly (readonly OperationIndex[])[],
   shouldStop: () => boolean,
 ): CheckResult<LinearizabilityEvidence> {
   const operations = problems.flatMap((problem) => problem.operations).sort((a, b) => a.index - b.index)
@@ -151,7 +151,7 @@ function invalid<State>(
   const course = {
     specification,
     problems,
-    open: (placed: readonly Place[]) => nextOfEach(problems, placed),
+    open: (placed: readonly OperationIndex[]) => nextOfEach(problems, placed),
     describe: (states: readonly number[]) => statesText(specification, problems, states),
   }
   const evidence: NotLinearizableEvidence = withCore(
@@ -178,10 +178,13 @@ function invalid<State>(
 }
 
 /** The first operation of each process that is not placed yet. */
-function nextOfEach<State>(problems: readonly Problem<State>[], placed: readonly Place[]): readonly Place[] {
+function nextOfEach<State>(
+  problems: readonly Problem<State>[],
+  placed: readonly OperationIndex[],
+): readonly OperationIndex[] {
   const isPlaced = problems.map(() => new Set<number>())
   for (const { object, at } of placed) isPlaced[object]!.add(at)
-  const next = new Map<number, { readonly place: Place; readonly invoked: number }>()
+  const next = new Map<number, { readonly place: OperationIndex; readonly invoked: number }>()
   for (const [object, { operations }] of problems.entries()) {
     for (const [at, { process, invoked }] of operations.entries()) {
       if (isPlaced[object]!.has(at) || (next.get(process)?.invoked ?? invoked) < invoked) continue

@@ -6,7 +6,7 @@ import { explainSessions, reasonOf } from './explain.js'
 import { findWrites, isFlaw } from './found.js'
 import { type SessionOptions, trailsOf, trailsOfTransactions, type WriteOrder } from './from-history.js'
 import type { Demand } from './guarantee.js'
-import { judge } from './judge.js'
+import { judgeSessions } from './judge.js'
 import { monotonicReads } from './monotonic-reads.js'
 import { monotonicWrites } from './monotonic-writes.js'
 import { readYourWrites } from './read-your-writes.js'
@@ -78,13 +78,13 @@ function checkTrails(
     return { verdict: 'invalid', reason: reasonOf(evidence), evidence }
   }
   const question = { trails, found, order, demands: guarantees.map((guarantee) => demands[guarantee]) }
-  const judged = judge(question, limits)
+  const judged = judgeSessions(question, limits)
   switch (judged.type) {
     case 'kept': {
       const kept = keptBy(trails, guarantees)
       if (!judged.isTested) return { verdict: 'valid', evidence: kept, vacuous: untested(guarantees) }
       const isOpen = order === 'any' && !guarantees.includes('monotonic-writes')
-      const strictly = isOpen ? judge({ ...question, order: 'issued' }, limits) : judged
+      const strictly = isOpen ? judgeSessions({ ...question, order: 'issued' }, limits) : judged
       if (strictly.type !== 'broken') return { verdict: 'valid', evidence: kept }
       return { verdict: 'valid', evidence: { ...kept, unlessIssued: refused(trails, guarantees, strictly.refusal) } }
     }

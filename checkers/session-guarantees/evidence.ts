@@ -1,10 +1,10 @@
 /** Why sessions keep their guarantees, or do not, as data. */
 import type { Value } from '../../history/index.js'
 import type { Mention } from '../tally/index.js'
-import type { Flaw } from './found.js'
-import type { Refusal } from './judge.js'
-import type { Rule, Step } from './order.js'
-import { NONE, READ, type Trails, WRITE } from './trails.js'
+import type { SessionFlaw } from './found.js'
+import type { NoOrder } from './judge.js'
+import type { OrderEdge, OrderRule } from './order.js'
+import { NO_INDEX, READ, type Trails, WRITE } from './trails.js'
 import type { Versions } from './versions.js'
 import { ownAppends } from './view.js'
 
@@ -28,7 +28,7 @@ export interface Version {
 export interface OrderStep {
   readonly from: Version
   readonly to: Version
-  readonly rule: Exclude<Rule, 'through'>
+  readonly rule: Exclude<OrderRule, 'through'>
   /** In the order in which they are told; none for the initial version. */
   readonly deeds: readonly Deed[]
 }
@@ -72,7 +72,7 @@ export function keptBy(trails: Trails, guarantees: readonly SessionGuarantee[]):
   return { type: 'session-guarantee-kept', guarantees, sessions, reads, writes: trails.count - reads }
 }
 
-export function flawed(trails: Trails, guarantees: readonly SessionGuarantee[], flaw: Flaw): SessionsBroken {
+export function flawed(trails: Trails, guarantees: readonly SessionGuarantee[], flaw: SessionFlaw): SessionsBroken {
   const broken = { type: 'session-guarantee-broken', guarantees } as const
   if (flaw.type === 'lists-disagree') {
     const [one, other] = flaw.reads
@@ -85,7 +85,7 @@ export function flawed(trails: Trails, guarantees: readonly SessionGuarantee[], 
   return { ...broken, ...keyed(trails.keyOf(read)), conflict }
 }
 
-export function refused(trails: Trails, guarantees: readonly SessionGuarantee[], refusal: Refusal): SessionsBroken {
+export function refused(trails: Trails, guarantees: readonly SessionGuarantee[], refusal: NoOrder): SessionsBroken {
   const { versions, overwritten, cycle } = refusal
   const deed = deedOf(trails)
   const broken = { type: 'session-guarantee-broken', guarantees } as const
@@ -96,7 +96,7 @@ export function refused(trails: Trails, guarantees: readonly SessionGuarantee[],
   }
   const version = (of: number): Version => {
     const write = versions.writeOf[of]!
-    if (write === NONE) return { value: trails.type === 'list-append' ? [] : (trails.initial ?? null) }
+    if (write === NO_INDEX) return { value: trails.type === 'list-append' ? [] : (trails.initial ?? null) }
     return { value: trails.valueOf(write), write: trails.mention(write) }
   }
   const steps = mergedReads(trails, cycle!).map(
@@ -121,15 +121,15 @@ const deedOf =
     value: trails.valueOf(access),
   })
 
-function keyOfCycle(trails: Trails, { writeOf }: Versions, cycle: readonly Step[]): Value | undefined {
-  const version = cycle.map(({ from }) => from).find((from) => writeOf[from] !== NONE)
+function keyOfCycle(trails: Trails, { writeOf }: Versions, cycle: readonly OrderEdge[]): Value | undefined {
+  const version = cycle.map(({ from }) => from).find((from) => writeOf[from] !== NO_INDEX)
   return version === undefined ? undefined : trails.keyOf(writeOf[version]!)
 }
 
 /** What one session found first and last, of what it found one after the other. */
-function mergedReads(trails: Trails, cycle: readonly Step[]): readonly Step[] {
-  const sessionOf = ({ accesses }: Step) => trails.sessionOf[accesses[0]!]
-  const merged: Step[] = []
+function mergedReads(trails: Trails, cycle: readonly OrderEdge[]): readonly OrderEdge[] {
+  const sessionOf = ({ accesses }: OrderEdge) => trails.sessionOf[accesses[0]!]
+  const merged: OrderEdge[] = []
   for (const step of cycle) {
     const last = merged.at(-1)
     const goesOn = last?.rule === 'found' && step.rule === 'found' && sessionOf(last) === sessionOf(step)
@@ -140,7 +140,7 @@ function mergedReads(trails: Trails, cycle: readonly Step[]): readonly Step[] {
 }
 
 /** The accesses that tell why a step is one, in the order of the story. */
-function told(trails: Trails, versions: Versions, { from, rule, accesses }: Step): readonly number[] {
+function told(trails: Trails, versions: Versions, { from, rule, accesses }: OrderEdge): readonly number[] {
   if (rule === 'seen-issued') {
     const earlier = versions.writeOf[from]!
     const [trigger, read] = accesses as [number, number]
@@ -180,11 +180,11 @@ function wayBack(trails: Trails, versions: Versions, trigger: number, read: numb
 
 function writesFound(trails: Trails, versions: Versions, read: number): readonly number[] {
   const { of, writeOf, shown } = versions
-  if (trails.kinds[read] !== READ || of[read] === NONE) return []
+  if (trails.kinds[read] !== READ || of[read] === NO_INDEX) return []
   if (shown) {
     const others = shown.orders[trails.keys[read]!]!.subarray(0, shown.lengths[read]!)
     return [...others, ...ownAppends(trails, versions, read)]
   }
   const write = writeOf[of[read]!]!
-  return write === NONE ? [] : [write]
+  return write === NO_INDEX ? [] : [write]
 }

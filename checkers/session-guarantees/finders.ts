@@ -1,7 +1,7 @@
 /** Which sessions found a version and overwrote it later: of each, the first read that found it. */
 import { grouped, type SparseIntegers } from '../../integers/index.js'
 import { isFinding, isWriting } from './guarantee.js'
-import { NONE, type Trails } from './trails.js'
+import { NO_INDEX, type Trails } from './trails.js'
 import type { Versions } from './versions.js'
 
 export class Finders {
@@ -13,45 +13,46 @@ export class Finders {
     private readonly trails: Trails,
     versions: Versions,
   ) {
-    const firsts = new Int32Array(trails.count).fill(NONE)
-    const seenIn = new Int32Array(versions.count).fill(NONE)
+    const firsts = new Int32Array(trails.count).fill(NO_INDEX)
+    const seenIn = new Int32Array(versions.count).fill(NO_INDEX)
     for (const [chain, first] of trails.firstOnKey.entries()) {
-      let lastWrite = NONE
-      for (let at = first; at !== NONE; at = trails.nextOnKey[at]!) if (isWriting(trails, versions, at)) lastWrite = at
-      for (let at = first; at !== NONE && at < lastWrite; at = trails.nextOnKey[at]!) {
+      let lastWrite = NO_INDEX
+      for (let at = first; at !== NO_INDEX; at = trails.nextOnKey[at]!)
+        if (isWriting(trails, versions, at)) lastWrite = at
+      for (let at = first; at !== NO_INDEX && at < lastWrite; at = trails.nextOnKey[at]!) {
         if (!isFinding(trails, versions, at) || seenIn[versions.of[at]!] === chain) continue
         seenIn[versions.of[at]!] = chain
         firsts[at] = versions.of[at]!
       }
     }
     const { start, items } = grouped(versions.count, (put) => {
-      for (let at = 0; at < trails.count; at += 1) if (firsts[at] !== NONE) put(firsts[at]!, at)
+      for (let at = 0; at < trails.count; at += 1) if (firsts[at] !== NO_INDEX) put(firsts[at]!, at)
     })
     this.#starts = start
     this.#reads = items
   }
 
   /**
-   * A read that found a version and is followed by the write that `latest` has of its session; or `NONE`. O(the fewer of
+   * A read that found a version and is followed by the write that `latest` has of its session; or `NO_INDEX`. O(the fewer of
    * the version's reads and the sessions in `latest`, that times a logarithm).
    */
   before(version: number, latest: SparseIntegers): number {
     const [from, to] = [this.#starts[version]!, this.#starts[version + 1]!]
-    if (latest.touched === 0 || from === to) return NONE
+    if (latest.touched === 0 || from === to) return NO_INDEX
     const { sessionOf } = this.trails
     if (to - from <= latest.touched * 4) {
       for (let i = from; i < to; i += 1) {
         const read = this.#reads[i]!
         if (latest.at(sessionOf[read]!) > read) return read
       }
-      return NONE
+      return NO_INDEX
     }
     for (let i = 0; i < latest.touched; i += 1) {
       const session = latest.touchedAt(i)
       const read = this.#of(session, from, to)
-      if (read !== NONE && latest.at(session) > read) return read
+      if (read !== NO_INDEX && latest.at(session) > read) return read
     }
-    return NONE
+    return NO_INDEX
   }
 
   #of(session: number, from: number, to: number): number {
@@ -62,6 +63,6 @@ export class Finders {
       if (sessionOf[this.#reads[middle]!]! < session) low = middle + 1
       else high = middle
     }
-    return low < to && sessionOf[this.#reads[low]!] === session ? this.#reads[low]! : NONE
+    return low < to && sessionOf[this.#reads[low]!] === session ? this.#reads[low]! : NO_INDEX
   }
 }

@@ -7,30 +7,30 @@
  * among others is certain only when the transaction is over.
  */
 import { HistoryError, sameValue, type Value } from '../../history/index.js'
-import { NONE, NOTHING, READ, type Trails, WRITE } from './trails.js'
+import { NO_INDEX, NO_VALUE, READ, type Trails, WRITE } from './trails.js'
 
 /** In place of the write that a read found. */
-export const AMBIGUOUS = -2
+export const AMBIGUOUS_WRITE = -2
 
 /** Why no order of writes can be right, whatever is asked of it. */
-export type Flaw =
+export type SessionFlaw =
   | { readonly type: 'never-written'; readonly read: number; readonly value: Value }
   | { readonly type: 'element-twice'; readonly read: number; readonly value: Value }
   | { readonly type: 'lists-disagree'; readonly reads: readonly [number, number] }
 
-export interface Found {
-  /** For each read the write that it found, `NONE` for the initial version, or `AMBIGUOUS`; of a list, its last element's. */
+export interface ReadsFrom {
+  /** For each read the write that it found, `NO_INDEX` for the initial version, or `AMBIGUOUS_WRITE`; of a list, its last element's. */
   readonly writes: Int32Array
-  /** The writes that an ambiguous read may have found, in order of time; `NONE`, the first of them, is the initial version. */
+  /** The writes that an ambiguous read may have found, in order of time; `NO_INDEX`, the first of them, is the initial version. */
   readonly candidates: ReadonlyMap<number, readonly number[]>
-  readonly shown?: Shown
+  readonly shown?: ListOrders
 }
 
 /** What reads of lists showed. */
-export interface Shown {
+export interface ListOrders {
   /** By key, the writes in the order that the longest read showed. */
   readonly orders: readonly Int32Array[]
-  /** By key, that read, or `NONE`. */
+  /** By key, that read, or `NO_INDEX`. */
   readonly longest: Int32Array
   /** How much of the order each read showed, apart from its own transaction's appends. */
   readonly lengths: Int32Array
@@ -40,7 +40,7 @@ export interface Shown {
  * O(accesses and list elements).
  * @throws HistoryError when a value is appended to a key twice: then lists do not tell which append an element is of
  */
-export function findWrites(trails: Trails): Found | Flaw {
+export function findWrites(trails: Trails): ReadsFrom | SessionFlaw {
   const writers = new Writers(trails)
   return trails.type === 'register' ? inRegisters(trails, writers) : inLists(trails, writers)
 }
@@ -63,9 +63,9 @@ class Writers {
     }
   }
 
-  /** The first of them, or `NONE`. */
+  /** The first of them, or `NO_INDEX`. */
   of(key: number, value: number | undefined): number {
-    return value === undefined ? NONE : (this.#first.get(this.#slot(key, value)) ?? NONE)
+    return value === undefined ? NO_INDEX : (this.#first.get(this.#slot(key, value)) ?? NO_INDEX)
   }
 
   isSeveral(key: number, value: number): boolean {
@@ -80,7 +80,7 @@ class Writers {
     const writes = this.#several.get(slot) ?? [this.of(key, value)]
     const began = (write: number) => this.trails.unitOf(write).invoked
     const sorted = [...writes].sort((a, b) => began(a) - began(b) || a - b)
-    const candidates = isInitial ? [NONE, ...sorted] : sorted
+    const candidates = isInitial ? [NO_INDEX, ...sorted] : sorted
     this.#candidates.set(slot, candidates)
     return candidates
   }
@@ -99,35 +99,35 @@ function appendedTwice(trails: Trails, at: number): HistoryError {
   })
 }
 
-function inRegisters(trails: Trails, writers: Writers): Found | Flaw {
+function inRegisters(trails: Trails, writers: Writers): ReadsFrom | SessionFlaw {
   const { count, kinds, keys, values, initial } = trails
   const initialValue = initial === undefined ? undefined : trails.numberOf(initial)
-  const writes = new Int32Array(count).fill(NONE)
+  const writes = new Int32Array(count).fill(NO_INDEX)
   const candidates = new Map<number, readonly number[]>()
   for (let at = 0; at < count; at += 1) {
     const value = values[at]!
-    if (kinds[at] !== READ || value === NOTHING) continue
+    if (kinds[at] !== READ || value === NO_VALUE) continue
     const writer = writers.of(keys[at]!, value)
     const isInitial = value === initialValue
-    if (writer === NONE && !isInitial) return { type: 'never-written', read: at, value: trails.valueOf(at) }
-    if (!writers.isSeveral(keys[at]!, value) && !(isInitial && writer !== NONE)) writes[at] = writer
+    if (writer === NO_INDEX && !isInitial) return { type: 'never-written', read: at, value: trails.valueOf(at) }
+    if (!writers.isSeveral(keys[at]!, value) && !(isInitial && writer !== NO_INDEX)) writes[at] = writer
     else {
-      writes[at] = AMBIGUOUS
+      writes[at] = AMBIGUOUS_WRITE
       candidates.set(at, writers.candidates(keys[at]!, value, isInitial))
     }
   }
   return { writes, candidates }
 }
 
-function inLists(trails: Trails, writers: Writers): Found | Flaw {
+function inLists(trails: Trails, writers: Writers): ReadsFrom | SessionFlaw {
   const { count, kinds, keys, keyCount } = trails
   const lengths = new Int32Array(count)
-  const longest = new Int32Array(keyCount).fill(NONE)
+  const longest = new Int32Array(keyCount).fill(NO_INDEX)
   for (let at = 0; at < count; at += 1) {
     if (kinds[at] !== READ) continue
     lengths[at] = listOf(trails, at).length - ownAtEnd(trails, at)
     const known = longest[keys[at]!]!
-    if (known === NONE || lengths[at]! > lengths[known]!) longest[keys[at]!] = at
+    if (known === NO_INDEX || lengths[at]! > lengths[known]!) longest[keys[at]!] = at
   }
   const orders: Int32Array[] = []
   for (let key = 0; key < keyCount; key += 1) {
@@ -135,14 +135,14 @@ function inLists(trails: Trails, writers: Writers): Found | Flaw {
     if ('type' in order) return order
     orders.push(order)
   }
-  const writes = new Int32Array(count).fill(NONE)
+  const writes = new Int32Array(count).fill(NO_INDEX)
   for (let at = 0; at < count; at += 1) {
     if (kinds[at] !== READ) continue
     const key = keys[at]!
     const flaw = againstLongest(trails, writers, at, longest[key]!, lengths)
     if (flaw) return flaw
-    const own = listOf(trails, at).length > lengths[at]! ? trails.previousOnKey[at]! : NONE
-    if (own !== NONE) writes[at] = lastWrite(trails, own)
+    const own = listOf(trails, at).length > lengths[at]! ? trails.previousOnKey[at]! : NO_INDEX
+    if (own !== NO_INDEX) writes[at] = lastWrite(trails, own)
     else if (lengths[at]! > 0) writes[at] = orders[key]![lengths[at]! - 1]!
   }
   return { writes, candidates: new Map(), shown: { orders, longest, lengths } }
@@ -164,7 +164,7 @@ function ownAtEnd(trails: Trails, at: number): number {
   let own = 0
   for (
     let before = previousOnKey[at]!;
-    before !== NONE && units[before] === units[at];
+    before !== NO_INDEX && units[before] === units[at];
     before = previousOnKey[before]!
   ) {
     if (kinds[before] !== WRITE) continue
@@ -174,15 +174,15 @@ function ownAtEnd(trails: Trails, at: number): number {
   return own
 }
 
-function orderShown(trails: Trails, writers: Writers, at: number, lengths: Int32Array): Int32Array | Flaw {
-  if (at === NONE) return new Int32Array(0)
+function orderShown(trails: Trails, writers: Writers, at: number, lengths: Int32Array): Int32Array | SessionFlaw {
+  if (at === NO_INDEX) return new Int32Array(0)
   const list = listOf(trails, at)
   const order = new Int32Array(lengths[at]!)
   const seen = new Set<number>()
   for (let i = 0; i < order.length; i += 1) {
     const value = list[i]!
     const write = writers.of(trails.keys[at]!, trails.numberOf(value))
-    if (write === NONE) return { type: 'never-written', read: at, value }
+    if (write === NO_INDEX) return { type: 'never-written', read: at, value }
     if (seen.has(write)) return { type: 'element-twice', read: at, value }
     seen.add(write)
     order[i] = write
@@ -197,16 +197,17 @@ function againstLongest(
   at: number,
   longest: number,
   lengths: Int32Array,
-): Flaw | undefined {
+): SessionFlaw | undefined {
   const [list, whole] = [listOf(trails, at), listOf(trails, longest)]
   for (let i = 0; i < lengths[at]!; i += 1) {
     const value = list[i]!
     if (value === whole[i] || sameValue(value, whole[i]!)) continue
-    if (writers.of(trails.keys[at]!, trails.numberOf(value)) === NONE) return { type: 'never-written', read: at, value }
+    if (writers.of(trails.keys[at]!, trails.numberOf(value)) === NO_INDEX)
+      return { type: 'never-written', read: at, value }
     const repeated = list.slice(0, i).some((other) => sameValue(other, value))
     return repeated ? { type: 'element-twice', read: at, value } : { type: 'lists-disagree', reads: [at, longest] }
   }
   return undefined
 }
 
-export const isFlaw = (found: Found | Flaw): found is Flaw => 'type' in found
+export const isFlaw = (found: ReadsFrom | SessionFlaw): found is SessionFlaw => 'type' in found

@@ -1,30 +1,30 @@
 /** Whether some order of versions meets the demands of some guarantees, for certain or by a choice of who wrote what was read. */
 import type { Limits } from '../verdict.js'
-import type { Found } from './found.js'
+import type { ReadsFrom } from './found.js'
 import type { WriteOrder } from './from-history.js'
 import { type Demand, type Overwritten, plainOrder } from './guarantee.js'
-import type { Step } from './order.js'
-import { NONE, READ, type Trails } from './trails.js'
+import type { OrderEdge } from './order.js'
+import { NO_INDEX, READ, type Trails } from './trails.js'
 import { type Versions, versionsOf } from './versions.js'
 
 /** Why there is no order, for one choice of who wrote what was read. */
-export interface Refusal {
+export interface NoOrder {
   readonly versions: Versions
   readonly overwritten?: Overwritten
-  readonly cycle?: readonly Step[]
+  readonly cycle?: readonly OrderEdge[]
 }
 
 type Judged =
   | { readonly type: 'kept'; readonly isTested: boolean }
   /** `choices`: how many were tried, where reads found values that were written several times. */
-  | { readonly type: 'broken'; readonly refusal: Refusal; readonly choices?: number }
+  | { readonly type: 'broken'; readonly refusal: NoOrder; readonly choices?: number }
   | { readonly type: 'stopped' }
   /** `reads` found values that were written several times, and not all choices were tried. */
   | { readonly type: 'undecided'; readonly reads: number; readonly tried: number }
 
 interface Question {
   readonly trails: Trails
-  readonly found: Found
+  readonly found: ReadsFrom
   readonly demands: readonly Demand[]
   /** What is known of the order of writes beforehand. */
   readonly order: WriteOrder
@@ -38,7 +38,7 @@ const CHOICES_MAX = 20_000
  * What the reads that are not ambiguous say must hold whatever the others found, so that a contradiction among them is
  * one. Otherwise choices are tried, one ambiguous read after the other.
  */
-export function judge(question: Question, limits: Limits): Judged {
+export function judgeSessions(question: Question, limits: Limits): Judged {
   const { trails, found } = question
   const { shouldStop = () => false } = limits
   const attempt = (choices?: ReadonlyMap<number, number>) => refusalOf(question, shouldStop, choices)
@@ -78,7 +78,7 @@ function refusalOf(
   { trails, found, demands, order: known }: Question,
   shouldStop: () => boolean,
   choices?: ReadonlyMap<number, number>,
-): { readonly refusal: Refusal } | { readonly isTested: boolean } | 'stopped' {
+): { readonly refusal: NoOrder } | { readonly isTested: boolean } | 'stopped' {
   const versions = versionsOf(trails, found, choices)
   const evidenced = { trails, versions, shouldStop }
   const order = plainOrder(evidenced, known)
@@ -99,19 +99,20 @@ function refusalOf(
  */
 function likeliestOf(
   trails: Trails,
-  { candidates, writes }: Found,
+  { candidates, writes }: ReadsFrom,
   read: number,
   likeliest: ReadonlyMap<number, number>,
 ): number {
   const among = candidates.get(read)!
   const previous = trails.previousOnKey[read]!
-  const isSame = previous !== NONE && trails.kinds[previous] === READ && trails.values[previous] === trails.values[read]
+  const isSame =
+    previous !== NO_INDEX && trails.kinds[previous] === READ && trails.values[previous] === trails.values[read]
   if (isSame) return likeliest.get(previous) ?? writes[previous]!
   return among[Math.max(0, countBefore(trails, among, read) - 1)]!
 }
 
 /** All that it may have found: the likeliest, then the latest of those that began before it was over, then the others. */
-function choicesOf(trails: Trails, { candidates }: Found, read: number, likeliest: number): readonly number[] {
+function choicesOf(trails: Trails, { candidates }: ReadsFrom, read: number, likeliest: number): readonly number[] {
   const among = candidates.get(read)!
   const count = countBefore(trails, among, read)
   const order = [...among.slice(0, count).reverse(), ...among.slice(count)]
@@ -125,7 +126,7 @@ function countBefore(trails: Trails, among: readonly number[], read: number): nu
   while (low < high) {
     const middle = (low + high) >> 1
     const write = among[middle]!
-    if (write === NONE || trails.unitOf(write).invoked < completed) low = middle + 1
+    if (write === NO_INDEX || trails.unitOf(write).invoked < completed) low = middle + 1
     else high = middle
   }
   return low

@@ -13,17 +13,17 @@
  * to a read is visible to later reads of its session.
  */
 import { type Demand, isFinding } from './guarantee.js'
-import { NONE } from './trails.js'
+import { NO_INDEX } from './trails.js'
 
 /** O(accesses). */
 export const monotonicReads: Demand = ({ trails, versions, shouldStop }, order) => {
   let isTested = false
   for (const first of trails.firstOnKey) {
     if (shouldStop()) return undefined
-    let before = NONE
-    for (let at = first; at !== NONE; at = trails.nextOnKey[at]!) {
+    let before = NO_INDEX
+    for (let at = first; at !== NO_INDEX; at = trails.nextOnKey[at]!) {
       if (!isFinding(trails, versions, at)) continue
-      if (before !== NONE) {
+      if (before !== NO_INDEX) {
         isTested = true
         const [from, to] = [versions.of[before]!, versions.of[at]!]
         if (from !== to) order.before(from, to, 'found', before, at)

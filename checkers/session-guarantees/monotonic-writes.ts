@@ -25,9 +25,9 @@ import {
   isWriting,
   type Overwritten,
 } from './guarantee.js'
-import type { Order } from './order.js'
-import { NONE } from './trails.js'
-import { View } from './view.js'
+import type { OrderConstraints } from './order.js'
+import { NO_INDEX } from './trails.js'
+import { SessionView } from './view.js'
 
 /** O(accesses × sessions), and O(accesses) where sessions find little of each other. */
 export const monotonicWrites: Demand = (evidenced, order) => {
@@ -50,7 +50,7 @@ interface Issued {
 }
 
 /** The first demand, and where the writes of each session are. */
-function issuedWrites({ trails, versions }: Evidenced, order: Order): Issued {
+function issuedWrites({ trails, versions }: Evidenced, order: OrderConstraints): Issued {
   const writes = new Integers()
   const starts = new Int32Array(trails.sessions + 1)
   const placeOf = new Int32Array(trails.count)
@@ -71,13 +71,13 @@ function issuedWrites({ trails, versions }: Evidenced, order: Order): Issued {
 /** The third demand. */
 function findOverwritten({ trails, versions }: Evidenced): Overwritten | undefined {
   /** By writing session, the latest of its writes that was found, and by which read. */
-  const latest = new SparseIntegers(trails.sessions, NONE)
+  const latest = new SparseIntegers(trails.sessions, NO_INDEX)
   const readOf = new Int32Array(trails.sessions)
   for (const first of trails.firstOnKey) {
     latest.clear()
-    for (let at = first; at !== NONE; at = trails.nextOnKey[at]!) {
-      const write = isFinding(trails, versions, at) ? versions.writeOf[versions.of[at]!]! : NONE
-      if (write === NONE) continue
+    for (let at = first; at !== NO_INDEX; at = trails.nextOnKey[at]!) {
+      const write = isFinding(trails, versions, at) ? versions.writeOf[versions.of[at]!]! : NO_INDEX
+      if (write === NO_INDEX) continue
       const writer = trails.sessionOf[write]!
       const later = latest.at(writer)
       if (later > write) return { rule: 'issued', accesses: [write, later, readOf[writer]!, at] }
@@ -90,10 +90,10 @@ function findOverwritten({ trails, versions }: Evidenced): Overwritten | undefin
 }
 
 /** The second demand; `false` when it was stopped. */
-function demandViews({ trails, versions, shouldStop }: Evidenced, order: Order, issued: Issued): boolean {
-  const view = new View(trails, versions, order)
+function demandViews({ trails, versions, shouldStop }: Evidenced, order: OrderConstraints, issued: Issued): boolean {
+  const view = new SessionView(trails, versions, order)
   /** Of each session, up to which of its writes they are in view. */
-  const inView = new SparseIntegers(trails.sessions, NONE)
+  const inView = new SparseIntegers(trails.sessions, NO_INDEX)
   const roundOf = new Int32Array(trails.keyCount)
   let round = 0
   for (let session = 0; session < trails.sessions; session += 1) {

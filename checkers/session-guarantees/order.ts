@@ -9,7 +9,7 @@
 
 import { Integers } from '../../integers/index.js'
 import { Edges } from '../graphs/index.js'
-import { NONE } from './trails.js'
+import { NO_INDEX } from './trails.js'
 
 /** Why one version comes before another, or is the same. */
 const rules = [
@@ -38,21 +38,21 @@ const rules = [
   /** Writes follow reads: a session found a write that followed a read of the one, and later found the other. */
   'seen-followed',
 ] as const
-export type Rule = (typeof rules)[number]
+export type OrderRule = (typeof rules)[number]
 
-const STRICT: readonly Rule[] = ['first', 'program', 'listed', 'unlisted', 'real-time', 'issued', 'followed']
+const STRICT: readonly OrderRule[] = ['first', 'program', 'listed', 'unlisted', 'real-time', 'issued', 'followed']
 const THROUGH = 0
 
 /** One version before another, and the accesses that say so, in the order in which they are told. */
-export interface Step {
+export interface OrderEdge {
   readonly from: number
   readonly to: number
-  readonly rule: Rule
+  readonly rule: OrderRule
   readonly accesses: readonly number[]
 }
 
 /** The demands on an order. Every method is O(1), `contradiction` O(nodes and edges). */
-export class Order {
+export class OrderConstraints {
   readonly #edges: Edges
   readonly #rule = new Integers()
   readonly #by = new Integers()
@@ -68,7 +68,7 @@ export class Order {
   }
 
   /** @param by what says so: an access, or two */
-  before(from: number, to: number, rule: Rule, by: number = NONE, at: number = NONE): void {
+  before(from: number, to: number, rule: OrderRule, by: number = NO_INDEX, at: number = NO_INDEX): void {
     this.#edges.add(from, to)
     this.#rule.push(rules.indexOf(rule))
     this.#by.push(by)
@@ -76,7 +76,7 @@ export class Order {
   }
 
   /** A cycle of steps that no order can take, one of the shortest there are if few are involved; or `undefined`. */
-  contradiction(): readonly Step[] | undefined {
+  contradiction(): readonly OrderEdge[] | undefined {
     const byNode = this.#edges.byNode()
     const component = this.#edges.components(byNode)
     const bad = this.#contradictory(component)
@@ -137,14 +137,14 @@ export class Order {
     return undefined
   }
 
-  #steps(cycle: readonly number[]): readonly Step[] {
-    const steps: Step[] = []
+  #steps(cycle: readonly number[]): readonly OrderEdge[] {
+    const steps: OrderEdge[] = []
     let from = this.#edges.from.at(cycle[0]!)
-    let rule: Rule = 'through'
+    let rule: OrderRule = 'through'
     let accesses: number[] = []
     for (const edge of cycle) {
       if (this.#rule.at(edge) !== THROUGH) rule = rules[this.#rule.at(edge)]!
-      accesses.push(...[this.#by.at(edge), this.#at.at(edge)].filter((access) => access !== NONE))
+      accesses.push(...[this.#by.at(edge), this.#at.at(edge)].filter((access) => access !== NO_INDEX))
       const to = this.#edges.to.at(edge)
       if (to >= this.versions) continue
       steps.push({ from, to, rule, accesses })

@@ -12,7 +12,7 @@
  * "Consistency in non-transactional distributed storage systems" (2016): a write is visible to later reads of its session.
  */
 import { type Demand, isFinding, isWriting } from './guarantee.js'
-import { NONE } from './trails.js'
+import { NO_INDEX } from './trails.js'
 
 /** O(accesses). */
 export const readYourWrites: Demand = ({ trails, versions, shouldStop }, order) => {
@@ -20,17 +20,17 @@ export const readYourWrites: Demand = ({ trails, versions, shouldStop }, order) 
   for (const first of trails.firstOnKey) {
     if (shouldStop()) return undefined
     // The writes so far come before each read from now on: through one point, so that there are not as many edges as pairs.
-    let [point, isRead] = [NONE, true]
-    for (let at = first; at !== NONE; at = trails.nextOnKey[at]!) {
+    let [point, isRead] = [NO_INDEX, true]
+    for (let at = first; at !== NO_INDEX; at = trails.nextOnKey[at]!) {
       if (isWriting(trails, versions, at)) {
         if (isRead) {
           const next = order.point()
-          if (point !== NONE) order.before(point, next, 'through')
+          if (point !== NO_INDEX) order.before(point, next, 'through')
           point = next
           isRead = false
         }
         order.before(versions.of[at]!, point, 'through', at)
-      } else if (point !== NONE && isFinding(trails, versions, at)) {
+      } else if (point !== NO_INDEX && isFinding(trails, versions, at)) {
         order.before(point, versions.of[at]!, 'own', at)
         isRead = true
         isTested = true

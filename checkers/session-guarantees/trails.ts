@@ -5,9 +5,9 @@ import type { Mention } from '../tally/index.js'
 
 export const [READ, WRITE] = [0, 1]
 /** In place of the value of a read that says nothing. */
-export const NOTHING = -1
+export const NO_VALUE = -1
 /** In place of an access, a version or a node that there is not. */
-export const NONE = -1
+export const NO_INDEX = -1
 
 /** A unit of a session: one operation, or one transaction with all its accesses. */
 export interface Unit {
@@ -56,7 +56,7 @@ export class TrailsBuilder {
     if (this.type === 'list-append') {
       const list = value === null ? [] : (value as readonly Value[])
       this.#add(unit, process, READ, key, this.lists.push(list) - 1)
-    } else if (value === null && this.ignoresNil) this.#add(unit, process, READ, key, NOTHING)
+    } else if (value === null && this.ignoresNil) this.#add(unit, process, READ, key, NO_VALUE)
     else this.#add(unit, process, READ, key, this.values.of(value))
   }
 
@@ -112,7 +112,7 @@ export class Trails implements Columns {
   readonly kinds: Int32Array
   /** Number of the key. */
   readonly keys: Int32Array
-  /** Number of the value; of a read of a list, its place in `lists`; `NOTHING` for a read that says nothing. */
+  /** Number of the value; of a read of a list, its place in `lists`; `NO_VALUE` for a read that says nothing. */
   readonly values: Int32Array
   readonly units: Int32Array
   readonly sessionOf: Int32Array
@@ -142,12 +142,12 @@ export class Trails implements Columns {
     this.initial = builder.initial
     this.keyCount = builder.keys.size
     const firsts = new Integers()
-    this.nextOnKey = new Int32Array(this.count).fill(NONE)
-    this.previousOnKey = new Int32Array(this.count).fill(NONE)
-    const latest = new Int32Array(this.keyCount).fill(NONE)
+    this.nextOnKey = new Int32Array(this.count).fill(NO_INDEX)
+    this.previousOnKey = new Int32Array(this.count).fill(NO_INDEX)
+    const latest = new Int32Array(this.keyCount).fill(NO_INDEX)
     for (let at = 0; at < this.count; at += 1) {
       const before = latest[keys[at]!]!
-      if (before !== NONE && before >= starts[sessionOf[at]!]!) {
+      if (before !== NO_INDEX && before >= starts[sessionOf[at]!]!) {
         this.nextOnKey[before] = at
         this.previousOnKey[at] = before
       } else firsts.push(at)

@@ -3,11 +3,11 @@
  * the other.
  */
 import { SparseIntegers } from '../../integers/index.js'
-import type { Order, Rule } from './order.js'
-import { NONE, READ, type Trails, WRITE } from './trails.js'
+import type { OrderConstraints, OrderRule } from './order.js'
+import { NO_INDEX, READ, type Trails, WRITE } from './trails.js'
 import type { Versions } from './versions.js'
 
-export class View {
+export class SessionView {
   /** By key, the point through which what is in view comes before what is found from now on. */
   readonly #point: SparseIntegers
   /** By key, whether something came after that point already, so that what comes into view needs another one. */
@@ -20,12 +20,12 @@ export class View {
   constructor(
     private readonly trails: Trails,
     private readonly versions: Versions,
-    private readonly order: Order,
+    private readonly order: OrderConstraints,
   ) {
     const sparse = (usual: number) => new SparseIntegers(trails.keyCount, usual)
-    this.#point = sparse(NONE)
+    this.#point = sparse(NO_INDEX)
     this.#isClosed = sparse(0)
-    this.#last = sparse(NONE)
+    this.#last = sparse(NO_INDEX)
     this.#length = sparse(0)
   }
 
@@ -47,7 +47,7 @@ export class View {
     const key = this.trails.keys[read]!
     if (shown === undefined) {
       const write = writeOf[of[read]!]!
-      return write === NONE ? [] : [write]
+      return write === NO_INDEX ? [] : [write]
     }
     const length = shown.lengths[read]!
     const found = Array.from(shown.orders[key]!.subarray(this.#length.at(key), length))
@@ -57,9 +57,9 @@ export class View {
 
   /** From now on a node comes before what the session finds of a key. */
   demand(key: number, node: number, by: number): void {
-    if (this.#point.at(key) === NONE || this.#isClosed.at(key) === 1) {
+    if (this.#point.at(key) === NO_INDEX || this.#isClosed.at(key) === 1) {
       const next = this.order.point()
-      if (this.#point.at(key) !== NONE) this.order.before(this.#point.at(key), next, 'through')
+      if (this.#point.at(key) !== NO_INDEX) this.order.before(this.#point.at(key), next, 'through')
       this.#point.set(key, next)
       this.#isClosed.set(key, 0)
     }
@@ -67,10 +67,10 @@ export class View {
   }
 
   /** What is in view of the key of an access comes before what it found or wrote. */
-  leadTo(at: number, rule: Rule): void {
+  leadTo(at: number, rule: OrderRule): void {
     const key = this.trails.keys[at]!
     const point = this.#point.at(key)
-    if (point === NONE) return
+    if (point === NO_INDEX) return
     this.order.before(point, this.versions.of[at]!, rule, at)
     this.#isClosed.set(key, 1)
   }
@@ -81,7 +81,7 @@ export function ownAppends(trails: Trails, { shown }: Versions, read: number): r
   const { kinds, units, previousOnKey } = trails
   const own: number[] = []
   if (kinds[read] !== READ || trails.lists[trails.values[read]!]!.length === shown!.lengths[read]) return own
-  for (let before = previousOnKey[read]!; before !== NONE && units[before] === units[read]; ) {
+  for (let before = previousOnKey[read]!; before !== NO_INDEX && units[before] === units[read]; ) {
     if (kinds[before] === WRITE) own.push(before)
     before = previousOnKey[before]!
   }

@@ -17,9 +17,9 @@
 import { Integers, SparseIntegers } from '../../integers/index.js'
 import { Finders } from './finders.js'
 import { type Demand, type Evidenced, isFinding, isObserved, isWriting, type Overwritten } from './guarantee.js'
-import type { Order } from './order.js'
-import { NONE } from './trails.js'
-import { ownAppends, View } from './view.js'
+import type { OrderConstraints } from './order.js'
+import { NO_INDEX } from './trails.js'
+import { ownAppends, SessionView } from './view.js'
 
 /** O(accesses × sessions), and O(accesses) where sessions find little of each other. */
 export const writesFollowReads: Demand = (evidenced, order) => {
@@ -32,21 +32,24 @@ export const writesFollowReads: Demand = (evidenced, order) => {
 }
 
 /** For each read before a write of its session, a point after all that the session found of the key until then. */
-function pointsOfReads({ trails, versions }: Evidenced, order: Order): { points: Int32Array; isUsed: boolean } {
-  const points = new Int32Array(trails.count).fill(NONE)
-  const lastWrite = new Int32Array(trails.sessions).fill(NONE)
+function pointsOfReads(
+  { trails, versions }: Evidenced,
+  order: OrderConstraints,
+): { points: Int32Array; isUsed: boolean } {
+  const points = new Int32Array(trails.count).fill(NO_INDEX)
+  const lastWrite = new Int32Array(trails.sessions).fill(NO_INDEX)
   for (let at = 0; at < trails.count; at += 1) {
     if (isWriting(trails, versions, at)) lastWrite[trails.sessionOf[at]!] = at
   }
   let isUsed = false
   for (const first of trails.firstOnKey) {
-    let before = NONE
+    let before = NO_INDEX
     const last = lastWrite[trails.sessionOf[first]!]!
-    for (let at = first; at !== NONE && at < last; at = trails.nextOnKey[at]!) {
+    for (let at = first; at !== NO_INDEX && at < last; at = trails.nextOnKey[at]!) {
       if (!isFinding(trails, versions, at)) continue
       isUsed = true
       points[at] = order.point()
-      if (before !== NONE) order.before(points[before]!, points[at]!, 'through')
+      if (before !== NO_INDEX) order.before(points[before]!, points[at]!, 'through')
       order.before(versions.of[at]!, points[at]!, 'through', at)
       before = at
     }
@@ -58,20 +61,20 @@ function pointsOfReads({ trails, versions }: Evidenced, order: Order): { points:
 function findOverwritten({ trails, versions }: Evidenced): Overwritten | undefined {
   const finders = new Finders(trails, versions)
   /** By writing session, the latest of its writes that was found, and by which read. */
-  const latest = new SparseIntegers(trails.sessions, NONE)
+  const latest = new SparseIntegers(trails.sessions, NO_INDEX)
   const readOf = new Int32Array(trails.sessions)
   for (const first of trails.firstOnKey) {
     latest.clear()
-    for (let at = first; at !== NONE; at = trails.nextOnKey[at]!) {
+    for (let at = first; at !== NO_INDEX; at = trails.nextOnKey[at]!) {
       if (!isFinding(trails, versions, at)) continue
       const version = versions.of[at]!
       const found = finders.before(version, latest)
-      if (found !== NONE) {
+      if (found !== NO_INDEX) {
         const writer = trails.sessionOf[found]!
         return { rule: 'followed', accesses: [found, latest.at(writer), readOf[writer]!, at] }
       }
       const write = versions.writeOf[version]!
-      if (write === NONE || latest.at(trails.sessionOf[write]!) >= write) continue
+      if (write === NO_INDEX || latest.at(trails.sessionOf[write]!) >= write) continue
       latest.set(trails.sessionOf[write]!, write)
       readOf[trails.sessionOf[write]!] = at
     }
@@ -80,9 +83,13 @@ function findOverwritten({ trails, versions }: Evidenced): Overwritten | undefin
 }
 
 /** The first and the second demand; `false` when it was stopped. */
-function demandViews({ trails, versions, shouldStop }: Evidenced, order: Order, points: Int32Array): boolean {
-  const view = new View(trails, versions, order)
-  const lastPoint = new SparseIntegers(trails.keyCount, NONE)
+function demandViews(
+  { trails, versions, shouldStop }: Evidenced,
+  order: OrderConstraints,
+  points: Int32Array,
+): boolean {
+  const view = new SessionView(trails, versions, order)
+  const lastPoint = new SparseIntegers(trails.keyCount, NO_INDEX)
   const followed = new Followed({ trails, versions, shouldStop }, view, points)
   for (let session = 0; session < trails.sessions; session += 1) {
     lastPoint.clear()
@@ -93,10 +100,10 @@ function demandViews({ trails, versions, shouldStop }: Evidenced, order: Order, 
       const key = trails.keys[at]!
       if (isWriting(trails, versions, at)) {
         view.leadTo(at, 'followed')
-        if (lastPoint.at(key) !== NONE) order.before(lastPoint.at(key), versions.of[at]!, 'followed', at)
+        if (lastPoint.at(key) !== NO_INDEX) order.before(lastPoint.at(key), versions.of[at]!, 'followed', at)
       } else if (isFinding(trails, versions, at)) {
         view.leadTo(at, 'seen-followed')
-        if (points[at] !== NONE) lastPoint.set(key, points[at]!)
+        if (points[at] !== NO_INDEX) lastPoint.set(key, points[at]!)
         for (const write of view.newlyFound(at)) followed.comeIntoView(write, at)
       }
     }
@@ -116,11 +123,11 @@ class Followed {
 
   constructor(
     private readonly evidenced: Evidenced,
-    private readonly view: View,
+    private readonly view: SessionView,
     private readonly points: Int32Array,
   ) {
     const { sessions, keyCount } = evidenced.trails
-    this.#inView = new SparseIntegers(sessions, NONE)
+    this.#inView = new SparseIntegers(sessions, NO_INDEX)
     this.#length = new SparseIntegers(keyCount, 0)
     this.#roundOf = new Int32Array(keyCount)
   }
@@ -158,7 +165,7 @@ class Followed {
     const { shown, writeOf, of } = versions
     if (shown === undefined) {
       const write = writeOf[of[read]!]!
-      if (write !== NONE) this.#writes.push(write)
+      if (write !== NO_INDEX) this.#writes.push(write)
       return
     }
     const key = trails.keys[read]!

@@ -34,7 +34,7 @@ export interface TallyEvidence extends Evidence {
 }
 
 /** How a checker speaks of one kind of finding. */
-export interface Phrase {
+export interface FindingPhrase {
   /** A clause: `2 elements were lost: 1, 2`. */
   reason(finding: Finding): string
   /** A sentence about one example, without its full stop. */
@@ -42,7 +42,7 @@ export interface Phrase {
 }
 
 /** By what they speak of; graver ones first. */
-export type Phrases = Readonly<Record<string, Phrase>>
+export type FindingPhrases = Readonly<Record<string, FindingPhrase>>
 
 const EXAMPLES_MAX = 8
 /** How many values a reason names. */
@@ -65,7 +65,7 @@ export class Findings {
   }
 
   /** In the order of the phrases. */
-  inOrder(phrases: Phrases): readonly Finding[] {
+  inOrder(phrases: FindingPhrases): readonly Finding[] {
     return Object.keys(phrases).flatMap((what) => {
       const finding = this.#found.get(what)
       return finding ? [{ what, ...finding }] : []
@@ -74,7 +74,7 @@ export class Findings {
 }
 
 /** `1, 2, 3, …`: the values of the examples. */
-export function valuesOf({ count, examples }: Finding): string {
+export function exampleValues({ count, examples }: Finding): string {
   const named = examples.slice(0, NAMED_MAX).map(({ value }) => showValue(value ?? null))
   return `${named.join(', ')}${count > named.length ? ', …' : ''}`
 }

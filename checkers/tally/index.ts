@@ -8,13 +8,13 @@
  */
 export {
   type Example,
+  exampleValues,
   type Finding,
+  type FindingPhrase,
+  type FindingPhrases,
   Findings,
-  type Phrase,
-  type Phrases,
   plural,
   type TallyEvidence,
-  valuesOf,
 } from './findings.js'
 export { endings, type Mention, mentionOf, Speaker } from './mention.js'
-export { type Judgement, listRead, tallyChecker, throughTime } from './tally.js'
+export { listRead, type ObjectJudgement, tallyChecker, throughTime } from './tally.js'

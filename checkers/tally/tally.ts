@@ -9,11 +9,11 @@ import {
 } from '../../history/index.js'
 import { Numbering } from '../../integers/index.js'
 import type { CheckResult, HistoryChecker, Naming } from '../verdict.js'
-import type { Findings, Phrases, TallyEvidence } from './findings.js'
+import type { FindingPhrases, Findings, TallyEvidence } from './findings.js'
 import { Speaker } from './mention.js'
 
 /** What is said of one object. */
-export interface Judgement {
+export interface ObjectJudgement {
   readonly counts: Readonly<Record<string, number>>
   readonly findings: Findings
   /** What the object lacks, if nothing could have been wrong. */
@@ -28,9 +28,9 @@ interface TallyRules {
   readonly operations?: readonly string[]
   /** Whether operations with different keys are about different objects. */
   readonly isKeyed: boolean
-  readonly phrases: Phrases
+  readonly phrases: FindingPhrases
   /** Looks at a whole history first, then judges each of its objects by the operations on it. */
-  judging(all: readonly Operation[], history: History): (operations: readonly Operation[]) => Judgement
+  judging(all: readonly Operation[], history: History): (operations: readonly Operation[]) => ObjectJudgement
 }
 
 export function tallyChecker(rules: TallyRules): HistoryChecker<TallyEvidence> {
@@ -46,7 +46,7 @@ export function tallyChecker(rules: TallyRules): HistoryChecker<TallyEvidence> {
   }
 }
 
-type Judge = (operations: readonly Operation[]) => Judgement
+type Judge = (operations: readonly Operation[]) => ObjectJudgement
 
 interface Share {
   readonly key?: Value

@@ -16,11 +16,11 @@
 import { HistoryError, type Operation, showValue, type Value } from '../../history/index.js'
 import {
   type Example,
+  type FindingPhrase,
+  type FindingPhrases,
   Findings,
-  type Judgement,
   mentionOf,
-  type Phrase,
-  type Phrases,
+  type ObjectJudgement,
   plural,
   type Speaker,
   tallyChecker,
@@ -33,12 +33,12 @@ export interface BankOptions {
   readonly negativeBalances?: boolean
 }
 
-const phrase = (what: string, of: (example: Example) => string): Phrase => ({
+const phrase = (what: string, of: (example: Example) => string): FindingPhrase => ({
   reason: ({ count, examples }) => `${plural(count, 'read', 'was')} ${what}, first one with ${of(examples[0]!)}`,
   sentence: (example, speaker: Speaker) => `${speaker.operation(example.operations[0]!)} found ${of(example)}`,
 })
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   'wrong-total': phrase(
     'of a wrong total',
     ({ detail }) => `a total of ${detail!.total} instead of ${detail!.expected}`,
@@ -64,7 +64,7 @@ export const bank = (options: BankOptions = {}) =>
 
 type Balances = Readonly<Record<string, Value>>
 
-function judge(operations: readonly Operation[], options: BankOptions): Judgement {
+function judge(operations: readonly Operation[], options: BankOptions): ObjectJudgement {
   const findings = new Findings()
   const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok')
   const first = reads.map(balancesOf).find((balances) => Object.values(balances).every((each) => each !== null))

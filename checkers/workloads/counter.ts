@@ -11,14 +11,22 @@
  * Source: `jepsen.checker/counter`.
  */
 import { HistoryError, type Operation, showValue, type Value } from '../../history/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, plural, tallyChecker, throughTime } from '../tally/index.js'
+import {
+  type FindingPhrases,
+  Findings,
+  mentionOf,
+  type ObjectJudgement,
+  plural,
+  tallyChecker,
+  throughTime,
+} from '../tally/index.js'
 
 export interface CounterOptions {
   /** By default 0. */
   readonly initial?: number
 }
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   'out-of-bounds': {
     reason: (finding) =>
       `${plural(finding.count, 'read', 'was')} out of bounds, first ${boundsOf(finding.examples[0]!)}`,
@@ -38,7 +46,7 @@ function boundsOf({
 }
 
 /** O(n log n). */
-export const counter = ({ initial = 0 }: CounterOptions = {}) =>
+export const counterChecker = ({ initial = 0 }: CounterOptions = {}) =>
   tallyChecker({
     name: 'counter',
     operations: ['add', 'read'],
@@ -47,7 +55,7 @@ export const counter = ({ initial = 0 }: CounterOptions = {}) =>
     judging: () => (operations) => judge(operations, initial),
   })
 
-function judge(operations: readonly Operation[], initial: number): Judgement {
+function judge(operations: readonly Operation[], initial: number): ObjectJudgement {
   const findings = new Findings()
   /** Sums of amounts above and below zero. */
   const attempted = { above: 0, below: 0 }

@@ -7,10 +7,10 @@
  * its file names, and often a read at the end. Read next: `set.ts`, the plainest one.
  */
 export { type BankOptions, bank } from './bank.js'
-export { type CounterOptions, counter } from './counter.js'
+export { type CounterOptions, counterChecker } from './counter.js'
 export { type LongForkOptions, longFork } from './long-fork.js'
-export { queue } from './queue.js'
-export { set, whyNot } from './set.js'
+export { queueChecker } from './queue.js'
+export { setChecker, whyNot } from './set.js'
 export { type SetFullOptions, setFull } from './set-full.js'
 export { totalQueue } from './total-queue.js'
 export { uniqueIds } from './unique-ids.js'

@@ -20,14 +20,14 @@ import { Numbering } from '../../integers/index.js'
 import { Edges } from '../graphs/index.js'
 import {
   type Example,
+  exampleValues,
+  type FindingPhrases,
   Findings,
-  type Judgement,
   type Mention,
   mentionOf,
-  type Phrases,
+  type ObjectJudgement,
   plural,
   tallyChecker,
-  valuesOf,
 } from '../tally/index.js'
 import { whyNot } from './set.js'
 
@@ -46,7 +46,7 @@ function said(
   return parts.join('; ')
 }
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   fork: {
     reason: ({ examples: [first] }) =>
       `${first!.operations.length} reads contradict each other: ${said(first!, (_, found, missing) => `one found ${found} and not ${missing}`)}`,
@@ -54,7 +54,8 @@ const phrases: Phrases = {
       `${said(example, (read, found, missing) => `${speaker.operation(read)} found the write of ${found}, and not yet that of ${missing}`)}. No order of the writes does all of that`,
   },
   unexpected: {
-    reason: (finding) => `${plural(finding.count, 'value', 'was')} found that nobody had written: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'value', 'was')} found that nobody had written: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [read, failed], detail }, speaker) => {
       const found = `${speaker.operation(read!)} found ${showValue(value!)} in ${showValue(detail!.key!)}`
       return failed ? `${found}, but ${whyNot(failed, speaker)}` : `${found}, which nobody wrote`
@@ -72,7 +73,7 @@ export const longFork = ({ groupSize }: LongForkOptions = {}) =>
 
 type Steps = readonly (readonly [string, Value, Value])[]
 
-function judge(operations: readonly Operation[], groupSize: number | undefined): Judgement {
+function judge(operations: readonly Operation[], groupSize: number | undefined): ObjectJudgement {
   const findings = new Findings()
   const keys = new Numbering()
   /** For each key the values that may be found. */

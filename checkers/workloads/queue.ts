@@ -12,26 +12,28 @@ import { type Operation, sameValue, showValue, type Value } from '../../history/
 import { Numbering } from '../../integers/index.js'
 import {
   type Example,
+  exampleValues,
+  type FindingPhrases,
   Findings,
-  type Judgement,
   listRead,
   mentionOf,
-  type Phrases,
+  type ObjectJudgement,
   plural,
   type Speaker,
   tallyChecker,
   throughTime,
-  valuesOf,
 } from '../tally/index.js'
 import { whyNot } from './set.js'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   unexpected: {
-    reason: (finding) => `${plural(finding.count, 'element')} came out that nobody had put in: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'element')} came out that nobody had put in: ${exampleValues(finding)}`,
     sentence: neverPutIn,
   },
   duplicated: {
-    reason: (finding) => `${plural(finding.count, 'element')} came out more often than put in: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'element')} came out more often than put in: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [dequeue, earlier] }, speaker) =>
       `${speaker.operation(dequeue!)} gave ${showValue(value!)}, which had come out before by ${speaker.operation(earlier!)}`,
   },
@@ -52,7 +54,7 @@ export function withAttempt(dequeue: Operation, value: Value, operations: readon
 export const QUEUE_OPERATIONS: readonly string[] = ['enqueue', 'dequeue', 'drain']
 
 /** O(n log n). */
-export const queue = () =>
+export const queueChecker = () =>
   tallyChecker({ name: 'queue', operations: QUEUE_OPERATIONS, isKeyed: true, phrases, judging: () => judge })
 
 /** What a completed dequeue or drain took out. @throws HistoryError for a drain whose result is no list */
@@ -62,7 +64,7 @@ export function takenOut(operation: Operation): readonly Value[] {
   return f === 'drain' ? listRead(operation)! : [output]
 }
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ObjectJudgement {
   const findings = new Findings()
   const elements = new Numbering()
   const inside: number[] = []

@@ -18,14 +18,14 @@
 import { type Operation, showValue } from '../../history/index.js'
 import { Numbering } from '../../integers/index.js'
 import {
+  exampleValues,
+  type FindingPhrases,
   Findings,
-  type Judgement,
   listRead,
   mentionOf,
-  type Phrases,
+  type ObjectJudgement,
   plural,
   tallyChecker,
-  valuesOf,
 } from '../tally/index.js'
 import { whyNot } from './set.js'
 
@@ -34,24 +34,26 @@ export interface SetFullOptions {
   readonly linearizable?: boolean
 }
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   lost: {
-    reason: (finding) => `${plural(finding.count, 'element', 'was')} lost: ${valuesOf(finding)}`,
+    reason: (finding) => `${plural(finding.count, 'element', 'was')} lost: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [known, read] }, speaker) =>
       `${showValue(value!)} was lost: it was there after ${speaker.operation(known!)}, but ${speaker.operation(read!)} did not find it, and no read after that did`,
   },
   stale: {
-    reason: (finding) => `${plural(finding.count, 'element', 'was')} missing for a while: ${valuesOf(finding)}`,
+    reason: (finding) => `${plural(finding.count, 'element', 'was')} missing for a while: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [known, read] }, speaker) =>
       `${showValue(value!)} was missing for a while: it was there after ${speaker.operation(known!)}, but ${speaker.operation(read!)} did not find it`,
   },
   duplicated: {
-    reason: (finding) => `${plural(finding.count, 'element', 'was')} found twice by one read: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'element', 'was')} found twice by one read: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [read] }, speaker) =>
       `${speaker.operation(read!)} found ${showValue(value!)} twice`,
   },
   unexpected: {
-    reason: (finding) => `${plural(finding.count, 'element', 'was')} found that nobody had added: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'element', 'was')} found that nobody had added: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [read, failed] }, speaker) => {
       const found = `${speaker.operation(read!)} found ${showValue(value!)}`
       return failed ? `${found}, but ${whyNot(failed, speaker)}` : `${found}, which nobody had added`
@@ -103,7 +105,7 @@ class Elements {
   }
 }
 
-function judge(operations: readonly Operation[], linearizable: boolean): Judgement {
+function judge(operations: readonly Operation[], linearizable: boolean): ObjectJudgement {
   const findings = new Findings()
   const elements = new Elements(operations.filter(({ f }) => f === 'add'))
   const reads = operations.filter((operation) => operation.f === 'read' && listRead(operation) !== undefined)

@@ -15,28 +15,28 @@
 import { type Operation, showValue } from '../../history/index.js'
 import { Numbering } from '../../integers/index.js'
 import {
+  exampleValues,
+  type FindingPhrases,
   Findings,
-  type Judgement,
   listRead,
   type Mention,
   mentionOf,
-  type Phrases,
+  type ObjectJudgement,
   plural,
   type Speaker,
   tallyChecker,
-  valuesOf,
 } from '../tally/index.js'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   lost: {
     reason: (finding) =>
-      `${plural(finding.count, 'acknowledged element', 'was')} not found by the final read: ${valuesOf(finding)}`,
+      `${plural(finding.count, 'acknowledged element', 'was')} not found by the final read: ${exampleValues(finding)}`,
     sentence: ({ operations: [add, read] }, speaker) =>
       `${speaker.operation(add!)} was acknowledged, but ${speaker.operation(read!)} did not find it`,
   },
   unexpected: {
     reason: (finding) =>
-      `the final read found ${plural(finding.count, 'element')} that nobody had added: ${valuesOf(finding)}`,
+      `the final read found ${plural(finding.count, 'element')} that nobody had added: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [read, failed] }, speaker) => {
       const found = `${speaker.operation(read!)} found ${showValue(value!)}`
       return failed ? `${found}, but ${whyNot(failed, speaker)}` : `${found}, which nobody had added`
@@ -53,10 +53,10 @@ export function whyNot(add: Mention, speaker: Speaker): string {
 }
 
 /** O(operations and elements read). */
-export const set = () =>
+export const setChecker = () =>
   tallyChecker({ name: 'set', operations: ['add', 'read'], isKeyed: true, phrases, judging: () => judge })
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ObjectJudgement {
   const findings = new Findings()
   const adds = operations.filter(({ f }) => f === 'add')
   const acknowledged = adds.filter(({ status }) => status === 'ok')

@@ -16,17 +16,26 @@
  */
 import type { Operation } from '../../history/index.js'
 import { Numbering } from '../../integers/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, plural, tallyChecker, valuesOf } from '../tally/index.js'
+import {
+  exampleValues,
+  type FindingPhrases,
+  Findings,
+  mentionOf,
+  type ObjectJudgement,
+  plural,
+  tallyChecker,
+} from '../tally/index.js'
 import { neverPutIn, QUEUE_OPERATIONS, takenOut, withAttempt } from './queue.js'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   lost: {
-    reason: (finding) => `${plural(finding.count, 'acknowledged element')} never came out: ${valuesOf(finding)}`,
+    reason: (finding) => `${plural(finding.count, 'acknowledged element')} never came out: ${exampleValues(finding)}`,
     sentence: ({ operations: [enqueue] }, speaker) =>
       `${speaker.operation(enqueue!)} was acknowledged, but the element never came out`,
   },
   unexpected: {
-    reason: (finding) => `${plural(finding.count, 'element')} came out that nobody had put in: ${valuesOf(finding)}`,
+    reason: (finding) =>
+      `${plural(finding.count, 'element')} came out that nobody had put in: ${exampleValues(finding)}`,
     sentence: neverPutIn,
   },
 }
@@ -35,7 +44,7 @@ const phrases: Phrases = {
 export const totalQueue = () =>
   tallyChecker({ name: 'total-queue', operations: QUEUE_OPERATIONS, isKeyed: true, phrases, judging: () => judge })
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ObjectJudgement {
   const findings = new Findings()
   const elements = new Numbering()
   const [attempted, acknowledged, out]: [number[], number[], number[]] = [[], [], []]

@@ -7,11 +7,19 @@
  */
 import { type Operation, showValue } from '../../history/index.js'
 import { Numbering } from '../../integers/index.js'
-import { Findings, type Judgement, mentionOf, type Phrases, plural, tallyChecker, valuesOf } from '../tally/index.js'
+import {
+  exampleValues,
+  type FindingPhrases,
+  Findings,
+  mentionOf,
+  type ObjectJudgement,
+  plural,
+  tallyChecker,
+} from '../tally/index.js'
 
-const phrases: Phrases = {
+const phrases: FindingPhrases = {
   repeated: {
-    reason: (finding) => `${plural(finding.count, 'identifier', 'was')} given out again: ${valuesOf(finding)}`,
+    reason: (finding) => `${plural(finding.count, 'identifier', 'was')} given out again: ${exampleValues(finding)}`,
     sentence: ({ value, operations: [again, first] }, speaker) =>
       `${speaker.operation(again!)} gave ${showValue(value!)}, as ${speaker.operation(first!)} had done`,
   },
@@ -21,7 +29,7 @@ const phrases: Phrases = {
 export const uniqueIds = () =>
   tallyChecker({ name: 'unique-ids', operations: ['generate'], isKeyed: true, phrases, judging: () => judge })
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ObjectJudgement {
   const findings = new Findings()
   const ids = new Numbering()
   const first: Operation[] = []

@@ -8,7 +8,7 @@ import { type AuditFlags, auditPlan } from '../plan/auditing.js'
 import type { OutputFlags } from '../plan/flags.js'
 import { print, printJson } from '../print.js'
 import { auditJson } from '../report/audit-json.js'
-import { auditText, verdictsText } from '../report/audit-text.js'
+import { auditText, auditVerdictsText } from '../report/audit-text.js'
 import { styleOf } from '../report/style.js'
 import { systemMarkdown } from '../report/system-reference.js'
 
@@ -31,7 +31,7 @@ export async function audit(
       await writeAuditPages(flags.html, plan, audited)
     }
     if (flags.json) printJson(auditJson(plan, audited), flags)
-    else if (flags.quiet) print(verdictsText(audited, styleOf(flags)), flags)
+    else if (flags.quiet) print(auditVerdictsText(audited, styleOf(flags)), flags)
     else print(auditText(plan, audited, flags.show, styleOf(flags)), flags)
     const required = audited.filter(({ promise, applies }) => plan.required?.includes(promise.name) ?? applies)
     return exitCodeOf(worst(required.map(({ answer }): Verdict => answer.verdict)))

@@ -23,8 +23,8 @@ export async function check(
 ): Promise<number> {
   if (flags.against !== undefined) {
     if (flags.report !== undefined) throw new UsageError('expected --against or --report, got both')
-    const { compare } = await import('./compare.js')
-    return compare(words, flags.against, flags, pool)
+    const { compareCommand } = await import('./compare.js')
+    return compareCommand(words, flags.against, flags, pool)
   }
   if (flags.show !== undefined) {
     const { showWitness } = await import('./show-witness.js')

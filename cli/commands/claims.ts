@@ -9,11 +9,11 @@ import { type ClaimsFlags, claimsPlan } from '../plan/claims.js'
 import type { OutputFlags } from '../plan/flags.js'
 import { print, printJson } from '../print.js'
 import { claimsJson } from '../report/claims-json.js'
-import { listText, storyText, verdictsText } from '../report/claims-text.js'
+import { claimVerdictsText, listText, storyText } from '../report/claims-text.js'
 import { overall } from '../report/claims-words.js'
 import { styleOf } from '../report/style.js'
 
-export async function claims(
+export async function claimsCommand(
   id: string | undefined,
   flags: ClaimsFlags & OutputFlags,
   pool: WorkerPool,
@@ -28,7 +28,7 @@ export async function claims(
     const all = await judgeClaims(chosen, { pool, stop, seed }, onProgress).finally(() => status(''))
     if (html !== undefined) writeText(html, claimsPage(all, seed))
     if (flags.json) printJson(claimsJson(all, seed), flags)
-    else if (flags.quiet) print(verdictsText(all), flags)
+    else if (flags.quiet) print(claimVerdictsText(all), flags)
     else {
       print(id === undefined ? listText(all, styleOf(flags)) : storyText(all[0]!, styleOf(flags)), flags)
       if (html !== undefined) print(`\npage: ${html}\n`, flags)

@@ -4,14 +4,14 @@ import { Judge } from '../../explore/index.js'
 import { Run, type ScheduledEvent, type System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { propertyFor } from '../../properties/machine-protocol.js'
-import { COMPARISON_KIND, type Divergence, divergenceOf, Pair } from '../../traces/compare/index.js'
+import { COMPARISON_KIND, type Divergence, divergenceOf, ProtocolPair } from '../../traces/compare/index.js'
 import { parseTraceOfAny, systemOf, type Trace } from '../../traces/index.js'
 import { machineTraceOf, runOfMachineTrace } from '../../traces/machine/index.js'
 import { exitCodeOf, UsageError } from '../errors.js'
 import { readText } from '../files.js'
 import { type Names, sideOf, withVariant } from '../plan/comparing.js'
 import type { OutputFlags } from '../plan/flags.js'
-import { propertyOf, protocolOf, replayedOn } from '../plan/model-of-trace.js'
+import { propertyOf, protocolOfTrace, replayedOn } from '../plan/model-of-trace.js'
 import { print, printJson } from '../print.js'
 import { divergenceJson, divergenceText } from '../report/divergence.js'
 import { styleOf } from '../report/style.js'
@@ -21,12 +21,12 @@ type Flags = OutputFlags & { readonly modelFile?: string }
 export async function compareTrace(file: string, against: string, flags: Flags): Promise<number> {
   const trace = parseTraceOfAny(readText(file), file)
   if (trace.lasso !== undefined) throw new UsageError(`expected a finite trace with --against, got a lasso in ${file}`)
-  const own = await protocolOf(trace, file, flags.modelFile)
+  const own = await protocolOfTrace(trace, file, flags.modelFile)
   const { variant: planted } = own.suite.protocol === own.protocol ? { variant: null } : own.protocol
   const side = sideOf({ file: own.file, suite: own.key, variant: planted }, own.suite)
   const { base, variant } = await withVariant(side, against)
   const names = { base: base.name, variant: variant.name }
-  const pair = new Pair(systemOf(trace, base.protocol), systemOf(trace, variant.protocol))
+  const pair = new ProtocolPair(systemOf(trace, base.protocol), systemOf(trace, variant.protocol))
   const run = replayedOn(pair.base, trace, file)
   const modelFiles = { base: base.reference.file, variant: variant.reference.file }
   const divergence = pair.part(run) && inWordsOf(trace, divergenceOf(run, pair, contextOf(run, trace, modelFiles)))

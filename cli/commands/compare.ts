@@ -13,7 +13,7 @@ import { comparisonJson, comparisonText } from '../report/divergence.js'
 import { ASKED_FOLDER, writeTrace } from '../report/save-traces.js'
 import { styleOf } from '../report/style.js'
 
-export async function compare(
+export async function compareCommand(
   words: readonly string[],
   against: string,
   flags: CheckFlags & OutputFlags,

@@ -4,7 +4,7 @@ import { HistoryError, locate } from '../../history/index.js'
 import { EXIT, UsageError, unknownName } from '../errors.js'
 import { inBatches, writePieces } from '../files.js'
 import { readSource } from '../jobs/history/input.js'
-import { sourceOf } from '../jobs/history/sources.js'
+import { historySourceOf } from '../jobs/history/sources.js'
 import type { OutputFlags } from '../plan/flags.js'
 import { expectKnown } from '../plan/history-flags.js'
 import { complain, print, printJson } from '../print.js'
@@ -24,7 +24,7 @@ export function convert(file: string, flags: ConvertFlags & OutputFlags): number
   if (flags.json && flags.out === undefined)
     throw new UsageError('expected --out <file> with --json: standard output has the report')
   if (flags.pairs && to !== 'edn') throw new UsageError(`expected --pairs with --to edn, got --to ${to}`)
-  const source = sourceOf(file)
+  const source = historySourceOf(file)
   const recorded = readSource(source, flags)
   if (recorded.kind === 'transactions')
     throw new UsageError(

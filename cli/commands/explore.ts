@@ -26,7 +26,7 @@ export interface ExploreFlags extends TargetFlags {
 const TIME_LIMIT_MS = 30_000
 const TOKEN_BYTES = 24
 
-export async function explore(word: string, flags: ExploreFlags & OutputFlags): Promise<number> {
+export async function exploreCommand(word: string, flags: ExploreFlags & OutputFlags): Promise<number> {
   const folder = flags.out ?? ASKED_FOLDER
   if (flags.out !== undefined) expectWritableFolder(flags.out)
   const subject = await subjectOf(word, flags)

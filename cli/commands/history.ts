@@ -14,7 +14,7 @@ import { historyJson, historyText } from '../report/history-text.js'
 import { saveCores } from '../report/save-cores.js'
 
 /** One that cannot be read takes no other's verdict away; where there is no other, its error is that of the command. */
-export async function history(files: readonly string[], flags: HistoryFlags & OutputFlags): Promise<number> {
+export async function historyCommand(files: readonly string[], flags: HistoryFlags & OutputFlags): Promise<number> {
   const [first = ''] = files
   if (/^[a-z]+$/.test(first) && !existsSync(first) && nearestName(first, ['convert']) !== undefined)
     throw unknownName('file or command', first, ['convert'])

@@ -17,7 +17,10 @@ export interface ShowFlags extends Partial<ExportFlags> {
   readonly html?: string
 }
 
-export async function show(file: string, { export: to, html, ...flags }: ShowFlags & OutputFlags): Promise<number> {
+export async function showCommand(
+  file: string,
+  { export: to, html, ...flags }: ShowFlags & OutputFlags,
+): Promise<number> {
   const text = readText(file)
   if (to !== undefined) {
     if (html !== undefined) throw new UsageError('expected --html or --export, got both')

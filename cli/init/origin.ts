@@ -2,16 +2,16 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 
-export interface Origin {
+export interface PackageOrigin {
   /** What the project's package.json asks for. */
   readonly wanted: string
   readonly isFolder: boolean
 }
 
 /** For a project in `folder`, which may not exist yet, made by the Faultline in `home`. */
-export function originFor(folder: string, home: string, version: string): Origin {
+export function originFor(folder: string, home: string, version: string): PackageOrigin {
   const target = realPath(resolve(folder))
-  const fromPath = (path: string): Origin => ({
+  const fromPath = (path: string): PackageOrigin => ({
     wanted: `file:${relative(target, path).replaceAll('\\', '/')}`,
     isFolder: statSync(path, { throwIfNoEntry: false })?.isDirectory() === true,
   })

@@ -2,7 +2,7 @@
 import { runInNewContext } from 'node:vm'
 import { settingsIn } from '../../kernel/fields.js'
 import { protocolName } from '../../kernel/index.js'
-import { divergenceOf, Pair } from '../../traces/compare/index.js'
+import { divergenceOf, ProtocolPair } from '../../traces/compare/index.js'
 import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { otherwiseSentence } from '../../traces/render/compare/sentence.js'
 import type { Note } from '../../traces/render/index.js'
@@ -69,7 +69,7 @@ function otherwiseThan(model: Model, trace: Trace): string | undefined {
 }
 
 function compared({ suite, protocol }: Model, trace: Trace): string | undefined {
-  const pair = new Pair(systemOf(trace, suite.protocol), systemOf(trace, protocol))
+  const pair = new ProtocolPair(systemOf(trace, suite.protocol), systemOf(trace, protocol))
   const run = replayTrace(trace, pair.variant)
   if (pair.part(run) === undefined) return undefined
   const { minimality, origin } = trace

@@ -5,14 +5,14 @@ import { type Budgets, ModelError, System } from '../../kernel/index.js'
 import { catalogue } from '../../properties/catalogue.js'
 import type { Question } from '../../systems/index.js'
 import type { Trace } from '../../traces/index.js'
-import type { Faults } from '../plan/machines.js'
+import type { FaultBudgets } from '../plan/machines.js'
 import type { SearchRequest } from '../plan/searching.js'
 import type { Target } from '../plan/targets.js'
 import type { WorkerPool } from './pool.js'
 import { exhaustTarget } from './search.js'
 import type { Stop } from './stop.js'
 
-export interface Answer {
+export interface AuditAnswer {
   readonly verdict: Verdict
   /** The shortest run that breaks the promise. */
   readonly trace?: Trace
@@ -30,9 +30,14 @@ export interface Answer {
 const STATES_MAX = 2_000_000
 const MEMORY_BYTES = 2 ** 31
 
-export const undecided = (reason: string): Answer => ({ verdict: 'unknown', reason, isWhole: false, steps: 0 })
+export const undecided = (reason: string): AuditAnswer => ({ verdict: 'unknown', reason, isWhole: false, steps: 0 })
 
-export async function answerTo(question: Question, faults: Faults, pool: WorkerPool, stop: Stop): Promise<Answer> {
+export async function answerTo(
+  question: Question,
+  faults: FaultBudgets,
+  pool: WorkerPool,
+  stop: Stop,
+): Promise<AuditAnswer> {
   const target = targetOf(question)
   const budgets = budgetsOf(target, faults)
   if (typeof budgets === 'string') return undecided(budgets)
@@ -54,7 +59,7 @@ export async function answerTo(question: Question, faults: Faults, pool: WorkerP
 }
 
 /** Or why the model cannot be asked: a fault that it was not written for would raise false alarms. */
-function budgetsOf({ protocol, config }: Target, faults: Faults = {}): Budgets | string {
+function budgetsOf({ protocol, config }: Target, faults: FaultBudgets = {}): Budgets | string {
   try {
     const usual: Readonly<Record<string, number>> = new System(protocol, { config }).cluster.budgets
     const declared = Object.values(protocol.definition.fields ?? {}).flatMap((field) =>

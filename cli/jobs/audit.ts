@@ -4,7 +4,7 @@ import { System } from '../../kernel/index.js'
 import {
   type AnyPromise,
   type Change,
-  changed,
+  changedSetup,
   changesFor,
   conflictIn,
   type Setup,
@@ -12,7 +12,7 @@ import {
   whyInapplicable,
 } from '../../systems/index.js'
 import type { AuditPlan } from '../plan/auditing.js'
-import { type Answer, answerTo, undecided } from './audit-question.js'
+import { type AuditAnswer, answerTo, undecided } from './audit-question.js'
 import type { WorkerPool } from './pool.js'
 import type { Stop } from './stop.js'
 
@@ -20,18 +20,18 @@ export interface Audited {
   readonly promise: AnyPromise
   /** If not, the answer is `unknown` and says why. */
   readonly applies: boolean
-  readonly answer: Answer
+  readonly answer: AuditAnswer
   /** Of a broken promise: the smallest change that keeps it, or why there is none. */
   readonly repair?: Repair | string
 }
 
 /** The answer after a change. */
-export interface Alternative {
+export interface AnswerAfterChange {
   readonly change: Change
-  readonly answer: Answer
+  readonly answer: AuditAnswer
 }
 
-export interface Repair extends Alternative {
+export interface Repair extends AnswerAfterChange {
   /** What holds today and would not hold any more. */
   readonly breaks: readonly AnyPromise[]
   /** What holds today and could not be decided after the change. */
@@ -43,7 +43,7 @@ export interface Repair extends Alternative {
 }
 
 export class Auditor {
-  readonly #known = new Map<string, Promise<Answer>>()
+  readonly #known = new Map<string, Promise<AuditAnswer>>()
 
   constructor(
     private readonly pool: WorkerPool,
@@ -68,7 +68,7 @@ export class Auditor {
     const undone: AnyPromise[] = []
     for (const { promise, repair } of audited) {
       if (typeof repair !== 'object') continue
-      const both = changed(changed(this.plan.setup, repair.change), own.change)
+      const both = changedSetup(changedSetup(this.plan.setup, repair.change), own.change)
       if (conflictIn(both) !== undefined || (await this.#answer(promise, both)).verdict === 'invalid')
         undone.push(promise)
     }
@@ -76,16 +76,16 @@ export class Auditor {
   }
 
   /** Single settings that break a promise which holds, or holds once it is repaired. */
-  async pitfalls({ promise, answer, repair }: Audited): Promise<Alternative[]> {
+  async pitfalls({ promise, answer, repair }: Audited): Promise<AnswerAfterChange[]> {
     if (answer.verdict !== 'valid' && typeof repair !== 'object') return []
-    const kept = typeof repair === 'object' ? changed(this.plan.setup, repair.change) : this.plan.setup
+    const kept = typeof repair === 'object' ? changedSetup(this.plan.setup, repair.change) : this.plan.setup
     const changes = promise.settings
       .flatMap((name) =>
         valuesToTry(kept.system.settings[name]!).map((value): Change => ({ settings: { [name]: value } })),
       )
-      .filter((change) => conflictIn(changed(kept, change)) === undefined)
+      .filter((change) => conflictIn(changedSetup(kept, change)) === undefined)
     const tried = await Promise.all(
-      changes.map(async (change) => ({ change, answer: await this.#answer(promise, changed(kept, change)) })),
+      changes.map(async (change) => ({ change, answer: await this.#answer(promise, changedSetup(kept, change)) })),
     )
     return tried.filter((each) => each.answer.trace !== undefined)
   }
@@ -96,9 +96,9 @@ export class Auditor {
     return answer.verdict === 'invalid' ? { ...audited, repair: await this.#repair(promise, answer) } : audited
   }
 
-  async #repair(promise: AnyPromise, broken: Answer): Promise<Repair | string> {
+  async #repair(promise: AnyPromise, broken: AuditAnswer): Promise<Repair | string> {
     for (const change of changesFor(this.plan.setup, promise)) {
-      const setup = changed(this.plan.setup, change)
+      const setup = changedSetup(this.plan.setup, change)
       const answer = await this.#answer(promise, setup)
       // A change is no remedy where the search ended before it came to a run as long as the one that breaks the promise.
       if (answer.verdict !== 'valid' || !(answer.isWhole || answer.steps >= broken.steps)) continue
@@ -130,7 +130,7 @@ export class Auditor {
   }
 
   /** Equal questions are asked once. */
-  async #answer(promise: AnyPromise, setup: Setup): Promise<Answer> {
+  async #answer(promise: AnyPromise, setup: Setup): Promise<AuditAnswer> {
     const question = whyInapplicable(promise, setup) ?? promise.question(setup.values, setup.version)
     if (typeof question === 'string') return undecided(question)
     const key = JSON.stringify(question)
@@ -143,5 +143,5 @@ export class Auditor {
   }
 }
 
-const latenciesIn = ({ target }: Answer): Latencies =>
+const latenciesIn = ({ target }: AuditAnswer): Latencies =>
   target === undefined ? {} : latenciesOf(new System(target.protocol, { config: target.config }))

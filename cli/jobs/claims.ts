@@ -3,10 +3,10 @@ import {
   type Check,
   type Claim,
   type DataCheck,
-  type Judged,
-  judged,
+  type EvidenceOutcome,
+  type JudgedClaim,
+  judgeClaim,
   latencyOutcome,
-  type Outcome,
 } from '../../claims/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { Budgets } from '../../kernel/index.js'
@@ -16,7 +16,7 @@ import { count } from '../../traces/render/numbers.js'
 import { modelPlan, type SampledPlan } from '../plan/claims.js'
 import type { SearchPlan } from '../plan/searching.js'
 import { namedTarget } from '../plan/targets.js'
-import { tell } from '../verbose.js'
+import { logVerbose } from '../verbose.js'
 import { inTime } from './in-time.js'
 import type { WorkerPool } from './pool.js'
 import { sampleTarget } from './sample.js'
@@ -34,28 +34,28 @@ export async function judgeClaims(
   claims: readonly Claim[],
   context: Context,
   onProgress: (done: number, all: number) => void,
-): Promise<Judged[]> {
+): Promise<JudgedClaim[]> {
   const checks = new Map(claims.flatMap(({ evidence }) => evidence.map(({ check }) => [JSON.stringify(check), check])))
-  const outcomes = new Map<string, Outcome>()
+  const outcomes = new Map<string, EvidenceOutcome>()
   const queue = checks.entries()
   const takeChecks = async (): Promise<void> => {
     for (const [key, check] of queue) {
       const begin = performance.now()
       outcomes.set(key, await outcomeOf(check, context))
-      tell(() => `checked in ${Math.round(performance.now() - begin)} ms: ${key}`)
+      logVerbose(() => `checked in ${Math.round(performance.now() - begin)} ms: ${key}`)
       onProgress(outcomes.size, checks.size)
     }
   }
   await Promise.all(Array.from({ length: context.pool.size }, takeChecks))
   return claims.map((claim) =>
-    judged(
+    judgeClaim(
       claim,
       claim.evidence.map(({ check }) => outcomes.get(JSON.stringify(check))!),
     ),
   )
 }
 
-async function outcomeOf(check: Check, context: Context): Promise<Outcome> {
+async function outcomeOf(check: Check, context: Context): Promise<EvidenceOutcome> {
   if (check.kind === 'data') return experimented(check, context)
   if (check.kind === 'latency') return latencyOutcome(check, (await namedTarget(check.target, 'check', {})).protocol)
   const { command, plan } = await modelPlan(check, context.seed)
@@ -65,7 +65,7 @@ async function outcomeOf(check: Check, context: Context): Promise<Outcome> {
   return { ...(await found), command }
 }
 
-async function experimented({ experiment }: DataCheck, { pool, stop, seed }: Context): Promise<Outcome> {
+async function experimented({ experiment }: DataCheck, { pool, stop, seed }: Context): Promise<EvidenceOutcome> {
   const known = await inTime(pool, pool.run({ type: 'experiment', experiment, seed }), stop)
   if ('lost' in known) return { result: 'unknown', property: experiment, basis: known.lost }
   const { holds, ...finding } = known.answer
@@ -79,7 +79,7 @@ async function sampled(
   { target, sampling }: SampledPlan,
   expectsViolation: boolean,
   { pool, stop }: Context,
-): Promise<Outcome> {
+): Promise<EvidenceOutcome> {
   for (const runs of expectsViolation ? FIRST_RUNS : []) {
     const early = await sampleTarget(pool, target, { ...sampling, runs, searchStates: 0 }, stop, () => {})
     if (early.verdict === 'invalid') return outcomeFrom(early, count(runs, 'random run'), early.budgets)
@@ -89,7 +89,7 @@ async function sampled(
   return outcomeFrom(found, proof ? allStates(proof.states) : count(found.runs, 'random run'), found.budgets)
 }
 
-async function searched(plan: SearchPlan, { pool, stop }: Context): Promise<Outcome> {
+async function searched(plan: SearchPlan, { pool, stop }: Context): Promise<EvidenceOutcome> {
   const found = await exhaustTarget(pool, plan, stop, () => {})
   const states = found.report?.distinct ?? 0
   return outcomeFrom(
@@ -106,7 +106,11 @@ interface Found {
   readonly counterexamples: ReadonlyMap<string, Trace>
 }
 
-function outcomeFrom({ properties, counterexamples }: Found, bounds: string, budgets: Budgets | undefined): Outcome {
+function outcomeFrom(
+  { properties, counterexamples }: Found,
+  bounds: string,
+  budgets: Budgets | undefined,
+): EvidenceOutcome {
   const { name, kind, verdict, reason } = properties[0]!
   const property = propertyTitle(properties[0]!)
   if (verdict === 'unknown') return { result: 'unknown', property, basis: reason! }

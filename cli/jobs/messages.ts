@@ -1,8 +1,8 @@
 /** What the command line and its workers say to each other. Everything here survives structured cloning. */
 
-import type { Searched as SearchedShare } from '../../checkers/linearizability/turns.js'
-import type { ExperimentName, Finding } from '../../data/index.js'
-import type { Searched, SearchReport } from '../../explore/exhaust/index.js'
+import type { TurnResult } from '../../checkers/linearizability/turns.js'
+import type { ExperimentFinding, ExperimentName } from '../../data/index.js'
+import type { SearchReport, SmallestSearch } from '../../explore/exhaust/index.js'
 import type { Outline } from '../../explore/exhaust/outline/index.js'
 import type { BatchRequest, BatchResult } from '../../explore/index.js'
 import type { Operation, Value } from '../../history/index.js'
@@ -84,9 +84,9 @@ export interface Answers extends CompareAnswers {
   counterexample: Trace
   witness: Trace
   history: FileOutcome
-  share: SearchedShare
-  smallest: Searched
-  experiment: Finding
+  share: TurnResult
+  smallest: SmallestSearch
+  experiment: ExperimentFinding
   /** The saved failure on the model as it is now; no trace when it fails no longer. */
   rerun: { readonly trace?: Trace; readonly budgets: Budgets }
   /** One trace per violated property, by its name. */

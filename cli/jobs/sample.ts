@@ -1,12 +1,12 @@
 /** Sampling targets on a pool of workers. The outcome does not depend on how many there are. */
 
 import { type Verdict, worst } from '../../checkers/verdict.js'
-import type { Searched } from '../../explore/exhaust/index.js'
+import type { SmallestSearch } from '../../explore/exhaust/index.js'
 import {
   asExpected,
   type BatchResult,
   type CoverageReport,
-  Findings,
+  PropertyFindings,
   type PropertyVerdict,
   verdictOf,
 } from '../../explore/index.js'
@@ -62,7 +62,7 @@ export interface TargetOutcome {
   readonly memoHitRate: number
   readonly properties: readonly CheckedProperty[]
   /** Where something was left to search for. */
-  readonly searched?: Searched
+  readonly searched?: SmallestSearch
   /** One shrunk trace per violated property, by its name. */
   readonly counterexamples: ReadonlyMap<string, Trace>
   readonly interrupted: string | undefined
@@ -130,10 +130,10 @@ async function collect(
   options: SamplingPlan,
   stop: Stop,
   onBatch: (batch: BatchResult) => void,
-): Promise<{ findings: Findings; interrupted: string | undefined }> {
+): Promise<{ findings: PropertyFindings; interrupted: string | undefined }> {
   const { seed, start, runs, depth, untilCaught, window } = options
   const stepsMax = stepsMaxOf(target, options) ?? Infinity
-  const findings = new Findings(target.properties)
+  const findings = new PropertyFindings(target.properties)
   // What must be found is looked for until it is, however many steps were taken.
   const awaited = target.properties
     .filter((property) => property.kind === 'sometimes' || expected(target, property) === 'refuted')
@@ -203,7 +203,7 @@ async function searchTarget(
   verdicts: readonly PropertyVerdict[],
   states: number,
   stop: Stop,
-): Promise<Searched | undefined> {
+): Promise<SmallestSearch | undefined> {
   const isOpen = ({ name, kind, verdict }: PropertyVerdict): boolean =>
     (caughtBy === null || caughtBy === name) && (kind === 'sometimes' ? verdict !== 'valid' : verdict !== 'invalid')
   const open = verdicts.filter((property) => isOpen(property) && !isLiveness(property)).map(({ name }) => name)
@@ -216,7 +216,7 @@ async function searchTarget(
 /** What is violated in a smaller setting is violated; what is reached there need not be reached in the whole one. */
 function withSearched(
   verdicts: readonly PropertyVerdict[],
-  searched: Searched | undefined,
+  searched: SmallestSearch | undefined,
 ): readonly CheckedProperty[] {
   if (searched === undefined) return verdicts
   const decided = searched.settings.flatMap(({ isWhole, decided: found }) =>

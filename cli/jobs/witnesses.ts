@@ -28,7 +28,8 @@ export async function witnessesOf(
 ): Promise<Witnesses> {
   const reached = new Set<string>()
   const isWanted = (outcome: TargetOutcome, { name, kind, verdict }: CheckedProperty) => {
-    if (verdict === 'invalid') return shownBy(name, outcome, (each) => outcome.counterexamples.has(each)) === undefined
+    if (verdict === 'invalid')
+      return violatingProperty(name, outcome, (each) => outcome.counterexamples.has(each)) === undefined
     const promise = JSON.stringify([outcome.target.reference, name])
     return kind === 'sometimes' && verdict === 'valid' && reached.size < reached.add(promise).size
   }
@@ -57,7 +58,7 @@ export async function witnessesOf(
 }
 
 /** Whose run shows that a property is violated: its own, or that of a lower level, since what refutes a level refutes those above it. */
-export function shownBy(
+export function violatingProperty(
   name: string,
   { properties }: Pick<TargetOutcome, 'properties'>,
   isDrawn: (name: string) => boolean,

@@ -7,7 +7,7 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
 
 /** Why a request is refused, and with which status. */
-export interface Refusal {
+export interface HttpRefusal {
   readonly status: number
   readonly error: string
 }
@@ -22,7 +22,7 @@ export function refusalOf(
   headers: IncomingHttpHeaders,
   given: string | undefined,
   { port, token }: Guarded,
-): Refusal | undefined {
+): HttpRefusal | undefined {
   const hosts = [`127.0.0.1:${port}`, `localhost:${port}`]
   // A name of another host that was made to lead here.
   if (!hosts.includes(headers.host ?? ''))

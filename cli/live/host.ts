@@ -1,7 +1,7 @@
 /** Keeps the thread with the model: asks it one question after the other, and replaces it when it does not answer. */
 import { Worker } from 'node:worker_threads'
 import { threadAt } from '../places.js'
-import type { LiveAnswer, LiveModel, Question } from './questions.js'
+import type { LiveAnswer, LiveModel, StepperCall } from './questions.js'
 
 /** No answer: the reason is for the reader. */
 export class NoAnswer extends Error {
@@ -28,7 +28,7 @@ export class ModelHost {
   ) {}
 
   /** Rejects with `NoAnswer`: a question that makes no sense, a model that throws, or one that takes too long. */
-  ask(method: Question['method'], given: readonly unknown[]): Promise<unknown> {
+  ask(method: StepperCall['method'], given: readonly unknown[]): Promise<unknown> {
     const answered = this.#last.then(() => this.#ask({ method, given }))
     this.#last = answered.catch(() => {})
     return answered
@@ -39,7 +39,7 @@ export class ModelHost {
     await this.#end()
   }
 
-  async #ask(question: Question): Promise<unknown> {
+  async #ask(question: StepperCall): Promise<unknown> {
     if (this.#isClosed) throw new NoAnswer('failed', 'the explorer has ended')
     if (this.#worker === undefined) await this.#start()
     const answer = (await this.#heard(this.timeLimitMs, question)) as LiveAnswer
@@ -48,7 +48,7 @@ export class ModelHost {
   }
 
   /** The next thing that the thread says, after what it is told; without it in this time, or at all, it is ended. */
-  async #heard(limitMs: number, told?: Question): Promise<unknown> {
+  async #heard(limitMs: number, told?: StepperCall): Promise<unknown> {
     const worker = this.#worker!
     let release = () => {}
     const heard = new Promise<unknown>((settle, reject) => {

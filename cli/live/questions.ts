@@ -5,14 +5,14 @@ import type { ProtocolReference } from '../plan/find-protocol.js'
 
 /** Everything that a stepper is asked. */
 export const METHODS = ['offer', 'tell', 'outcomes', 'run', 'compare', 'trace'] as const
-export type Method = (typeof METHODS)[number]
+export type StepperMethod = (typeof METHODS)[number]
 
 export interface LiveModel extends StepperContext {
   readonly reference: Pick<ProtocolReference, 'file' | 'suite'>
 }
 
-export interface Question {
-  readonly method: Method
+export interface StepperCall {
+  readonly method: StepperMethod
   readonly given: readonly unknown[]
 }
 

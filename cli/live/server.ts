@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { UsageError } from '../errors.js'
-import { type Guarded, type Refusal, refusalOf } from './guard.js'
+import { type Guarded, type HttpRefusal, refusalOf } from './guard.js'
 import { NoAnswer } from './host.js'
 
 export interface Served {
@@ -66,7 +66,7 @@ async function respond(
     return refuse(response, { status: 404, error: `expected one of ${Object.keys(answers).join(', ')}, got ${name}` })
   if (request.method !== 'POST') return refuse(response, notAllowed('POST', request.method))
   const question = await questionOf(request)
-  if (!Array.isArray(question)) return refuse(response, question as Refusal)
+  if (!Array.isArray(question)) return refuse(response, question as HttpRefusal)
   await answer(response, answers[name]!, question)
 }
 
@@ -87,7 +87,7 @@ async function answer(
 const STATUS = { refused: 422, late: 504, failed: 500 } as const
 
 /** The arguments of a question, or why there are none. */
-async function questionOf(request: IncomingMessage): Promise<readonly unknown[] | Refusal> {
+async function questionOf(request: IncomingMessage): Promise<readonly unknown[] | HttpRefusal> {
   const type = (request.headers['content-type'] ?? '').split(';')[0]!.trim()
   if (type !== 'application/json')
     return { status: 415, error: `expected content of type application/json, got ${type || 'none'}` }
@@ -109,12 +109,12 @@ async function questionOf(request: IncomingMessage): Promise<readonly unknown[] 
   }
 }
 
-const notAllowed = (method: string, got: string | undefined): Refusal => ({
+const notAllowed = (method: string, got: string | undefined): HttpRefusal => ({
   status: 405,
   error: `expected ${method}, got ${got}`,
 })
 
-function refuse(response: ServerResponse, { status, error }: Refusal): void {
+function refuse(response: ServerResponse, { status, error }: HttpRefusal): void {
   // What is left of a question that is too long is not read.
   if (status === 413) response.setHeader('connection', 'close')
   sendJson(response, status, { error })

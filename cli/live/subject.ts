@@ -1,5 +1,5 @@
 /** What is explored: a target from its start, or the steps of a trace. */
-import { settingOf } from '../../explore/stepper/index.js'
+import { settingOfTrace } from '../../explore/stepper/index.js'
 import { ModelError, type ScheduledEvent } from '../../kernel/index.js'
 import { parseTraceOfAny, systemOf } from '../../traces/index.js'
 import { isItfTrace } from '../../traces/itf/index.js'
@@ -11,7 +11,7 @@ import { reportOfFile, sourcesOfFile } from '../page/trace-report.js'
 import type { ProtocolReference } from '../plan/find-protocol.js'
 import type { TargetFlags } from '../plan/flags.js'
 import { expectFaultsOfProtocols } from '../plan/machines.js'
-import { protocolOf, replayedOn } from '../plan/model-of-trace.js'
+import { protocolOfTrace, replayedOn } from '../plan/model-of-trace.js'
 import { configName, namedTarget } from '../plan/targets.js'
 
 export interface Subject {
@@ -58,13 +58,13 @@ async function traceSubject(file: string, { modelFile, ...flags }: TargetFlags):
   const text = readText(file)
   if (isItfTrace(text)) throw new UsageError(`expected one of our traces, got ${file}, which is in ITF`)
   const trace = parseTraceOfAny(text, file)
-  const found = await protocolOf(trace, file, modelFile)
+  const found = await protocolOfTrace(trace, file, modelFile)
   const sources = await sourcesOfFile(trace, file, modelFile)
   try {
     return {
       name: `${file} (${trace.protocol}${trace.variant === null ? '' : `/${trace.variant}`})`,
       reference: { file: found.file, suite: found.key },
-      setting: settingOf(found.suite, trace),
+      setting: settingOfTrace(found.suite, trace),
       ...(sources === undefined ? {} : { sources }),
       ...(trace.machine
         ? { path: replayedOn(systemOf(trace, found.protocol), trace, file).schedule() }

@@ -4,10 +4,10 @@ import type { Setup } from '../../systems/index.js'
 import { writeText } from '../files.js'
 import type { Audited } from '../jobs/audit.js'
 import type { AuditPlan } from '../plan/auditing.js'
-import { assignment, findingsOf, guessesOf, notesOf, originWords, summaryOf } from '../report/audit-words.js'
+import { assignment, findingsOf, guessesOf, notesOf, settingOriginWords, summaryOf } from '../report/audit-words.js'
 import { pageExports } from './exports.js'
-import { asset, escaped, page, reportPage, shown } from './html.js'
-import { line, row } from './index-promises.js'
+import { asset, escaped, isolatedHtml, page, reportPage } from './html.js'
+import { promiseLine, row } from './index-promises.js'
 import { fullReport, withModel } from './trace-report.js'
 
 const TONES = { valid: 'good', invalid: 'bad', unknown: 'open' } as const
@@ -19,15 +19,15 @@ export async function writeAuditPages(html: string, plan: AuditPlan, audited: re
   for (const each of audited) promises.push(promiseRow(each, setup, await writeRun(html, each, setup)))
   const title = `${system.title} ${version}: ${summaryOf(audited)}`
   const body = [
-    `<header><h1>${shown(title)}</h1></header>`,
+    `<header><h1>${isolatedHtml(title)}</h1></header>`,
     '<main>',
-    ...guessesOf(plan).map((guess) => `<p class="soft">${shown(guess)}</p>`),
-    ...remarks.map((remark) => line('open', 'note', shown(remark))),
+    ...guessesOf(plan).map((guess) => `<p class="soft">${isolatedHtml(guess)}</p>`),
+    ...remarks.map((remark) => promiseLine('open', 'note', isolatedHtml(remark))),
     section('Promises', 'Each was judged by a search of a small model with these settings', promises),
     section('Settings', 'What the answers depend on', settingRows(setup)),
     section('Limits', 'What the answers do not cover', [
-      row('Assumed', system.assumes.map((text) => `<p>${shown(text)}</p>`).join('')),
-      ...(others.length === 0 ? [] : [row('Not considered', `<p>${others.map(shown).join(', ')}</p>`)]),
+      row('Assumed', system.assumes.map((text) => `<p>${isolatedHtml(text)}</p>`).join('')),
+      ...(others.length === 0 ? [] : [row('Not considered', `<p>${others.map(isolatedHtml).join(', ')}</p>`)]),
     ]),
     '</main>',
   ]
@@ -54,16 +54,16 @@ function promiseRow(audited: Audited, setup: Setup, run: string | undefined): st
   const { promise, answer } = audited
   const link = run === undefined ? '' : ` <a href="${escaped(encodeURIComponent(run))}">See the run</a>`
   const lines = findingsOf(audited, setup).map(([label, text], i) => {
-    if (i === 0) return line(TONES[answer.verdict], label, shown(text) + link)
-    return label === '' ? `<p class="soft">${shown(text)}</p>` : `<p><b>${label}</b> ${shown(text)}</p>`
+    if (i === 0) return promiseLine(TONES[answer.verdict], label, isolatedHtml(text) + link)
+    return label === '' ? `<p class="soft">${isolatedHtml(text)}</p>` : `<p><b>${label}</b> ${isolatedHtml(text)}</p>`
   })
-  return row(`${shown(promise.text)} <small>${shown(promise.name)}</small>`, lines.join(''))
+  return row(`${isolatedHtml(promise.text)} <small>${isolatedHtml(promise.name)}</small>`, lines.join(''))
 }
 
 const settingRows = ({ system, values, origins }: Setup): string[] =>
   Object.entries(system.settings).map(([name, { about, source }]) =>
     row(
-      `${shown(assignment(name, values[name]!))} <small>${shown(originWords(origins[name]!))}</small>`,
-      `<p>${shown(about)} (<a href="${escaped(source)}">source</a>)</p>`,
+      `${isolatedHtml(assignment(name, values[name]!))} <small>${isolatedHtml(settingOriginWords(origins[name]!))}</small>`,
+      `<p>${isolatedHtml(about)} (<a href="${escaped(source)}">source</a>)</p>`,
     ),
   )

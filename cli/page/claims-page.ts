@@ -1,11 +1,26 @@
 /** The tour: judged claims as one page to read from top to bottom. It has no script. */
-import { type Chapter, type Checked, type ClaimVerdict, chaptersOf, type Judged, VERDICTS } from '../../claims/index.js'
+import {
+  type Chapter,
+  type CheckedEvidence,
+  type ClaimVerdict,
+  chaptersOf,
+  type JudgedClaim,
+  VERDICTS,
+} from '../../claims/index.js'
 import type { Table } from '../../data/index.js'
 import type { Trace } from '../../traces/index.js'
 import { pictureOf } from '../../traces/picture/index.js'
 import { count } from '../../traces/render/numbers.js'
 import { reportOf } from '../../traces/report/index.js'
-import { BEARINGS, overallText, resultText, shownHeading, storyOf, tally, verdictText } from '../report/claims-words.js'
+import {
+  BEARINGS,
+  claimStory,
+  overallText,
+  resultText,
+  shownHeading,
+  tally,
+  verdictText,
+} from '../report/claims-words.js'
 import { asset, escaped, page } from './html.js'
 
 const TITLE = 'What people say about distributed systems'
@@ -16,7 +31,7 @@ the smallest example that was found.</p>
 <p>In a diagram, time runs downwards, each vertical line is a node or a client, arrows are messages, and <code>@3</code> means step 3.
 Verdicts are about models, within the bounds listed under each claim; no real cluster was tested.</p>`
 
-export function claimsPage(all: readonly Judged[], seed: number): string {
+export function claimsPage(all: readonly JudgedClaim[], seed: number): string {
   const chapters = chaptersOf(all)
   const isAlone = all.length === 1
   const legend = tally(all).map(
@@ -57,7 +72,7 @@ function contentsOf({ title, claims }: Chapter, index: number): string {
   return details(`${title} (${claims.length})`, `<ul>${links.join('')}</ul>`, index === 0)
 }
 
-function article(judged: Judged, isRunOpen: boolean): string {
+function article(judged: JudgedClaim, isRunOpen: boolean): string {
   const { claim, verdict, checks, shown } = judged
   const id = escaped(claim.id)
   const items = checks.map((each) => checkItem(each, each === shown)).join('')
@@ -66,7 +81,7 @@ function article(judged: Judged, isRunOpen: boolean): string {
     `<p class="soft">${badge(verdict)} <a href="#${id}">${id}</a> · ${escaped(claim.systems.join(', '))}</p>`,
     `<h3>“${prose(claim.says)}”</h3>`,
     `<p class="verdict">${prose(verdictText(judged))}</p>`,
-    ...storyOf(judged).map(([heading, text]) => `<p><b>${heading}.</b> ${prose(text)}</p>`),
+    ...claimStory(judged).map(([heading, text]) => `<p><b>${heading}.</b> ${prose(text)}</p>`),
     shown?.trace === undefined ? '' : details(shownHeading(shown), picture(shown.trace), isRunOpen),
     shown?.exhibit?.tables.length ? details(shownHeading(shown), tables(shown.exhibit.tables), true) : '',
     checks.length === 0
@@ -80,7 +95,7 @@ function article(judged: Judged, isRunOpen: boolean): string {
   ].join('\n')
 }
 
-function checkItem(checked: Checked, isShownAbove: boolean): string {
+function checkItem(checked: CheckedEvidence, isShownAbove: boolean): string {
   const { bearing, exhibit, command } = checked
   return [
     `<li><b>${BEARINGS[bearing]}</b><div>`,

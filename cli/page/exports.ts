@@ -1,16 +1,10 @@
 /** A trace in other formats, as its page has them: whoever is sent the page needs no Faultline to save them. */
+
 import { HistoryError } from '../../history/index.js'
+import type { PageExport } from '../../traces/export/formats.js'
 import { ExportError, type ExportName, exportNames, exportTrace } from '../../traces/export/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Note } from '../../traces/render/index.js'
-
-/** What a page has of a format: `file` is how a saved one ends. */
-export interface PageExport {
-  readonly name: ExportName
-  readonly file: string
-  readonly text: string
-  readonly losses: readonly string[]
-}
 
 const ENDINGS: Readonly<Record<ExportName, string>> = {
   svg: 'svg',

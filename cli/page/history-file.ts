@@ -12,7 +12,7 @@ import {
 import type { FileOutcome, JudgedFile } from '../jobs/history/outcome.js'
 import type { FoundPart } from './found-part.js'
 import { orderParts } from './history-orders.js'
-import { briefly, linesIn, told } from './history-sentences.js'
+import { briefly, briefSentences, linesIn } from './history-sentences.js'
 import { transactionParts } from './history-transactions.js'
 
 /** Operations that one page draws, however many files it has; fewer of long histories, of which most do not matter. */
@@ -66,7 +66,7 @@ function placed(part: FoundPart, drawing: Drawing): PagePart {
   return {
     title,
     ...(anomaly === undefined ? {} : { anomaly }),
-    why: told(why),
+    why: briefSentences(why),
     operations: [...new Set(places.filter((place) => place !== undefined))].sort((a, b) => a - b),
     ...rest?.(drawing),
   }

@@ -12,7 +12,7 @@ import {
 import { conflictRing, earliestPoints, whyStuck } from '../../explore/partial-linearization.js'
 import type { Drawing, PageCycle, PagePart } from '../../history/page/index.js'
 import type { Recorded } from '../../history/recorded.js'
-import { grouped } from '../../traces/render/numbers.js'
+import { withCommas } from '../../traces/render/numbers.js'
 import type { JudgedBy } from '../jobs/history/core.js'
 import type { FileOutcome } from '../jobs/history/outcome.js'
 import type { FoundPart } from './found-part.js'
@@ -80,10 +80,10 @@ function noOrder(evidence: NotLinearizableEvidence, outcome: FileOutcome, judge:
 function titleOf(some: number, all: number, checker: string): string {
   const who =
     some === 1
-      ? `one of ${grouped(all)} operations is impossible`
+      ? `one of ${withCommas(all)} operations is impossible`
       : some === all
         ? `the ${all} operations have no order`
-        : `${some} of ${grouped(all)} operations contradict each other`
+        : `${some} of ${withCommas(all)} operations contradict each other`
   return `Not ${checker}: ${who}`
 }
 

@@ -2,7 +2,7 @@
 import { worst } from '../../checkers/verdict.js'
 import { HISTORY_PAGE_VERSION, type HistoryPage, type HistoryPageFile } from '../../history/page/index.js'
 import type { FileOutcome } from '../jobs/history/outcome.js'
-import { factsOf, storyOf } from '../report/history-text.js'
+import { historyFacts, historyVerdictText } from '../report/history-text.js'
 import { briefly } from './history-sentences.js'
 import { recordedPage } from './html.js'
 
@@ -11,7 +11,7 @@ export function historyPage(outcomes: readonly FileOutcome[]): string {
   const [first] = outcomes
   const verdict = worst(outcomes.map(({ result }) => result.verdict))
   const title =
-    outcomes.length === 1 ? `${first!.file}: ${storyOf(first!)}` : `${outcomes.length} histories: ${verdict}`
+    outcomes.length === 1 ? `${first!.file}: ${historyVerdictText(first!)}` : `${outcomes.length} histories: ${verdict}`
   return recordedPage(title, page)
 }
 
@@ -20,8 +20,8 @@ function fileOf(outcome: FileOutcome): HistoryPageFile {
   return {
     file: briefly(file),
     verdict: result.verdict,
-    story: briefly(storyOf(outcome)),
-    facts: factsOf(outcome),
+    story: briefly(historyVerdictText(outcome)),
+    facts: historyFacts(outcome),
     parts: [],
     ...page,
   }

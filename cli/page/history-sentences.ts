@@ -1,15 +1,15 @@
 /** The sentences of checkers, as a page has them: no longer than it can bear, and matched with what they tell of. */
-import { cut } from '../../history/page/index.js'
+import { truncated } from '../../history/page/index.js'
 
 const SENTENCES_MAX = 120
 const LENGTH_MAX = 1_000
 
-export function told(why: readonly string[]): string[] {
+export function briefSentences(why: readonly string[]): string[] {
   const kept = why.slice(0, SENTENCES_MAX).map(briefly)
   return why.length > kept.length ? [...kept, `(${why.length - kept.length} more sentences)`] : kept
 }
 
-export const briefly = (text: string): string => cut(text, LENGTH_MAX)
+export const briefly = (text: string): string => truncated(text, LENGTH_MAX)
 
 /** The lines of the file, or its bytes, that sentences name. */
 export const linesIn = (why: readonly string[]): number[] =>

@@ -1,7 +1,7 @@
 /** Of transactions: for each level that fails those that contradict each other, then anomalies that no level has told of. */
 import type { Edge } from '../../checkers/isolation/levels/dependencies.js'
 import type { Drawing, PageCycle } from '../../history/page/index.js'
-import { grouped } from '../../traces/render/numbers.js'
+import { withCommas } from '../../traces/render/numbers.js'
 import type { TransactionsOutcome } from '../jobs/history/transactions.js'
 import { SHAPES } from '../report/isolation-text.js'
 import type { FoundPart } from './found-part.js'
@@ -34,7 +34,7 @@ export function transactionParts({
   const others = anomalies.flatMap((anomaly, i): FoundPart[] => {
     if (said.has(anomaly.name)) return []
     const { example } = lattice!.anomalies[i]!
-    const times = anomaly.count === 1 ? '' : ` (found ${grouped(anomaly.count)} times; one of them)`
+    const times = anomaly.count === 1 ? '' : ` (found ${withCommas(anomaly.count)} times; one of them)`
     return [
       {
         title: `${anomaly.name}${times}, forbidden from ${anomaly.refutes} on`,
@@ -49,9 +49,9 @@ export function transactionParts({
 }
 
 function whoOf(some: number, all: number): string {
-  if (some === 1) return `one of ${grouped(all)} transactions is impossible`
+  if (some === 1) return `one of ${withCommas(all)} transactions is impossible`
   if (some === all) return `the ${all} transactions contradict each other`
-  return `${some} of ${grouped(all)} transactions contradict each other`
+  return `${some} of ${withCommas(all)} transactions contradict each other`
 }
 
 const nameOf = (transaction: number): string => `T${transaction + 1}`

@@ -2,12 +2,12 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type { HistoryPage } from '../../history/page/index.js'
+import type { PageExport } from '../../traces/export/formats.js'
 import { propertyTitle } from '../../traces/property.js'
 import { neutralised } from '../../traces/render/text.js'
 import type { Report, ReportSources } from '../../traces/report/index.js'
 import type { MachinePage, SpacePage } from '../../traces/report/space.js'
 import { VIEWER } from '../places.js'
-import type { PageExport } from './exports.js'
 import { type PageModel, packed } from './model.js'
 
 /** From this length on, data is compressed: before, it stays readable. */
@@ -162,7 +162,7 @@ export function escaped(text: string): string {
 }
 
 /** Text of a user: as HTML, and in its own direction, so that it cannot turn what stands beside it. */
-export const shown = (text: string): string =>
+export const isolatedHtml = (text: string): string =>
   /^[ -~]*$/.test(text) ? escaped(text) : `<bdi>${escaped(neutralised(text))}</bdi>`
 
 /** JSON cannot end the element it stands in: it has no `<`. */

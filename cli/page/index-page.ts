@@ -9,8 +9,8 @@ import type { CheckContext } from '../report/check-context.js'
 import { faultsAllowed } from '../report/coverage-text.js'
 import { expectedIn } from '../report/expected.js'
 import { searchedText } from '../report/searched-text.js'
-import { asset, page, shown } from './html.js'
-import { type DrawnRuns, group, line, linkTo, promisesOf, row } from './index-promises.js'
+import { asset, isolatedHtml, page } from './html.js'
+import { type DrawnRuns, linkTo, promiseGroup, promiseLine, promisesOf, row } from './index-promises.js'
 
 export function indexPage(outcomes: readonly TargetOutcome[], runs: DrawnRuns, context: CheckContext): string {
   const suites = [...new Set(outcomes.map(({ target }) => target.suite))]
@@ -22,7 +22,7 @@ export function indexPage(outcomes: readonly TargetOutcome[], runs: DrawnRuns, c
   })
   const links = protocols.map(
     ({ name, id, isFine }) =>
-      `<li><a href="#${id}">${shown(name)}</a>${isFine ? '' : ' <span class="bad">(not as expected)</span>'}</li>`,
+      `<li><a href="#${id}">${isolatedHtml(name)}</a>${isFine ? '' : ' <span class="bad">(not as expected)</span>'}</li>`,
   )
   return page({
     title: `Faultline: ${headline(outcomes)}`,
@@ -39,7 +39,7 @@ export function indexPage(outcomes: readonly TargetOutcome[], runs: DrawnRuns, c
       protocols.length === 1 ? '' : `<nav aria-label="Protocols"><ul>${links.join('')}</ul></nav>`,
       ...protocols.map(({ id, own }) => section(id, own, runs)),
       '</main>',
-      `<footer><p>${shown(effortOf(outcomes, context))}</p></footer>`,
+      `<footer><p>${isolatedHtml(effortOf(outcomes, context))}</p></footer>`,
     ].join('\n'),
   })
 }
@@ -73,14 +73,23 @@ function surprises(outcomes: readonly TargetOutcome[], runs: DrawnRuns): string 
     const lines = properties.flatMap(({ name, verdict, expected, reason = '' }) => {
       if (expected === null || verdict === (expected === 'holds' ? 'valid' : 'invalid')) return []
       const run = runs.get(outcome)?.get(name)
-      if (verdict === 'unknown') return [line('open', 'unknown', `${shown(name)}: ${shown(reason)}`)]
+      if (verdict === 'unknown')
+        return [promiseLine('open', 'unknown', `${isolatedHtml(name)}: ${isolatedHtml(reason)}`)]
       if (verdict === 'valid')
-        return [line('bad', 'holds', `in ${count(outcome.runs, 'run')}, but was expected not to: ${shown(name)}`)]
-      const where = run === undefined ? shown(name) : `${linkTo(run, name)} in ${count(run.steps, 'step')}`
-      return [line('bad', 'violated', `${where}${reason === '' ? '' : `: ${shown(reason)}`}`)]
+        return [
+          promiseLine(
+            'bad',
+            'holds',
+            `in ${count(outcome.runs, 'run')}, but was expected not to: ${isolatedHtml(name)}`,
+          ),
+        ]
+      const where = run === undefined ? isolatedHtml(name) : `${linkTo(run, name)} in ${count(run.steps, 'step')}`
+      return [promiseLine('bad', 'violated', `${where}${reason === '' ? '' : `: ${isolatedHtml(reason)}`}`)]
     })
-    const more = interrupted === undefined ? '' : line('open', 'cut short', shown(interrupted))
-    return [row(`${shown(target.name)} <small>${shown(configName(target))}</small>`, lines.join('') + more)]
+    const more = interrupted === undefined ? '' : promiseLine('open', 'cut short', isolatedHtml(interrupted))
+    return [
+      row(`${isolatedHtml(target.name)} <small>${isolatedHtml(configName(target))}</small>`, lines.join('') + more),
+    ]
   })
   return rows.length === 0
     ? ''
@@ -95,10 +104,10 @@ function section(id: string, own: readonly TargetOutcome[], runs: DrawnRuns): st
   ]
   return [
     `<section id="${id}" aria-labelledby="${id}-">`,
-    `<h2 id="${id}-"><a href="#${id}">${shown(name)}</a></h2>`,
-    source === undefined ? '' : `<p class="soft">${shown(source)}</p>`,
+    `<h2 id="${id}-"><a href="#${id}">${isolatedHtml(name)}</a></h2>`,
+    source === undefined ? '' : `<p class="soft">${isolatedHtml(source)}</p>`,
     promisesOf(configs, runs),
-    group(
+    promiseGroup(
       'Planted bugs',
       bugs.map((outcome) => bugRow(outcome, runs)),
     ),
@@ -113,11 +122,14 @@ function bugRow(outcome: TargetOutcome, runs: DrawnRuns): string {
   const { target, properties } = outcome
   const { variant } = target.reference
   const about = target.suite.variants.find(({ protocol }) => protocol.variant === variant)?.about
-  const name = about === undefined ? shown(variant ?? '') : `${shown(about)} <small>${shown(variant ?? '')}</small>`
+  const name =
+    about === undefined
+      ? isolatedHtml(variant ?? '')
+      : `${isolatedHtml(about)} <small>${isolatedHtml(variant ?? '')}</small>`
   const drawn = runs.get(outcome)
   const run = drawn?.get(target.caughtBy!)
   const found = properties.find((property) => property.name === target.caughtBy)
-  const by = `by ‘${shown(target.caughtBy!)}’ in ${shown(configName(target))}`
+  const by = `by ‘${isolatedHtml(target.caughtBy!)}’ in ${isolatedHtml(configName(target))}`
   const others = properties.flatMap((property) => {
     const own = property === found ? undefined : drawn?.get(property.name)
     return own === undefined ? [] : [linkTo(own, property.name)]
@@ -126,8 +138,16 @@ function bugRow(outcome: TargetOutcome, runs: DrawnRuns): string {
     name,
     [
       found?.verdict === 'invalid'
-        ? line('good', 'caught', `${run === undefined ? '' : `${linkTo(run, `in ${count(run.steps, 'step')}`)} `}${by}`)
-        : line('bad', 'not caught', `${by}${found?.reason === undefined ? '' : `: ${shown(found.reason)}`}`),
+        ? promiseLine(
+            'good',
+            'caught',
+            `${run === undefined ? '' : `${linkTo(run, `in ${count(run.steps, 'step')}`)} `}${by}`,
+          )
+        : promiseLine(
+            'bad',
+            'not caught',
+            `${by}${found?.reason === undefined ? '' : `: ${isolatedHtml(found.reason)}`}`,
+          ),
       others.length === 0 ? '' : `<p>It violates as well: ${others.join(', ')}</p>`,
     ].join(''),
   )
@@ -148,5 +168,5 @@ function configRow(outcome: TargetOutcome): string {
           `strongest ${strongest.lattice}: ${strongest.levels.join(', ') || 'none'}${because === undefined ? '' : ` (${because})`}`,
         ]),
   ]
-  return row(shown(configName(target)), sentences.map((text) => `<p>${shown(text)}</p>`).join(''))
+  return row(isolatedHtml(configName(target)), sentences.map((text) => `<p>${isolatedHtml(text)}</p>`).join(''))
 }

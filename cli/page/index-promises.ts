@@ -1,12 +1,12 @@
 /** What a protocol promises, over all configurations in which it was checked: for each promise what became of it, and where to see it. */
 import { levelsAmong, strongestHolding } from '../../properties/lattices/strongest.js'
-import { count, grouped } from '../../traces/render/numbers.js'
+import { count, withCommas } from '../../traces/render/numbers.js'
 import type { TargetOutcome } from '../jobs/sample.js'
-import { shownBy } from '../jobs/witnesses.js'
+import { violatingProperty } from '../jobs/witnesses.js'
 import { configName, refutedBecause } from '../plan/targets.js'
 import { commandOn } from '../report/commands.js'
 import { withinText } from '../report/searched-text.js'
-import { escaped, shown } from './html.js'
+import { escaped, isolatedHtml } from './html.js'
 
 /** The page of a run, beside the index. */
 export interface DrawnRun {
@@ -26,16 +26,16 @@ interface Case {
   readonly run: DrawnRun | undefined
 }
 
-export type Tone = 'good' | 'bad' | 'open' | 'known'
+export type VerdictTone = 'good' | 'bad' | 'open' | 'known'
 
-const MARKS: Readonly<Record<Tone, string>> = { good: '✓', bad: '✗', open: '?', known: '✗' }
+const MARKS: Readonly<Record<VerdictTone, string>> = { good: '✓', bad: '✗', open: '?', known: '✗' }
 
 /** `html` is escaped by now. */
-export const line = (tone: Tone, word: string, html: string): string =>
+export const promiseLine = (tone: VerdictTone, word: string, html: string): string =>
   `<p class="${tone}"><b><span aria-hidden="true">${MARKS[tone]}</span> ${word}</b> ${html}</p>`
 
 export const linkTo = ({ file }: DrawnRun, text: string): string =>
-  `<a href="${escaped(encodeURI(file))}">${shown(text)}</a>`
+  `<a href="${escaped(encodeURI(file))}">${isolatedHtml(text)}</a>`
 
 /** Rows of all that was judged in these configurations of one protocol, in three groups. */
 export function promisesOf(outcomes: readonly TargetOutcome[], runs: DrawnRuns): string {
@@ -49,23 +49,23 @@ export function promisesOf(outcomes: readonly TargetOutcome[], runs: DrawnRuns):
     }
   const rows = (isWanted: (first: PropertyOutcome) => boolean) =>
     [...byName].flatMap(([name, cases]) =>
-      isWanted(cases[0]!.property) ? [row(shown(name), linesOn(cases, levels.has(name)))] : [],
+      isWanted(cases[0]!.property) ? [row(isolatedHtml(name), linesOn(cases, levels.has(name)))] : [],
     )
   const isSometimes = ({ kind }: PropertyOutcome) => kind === 'sometimes'
   return [
-    group('Promises', [
+    promiseGroup('Promises', [
       ...rows((property) => !isSometimes(property) && !levels.has(property.name)),
       ...unjudged(outcomes),
     ]),
-    group(
+    promiseGroup(
       `Levels of ${outcomes.map(({ properties }) => strongestHolding(properties)?.lattice).find(Boolean)}`,
       rows(({ name }) => levels.has(name)),
     ),
-    group('What can happen', rows(isSometimes)),
+    promiseGroup('What can happen', rows(isSometimes)),
   ].join('\n')
 }
 
-export const group = (title: string, rows: readonly string[]): string =>
+export const promiseGroup = (title: string, rows: readonly string[]): string =>
   rows.length === 0 ? '' : `<div class="group"><h3>${title}</h3>\n<ul class="rows">\n${rows.join('\n')}\n</ul></div>`
 
 /** `name` and `lines` are HTML. */
@@ -73,7 +73,7 @@ export const row = (name: string, lines: string): string => `<li><h4>${name}</h4
 
 function runOf(outcome: TargetOutcome, { name, verdict }: PropertyOutcome, runs: DrawnRuns): DrawnRun | undefined {
   const drawn = runs.get(outcome)
-  const shownWith = verdict === 'invalid' ? shownBy(name, outcome, (each) => drawn?.has(each) === true) : name
+  const shownWith = verdict === 'invalid' ? violatingProperty(name, outcome, (each) => drawn?.has(each) === true) : name
   return shownWith === undefined ? undefined : drawn?.get(shownWith)
 }
 
@@ -82,8 +82,8 @@ function linesOn(cases: readonly Case[], isLevel: boolean): string {
     cases.filter(({ property }) => property.verdict === verdict && (property.expected === 'refuted') === isRefuted)
   const [violated, refuted, held] = [are('invalid', false), are('invalid', true), are('valid', true)]
   const valid = are('valid', false)
-  const told = (tone: Tone, word: string, some: readonly Case[], html: (some: readonly Case[]) => string) =>
-    some.length === 0 ? [] : [line(tone, word, html(some))]
+  const told = (tone: VerdictTone, word: string, some: readonly Case[], html: (some: readonly Case[]) => string) =>
+    some.length === 0 ? [] : [promiseLine(tone, word, html(some))]
   return [
     ...told('bad', 'violated', violated, (some) => `in ${placesOf(some)}`),
     ...told('bad', 'holds', held, (some) => `${boundsOf(some)}, but was expected not to`),
@@ -91,10 +91,14 @@ function linesOn(cases: readonly Case[], isLevel: boolean): string {
       ? told('good', 'happens', valid, (some) => reachedIn(some, cases))
       : told('good', 'holds', valid, boundsOf)),
     ...[...byReason(refuted, isLevel)].map(([because, some]) =>
-      line('known', 'does not hold', `in ${placesOf(some)}, as expected${because === '' ? '' : `: ${shown(because)}`}`),
+      promiseLine(
+        'known',
+        'does not hold',
+        `in ${placesOf(some)}, as expected${because === '' ? '' : `: ${isolatedHtml(because)}`}`,
+      ),
     ),
     ...[...unknownBy(cases)].map(([reason, some]) =>
-      line('open', 'unknown', `in ${configsOf(some)}: ${shown(reason)}`),
+      promiseLine('open', 'unknown', `in ${configsOf(some)}: ${isolatedHtml(reason)}`),
     ),
   ].join('')
 }
@@ -120,7 +124,7 @@ const placesOf = (cases: readonly Case[]): string =>
   cases
     .map(({ outcome, run }) => {
       const config = configName(outcome.target)
-      return run === undefined ? shown(config) : `${linkTo(run, config)} (${count(run.steps, 'step')})`
+      return run === undefined ? isolatedHtml(config) : `${linkTo(run, config)} (${count(run.steps, 'step')})`
     })
     .join(', ')
 
@@ -130,7 +134,7 @@ const NAMED_MAX = 3
 const configsOf = (cases: readonly Case[]): string =>
   cases.length > NAMED_MAX
     ? count(cases.length, 'configuration')
-    : cases.map(({ outcome }) => shown(configName(outcome.target))).join(', ')
+    : cases.map(({ outcome }) => isolatedHtml(configName(outcome.target))).join(', ')
 
 function reachedIn(reached: readonly Case[], all: readonly Case[]): string {
   const run = reached.find((one) => one.run !== undefined)?.run
@@ -156,7 +160,9 @@ function boundsOf(cases: readonly Case[]): string {
       : [`in every reachable state${withinText(proved[0]!.outcome.target)} of ${configsOf(proved)}`]),
     ...(sampled.length === 0
       ? []
-      : [`in ${least === most ? '' : `${grouped(least)} to `}${count(most, 'run')} of${each} ${configsOf(sampled)}`]),
+      : [
+          `in ${least === most ? '' : `${withCommas(least)} to `}${count(most, 'run')} of${each} ${configsOf(sampled)}`,
+        ]),
   ].join('; ')
 }
 
@@ -167,6 +173,9 @@ function unjudged(outcomes: readonly TargetOutcome[]): string[] {
   )
   return [...first].reverse().map(([name, target]) => {
     const command = commandOn('exhaust', target, { config: target.config })
-    return row(shown(name), line('open', 'not judged', `by random runs: <code>${shown(command)}</code> does`))
+    return row(
+      isolatedHtml(name),
+      promiseLine('open', 'not judged', `by random runs: <code>${isolatedHtml(command)}</code> does`),
+    )
   })
 }

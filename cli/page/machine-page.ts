@@ -1,5 +1,5 @@
 /** Pages of runs that have states and nothing else: of plain machines, and of other tools. */
-import { aboutTexts, actionOf, type ItfTrace, valuesOf } from '../../traces/itf/index.js'
+import { aboutTexts, actionOf, type ItfTrace, variablesOfState } from '../../traces/itf/index.js'
 import { endlessText, foundPhrases, type MachineTraceFile } from '../../traces/machine/index.js'
 import { count } from '../../traces/render/numbers.js'
 import type { ReportSources } from '../../traces/report/index.js'
@@ -44,7 +44,7 @@ export function itfTracePage(trace: ItfTrace, file: string): string {
     why: [],
     steps: states.map((state, i) => ({
       action: actionOf(state) ?? null,
-      state: valuesOf(i === 0 ? [...new Set([...params, ...vars])] : vars, state),
+      state: variablesOfState(i === 0 ? [...new Set([...params, ...vars])] : vars, state),
     })),
     ...(loop === undefined ? {} : { lasso: { start: loop } }),
   }

@@ -1,7 +1,7 @@
 /** The model of a page: its script, where the page begins, and proof that the script does what the model did. */
 import { createContext, Script } from 'node:vm'
 import { gzipSync } from 'node:zlib'
-import { settingOf } from '../../explore/stepper/index.js'
+import { settingOfTrace } from '../../explore/stepper/index.js'
 import type { Suite } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Stepper, StepperOffer } from '../../traces/report/index.js'
@@ -22,7 +22,7 @@ export async function modelFor(
   const { script, lacking } = await bundleModel(reference)
   if (script === undefined) return { lacking }
   const begin = {
-    setting: settingOf(suite, trace),
+    setting: settingOfTrace(suite, trace),
     path: trace.steps.map(({ event }) => event),
     modelFile: trace.modelFile,
   }

@@ -2,7 +2,7 @@
 import { basename, dirname } from 'node:path'
 import { OUTLINE_STATES_MAX } from '../../explore/exhaust/outline/index.js'
 import { propertyTitle } from '../../traces/property.js'
-import { grouped } from '../../traces/render/numbers.js'
+import { withCommas } from '../../traces/render/numbers.js'
 import { SPACE_PAGE_VERSION, type SpacePage } from '../../traces/report/space.js'
 import { distinct, fileNamePart } from '../file-names.js'
 import { writeText } from '../files.js'
@@ -58,7 +58,7 @@ export async function writeSpacePages(html: string, outcome: ExhaustOutcome, con
 function missingIn({ target, report, outline }: ExhaustOutcome): string[] {
   if (outline?.steps.isAll) return []
   if (outline !== undefined)
-    return [`Branching and actions are those of the first ${grouped(OUTLINE_STATES_MAX)} states.`]
+    return [`Branching and actions are those of the first ${withCommas(OUTLINE_STATES_MAX)} states.`]
   return isMachine(target) && report?.reductions.symmetry
     ? ['Branching and actions are not shown: with symmetry reduction, each state stands for several.']
     : ['Branching and actions are not shown: the search was not complete.']

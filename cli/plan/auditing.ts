@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import {
   type AnySystem,
   namesKnown,
-  recognised,
+  recogniseSystem,
   SettingsError,
   type SettingsFile,
   type Setup,
@@ -13,7 +13,7 @@ import {
 } from '../../systems/index.js'
 import { UsageError, unknownName } from '../errors.js'
 import { expectWritableFolder, readText } from '../files.js'
-import { expectKnownFaults, type Faults } from './machines.js'
+import { expectKnownFaults, type FaultBudgets } from './machines.js'
 
 export interface AuditFlags {
   /** `name=value`, instead of what the files say. */
@@ -24,7 +24,7 @@ export interface AuditFlags {
   readonly show?: string
   readonly timeLimit?: number
   readonly workers: number
-  readonly faults?: Faults
+  readonly faults?: FaultBudgets
   readonly html?: string
   readonly markdown?: boolean
   readonly json?: boolean
@@ -32,7 +32,7 @@ export interface AuditFlags {
 
 export interface AuditPlan {
   readonly setup: Setup
-  readonly faults: Faults
+  readonly faults: FaultBudgets
   /** Absent: all promises that apply. */
   readonly required: readonly string[] | undefined
   /** Nobody named the system: it was recognised by its settings. */
@@ -84,7 +84,7 @@ const listed = (text = ''): string[] =>
     .filter((name) => name !== '')
 
 function systemOf(files: readonly SettingsFile[]): AnySystem {
-  const found = recognised(systems, files)
+  const found = recogniseSystem(systems, files)
   if (found !== undefined) return found
   const known = systems.map(({ name, files: what }) => `  ${name}: ${what}`).join('\n')
   throw new UsageError(
@@ -95,7 +95,7 @@ function systemOf(files: readonly SettingsFile[]): AnySystem {
 
 /** Read as one of this system, the file of another would set nothing, and the answer would be about the defaults. */
 function refuseOtherSystem(system: AnySystem, file: SettingsFile): void {
-  const other = recognised(systems, [file])
+  const other = recogniseSystem(systems, [file])
   if (other !== undefined)
     throw new UsageError(
       `expected settings of ${system.title}, got those of ${other.title} in ${file.file} (audit it by itself: faultline audit ${other.name} <file>)`,

@@ -7,7 +7,7 @@ import { UsageError, unknownName } from '../errors.js'
 import { expectWritableFolder } from '../files.js'
 import { findByName, type ProtocolReference, protocolIn } from './find-protocol.js'
 import type { CheckFlags } from './flags.js'
-import { expectFaultsOfProtocols, type Faults, isMachine } from './machines.js'
+import { expectFaultsOfProtocols, type FaultBudgets, isMachine } from './machines.js'
 import { modelWord } from './model-word.js'
 import { runsPlan } from './sampling.js'
 import { chosenConfig, suitesOf } from './targets.js'
@@ -30,7 +30,7 @@ export interface WirePair {
   readonly base: ProtocolReference
   readonly variant: ProtocolReference
   readonly config: string | object
-  readonly faults: Faults
+  readonly faults: FaultBudgets
   /** Name of the scheduler. */
   readonly scheduler: string
 }

@@ -92,7 +92,7 @@ export function size(text: string): number {
   return bytes
 }
 
-export function path(text: string): string {
+export function nonEmptyPath(text: string): string {
   if (text === '') throw new InvalidArgumentError('Expected a path, got nothing.')
   return text
 }
@@ -172,7 +172,7 @@ const modelOption = () =>
   new Option(
     '--model-file <path>',
     'take protocols from this TypeScript file instead of those that come with Faultline',
-  ).argParser(path)
+  ).argParser(nonEmptyPath)
 
 const SHOW = ['--show <name>', 'draw a shortest run that reaches this property, which must be a `sometimes`'] as const
 
@@ -193,7 +193,7 @@ export function withSamplingFlags(command: Command): Command {
     .addOption(workersOption())
     .option('--thorough', 'ten times the runs')
     .option('--watch', 'check again whenever the model file, or a file that it imports, changes; Ctrl-C ends it')
-    .option('--out <dir>', 'where to write traces', path)
+    .option('--out <dir>', 'where to write traces', nonEmptyPath)
     .option('--no-database', 'neither replay the failures saved in .faultline/ nor save new ones')
     .addOption(modelOption())
 }
@@ -205,7 +205,7 @@ export function withExploreFlags(command: Command): Command {
     .addOption(faultsOption())
     .option('--port <n>', 'where the page is served; 0 is any free port', wholeNumber(0, 65_535), 0)
     .option('--time-limit <duration>', 'how long the model may take to respond, such as 30s', duration)
-    .option('--out <dir>', 'where paths are saved as traces (default: faultline-traces)', path)
+    .option('--out <dir>', 'where paths are saved as traces (default: faultline-traces)', nonEmptyPath)
     .addOption(modelOption())
 }
 
@@ -224,10 +224,14 @@ export function withSearchFlags(command: Command): Command {
     .option('--memory-limit <size>', 'memory of the search, such as 2g (default: 70% of the machine)', size)
     .addOption(faultsOption())
     .addOption(workersOption())
-    .option('--out <dir>', 'where to write traces', path)
+    .option('--out <dir>', 'where to write traces', nonEmptyPath)
     .option('--no-database', 'do not save unexpected failures in .faultline/')
-    .option('--checkpoint <dir>', 'save the search in this folder from time to time, so that it can be resumed', path)
-    .option('--disk <dir>', 'move states to this folder when memory is full', path)
+    .option(
+      '--checkpoint <dir>',
+      'save the search in this folder from time to time, so that it can be resumed',
+      nonEmptyPath,
+    )
+    .option('--disk <dir>', 'move states to this folder when memory is full', nonEmptyPath)
     .option('--resume', 'resume the search saved in the checkpoint folder')
     .addOption(modelOption())
 }

@@ -11,7 +11,7 @@ import { UsageError } from '../errors.js'
 import { OWN_FOLDER, RESOLVE_HOOK } from '../places.js'
 import { BORROWED, resolveSync } from '../resolve-hook.js'
 import { stackOf } from '../stack.js'
-import { tell } from '../verbose.js'
+import { logVerbose } from '../verbose.js'
 
 let ready: Promise<void> | undefined
 
@@ -87,13 +87,13 @@ export async function importFile(file: string, what: string): Promise<Record<str
   if (!loaded.has(path)) loaded.set(path, Date.now())
   try {
     const exported = await orWithoutEnd(import(pathToFileURL(path).href) as Promise<Record<string, unknown>>)
-    tell(
+    logVerbose(
       () =>
         `loaded ${path} in ${Math.round(performance.now() - start)} ms: exports ${Object.keys(exported).join(', ')}`,
     )
     return exported
   } catch (error) {
-    tell(() => `could not load ${path}: ${stackOf(error)}`)
+    logVerbose(() => `could not load ${path}: ${stackOf(error)}`)
     throw new UsageError(`${file} cannot be loaded: ${await describeLoadError(error, path)}`, { cause: error })
   }
 }

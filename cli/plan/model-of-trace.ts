@@ -21,7 +21,7 @@ export interface TracedModel {
 
 /** Throws `UsageError` when the protocol, the variant or the property is not there. `file` is that of the trace. */
 export async function modelOf(trace: Trace, file: string, modelFile: string | undefined): Promise<TracedModel> {
-  const found = await protocolOf(trace, file, modelFile)
+  const found = await protocolOfTrace(trace, file, modelFile)
   return { ...found, property: propertyOf(trace, file, found.suite) }
 }
 
@@ -39,7 +39,7 @@ export const ofOtherKind = ({ name, kind }: AnyProperty, trace: Trace, file: str
   )
 
 /** The protocol, with the suite and the file it is in. */
-export async function protocolOf(trace: Trace, file: string, modelFile: string | undefined) {
+export async function protocolOfTrace(trace: Trace, file: string, modelFile: string | undefined) {
   const path = modelFile ?? (trace.modelFile === null ? undefined : resolve(dirname(file), trace.modelFile))
   const absolute = path === undefined ? null : resolve(path)
   const suites = await suitesOf(absolute)

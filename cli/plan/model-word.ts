@@ -1,7 +1,7 @@
 /** Words on the command line that name a model file, or something in one. */
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { NAMES } from '../places.js'
+import { MODEL_NAMES } from '../places.js'
 
 /** A model file, and what is wanted of it: `counter.ts`, `counter.ts/fixed`. */
 interface ModelWord {
@@ -27,5 +27,5 @@ export function modelWord(word: string): ModelWord | undefined {
 export function mayBeTarget(word: string, modelFile: string | undefined): boolean {
   const file = modelFile ?? modelWord(word)?.file
   if (file !== undefined) return existsSync(file)
-  return (JSON.parse(readFileSync(NAMES, 'utf8')) as readonly string[]).includes(word)
+  return (JSON.parse(readFileSync(MODEL_NAMES, 'utf8')) as readonly string[]).includes(word)
 }

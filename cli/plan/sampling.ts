@@ -5,7 +5,7 @@ import { isLiveness } from '../../properties/liveness.js'
 import { UsageError, unknownName } from '../errors.js'
 import { expectWritableFolder } from '../files.js'
 import type { CheckFlags } from './flags.js'
-import { expectFaultsOfProtocols, type Faults } from './machines.js'
+import { expectFaultsOfProtocols, type FaultBudgets } from './machines.js'
 import { allTargets, type Group, namedGroups, type Target } from './targets.js'
 
 export interface SamplingPlan {
@@ -17,7 +17,7 @@ export interface SamplingPlan {
   readonly scheduler: string
   /** Begin no more batches once a target has taken so many steps, and what is expected to be found was found. */
   readonly stepsMax: number | undefined
-  readonly faults: Faults
+  readonly faults: FaultBudgets
   /** End a planted bug's sampling as soon as it is caught, and shrink no more than an overview tells of. */
   readonly untilCaught: boolean
   /** Most states in which a shorter counterexample is looked for. */

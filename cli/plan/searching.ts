@@ -5,7 +5,7 @@ import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } f
 import { UsageError } from '../errors.js'
 import { expectWritableFolder } from '../files.js'
 import type { ExhaustFlags } from './flags.js'
-import { expectFaultsOfProtocols, type Faults } from './machines.js'
+import { expectFaultsOfProtocols, type FaultBudgets } from './machines.js'
 import { namedTarget, type Target } from './targets.js'
 
 /** Where a search is saved from time to time, or is resumed from. */
@@ -39,7 +39,7 @@ export interface SearchRequest {
 
 export interface SearchPlan {
   readonly target: Target
-  readonly faults: Faults
+  readonly faults: FaultBudgets
   /** Nothing is otherwise than the configuration says. */
   readonly isDeclared: boolean
   readonly request: SearchRequest

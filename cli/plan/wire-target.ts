@@ -3,20 +3,20 @@ import { schedulerDefault } from '../../explore/index.js'
 import type { AnyProtocol, SystemOptions } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { type ProtocolReference, protocolIn } from './find-protocol.js'
-import { type Faults, faultsFor } from './machines.js'
+import { type FaultBudgets, faultsFor } from './machines.js'
 import { suitesOf, type Target } from './targets.js'
 
 export interface WireTarget {
   readonly reference: ProtocolReference
   readonly config: string | object
-  readonly faults: Faults
+  readonly faults: FaultBudgets
   /** Name of the scheduler. */
   readonly scheduler: string
   readonly properties: readonly string[]
 }
 
 /** Without a scheduler where nothing is sampled: any will do. */
-export function wireTarget(target: Target, faults: Faults, scheduler = schedulerDefault.name): WireTarget {
+export function wireTarget(target: Target, faults: FaultBudgets, scheduler = schedulerDefault.name): WireTarget {
   const { reference, config, properties } = target
   return {
     reference,

@@ -2,7 +2,7 @@
 
 import { budgetsJson } from '../../kernel/system/budgets.js'
 import type { Audited } from '../jobs/audit.js'
-import type { Answer } from '../jobs/audit-question.js'
+import type { AuditAnswer } from '../jobs/audit-question.js'
 import type { AuditPlan } from '../plan/auditing.js'
 import { boundsOf } from './audit-words.js'
 
@@ -35,7 +35,7 @@ export function auditJson({ setup }: AuditPlan, audited: readonly Audited[]): ob
   }
 }
 
-const answerJson = (answer: Answer) => ({
+const answerJson = (answer: AuditAnswer) => ({
   verdict: answer.verdict,
   ...(answer.reason === undefined ? {} : { reason: answer.reason }),
   ...(answer.target && {

@@ -5,7 +5,7 @@ import { neutralised } from '../../traces/render/text.js'
 import type { Audited } from '../jobs/audit.js'
 import type { AuditPlan } from '../plan/auditing.js'
 import { isVerbose } from '../verbose.js'
-import { assignment, findingsOf, guessesOf, notesOf, originWords, summaryOf } from './audit-words.js'
+import { assignment, findingsOf, guessesOf, notesOf, settingOriginWords, summaryOf } from './audit-words.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrapped.js'
 
@@ -59,7 +59,7 @@ const verdictLine = ({ promise, answer }: Audited, { mark, colors }: Style): str
   `${mark(answer.verdict)} ${colors.bold(promise.text)}${colors.dim(`  ${promise.name}`)}`
 
 /** All that `--quiet` prints. */
-export const verdictsText = (audited: readonly Audited[], style: Style): string =>
+export const auditVerdictsText = (audited: readonly Audited[], style: Style): string =>
   audited.map((each) => (each.applies ? `${verdictLine(each, style)}\n` : '')).join('')
 
 function notAskedLines(audited: readonly Audited[], style: Style): string[] {
@@ -72,7 +72,7 @@ function notAskedLines(audited: readonly Audited[], style: Style): string[] {
 
 function settingLines({ values, origins }: Setup, { colors }: Style): string[] {
   const rows = Object.entries(values).map(([name, value]) =>
-    [assignment(name, value), originWords(origins[name]!)].map(neutralised),
+    [assignment(name, value), settingOriginWords(origins[name]!)].map(neutralised),
   )
   const width = Math.min(60, Math.max(...rows.map(([assigned]) => assigned!.length)))
   return rows.map(([assigned, origin]) => `  ${assigned!.padEnd(width)}  ${colors.dim(origin)}`)

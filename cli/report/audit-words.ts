@@ -1,10 +1,10 @@
 /** What an audit says, whether as text, as a page or in Markdown. */
-import { type Change, isSince, type Origin, type Setup, type Value } from '../../systems/index.js'
+import { type Change, isSince, type SettingOrigin, type SettingValue, type Setup } from '../../systems/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Note } from '../../traces/render/index.js'
 import { count } from '../../traces/render/numbers.js'
 import type { Audited, Repair } from '../jobs/audit.js'
-import type { Answer } from '../jobs/audit-question.js'
+import type { AuditAnswer } from '../jobs/audit-question.js'
 import type { AuditPlan } from '../plan/auditing.js'
 import { faultsAllowed } from './coverage-text.js'
 
@@ -48,7 +48,7 @@ export function findingsOf({ answer, applies, repair }: Audited, setup: Setup, a
   if (typeof repair !== 'object') return [broken, ['change', repair!], faults]
   return [
     broken,
-    ['change', `${changeWords(repair.change, setup)}; then it holds ${boundsOf(repair.answer)}`],
+    ['change', `${settingChangeWords(repair.change, setup)}; then it holds ${boundsOf(repair.answer)}`],
     ...Object.keys(repair.change.settings).map(
       (name): Labelled => ['', `${name}: ${setup.system.settings[name]!.about}`],
     ),
@@ -61,16 +61,16 @@ export function findingsOf({ answer, applies, repair }: Audited, setup: Setup, a
 export const runWords = ({ steps, why }: Trace): string =>
   `in ${count(steps.length, 'step')}: ${why.filter((sentence) => !sentence.startsWith('Last changed: ')).join(' ')}`
 
-export const boundsOf = ({ isWhole, steps }: Answer): string =>
+export const boundsOf = ({ isWhole, steps }: AuditAnswer): string =>
   isWhole ? 'in every reachable state of the model' : `in every run of up to ${count(steps, 'step')}`
 
-export const assignment = (name: string, value: Value): string => `${name}=${value === '' ? "''" : value}`
+export const assignment = (name: string, value: SettingValue): string => `${name}=${value === '' ? "''" : value}`
 
-export const originWords = (origin: Origin): string =>
+export const settingOriginWords = (origin: SettingOrigin): string =>
   typeof origin === 'string' ? origin : `${origin.file}:${origin.line}`
 
 /** `acks=all and min.insync.replicas=2`. */
-export function changeWords({ settings, upgrade }: Change, { system }: Setup): string {
+export function settingChangeWords({ settings, upgrade }: Change, { system }: Setup): string {
   const assigned = Object.entries(settings)
     .map(([name, value]) => assignment(name, value))
     .join(' and ')
@@ -98,6 +98,6 @@ function costWords({ breaks, unsettles, undoes, latency }: Repair): string {
 
 /** For the drawing of the run that breaks a promise. */
 export const notesOf = ({ promise, repair }: Audited, setup: Setup): Note[] => [
-  ...(typeof repair === 'object' ? [{ label: 'CHANGE', text: changeWords(repair.change, setup) }] : []),
+  ...(typeof repair === 'object' ? [{ label: 'CHANGE', text: settingChangeWords(repair.change, setup) }] : []),
   { label: 'SETTINGS', text: promise.settings.map((name) => assignment(name, setup.values[name]!)).join(', ') },
 ]

@@ -118,12 +118,12 @@ const STORY_INDENT = 6
 
 /** Where a violation was found, or what must be reached. */
 function placeIn(outcome: TargetOutcome, property: Property): string {
-  const source = sourceOf(outcome, property)
+  const source = runSourceText(outcome, property)
   const { run, searchedSteps } = property
   return run !== undefined ? `in ${source}` : `${searchedSteps ? `in ${count(searchedSteps, 'step')}, ` : ''}${source}`
 }
 
-export function sourceOf({ saved }: TargetOutcome, { name, run }: Property): string {
+export function runSourceText({ saved }: TargetOutcome, { name, run }: Property): string {
   const file = savedIn(saved, name)
   if (file !== undefined) return `again, from ${file}`
   return run === undefined ? 'found by search' : `run ${run}`

@@ -1,9 +1,9 @@
 /** Judged claims as JSON, in the order of the list. */
-import { type Checked, chaptersOf, type Judged } from '../../claims/index.js'
+import { type CheckedEvidence, chaptersOf, type JudgedClaim } from '../../claims/index.js'
 import { budgetsJson } from '../../kernel/system/budgets.js'
 import { overall, verdictText } from './claims-words.js'
 
-export function claimsJson(all: readonly Judged[], seed: number): object {
+export function claimsJson(all: readonly JudgedClaim[], seed: number): object {
   return {
     seed,
     asExpected: { valid: true, invalid: false, unknown: null }[overall(all)],
@@ -11,7 +11,7 @@ export function claimsJson(all: readonly Judged[], seed: number): object {
   }
 }
 
-function claimJson(judged: Judged): object {
+function claimJson(judged: JudgedClaim): object {
   const { claim, verdict, expected, asExpected, checks } = judged
   const { id, topic, says, systems, isPopular = false, happens, advice, open } = claim
   const story = asExpected ? { happens, advice } : {}
@@ -42,7 +42,7 @@ function checkJson({
   command,
   trace,
   exhibit,
-}: Checked): object {
+}: CheckedEvidence): object {
   return {
     bearing,
     situation,

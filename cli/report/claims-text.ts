@@ -1,9 +1,9 @@
 /** Judged claims in the terminal: the list of all, and the story of one. */
-import { type Checked, type ClaimVerdict, chaptersOf, type Judged, VERDICTS } from '../../claims/index.js'
+import { type CheckedEvidence, type ClaimVerdict, chaptersOf, type JudgedClaim, VERDICTS } from '../../claims/index.js'
 import type { Table } from '../../data/index.js'
 import { renderTrace } from '../../traces/index.js'
 import { count } from '../../traces/render/numbers.js'
-import { BEARINGS, overallText, resultText, shownHeading, storyOf, tally, verdictText } from './claims-words.js'
+import { BEARINGS, claimStory, overallText, resultText, shownHeading, tally, verdictText } from './claims-words.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrapped.js'
 
@@ -23,7 +23,7 @@ const labelled = (label: string, text: string, style: Style, margin: number): st
 const paragraphs = (blocks: readonly (readonly string[])[]): string =>
   `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`
 
-function headLines(judged: Judged, style: Style): string[] {
+function headLines(judged: JudgedClaim, style: Style): string[] {
   const { claim, verdict, asExpected } = judged
   const margin = ID_WIDTH + (style.render.ascii ? 3 : 2)
   return [
@@ -38,7 +38,7 @@ function headLines(judged: Judged, style: Style): string[] {
   ]
 }
 
-export const verdictsText = (all: readonly Judged[]): string =>
+export const claimVerdictsText = (all: readonly JudgedClaim[]): string =>
   paragraphs([
     all.map(
       ({ claim, verdict, asExpected }) =>
@@ -46,7 +46,7 @@ export const verdictsText = (all: readonly Judged[]): string =>
     ),
   ])
 
-export function listText(all: readonly Judged[], style: Style): string {
+export function listText(all: readonly JudgedClaim[], style: Style): string {
   const chapters = chaptersOf(all)
   return paragraphs([
     ...chapters.map(({ title, claims }) => [
@@ -67,13 +67,13 @@ export function listText(all: readonly Judged[], style: Style): string {
   ])
 }
 
-export function storyText(judged: Judged, style: Style): string {
+export function storyText(judged: JudgedClaim, style: Style): string {
   const { claim, checks, shown } = judged
   const { bold } = style.colors
   return paragraphs([
     headLines(judged, style),
     [`${bold('Applies to')} ${claim.systems.join(', ')}`],
-    ...storyOf(judged).map(([heading, text]) => [bold(heading), ...wrapped(text, style, 2)]),
+    ...claimStory(judged).map(([heading, text]) => [bold(heading), ...wrapped(text, style, 2)]),
     ...(shown?.trace === undefined
       ? []
       : [
@@ -90,7 +90,7 @@ export function storyText(judged: Judged, style: Style): string {
   ])
 }
 
-function checkLines(checked: Checked, isShownAbove: boolean, style: Style): string[] {
+function checkLines(checked: CheckedEvidence, isShownAbove: boolean, style: Style): string[] {
   const { bearing, exhibit, command } = checked
   const tables = isShownAbove ? [] : (exhibit?.tables ?? [])
   return [

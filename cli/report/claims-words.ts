@@ -1,6 +1,13 @@
 /** The sentences about judged claims that the terminal and the page share. */
 import type { Verdict } from '../../checkers/index.js'
-import { type Bearing, type Checked, type ClaimVerdict, isSurprise, type Judged, VERDICTS } from '../../claims/index.js'
+import {
+  type Bearing,
+  type CheckedEvidence,
+  type ClaimVerdict,
+  isSurprise,
+  type JudgedClaim,
+  VERDICTS,
+} from '../../claims/index.js'
 import type { Trace } from '../../traces/index.js'
 import { faultsAllowed } from './coverage-text.js'
 
@@ -13,11 +20,11 @@ export const BEARINGS: Readonly<Record<Bearing, string>> = {
 }
 
 /** `N=3, W=R=2: "linearizable" is violated` */
-const findingText = ({ situation, property, result }: Checked): string =>
+const findingText = ({ situation, property, result }: CheckedEvidence): string =>
   `${situation}: "${property}" ${result === 'holds' ? result : `is ${result}`}`
 
 /** The finding with its bounds, as a sentence. */
-export function resultText(checked: Checked): string {
+export function resultText(checked: CheckedEvidence): string {
   const { basis, budgets, check } = checked
   const bounds = budgets === undefined ? basis : `${basis}; ${faultsAllowed(budgets, { atMost: 'up to' })}`
   const surprise = isSurprise(checked) ? ` The expected result was "${check.expected}".` : ''
@@ -25,7 +32,7 @@ export function resultText(checked: Checked): string {
 }
 
 /** The verdict with its main reason. */
-export function verdictText({ verdict, decisive, claim, checks }: Judged): string {
+export function verdictText({ verdict, decisive, claim, checks }: JudgedClaim): string {
   if (decisive === undefined) return `Undecided. ${claim.open}`
   const { situation, exhibit, basis, trace } = decisive
   const measurement = exhibit && `${situation}: ${exhibit.summary.replace(/^./, (first) => first.toLowerCase())}`
@@ -50,7 +57,7 @@ export function verdictText({ verdict, decisive, claim, checks }: Judged): strin
 export type Paragraph = readonly [heading: string, text: string]
 
 /** The explanation was written for the expected results, so it is told only if the checks have just confirmed them. */
-export function storyOf({ claim, verdict, expected, asExpected, checks }: Judged): Paragraph[] {
+export function claimStory({ claim, verdict, expected, asExpected, checks }: JudgedClaim): Paragraph[] {
   if (asExpected === false) {
     const surprises = checks.filter(isSurprise).map(resultText)
     return [['Not as expected', `The expected verdict was "${expected}". ${surprises.join(' ')}`]]
@@ -67,25 +74,25 @@ export function storyOf({ claim, verdict, expected, asExpected, checks }: Judged
 const isShortest = ({ minimality, searched }: Trace): boolean =>
   minimality === 'shortest' && (searched?.among ?? 'all') === 'all'
 
-export function shownHeading({ trace, situation, bearing }: Checked): string {
+export function shownHeading({ trace, situation, bearing }: CheckedEvidence): string {
   if (bearing === 'explains') return `For comparison: ${situation}`
   if (trace === undefined) return `The data: ${situation}`
   return `${isShortest(trace) ? 'The shortest run' : 'The smallest run found'}: ${situation}`
 }
 
 /** How many claims have each verdict, without those that none has. */
-export const tally = (all: readonly Judged[]): (readonly [ClaimVerdict, number])[] =>
+export const tally = (all: readonly JudgedClaim[]): (readonly [ClaimVerdict, number])[] =>
   (Object.keys(VERDICTS) as ClaimVerdict[])
     .map((verdict) => [verdict, all.filter((each) => each.verdict === verdict).length] as const)
     .filter(([, claims]) => claims > 0)
 
 /** Whether everything is as expected. */
-export function overall(all: readonly Judged[]): Verdict {
+export function overall(all: readonly JudgedClaim[]): Verdict {
   if (all.some(({ asExpected }) => asExpected === false)) return 'invalid'
   return all.some(({ asExpected }) => asExpected === null) ? 'unknown' : 'valid'
 }
 
-export function overallText(all: readonly Judged[]): string {
+export function overallText(all: readonly JudgedClaim[]): string {
   const surprises = all.filter(({ asExpected }) => asExpected === false).map(({ claim }) => claim.id)
   return {
     valid: 'Every check ended as expected.',

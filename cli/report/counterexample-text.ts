@@ -7,7 +7,7 @@ import { expected, type Target } from '../plan/targets.js'
 import type { Style } from './style.js'
 
 /** What a check or a search found. */
-export interface Found {
+export interface TargetFindings {
   readonly target: Target
   readonly properties: readonly (TraceProperty & { readonly expected: string | null })[]
   /** By the names of the properties. */
@@ -25,7 +25,7 @@ export interface SharedRun {
 
 /** Runs that are the same whatever they violate are one; first those of the properties that come first. */
 export function sharedRuns(
-  counterexamples: Found['counterexamples'],
+  counterexamples: TargetFindings['counterexamples'],
   isFirst: (property: string) => boolean,
 ): SharedRun[] {
   const groups = new Map<string, { names: string[]; trace: Trace }>()
@@ -40,7 +40,7 @@ export function sharedRuns(
 }
 
 /** Runs that violate what should hold, the shortest first. */
-export function surprisesIn({ properties, counterexamples }: Found): SharedRun[] {
+export function surprisesIn({ properties, counterexamples }: TargetFindings): SharedRun[] {
   const isSurprise = (name: string) =>
     properties.some((property) => property.name === name && property.expected === 'holds')
   return sharedRuns(counterexamples, isSurprise)
@@ -49,7 +49,7 @@ export function surprisesIn({ properties, counterexamples }: Found): SharedRun[]
 }
 
 /** What to draw of a target that was asked for by name: of what was expected, that which must catch the bug comes first. */
-export function runsToDraw(found: Found): SharedRun[] {
+export function runsToDraw(found: TargetFindings): SharedRun[] {
   const surprises = surprisesIn(found)
   return surprises.length > 0 ? surprises : sharedRuns(found.counterexamples, (name) => name === found.target.caughtBy)
 }
@@ -65,7 +65,12 @@ export function isRefutedWithoutBug(target: Target, name: string): boolean {
 }
 
 /** The first run drawn, and a line for each of the others. */
-export function drawnText([first, ...others]: readonly SharedRun[], found: Found, files: Files, style: Style): string {
+export function drawnText(
+  [first, ...others]: readonly SharedRun[],
+  found: TargetFindings,
+  files: Files,
+  style: Style,
+): string {
   if (first === undefined) return ''
   const titles = (names: readonly string[]) => names.map((name) => titleIn(found.properties, name)).join(', ')
   const [, ...also] = first.names

@@ -3,7 +3,7 @@ import type { CoverageReport } from '../../explore/index.js'
 import type { Budgets } from '../../kernel/index.js'
 import { budgetsJson } from '../../kernel/system/budgets.js'
 import { propertyTitle } from '../../traces/property.js'
-import { grouped } from '../../traces/render/numbers.js'
+import { withCommas } from '../../traces/render/numbers.js'
 import { neutralised, widthOf } from '../../traces/render/text.js'
 import type { TargetOutcome } from '../jobs/sample.js'
 import { isMachine } from '../plan/machines.js'
@@ -13,7 +13,7 @@ import type { CheckContext } from './check-context.js'
 import { furtherSearch, furtherText, searchedText } from './searched-text.js'
 import type { Style } from './style.js'
 
-export type Line = readonly [label: string, text: string]
+export type LabelledLine = readonly [label: string, text: string]
 
 const LABEL_WIDTH = 11
 const INDENT = 2
@@ -29,7 +29,7 @@ export function coverageLines(outcome: TargetOutcome, context: CheckContext, sty
   const { coverage, properties, target } = outcome
   if (!coverage) return []
   if (!isVerbose()) return [neverLine(coverage, target, style), ...leftLine(outcome, context, style)]
-  const lines: Line[] = isMachine(target)
+  const lines: LabelledLine[] = isMachine(target)
     ? [...machineLines(coverage), ...sometimesLine(properties)]
     : [
         ['states', statesText(coverage)],
@@ -40,7 +40,7 @@ export function coverageLines(outcome: TargetOutcome, context: CheckContext, sty
         ...notTriedLine(coverage, style),
         ...sometimesLine(properties),
       ]
-  return [...lines.flatMap((line) => wrapped(line, style)), ...searchedLines(outcome, context, style)]
+  return [...lines.flatMap((line) => wrappedLine(line, style)), ...searchedLines(outcome, context, style)]
 }
 
 function neverLine(coverage: CoverageReport, target: Target, style: Style): string {
@@ -53,7 +53,7 @@ function neverLine(coverage: CoverageReport, target: Target, style: Style): stri
 }
 
 /** One line, with as many of the names as it has room for. */
-export function neverShortened([label, text]: Line, never: readonly string[], style: Style, rest = ''): string {
+export function neverShortened([label, text]: LabelledLine, never: readonly string[], style: Style, rest = ''): string {
   const room = style.render.width - INDENT - LABEL_WIDTH
   const textOf = (shown: number) => {
     const more = never.length - shown
@@ -97,11 +97,11 @@ const labelled = (label: string, text: string, { colors }: Style): string =>
   `${' '.repeat(INDENT)}${colors.dim(label.padEnd(LABEL_WIDTH))}${text}`
 
 /** Of plain machines, which have actions and states, and nothing else. */
-function machineLines(coverage: CoverageReport): Line[] {
+function machineLines(coverage: CoverageReport): LabelledLine[] {
   const { states, handlersNever, ends } = coverage
   const runs = [
-    ...(ends.rest === 0 ? [] : [`${grouped(ends.rest)} ended where no action changes anything`]),
-    ...(ends.depth === 0 ? [] : [`${grouped(ends.depth)} reached the depth limit`]),
+    ...(ends.rest === 0 ? [] : [`${withCommas(ends.rest)} ended where no action changes anything`]),
+    ...(ends.depth === 0 ? [] : [`${withCommas(ends.depth)} reached the depth limit`]),
   ]
   const error = states.estimate ? ` (an estimate within ${states.errorPercent}%)` : ''
   return [
@@ -117,9 +117,9 @@ function actionsText({ handlers, handlersNever }: CoverageReport): string {
 }
 
 function distinctText({ distinct, estimate }: CoverageReport['states']): string {
-  if (!estimate) return grouped(distinct)
+  if (!estimate) return withCommas(distinct)
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(distinct)) - 2)
-  return `about ${grouped(Math.round(distinct / unit) * unit)}`
+  return `about ${withCommas(Math.round(distinct / unit) * unit)}`
 }
 
 function statesText({ states, localStates }: CoverageReport): string {
@@ -138,7 +138,7 @@ function ranText({ handlers, handlersNever }: CoverageReport): string {
   return handlersNever.length === 0 ? `all ${all} ran` : `${all - handlersNever.length} of ${all} ran`
 }
 
-function messagesLine({ messages, messagesNeverSent, messagesNeverDelivered }: CoverageReport): Line[] {
+function messagesLine({ messages, messagesNeverSent, messagesNeverDelivered }: CoverageReport): LabelledLine[] {
   const all = Object.keys(messages).length
   if (all === 0) return []
   const arrived = all - messagesNeverDelivered.length
@@ -157,9 +157,9 @@ function faultsText({ budgets, budgetsNever, runs }: CoverageReport): string {
   if (faults.length === 0) return 'none allowed'
   const used = faults.flatMap((name) => {
     const { runs: with_, most } = budgets[name]!
-    return with_ === 0 ? [] : [`${name} in ${grouped(with_)}${most > 1 ? ` (up to ${most} times)` : ''}`]
+    return with_ === 0 ? [] : [`${name} in ${withCommas(with_)}${most > 1 ? ` (up to ${most} times)` : ''}`]
   })
-  const text = used.length === 0 ? 'none happened' : `${used.join(', ')} of ${grouped(runs)} runs`
+  const text = used.length === 0 ? 'none happened' : `${used.join(', ')} of ${withCommas(runs)} runs`
   return neverText(
     text,
     faults.filter((name) => budgetsNever.includes(name)),
@@ -173,7 +173,7 @@ function endsText({ ends }: CoverageReport): string {
     ['faultsLeft', 'ended where only faults were possible'],
     ['depth', 'reached the depth limit'],
   ]
-  return stories.flatMap(([end, story]) => (ends[end] === 0 ? [] : [`${grouped(ends[end])} ${story}`])).join(', ')
+  return stories.flatMap(([end, story]) => (ends[end] === 0 ? [] : [`${withCommas(ends[end])} ${story}`])).join(', ')
 }
 
 /** What was allowed to happen; `undefined` where nothing was set up. */
@@ -186,16 +186,16 @@ export function faultsAllowed(budgets: Budgets | undefined, { atMost }: Pick<Sty
 }
 
 /** A bounded pass says what was left out: whatever needs more of something than the budget allows. */
-function notTriedLine({ budgets, runs }: CoverageReport, { atMost }: Style): Line[] {
+function notTriedLine({ budgets, runs }: CoverageReport, { atMost }: Style): LabelledLine[] {
   const spent = boundsFirst(Object.keys(budgets).filter((name) => budgets[name]!.spent > 0))
   if (spent.length === 0) return []
   const text = spent.map(
-    (name) => `${name} ${atMost} ${budgets[name]!.limit} (spent in ${grouped(budgets[name]!.spent)})`,
+    (name) => `${name} ${atMost} ${budgets[name]!.limit} (spent in ${withCommas(budgets[name]!.spent)})`,
   )
-  return [['not tried', `more than ${text.join(', ')} of ${grouped(runs)} runs`]]
+  return [['not tried', `more than ${text.join(', ')} of ${withCommas(runs)} runs`]]
 }
 
-function sometimesLine(properties: TargetOutcome['properties']): Line[] {
+function sometimesLine(properties: TargetOutcome['properties']): LabelledLine[] {
   const all = properties.filter(({ kind }) => kind === 'sometimes')
   if (all.length === 0) return []
   const missed = all.filter(({ verdict }) => verdict !== 'valid').map((property) => `'${propertyTitle(property)}'`)
@@ -210,11 +210,11 @@ export function searchedLines(outcome: TargetOutcome, context: CheckContext, sty
   const command = furtherSearch(outcome, context)
   if (text === undefined) return []
   const rest = `${' '.repeat(INDENT + LABEL_WIDTH)}all states: ${command}`
-  return [...wrapped(['searched', text], style), ...(command === undefined ? [] : [rest])]
+  return [...wrappedLine(['searched', text], style), ...(command === undefined ? [] : [rest])]
 }
 
 /** Broken between words, below the text. Names come from models: nothing in them reaches the terminal as a command. */
-export function wrapped([label, text]: Line, style: Style): string[] {
+export function wrappedLine([label, text]: LabelledLine, style: Style): string[] {
   const rows = inLines(neutralised(text), style.render.width - INDENT - LABEL_WIDTH)
   return rows.map((row, i) => labelled(i === 0 ? label : '', row, style))
 }

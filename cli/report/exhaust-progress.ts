@@ -1,6 +1,6 @@
 /** One line on a running search, on a terminal; nothing at all when standard error is piped. */
 import type { SearchReport } from '../../explore/exhaust/index.js'
-import { grouped } from '../../traces/render/numbers.js'
+import { withCommas } from '../../traces/render/numbers.js'
 import { memoHitRate } from './exhaust-json.js'
 
 export class ExhaustProgress {
@@ -21,10 +21,10 @@ export class ExhaustProgress {
     const rate = (judged - states) / Math.max(0.001, (now - at) / 1000)
     this.#last = { states: judged, at: now }
     const parts = [
-      `${grouped(report.distinct)} states`,
-      `${grouped(Math.round(rate))} states/s`,
+      `${withCommas(report.distinct)} states`,
+      `${withCommas(Math.round(rate))} states/s`,
       `depth ${report.statesPerDepth.length}`,
-      `frontier ${grouped(report.distinct - judged)}`,
+      `frontier ${withCommas(report.distinct - judged)}`,
       `${Math.round(process.memoryUsage.rss() / 2 ** 20)} MB`,
       `memo ${(memoHitRate(report) * 100).toFixed(1)}%`,
       `${((now - this.#begin) / 1000).toFixed(0)} s`,

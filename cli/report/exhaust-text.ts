@@ -9,7 +9,7 @@ import {
 } from '../../explore/exhaust/index.js'
 import { isLiveness } from '../../properties/liveness.js'
 import type { Trace } from '../../traces/index.js'
-import { count, grouped } from '../../traces/render/numbers.js'
+import { count, withCommas } from '../../traces/render/numbers.js'
 import type { ExhaustOutcome } from '../jobs/search.js'
 import { sizeText } from '../jobs/search-worker.js'
 import type { OutputFlags } from '../plan/flags.js'
@@ -21,11 +21,11 @@ import { drawnText, runsToDraw } from './counterexample-text.js'
 import {
   boundsFirst,
   faultsAllowed,
-  type Line,
+  type LabelledLine,
   neverShortened,
   neverText,
   notTriedBriefly,
-  wrapped,
+  wrappedLine,
 } from './coverage-text.js'
 import { type ExhaustContext, memoHitRate } from './exhaust-json.js'
 import { madeOf, onRecord, recordedLines } from './on-record.js'
@@ -52,7 +52,7 @@ export function exhaustText(
   ]
   if (flags.quiet) return `${verdicts.join('\n')}\n`
   const space = isVerbose()
-    ? spaceLines(outcome, context, style).flatMap((line) => wrapped(line, style))
+    ? spaceLines(outcome, context, style).flatMap((line) => wrappedLine(line, style))
     : briefLines(outcome, context, style)
   const shown = runsToDraw(outcome)
   const drawn = shown.length === 0 ? '' : `${drawnText(shown, outcome, context.files, style)}\n`
@@ -86,7 +86,7 @@ function violatedText(property: Property, { report, counterexamples }: ExhaustOu
 /** Depth first, nothing is known of shorter ones. */
 function deepWords(found: number, trace: Trace | undefined): string {
   const steps = trace?.steps.length ?? found
-  const first = steps === found ? 'first found' : `first found in ${grouped(found)}`
+  const first = steps === found ? 'first found' : `first found in ${withCommas(found)}`
   return `violated in ${count(steps, 'step')} (${first}, not shortest)`
 }
 
@@ -127,7 +127,7 @@ export function searchPhrases({ report, interrupted, target }: ExhaustOutcome, a
   if (!report) return [`no state was judged: ${interrupted}`]
   return [
     `${count(report.distinct, 'state')}${(report.reductions.symmetry?.permutations ?? 1) > 1 ? ' up to symmetry' : ''}`,
-    `${grouped(report.generated)} generated`,
+    `${withCommas(report.generated)} generated`,
     `${report.order === 'depth-first' ? 'longest path' : 'depth'} ${report.statesPerDepth.length}`,
     ((report.order === 'depth-first' ? DEEP_ENDS[report.end] : undefined) ?? ENDS[report.end])(report) +
       (report.end === 'complete' ? withinText(target) : ''),
@@ -152,12 +152,12 @@ function briefLines(outcome: ExhaustOutcome, context: ExhaustContext, style: Sty
   return [
     neverShortened(ranLine(never, target), never.handlersNever, style),
     ...notTriedBriefly(limits, style),
-    ...others.flatMap((line) => wrapped(line, style)),
+    ...others.flatMap((line) => wrappedLine(line, style)),
   ]
 }
 
 /** How many handlers ran, or actions happened. */
-function ranLine({ handlers, handlersNever }: SearchReport['never'], target: Target): Line {
+function ranLine({ handlers, handlersNever }: SearchReport['never'], target: Target): LabelledLine {
   const [label, happened] = isMachine(target) ? ['actions', 'happened'] : ['handlers', 'ran']
   return [label!, allOf(handlers - handlersNever.length, handlers, happened!)]
 }
@@ -166,7 +166,7 @@ const allOf = (n: number, of: number, what: string): string =>
   n === of ? `all ${of} ${what}` : `${n} of ${of} ${what}`
 
 /** What else is known of the space. */
-export function spaceLines(outcome: ExhaustOutcome, { peakMemoryBytes }: ExhaustContext, style: Style): Line[] {
+export function spaceLines(outcome: ExhaustOutcome, { peakMemoryBytes }: ExhaustContext, style: Style): LabelledLine[] {
   const { report, target } = outcome
   if (report === undefined) return []
   const { never, storage } = report
@@ -193,21 +193,21 @@ export function spaceLines(outcome: ExhaustOutcome, { peakMemoryBytes }: Exhaust
 }
 
 /** What was not searched again. */
-export const resumedLine = ({ resumed }: Pick<SearchReport, 'resumed'>): Line[] =>
+export const resumedLine = ({ resumed }: Pick<SearchReport, 'resumed'>): LabelledLine[] =>
   resumed === undefined
     ? []
     : [['resumed', `after ${count(resumed.states, 'state')} and ${count(resumed.levels, 'level')}`]]
 
 /** What was left out because it makes no difference, and whether that is so. */
-function reductionLine({ reductions: { obsolete, symmetry, checked } }: SearchReport): Line[] {
+function reductionLine({ reductions: { obsolete, symmetry, checked } }: SearchReport): LabelledLine[] {
   const parts = [
-    ...(obsolete ? [`${grouped(obsolete.dropped)} obsolete messages dropped`] : []),
+    ...(obsolete ? [`${withCommas(obsolete.dropped)} obsolete messages dropped`] : []),
     ...(symmetry ? [symmetryText(symmetry)] : []),
     ...(checked
       ? [
-          `nothing; the declared reductions were verified: ${grouped(checked.deadMessages)} obsolete messages, ` +
-            `${grouped(checked.reactions)} reactions and ${grouped(checked.verdicts)} verdicts under permuted names ` +
-            `(${grouped(checked.permutations)} permutations of nodes)`,
+          `nothing; the declared reductions were verified: ${withCommas(checked.deadMessages)} obsolete messages, ` +
+            `${withCommas(checked.reactions)} reactions and ${withCommas(checked.verdicts)} verdicts under permuted names ` +
+            `(${withCommas(checked.permutations)} permutations of nodes)`,
         ]
       : []),
   ]
@@ -215,14 +215,14 @@ function reductionLine({ reductions: { obsolete, symmetry, checked } }: SearchRe
 }
 
 function symmetryText(symmetry: NonNullable<SearchReport['reductions']['symmetry']>): string {
-  const taken = (names: string) => `${grouped(symmetry.permutations)} permutations of ${names} count as one`
+  const taken = (names: string) => `${withCommas(symmetry.permutations)} permutations of ${names} count as one`
   if ('sets' in symmetry)
     return symmetry.sets.length === 0
       ? 'no values are declared symmetric'
       : taken(symmetry.sets.map((set) => set.join(', ')).join(' and '))
   const { roles, excluded } = symmetry
   if (roles.length === 0) return 'no role with several nodes is declared symmetric'
-  const apart = excluded === 0 ? '' : `, ${grouped(excluded)} more do not: the configuration distinguishes nodes`
+  const apart = excluded === 0 ? '' : `, ${withCommas(excluded)} more do not: the configuration distinguishes nodes`
   return taken(roles.join(' and ')) + apart
 }
 
@@ -233,23 +233,24 @@ function spaceText({ statesPerDepth, branching, deadEnds, quiet }: SearchReport)
     `widest ${count(at, 'step')} from the start: ${count(widest, 'state')}`,
     `${branching.mean.toFixed(1)} successors per state, at most ${branching.max}`,
     `${count(deadEnds, 'state')} without successors`,
-    ...(quiet > 0 ? [`${grouped(quiet)} quiescent`] : []),
+    ...(quiet > 0 ? [`${withCommas(quiet)} quiescent`] : []),
   ]
   return parts.join('; ')
 }
 
 /** A search says what was left out: whatever needs more of something than the budget allows. */
-function notTriedLine({ budgets, budgetsSpent, judged }: SearchReport, { atMost }: Style): Line[] {
+function notTriedLine({ budgets, budgetsSpent, judged }: SearchReport, { atMost }: Style): LabelledLine[] {
   const names = Object.keys(budgetsSpent).filter((name) => budgetsSpent[name]! > 0)
   if (names.length === 0) return []
   const text = boundsFirst(names).map(
-    (name) => `${name} ${atMost} ${budgets[name as keyof typeof budgets]} (spent in ${grouped(budgetsSpent[name]!)})`,
+    (name) =>
+      `${name} ${atMost} ${budgets[name as keyof typeof budgets]} (spent in ${withCommas(budgetsSpent[name]!)})`,
   )
   return [['not tried', `more than ${text.join(', ')} of ${count(judged, 'state')}`]]
 }
 
 /** Only where the search did not come to its end: then it matters what would have to be bounded. */
-function growthLine({ end, fastest }: SearchReport): Line[] {
+function growthLine({ end, fastest }: SearchReport): LabelledLine[] {
   if (end !== 'stop' && end !== 'running') return []
   if (!fastest) return [['growth', 'too few states to say what grows']]
   return [['growth', growthWords(fastest)]]
@@ -258,6 +259,6 @@ function growthLine({ end, fastest }: SearchReport): Line[] {
 /** Which part of the states grew most. */
 function growthWords({ part, from, to, states, settled }: Growth): string {
   if (settled)
-    return `no part of the states grows any more, new states are new combinations; largest: ${part}, ${grouped(to)}`
-  return `fastest: ${part}, from ${grouped(from)} to ${grouped(to)} while the states went from ${states.map(grouped).join(' to ')}`
+    return `no part of the states grows any more, new states are new combinations; largest: ${part}, ${withCommas(to)}`
+  return `fastest: ${part}, from ${withCommas(from)} to ${withCommas(to)} while the states went from ${states.map(withCommas).join(' to ')}`
 }

@@ -4,7 +4,7 @@ import { levelsAmong, type Strongest, strongestOf } from '../../properties/latti
 import type { AnyProperty } from '../../properties/property.js'
 import { expectationOf, propertiesFor, type Suite } from '../../properties/suite.js'
 
-export interface Expected {
+export interface ExpectedSummary {
   /** The strongest levels that are expected to hold, where levels are asked about. */
   readonly strongest: Strongest | undefined
   /** Why no stronger level holds. */
@@ -13,7 +13,7 @@ export interface Expected {
   readonly refuted: readonly AnyProperty[]
 }
 
-export function expectedIn(suite: Suite, config: string): Expected {
+export function expectedIn(suite: Suite, config: string): ExpectedSummary {
   const properties = propertiesFor(suite, config)
   const levels = levelsAmong(properties)
   const isRefuted = (property: AnyProperty) => expectationOf(property, config) === 'refuted'

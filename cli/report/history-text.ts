@@ -28,12 +28,12 @@ function headline(outcome: FileOutcome, style: Style): string {
   if (outcome.isolation !== undefined) return isolationHeadline(outcome, style)
   const { mark, colors } = style
   const { file, seconds, result } = outcome
-  const facts = colors.dim([...factsOf(outcome), `${(seconds * 1000).toFixed(1)} ms`].join(', '))
-  return `${mark(result.verdict)} ${file}  ${storyOf(outcome)}  ${facts}`
+  const facts = colors.dim([...historyFacts(outcome), `${(seconds * 1000).toFixed(1)} ms`].join(', '))
+  return `${mark(result.verdict)} ${file}  ${historyVerdictText(outcome)}  ${facts}`
 }
 
 /** `not linearizable`. */
-export function storyOf(outcome: FileOutcome): string {
+export function historyVerdictText(outcome: FileOutcome): string {
   const { checker, result } = outcome
   if (outcome.isolation !== undefined) return isolationStory(outcome)
   if (outcome.error !== undefined) return `not judged: ${outcome.error}`
@@ -43,7 +43,7 @@ export function storyOf(outcome: FileOutcome): string {
 }
 
 /** What was judged, and how: a phrase each. */
-export function factsOf(outcome: FileOutcome): string[] {
+export function historyFacts(outcome: FileOutcome): string[] {
   const { format, model, operations, error } = outcome
   if (outcome.isolation !== undefined) return isolationFacts(outcome)
   if (error !== undefined) return []

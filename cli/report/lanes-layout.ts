@@ -21,7 +21,7 @@ const LANE_MIN = 4
 const WORDS_MIN = 36
 
 /** Lanes wide enough for the operations' names if they fit, else narrow ones, else as few as there are operations at a time. */
-export function layoutOf(operations: readonly LaneOperation[], rows: readonly LaneRow[], width: number): Lanes {
+export function historyLayoutOf(operations: readonly LaneOperation[], rows: readonly LaneRow[], width: number): Lanes {
   const gutter = Math.max(4, ...rows.map(({ line }) => String(line).length)) + GAP
   const shown = [...new Set(rows.map(({ operation }) => operation))].sort((a, b) => a - b)
   const processes = [...new Set(shown.map((i) => operations[i]!.process))]

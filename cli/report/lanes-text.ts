@@ -7,7 +7,7 @@ import { CanvasLine } from '../../traces/render/canvas.js'
 import { type Pen, penFor, type Tone } from '../../traces/render/pen.js'
 import { shortened } from '../../traces/render/text.js'
 import type { HistoryCore, LaneNote, LaneRow } from '../jobs/history/core.js'
-import { GAP, type Lanes, layoutOf, TEXT_MAX } from './lanes-layout.js'
+import { GAP, historyLayoutOf, type Lanes, TEXT_MAX } from './lanes-layout.js'
 
 export interface LanesStyle {
   readonly width: number
@@ -25,7 +25,7 @@ export function lanesText(picture: Picture, style: LanesStyle): readonly string[
   const pen = penFor(style)
   const rows = picture.rows.slice(-ROWS_MAX)
   const hidden = picture.rows.length - rows.length
-  const drawing = new Drawing(picture, layoutOf(picture.operations, rows, style.width), pen)
+  const drawing = new Drawing(picture, historyLayoutOf(picture.operations, rows, style.width), pen)
   for (const row of picture.rows.slice(0, hidden)) drawing.skip(row)
   const left = hidden === 0 ? [] : [pen.paint(pen.clean(`  … ${hidden} events before these are in the file`), 'dim')]
   const notes = picture.notes.filter(({ line }) => line > rows[0]!.line)

@@ -4,7 +4,7 @@ import type { Exhaustive } from '../../properties/exhaustive.js'
 import { exhaustiveSystem } from '../../properties/exhaustive.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { propertyTitle, titleIn } from '../../traces/property.js'
-import { grouped } from '../../traces/render/numbers.js'
+import { withCommas } from '../../traces/render/numbers.js'
 import { apart, expectedIn, strongestText } from './expected.js'
 
 export function listMarkdown(suites: readonly Suite[]): string {
@@ -89,7 +89,7 @@ function boundsText(budgets: Budgets): string {
 
 function statesOf({ found }: Exhaustive): string {
   if (found === undefined) return ''
-  const states = grouped(found.distinct)
+  const states = withCommas(found.distinct)
   return found.length === undefined ? states : `${states}, violated in ${found.length} steps`
 }
 
@@ -116,7 +116,7 @@ function bugsTable({ variants, properties }: Suite): string {
       titleIn(properties, caughtBy),
       code(config),
       shortest === undefined ? '' : `${shortest} steps`,
-      exhaustive[0]?.found === undefined ? '' : grouped(exhaustive[0].found.distinct),
+      exhaustive[0]?.found === undefined ? '' : withCommas(exhaustive[0].found.distinct),
     ]),
   )
 }

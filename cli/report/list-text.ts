@@ -3,7 +3,7 @@ import { aboutField, valuesText } from '../../kernel/fields.js'
 import type { Exhaustive } from '../../properties/exhaustive.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { propertyTitle, titleIn } from '../../traces/property.js'
-import { count, grouped } from '../../traces/render/numbers.js'
+import { count, withCommas } from '../../traces/render/numbers.js'
 import type { OutputFlags } from '../plan/flags.js'
 import { apart, expectedIn, isTop, strongestText } from './expected.js'
 import { styleOf } from './style.js'
@@ -12,7 +12,7 @@ import { styleOf } from './style.js'
 function exhaustiveText({ name, config, fields, faults, found }: Exhaustive): string {
   const parts = [
     ...(name === config ? [] : [fields === undefined && faults === undefined ? config : `${config}, smaller`]),
-    ...(found === undefined ? [] : [`${grouped(found.distinct)} states`]),
+    ...(found === undefined ? [] : [`${withCommas(found.distinct)} states`]),
     ...(found?.length === undefined ? [] : [`violated in ${count(found.length, 'step')}`]),
   ]
   return `${name.padEnd(26)} ${parts.join(': ')}`

@@ -1,10 +1,10 @@
 /** Whether a search finds what is on record for its configuration; nothing where it is another search. */
 import { foundBy } from '../../explore/exhaust/index.js'
 import { canonicalText, type Json, toJson } from '../../kernel/index.js'
-import { count, grouped } from '../../traces/render/numbers.js'
+import { count, withCommas } from '../../traces/render/numbers.js'
 import { valueWords } from '../../traces/render/words/value.js'
 import type { ExhaustOutcome } from '../jobs/search.js'
-import type { Line } from './coverage-text.js'
+import type { LabelledLine } from './coverage-text.js'
 
 export interface OnRecord {
   readonly distinct: number
@@ -32,7 +32,7 @@ export function madeOf({ target: { exhaustive } }: Pick<ExhaustOutcome, 'target'
 }
 
 /** What the configuration is made of, and whether all is as it was. */
-export function recordedLines(outcome: ExhaustOutcome): Line[] {
+export function recordedLines(outcome: ExhaustOutcome): LabelledLine[] {
   const made = madeOf(outcome)
   const record = onRecord(outcome)
   return [
@@ -44,7 +44,7 @@ export function recordedLines(outcome: ExhaustOutcome): Line[] {
 function recordText({ distinct, generated, depth, length, same }: OnRecord): string {
   const parts = [
     count(distinct, 'state'),
-    `${grouped(generated)} generated`,
+    `${withCommas(generated)} generated`,
     `depth ${depth}`,
     ...(length === undefined ? [] : [`violated in ${count(length, 'step')}`]),
   ]

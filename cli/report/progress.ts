@@ -1,5 +1,5 @@
 /** One line of progress on a terminal; nothing at all when standard error is piped. */
-import { grouped } from '../../traces/render/numbers.js'
+import { withCommas } from '../../traces/render/numbers.js'
 
 export class Progress {
   readonly #isShown: boolean
@@ -39,11 +39,11 @@ export class Progress {
     this.#drawnAt = now
     this.#isDrawn = true
     const seconds = (now - this.#begin) / 1000
-    const rate = grouped(Math.round(this.#steps / seconds))
+    const rate = withCommas(Math.round(this.#steps / seconds))
     const memory = Math.round(process.memoryUsage().rss / 2 ** 20)
-    const counts = `${this.#done}/${this.targets} targets · ${grouped(this.#runs)} runs`
+    const counts = `${this.#done}/${this.targets} targets · ${withCommas(this.#runs)} runs`
     process.stderr.write(
-      `\r\x1b[K${counts} · ${grouped(this.#steps)} steps · ${rate} steps/s · ${memory} MB · ${seconds.toFixed(0)} s`,
+      `\r\x1b[K${counts} · ${withCommas(this.#steps)} steps · ${rate} steps/s · ${memory} MB · ${seconds.toFixed(0)} s`,
     )
   }
 }

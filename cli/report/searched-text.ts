@@ -1,5 +1,5 @@
 /** What a check says of the search behind its runs: what was proved, what was cut, and the command that continues. */
-import type { Searched } from '../../explore/exhaust/index.js'
+import type { SmallestSearch } from '../../explore/exhaust/index.js'
 import { type Json, toJson } from '../../kernel/index.js'
 import { count } from '../../traces/render/numbers.js'
 import { valueWords } from '../../traces/render/words/value.js'
@@ -19,7 +19,7 @@ export const withinText = ({ protocol }: Pick<TargetOutcome['target'], 'protocol
   protocol.definition.machine?.definition.constraint === undefined ? '' : ' within the constraint'
 
 function settingText(
-  { config, isWhole, isComplete, steps, states }: Searched['settings'][number],
+  { config, isWhole, isComplete, steps, states }: SmallestSearch['settings'][number],
   within: string,
 ): string {
   const where = isWhole ? '' : ` of ${typeof config === 'string' ? config : valueWords(toJson(config) as Json)}`

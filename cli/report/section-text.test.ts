@@ -1,6 +1,6 @@
 /** The overview tells which handlers ran in no configuration at all, and within which limits everything was tried. */
 import { expect, test } from 'vitest'
-import { Findings, Sampler } from '../../explore/index.js'
+import { PropertyFindings, Sampler } from '../../explore/index.js'
 import type { TargetOutcome } from '../jobs/sample.js'
 import { allTargets } from '../plan/targets.js'
 import { CheckReport } from './check-report.js'
@@ -20,7 +20,7 @@ function reported(outcomes: readonly TargetOutcome[]): string {
 
 function outcomeOf(config: string, properties: TargetOutcome['properties'] = []): TargetOutcome {
   const target = everyTarget.find((found) => found.name === 'quorum-store' && found.config === config)!
-  const findings = new Findings([])
+  const findings = new PropertyFindings([])
   findings.add(
     new Sampler(target.protocol, [], { config }).batch({ seed: 1, start: 0, count: 100, depth: 200, open: [] }),
   )

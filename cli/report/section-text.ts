@@ -9,7 +9,7 @@ import type { OutputFlags } from '../plan/flags.js'
 import { isMachine } from '../plan/machines.js'
 import { configName, refutedBecause, type Target } from '../plan/targets.js'
 import type { CheckContext } from './check-context.js'
-import { savedLines, sourceOf, thrownText } from './check-text.js'
+import { runSourceText, savedLines, thrownText } from './check-text.js'
 import { commandOn } from './commands.js'
 import { drawnText, replayCommand, type SharedRun, surprisesIn } from './counterexample-text.js'
 import { furtherText, provedText } from './searched-text.js'
@@ -137,7 +137,7 @@ function outcomeStory(outcome: TargetOutcome, { colors }: Style, withReasons: bo
     const found = properties.find(({ name }) => name === target.caughtBy)
     const by = titleIn(target.suite.properties, target.caughtBy)
     if (found?.verdict !== 'invalid') return `NOT CAUGHT by '${by}'${found?.reason ? `: ${found.reason}` : ''}`
-    return `caught by '${by}' in ${lengthOf(target.caughtBy)} (${sourceOf(outcome, found)}, ${configName(target)})${thrownText(found)}`
+    return `caught by '${by}' in ${lengthOf(target.caughtBy)} (${runSourceText(outcome, found)}, ${configName(target)})${thrownText(found)}`
   }
   const levels = levelsAmong(properties)
   const areAsExpected = levels.every(
@@ -152,7 +152,7 @@ function outcomeStory(outcome: TargetOutcome, { colors }: Style, withReasons: bo
     if (verdict === 'unknown') return [`'${title}' undecided: ${reason}`]
     if (verdict === 'invalid')
       return [
-        `'${title}' ${wanted === 'refuted' ? 'refuted, as expected,' : colors.bold('VIOLATED')} in ${lengthOf(name)} (${sourceOf(outcome, property)})${thrownText(property)}${because === undefined ? '' : `: ${because}`}`,
+        `'${title}' ${wanted === 'refuted' ? 'refuted, as expected,' : colors.bold('VIOLATED')} in ${lengthOf(name)} (${runSourceText(outcome, property)})${thrownText(property)}${because === undefined ? '' : `: ${because}`}`,
       ]
     return wanted === 'refuted'
       ? [`'${title}' was expected to be refuted, but holds up to ${count(outcome.runs, 'run')}`]

@@ -6,13 +6,13 @@ import {
   defaultIn,
   isSince,
   type Setting,
+  type SettingValue,
   type Setup,
   setupOf,
-  type Value,
   valuesToTry,
 } from '../../systems/index.js'
-import type { Alternative, Audited } from '../jobs/audit.js'
-import { assignment, changeWords, findingsOf, runWords } from './audit-words.js'
+import type { AnswerAfterChange, Audited } from '../jobs/audit.js'
+import { assignment, findingsOf, runWords, settingChangeWords } from './audit-words.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrapped.js'
 
@@ -78,7 +78,7 @@ ${system.assumes.map((text) => `- ${prose(text)}`).join('\n')}
 export function systemMarkdown(
   setup: Setup,
   audited: readonly Audited[],
-  pitfalls: readonly (readonly Alternative[])[],
+  pitfalls: readonly (readonly AnswerAfterChange[])[],
 ): string {
   const assumed = Object.entries(setup.values).flatMap(([name, value]) =>
     setup.origins[name] === 'default' ? [] : [code(assignment(name, value))],
@@ -92,12 +92,12 @@ ${audited.map((each, i) => promiseMarkdown(each, pitfalls[i]!, setup)).join('\n\
 `
 }
 
-function promiseMarkdown(audited: Audited, pitfalls: readonly Alternative[], setup: Setup): string {
+function promiseMarkdown(audited: Audited, pitfalls: readonly AnswerAfterChange[], setup: Setup): string {
   const { promise, answer, repair } = audited
   const byRun = new Map<string, string[]>()
   for (const { change, answer } of pitfalls) {
     const run = runWords(answer.trace!)
-    byRun.set(run, [...(byRun.get(run) ?? []), code(changeWords(change, setup))])
+    byRun.set(run, [...(byRun.get(run) ?? []), code(settingChangeWords(change, setup))])
   }
   const table = [
     '',
@@ -116,7 +116,11 @@ function promiseMarkdown(audited: Audited, pitfalls: readonly Alternative[], set
 }
 
 /** `1, since 3.0 all`. */
-function defaultsOf(setting: Setting, { versions: { oldest } }: AnySystem, written: (value: Value) => string): string {
+function defaultsOf(
+  setting: Setting,
+  { versions: { oldest } }: AnySystem,
+  written: (value: SettingValue) => string,
+): string {
   const later = setting.defaults.filter(([since]) => !isSince(oldest, since))
   return [
     written(defaultIn(setting, oldest)),
@@ -150,7 +154,7 @@ function fieldsOf(system: AnySystem, name: string): string[] {
   return [...(declared.size > 0 ? declared : differing)]
 }
 
-const code = (value: Value): string => `\`${value === '' ? "''" : value}\``
+const code = (value: SettingValue): string => `\`${value === '' ? "''" : value}\``
 const prose = (text: string): string => text.replace(/[*<]/g, '\\$&')
 const tableRow = (cells: readonly string[]): string =>
   `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`

@@ -1,7 +1,7 @@
 /** What a plan costs: bytes that cross the network, and the rows of the fullest task. Measured on tables drawn to scale. */
 import { type Draw, type Experiment, measured } from '../experiment.js'
-import { grouped, isNear, median, percent, times } from '../figures.js'
-import type { Row, Side, Sides } from './local.js'
+import { isNear, median, percent, times, withThousands } from '../figures.js'
+import type { JoinSide, JoinSides, Row } from './local.js'
 import { broadcast, bucketed, type Plan, salted, shuffle, zOrdered } from './plans.js'
 
 const EXECUTORS = 50
@@ -9,9 +9,9 @@ const ROWS = { left: 20_000, right: 2_000 }
 const ROW_BYTES = { left: 500, right: 200 }
 /** A generated row stands for this many: 100 million orders, 10 million customers. */
 const SCALE = 5_000
-const BASIS = `${grouped(ROWS.left)} generated orders`
+const BASIS = `${withThousands(ROWS.left)} generated orders`
 
-type Tables = Sides<Row & { readonly day: number }>
+type Tables = JoinSides<Row & { readonly day: number }>
 type Planner = (tables: Tables, draw: Draw) => Plan
 
 /** One customer has `hotPercent` of the orders. Rows start on executors in the order in which they were written. */
@@ -24,19 +24,19 @@ function generated(draw: Draw, hotPercent: number): Tables {
 }
 
 /** A row whose task runs where the row was read does not cross the network. */
-export const rowsMoved = (plan: Plan, side: Side): number =>
+export const rowsMoved = (plan: Plan, side: JoinSide): number =>
   plan.reduce((sum, task, executor) => sum + task[side].filter(({ node }) => node !== executor).length, 0)
 
-type Traffic = Readonly<Record<Side, number>>
+type Traffic = Readonly<Record<JoinSide, number>>
 
 const traffic = (property: string, holds: (gigabytes: Traffic) => boolean, planOf: Planner): Experiment =>
   measured(property, (draw) => {
     const plan = planOf(generated(draw, 0), draw)
-    const gigabytes = (side: Side): number => (rowsMoved(plan, side) * SCALE * ROW_BYTES[side]) / 1e9
+    const gigabytes = (side: JoinSide): number => (rowsMoved(plan, side) * SCALE * ROW_BYTES[side]) / 1e9
     const [left, right] = [gigabytes('left'), gigabytes('right')]
     return {
       holds: holds({ left, right }),
-      basis: `${BASIS}, at a scale of 1:${grouped(SCALE)}`,
+      basis: `${BASIS}, at a scale of 1:${withThousands(SCALE)}`,
       summary: `${left.toFixed(1)} GB of orders and ${right.toFixed(1)} GB of customers move between ${EXECUTORS} executors.`,
       tables: [],
     }
@@ -72,8 +72,8 @@ const relievesStraggler = (name: string, planOf: Planner): Experiment =>
           columns: ['join', 'fullest', 'median', 'straggler'],
           rows: Object.entries({ shuffle: before, [name]: after }).map(([join, { fullest, typical }]) => [
             join,
-            grouped(fullest),
-            grouped(typical),
+            withThousands(fullest),
+            withThousands(typical),
             `${(fullest / typical).toFixed(1)}x`,
           ]),
         },

@@ -2,16 +2,16 @@
 import fc from 'fast-check'
 import { type Exhibit, type Experiment, forAll, type Table } from '../experiment.js'
 import { groupBy } from '../figures.js'
-import { type Key, keyText, overKeys, tablesOf } from '../keys.js'
+import { keyText, overKeys, type RowKey, tablesOf } from '../keys.js'
 import { sparkPartition } from '../placement/partitioners.js'
 import {
   JOIN_TYPES,
   type Joined,
+  type JoinSide,
+  type JoinSides,
   type JoinType,
   plainJoin,
   type Row,
-  type Side,
-  type Sides,
   sortMergeJoin,
 } from './local.js'
 import {
@@ -35,13 +35,13 @@ interface Order extends Row {
   readonly random: number
 }
 
-export interface JoinCase extends Sides<Order> {
+export interface JoinCase extends JoinSides<Order> {
   readonly type: JoinType
   readonly tasks: number
   readonly salts: number
 }
 
-export function joinCases(types: readonly JoinType[], keys: fc.Arbitrary<Key>): fc.Arbitrary<JoinCase> {
+export function joinCases(types: readonly JoinType[], keys: fc.Arbitrary<RowKey>): fc.Arbitrary<JoinCase> {
   const row = { key: keys, node: fc.nat(3) }
   const few = fc.integer({ min: 2, max: 4 })
   return fc
@@ -122,7 +122,7 @@ const inputTable = (title: string, rows: readonly Row[]): Table => ({
   rows: rows.map(({ id, key }) => [id, keyText(key)]),
 })
 
-export const broadcasting = (side: Side, types: readonly JoinType[]): Experiment =>
+export const broadcasting = (side: JoinSide, types: readonly JoinType[]): Experiment =>
   sameRows(types, (input) => broadcast(input, input.tasks, side))
 
 /** These return no unmatched right row, so copies of the right side do no harm. */

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { times } from '../figures.js'
-import { type Key, messyKeys } from '../keys.js'
+import { messyKeys, type RowKey } from '../keys.js'
 import { rowsMoved } from './cost.js'
 import { broadcasting, type JoinCase, joinCases } from './equivalence.js'
 import { JOIN_TYPES, plainJoin, type Row, sortMergeJoin } from './local.js'
 import { broadcast, zOrdered } from './plans.js'
 
-const rows = (prefix: string, keys: readonly Key[]): Row[] =>
+const rows = (prefix: string, keys: readonly RowKey[]): Row[] =>
   keys.map((key, i) => ({ id: `${prefix}${i + 1}`, key, node: i % 2 }))
 const sides = { left: rows('o', ['a', null, 'A']), right: rows('c', ['a', 'a', null, 'a ']) }
 
@@ -29,7 +29,7 @@ test.each([
 })
 
 const sample = fc.sample(joinCases(JOIN_TYPES, messyKeys), { seed: 1, numRuns: 500 })
-const has = (table: readonly Row[], wanted: Key, least = 1): boolean =>
+const has = (table: readonly Row[], wanted: RowKey, least = 1): boolean =>
   table.filter(({ key }) => key === wanted).length >= least
 
 test.each<[string, (input: JoinCase) => boolean]>([

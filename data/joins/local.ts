@@ -1,15 +1,15 @@
 /** Equi-joins on one machine, with SQL's semantics: a null key matches nothing, and duplicates multiply. */
-import { compareKeys, type Key } from '../keys.js'
+import { compareKeys, type RowKey } from '../keys.js'
 
 export interface Row {
   readonly id: string
-  readonly key: Key
+  readonly key: RowKey
   /** The executor that reads the row, counted from 0. */
   readonly node: number
 }
 
-export type Side = 'left' | 'right'
-export type Sides<L extends Row = Row> = { readonly left: readonly L[]; readonly right: readonly Row[] }
+export type JoinSide = 'left' | 'right'
+export type JoinSides<L extends Row = Row> = { readonly left: readonly L[]; readonly right: readonly Row[] }
 
 export const JOIN_TYPES = ['inner', 'left', 'right', 'full', 'semi', 'anti'] as const
 export type JoinType = (typeof JOIN_TYPES)[number]
@@ -18,7 +18,7 @@ export type JoinType = (typeof JOIN_TYPES)[number]
 export type Joined = readonly [left: string | null, right: string | null]
 
 /** The reference: compares every row with every other. */
-export function plainJoin({ left, right }: Sides, type: JoinType): Joined[] {
+export function plainJoin({ left, right }: JoinSides, type: JoinType): Joined[] {
   const matches = (row: Row, others: readonly Row[]): Row[] =>
     others.filter(({ key }) => key !== null && key === row.key)
   const inner = left.flatMap((row) => matches(row, right).map((other): Joined => [row.id, other.id]))
@@ -36,7 +36,7 @@ export function plainJoin({ left, right }: Sides, type: JoinType): Joined[] {
 }
 
 /** What a task runs: sorts both sides, then merges them one key at a time. */
-export function sortMergeJoin(sides: Sides, type: JoinType): Joined[] {
+export function sortMergeJoin(sides: JoinSides, type: JoinType): Joined[] {
   const byKey = (a: Row, b: Row): number => compareKeys(a.key, b.key)
   const [left, right] = [sides.left.toSorted(byKey), sides.right.toSorted(byKey)]
   const joined: Joined[] = []
@@ -55,7 +55,7 @@ export function sortMergeJoin(sides: Sides, type: JoinType): Joined[] {
 }
 
 /** Removes the leading rows that have the key, and returns their ids. */
-function takeRun(sorted: Row[], key: Key): string[] {
+function takeRun(sorted: Row[], key: RowKey): string[] {
   const end = sorted.findIndex((row) => row.key !== key)
   return sorted.splice(0, end < 0 ? sorted.length : end).map(({ id }) => id)
 }

@@ -6,25 +6,25 @@
  * Assumed: one task on each executor, and one string column as the join key.
  */
 import { groupBy, times } from '../figures.js'
-import { compareKeys, type Key } from '../keys.js'
+import { compareKeys, type RowKey } from '../keys.js'
 import { sparkPartition } from '../placement/partitioners.js'
-import type { Row, Side, Sides } from './local.js'
+import type { JoinSide, JoinSides, Row } from './local.js'
 
 /** The input of each task. Task i runs on executor i. */
-export type Plan = readonly Sides[]
+export type Plan = readonly JoinSides[]
 
-function routed({ left, right }: Sides, tasks: number, taskOf: (row: Row) => number): Plan {
+function routed({ left, right }: JoinSides, tasks: number, taskOf: (row: Row) => number): Plan {
   const [lefts, rights] = [groupBy(left, taskOf), groupBy(right, taskOf)]
   return times(tasks, (task) => ({ left: lefts.get(task) ?? [], right: rights.get(task) ?? [] }))
 }
 
 /** No shuffle: every row is joined where it is read. */
-export const inPlace = (sides: Sides, tasks: number): Plan => routed(sides, tasks, ({ node }) => node)
+export const inPlace = (sides: JoinSides, tasks: number): Plan => routed(sides, tasks, ({ node }) => node)
 
-export const shuffle = (sides: Sides, tasks: number): Plan =>
+export const shuffle = (sides: JoinSides, tasks: number): Plan =>
   routed(sides, tasks, ({ key }) => sparkPartition(key, tasks))
 
-export const broadcast = (sides: Sides, tasks: number, side: Side): Plan =>
+export const broadcast = (sides: JoinSides, tasks: number, side: JoinSide): Plan =>
   inPlace(sides, tasks).map((task) => ({ ...task, [side]: sides[side] }))
 
 /** The table as `bucketBy` stores it. */
@@ -57,12 +57,12 @@ function scaledRanks<T>(values: readonly T[], compare: (a: T, b: T) => number): 
 const spreadBits = (value: number): number => Number.parseInt(value.toString(2), 4)
 
 /** The best that shuffling only the right side can do: each of its rows goes to a task that has its key on the left. */
-export function followLeft({ left, right }: Sides, tasks: number): Plan {
+export function followLeft({ left, right }: JoinSides, tasks: number): Plan {
   const homeOf = (row: Row): number => (left.find(({ key }) => key === row.key) ?? row).node
   return inPlace({ left, right: right.map((row) => ({ ...row, node: homeOf(row) })) }, tasks)
 }
 
-export type SaltedKey = (key: Key, salt: number) => Key
+export type SaltedKey = (key: RowKey, salt: number) => RowKey
 
 /** `concat(key, '_', salt)`: null stays null. */
 export const concat: SaltedKey = (key, salt) => (key === null ? null : `${key}_${salt}`)
@@ -72,11 +72,11 @@ export const concatWs: SaltedKey = (key, salt) => concat(key, salt) ?? String(sa
 
 /** Each left row gets one salt; each right row is copied once for every salt below `copies`. */
 export function salted<L extends Row>(
-  { left, right }: Sides<L>,
+  { left, right }: JoinSides<L>,
   copies: number,
   saltOf: (row: L, position: number) => number,
   saltedKey: SaltedKey = concat,
-): Sides {
+): JoinSides {
   return {
     left: left.map((row, position) => ({ ...row, key: saltedKey(row.key, saltOf(row, position)) })),
     right: right.flatMap((row) => times(copies, (salt) => ({ ...row, key: saltedKey(row.key, salt) }))),

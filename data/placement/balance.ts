@@ -1,7 +1,7 @@
 /** How evenly keys spread, measured as the share of the fullest partition. */
 import fc from 'fast-check'
 import { type Draw, type Experiment, forAll, measured } from '../experiment.js'
-import { groupBy, grouped, loadOf, percent, times } from '../figures.js'
+import { groupBy, loadOf, percent, times, withThousands } from '../figures.js'
 import { keyText } from '../keys.js'
 import { kafkaPartition, rangePartition, sparkPartition } from './partitioners.js'
 
@@ -14,7 +14,7 @@ const noHotPartition = (place: (i: number, draw: Draw) => number): Experiment =>
     const { used, fullest } = loadOf(times(WRITES, (i) => place(i, draw)))
     return {
       holds: fullest <= 2 / PARTITIONS,
-      basis: `${grouped(WRITES)} generated writes`,
+      basis: `${withThousands(WRITES)} generated writes`,
       summary: `The writes reach ${used} of ${PARTITIONS} partitions. The fullest gets ${percent(fullest)}; an even share is ${percent(1 / PARTITIONS)}.`,
       tables: [],
     }
@@ -115,7 +115,7 @@ const relievesStores = (name: string, keyOf: (order: Order) => string): Experime
     const [plain, compound] = [measure('store_id', ({ store }) => String(store)), measure(name, keyOf)]
     return {
       holds: compound.peak < plain.peak,
-      basis: `${grouped(HOURS * ORDERS_PER_HOUR)} generated orders`,
+      basis: `${withThousands(HOURS * ORDERS_PER_HOUR)} generated orders`,
       summary: `The busiest key takes ${percent(compound.peak)} of an hour's writes; with store_id alone, ${percent(plain.peak)}.`,
       tables: [
         {

@@ -1,9 +1,9 @@
 /** Which keys move when a cluster grows from N to N + 1. */
 import fc from 'fast-check'
 import { type Draw, type Experiment, forAll, measured } from '../experiment.js'
-import { grouped, isNear, loadOf, median, percent, times } from '../figures.js'
+import { isNear, loadOf, median, percent, times, withThousands } from '../figures.js'
 import { keyText } from '../keys.js'
-import { kafkaPartition, ownerOf, type Ring, ringOf, tokenOf } from './partitioners.js'
+import { kafkaPartition, type Ring, ringOf, tokenOf, tokenOwner } from './partitioners.js'
 
 const KEYS = 4_000
 const NODES = 8
@@ -18,7 +18,7 @@ const modulo = measured('N of N + 1 keys move, give or take 5%', (draw) => {
   const growths = [3, NODES, 32].map((n) => ({ n, share: moved(n), wanted: n / (n + 1) }))
   return {
     holds: growths.every(({ share, wanted }) => isNear(share, wanted, 0.05)),
-    basis: `${grouped(KEYS)} generated keys`,
+    basis: `${withThousands(KEYS)} generated keys`,
     summary: `From ${NODES} to ${NODES + 1} partitions, ${percent(moved(NODES))} of the keys move.`,
     tables: [
       {
@@ -46,7 +46,7 @@ const onlyToNewNode = forAll(
   }),
   ({ ids, cluster, nodes, tokensPerNode }) => {
     const { before, after } = growth(cluster, nodes, tokensPerNode)
-    const stray = ids.find((id) => ![nodes, ownerOf(tokenOf(id), before)].includes(ownerOf(tokenOf(id), after)))
+    const stray = ids.find((id) => ![nodes, tokenOwner(tokenOf(id), before)].includes(tokenOwner(tokenOf(id), after)))
     return stray === undefined ? undefined : { summary: `${keyText(stray)} moves between two old nodes.`, tables: [] }
   },
   100,
@@ -57,8 +57,8 @@ const ringShare = (tokensPerNode: number): Experiment =>
     const tokens = userIds(draw).map(tokenOf)
     const rings = times(RINGS, () => {
       const { before, after } = growth(draw(2 ** 31), NODES, tokensPerNode)
-      const owners = tokens.map((token) => ownerOf(token, after))
-      const moved = tokens.filter((token, i) => ownerOf(token, before) !== owners[i]).length / KEYS
+      const owners = tokens.map((token) => tokenOwner(token, after))
+      const moved = tokens.filter((token, i) => tokenOwner(token, before) !== owners[i]).length / KEYS
       return { moved, fullest: loadOf(owners).fullest }
     })
     const spread = (shares: number[]): string[] =>
@@ -66,7 +66,7 @@ const ringShare = (tokensPerNode: number): Experiment =>
     const moved = spread(rings.map((ring) => ring.moved))
     return {
       holds: rings.every((ring) => isNear(ring.moved, 1 / (NODES + 1), 1 / 3)),
-      basis: `${grouped(KEYS)} generated keys on ${RINGS} rings`,
+      basis: `${withThousands(KEYS)} generated keys on ${RINGS} rings`,
       summary: `Between ${moved[0]} and ${moved[2]} of the keys move, depending on where the tokens fall.`,
       tables: [
         {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { kafkaPartition, ownerOf, rangePartition, ringOf, sparkPartition } from './partitioners.js'
+import { kafkaPartition, rangePartition, ringOf, sparkPartition, tokenOwner } from './partitioners.js'
 
 test('of a negative hash, Kafka drops the sign bit and Spark takes the positive remainder', () => {
   expect(kafkaPartition('foobar', 50)).toBe((2 ** 31 - 790332482) % 50)
@@ -17,7 +17,7 @@ test('a node owns its own token, and the next node the token after it, around th
   const ring = ringOf(1, 5, 3)
   expect(ring).toHaveLength(15)
   for (const [i, { token, node }] of ring.entries()) {
-    expect(ownerOf(token, ring)).toBe(node)
-    expect(ownerOf(token + 1n, ring)).toBe(ring[(i + 1) % ring.length]!.node)
+    expect(tokenOwner(token, ring)).toBe(node)
+    expect(tokenOwner(token + 1n, ring)).toBe(ring[(i + 1) % ring.length]!.node)
   }
 })

@@ -7,20 +7,20 @@
  */
 import { times } from '../figures.js'
 import { cassandraToken, kafkaHash, SPARK_SEED, sparkHash, utf8 } from '../hashes.js'
-import type { Key } from '../keys.js'
+import type { RowKey } from '../keys.js'
 
 /** Kafka does not hash a null key, so there is none here. */
 export const kafkaPartition = (key: string, partitions: number): number =>
   (kafkaHash(utf8(key)) & 0x7fffffff) % partitions
 
 /** `pmod(hash(key), partitions)`. A null leaves the seed unchanged, so all nulls share a partition. */
-export function sparkPartition(key: Key, partitions: number): number {
+export function sparkPartition(key: RowKey, partitions: number): number {
   const hash = key === null ? SPARK_SEED : sparkHash(utf8(key))
   return ((hash % partitions) + partitions) % partitions
 }
 
 /** Each of the sorted `splits` is the first key of a partition. Nulls go to the partition before all of them. */
-export const rangePartition = (key: Key, splits: readonly string[]): number =>
+export const rangePartition = (key: RowKey, splits: readonly string[]): number =>
   key === null ? 0 : splits.findLastIndex((split) => split <= key) + 1
 
 export const tokenOf = (key: string): bigint => cassandraToken(utf8(key))
@@ -36,7 +36,7 @@ export function ringOf(cluster: number, nodes: number, tokensPerNode: number): R
 }
 
 /** A node owns the range that ends with its token, inclusive. The ring wraps around. */
-export function ownerOf(token: bigint, ring: Ring): number {
+export function tokenOwner(token: bigint, ring: Ring): number {
   let [from, to] = [0, ring.length]
   while (from < to) {
     const middle = (from + to) >> 1

@@ -1,7 +1,7 @@
 /** Whether a range scan may skip the partitions outside its range. */
 import fc from 'fast-check'
 import { type Experiment, forAll } from '../experiment.js'
-import { type Key, keyText, messyKeys, tablesOf } from '../keys.js'
+import { keyText, messyKeys, type RowKey, tablesOf } from '../keys.js'
 import { rangePartition, sparkPartition } from './partitioners.js'
 
 const bounds = messyKeys.filter((key) => key !== null)
@@ -13,7 +13,7 @@ const scans = fc.record({
   to: bounds,
 })
 
-const prunedScan = (place: (key: Key, splits: readonly string[]) => number): Experiment =>
+const prunedScan = (place: (key: RowKey, splits: readonly string[]) => number): Experiment =>
   forAll('all rows of a range lie between the partitions of its two ends', scans, ({ table, splits, from, to }) => {
     const ends = [place(from, splits), place(to, splits)]
     const isSkipped = (partition: number): boolean => partition < Math.min(...ends) || partition > Math.max(...ends)

@@ -1,8 +1,5 @@
 /** What a batch of runs covered, and how batches are put together. Plain data by content: workers send it to each other. */
-import type { BUDGETS } from '../../kernel/index.js'
 import { type Sample, united } from './distinct.js'
-
-export type BudgetName = (typeof BUDGETS)[number]
 
 /** How a run ended. */
 export const ENDS = ['rest', 'stuck', 'faultsLeft', 'depth'] as const

@@ -3,8 +3,9 @@
  * batch, once per distinct reaction.
  */
 import { BUDGETS, isQuiet, kindOf, operandOf, type Run, type System } from '../../kernel/index.js'
+import type { BudgetName } from '../../kernel/system/events.js'
 import { KINDS } from '../../kernel/system/events.js'
-import { type BatchCoverage, type BudgetCount, type BudgetName, ENDS, type End } from './batch.js'
+import { type BatchCoverage, type BudgetCount, ENDS, type End } from './batch.js'
 import { Sampling } from './distinct.js'
 import { ReactionCoverage } from './reaction-coverage.js'
 import { StateFingerprints } from './states.js'

@@ -7,26 +7,26 @@ import { Instance, Memory, Module } from './web-assembly.js'
 export const engineDigest = SOURCES
 
 /** In place of a number: there is none, or it cannot be. */
-export const NONE = 0xffffffff
+export const NO_NUMBER = 0xffffffff
 /** Of a gate: what is behind it is not followed. */
-export const CLOSED = NONE - 1
+export const CLOSED = NO_NUMBER - 1
 /** In place of a node: it depends on the whole state whether it can happen. */
-export const WHOLE = NONE - 1
+export const WHOLE = NO_NUMBER - 1
 
 /** Traits of a model, as bits. */
 export const TRAIT = { fifo: 1, repeats: 2, drops: 4, discounts: 8, forms: 16, narrow: 32 } as const
 
 /** What is looked at of a word: all of it, which of a node is its state, or its inbox, or whether that is empty. */
-export const LOOK = { itself: NONE, inbox: NONE - 1, isEmpty: NONE - 2 } as const
+export const LOOK = { itself: NO_NUMBER, inbox: NO_NUMBER - 1, isEmpty: NO_NUMBER - 2 } as const
 
 /**
  * What was read of a row: a word, a shift and a mask; or a word, what is looked at of it (see `LOOK`; or a change of the
- * model), and `NONE`.
+ * model), and `NO_NUMBER`.
  */
 export type Read = readonly [word: number, look: number, mask: number]
 
 /** What a function said of a state, and what it read for it, in this order. */
-export interface Told {
+export interface RowAnswer {
   readonly answer: number
   readonly read: readonly Read[]
 }
@@ -36,14 +36,14 @@ export const SEEN = 1
 
 /** What is looked for in each state: where all functions answer `SEEN`, it is told; `true` means that enough is known. */
 export interface Watch {
-  readonly functions: readonly (() => Told)[]
+  readonly functions: readonly (() => RowAnswer)[]
   seen(state: number): boolean
   /** What is wrong with a function that reads other parts of equal states. */
   impure(): Error
 }
 
 /** Of whom a search asks. Answers are lists of numbers, which lie in memory from then on. */
-export interface Model {
+export interface EngineModel {
   /** Words of a row, and how many of them are nodes. */
   readonly words: number
   readonly nodes: number
@@ -160,7 +160,7 @@ export class Engine {
   readonly #memory = new Memory({ initial: PAGES, maximum: PAGES, shared: true })
   readonly #words = new Uint32Array(this.#memory.buffer)
   readonly wasm: Exports
-  #model!: Model
+  #model!: EngineModel
   #functions: Watch['functions'][number][] = []
   #watches: Watch[] = []
   #row = 0
@@ -172,7 +172,7 @@ export class Engine {
   log: AskLog | undefined
 
   /** For a search of this model. Whoever is done with it gives it back by `release`. */
-  static for(model: Model): Engine {
+  static for(model: EngineModel): Engine {
     const engine = idle.pop() ?? new Engine()
     engine.#begin(model)
     return engine
@@ -278,14 +278,14 @@ export class Engine {
     )
   }
 
-  #begin(model: Model): void {
+  #begin(model: EngineModel): void {
     this.#model = model
     this.log = undefined
     this.disk = undefined
     const { words, nodes, traits, actions = [], constraint } = model
     this.#functions = constraint === undefined ? [...actions] : [...actions, constraint]
     this.#watches = []
-    this.wasm.begin(words, nodes, traits, actions.length, constraint === undefined ? NONE : actions.length)
+    this.wasm.begin(words, nodes, traits, actions.length, constraint === undefined ? NO_NUMBER : actions.length)
     this.wasm.plant(this.#functions.length)
     this.#row = this.wasm.placeOfRow() / 4
   }

@@ -1,14 +1,14 @@
 /** A plain machine as a row of numbers: the words in which its variables are kept. */
 import { ModelError } from '../../kernel/index.js'
-import type { Field, Variable } from '../../kernel/machine/fields.js'
+import type { PackedField, Variable } from '../../kernel/machine/fields.js'
 import {
+  type AnswerWithReads,
   impure,
   type MachineState,
   type MachineSystem,
-  type Told as Said,
 } from '../../kernel/machine/machine-system.js'
-import { NOTHING } from '../../kernel/machine/outcomes.js'
-import { Engine, LOOK, NONE, type Read, SEEN, type Told, TRAIT, type Watch } from './engine.js'
+import { NO_OUTCOME } from '../../kernel/machine/outcomes.js'
+import { Engine, LOOK, NO_NUMBER, type Read, type RowAnswer, SEEN, TRAIT, type Watch } from './engine.js'
 import type { RowModel } from './rows.js'
 
 /** A field of more values than this is looked up by its whole word. */
@@ -58,9 +58,9 @@ export class MachineModel implements RowModel {
     this.engine = Engine.for(this)
   }
 
-  #act(action: number): Told {
+  #act(action: number): RowAnswer {
     const { answer, read } = this.system.outcomeOf(action, this.state())
-    if (answer === NOTHING) return { answer: 0, read: read.map(readOf) }
+    if (answer === NO_OUTCOME) return { answer: 0, read: read.map(readOf) }
     let at = this.#outcomes[action]!.get(answer)
     if (at === undefined) {
       const ways = this.system.writesOf(answer)
@@ -82,9 +82,12 @@ export class MachineModel implements RowModel {
   }
 
   /** What a function of the variables says of the state in the row; what throws counts as seen. */
-  asked(place: string, holds: (variables: never) => boolean, wanted: boolean): () => Told {
+  asked(place: string, holds: (variables: never) => boolean, wanted: boolean): () => RowAnswer {
     const ask = this.system.told(place, holds)
-    const told = ({ answer, read }: Said<boolean>) => ({ answer: answer === wanted ? SEEN : 0, read: read.map(readOf) })
+    const told = ({ answer, read }: AnswerWithReads<boolean>) => ({
+      answer: answer === wanted ? SEEN : 0,
+      read: read.map(readOf),
+    })
     return () => {
       try {
         return told(ask(this.state()))
@@ -139,7 +142,7 @@ export class MachineModel implements RowModel {
   reactions = none
   events = none
   fieldEvents = none
-  changed = (): number => NONE
+  changed = (): number => NO_NUMBER
   isDead = (): boolean => false
   isLess = (): boolean => false
   mayHappen = (): boolean => false
@@ -159,5 +162,5 @@ function bitsOf(writes: ArrayLike<number>): number[] {
 /** A machine has no nodes. */
 const none = (): number[] => [0]
 
-const readOf = ({ word, shift, mask }: Field): Read =>
-  mask < 0 || mask >= BRANCHES_MAX ? [word, LOOK.itself, NONE] : [word, shift, mask]
+const readOf = ({ word, shift, mask }: PackedField): Read =>
+  mask < 0 || mask >= BRANCHES_MAX ? [word, LOOK.itself, NO_NUMBER] : [word, shift, mask]

@@ -1,7 +1,7 @@
 /** A model whose states are rows of numbers to the engine, and vectors of the kernel to all others. */
-import type { Engine, Model } from './engine.js'
+import type { Engine, EngineModel } from './engine.js'
 
-export interface RowModel extends Model {
+export interface RowModel extends EngineModel {
   readonly engine: Engine
   /** Writes each initial state to the row, and then calls `add`. */
   initial(add: () => void): void

@@ -3,9 +3,9 @@ import { type AnyView, isQuiet, ModelError, protocolName, viewOf } from '../../k
 import type { AnyProperty } from '../../properties/index.js'
 import { Stillness } from '../coverage/still.js'
 import type { ClusterModel } from '../engine/cluster/model.js'
-import { SEEN, type Told } from '../engine/engine.js'
+import { type RowAnswer, SEEN } from '../engine/engine.js'
 import type { Judge } from '../judge.js'
-import { answerOf, type GoesOn, Judging, NOTHING, type Tally, TELLING } from './judging.js'
+import { answerCode, type GoesOn, Judging, NOTHING, type Tally, TELLING } from './judging.js'
 
 /** In place of a part of the state: what is in flight. */
 const NETWORK = -1
@@ -28,18 +28,18 @@ export class ClusterJudging extends Judging<AnyProperty> {
     this.watch()
   }
 
-  protected functionsOf(tally: Tally<AnyProperty>): readonly (() => Told)[] {
+  protected functionsOf(tally: Tally<AnyProperty>): readonly (() => RowAnswer)[] {
     const { property } = tally
     if (property.kind === 'history') return [this.#historyOf(tally, property.checker)]
     if (property.kind !== 'always' && property.kind !== 'sometimes') return []
     const wanted = property.kind === 'sometimes'
     return this.judge
       .memosOf(property)
-      .map(({ compute }) => this.#asked((view) => answerOf((compute(view) === true) === wanted)))
+      .map(({ compute }) => this.#asked((view) => answerCode((compute(view) === true) === wanted)))
   }
 
   /** What a function of a view says, and what of the row it read for it. */
-  #asked(compute: (view: AnyView) => number): () => Told {
+  #asked(compute: (view: AnyView) => number): () => RowAnswer {
     const { judge, model } = this
     const slots = new Set<number>()
     let view: AnyView | undefined
@@ -53,7 +53,7 @@ export class ClusterJudging extends Judging<AnyProperty> {
     }
   }
 
-  #historyOf(tally: Tally<AnyProperty>, checker: (AnyProperty & { kind: 'history' })['checker']): () => Told {
+  #historyOf(tally: Tally<AnyProperty>, checker: (AnyProperty & { kind: 'history' })['checker']): () => RowAnswer {
     const { judge, model } = this
     return () => {
       const result = judge.verdict(checker, model.state())
@@ -73,7 +73,7 @@ export class ClusterJudging extends Judging<AnyProperty> {
     const { cluster, obsolete } = judge.system
     const { clients, inboxes } = model.restReads
     const mayLinger = cluster.keepsIgnored || (obsolete.isDeclared && !model.dropsDead)
-    const rests = (): Told => {
+    const rests = (): RowAnswer => {
       if (!model.clientsMayRest()) return { answer: NOTHING, read: [clients] }
       const state = model.state()
       if (mayLinger || state.length === judge.system.at.network)
@@ -112,7 +112,7 @@ export class ClusterJudging extends Judging<AnyProperty> {
       return state.slice(system.at.network).join() !== first.slice(system.at.network).join()
     }
     for (const part of parts) {
-      const functions = [() => ({ answer: answerOf(isChanged(part, model.state())), read: model.readsOf(part) })]
+      const functions = [() => ({ answer: answerCode(isChanged(part, model.state())), read: model.readsOf(part) })]
       const seen = (): boolean => {
         this.#stillness.add({ states: [first!, model.state()] })
         model.engine.wasm.endWatch(number)

@@ -1,5 +1,5 @@
 /** Steps between states of a cluster, in which what is in flight is in an order that makes no difference. */
-import type { Choice, System } from '../../kernel/index.js'
+import type { ChosenEvent, System } from '../../kernel/index.js'
 import { normalise } from './normal.js'
 
 /** Whether an event, where it can happen, is one that is followed. */
@@ -22,7 +22,7 @@ export class ClusterSpace {
   }
 
   /** The first choice that leads from one state to the other. */
-  choiceBetween(from: readonly number[], to: readonly number[]): Choice | undefined {
+  choiceBetween(from: readonly number[], to: readonly number[]): ChosenEvent | undefined {
     const { system } = this
     const events: number[] = []
     system.enabled(from, events, events)

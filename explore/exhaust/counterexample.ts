@@ -1,14 +1,14 @@
 /** From a shortest violating run to the trace that a person gets to see. */
 import { KernelBug, type Run } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { shrinkRun, type Trace, type Whole } from '../../traces/index.js'
+import { shrinkRun, type Trace, type UnshrunkScenario } from '../../traces/index.js'
 import type { Judge } from '../judge.js'
 import { checkedTrace } from '../recorded.js'
 
 export interface ShortestOptions {
   readonly modelFile: string | null
   /** The setting to which that of the trace is compared. Default: its own. */
-  readonly whole?: Whole
+  readonly whole?: UnshrunkScenario
   readonly shouldStop?: () => boolean
 }
 

@@ -10,7 +10,7 @@
 import { Integers } from '../../integers/index.js'
 import { isLiveness } from '../../properties/liveness.js'
 import type { RowModel } from '../engine/rows.js'
-import type { Cut, Explored, Judge, SearchLimits } from './search.js'
+import type { Explored, RangeJudge, SearchCutoff, SearchLimits } from './search.js'
 import { FoundStates, type States } from './states.js'
 
 /** States taken from the stack between two questions whether to stop. */
@@ -48,7 +48,7 @@ export class DepthFirst implements Explored {
   /** States by the length of the path on which they were found: with a bound on depth of the shortest. */
   readonly levels: number[] = []
   judged = 0
-  cut: Cut | undefined
+  cut: SearchCutoff | undefined
   /** States without any step, and the most steps from one: breadth first the engine counts them. */
   deadEnds = 0
   branchingMax = 0
@@ -89,7 +89,7 @@ export class DepthFirst implements Explored {
    * Follows states until there are no more, a limit is met, enough is known, or `pulse`, asked every 1,024 states, gives a
    * reason to stop. Throws `ModelError` when a handler is at fault.
    */
-  run(judge: Judge = (_, to) => to, pulse: () => string | undefined = () => undefined): Explored {
+  run(judge: RangeJudge = (_, to) => to, pulse: () => string | undefined = () => undefined): Explored {
     const { set, limits } = this
     const { engine } = this.model
     const stack = this.#stack

@@ -10,7 +10,7 @@ import { ClusterJudging } from './cluster-judging.js'
 import { ClusterSpace, type EventFilter } from './cluster-space.js'
 import { type ShortestOptions, shortestTrace } from './counterexample.js'
 import { orderFlaw } from './depth-first.js'
-import { JudgedSearch, type JudgedSearchOptions, type Told } from './judged-search.js'
+import { JudgedSearch, type JudgedSearchOptions, type ModelReport } from './judged-search.js'
 import { goesOn } from './judging.js'
 import { fairCluster, Liveness, lassoTrace, realised, reductionFlaw } from './liveness/index.js'
 import { isAlive, neverIn } from './never.js'
@@ -76,7 +76,7 @@ export class Exhaustion extends JudgedSearch<ClusterModel> {
     this.liveness = new Liveness(fairCluster(space, this.judge), properties.filter(isLiveness))
   }
 
-  protected told(): Told {
+  protected told(): ModelReport {
     const { search, model } = this
     const { reactions, cluster } = model.system
     const never = neverIn(model)

@@ -13,7 +13,7 @@ import type { Never } from './never.js'
 import type { Outlined } from './outline/index.js'
 import { distanceOf } from './path.js'
 import type { ReductionReport, Reductions, SecondLook } from './reduction/index.js'
-import { BreadthFirst, type Checkpoints, type Cut, type SearchLimits, type TakenOver } from './search.js'
+import { BreadthFirst, type Checkpoints, type SearchCutoff, type SearchLimits, type TakenOver } from './search.js'
 
 export interface JudgedSearchOptions {
   readonly limits?: SearchLimits
@@ -39,7 +39,7 @@ export interface JudgedSearchOptions {
  * How a search ended: `complete` when every reachable state was looked at; `violation` behind the level of the first one;
  * otherwise what cut it. `running` is a search that has not ended yet.
  */
-type SearchEnd = 'complete' | 'violation' | 'reached' | 'running' | Cut['by']
+type SearchEnd = 'complete' | 'violation' | 'reached' | 'running' | SearchCutoff['by']
 
 /** What a search found so far. Survives structured cloning, and knows no clock. */
 export interface SearchReport {
@@ -79,7 +79,10 @@ export interface SearchReport {
 }
 
 /** What a search of one kind of model adds to what all of them tell. */
-export type Told = Pick<SearchReport, 'quiet' | 'isAlive' | 'never' | 'budgets' | 'budgetsSpent' | 'reductions'> &
+export type ModelReport = Pick<
+  SearchReport,
+  'quiet' | 'isAlive' | 'never' | 'budgets' | 'budgetsSpent' | 'reductions'
+> &
   Pick<SearchReport, 'handlerCalls' | 'lookups'>
 
 export abstract class JudgedSearch<M extends RowModel = RowModel> {
@@ -117,7 +120,7 @@ export abstract class JudgedSearch<M extends RowModel = RowModel> {
 
   /** The error of a model, with what led to it. */
   protected abstract blamed(error: unknown): unknown
-  protected abstract told(): Told
+  protected abstract told(): ModelReport
   /** A shortest run to the first violation of a property, or to where a `sometimes` is reached, as a trace. For liveness, a short lasso. */
   abstract counterexample(name: string, options: ShortestOptions): Trace
   /** Its states, to be looked at once more; `undefined` where they cannot be asked what happens in them. */

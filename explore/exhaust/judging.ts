@@ -1,6 +1,6 @@
 /** Judging every state of a search, each property once for whatever it reads of a state. */
 import type { AnyProperty } from '../../properties/index.js'
-import { SEEN, type Told, type Watch } from '../engine/engine.js'
+import { type RowAnswer, SEEN, type Watch } from '../engine/engine.js'
 import type { RowModel } from '../engine/rows.js'
 
 /** What a search found out about one property. */
@@ -58,7 +58,7 @@ export abstract class Judging<P extends Judged> {
   }
 
   /** Of each part of a property the function that answers `SEEN` of a state that decides it. */
-  protected abstract functionsOf(tally: Tally<P>): readonly (() => Told)[]
+  protected abstract functionsOf(tally: Tally<P>): readonly (() => RowAnswer)[]
   /** What the property threw in the state in the row, if it threw. */
   protected abstract thrown(property: P): string | undefined
   protected abstract impure(property?: P): Error
@@ -128,4 +128,4 @@ export abstract class Judging<P extends Judged> {
   }
 }
 
-export const answerOf = (isSeen: boolean): number => (isSeen ? SEEN : NOTHING)
+export const answerCode = (isSeen: boolean): number => (isSeen ? SEEN : NOTHING)

@@ -12,7 +12,7 @@ import { MachineModel } from '../engine/machine-model.js'
 import { pastThrough } from '../past.js'
 import type { ShortestOptions } from './counterexample.js'
 import { orderFlaw } from './depth-first.js'
-import { JudgedSearch, type JudgedSearchOptions, type Told } from './judged-search.js'
+import { JudgedSearch, type JudgedSearchOptions, type ModelReport } from './judged-search.js'
 import { goesOn } from './judging.js'
 import { fairMachine, Liveness, reductionFlaw } from './liveness/index.js'
 import { MachineJudge, MachineJudging } from './machine-judge.js'
@@ -75,7 +75,7 @@ export class MachineExhaustion extends JudgedSearch<MachineModel> {
     return error
   }
 
-  protected told(): Told {
+  protected told(): ModelReport {
     const { search, model, properties, reduction } = this
     const { system } = model
     model.noteHappened()

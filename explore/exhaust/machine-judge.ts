@@ -3,9 +3,9 @@ import { ModelError } from '../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import { impure } from '../../kernel/machine/machine-system.js'
 import type { MachineProperty } from '../../properties/index.js'
-import type { Told } from '../engine/engine.js'
+import type { RowAnswer } from '../engine/engine.js'
 import type { MachineModel } from '../engine/machine-model.js'
-import type { Answer } from '../judge.js'
+import type { PropertyAnswer } from '../judge.js'
 import { type GoesOn, Judging, type Tally } from './judging.js'
 
 type Property = MachineProperty<never>
@@ -18,7 +18,7 @@ export class MachineJudge {
   constructor(readonly system: MachineSystem) {}
 
   /** What a property throws counts as a violation; one that asks for what the machine does not have is a mistake. */
-  answer(property: Asked, state: MachineState): Answer {
+  answer(property: Asked, state: MachineState): PropertyAnswer {
     let holds = this.#answers.get(property)
     if (holds === undefined) {
       holds = this.system.memoised(`property '${property.name}'`, property.holds)
@@ -44,7 +44,7 @@ export class MachineJudging extends Judging<Property> {
     this.watch()
   }
 
-  protected functionsOf({ property: { name, holds, kind } }: Tally<Property>): readonly (() => Told)[] {
+  protected functionsOf({ property: { name, holds, kind } }: Tally<Property>): readonly (() => RowAnswer)[] {
     if (kind !== 'always' && kind !== 'sometimes') return []
     return [this.model.asked(`property '${name}'`, holds, kind === 'sometimes')]
   }

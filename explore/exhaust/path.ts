@@ -1,5 +1,5 @@
 /** From a state that a search found back to a run that leads there. */
-import { type Choice, KernelBug, ModelError, Run } from '../../kernel/index.js'
+import { type ChosenEvent, KernelBug, ModelError, Run } from '../../kernel/index.js'
 import type { ClusterSpace } from './cluster-space.js'
 import type { States } from './states.js'
 
@@ -36,7 +36,7 @@ export function runTo(space: ClusterSpace, set: States, index: number): Run {
 export function blamed(
   error: unknown,
   runThere: () => Run,
-  take: (run: Run, choice: Choice) => void = ({ system, last }, { event, alternative }) =>
+  take: (run: Run, choice: ChosenEvent) => void = ({ system, last }, { event, alternative }) =>
     void system.successor(last, event, alternative),
 ): unknown {
   if (!(error instanceof ModelError) || error.schedule.length > 0) return error
@@ -53,7 +53,7 @@ export function blamed(
 function failureOf(
   run: Run,
   event: number,
-  take: (run: Run, choice: Choice) => void,
+  take: (run: Run, choice: ChosenEvent) => void,
 ): { error: unknown; alternative: number } | undefined {
   let alternative = 0
   try {

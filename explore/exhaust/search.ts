@@ -2,7 +2,7 @@
  * Every state that can be reached, breadth first: the states that are found stand in the order of their distance from the
  * initial state, so the first one that violates a property is as near as any.
  */
-import { type Crew, type Disk, type EngineImage, NONE } from '../engine/engine.js'
+import { type Crew, type Disk, type EngineImage, NO_NUMBER } from '../engine/engine.js'
 import type { RowModel } from '../engine/rows.js'
 import type { GrowthLog } from './growth.js'
 import { FoundStates, type States } from './states.js'
@@ -15,7 +15,7 @@ export interface SearchLimits {
 }
 
 /** Why a search ended before everything reachable was followed. */
-export type Cut = { readonly by: 'depth' | 'states' } | { readonly by: 'stop'; readonly reason: string }
+export type SearchCutoff = { readonly by: 'depth' | 'states' } | { readonly by: 'stop'; readonly reason: string }
 
 /** What a search went through so far. */
 export interface Explored {
@@ -28,7 +28,7 @@ export interface Explored {
   readonly judged: number
   /** States whose successors have all been found. */
   readonly expanded: number
-  readonly cut: Cut | undefined
+  readonly cut: SearchCutoff | undefined
   readonly resumed?: TakenOver | undefined
 }
 
@@ -36,7 +36,7 @@ export interface Explored {
  * Looks at the states from one to before another, once each and in the order of distance; gives the first behind which no
  * state need be followed any more, or the last one's follower.
  */
-export type Judge = (from: number, to: number) => number
+export type RangeJudge = (from: number, to: number) => number
 
 /** The states at one distance: which of them are judged, or followed, next; and behind which enough is known. */
 interface Level {
@@ -74,7 +74,7 @@ interface SearchProgress {
   readonly expanded: number
   readonly initial: number
   readonly level: Level
-  readonly cut?: Cut
+  readonly cut?: SearchCutoff
 }
 
 /** States between two questions whether to stop: few at first, so that small limits of time are kept. */
@@ -90,7 +90,7 @@ export class BreadthFirst implements Explored {
   readonly levels: number[] = []
   judged = 0
   expanded = 0
-  cut: Cut | undefined
+  cut: SearchCutoff | undefined
   resumed: TakenOver | undefined
   #initial = 0
   #level: Level | undefined
@@ -120,7 +120,7 @@ export class BreadthFirst implements Explored {
    * Follows states until there are no more, a limit is met, enough is known, or `pulse`, asked now and then, gives a reason to
    * stop. Throws `ModelError` when a handler is at fault.
    */
-  run(judge: Judge = (_, to) => to, pulse: () => string | undefined = () => undefined): Explored {
+  run(judge: RangeJudge = (_, to) => to, pulse: () => string | undefined = () => undefined): Explored {
     try {
       this.#follow(judge, pulse)
     } finally {
@@ -129,11 +129,11 @@ export class BreadthFirst implements Explored {
     return this
   }
 
-  #follow(judge: Judge, pulse: () => string | undefined): void {
+  #follow(judge: RangeJudge, pulse: () => string | undefined): void {
     const { set, limits } = this
     const { wasm } = this.model.engine
     const depthMax = limits.depth ?? Infinity
-    const statesMax = limits.states ?? NONE
+    const statesMax = limits.states ?? NO_NUMBER
     if (this.#level === undefined) {
       this.model.initial(() => {
         this.#initial++

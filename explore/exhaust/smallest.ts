@@ -31,7 +31,7 @@ interface SearchedSetting extends Pick<Setting, 'config' | 'isWhole'> {
   readonly decided: readonly (Pick<ExhaustVerdict, 'name' | 'verdict'> & { readonly length: number })[]
 }
 
-export interface Searched {
+export interface SmallestSearch {
   readonly settings: readonly SearchedSetting[]
   /** Shortest in the setting in which it was found, by property. */
   readonly counterexamples: ReadonlyMap<string, Trace>
@@ -54,7 +54,7 @@ export function searchSmallest(
   properties: readonly AnyProperty[],
   given: SystemOptions & { readonly config: string | object },
   { states, modelFile, shouldStop = () => false }: SmallestOptions,
-): Searched {
+): SmallestSearch {
   const whole = wholeOf(new System(protocol, given))
   const settings: SearchedSetting[] = []
   let left = states

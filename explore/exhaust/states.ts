@@ -1,5 +1,5 @@
 /** The states that a search found, in the order in which it did. */
-import { NONE } from '../engine/engine.js'
+import { NO_NUMBER } from '../engine/engine.js'
 import type { RowModel } from '../engine/rows.js'
 
 export interface States {
@@ -47,6 +47,6 @@ export class FoundStates implements States {
   find(words: ArrayLike<number>, length: number): number {
     this.model.toRow(words, length)
     const index = this.model.engine.wasm.indexOfRow() >>> 0
-    return index === NONE ? -1 : index
+    return index === NO_NUMBER ? -1 : index
   }
 }

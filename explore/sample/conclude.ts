@@ -4,7 +4,7 @@ import { isLiveness } from '../../properties/liveness.js'
 import type { AnyProperty, Expectation, PropertyKind } from '../../properties/property.js'
 import { traceProperty } from '../../traces/property.js'
 import { Coverage } from '../coverage/coverage.js'
-import type { BatchResult, Finding } from './sampler.js'
+import type { BatchResult, PropertyFinding } from './sampler.js'
 
 export interface PropertyVerdict {
   readonly name: string
@@ -20,8 +20,8 @@ export interface PropertyVerdict {
 }
 
 /** Findings on each property, merged over the batches seen so far. */
-export class Findings {
-  readonly #byName = new Map<string, Finding>()
+export class PropertyFindings {
+  readonly #byName = new Map<string, PropertyFinding>()
   readonly coverage = new Coverage()
   runs = 0
   steps = 0
@@ -46,7 +46,7 @@ export class Findings {
     }
   }
 
-  of(property: string): Finding {
+  of(property: string): PropertyFinding {
     return this.#byName.get(property)!
   }
 
@@ -62,7 +62,7 @@ const NO_STEP =
 /** `interrupted` tells why the sampling was cut short, if it was. */
 export function verdictOf(
   property: AnyProperty,
-  findings: Findings,
+  findings: PropertyFindings,
   expected: Expectation | null,
   interrupted: string | undefined,
 ): PropertyVerdict {

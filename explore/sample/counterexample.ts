@@ -2,12 +2,12 @@
 import { type Json, ModelError, type Run, System, toJson } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import {
-  type Operations,
-  type Place,
-  type Settings,
+  type FailingSystem,
+  type OperationFreedom,
+  type ScenarioChanges,
   type Trace,
   type TraceOrigin,
-  type Whole,
+  type UnshrunkScenario,
   wholeOf,
 } from '../../traces/index.js'
 import type { Crew } from '../engine/engine.js'
@@ -44,7 +44,7 @@ interface ShrunkTraceOptions extends Limits {
   readonly origin: TraceOrigin
   readonly modelFile: string | null
   /** The setting to which that of the trace is compared. Default: the one that the run was found in. */
-  readonly whole?: Whole
+  readonly whole?: UnshrunkScenario
 }
 
 /** As `counterexample`, for a run of any origin: one that was read from a trace, say. */
@@ -53,7 +53,7 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
   const { system } = judge
   const judges = new Map([[system, judge]])
   const failsAt = (run: Run) => judges.get(run.system)!.failsAt(run, property)
-  const placeOn = (smaller: System): Place => {
+  const placeOn = (smaller: System): FailingSystem => {
     judges.set(smaller, new Judge(smaller))
     return { system: smaller, failsAt }
   }
@@ -79,7 +79,11 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
 }
 
 /** What may become smaller around a run on this system (see `simpler` in protocols), and the systems of smaller settings. */
-function settingsOf({ cluster }: System, property: AnyProperty, placeOn: (system: System) => Place): Settings {
+function settingsOf(
+  { cluster }: System,
+  property: AnyProperty,
+  placeOn: (system: System) => FailingSystem,
+): ScenarioChanges {
   const { simpler } = cluster.protocol.definition
   return {
     placeIn: ({ config, workload }) => {
@@ -99,7 +103,7 @@ function settingsOf({ cluster }: System, property: AnyProperty, placeOn: (system
 }
 
 /** What a cluster must have come to when it rests may depend on all that there was to do. */
-function operationsOf({ kind }: AnyProperty, declared: 'optional' | 'independent' | undefined): Operations {
+function operationsOf({ kind }: AnyProperty, declared: 'optional' | 'independent' | undefined): OperationFreedom {
   return declared ?? (kind === 'finally' ? 'as they are' : 'begun')
 }
 

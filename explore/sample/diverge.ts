@@ -5,7 +5,7 @@ import {
   type Divergence,
   type DivergenceContext,
   divergenceOf,
-  Pair,
+  ProtocolPair,
   type SideName,
 } from '../../traces/compare/index.js'
 import { shrinkRun } from '../../traces/shrink/index.js'
@@ -33,7 +33,7 @@ const CHUNK_MAX = 64
 const SIDES = ['base', 'variant'] as const
 
 export class Diverger {
-  #pair: Pair
+  #pair: ProtocolPair
 
   /** The variant gets the budgets of the base. Throws `ModelError` when the two cannot be compared. */
   constructor(
@@ -44,7 +44,7 @@ export class Diverger {
     this.#pair = pairOf(protocols, options)
   }
 
-  get pair(): Pair {
+  get pair(): ProtocolPair {
     return this.#pair
   }
 
@@ -88,7 +88,7 @@ export class Diverger {
 }
 
 /** Two systems in one configuration and with the same budgets. */
-function pairOf({ base, variant }: Readonly<Record<SideName, AnyProtocol>>, options: SystemOptions): Pair {
+function pairOf({ base, variant }: Readonly<Record<SideName, AnyProtocol>>, options: SystemOptions): ProtocolPair {
   const system = new System(base, options)
-  return new Pair(system, new System(variant, { ...options, faults: { ...system.cluster.budgets } }))
+  return new ProtocolPair(system, new System(variant, { ...options, faults: { ...system.cluster.budgets } }))
 }

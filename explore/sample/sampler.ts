@@ -23,7 +23,7 @@ export interface BatchRequest {
 }
 
 /** What a batch found out about one property. */
-export interface Finding {
+export interface PropertyFinding {
   readonly property: string
   /** The first run that violates it (for a `sometimes`: that reaches it), counted from 0 over all batches. */
   readonly run?: number
@@ -46,7 +46,7 @@ export interface BatchResult {
   readonly start: number
   readonly runs: number
   readonly steps: number
-  readonly findings: readonly Finding[]
+  readonly findings: readonly PropertyFinding[]
   readonly coverage: BatchCoverage
   /** Calls of user code and questions to the memo, as measured: they depend on how batches fell to workers. */
   readonly handlerCalls: number
@@ -174,7 +174,7 @@ class Tally {
   }
 
   /** `still`: why no run of the batch could have violated it, whatever happened. */
-  finding(still: string | undefined): Finding {
+  finding(still: string | undefined): PropertyFinding {
     const vacuous = still ?? this.#vacuous
     return {
       property: this.property.name,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { AnyView } from '../../kernel/index.js'
 import { type AnyProperty, always, finallyHolds, sometimes } from '../../properties/index.js'
 import { erased, type Toy, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Findings, verdictOf } from './conclude.js'
+import { PropertyFindings, verdictOf } from './conclude.js'
 import { Sampler } from './sampler.js'
 
 const { next, send, complete, protocol, role } = toyWords
@@ -11,7 +11,7 @@ const { next, send, complete, protocol, role } = toyWords
 /** What becomes of a property in a few runs, in two batches. */
 function judged(of: object, made: AnyProperty, faults: Readonly<Record<string, number>> = {}) {
   const sampler = new Sampler(erased(of), [made], { faults })
-  const findings = new Findings(sampler.properties)
+  const findings = new PropertyFindings(sampler.properties)
   for (const start of [0, 20])
     findings.add(sampler.batch({ seed: 1, start, count: 20, depth: 30, open: findings.open }))
   const { verdict, reason } = verdictOf(made, findings, 'holds', undefined)

@@ -5,7 +5,7 @@ import { propertiesFor, type Suite } from '../../properties/suite.js'
 import type { Trace } from '../../traces/index.js'
 import { traceProperty } from '../../traces/property.js'
 import type { StepperOffer, StepperSetting } from '../../traces/report/index.js'
-import { nameOf, optionsOf } from './session.js'
+import { configNameOf, optionsOf } from './session.js'
 
 type Budgets = Readonly<Record<string, number | null>>
 
@@ -63,7 +63,7 @@ export function beginOf({ protocol }: Suite): StepperSetting {
 }
 
 /** The setting in which the steps of a trace are possible, told as briefly as it can be. */
-export function settingOf(suite: Suite, trace: Trace): StepperSetting {
+export function settingOfTrace(suite: Suite, trace: Trace): StepperSetting {
   const { name, value } = trace.config
   const given = value as { readonly [field: string]: Json }
   const isKnown = name !== null && Object.hasOwn(suite.protocol.definition.configs, name)
@@ -74,7 +74,7 @@ export function settingOf(suite: Suite, trace: Trace): StepperSetting {
     property: null,
     ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),
   }
-  const named = nameOf(suite, base)
+  const named = configNameOf(suite, base)
   const { madeFrom: _, ...short } = base
   const applicable = propertiesFor(suite, named ?? (isKnown ? name : given))
   const sought = applicable.find((property) => property.name === trace.property.name)?.name ?? null

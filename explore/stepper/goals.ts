@@ -2,7 +2,7 @@
 import seedrandom from 'seedrandom'
 import { canonicalText, type Json, type Run, type ScheduledEvent } from '../../kernel/index.js'
 import { localJson } from '../../kernel/machine/as-protocol.js'
-import { nameOf } from '../../traces/changes.js'
+import { entryName } from '../../traces/changes.js'
 import type { StepperGoal } from '../../traces/report/index.js'
 import { type RandomSource, schedulerDefault } from '../sample/schedulers/index.js'
 import { QuestionError } from './questions.js'
@@ -19,14 +19,14 @@ const COUNT_MAX = 10_000
 type Reaches = (run: Run) => number | undefined
 
 /** `found` is a schedule: all of the path that was possible, and what follows. */
-export interface Sought {
+export interface GoalResult {
   readonly found?: readonly ScheduledEvent[]
   readonly tried: number
   readonly depth: number
 }
 
 /** The same question gives the same answer. Throws `QuestionError` where the goal names what is not there. */
-export function seek(session: Session, { run }: Taken, goal: StepperGoal, seed: number): Sought {
+export function seekGoal(session: Session, { run }: Taken, goal: StepperGoal, seed: number): GoalResult {
   if (goal.type === 'steps') return wander(run, goal.count, seed)
   const reaches = reachesOf(session, goal)
   if (reaches(run) !== undefined) return { found: run.schedule(), tried: 0, depth: DEPTH }
@@ -42,7 +42,7 @@ export function seek(session: Session, { run }: Taken, goal: StepperGoal, seed: 
 }
 
 /** However far it gets: where nothing is left to happen, a run is over. */
-function wander(run: Run, count: number, seed: number): Sought {
+function wander(run: Run, count: number, seed: number): GoalResult {
   if (count > COUNT_MAX) throw new QuestionError(`expected at most ${COUNT_MAX} steps, got ${count}`)
   const other = run.prefix(run.length)
   continueRun(other, sourceOf(`explore ${seed} 0`), run.length + count)
@@ -78,7 +78,7 @@ function fieldReaches({ system }: Session, { node, path, value }: Extract<Steppe
       const id = at < 0 ? state[system.at.observers]! : state[at]!
       let is = known.get(id)
       if (is === undefined) {
-        const held = valueAt(at < 0 ? system.observers.jsonOf(id, observer) : localJson(system, id), path)
+        const held = statePartAt(at < 0 ? system.observers.jsonOf(id, observer) : localJson(system, id), path)
         is = held !== undefined && canonicalText(held) === wanted
         known.set(id, is)
       }
@@ -87,11 +87,11 @@ function fieldReaches({ system }: Session, { node, path, value }: Extract<Steppe
 }
 
 /** The part of a state that a change of states calls by this path. */
-export function valueAt(json: Json, path: readonly string[]): Json | undefined {
+export function statePartAt(json: Json, path: readonly string[]): Json | undefined {
   const [name, ...rest] = path
   if (name === undefined) return json
   const inner = partOf(json, name)
-  return inner === undefined ? undefined : valueAt(inner, rest)
+  return inner === undefined ? undefined : statePartAt(inner, rest)
 }
 
 function partOf(json: Json, name: string): Json | undefined {
@@ -99,8 +99,8 @@ function partOf(json: Json, name: string): Json | undefined {
   if (Array.isArray(json)) return json[Number(name)]
   const object = json as { readonly [field: string]: Json }
   if (Array.isArray(object.$map))
-    return (object.$map as readonly (readonly [Json, Json])[]).find(([key]) => nameOf(key) === name)?.[1]
-  if (Array.isArray(object.$set)) return (object.$set as readonly Json[]).find((value) => nameOf(value) === name)
+    return (object.$map as readonly (readonly [Json, Json])[]).find(([key]) => entryName(key) === name)?.[1]
+  if (Array.isArray(object.$set)) return (object.$set as readonly Json[]).find((value) => entryName(value) === name)
   return Object.hasOwn(object, name) ? object[name] : undefined
 }
 

@@ -1,6 +1,6 @@
 /** Questions to a stepper come from pages and over a network: whether they have the shape that they must have. */
 import { BUDGETS, type Json, type ScheduledEvent } from '../../kernel/index.js'
-import { EVENT_TYPES, type Kind, kindIn } from '../../kernel/system/events.js'
+import { EVENT_TYPES, type EventDefinition, kindIn } from '../../kernel/system/events.js'
 import type { StepperGoal, StepperSetting } from '../../traces/report/index.js'
 
 /** What is wrong with a question, in words for who asked it. */
@@ -14,7 +14,7 @@ type Fields = Readonly<Record<string, unknown>>
 type FieldKind = 'a name' | 'a whole number' | 'a value' | 'lists of names' | 'an operation'
 
 /** What events must have besides their type, by what they are about; the rest is optional. */
-const FIELDS: Readonly<Record<Kind['of'], Readonly<Record<string, FieldKind>>>> = {
+const FIELDS: Readonly<Record<EventDefinition['of'], Readonly<Record<string, FieldKind>>>> = {
   message: { from: 'a name', to: 'a name', message: 'a value' },
   lie: { from: 'a name', to: 'a name', message: 'a value' },
   timer: { node: 'a name', timer: 'a name' },

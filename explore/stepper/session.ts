@@ -56,7 +56,7 @@ export class Session {
   /** Throws `QuestionError` for names that do not exist, and `ModelError` where the protocol cannot be set up like that. */
   constructor(suite: Suite, setting: StepperSetting) {
     this.protocol = protocolOf(suite, setting.variant)
-    const named = nameOf(suite, setting)
+    const named = configNameOf(suite, setting)
     this.configName = named ?? setting.madeFrom ?? null
     this.#options = optionsOf(named ?? setting.config, setting)
     this.#system = new System(this.protocol, this.#options)
@@ -144,7 +144,7 @@ function protocolOf({ protocol, variants }: Suite, variant: string | null): AnyP
 }
 
 /** The name of the configuration, also where it is given by its value. */
-export function nameOf({ protocol }: Suite, { config, madeFrom }: StepperSetting): string | undefined {
+export function configNameOf({ protocol }: Suite, { config, madeFrom }: StepperSetting): string | undefined {
   const { configs } = protocol.definition
   for (const name of [madeFrom, typeof config === 'string' ? config : undefined])
     if (name !== undefined && !Object.hasOwn(configs, name))

@@ -10,7 +10,7 @@ import { alternativesOf } from '../alternatives.js'
 import { Judge } from '../judge.js'
 import { counterexample } from '../sample/counterexample.js'
 import { Sampler } from '../sample/sampler.js'
-import { settingOf, stepperOf } from './index.js'
+import { settingOfTrace, stepperOf } from './index.js'
 
 const suites = [...catalogue, ...actorSpecs]
 const suiteNamed = (name: string) => suites.find(({ protocol }) => protocol.name === name)!
@@ -29,7 +29,7 @@ function found(name: string, variant: string) {
   const { findings } = sampler.batch({ seed: 1, start: 0, count: 400, depth: 150, open: [property.name] })
   const run = sampler.runAt(1, findings[0]!.run!, 150)
   const trace = counterexample(run, property, sampler.judge, { seed: 1, run: findings[0]!.run!, modelFile: null })
-  return { suite, property, trace, path: trace.steps.map(({ event }) => event), setting: settingOf(suite, trace) }
+  return { suite, property, trace, path: trace.steps.map(({ event }) => event), setting: settingOfTrace(suite, trace) }
 }
 
 const examples = [
@@ -202,7 +202,7 @@ describe('a stepper', () => {
         expect(saved.verdict).toBe(length === path.length ? undefined : 'holds')
         if (length === path.length)
           expect(saved).toMatchObject({ why: trace.why, config: trace.config, budgets: trace.budgets })
-        expect(settingOf(suite, saved)).toEqual(setting)
+        expect(settingOfTrace(suite, saved)).toEqual(setting)
       }
     }
   })
@@ -238,7 +238,7 @@ describe('a stepper', () => {
       origin: { seed: 1, run: 0, steps: 10 },
       why: [],
     })
-    const setting = settingOf(suite, trace)
+    const setting = settingOfTrace(suite, trace)
     expect(setting).toMatchObject({ config: 'majority', faults: { crash: null, loss: 2 } })
     const told = await stepperOf(suite).tell(
       setting,

@@ -17,11 +17,19 @@ import {
 } from '../../traces/report/index.js'
 import { optionsAt, resumed } from '../alternatives.js'
 import { beginOf, offerOf, settingText } from './begin.js'
-import { seek } from './goals.js'
+import { seekGoal } from './goals.js'
 import { expectGoal, expectPath, expectSetting, expectWhole, QuestionError } from './questions.js'
 import type { Taken } from './session.js'
 import { Session } from './session.js'
-import { alternativeWords, contextOf, judgementOf, lanesIn, type Origin, tell, traceOf } from './told.js'
+import {
+  alternativeWords,
+  contextOf,
+  describeRun,
+  judgementOf,
+  laneKeysOf,
+  type TraceProvenance,
+  traceOf,
+} from './told.js'
 
 export interface StepperContext {
   /** Where a page begins. Default: the start of the first configuration. */
@@ -42,7 +50,7 @@ export function stepperOf(suite: Suite, context: StepperContext = {}): Stepper {
 interface Open {
   readonly text: string
   readonly session: Session
-  readonly origin: Origin
+  readonly origin: TraceProvenance
 }
 
 class SuiteStepper implements Stepper {
@@ -98,7 +106,7 @@ class SuiteStepper implements Stepper {
   ): Promise<StepperRan> {
     expectWhole(seed, 'seed', -(2 ** 53) + 1, 2 ** 53 - 1)
     const { session, taken } = this.#side(setting, path)
-    const { found, ...effort } = seek(session, taken, expectGoal(goal), seed)
+    const { found, ...effort } = seekGoal(session, taken, expectGoal(goal), seed)
     return found === undefined ? effort : { ...effort, told: await this.tell(setting, found) }
   }
 
@@ -124,7 +132,7 @@ class SuiteStepper implements Stepper {
   }
 
   #tell({ session, taken, origin }: Side): StepperTold {
-    return tell(session, taken, origin, this.#lanes())
+    return describeRun(session, taken, origin, this.#lanes())
   }
 
   /** The lanes of what the page begins with: they stay where they are, whatever is made of it. */
@@ -133,7 +141,7 @@ class SuiteStepper implements Stepper {
     if (setting === undefined || path.length === 0) return []
     if (this.#order === undefined) {
       const { session, taken, origin } = this.#side(setting, path)
-      this.#order = lanesIn(session, taken, origin)
+      this.#order = laneKeysOf(session, taken, origin)
     }
     return this.#order
   }
@@ -162,7 +170,7 @@ class SuiteStepper implements Stepper {
 interface Side {
   readonly session: Session
   readonly taken: Taken
-  readonly origin: Origin
+  readonly origin: TraceProvenance
 }
 
 /** `undefined` where each does what the other does, step by step. */

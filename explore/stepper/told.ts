@@ -3,7 +3,7 @@
 import type { State, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { isLiveness } from '../../properties/liveness.js'
-import { recordDraft, type Trace, type TraceContext, type Whole } from '../../traces/index.js'
+import { recordDraft, type Trace, type TraceContext, type UnshrunkScenario } from '../../traces/index.js'
 import { outcomeWords } from '../../traces/machine/index.js'
 import { propertyTitle, traceProperty } from '../../traces/property.js'
 import { lanesOf } from '../../traces/render/lanes.js'
@@ -15,13 +15,13 @@ import { explain } from '../recorded.js'
 import type { Session, Taken } from './session.js'
 
 /** What a trace says of itself that its run does not know. */
-export interface Origin {
+export interface TraceProvenance {
   readonly modelFile: string | null
-  readonly whole: Whole
+  readonly whole: UnshrunkScenario
 }
 
 /** What is wrong with a run, first things first. */
-export interface Judgement {
+export interface RunJudgement {
   /** The one that is sought, or the first that is violated, or the first there is. */
   readonly property: AnyProperty
   /** The number of the step in which it is first violated. */
@@ -29,7 +29,7 @@ export interface Judgement {
   readonly violated: StepperTold['violated']
 }
 
-export function judgementOf({ judge, properties, sought }: Session, { run }: Taken): Judgement {
+export function judgementOf({ judge, properties, sought }: Session, { run }: Taken): RunJudgement {
   const violated = properties.flatMap((property) => {
     const step = judge.failsAt(run, property)
     return step === undefined ? [] : [{ property, step }]
@@ -47,7 +47,12 @@ export function judgementOf({ judge, properties, sought }: Session, { run }: Tak
 }
 
 /** @param order keys of lanes that keep their places */
-export function tell(session: Session, taken: Taken, origin: Origin, order: readonly string[]): StepperTold {
+export function describeRun(
+  session: Session,
+  taken: Taken,
+  origin: TraceProvenance,
+  order: readonly string[],
+): StepperTold {
   const { run, skipped } = taken
   const judgement = judgementOf(session, taken)
   const trace = traceOf(session, taken, judgement, origin)
@@ -61,20 +66,20 @@ export function tell(session: Session, taken: Taken, origin: Origin, order: read
   }
 }
 
-export const traceOf = (session: Session, taken: Taken, judgement: Judgement, origin: Origin): Trace => ({
+export const traceOf = (session: Session, taken: Taken, judgement: RunJudgement, origin: TraceProvenance): Trace => ({
   ...recordDraft(taken.run, contextOf(session, taken, judgement, origin), taken.steps),
   fingerprint: '',
 })
 
 /** Keys of the lanes from left to right, as in the picture of a counterexample with these steps. */
-export const lanesIn = (session: Session, taken: Taken, origin: Origin): readonly string[] =>
+export const laneKeysOf = (session: Session, taken: Taken, origin: TraceProvenance): readonly string[] =>
   lanesOf(traceOf(session, taken, judgementOf(session, taken), origin)).lanes.map(({ key }) => key)
 
 export function contextOf(
   session: Session,
   { run }: Pick<Taken, 'run'>,
-  { property, step }: Judgement,
-  { modelFile, whole }: Origin,
+  { property, step }: RunJudgement,
+  { modelFile, whole }: TraceProvenance,
 ): TraceContext {
   return {
     modelFile,
@@ -99,7 +104,7 @@ function unviolated({ judge }: Session, run: Taken['run'], property: AnyProperty
 
 function fullReport(
   trace: Trace,
-  { property, step }: Judgement,
+  { property, step }: RunJudgement,
   memory: ReportMemory,
   order: readonly string[],
 ): Report {

@@ -3,7 +3,7 @@
  * JSON array that the text consists of.
  */
 import { HistoryError } from '../error.js'
-import { joined, placeOf, type Source, type SourceLine, textOf, UNIT_BYTES_MAX } from '../source.js'
+import { decodeText, joined, placeOf, type Source, type SourceLine, UNIT_BYTES_MAX } from '../source.js'
 import { skipMark, tooLong } from './lines.js'
 
 export type Notation = 'edn' | 'json'
@@ -62,7 +62,7 @@ export function eachForm(
 
 /** A form as text. */
 export function formOf(source: Source, bytes: Uint8Array, start: number, end: number, number: number, indent: number) {
-  return { text: textOf(source, bytes.subarray(start, end), number), number, indent } satisfies SourceLine
+  return { text: decodeText(source, bytes.subarray(start, end), number), number, indent } satisfies SourceLine
 }
 
 interface Opening {

@@ -1,6 +1,6 @@
 /** Cutting a stream of chunks into lines, without making a text of them. */
 import { HistoryError } from '../error.js'
-import { joined, placeOf, type Source, textOf, UNIT_BYTES_MAX } from '../source.js'
+import { decodeText, joined, placeOf, type Source, UNIT_BYTES_MAX } from '../source.js'
 import { markBytes } from './encoding.js'
 
 const [NEWLINE, RETURN, BLANK, TAB] = [10, 13, 32, 9]
@@ -51,7 +51,7 @@ export function eachLine(source: Source, visit: LineVisitor): void {
 
 /** A line as text. */
 export function lineOf(source: Source, bytes: Uint8Array, start: number, end: number, number: number) {
-  return { text: textOf(source, bytes.subarray(start, end), number), number }
+  return { text: decodeText(source, bytes.subarray(start, end), number), number }
 }
 
 /** Where the text begins. */

@@ -7,7 +7,7 @@ import type { Value } from '../event.js'
 import { ABSENT, type EventTable } from '../table.js'
 import { digitsOf, Times } from '../time.js'
 import type { Notation } from './forms.js'
-import { TokenCodes, UNKNOWN } from './tokens.js'
+import { NO_CODE, TokenCodes } from './tokens.js'
 
 const code = (text: string) => text.charCodeAt(0)
 const [BLANK, QUOTE, COLON, COMMA, MINUS] = [32, code('"'), code(':'), code(','), code('-')]
@@ -110,7 +110,7 @@ export class EventScanner {
   /** From now on, events of this name are those of a client, as which the table has it already. */
   knowClient(spelled: string, name: string): void {
     const token = bytesOf(spelled)
-    if (this.#clients.codeOf(token, 0, token.length) === UNKNOWN) this.#clients.learn(token, this.table.codeOf(name))
+    if (this.#clients.codeOf(token, 0, token.length) === NO_CODE) this.#clients.learn(token, this.table.codeOf(name))
   }
 
   /** Puts the event that was scanned into the table. */
@@ -138,7 +138,7 @@ export class EventScanner {
 
   #isOther(bytes: Uint8Array, start: number, end: number): boolean {
     const known = this.#otherFields.codeOf(bytes, start, end)
-    if (known !== UNKNOWN) return known === 1
+    if (known !== NO_CODE) return known === 1
     const name = bytes.slice(start, end)
     const isForeign = this.#isForeign(new TextDecoder().decode(name))
     this.#otherFields.learn(name, isForeign ? 1 : 0)
@@ -195,7 +195,7 @@ export class EventScanner {
     if (bytes[start] !== QUOTE && (!this.#isEdn || bytes[start] !== COLON)) return ABSENT
     if (end - start > TOKEN_MAX) return ABSENT
     const known = this.#names.codeOf(bytes, start, end)
-    return known === UNKNOWN ? this.#learn(this.#names, bytes.subarray(start, end)) : known
+    return known === NO_CODE ? this.#learn(this.#names, bytes.subarray(start, end)) : known
   }
 
   #code(bytes: Uint8Array, start: number, end: number): number {
@@ -203,7 +203,7 @@ export class EventScanner {
     if (!Number.isNaN(integer)) return integer * 2 + 1
     if (end - start > TOKEN_MAX) return ABSENT
     const known = this.#values.codeOf(bytes, start, end)
-    return known === UNKNOWN ? this.#learn(this.#values, bytes.subarray(start, end)) : known
+    return known === NO_CODE ? this.#learn(this.#values, bytes.subarray(start, end)) : known
   }
 
   #learn(codes: TokenCodes, token: Uint8Array): number {

@@ -4,7 +4,7 @@
 const POOL_BYTES_MAX = 2 ** 26
 
 /** In place of a code: nobody has said it yet. */
-export const UNKNOWN = -4
+export const NO_CODE = -4
 
 /** A hash table (open addressing) from bytes to codes. */
 export class TokenCodes {
@@ -20,7 +20,7 @@ export class TokenCodes {
   #slot = 0
   #hash = 0
 
-  /** The code of these bytes, or `UNKNOWN`, after which `learn` may say it. */
+  /** The code of these bytes, or `NO_CODE`, after which `learn` may say it. */
   codeOf(bytes: Uint8Array, start: number, end: number): number {
     let hash = 0x811c9dc5
     for (let at = start; at < end; at += 1) hash = Math.imul(hash ^ bytes[at]!, 0x01000193)
@@ -32,7 +32,7 @@ export class TokenCodes {
     }
     this.#slot = slot
     this.#hash = hash
-    return UNKNOWN
+    return NO_CODE
   }
 
   /** What the bytes that were looked up last stand for. */

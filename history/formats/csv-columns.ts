@@ -20,7 +20,7 @@ const names = {
 
 export type Column = keyof typeof names
 
-export interface Header {
+export interface CsvHeader {
   readonly separator: Separator
   /** Of each cell of a row, what it holds; `undefined` for what a history has no place for. */
   readonly columns: readonly (Column | undefined)[]
@@ -29,7 +29,7 @@ export interface Header {
 }
 
 /** What a row says if it is the header of a history: an operation, and either what happened or from when to when. */
-export function headerOf(row: string): Header | undefined {
+export function headerOf(row: string): CsvHeader | undefined {
   for (const separator of separators) {
     const titles = cellsOf(row, separator)
     if (titles === undefined || titles.length < 2) continue

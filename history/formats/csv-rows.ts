@@ -1,6 +1,6 @@
 /** Rows of a table in a text: cells between commas, semicolons or tabs, some of them in quotes (RFC 4180). */
 import { eachLine } from '../bytes/lines.js'
-import { malformed, type Source, type SourceLine, textOf } from '../source.js'
+import { decodeText, malformed, type Source, type SourceLine } from '../source.js'
 
 export const separators = [',', ';', '\t', '|'] as const
 export type Separator = (typeof separators)[number]
@@ -43,7 +43,7 @@ export function eachRow(source: Source, visit: (row: SourceLine) => void): void 
   let open: SourceLine | undefined
   let last = 0
   eachLine(source, (bytes, start, end, number) => {
-    const text = textOf(source, bytes.subarray(start, end), number)
+    const text = decodeText(source, bytes.subarray(start, end), number)
     const row: SourceLine = open ? { ...open, text: open.text + '\n'.repeat(number - last) + text } : { text, number }
     last = number
     const isOpen = row.text.includes('"') && quotes(row.text) % 2 === 1

@@ -18,7 +18,7 @@ import { Collector, type HistoryFormat, type ReaderOptions, type RecordedHistory
 import { malformed, placeOf, type Source, type SourceLine } from '../source.js'
 import { eventTypes } from '../table.js'
 import { Times } from '../time.js'
-import { type Column, type Header, headerOf } from './csv-columns.js'
+import { type Column, type CsvHeader, headerOf } from './csv-columns.js'
 import { cellsOf, eachRow } from './csv-rows.js'
 import { inexact } from './fields.js'
 import { parseExact } from './json-object.js'
@@ -46,7 +46,7 @@ class TableReader {
   readonly #collector: Collector
   readonly #operations: TimedOperations
   readonly #times = new Times()
-  #header: Header | undefined
+  #header: CsvHeader | undefined
   #titles = 0
   /** The first time that may be thousands or thousandths, and the first whole number. */
   #ambiguous: SourceLine | undefined

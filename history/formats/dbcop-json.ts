@@ -13,7 +13,7 @@ import { tooLong } from '../bytes/lines.js'
 import { HistoryError } from '../error.js'
 import type { Value } from '../event.js'
 import type { HistoryFormat } from '../recorded.js'
-import { allBytes, placeOf, type Source, textOf, UNIT_BYTES_MAX } from '../source.js'
+import { allBytes, decodeText, placeOf, type Source, UNIT_BYTES_MAX } from '../source.js'
 import type { Access, RecordedTransactions } from '../transactions.js'
 import { isList, showValue } from '../value.js'
 import { DbcopTransactions } from './dbcop-transactions.js'
@@ -30,7 +30,7 @@ export const dbcopJson: HistoryFormat = {
 }
 
 function read(source: Source): RecordedTransactions {
-  const text = textOf(source, allBytes({ ...source, chunks: bounded(source) }), 1)
+  const text = decodeText(source, allBytes({ ...source, chunks: bounded(source) }), 1)
   const lines = linesOf(text)
   const transactions = new DbcopTransactions('dbcop-json', source)
   for (const [session, given] of sessionsIn(source, text).entries()) {

@@ -16,7 +16,7 @@ import { HistoryError } from '../error.js'
 import { Collector, type HistoryFormat, type ReaderOptions } from '../recorded.js'
 import { malformed, placeOf, type Source, type SourceLine } from '../source.js'
 import { TIME_EXPECTED, Times } from '../time.js'
-import { type Method, type Structure, structures } from './structures.js'
+import { type Structure, type StructureMethod, structures } from './structures.js'
 import { type TimedOperation, TimedOperations } from './timed.js'
 import { UsualLines } from './usual-lines.js'
 
@@ -110,14 +110,14 @@ class LineReader {
     return { ...said, ...interval, line: this.line.number }
   }
 
-  #method(at: number): Method {
+  #method(at: number): StructureMethod {
     const { methods } = this.structure
     const name = this.#words[at]?.text.toLowerCase() ?? ''
     if (Object.hasOwn(methods, name)) return methods[name]!
     throw this.#wrong(this.#words[at], `a method (${Object.keys(methods).join(', ')})`)
   }
 
-  #said(method: Method, from: number, count: number) {
+  #said(method: StructureMethod, from: number, count: number) {
     const numbers = Array.from({ length: count }, (_, i) => this.#integer(this.#words[from + i], 'a value'))
     const said = method.said(numbers)
     if (said === undefined) throw this.#wrong(this.#words[from + count - 1], 'an answer (1 for yes, 0 for no)')

@@ -14,7 +14,7 @@
  * Source: porcupine, test_data/jepsen and its reader (github.com/anishathalye/porcupine); `jepsen.util/log-op`.
  */
 import { eachLine, lineOf } from '../bytes/lines.js'
-import { TokenCodes, UNKNOWN } from '../bytes/tokens.js'
+import { NO_CODE, TokenCodes } from '../bytes/tokens.js'
 import { EdnError, parseEdn, skipBlank } from '../edn.js'
 import { HistoryError } from '../error.js'
 import type { EventType, Value } from '../event.js'
@@ -88,7 +88,7 @@ class LogReader {
     const { collector } = this
     const { table, source } = collector
     const same = this.#known.codeOf(bytes, start, end)
-    if (same !== UNKNOWN) {
+    if (same !== NO_CODE) {
       table.repeat(same, number)
       return
     }

@@ -12,12 +12,12 @@
  */
 import type { HistoryFormat } from '../recorded.js'
 import { readJson } from './json-reader.js'
-import { shapeOf } from './json-shape.js'
+import { jsonShapeOf } from './json-shape.js'
 
 export const jsonLines: HistoryFormat = {
   name: 'jsonl',
   description: 'JSON Lines, one event a line: {"process":0,"type":"invoke","f":"write","value":3}',
-  recognise: (head) => shapeOf(head) === 'lines',
+  recognise: (head) => jsonShapeOf(head) === 'lines',
   read: (source) => readJson('jsonl', source),
 }
 
@@ -25,6 +25,6 @@ export const jsonLines: HistoryFormat = {
 export const json: HistoryFormat = {
   name: 'json',
   description: 'the same events as one JSON array, one after the other over several lines, or inside an object',
-  recognise: (head) => shapeOf(head) !== undefined,
+  recognise: (head) => jsonShapeOf(head) !== undefined,
   read: (source) => readJson('json', source),
 }

@@ -8,18 +8,18 @@ import { eachForm } from '../bytes/forms.js'
 import { eachLine } from '../bytes/lines.js'
 import type { HistoryError } from '../error.js'
 import { Collector, type RecordedHistory } from '../recorded.js'
-import { peek, type Source, type SourceLine, textOf } from '../source.js'
+import { decodeText, peek, type Source, type SourceLine } from '../source.js'
 import { showValue } from '../value.js'
 import { addInvocations } from './completed.js'
 import { splitPairs } from './independent.js'
 import { isEventLike, JsonEvents } from './json-event.js'
 import { isOpenAtEnd, type JsonObject, parseObject } from './json-object.js'
-import { objectBehind, shapeOf, withoutWrapping } from './json-shape.js'
+import { jsonShapeOf, objectBehind, withoutWrapping } from './json-shape.js'
 import { suggestedModel } from './suggest.js'
 
 export function readJson(format: string, given: Source): RecordedHistory {
   const { head, source } = peek(given)
-  const shape = shapeOf(new TextDecoder().decode(head)) ?? 'lines'
+  const shape = jsonShapeOf(new TextDecoder().decode(head)) ?? 'lines'
   const reader = new JsonReader(new JsonEvents(new Collector(format, source), shape === 'lines'))
   if (shape === 'lines') eachLine(source, (bytes, start, end, line) => reader.take(bytes, start, end, line, 0))
   else {
@@ -59,7 +59,7 @@ class JsonReader {
       if ((from > start || to < end) && events.takeQuickly(bytes, from, to, number)) return
     }
     const to = withoutHalfCharacter(bytes, start, withoutComma(bytes, start, end))
-    const text = textOf(events.collector.source, bytes.subarray(start, to), number, indent)
+    const text = decodeText(events.collector.source, bytes.subarray(start, to), number, indent)
     this.#read({ text, number, indent })
   }
 

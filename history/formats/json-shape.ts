@@ -2,7 +2,7 @@
 import { parse, visit } from 'jsonc-parser'
 import { HistoryError } from '../error.js'
 import type { Value } from '../event.js'
-import { allBytes, placeOf, type Source, textOf, UNIT_BYTES_MAX } from '../source.js'
+import { allBytes, decodeText, placeOf, type Source, UNIT_BYTES_MAX } from '../source.js'
 import { isList } from '../value.js'
 import { isEventLike } from './json-event.js'
 import { isOpenAtEnd, isTooDeep, type JsonObject, parseExact } from './json-object.js'
@@ -17,7 +17,7 @@ const STARTS_MAX = 8
 const EVENT_LENGTH = 10_000
 
 /** What the beginning of a file looks like; `undefined` for what has nothing to do with events of JSON. */
-export function shapeOf(head: string): JsonShape | undefined {
+export function jsonShapeOf(head: string): JsonShape | undefined {
   const text = head.trimStart()
   if (/^\[\s*(\{\s*["}]|\{?$|\])/.test(text)) return 'values'
   if (!/^\{\s*(["}]|$)/.test(text)) return hasEventLine(text) ? 'lines' : undefined
@@ -80,7 +80,7 @@ export function withoutWrapping(source: Source): Source {
     const hint = 'write the events one a line, as jq -c does: jq -c ".history[]"'
     throw new HistoryError({ place: placeOf(source, 1, 1), expected, got: 'more', hint })
   }
-  const text = textOf(source, bytes, 1)
+  const text = decodeText(source, bytes, 1)
   const [list, other] = isTooDeep(text) ? [] : eventLists(text)
   if (list === undefined) return { ...source, chunks: [bytes] }
   if (other !== undefined) {

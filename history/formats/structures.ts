@@ -12,7 +12,7 @@ interface Said {
   readonly output: Value
 }
 
-export interface Method {
+export interface StructureMethod {
   /** As the specification calls it. */
   readonly f: string
   /** How many numbers say all: at least, and at most. */
@@ -25,20 +25,20 @@ export interface Method {
 
 export interface Structure {
   readonly defaults: FormatDefaults
-  readonly methods: Readonly<Record<string, Method>>
+  readonly methods: Readonly<Record<string, StructureMethod>>
 }
 
 const EMPTY = -1
 const item = (number = EMPTY): Value => (number === EMPTY ? null : number)
 
-const takes = (f: string): Method => ({
+const takes = (f: string): StructureMethod => ({
   f,
   numbers: [1, 1],
   said: ([given]) => ({ input: item(given), output: item(given) }),
   plain: 'takes',
 })
 /** fptlin leaves the number out where nothing was there. */
-const brings = (f: string): Method => ({
+const brings = (f: string): StructureMethod => ({
   f,
   numbers: [0, 1],
   said: ([found]) => ({ output: item(found) }),
@@ -49,7 +49,7 @@ const brings = (f: string): Method => ({
 const flags: readonly (boolean | undefined)[] = [false, true]
 
 /** An element, and then whether the answer was yes, which it is where nothing is said. */
-const asks = (f: string): Method => ({
+const asks = (f: string): StructureMethod => ({
   f,
   numbers: [1, 2],
   said: ([element, answer = 1]) => {
@@ -57,7 +57,7 @@ const asks = (f: string): Method => ({
     return output === undefined ? undefined : { input: element!, output }
   },
 })
-const answers = (f: string): Method => ({
+const answers = (f: string): StructureMethod => ({
   f,
   numbers: [1, 1],
   said: ([answer]) => {
@@ -65,7 +65,7 @@ const answers = (f: string): Method => ({
     return output === undefined ? undefined : { output }
   },
 })
-const finds = (output: boolean): Method => ({
+const finds = (output: boolean): StructureMethod => ({
   f: 'contains',
   numbers: [1, 1],
   said: ([element]) => ({ input: element!, output }),

@@ -2,7 +2,7 @@
 import type { Recorded } from '../recorded.js'
 import { faultsAmong } from './faults.js'
 import type { DrawnHistory, DrawnOperation } from './page.js'
-import { type OperationSource, sourceOf } from './source.js'
+import { type OperationSource, operationSourceOf } from './source.js'
 
 /** Operations by their places in the order of invocation, by where they begin, or by lines that they stand in. */
 interface Wanted {
@@ -32,7 +32,7 @@ export interface Drawing {
 
 /** Pure, and O(events): the same history and options give the same drawing. */
 export function drawHistory(recorded: Recorded, options: DrawOptions): Drawing {
-  const source = sourceOf(recorded)
+  const source = operationSourceOf(recorded)
   const { chosen, left } = choose(source, options)
   const { positions, ranks } = eventsOf(source, chosen)
   const lanes = new Map<string, number>()

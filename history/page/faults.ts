@@ -2,7 +2,7 @@
 import type { Annotation } from '../recorded.js'
 import { showValue } from '../value.js'
 import type { DrawnFault } from './page.js'
-import { cut } from './source.js'
+import { truncated } from './source.js'
 
 /** More would hide what they stand beside. */
 const FAULTS_MAX = 60
@@ -57,5 +57,5 @@ function once(annotations: readonly Annotation[]): Annotation[] {
 
 function textOf({ process, f, value }: Annotation): string {
   const what = value === undefined || value === null ? '' : `: ${typeof value === 'string' ? value : showValue(value)}`
-  return cut(`${process} ${f}${what}`)
+  return truncated(`${process} ${f}${what}`)
 }

@@ -11,4 +11,4 @@ export {
   type PageLevel,
   type PagePart,
 } from './page.js'
-export { cut } from './source.js'
+export { truncated } from './source.js'

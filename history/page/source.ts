@@ -24,7 +24,7 @@ export interface OperationSource {
   timeAt(position: number): number
 }
 
-export const sourceOf = (recorded: Recorded): OperationSource =>
+export const operationSourceOf = (recorded: Recorded): OperationSource =>
   recorded.kind === 'events' ? eventSource(recorded) : transactionSource(recorded)
 
 const NEVER = -1
@@ -60,12 +60,12 @@ function eventSource({ table, operations, lines, annotations }: RecordedHistory)
       const name = `T${operation + 1}`
       if (f === 'txn') {
         const steps = isTransactional(output) ? output : isTransactional(input) ? input : []
-        return { name, call: cut(stepsText(steps)), result: outcomeText(status, end?.error), status }
+        return { name, call: truncated(stepsText(steps)), result: outcomeText(status, end?.error), status }
       }
       const parts = [key, hasInput(f, input) ? input : undefined].filter((part) => part !== undefined)
-      const call = cut(`${f}(${parts.map((part) => showValue(part)).join(', ')})`)
+      const call = truncated(`${f}(${parts.map((part) => showValue(part)).join(', ')})`)
       const isTold = output === undefined || (hasInput(f, input) && showValue(output) === showValue(input))
-      return { call, result: isTold ? outcomeText(status, end?.error) : cut(`→${showValue(output)}`), status }
+      return { call, result: isTold ? outcomeText(status, end?.error) : truncated(`→${showValue(output)}`), status }
     },
     lineAt: (position) => lines[position]!,
     timeAt: (position) => table.times?.[position] ?? Number.NaN,
@@ -100,7 +100,7 @@ function transactionSource({ transactions, lines, realTime, format }: RecordedTr
       const name = `T${operation + 1}`
       return {
         name,
-        call: cut(accessesText(accesses)),
+        call: truncated(accessesText(accesses)),
         result: outcomeText(ended[status], undefined),
         status: ended[status],
       }
@@ -137,12 +137,12 @@ const joined = (told: readonly string[], all: number): string =>
 const nameOf = (key: Value): string => (typeof key === 'string' && /^[\w-]{1,24}$/.test(key) ? key : showValue(key))
 
 function outcomeText(status: DrawnOperation['status'], error: string | undefined): string {
-  const why = error === undefined ? '' : `: ${cut(error)}`
+  const why = error === undefined ? '' : `: ${truncated(error)}`
   return { ok: '', fail: `failed${why}`, info: `outcome unknown${why}`, pending: 'still open at the end' }[status]
 }
 
 const TEXT_MAX = 300
 
 /** Whatever a history holds, its page stays small. */
-export const cut = (text: string, max = TEXT_MAX): string =>
+export const truncated = (text: string, max = TEXT_MAX): string =>
   text.length <= max ? text : `${text.slice(0, max).replace(/[\uD800-\uDBFF]$/, '')}…`

@@ -11,7 +11,7 @@ const WORD_BITS = 16
 export const WIDE = -1
 
 /** One value in a state vector: `(state[word] >>> shift) & mask`, or all of the word where the mask is `WIDE`. */
-export interface Field {
+export interface PackedField {
   readonly word: number
   readonly shift: number
   readonly mask: number
@@ -28,11 +28,11 @@ export interface Field {
 export interface Variable {
   readonly name: string
   readonly kind: Variables[string]['kind']
-  readonly fields: readonly Field[]
+  readonly fields: readonly PackedField[]
   /** The keys of a function, or the elements of a set's universe. */
   readonly keys: readonly unknown[]
   /** The field of a key or an element. Throws `ModelError` when it is none. */
-  fieldOf(key: unknown, place: string): Field
+  fieldOf(key: unknown, place: string): PackedField
   /** Of a function whose values are sets: `keys` are then pairs, of a key and an element. */
   readonly sets?: Sets
 }
@@ -51,7 +51,7 @@ export interface MachineLayout {
   readonly length: number
 }
 
-export function layoutOf(machine: string, domains: Variables): MachineLayout {
+export function machineLayoutOf(machine: string, domains: Variables): MachineLayout {
   const words = new Words()
   const variables = Object.entries(domains).map(([name, domain]): Variable => {
     const place = `${machine}: variable ${name}`
@@ -121,12 +121,12 @@ class Words {
 
 const BOOLEANS = [false, true]
 
-function bit(words: Words): Field {
+function bit(words: Words): PackedField {
   const codeOf = (value: unknown) => (value === true ? 1 : 0)
   return { ...words.place(1), mask: 1, count: 2, known: () => 2, codeOf, valueOf: (code) => BOOLEANS[code] }
 }
 
-function scalar(domain: OneOf<unknown> | AnyValue<unknown>, place: string, words: Words): Field {
+function scalar(domain: OneOf<unknown> | AnyValue<unknown>, place: string, words: Words): PackedField {
   if (domain.kind === 'any-value') return interned(words)
   const { values, indexOf } = indexed(domain.values, place, 'a value')
   if (values.length === 0 || values.length > 1 << WORD_BITS)
@@ -142,7 +142,7 @@ function scalar(domain: OneOf<unknown> | AnyValue<unknown>, place: string, words
   }
 }
 
-function interned(words: Words): Field {
+function interned(words: Words): PackedField {
   const values = new ValueInterner()
   const codeOf = (value: unknown, place: string) =>
     values.idOf(value, (given, isKnown) => {
@@ -154,7 +154,7 @@ function interned(words: Words): Field {
   return { word: words.whole(), shift: 0, mask: WIDE, count: Infinity, known, codeOf, valueOf }
 }
 
-function keyed(given: readonly unknown[], fields: readonly Field[], place: string, what: string) {
+function keyed(given: readonly unknown[], fields: readonly PackedField[], place: string, what: string) {
   const { values, indexOf } = indexed(given, place, what)
   return { keys: values, fieldOf: (key: unknown, at: string) => fields[indexOf(key, at)]! }
 }

@@ -1,7 +1,7 @@
 /** The states in which a machine begins. */
 import { ModelError, misnamed } from '../errors.js'
 import { ANY } from './domains.js'
-import type { Field, MachineLayout, Variable } from './fields.js'
+import type { MachineLayout, PackedField, Variable } from './fields.js'
 import type { EmitWords } from './outcomes.js'
 
 /** Every state with these values, in the order of the variables and their domains. */
@@ -33,7 +33,11 @@ export function statesFrom(
 }
 
 /** The codes with which each field of a variable may start. */
-function startsOf(variable: Variable, given: unknown, place: string): { field: Field; codes: readonly number[] }[] {
+function startsOf(
+  variable: Variable,
+  given: unknown,
+  place: string,
+): { field: PackedField; codes: readonly number[] }[] {
   const { name, kind, fields, keys, sets } = variable
   if (given === undefined) throw new ModelError(place, `expected an initial value of ${name}, got none`)
   if (sets !== undefined)

@@ -1,9 +1,9 @@
 /** How variables are packed, how reads are remembered, and how steps are named. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { layoutOf } from './fields.js'
+import { machineLayoutOf } from './fields.js'
 import { anyValue, each, MachineSystem, oneOf, range, subsetOf, variables } from './index.js'
-import { leafOf, ReadTrees, UNKNOWN } from './read-trees.js'
+import { leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
 
 const domains = fc.oneof(
   fc.integer({ min: 1, max: 70_000 >> 4 }).map((count) => oneOf(...range(1, count))),
@@ -17,7 +17,7 @@ const domains = fc.oneof(
 
 test('no two fields share a bit, and narrow ones stay within 16', () => {
   const isPacked = (all: readonly ReturnType<typeof oneOf>[]) => {
-    const { variables: placed, length } = layoutOf(
+    const { variables: placed, length } = machineLayoutOf(
       'packed',
       Object.fromEntries(all.map((domain, i) => [`v${i}`, domain])),
     )
@@ -37,7 +37,7 @@ test('no two fields share a bit, and narrow ones stay within 16', () => {
 
 test('two-phase commit with 8 resource managers fits three words', () => {
   const RM = range(1, 8)
-  const { length } = layoutOf('two-phase-commit', {
+  const { length } = machineLayoutOf('two-phase-commit', {
     rmState: each(RM, oneOf('working', 'prepared', 'committed', 'aborted')),
     tmState: oneOf('init', 'committed', 'aborted'),
     tmPrepared: subsetOf(RM),
@@ -49,9 +49,10 @@ test('two-phase commit with 8 resource managers fits three words', () => {
 test.each([4, 1000])(
   'what was read before must be read again, whether branches of %i are listed or looked up',
   (count) => {
-    const [a, b] = layoutOf('read', { a: oneOf(...range(1, count)), b: oneOf(...range(1, count)) }).variables.map(
-      ({ fields }) => fields[0]!,
-    )
+    const [a, b] = machineLayoutOf('read', {
+      a: oneOf(...range(1, count)),
+      b: oneOf(...range(1, count)),
+    }).variables.map(({ fields }) => fields[0]!)
     const state = (x: number, y: number) => {
       const words = [0, 0]
       for (const [field, code] of [
@@ -63,11 +64,11 @@ test.each([4, 1000])(
     }
     const trees = new ReadTrees()
     const tree = trees.plant()
-    expect(trees.find(tree, state(1, 2))).toBe(UNKNOWN)
+    expect(trees.find(tree, state(1, 2))).toBe(UNANSWERED)
     expect(trees.learn(tree, state(1, 2), [a!, b!], leafOf(7))).toBe(true)
     expect(trees.find(tree, state(1, 2))).toBe(leafOf(7))
-    expect(trees.find(tree, state(1, 3))).toBe(UNKNOWN)
-    expect(trees.find(tree, state(2, 2))).toBe(UNKNOWN)
+    expect(trees.find(tree, state(1, 3))).toBe(UNANSWERED)
+    expect(trees.find(tree, state(2, 2))).toBe(UNANSWERED)
     // Another part first, less than before, more than before: no pure function reads so.
     expect(trees.learn(tree, state(1, 3), [b!, a!], leafOf(0))).toBe(false)
     expect(trees.learn(tree, state(1, 3), [a!], leafOf(0))).toBe(false)

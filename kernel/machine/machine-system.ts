@@ -1,11 +1,11 @@
 /** A machine in one configuration, ready to be stepped through. */
 import { KernelBug, ModelError, misnamed } from '../errors.js'
 import { canonicalText, type Json, toJson } from '../value/json.js'
-import { type Field, layoutOf, type MachineLayout, type Variable } from './fields.js'
+import { type MachineLayout, machineLayoutOf, type PackedField, type Variable } from './fields.js'
 import { statesFrom } from './initial.js'
 import type { AnyMachine, ErasedAction, ErasedStep } from './machine.js'
-import { type EmitWords, NOTHING, Outcomes } from './outcomes.js'
-import { answerOf, leafOf, ReadTrees, UNKNOWN } from './read-trees.js'
+import { ActionOutcomes, type EmitWords, NO_OUTCOME } from './outcomes.js'
+import { answerOfLeaf, leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
 import { codeIn, VariablesView } from './variables-view.js'
 
 /** A state: words that hold the fields of all variables. */
@@ -18,9 +18,9 @@ export type MachineTrace = readonly {
 }[]
 
 /** What a function of the variables answered, and the fields that it read for it, in this order. */
-export interface Told<T> {
+export interface AnswerWithReads<T> {
   readonly answer: T
-  readonly read: readonly Field[]
+  readonly read: readonly PackedField[]
 }
 
 export interface MachineOptions {
@@ -38,7 +38,7 @@ interface Instance {
 }
 
 /** The leaf of an action that leads nowhere. */
-const DISABLED = leafOf(NOTHING)
+const DISABLED = leafOf(NO_OUTCOME)
 
 /** The first calls of each action and property are made twice, and one in how many of those that follow. */
 const CHECKED_FIRST = 100
@@ -55,7 +55,7 @@ export class MachineSystem {
   lastAction = -1
   readonly #view: VariablesView
   readonly #trees = new ReadTrees()
-  readonly #outcomes: Outcomes
+  readonly #outcomes: ActionOutcomes
   readonly #words: Int32Array
   readonly #leaves: Int32Array
   /** 1 for each of the `actions` that has happened. */
@@ -73,12 +73,12 @@ export class MachineSystem {
     const { configName, config } = chosen(machine, options.config)
     this.configName = configName
     this.config = config
-    this.layout = layoutOf(name, definition.variables(config as never))
+    this.layout = machineLayoutOf(name, definition.variables(config as never))
     this.actions = Object.entries(definition.actions(config as never)).flatMap(([action, given]) =>
       instancesOf(name, action, given, []),
     )
     this.#view = new VariablesView(this.layout, config)
-    this.#outcomes = new Outcomes(this.layout)
+    this.#outcomes = new ActionOutcomes(this.layout)
     this.#words = new Int32Array(this.layout.length)
     this.#leaves = new Int32Array(this.actions.length)
     this.#hasHappened = new Uint8Array(this.actions.length)
@@ -128,7 +128,7 @@ export class MachineSystem {
       if (leaf === DISABLED) continue
       this.lastAction = action
       this.#hasHappened[action] = 1
-      this.#outcomes.emit(answerOf(leaf), words, state, within)
+      this.#outcomes.emit(answerOfLeaf(leaf), words, state, within)
     }
   }
 
@@ -145,7 +145,7 @@ export class MachineSystem {
     const words = Int32Array.from(from)
     for (const [action, { label }] of this.actions.entries()) {
       const leaf = this.#trees.find(action, from) || this.#learn(action, from)
-      this.#outcomes.emit(answerOf(leaf), words, from, (after) => {
+      this.#outcomes.emit(answerOfLeaf(leaf), words, from, (after) => {
         if (to.every((word, i) => word === after[i])) found ??= label
       })
     }
@@ -170,19 +170,19 @@ export class MachineSystem {
     let calls = 0
     return (state) => {
       let leaf = this.#trees.find(tree, state)
-      if (leaf === UNKNOWN) {
+      if (leaf === UNANSWERED) {
         const answer = this.#call(at, compute, state, calls++)
         const id = ids.get(answer) ?? answers.push(answer) - 1
         ids.set(answer, id)
         leaf = leafOf(id)
         if (!this.#trees.learn(tree, state, this.#view.read, leaf)) throw impure(at)
       }
-      return answers[answerOf(leaf)]!
+      return answers[answerOfLeaf(leaf)]!
     }
   }
 
   /** What an action leads to in a state, and which fields it read to say so, in this order. */
-  outcomeOf(action: number, state: MachineState): Told<number> {
+  outcomeOf(action: number, state: MachineState): AnswerWithReads<number> {
     const { place, step } = this.actions[action]!
     const calls = (this.#callsOf[action] ?? 0) + 1
     this.#callsOf[action] = calls
@@ -196,7 +196,7 @@ export class MachineSystem {
   }
 
   /** What a function of the variables says of states, and which fields it read to say so; `place` is what an error names. */
-  told<T>(place: string, compute: (variables: never) => T): (state: MachineState) => Told<T> {
+  told<T>(place: string, compute: (variables: never) => T): (state: MachineState) => AnswerWithReads<T> {
     let calls = 0
     return (state) => {
       const answer = this.#call(`${this.machine.name}: ${place}`, compute, state, calls++)
@@ -205,7 +205,7 @@ export class MachineSystem {
   }
 
   /** The fields that were read last. */
-  get read(): readonly Field[] {
+  get read(): readonly PackedField[] {
     return this.#view.read
   }
 
@@ -223,7 +223,7 @@ export class MachineSystem {
   readBy(compute: (variables: never) => unknown, state: MachineState): Readonly<Record<string, Json>> {
     this.#callOnce(this.machine.name, compute, state)
     const read = new Set(this.#view.read)
-    const isRead = (field: Field) => read.has(field)
+    const isRead = (field: PackedField) => read.has(field)
     const variables = this.layout.variables.filter(({ fields }) => fields.some(isRead))
     return Object.fromEntries(variables.map((variable) => [variable.name, jsonIn(state, variable, isRead)]))
   }
@@ -271,10 +271,10 @@ export class MachineSystem {
 }
 
 /** Of a function the values at those keys of which a field is asked for. */
-function jsonIn(state: MachineState, variable: Variable, isAsked: (field: Field) => boolean = () => true): Json {
+function jsonIn(state: MachineState, variable: Variable, isAsked: (field: PackedField) => boolean = () => true): Json {
   const { kind, keys, fields, sets } = variable
-  const valueOf = (field: Field) => toJson(field.valueOf(codeIn(state, field)))
-  const at = (key: unknown, asked: readonly Field[], value: () => Json): Json[] =>
+  const valueOf = (field: PackedField) => toJson(field.valueOf(codeIn(state, field)))
+  const at = (key: unknown, asked: readonly PackedField[], value: () => Json): Json[] =>
     asked.some(isAsked) ? [[toJson(key), value()]] : []
   if (sets !== undefined)
     return { $map: sets.all.flatMap((set, i) => at(sets.keys[i], set.fields, () => jsonIn(state, set))) }

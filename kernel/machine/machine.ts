@@ -6,10 +6,10 @@ import { ModelError } from '../errors.js'
 import type { Next, Reading, Start, Variables } from './domains.js'
 
 /** What an action may lead to: `false` where it is disabled, otherwise one next state or several to choose from. */
-export type Outcome<V> = false | Next<V> | readonly Next<V>[]
+export type ActionOutcome<V> = false | Next<V> | readonly Next<V>[]
 
 /** A pure function of what it reads. What it does not mention stays unchanged. */
-export type Step<V> = (state: Reading<V>) => Outcome<V>
+export type ActionStep<V> = (state: Reading<V>) => ActionOutcome<V>
 
 /** `∃ value ∈ values : …`; every value makes an action of its own. */
 export interface ForSome<V> {
@@ -17,7 +17,7 @@ export interface ForSome<V> {
   readonly body: (value: never) => Action<V>
 }
 
-export type Action<V> = Step<V> | ForSome<V>
+export type Action<V> = ActionStep<V> | ForSome<V>
 
 export interface MachineDefinition<C extends object, V extends Variables> {
   readonly name: string

@@ -10,10 +10,10 @@ export type EmitWords = (words: Int32Array, length: number) => void
 const WRITE = 3
 
 /** The outcome of an action that is disabled. */
-export const NOTHING = 0
+export const NO_OUTCOME = 0
 
-export class Outcomes {
-  readonly #ids = new Map<string, number>([['0:', NOTHING]])
+export class ActionOutcomes {
+  readonly #ids = new Map<string, number>([['0:', NO_OUTCOME]])
   /** Of each outcome its alternatives, of each alternative its writes, one after another. */
   readonly #outcomes: (readonly Int32Array[])[] = [[]]
   readonly #variables: ReadonlyMap<string, Variable>

@@ -3,12 +3,12 @@
  * determined by what it has read so far, so its answers are the leaves of a tree whose forks are the fields it reads.
  */
 import { grown, PairTable } from '../../integers/index.js'
-import { type Field, WIDE } from './fields.js'
+import { type PackedField, WIDE } from './fields.js'
 
 /** No answer yet. An answer is a leaf, negative; a fork is where its words begin, positive. */
-export const UNKNOWN = 0
+export const UNANSWERED = 0
 export const leafOf = (answer: number): number => -1 - answer
-export const answerOf = (leaf: number): number => -1 - leaf
+export const answerOfLeaf = (leaf: number): number => -1 - leaf
 
 /** A fork keeps the field's place and then one branch for each code; with more codes than this, branches are looked up. */
 const BRANCHES_MAX = 256
@@ -23,10 +23,10 @@ export class ReadTrees {
 
   /** Another function; its number. */
   plant(): number {
-    return this.roots.push(UNKNOWN) - 1
+    return this.roots.push(UNANSWERED) - 1
   }
 
-  /** The leaf of a state, or `UNKNOWN`. O(fields read). */
+  /** The leaf of a state, or `UNANSWERED`. O(fields read). */
   find(tree: number, state: readonly number[]): number {
     const forks = this.#forks
     let at = this.roots[tree]!
@@ -55,20 +55,20 @@ export class ReadTrees {
 
   #farBranch(fork: number, state: readonly number[]): number {
     const found = this.#far.get(fork, state[this.#forks[fork]!]!)
-    return found === -1 ? UNKNOWN : found + (found < 0 ? 1 : 0)
+    return found === -1 ? UNANSWERED : found + (found < 0 ? 1 : 0)
   }
 
   /**
    * Remembers that the function, after reading these fields of the state in this order, gave this leaf. `false` when that
    * contradicts what it read before: then it is not pure.
    */
-  learn(tree: number, state: readonly number[], read: readonly Field[], leaf: number): boolean {
+  learn(tree: number, state: readonly number[], read: readonly PackedField[], leaf: number): boolean {
     let put = (child: number): void => {
       this.roots[tree] = child
     }
     let at = this.roots[tree]!
     for (const field of read) {
-      if (at === UNKNOWN) {
+      if (at === UNANSWERED) {
         at = this.#fork(field)
         put(at)
       } else if (at < 0 || this.#forks[at] !== field.word || this.#forks[at + 1] !== field.shift) return false
@@ -85,12 +85,12 @@ export class ReadTrees {
         at = this.#forks[branch]!
       }
     }
-    if (at !== UNKNOWN) return false
+    if (at !== UNANSWERED) return false
     put(leaf)
     return true
   }
 
-  #fork(field: Field): number {
+  #fork(field: PackedField): number {
     const at = this.#used
     this.#used += HEAD + (isFar(field) ? 0 : field.mask + 1)
     if (this.#used > this.#forks.length) this.#forks = grown(this.#forks, 2 * this.#used)
@@ -102,4 +102,4 @@ export class ReadTrees {
 }
 
 /** Whether the branches at a field are looked up; those of a narrow field with many codes go by its whole word. */
-const isFar = ({ mask }: Field): boolean => mask === WIDE || mask >= BRANCHES_MAX
+const isFar = ({ mask }: PackedField): boolean => mask === WIDE || mask >= BRANCHES_MAX

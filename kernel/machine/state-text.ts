@@ -1,6 +1,6 @@
 /** A state vector as a text that depends on the content of the state alone, whatever was met before it, and back. */
 import { canonicalText, toJson } from '../value/json.js'
-import { type Field, type MachineLayout, WIDE } from './fields.js'
+import { type MachineLayout, type PackedField, WIDE } from './fields.js'
 import type { MachineState } from './machine-system.js'
 
 /** Between the values of fields without a domain; no JSON text has it. */
@@ -42,7 +42,7 @@ class WideField {
   readonly #texts = new Map<number, string>()
   readonly #codes = new Map<string, number>()
 
-  constructor(readonly field: Field) {}
+  constructor(readonly field: PackedField) {}
 
   textOf(code: number): string {
     const known = this.#texts.get(code)

@@ -1,10 +1,10 @@
 /** What actions and properties see of a state vector: its variables. Each part that is read is noted. */
 import { ModelError } from '../errors.js'
-import type { Field, MachineLayout, Variable } from './fields.js'
+import type { MachineLayout, PackedField, Variable } from './fields.js'
 
 /** One field's next value. */
 export interface Write {
-  readonly field: Field
+  readonly field: PackedField
   readonly code: number
 }
 
@@ -12,7 +12,7 @@ export interface Write {
 export class VariablesView {
   readonly variables: object
   /** What was read since `show`, each field once, in this order. */
-  readonly read: Field[] = []
+  readonly read: PackedField[] = []
   #state: readonly number[] = []
   #place = ''
 
@@ -40,14 +40,14 @@ export class VariablesView {
     return this.#place
   }
 
-  valueOf(field: Field): unknown {
+  valueOf(field: PackedField): unknown {
     if (!this.read.includes(field)) this.read.push(field)
     return field.valueOf(codeIn(this.#state, field))
   }
 }
 
 /** The code that a field holds in a state. */
-export function codeIn(state: ArrayLike<number>, { word, shift, mask }: Field): number {
+export function codeIn(state: ArrayLike<number>, { word, shift, mask }: PackedField): number {
   return mask < 0 ? state[word]! : (state[word]! >>> shift) & mask
 }
 
@@ -68,7 +68,7 @@ export class Update {
     return new Update(variable, writes, view)
   }
 
-  protected fieldOf(key: unknown): Field {
+  protected fieldOf(key: unknown): PackedField {
     return this.variable.fieldOf(key, this.view.place)
   }
 }

@@ -3,7 +3,7 @@ import type { EventType, HistoryEvent } from '../../history/event.js'
 import { PairTable } from '../../integers/index.js'
 import type { Json } from '../value/json.js'
 import * as client from './client-word.js'
-import type { Operation } from './cluster.js'
+import type { WorkloadOperation } from './cluster.js'
 import type { Completion } from './reactions.js'
 import type { System } from './system.js'
 
@@ -18,7 +18,7 @@ export class ClientLog {
   begin(next: Int32Array, c: number, node: number): void {
     const slot = this.system.at.clients + c
     this.#record(next, c, this.system.operationAt(c, next[slot]!), 'invoke', undefined)
-    next[slot] = client.begin(next[slot]!, node)
+    next[slot] = client.withPending(next[slot]!, node)
   }
 
   end(next: Int32Array, completion: Completion): void {
@@ -26,7 +26,7 @@ export class ClientLog {
     const slot = this.system.at.clients + operation.client
     const word = next[slot]!
     // The client gave up, or was answered before: nobody listens.
-    if (!client.isPending(word) || client.positionOf(word) !== operation.position) return
+    if (!client.isPending(word) || client.workloadPosition(word) !== operation.position) return
     this.#record(next, operation.client, completion.operation, completion.type, completion)
     next[slot] = client.end(word)
   }
@@ -71,7 +71,7 @@ export class ClientLog {
 
 /** An `ok` without a value of its own repeats the argument, as the end of a write does. */
 function eventFrom(
-  { f, key, value }: Operation,
+  { f, key, value }: WorkloadOperation,
   process: number,
   type: EventType,
   end: Partial<Completion> | undefined,

@@ -19,7 +19,7 @@ export interface ClusterNode {
 }
 
 /** One operation of a workload. */
-export interface Operation {
+export interface WorkloadOperation {
   readonly id: OpId
   readonly client: number
   /** Position in its client's list, from 0. */
@@ -38,7 +38,7 @@ export interface Cluster {
   readonly configName: string | null
   readonly config: object
   readonly nodes: readonly ClusterNode[]
-  readonly clients: readonly (readonly Operation[])[]
+  readonly clients: readonly (readonly WorkloadOperation[])[]
   /** The operations of each client as JSON, as they were asked for; `null` when they hold what JSON does not (see `toJson`). */
   readonly workload: WorkloadJson | null
   /** The operations are not those of the protocol. */
@@ -225,7 +225,7 @@ function makeClients(place: string, workload: readonly (readonly Given[])[], nod
   return workload.map((requests, client) => {
     if (requests.length > OPERATIONS_MAX)
       throw new ModelError(place, `expected at most ${OPERATIONS_MAX} operations per client, got ${requests.length}`)
-    return requests.map(({ at, ...request }, position): Operation => {
+    return requests.map(({ at, ...request }, position): WorkloadOperation => {
       const flaw = findFlaw(request, `workload[${client}][${position}]`, true)
       if (flaw) throw new ModelError(place, `${flaw.path}: ${flaw.problem}`)
       const name = `client${client + 1}`

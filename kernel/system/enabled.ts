@@ -146,7 +146,7 @@ function clientEvents(system: System, state: State, steps: number[], faults: num
       if (mayGiveUp) faults.push(eventOf(EVENT.giveUp, c))
       continue
     }
-    const request = clients[c]![client.positionOf(word)]
+    const request = clients[c]![client.workloadPosition(word)]
     if (!request) continue
     for (const node of request.nodes)
       if (system.locals.canStep(state[node]!)) steps.push(eventOf(EVENT.invoke, c * 64 + node))

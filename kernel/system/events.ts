@@ -28,7 +28,7 @@ export type BudgetName = (typeof BUDGETS)[number]
 
 type Flag = keyof typeof FLAG
 
-export interface Kind {
+export interface EventDefinition {
   /** Its number. Seeds and ties depend on it: it never changes, and a new kind gets the next one. */
   readonly kind: number
   /** What its operand is, and with it which fields the event has in a schedule. */
@@ -64,12 +64,12 @@ export const EVENTS = {
   forge: { kind: 16, of: 'lie', spends: ['byzantine'], isFault: true },
   partition: { kind: 7, of: 'split', spends: ['partition'], isFault: true },
   heal: { kind: 8, of: 'nothing', spends: ['heal'] },
-} as const satisfies Readonly<Record<string, Kind>>
+} as const satisfies Readonly<Record<string, EventDefinition>>
 
 export type EventName = keyof typeof EVENTS
 
 /** All kinds, by their numbers. */
-export const KINDS: readonly (Kind & { readonly name: EventName })[] = Object.entries(EVENTS)
+export const KINDS: readonly (EventDefinition & { readonly name: EventName })[] = Object.entries(EVENTS)
   .map(([name, kind]) => ({ ...kind, name: name as EventName }))
   .sort((a, b) => a.kind - b.kind)
 
@@ -83,7 +83,7 @@ export const FAULT_KINDS: ReadonlySet<number> = new Set(KINDS.flatMap(({ isFault
 export const EVENT_TYPES: readonly string[] = Object.keys(EVENTS).filter((name) => name !== 'powerLoss')
 
 /** The kind of an event in a schedule; `undefined` for what is no event. */
-export function kindIn(scheduled: ScheduledEvent): Kind | undefined {
+export function kindIn(scheduled: ScheduledEvent): EventDefinition | undefined {
   const name: EventName = scheduled.type === 'crash' && scheduled.unsynced ? 'powerLoss' : scheduled.type
   return EVENT_TYPES.includes(scheduled.type) ? EVENTS[name] : undefined
 }

@@ -9,7 +9,7 @@ import {
   type Run,
   replayEnabled,
   replayExactly,
-  resolve,
+  resolveEvent,
   type ScheduledEvent,
   System,
 } from '../index.js'
@@ -32,9 +32,9 @@ test.each(protocols)(
         for (const event of events)
           for (let alternative = 0; alternative < system.alternativeCount(state, event); alternative++) {
             const name = named(system, state, { event, alternative })
-            expect(resolve(system, state, name)).toEqual({ event, alternative })
+            expect(resolveEvent(system, state, name)).toEqual({ event, alternative })
             // Also when it has been written to a file and read back.
-            expect(resolve(system, state, JSON.parse(JSON.stringify(name)) as ScheduledEvent)).toEqual({
+            expect(resolveEvent(system, state, JSON.parse(JSON.stringify(name)) as ScheduledEvent)).toEqual({
               event,
               alternative,
             })
@@ -100,7 +100,7 @@ test.each<[string, ScheduledEvent]>([
 ])('%s is not enabled', (_, scheduled) => {
   const steered = new Steered(stream(3, { order: 'fifo' }, { loss: 1, crash: 1, partition: 1 }))
   steered.take({ type: 'timeout', node: 'source', timer: 'more' })
-  expect(resolve(steered.system, steered.run.last, scheduled)).toBeUndefined()
+  expect(resolveEvent(steered.system, steered.run.last, scheduled)).toBeUndefined()
 })
 
 test('fields of a message may stand in any order in a schedule', () => {

@@ -2,13 +2,13 @@
 import type { NodeId, ScheduledEvent } from '../event.js'
 import { canonicalText, toJson } from '../value/json.js'
 import * as client from './client-word.js'
-import { eventOf, KINDS, type Kind, kindIn, kindOf, operandOf } from './events.js'
+import { type EventDefinition, eventOf, KINDS, kindIn, kindOf, operandOf } from './events.js'
 import type { State } from './layout.js'
 import type { Split } from './partitions.js'
 import type { System } from './system.js'
 
 /** An enabled event and which of its alternatives is taken. */
-export interface Choice {
+export interface ChosenEvent {
   readonly event: number
   readonly alternative: number
 }
@@ -17,7 +17,7 @@ export interface Choice {
 export function describe(
   system: System,
   state: State,
-  { event, alternative }: Choice,
+  { event, alternative }: ChosenEvent,
   withChoice = true,
 ): ScheduledEvent {
   const { name, of } = KINDS[kindOf(event)]!
@@ -31,7 +31,7 @@ export function describe(
 }
 
 /** What an event says besides its type. */
-function fieldsOf(system: System, state: State, of: Kind['of'], operand: number): object {
+function fieldsOf(system: System, state: State, of: EventDefinition['of'], operand: number): object {
   const { cluster, messages, splits, at } = system
   const nodeId = (node: number): NodeId => cluster.nodes[node]!.id
   switch (of) {
@@ -43,7 +43,7 @@ function fieldsOf(system: System, state: State, of: Kind['of'], operand: number)
       return { node: nodeId(operand >> 5), timer: cluster.timers.labels[operand & 31]! }
     case 'request': {
       const c = operand >> 6
-      const { f, key, value } = cluster.clients[c]![client.positionOf(state[at.clients + c]!)]!
+      const { f, key, value } = cluster.clients[c]![client.workloadPosition(state[at.clients + c]!)]!
       const operation = { f, ...(key === undefined ? {} : { key }), ...(value === undefined ? {} : { value }) }
       return { client: `client${c + 1}`, node: nodeId(operand & 63), operation }
     }
@@ -76,7 +76,7 @@ function choiceOf(system: System, state: State, event: number, alternative: numb
  * The event that a schedule's entry names, if it is enabled in `state`. An `invoke` matches whatever operation its client
  * has next; everything else matches by content.
  */
-export function resolve(system: System, state: State, scheduled: ScheduledEvent): Choice | undefined {
+export function resolveEvent(system: System, state: State, scheduled: ScheduledEvent): ChosenEvent | undefined {
   const event = encode(system, scheduled)
   if (event === undefined || !isEnabled(system, state, event)) return undefined
   const count = system.alternativeCount(state, event)

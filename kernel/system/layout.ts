@@ -9,7 +9,7 @@ import { BUDGETS, type BudgetName } from './events.js'
 export type State = readonly number[]
 
 /** First position of each part; nodes begin at 0. */
-export interface Layout {
+export interface StateLayout {
   /** Holds the state of all observers together. -1 where there are none. */
   readonly observers: number
   readonly clients: number
@@ -30,15 +30,15 @@ export const ANYTHING_ELSE = 1 << 31
 export const placeBit = (place: number): number => 1 << Math.min(place, 30)
 
 /** Where a budget is kept: its position in a state, or -1 and a limit that never changes. */
-export interface Budget {
+export interface BudgetSlot {
   readonly slot: number
   readonly limit: number
 }
 
 /** How often a fault or bound may still happen. */
-export const left = (state: State, { slot, limit }: Budget): number => (slot < 0 ? limit : state[slot]!)
+export const left = (state: State, { slot, limit }: BudgetSlot): number => (slot < 0 ? limit : state[slot]!)
 
-export function layoutOf({ nodes, clients, budgets, clock }: Cluster, hasObservers: boolean): Layout {
+export function stateLayoutOf({ nodes, clients, budgets, clock }: Cluster, hasObservers: boolean): StateLayout {
   const firstClient = nodes.length + (hasObservers ? 1 : 0)
   const history = firstClient + clients.length
   let next = history + 2

@@ -1,5 +1,5 @@
 /** What befalls nodes, messages and timers aside: whom it can befall, and what becomes of them. */
-import { type BudgetName, EVENTS, type EventName, type Kind } from './events.js'
+import { type BudgetName, EVENTS, type EventDefinition, type EventName } from './events.js'
 import { FLAG } from './locals.js'
 import { STIMULUS, stimulusOf } from './reactions.js'
 import type { System } from './system.js'
@@ -22,7 +22,7 @@ export interface NodeEvent {
 const STIMULI: { readonly [name in EventName]?: number } = STIMULUS
 
 /** In the order in which they are offered. */
-export const NODE_EVENTS: readonly NodeEvent[] = Object.entries<Kind>(EVENTS)
+export const NODE_EVENTS: readonly NodeEvent[] = Object.entries<EventDefinition>(EVENTS)
   .filter(([, { of }]) => of === 'node')
   .map(([name, { kind, spends = [], where: { buffered = false, ...flags } = {}, toggles, isFault }]) => {
     const bits = Object.entries({ up: true, ...flags }).map(

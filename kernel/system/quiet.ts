@@ -70,7 +70,7 @@ function hasEffect(system: System, state: State, reaction: Reaction): boolean {
   if (!locals.sameState(reaction.before, reaction.after)) return true
   const isAwaited = (operation: number) => {
     const { client: c, position } = reactions.operations[operation]!
-    return client.isPending(state[at.clients + c]!) && client.positionOf(state[at.clients + c]!) === position
+    return client.isPending(state[at.clients + c]!) && client.workloadPosition(state[at.clients + c]!) === position
   }
   return reaction.completions.some(({ operation }) => isAwaited(operation)) || sendsAnew(system, state, reaction)
 }
@@ -80,7 +80,7 @@ function clientsAreQuiet(system: System, state: State): boolean {
   return cluster.clients.every((requests, c) => {
     const word = state[at.clients + c]!
     if (client.isPending(word)) return cluster.budgets.giveUp === 0
-    const request = requests[client.positionOf(word)]
+    const request = requests[client.workloadPosition(word)]
     return request === undefined || !request.nodes.some((node) => system.isUp(state, node))
   })
 }

@@ -9,7 +9,7 @@ import { buildCluster, type Cluster, type ClusterOptions } from './cluster.js'
 import { enabledEvents } from './enabled.js'
 import { BUDGETS, type BudgetName, EVENT, KINDS, kindOf, operandOf } from './events.js'
 import { Histories } from './histories.js'
-import { type Budget, type Layout, layoutOf, left, type State } from './layout.js'
+import { type BudgetSlot, left, type State, type StateLayout, stateLayoutOf } from './layout.js'
 import { Locals } from './locals.js'
 import { Messages } from './messages.js'
 import { NODE_EVENTS, type NodeEvent } from './node-events.js'
@@ -40,9 +40,9 @@ export class System {
   /** Messages in flight that can have no effect any more. */
   readonly obsolete: Obsolescence
   readonly splits: readonly Split[]
-  readonly at: Layout
+  readonly at: StateLayout
   /** Where each budget is kept: its position in a state, or -1 and a limit that never changes. */
-  readonly budget: Readonly<Record<BudgetName, Budget>>
+  readonly budget: Readonly<Record<BudgetName, BudgetSlot>>
   readonly initial: State
   /** What may befall nodes at all. */
   readonly nodeEvents: readonly NodeEvent[]
@@ -76,11 +76,11 @@ export class System {
             protocol.definition.network?.partitions,
           )
         : []
-    this.at = layoutOf(cluster, this.observers.count > 0)
+    this.at = stateLayoutOf(cluster, this.observers.count > 0)
     this.#firstOperation = cluster.clients.map((_, c) => cluster.clients.slice(0, c).flat().length)
     this.budget = Object.fromEntries(
       BUDGETS.map((name) => [name, { slot: this.at.budgets[name], limit: cluster.budgets[name] }]),
-    ) as Record<BudgetName, Budget>
+    ) as Record<BudgetName, BudgetSlot>
     this.nodeEvents = NODE_EVENTS.filter(({ spends }) => spends.every((name) => cluster.budgets[name] > 0))
     this.nodesMayAct = cluster.budgets.timeout > 0 || this.nodeEvents.length > 0
     this.#successors = new Successors(this)
@@ -181,7 +181,7 @@ export class System {
 
   /** The same, from the client's word of a state. */
   operationAt(c: number, word: number): number {
-    return this.#firstOperation[c]! + client.positionOf(word)
+    return this.#firstOperation[c]! + client.workloadPosition(word)
   }
 
   #initialState(): State {

@@ -3,7 +3,7 @@ import { isCollection, isList, isMap, isOrdered, isRecord, isSet, Record, type R
 import { fieldsOf, type Gettable } from './digest.js'
 
 /** A place inside a value, and what is wrong there. */
-export interface Flaw {
+export interface ValueFlaw {
   readonly path: string
   readonly problem: string
 }
@@ -27,7 +27,7 @@ export function findFlaw(
   plain: boolean,
   isKnown: IsKnown = () => false,
   depth = 0,
-): Flaw | undefined {
+): ValueFlaw | undefined {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -52,7 +52,7 @@ function findFlawInObject(
   plain: boolean,
   isKnown: IsKnown,
   depth: number,
-): Flaw | undefined {
+): ValueFlaw | undefined {
   if (depth > DEPTH_MAX)
     return { path: `${path.slice(0, 40)}…`, problem: 'expected a value of finite depth, got one that contains itself' }
   if (isRecord(value)) return findFlawInRecord(value as RecordOf<object>, path, plain, isKnown, depth)
@@ -84,7 +84,7 @@ function findFlawInRecord(
   plain: boolean,
   isKnown: IsKnown,
   depth: number,
-): Flaw | undefined {
+): ValueFlaw | undefined {
   for (const field of fieldsOf(record)) {
     if (RESERVED.has(field))
       return {
@@ -105,7 +105,7 @@ function findFlawInEntries(
   plain: boolean,
   isKnown: IsKnown,
   depth: number,
-): Flaw | undefined {
+): ValueFlaw | undefined {
   for (const [key, value] of entries) {
     const flaw =
       findFlaw(key, `${path}[key]`, plain, isKnown, depth) ??

@@ -8,7 +8,7 @@ import type { Clients } from '../../models/crdts/requests.js'
 import { neverBack } from '../../models/faults.js'
 import type { TypeName } from './meaning.js'
 
-export interface Config {
+export interface CrdtConfig {
   readonly dataType: TypeName
   readonly replicas: number
   readonly clients: Clients
@@ -16,12 +16,12 @@ export interface Config {
   readonly roaming?: boolean
 }
 
-export const isCounter = ({ dataType }: Config): boolean => dataType.endsWith('counter')
-export const isSet = ({ dataType }: Config): boolean => dataType.endsWith('set')
-export const updates = ({ clients }: Config): boolean => clients.flat().some(({ f }) => f !== 'read')
+export const isCounter = ({ dataType }: CrdtConfig): boolean => dataType.endsWith('counter')
+export const isSet = ({ dataType }: CrdtConfig): boolean => dataType.endsWith('set')
+export const updates = ({ clients }: CrdtConfig): boolean => clients.flat().some(({ f }) => f !== 'read')
 
 /** A replica may be gone for good before it has told anybody of what it accepted. */
-export const goneBecause = (config: Config): string | undefined =>
+export const goneBecause = (config: CrdtConfig): string | undefined =>
   config.replicas > 1 && neverBack(config.faults) > 0 && updates(config)
     ? 'updates are lost with a replica that had not sent them and does not restart'
     : undefined
@@ -29,11 +29,11 @@ export const goneBecause = (config: Config): string | undefined =>
 const ALONE = 'a replica answers from what it has, and does not ask whether others have more'
 
 /** What each client does: `r` for a read, `w` for an update. */
-const lettersOf = ({ clients }: Config): string[] =>
+const lettersOf = ({ clients }: CrdtConfig): string[] =>
   clients.map((requests) => requests.map(({ f }) => (f === 'read' ? 'r' : 'w')).join(''))
 
 /** Whether a client at one replica reads what another one does at another. */
-export function readsElsewhere(config: Config): boolean {
+export function readsElsewhere(config: CrdtConfig): boolean {
   const { replicas, roaming } = config
   const each = lettersOf(config)
   if (replicas === 1) return false
@@ -44,10 +44,10 @@ export function readsElsewhere(config: Config): boolean {
   return each.some((mine, i) => /r/.test(mine) && each.some((its, j) => i % replicas !== j % replicas && /w/.test(its)))
 }
 
-export const staleForAll = (config: Config): string | null | undefined =>
+export const staleForAll = (config: CrdtConfig): string | null | undefined =>
   readsElsewhere(config) ? ALONE : config.replicas === 1 ? undefined : null
 /** Two clients that each find their own update, and not that of the other, agree on no order. */
-export const staleInAnyOrder = (config: Config): string | null | undefined => {
+export const staleInAnyOrder = (config: CrdtConfig): string | null | undefined => {
   const own = lettersOf(config).flatMap((mine, i) => (/w.*r/.test(mine) ? [i % config.replicas] : []))
   return new Set(own).size > 1 ? ALONE : config.replicas === 1 ? undefined : null
 }
@@ -56,7 +56,7 @@ type Element = string | number | undefined
 const valueOf = (request: Clients[number][number]): Element => ('value' in request ? request.value : undefined)
 
 /** Whether one client removes an element that another one adds. */
-export const removesOfOthers = ({ clients }: Config): boolean =>
+export const removesOfOthers = ({ clients }: CrdtConfig): boolean =>
   clients.some((mine, i) =>
     mine.some(
       (removal, place) =>
@@ -67,10 +67,10 @@ export const removesOfOthers = ({ clients }: Config): boolean =>
         ),
     ),
   )
-const removes = ({ clients }: Config): boolean => clients.flat().some(({ f }) => f === 'remove')
+const removes = ({ clients }: CrdtConfig): boolean => clients.flat().some(({ f }) => f === 'remove')
 
 /** 2P-sets and registers of which the last write wins accept updates that have no effect. */
-export function lostBecause(config: Config): string | null | undefined {
+export function lostBecause(config: CrdtConfig): string | null | undefined {
   const { dataType, clients, roaming } = config
   if (dataType === '2p-set') {
     const addsAgain = clients.some((requests) =>
@@ -95,7 +95,7 @@ export function lostBecause(config: Config): string | null | undefined {
   return roaming ? null : goneBecause(config)
 }
 
-export const backBecause = (config: Config): string | null | undefined => {
+export const backBecause = (config: CrdtConfig): string | null | undefined => {
   if (config.dataType === '2p-set' || !removes(config)) return undefined
   return removesOfOthers(config) && config.replicas > 1
     ? 'a removal takes away what its replica has heard of: an addition elsewhere stays, although it was over before'

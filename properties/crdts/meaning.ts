@@ -85,4 +85,4 @@ const meanings: Readonly<Record<TypeName, (updates: Updates) => Json>> = {
 }
 
 /** What a read at a replica must give that these updates have reached. */
-export const meaningOf = (type: TypeName, updates: Updates): Json => meanings[type](updates)
+export const expectedRead = (type: TypeName, updates: Updates): Json => meanings[type](updates)

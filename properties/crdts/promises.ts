@@ -9,11 +9,11 @@ import { type HistoryEvent, showValue } from '../../history/index.js'
 import { canonicalText, type Json, type NodeId, type OpId } from '../../kernel/index.js'
 import type { Accepted } from '../../models/crdts/index.js'
 import { always, finallyHolds, forEachNode, forEachPair, type Property, type PropertyOptions } from '../property.js'
-import type { Config } from './conditions.js'
-import { meaningOf } from './meaning.js'
+import type { CrdtConfig } from './conditions.js'
+import { expectedRead } from './meaning.js'
 
 /** What of a view these properties need; `R` is the state of a replica, `C` the configuration. */
-export interface Replicated<R, C extends Config> {
+export interface Replicated<R, C extends CrdtConfig> {
   readonly nodes: { readonly [role: string]: readonly R[]; readonly replica: readonly R[] }
   readonly ids: { readonly [role: string]: readonly NodeId[]; readonly replica: readonly NodeId[] }
   readonly config: C
@@ -24,7 +24,7 @@ export interface Replicated<R, C extends Config> {
 }
 
 /** What depends on how updates travel. */
-export interface Replication<R, C extends Config> {
+export interface Replication<R, C extends CrdtConfig> {
   /** What a replica's clients read. */
   shown(replica: R, view: Replicated<R, C>): Json
   /** Whether an update has reached a replica. */
@@ -44,7 +44,7 @@ const isEqual = (a: Json, b: Json): boolean => canonicalText(a) === canonicalTex
 const FIRST_READER = 1000
 
 /** The properties, to be told where they are refuted. */
-export function promises<R extends { readonly content: unknown }, C extends Config>({
+export function promises<R extends { readonly content: unknown }, C extends CrdtConfig>({
   shown,
   hasReached,
 }: Replication<R, C>) {
@@ -52,7 +52,7 @@ export function promises<R extends { readonly content: unknown }, C extends Conf
   type Options = PropertyOptions<View>
   const all = ({ observers }: View): readonly Accepted[] => [...observers.accepted.updates.values()]
   const live = (view: View) => view.ids.replica.filter((id) => view.isUp(id))
-  const meaning = (view: View, updates: readonly Accepted[]) => meaningOf(view.config.dataType, updates)
+  const meaning = (view: View, updates: readonly Accepted[]) => expectedRead(view.config.dataType, updates)
   const shownAt = (view: View, id: NodeId) => shown(view.stateOf(id), view)
   const showing = (view: View, ids: readonly NodeId[]) =>
     ids.map((id) => `${id} shows ${showValue(shownAt(view, id))}`).join(', ')

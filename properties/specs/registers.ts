@@ -13,7 +13,7 @@ import {
 } from '../../models/specs/index.js'
 import { always, type Property, sometimes } from '../property.js'
 import { suite } from '../suite.js'
-import { historyOf, isAtomic } from './tester-history.js'
+import { historyOfThreads, isAtomic } from './tester-history.js'
 
 interface Tested {
   readonly observers: { readonly tester: TesterState }
@@ -24,7 +24,7 @@ const checker = linearizable(register({ initial: UNWRITTEN }))
 const isLinearizable = ({ observers }: Tested): boolean => isAtomic(observers.tester, UNWRITTEN)
 
 function explain({ observers }: Tested): readonly string[] {
-  const result = checker.check(historyOf(operationsOf(observers.tester)))
+  const result = checker.check(historyOfThreads(operationsOf(observers.tester)))
   if (result.verdict !== 'invalid') return []
   return result.evidence === undefined ? [result.reason] : (checker.explain?.(result.evidence) ?? [result.reason])
 }

@@ -5,7 +5,7 @@ import type { HistoryEvent } from '../../history/index.js'
 import type { NodeId } from '../../kernel/index.js'
 import { operationsOf, type TestedOperation, type TesterState, UNWRITTEN } from '../../models/specs/index.js'
 import { tester } from '../../models/specs/register-client.js'
-import { historyOf, isAtomic } from './tester-history.js'
+import { historyOfThreads, isAtomic } from './tester-history.js'
 
 /** Begins or ends an operation of a client, whichever is next, at most two each: what really happened, and what a tester keeps of it. */
 function happened(order: readonly number[], clients: number) {
@@ -44,14 +44,14 @@ function precedences(events: readonly HistoryEvent[]): string[] {
 test('the history behind a tester’s state has the operations, and the order between them, that really were', () => {
   const agrees = (order: readonly number[]) => {
     const { events, threads } = happened(order, 3)
-    expect(precedences(historyOf(threads))).toEqual(precedences(events))
+    expect(precedences(historyOfThreads(threads))).toEqual(precedences(events))
   }
   fc.assert(fc.property(fc.array(fc.nat(2), { maxLength: 14 }), agrees), { numRuns: 500, seed: 1 })
 })
 
 test('what two operations kept that each began after the other’s end is refused', () => {
   const after = (seen: readonly number[]): TestedOperation[] => [{ f: 'read', value: null, isCompleted: true, seen }]
-  expect(() => historyOf([after([0, 1]), after([1, 0])])).toThrow('got 2 that could not')
+  expect(() => historyOfThreads([after([0, 1]), after([1, 0])])).toThrow('got 2 that could not')
 })
 
 /** Puts and gets in any order, with answers of any kind: what a tester keeps of them. */
@@ -81,7 +81,7 @@ test('a tester’s state is atomic exactly when its history is linearizable', ()
       steps.filter(([client]) => client < clients),
       clients,
     )
-    const { verdict } = checker.check(historyOf(operationsOf(state)))
+    const { verdict } = checker.check(historyOfThreads(operationsOf(state)))
     verdicts[verdict as keyof typeof verdicts]++
     expect([state, isAtomic(state, UNWRITTEN)]).toEqual([state, verdict === 'valid'])
   }

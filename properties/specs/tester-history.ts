@@ -6,7 +6,7 @@ import type { TestedOperation, TesterState } from '../../models/specs/index.js'
  * A history in which an operation begins after exactly those of other clients that the tester says had ended. Events
  * that nothing puts in order stand as early as they can, invocations first.
  */
-export function historyOf(threads: readonly (readonly TestedOperation[])[]): HistoryEvent[] {
+export function historyOfThreads(threads: readonly (readonly TestedOperation[])[]): HistoryEvent[] {
   const begun = threads.map(() => 0)
   const ended = threads.map(() => 0)
   const history: HistoryEvent[] = []

@@ -1,8 +1,8 @@
 /** Files in which a cluster of Cassandra has its settings: `cassandra.yaml`, what DESCRIBE prints, `application.conf` of a driver. */
 import { yamlIn } from '../files/yaml.js'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
-export function settingsIn(text: string, file: string): readonly Entry[] {
+export function readCassandraSettings(text: string, file: string): readonly SettingLine[] {
   if (/^\s*((CREATE|ALTER)\s+(KEYSPACE|TABLE)|CONSISTENCY +\w+)\b/im.test(text))
     return [optionsIn, levelsIn].flatMap((read) => read(withoutComments(text)))
   if (text.includes('-> Replication class:')) return keyspacesIn(text)
@@ -22,11 +22,11 @@ const withoutComments = (text: string): string =>
   )
 
 /** One level for reads and writes, as drivers and cqlsh have it. */
-const consistency = (text: string, line: number): Entry[] =>
+const consistency = (text: string, line: number): SettingLine[] =>
   ['consistency.read', 'consistency.write'].map((name) => ({ name, text, line }))
 
 /** `shop -> Replication class: SimpleStrategy {replication_factor=3}` of `nodetool describecluster`, but for Cassandra's own. */
-const keyspacesIn = (text: string): Entry[] =>
+const keyspacesIn = (text: string): SettingLine[] =>
   [...text.matchAll(/^[ \t]*(?!system(?:_\w+)? )\w+ -> Replication class: \w+ (\{.*\})/gm)].map(
     ({ 1: copies, index }) => ({
       name: 'replication',
@@ -35,13 +35,13 @@ const keyspacesIn = (text: string): Entry[] =>
     }),
   )
 
-const levelsIn = (text: string): Entry[] =>
+const levelsIn = (text: string): SettingLine[] =>
   [...text.matchAll(/^[ \t]*CONSISTENCY +(\w+)/gim)].flatMap(({ 1: level, index }) =>
     consistency(level!, lineAt(text, index)),
   )
 
-function optionsIn(text: string): Entry[] {
-  return [...text.matchAll(OPTION)].flatMap(({ 1: name, 2: value, index }): Entry[] => {
+function optionsIn(text: string): SettingLine[] {
+  return [...text.matchAll(OPTION)].flatMap(({ 1: name, 2: value, index }): SettingLine[] => {
     const line = lineAt(text, index)
     if (name!.toLowerCase() === 'replication' || !value!.startsWith('{'))
       return [{ name: name!.toLowerCase(), text: unquoted(value!), line }]
@@ -58,9 +58,9 @@ const PART =
   /(?:#|\/\/).*|"[^"\n]*"(?!\s*[:={])|(?<opened>"[^"]*"|[\w.-]+)\s*[:=]?\s*\{|(?<name>"[^"]*"|[\w.-]+)\s*[:=]\s*(?<value>"[^"]*"|[^\s,}]+)|(?<closed>\})/g
 
 /** HOCON, as far as the driver's options need it: names inside braces, with dots, or both. */
-function driverOptionsIn(text: string): Entry[] {
+function driverOptionsIn(text: string): SettingLine[] {
   const path: string[] = []
-  return [...text.matchAll(PART)].flatMap(({ groups, index }): Entry[] => {
+  return [...text.matchAll(PART)].flatMap(({ groups, index }): SettingLine[] => {
     const { opened, name, value, closed } = groups!
     if (opened !== undefined) path.push(opened)
     if (closed !== undefined) path.pop()

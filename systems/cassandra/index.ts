@@ -3,14 +3,19 @@ import { inFields } from '../../kernel/fields.js'
 import { type Config, fields } from '../../models/cassandra-store/configs.js'
 import { idsOf } from '../../models/requests.js'
 import { type Question, system } from '../system.js'
-import { settingsIn } from './files.js'
-import { quorumOf, type Reach, reachOf } from './replicas.js'
-import { type CassandraValues, settings } from './settings.js'
+import { readCassandraSettings } from './files.js'
+import { quorumOf, type ReplicaCounts, reachOf } from './replicas.js'
+import { type CassandraValues, cassandraSettings } from './settings.js'
 
 type Request = Config['clients'][number][number]
 
 /** A question about the replicas that requests deal with, or why nobody can say how many there are. */
-function asked(values: CassandraValues, property: string, config: (reach: Reach) => Partial<Config>, reached?: string) {
+function asked(
+  values: CassandraValues,
+  property: string,
+  config: (reach: ReplicaCounts) => Partial<Config>,
+  reached?: string,
+) {
   const reach = reachOf(values.replication, values['consistency.read'], values['consistency.write'])
   if (typeof reach === 'string') return reach
   const question: Question = {
@@ -22,9 +27,10 @@ function asked(values: CassandraValues, property: string, config: (reach: Reach)
   return question
 }
 
-const at = (replica: number, { replicas }: Reach) => idsOf('replica', replicas)[Math.min(replica, replicas) - 1]!
-const write = (reach: Reach): Request => ({ f: 'write', value: 1, at: at(1, reach) })
-const read = (replica: number, reach: Reach): Request => ({ f: 'read', at: at(replica, reach) })
+const at = (replica: number, { replicas }: ReplicaCounts) =>
+  idsOf('replica', replicas)[Math.min(replica, replicas) - 1]!
+const write = (reach: ReplicaCounts): Request => ({ f: 'write', value: 1, at: at(1, reach) })
+const read = (replica: number, reach: ReplicaCounts): Request => ({ f: 'read', at: at(replica, reach) })
 
 /** More of them make no difference to what a loss of power takes. */
 const REPLICAS_MAX = 3
@@ -56,12 +62,12 @@ export const cassandra = system({
   name: 'cassandra',
   title: 'Apache Cassandra',
   versions: { oldest: '3.11', newest: '5.0' },
-  settings,
+  settings: cassandraSettings,
   files:
     'cassandra.yaml, what DESCRIBE prints of a keyspace and a table, nodetool describecluster, application.conf of a driver',
   typical: /^(cluster_name|num_tokens|seed_provider|partitioner|endpoint_snitch|datastax-java-driver\..*)$/,
   example: { replication: '3' },
-  read: settingsIn,
+  read: readCassandraSettings,
   assumes: [
     'clients and replicas are in one data center',
     'power fails before the commit log is synced the next time',

@@ -1,5 +1,5 @@
 /** How many replicas there are, and how many of them a request waits for. Source: Cassandra documentation, "Dynamo". */
-import type { Kind } from '../setting.js'
+import type { SettingType } from '../setting.js'
 
 /** Where no file has the keyspace: `cassandra.yaml` does not say how often data is stored. */
 export const NOT_SAID = 'unknown'
@@ -7,7 +7,7 @@ export const NOT_SAID = 'unknown'
 const CENTER = /["']?([\w.-]+)["']?\s*:\s*["']?(\d+)["']?/g
 
 /** `3`, or `dc1: 3, dc2: 3`; CQL has it as `{'class': 'NetworkTopologyStrategy', 'dc1': '3', 'dc2': '3'}`. */
-export const replication: Kind<string> = {
+export const replication: SettingType<string> = {
   expected: "a number of replicas such as 3, or a map such as {'class': 'NetworkTopologyStrategy', 'dc1': '3'}",
   values: ['1'],
   read: (text) => {
@@ -33,14 +33,14 @@ function waitsFor(level: string, copies: number): number {
   return level === 'ALL' ? copies : ({ TWO: 2, THREE: 3 }[level] ?? 1)
 }
 
-export interface Reach {
+export interface ReplicaCounts {
   readonly replicas: number
   readonly readLevel: number
   readonly writeLevel: number
 }
 
 /** Among the replicas that clients in one data center deal with; or why nobody can say. */
-export function reachOf(replicated: string, read: string, write: string): Reach | string {
+export function reachOf(replicated: string, read: string, write: string): ReplicaCounts | string {
   if (replicated === NOT_SAID)
     return 'no file says how many replicas there are: add what DESCRIBE KEYSPACE prints, or --assume replication=3'
   if (write === 'ANY') return 'the model has no writes that are content with a hint, as those of consistency ANY are'

@@ -1,5 +1,5 @@
 /** Settings of Apache Cassandra on which a promise of its depends: of nodes, keyspaces, tables and drivers. */
-import { oneOf, type Settings, trueOrFalse, type ValuesOf, wholeNumber } from '../setting.js'
+import { oneWordOf, type Settings, trueOrFalse, type ValuesOf, wholeNumber } from '../setting.js'
 import { NOT_SAID, READ_LEVELS, replication, WRITE_LEVELS } from './replicas.js'
 
 const YAML = 'https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml'
@@ -7,7 +7,7 @@ const DRIVER = 'https://github.com/apache/cassandra-java-driver/blob/4.x/core/sr
 const CQL = 'https://cassandra.apache.org/doc/latest/cassandra/developing/cql/ddl.html'
 const COMPACTION = 'https://cassandra.apache.org/doc/latest/cassandra/managing/operating/compaction'
 
-export const settings = {
+export const cassandraSettings = {
   replication: {
     about: 'how many replicas there are, by data center',
     kind: replication,
@@ -18,21 +18,21 @@ export const settings = {
   },
   'consistency.write': {
     about: 'how many replicas a write waits for, as drivers ask',
-    kind: oneOf(WRITE_LEVELS),
+    kind: oneWordOf(WRITE_LEVELS),
     defaults: [['3.11', 'LOCAL_ONE']],
     proposed: ['LOCAL_QUORUM'],
     source: DRIVER,
   },
   'consistency.read': {
     about: 'how many replicas a read waits for, as drivers ask',
-    kind: oneOf(READ_LEVELS),
+    kind: oneWordOf(READ_LEVELS),
     defaults: [['3.11', 'LOCAL_ONE']],
     proposed: ['LOCAL_QUORUM'],
     source: DRIVER,
   },
   read_repair: {
     about: 'whether a read first brings the replicas that it asked up to date',
-    kind: oneOf(['BLOCKING', 'NONE']),
+    kind: oneWordOf(['BLOCKING', 'NONE']),
     since: '4.0',
     defaults: [['3.11', 'BLOCKING']],
     proposed: ['BLOCKING'],
@@ -40,7 +40,7 @@ export const settings = {
   },
   commitlog_sync: {
     about: 'whether a replica acknowledges a write before its commit log is on disk (periodic), or after',
-    kind: oneOf(['periodic', 'batch', 'group']),
+    kind: oneWordOf(['periodic', 'batch', 'group']),
     defaults: [['3.11', 'periodic']],
     proposed: ['batch'],
     source: YAML,
@@ -70,4 +70,4 @@ export const settings = {
   },
 } satisfies Settings
 
-export type CassandraValues = ValuesOf<typeof settings>
+export type CassandraValues = ValuesOf<typeof cassandraSettings>

@@ -1,7 +1,7 @@
 /** Delta Lake, written by Apache Spark: what its settings promise. */
 import { type Config, configs } from '../../models/optimistic-commit/configs.js'
 import { sparkPropertiesIn } from '../files/spark.js'
-import { className, location, oneOf, type Settings, schemeOf, trueOrFalse, type ValuesOf } from '../setting.js'
+import { className, location, oneWordOf, type Settings, schemeOf, trueOrFalse, type ValuesOf } from '../setting.js'
 import { type Question, system } from '../system.js'
 
 const STORAGE = 'https://docs.delta.io/latest/delta-storage.html'
@@ -33,7 +33,7 @@ const settings = {
   'delta.isolationLevel': {
     about:
       'whether a writer fails for rows that were inserted where it reads; WriteSerializable exists on Databricks only',
-    kind: oneOf(['Serializable', 'WriteSerializable']),
+    kind: oneWordOf(['Serializable', 'WriteSerializable']),
     defaults: [['1.2', 'Serializable']],
     aliases: ['spark.databricks.delta.properties.defaults.isolationLevel'],
     proposed: ['Serializable'],

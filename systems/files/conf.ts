@@ -1,13 +1,13 @@
 /** `postgresql.conf`, and what psql prints for `SHOW ALL`: aligned, unaligned, expanded or as CSV. */
 import { SettingsError } from '../setup.js'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
 const ASSIGNMENT = /^([a-z_][\w.$-]*)(?:\s*=\s*|\s+|$)(?:'((?:[^'\\]|''|\\.)*)'\s*|([^'#]*))(?:#.*)?$/i
 /** ` fsync | on | Forces synchronization of updates to disk.` */
 const TABLE_ROW = /^[|│]?\s*([a-z_][\w.]*)\s*[|│]([^|│]*)/i
 const CSV_ROW = /^"?([a-z_][\w.]*)"?([,;])(?:"((?:[^"]|"")*)"|(.*?))(?:\2|$)/i
 
-export function confIn(text: string, file: string): readonly Entry[] {
+export function confIn(text: string, file: string): readonly SettingLine[] {
   const lines = text.split('\n').map((line) => line.trim())
   const rows = lines.flatMap((line, i) => rowIn(line, i + 1))
   // Around a table there are prompts, rules and a count of rows. In a configuration file every line counts.
@@ -19,13 +19,13 @@ export function confIn(text: string, file: string): readonly Entry[] {
   return expanded.length > 0 ? expanded : rows.filter(({ name }) => name !== 'name')
 }
 
-function rowIn(text: string, line: number): Entry[] {
+function rowIn(text: string, line: number): SettingLine[] {
   const [table, csv] = [TABLE_ROW.exec(text), CSV_ROW.exec(text)]
   if (table !== null) return [{ name: table[1]!.toLowerCase(), text: table[2]!.trim(), line }]
   return csv === null ? [] : [{ name: csv[1]!.toLowerCase(), text: csv[3]?.replaceAll('""', '"') ?? csv[4]!, line }]
 }
 
-function assignmentIn(text: string, file: string, line: number): Entry[] {
+function assignmentIn(text: string, file: string, line: number): SettingLine[] {
   if (text === '' || text.startsWith('#')) return []
   const [, name, quoted, bare] = ASSIGNMENT.exec(text) ?? []
   // The line is not repeated: it may hold a password.

@@ -1,5 +1,5 @@
 /** Option files of MySQL, `my.cnf` or `my.ini`, and what SHOW VARIABLES prints. */
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
 const SECTION = /^\s*\[([^\]]*)\]/
 /** Those that a server reads; what clients and scripts read stands in others. */
@@ -17,9 +17,9 @@ const nameOf = (written: string): string =>
     .replaceAll('-', '_')
     .replace(/^loose_/, '')
 
-export function myCnfIn(text: string): readonly Entry[] {
+export function myCnfIn(text: string): readonly SettingLine[] {
   let isOfServer = true
-  return text.split('\n').flatMap((row, i): Entry[] => {
+  return text.split('\n').flatMap((row, i): SettingLine[] => {
     const line = i + 1
     const section = SECTION.exec(row)
     if (section !== null) isOfServer = OF_SERVER.test(section[1]!.trim())

@@ -1,8 +1,8 @@
 /** Java's properties files, and what Kafka's tools print in the same form. */
 import { Pair, parseLines } from 'dot-properties'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
-export function propertiesIn(text: string): readonly Entry[] {
+export function propertiesIn(text: string): readonly SettingLine[] {
   const lines = lineCounter(text)
   return parseLines(text, true).flatMap((node) =>
     node instanceof Pair ? [{ name: node.key, text: node.value.trim(), line: lines(node.range[0]) }] : [],

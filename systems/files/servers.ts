@@ -1,5 +1,5 @@
 /** Files of a primary and its replicas have the same settings. Whose a file is decides which of them count. */
-import type { Entry, SettingsFile } from '../system.js'
+import type { SettingLine, SettingsFile } from '../system.js'
 
 const partsOf = (file: string): string[] => file.split(/[/\\]/)
 export const folderOf = (file: string): string => partsOf(file).slice(0, -1).join('/')
@@ -24,7 +24,7 @@ export function replicasAmong(all: readonly SettingsFile[], follows: (file: Sett
   return replicas.length < all.length ? replicas : []
 }
 
-export const remarkAt = (line: number, remark: string): Entry => ({ name: '', text: '', line, remark })
+export const remarkAt = (line: number, remark: string): SettingLine => ({ name: '', text: '', line, remark })
 
-export const notFollowed = ({ name, text, line }: Entry): Entry =>
+export const notFollowed = ({ name, text, line }: SettingLine): SettingLine =>
   remarkAt(line, `${name} '${text}' is not followed: what it includes counts only if it is on the command line too`)

@@ -1,5 +1,5 @@
 /** Spark properties: `spark-defaults.conf`, options of `spark-submit`, SQL, JSON, and what `SET` or `SHOW TBLPROPERTIES` prints. */
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 import { propertiesIn } from './properties.js'
 
 const COMMENT = /^\s*(#|--\s|\/\/)/
@@ -19,7 +19,7 @@ const FORMS: readonly RegExp[] = [
 /** A line that no file of properties has. */
 const NOT_PROPERTIES = /^\s*([|{"']|SET\s)|--conf[\s=]|\bTBLPROPERTIES\b|\.(config|set)\(/i
 
-export function sparkPropertiesIn(text: string): readonly Entry[] {
+export function sparkPropertiesIn(text: string): readonly SettingLine[] {
   const rows = text.split('\n').map((row) => (COMMENT.test(row) ? '' : row))
   if (!rows.some((row) => NOT_PROPERTIES.test(row))) return propertiesIn(text)
   return rows.flatMap((row, i) =>

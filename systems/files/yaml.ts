@@ -12,10 +12,10 @@ import {
   type YAMLMap,
 } from 'yaml'
 import { SettingsError } from '../setup.js'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
 /** A value, and the keys that lead to it. */
-export interface Leaf {
+export interface YamlLeaf {
   readonly path: readonly string[]
   readonly text: string
   readonly line: number
@@ -25,7 +25,7 @@ export const isYamlOrJson = (text: string, file: string): boolean =>
   /\.(ya?ml|jsonc?)$/i.test(file) || /^\s*(\{|\[\s*\{)/.test(text) || /^(services:\s*$|apiVersion: )/m.test(text)
 
 /** A list is one value. */
-export const yamlIn = (text: string, file: string): readonly Entry[] =>
+export const yamlIn = (text: string, file: string): readonly SettingLine[] =>
   documentsIn(text, file, 'values')
     .flat()
     .map(({ path, ...rest }) => ({ name: path.join('.'), ...rest }))
@@ -34,7 +34,7 @@ export const yamlIn = (text: string, file: string): readonly Entry[] =>
  * The leaves of each document. With `lists: 'settings'`, the items `NAME=value` (compose files) and `{name, value}`
  * (Kubernetes, REST APIs) are read as if their list were a mapping.
  */
-export function documentsIn(text: string, file: string, lists: 'values' | 'settings'): Leaf[][] {
+export function documentsIn(text: string, file: string, lists: 'values' | 'settings'): YamlLeaf[][] {
   const lineCounter = new LineCounter()
   const lineOf = (offset: number) => lineCounter.linePos(offset).line
   const isJson = /^\s*(\/[/*]|\{|\[)/.test(text)
@@ -65,7 +65,7 @@ class Walk {
     private readonly lineOf: (offset: number) => number,
   ) {}
 
-  leaves(written: unknown, path: readonly string[], line: number): Leaf[] {
+  leaves(written: unknown, path: readonly string[], line: number): YamlLeaf[] {
     const node = this.resolved(written)
     if (isMap(node)) return this.ofMapping(node, path)
     if (isSeq(node) && this.lists === 'settings') return node.items.flatMap((item) => this.ofItem(item, path))
@@ -73,7 +73,7 @@ class Walk {
   }
 
   /** What `<<` merges comes first, for the mapping's own keys win over it; so does the first of several merged ones. */
-  private ofMapping({ items }: YAMLMap, path: readonly string[]): Leaf[] {
+  private ofMapping({ items }: YAMLMap, path: readonly string[]): YamlLeaf[] {
     const merged = items
       .filter(({ key }) => textOf(key) === '<<')
       .flatMap(({ value }) => (isSeq(value) ? value.items.toReversed() : [value]))
@@ -87,7 +87,7 @@ class Walk {
     ]
   }
 
-  private ofItem(written: unknown, path: readonly string[]): Leaf[] {
+  private ofItem(written: unknown, path: readonly string[]): YamlLeaf[] {
     const [item, line] = [this.resolved(written), this.line(written)]
     if (isMap(item)) {
       const name = item.get('name') ?? item.get('key')

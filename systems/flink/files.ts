@@ -1,8 +1,8 @@
 /** The files in which people keep Flink's settings, and which of its old and new names count in a version. */
 import { propertiesIn } from '../files/properties.js'
-import { documentsIn, isYamlOrJson, type Leaf } from '../files/yaml.js'
+import { documentsIn, isYamlOrJson, type YamlLeaf } from '../files/yaml.js'
 import { isSince } from '../setting.js'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 import { isSql, sqlIn } from './sql.js'
 
 /** The names that came with 1.20, each with the one before. */
@@ -14,10 +14,10 @@ const RENAMED = new Map([
 /** What a job sets wins over the cluster's file. */
 const JOB_RANK = 10
 
-export const flinkIn = (text: string, file: string, version: string): readonly Entry[] =>
+export const flinkIn = (text: string, file: string, version: string): readonly SettingLine[] =>
   entriesIn(text, file, version).map((entry) => inVersion(entry, version))
 
-function entriesIn(text: string, file: string, version: string): readonly Entry[] {
+function entriesIn(text: string, file: string, version: string): readonly SettingLine[] {
   if (/flink-conf\.yaml$/.test(file)) {
     const remark = 'since 2.0 Flink reads config.yaml only: this file is judged as if it had been migrated'
     return [...(isSince(version, '2.0') ? [{ name: '', text: '', line: 1, remark }] : []), ...flatIn(text)]
@@ -35,8 +35,8 @@ function entriesIn(text: string, file: string, version: string): readonly Entry[
 const unquoted = (text: string): string => text.replace(/\s+#.*/, '').replace(/^(["'])(.*)\1,?$/, '$2')
 
 /** `flink-conf.yaml` is not YAML: Flink splits each line at the first colon and space, and ignores lines that have none. */
-const flatIn = (text: string): Entry[] =>
-  text.split('\n').flatMap((written, i): Entry[] => {
+const flatIn = (text: string): SettingLine[] =>
+  text.split('\n').flatMap((written, i): SettingLine[] => {
     const content = written.replace(/#.*/, '').trim()
     if (content === '') return []
     const [, name, value] = /^(.+?): (.*)$/.exec(content) ?? []
@@ -53,9 +53,9 @@ const flatIn = (text: string): Entry[] =>
   })
 
 /** Compose files and Kubernetes resources hold Flink's settings somewhere inside. */
-function ofLeaf({ path, text, line }: Leaf, version: string): readonly Entry[] {
+function ofLeaf({ path, text, line }: YamlLeaf, version: string): readonly SettingLine[] {
   const last = path.at(-1)!
-  const moved = (entries: readonly Entry[]) =>
+  const moved = (entries: readonly SettingLine[]) =>
     entries.map((entry) => ({ ...entry, line: line + entry.line - (text.startsWith('\n') ? 1 : 0) }))
   if (last === 'FLINK_PROPERTIES') return moved(flatIn(text))
   if (last === 'flink-conf.yaml' || last === 'config.yaml') return moved(entriesIn(text, last, version))
@@ -67,7 +67,7 @@ function ofLeaf({ path, text, line }: Leaf, version: string): readonly Entry[] {
 }
 
 /** A new name wins over the old one, but the Kafka connector prefers its old `sink.semantic`. */
-function inVersion(entry: Entry, version: string): Entry {
+function inVersion(entry: SettingLine, version: string): SettingLine {
   const { name, rank = 0 } = entry
   const old = RENAMED.get(name)
   if (old !== undefined && !isSince(version, '1.20'))

@@ -2,8 +2,8 @@
 import type { Config, Sink } from '../../models/stream-checkpoints/configs.js'
 import { type Question, system } from '../system.js'
 import { flinkIn } from './files.js'
-import { checkpointsOf, conflict, mayExpire, sinkAsRead, sinkOf } from './job.js'
-import { type FlinkValues, settings } from './settings.js'
+import { checkpointsOf, flinkConflict, mayExpire, sinkAsRead, sinkOf } from './job.js'
+import { type FlinkValues, flinkSettings } from './settings.js'
 
 function ask(property: string, values: FlinkValues, sink: Sink | undefined, other: Partial<Config>): Question | string {
   if (sink === undefined)
@@ -39,7 +39,7 @@ export const flink = system({
   name: 'flink',
   title: 'Apache Flink',
   versions: { oldest: '1.14', newest: '2.3' },
-  settings,
+  settings: flinkSettings,
   files:
     'config.yaml or flink-conf.yaml, also inside a compose file, ConfigMap or FlinkDeployment; ' +
     "the job's SQL script, or its sink's options as properties",
@@ -51,7 +51,7 @@ export const flink = system({
     'sink.delivery-guarantee': 'exactly-once',
     'properties.transaction.timeout.ms': '900000',
   },
-  conflict,
+  conflict: flinkConflict,
   assumes: [
     'the job counts orders by city, from a source that can be read again, and writes to one sink',
     'one TaskManager is lost with its disk, and the job is restarted; the JobManager and the sink do not fail',

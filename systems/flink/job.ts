@@ -40,7 +40,7 @@ export const mayExpire = (values: FlinkValues): boolean =>
   hasKafkaTransactions(values) &&
   intervalOf(values) + millisecondsOf(values['job.downtime']) >= values['properties.transaction.timeout.ms']
 
-export function conflict(
+export function flinkConflict(
   values: FlinkValues,
   isSet: (name: keyof FlinkValues) => boolean,
   version: string,

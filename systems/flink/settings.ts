@@ -1,5 +1,5 @@
 /** Settings of Apache Flink, and options of a job's sink, on which a promise depends. */
-import { type Kind, oneOf, type Settings, trueOrFalse, type ValuesOf, wholeNumber } from '../setting.js'
+import { oneWordOf, type Settings, type SettingType, trueOrFalse, type ValuesOf, wholeNumber } from '../setting.js'
 
 const DOCS = 'https://nightlies.apache.org/flink/flink-docs-stable/docs'
 const CONFIG = `${DOCS}/deployment/config/`
@@ -20,19 +20,19 @@ export function millisecondsOf(text: string): number {
   return Number(count) * (UNITS.find(([words]) => words.test(unit))?.[1] ?? Number.NaN)
 }
 
-const duration: Kind<string> = {
+const duration: SettingType<string> = {
   expected: 'a duration such as 500ms, 30s, 5min, 2h or 1d',
   read: (text) => (Number.isNaN(millisecondsOf(text)) ? undefined : text),
 }
-const anyText: Kind<string> = { expected: 'a name', read: (text) => text }
-const directory: Kind<string> = {
+const anyText: SettingType<string> = { expected: 'a name', read: (text) => text }
+const directory: SettingType<string> = {
   expected: 'a URL with its scheme, such as s3://bucket/checkpoints or file:///checkpoints',
   read: (text) => (/^$|^[a-z][a-z0-9]*:\//i.test(text) ? text : undefined),
 }
 
 const TIMEOUTS = [3_600_000, 86_400_000, 604_800_000]
 
-export const settings = {
+export const flinkSettings = {
   'execution.checkpointing.interval': {
     about: 'how often a checkpoint is taken; unset or 0: never',
     kind: duration,
@@ -42,7 +42,7 @@ export const settings = {
   },
   'execution.checkpointing.mode': {
     about: 'whether a checkpoint holds exactly the records before its barriers, or may hold later ones too',
-    kind: oneOf(['EXACTLY_ONCE', 'AT_LEAST_ONCE']),
+    kind: oneWordOf(['EXACTLY_ONCE', 'AT_LEAST_ONCE']),
     defaults: [['1.14', 'EXACTLY_ONCE']],
     proposed: ['EXACTLY_ONCE'],
     source: CONFIG,
@@ -50,7 +50,7 @@ export const settings = {
   'execution.checkpointing.storage': {
     about:
       "whether checkpoints go to the JobManager's memory or to files; unset: to files if there is a directory (before 1.20: state.checkpoint-storage)",
-    kind: oneOf(['jobmanager', 'filesystem', 'unset']),
+    kind: oneWordOf(['jobmanager', 'filesystem', 'unset']),
     defaults: [['1.14', 'unset']],
     aliases: ['state.checkpoint-storage'],
     source: CONFIG,
@@ -73,7 +73,7 @@ export const settings = {
   'sink.delivery-guarantee': {
     about:
       'what a Kafka sink does at a checkpoint: nothing, flush, or commit a transaction (which also needs sink.transactional-id-prefix)',
-    kind: oneOf(['none', 'at-least-once', 'exactly-once'], {
+    kind: oneWordOf(['none', 'at-least-once', 'exactly-once'], {
       at_least_once: 'at-least-once',
       exactly_once: 'exactly-once',
     }),
@@ -100,7 +100,7 @@ export const settings = {
   },
   'isolation.level': {
     about: "whether the consumers of the sink's topic get committed records only",
-    kind: oneOf(['read_uncommitted', 'read_committed']),
+    kind: oneWordOf(['read_uncommitted', 'read_committed']),
     defaults: [['1.14', 'read_uncommitted']],
     proposed: ['read_committed'],
     source: `${KAFKA}#consumerconfigs_isolation.level`,
@@ -128,4 +128,4 @@ export const settings = {
   },
 } satisfies Settings
 
-export type FlinkValues = ValuesOf<typeof settings>
+export type FlinkValues = ValuesOf<typeof flinkSettings>

@@ -1,6 +1,6 @@
 /** A script of Flink SQL: its SET statements, and the options of the table that it inserts into. */
 import { SettingsError } from '../setup.js'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
 interface Statement {
   readonly text: string
@@ -14,7 +14,7 @@ const INSERT = /\bINSERT\s+(?:INTO|OVERWRITE)\s+([^\s(/]+)\s*(\/\*\+.*?\*\/)?/gi
 export const isSql = (text: string, file: string): boolean =>
   /\.sql$/i.test(file) || /^[ \t]*(CREATE\s+(TEMPORARY\s+)?TABLE\s|SET\s+')/im.test(text)
 
-export function sqlIn(text: string, file: string): Entry[] {
+export function sqlIn(text: string, file: string): SettingLine[] {
   const statements = statementsIn(text)
   return [...statements.flatMap(setBy), ...sinkIn(statements, file)]
 }
@@ -31,14 +31,14 @@ function statementsIn(script: string): Statement[] {
   }))
 }
 
-const optionsIn = (statement: Statement): Entry[] =>
+const optionsIn = (statement: Statement): SettingLine[] =>
   [...statement.text.matchAll(OPTION)].map((found) => ({
     name: found[1]!,
     text: found[2]!,
     line: lineAt(statement, found.index),
   }))
 
-function setBy(statement: Statement): Entry[] {
+function setBy(statement: Statement): SettingLine[] {
   const [, space, name, text] = /^(\s*)SET\s+'?([\w.-]+)'?\s*=\s*'?([^']*)/i.exec(statement.text) ?? []
   return name === undefined ? [] : [{ name, text: text!.trim(), line: lineAt(statement, space!.length) }]
 }
@@ -47,7 +47,7 @@ const tableName = (written = ''): string => written.replaceAll('`', '').split('.
 const createdBy = ({ text }: Statement): string => tableName(CREATE.exec(text)?.[1])
 
 /** The table that is inserted into; without an INSERT, the only one, or the only one that looks like a sink. */
-function sinkIn(statements: readonly Statement[], file: string): Entry[] {
+function sinkIn(statements: readonly Statement[], file: string): SettingLine[] {
   const inserts = statements.flatMap((statement) =>
     [...statement.text.matchAll(INSERT)].map((found) => ({
       table: tableName(found[1]),

@@ -2,11 +2,11 @@
 import { type Config, configs } from '../../models/optimistic-commit/configs.js'
 import {
   className,
-  type Kind,
   location,
-  oneOf,
+  oneWordOf,
   type Setting,
   type Settings,
+  type SettingType,
   schemeOf,
   trueOrFalse,
   type ValuesOf,
@@ -19,7 +19,7 @@ const DOCUMENTATION = 'https://iceberg.apache.org/docs/latest'
 const CATALOGS = ['hive', 'hadoop', 'rest', 'glue', 'jdbc', 'nessie'] as const
 
 /** By its name, or as the class of `catalog-impl`: `org.apache.iceberg.aws.glue.GlueCatalog`. */
-const catalogType: Kind<string> = {
+const catalogType: SettingType<string> = {
   expected: `${CATALOGS.slice(0, -1).join(', ')} or ${CATALOGS.at(-1)}, or the name of a class`,
   read: (text) => {
     const known = CATALOGS.find((name) => name === text.toLowerCase() || text.endsWith(`.${name}.${classOf(name)}`))
@@ -31,7 +31,7 @@ const classOf = (name: string): string =>
 
 const isolationOf = (command: string): Setting<'serializable' | 'snapshot'> => ({
   about: `whether ${command} fails for rows that others have inserted in the meantime where it reads`,
-  kind: oneOf(['serializable', 'snapshot']),
+  kind: oneWordOf(['serializable', 'snapshot']),
   defaults: [['1.0', 'serializable']],
   proposed: ['serializable'],
   source: `${DOCUMENTATION}/configuration/#write-properties`,

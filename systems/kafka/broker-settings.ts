@@ -1,15 +1,15 @@
 /** Settings of Kafka's brokers and topics on which a promise depends. */
-import { type Kind, oneOf, type Settings, trueOrFalse, wholeNumber } from '../setting.js'
+import { oneWordOf, type Settings, type SettingType, trueOrFalse, wholeNumber } from '../setting.js'
 
 const BROKER = 'https://kafka.apache.org/documentation/#brokerconfigs'
 const TOPIC = 'https://kafka.apache.org/documentation/#topicconfigs'
 
 /** People write Java's largest long for "no limit", which is more than a number here can hold. */
-const limit: Kind<number> = {
+const limit: SettingType<number> = {
   expected: 'a whole number without a unit, or -1 for no limit',
   read: (text) => wholeNumber(-1).read(text) ?? (/^\d{16,19}$/.test(text) ? -1 : undefined),
 }
-const long: Kind<string> = {
+const long: SettingType<string> = {
   expected: 'a whole number from 1 on',
   read: (text) => (/^[1-9]\d{0,18}$/.test(text) ? text : undefined),
 }
@@ -44,7 +44,7 @@ export const brokerSettings = {
   'eligible.leader.replicas.version': {
     about:
       'whether the controller remembers which replicas may lead (a feature, set with kafka-features.sh); a cluster keeps 0 when it is upgraded',
-    kind: oneOf(['0', '1']),
+    kind: oneWordOf(['0', '1']),
     since: '4.0',
     defaults: [
       ['0.8', '0'],
@@ -78,7 +78,7 @@ export const brokerSettings = {
   },
   'cleanup.policy': {
     about: 'with compact alone, retention deletes nothing',
-    kind: oneOf(['delete', 'compact', 'compact,delete'], {
+    kind: oneWordOf(['delete', 'compact', 'compact,delete'], {
       'delete,compact': 'compact,delete',
       'compact, delete': 'compact,delete',
       'delete, compact': 'compact,delete',
@@ -132,7 +132,7 @@ export const brokerSettings = {
   'transaction.version': {
     about:
       'with 2, and clients of 4.0 or later, each transaction has its own producer epoch (a feature, set with kafka-features.sh)',
-    kind: oneOf(['0', '1', '2']),
+    kind: oneWordOf(['0', '1', '2']),
     defaults: [
       ['0.11', '0'],
       ['4.0', '2'],

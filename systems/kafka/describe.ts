@@ -1,5 +1,5 @@
 /** What `kafka-topics`, `kafka-configs` and `kafka-features` print when they describe something. */
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
 /** Kafka's order of precedence. The gaps leave room for the units of one setting: see `names.ts`. */
 export const RANKS = {
@@ -10,7 +10,7 @@ export const RANKS = {
   DYNAMIC_TOPIC_CONFIG: 30,
 } as const
 
-export interface KafkaEntry extends Entry {
+export interface KafkaEntry extends SettingLine {
   /** The topic to which it belongs, where the file says so. */
   readonly topic?: string
 }

@@ -1,12 +1,12 @@
 /** The files in which people keep Kafka's settings: properties, `.env`, TOML, YAML, JSON, and the output of its tools. */
 import { propertiesIn } from '../files/properties.js'
-import { documentsIn, isYamlOrJson, type Leaf } from '../files/yaml.js'
+import { documentsIn, isYamlOrJson, type YamlLeaf } from '../files/yaml.js'
 import { SettingsError } from '../setup.js'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 import { describedIn, type KafkaEntry, ofTopic, RANKS } from './describe.js'
 import { KNOWN, matters, plainName, translated } from './names.js'
 
-export function kafkaIn(text: string, file: string): readonly Entry[] {
+export function kafkaIn(text: string, file: string): readonly SettingLine[] {
   const written = isYamlOrJson(text, file)
     ? documentsIn(text, file, 'settings').flatMap(ofDocument)
     : ofLines(text, file)
@@ -26,7 +26,7 @@ function ofLines(text: string, file: string): KafkaEntry[] {
 }
 
 /** Quotes and trailing comments are fine in `.env` and TOML, but in a properties file Kafka takes them for part of the value. */
-function unquoted(entry: Entry, file: string): Entry[] {
+function unquoted(entry: SettingLine, file: string): SettingLine[] {
   const bare = (written: string) => /^(["'])(.*?)\1\s*(#.*)?$/.exec(written)?.[2] ?? written.replace(/\s+#.*$/, '')
   const [name, text] = [bare(entry.name.replace(/^librdkafka_options\./, '')), bare(entry.text)]
   if (/\.toml$/i.test(file) && text.startsWith('{'))
@@ -47,7 +47,7 @@ function unquoted(entry: Entry, file: string): Entry[] {
 /** Keys below which a larger document has settings of Kafka. */
 const SECTIONS = /^(configs?|data|properties|kafka|broker|topic|producer|consumer|librdkafka_options)$/
 
-function ofDocument(leaves: readonly Leaf[]): KafkaEntry[] {
+function ofDocument(leaves: readonly YamlLeaf[]): KafkaEntry[] {
   const at = (path: string) => leaves.find((leaf) => leaf.path.join('.') === path)?.text
   const isTopic = at('kind')?.startsWith('KafkaTopic') === true || at('topic_name') !== undefined
   const scope = isTopic ? ofTopic(at('metadata.name') ?? at('topic_name') ?? '') : {}

@@ -3,15 +3,15 @@ import { system } from '../system.js'
 import { kafkaIn } from './files.js'
 import { producerConflict } from './producer.js'
 import { reading } from './reading.js'
-import { settings } from './settings.js'
-import { transactions } from './transactions.js'
+import { kafkaSettings } from './settings.js'
+import { transactionPromises } from './transactions.js'
 import { replicasConflict, writing } from './writing.js'
 
 export const kafka = system({
   name: 'kafka',
   title: 'Apache Kafka',
   versions: { oldest: '0.11', newest: '4.2' },
-  settings,
+  settings: kafkaSettings,
   files:
     'properties of brokers, one topic, producers and consumers, also as JSON, YAML or TOML; what kafka-topics, kafka-configs ' +
     'and kafka-features describe; KAFKA_* variables in compose files, Kubernetes manifests and .env; Strimzi resources',
@@ -27,5 +27,5 @@ export const kafka = system({
     'more than three replicas are judged as three, and __consumer_offsets as needing one in sync',
     'processing a record twice has its effect twice',
   ],
-  promises: [...writing, ...reading, ...transactions],
+  promises: [...writing, ...reading, ...transactionPromises],
 })

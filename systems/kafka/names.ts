@@ -2,9 +2,9 @@
 import { distance } from 'fastest-levenshtein'
 import { namesIn, SettingsError } from '../setup.js'
 import { type KafkaEntry, RANKS } from './describe.js'
-import { settings } from './settings.js'
+import { kafkaSettings } from './settings.js'
 
-export const KNOWN = namesIn(settings)
+export const KNOWN = namesIn(kafkaSettings)
 
 /** The finer unit wins, wherever it stands. */
 const RETENTION_UNITS = new Map([

@@ -1,10 +1,10 @@
 /** What the Java producer makes of its settings: some imply others, and some exclude each other. Source: `ProducerConfig`. */
 import { defaultIn, isSince } from '../setting.js'
-import { type KafkaValues, settings } from './settings.js'
+import { type KafkaValues, kafkaSettings } from './settings.js'
 
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 
-export const isTransactional = (values: KafkaValues): boolean => values['transactional.id'] !== ''
+export const hasTransactionalId = (values: KafkaValues): boolean => values['transactional.id'] !== ''
 
 /** The settings that rule out idempotence, each with what it would have to be. */
 const obstacles = (values: KafkaValues) =>
@@ -26,7 +26,7 @@ export function producerConflict(
   const insists =
     values['enable.idempotence'] && (isSet('enable.idempotence') || (isSince(version, '4.0') && values[IN_FLIGHT] > 5))
   const obstacle = obstacles(values).findLast(([name]) => isSet(name))
-  if (obstacle === undefined || !(insists || isTransactional(values))) return undefined
+  if (obstacle === undefined || !(insists || hasTransactionalId(values))) return undefined
   const [name, needed] = obstacle
   return `${insists ? 'enable.idempotence=true' : 'transactional.id'} needs ${needed}, got ${name}=${values[name]}: the producer would not start`
 }
@@ -34,7 +34,8 @@ export function producerConflict(
 /** Idempotence that was asked for overrides the defaults of `acks` and `retries`; as a default it gives way to them. */
 export function producerOf(values: KafkaValues, version: string) {
   const isAskedFor =
-    isTransactional(values) || (values['enable.idempotence'] && !defaultIn(settings['enable.idempotence'], version))
+    hasTransactionalId(values) ||
+    (values['enable.idempotence'] && !defaultIn(kafkaSettings['enable.idempotence'], version))
   const idempotent = isAskedFor || obstacles(values).length === 0
   // With acks=0 a producer hears of no failure.
   const resends = idempotent || (values.retries > 0 && values.acks !== '0')

@@ -2,8 +2,8 @@
 import type { Config as GroupConfig } from '../../models/consumer-group/configs.js'
 import type { Config } from '../../models/kafka-retention/index.js'
 import type { Question, SystemPromise } from '../system.js'
-import { isTransactional } from './producer.js'
-import type { KafkaValues, settings } from './settings.js'
+import { hasTransactionalId } from './producer.js'
+import type { KafkaValues, kafkaSettings } from './settings.js'
 import { writableQuestion } from './writing.js'
 
 function afterOutage(property: string, values: KafkaValues, other: Partial<Config> = {}): Question | string {
@@ -22,7 +22,7 @@ function afterOutage(property: string, values: KafkaValues, other: Partial<Confi
 }
 
 function afterCrash(property: string, values: KafkaValues): Question {
-  const application: Partial<GroupConfig> = isTransactional(values)
+  const application: Partial<GroupConfig> = hasTransactionalId(values)
     ? { sink: 'transaction', transactions: 'generation', isolationLevel: values['isolation.level'] }
     : { sink: 'insert', autoCommit: values['enable.auto.commit'], processing: values['consumer.processing'] }
   return {
@@ -47,7 +47,7 @@ const COMMITS = ['group.id', 'enable.auto.commit', 'consumer.processing', 'trans
 const withoutConsumer = (_: KafkaValues, isSet: (name: keyof KafkaValues) => boolean): string | undefined =>
   CONSUMER.some(isSet) ? undefined : 'no group.id or other setting of a consumer is given'
 
-export const reading: readonly SystemPromise<typeof settings>[] = [
+export const reading: readonly SystemPromise<typeof kafkaSettings>[] = [
   {
     name: 'commits-available',
     text: 'groups can commit offsets while one broker is down',

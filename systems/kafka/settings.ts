@@ -1,23 +1,23 @@
 /** Settings of Apache Kafka on which a promise depends: those of producers and consumers, after those of brokers. */
-import { type Kind, oneOf, type Settings, trueOrFalse, type ValuesOf, wholeNumber } from '../setting.js'
+import { oneWordOf, type Settings, type SettingType, trueOrFalse, type ValuesOf, wholeNumber } from '../setting.js'
 import { brokerSettings } from './broker-settings.js'
 
 const PRODUCER = 'https://kafka.apache.org/documentation/#producerconfigs'
 const CONSUMER = 'https://kafka.apache.org/documentation/#consumerconfigs'
 
-const anyText: Kind<string> = { expected: 'a name', read: (text) => text }
+const anyText: SettingType<string> = { expected: 'a name', read: (text) => text }
 
-const resetWords = oneOf(['earliest', 'latest', 'none'], { smallest: 'earliest', largest: 'latest', error: 'none' })
-const resetPolicy: Kind<string> = {
+const resetWords = oneWordOf(['earliest', 'latest', 'none'], { smallest: 'earliest', largest: 'latest', error: 'none' })
+const resetPolicy: SettingType<string> = {
   expected: 'earliest, latest, none or by_duration:<duration>',
   read: (text) => resetWords.read(text) ?? (/^by_duration:P\S+$/.test(text) ? text : undefined),
 }
 
-export const settings = {
+export const kafkaSettings = {
   ...brokerSettings,
   acks: {
     about: 'what a producer waits for: nothing, the log of the leader, or all replicas in sync',
-    kind: oneOf(['0', '1', 'all'], { '-1': 'all' }),
+    kind: oneWordOf(['0', '1', 'all'], { '-1': 'all' }),
     defaults: [
       ['0.8', '1'],
       ['3.0', 'all'],
@@ -84,7 +84,7 @@ export const settings = {
   },
   'isolation.level': {
     about: 'whether a consumer gets the records of committed transactions only',
-    kind: oneOf(['read_uncommitted', 'read_committed'], {
+    kind: oneWordOf(['read_uncommitted', 'read_committed'], {
       'read-committed': 'read_committed',
       'read-uncommitted': 'read_uncommitted',
     }),
@@ -101,10 +101,10 @@ export const settings = {
   'consumer.processing': {
     about:
       'whether records are processed before the next poll, or by other threads (not a setting of Kafka: give it with --assume)',
-    kind: oneOf(['poll-loop', 'background']),
+    kind: oneWordOf(['poll-loop', 'background']),
     defaults: [['0.8', 'poll-loop']],
     source: `${CONSUMER}_enable.auto.commit`,
   },
 } satisfies Settings
 
-export type KafkaValues = ValuesOf<typeof settings>
+export type KafkaValues = ValuesOf<typeof kafkaSettings>

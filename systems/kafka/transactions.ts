@@ -2,8 +2,8 @@
 import { abort, type Config, commit } from '../../models/kafka-transactions/index.js'
 import { isSince } from '../setting.js'
 import type { Question, SystemPromise } from '../system.js'
-import { isTransactional } from './producer.js'
-import type { KafkaValues, settings } from './settings.js'
+import { hasTransactionalId } from './producer.js'
+import type { KafkaValues, kafkaSettings } from './settings.js'
 import { writableQuestion } from './writing.js'
 
 const ask = (property: string, values: KafkaValues, config: Partial<Config>): Question => ({
@@ -18,7 +18,7 @@ const ask = (property: string, values: KafkaValues, config: Partial<Config>): Qu
   reached: 'every transaction ends',
 })
 
-const promises: readonly SystemPromise<typeof settings>[] = [
+const promises: readonly SystemPromise<typeof kafkaSettings>[] = [
   {
     name: 'no-aborted-reads',
     text: 'no consumer gets a record of an aborted transaction',
@@ -63,6 +63,8 @@ const promises: readonly SystemPromise<typeof settings>[] = [
 ]
 
 const inapplicable = (values: KafkaValues): string | undefined =>
-  isTransactional(values) || values['isolation.level'] === 'read_committed' ? undefined : 'no transactional.id is set'
+  hasTransactionalId(values) || values['isolation.level'] === 'read_committed'
+    ? undefined
+    : 'no transactional.id is set'
 
-export const transactions = promises.map((promise) => ({ ...promise, inapplicable }))
+export const transactionPromises = promises.map((promise) => ({ ...promise, inapplicable }))

@@ -4,7 +4,7 @@ import { idsOf } from '../../models/requests.js'
 import { isSince } from '../setting.js'
 import type { Question, SystemPromise } from '../system.js'
 import { producerOf } from './producer.js'
-import type { KafkaValues, settings } from './settings.js'
+import type { KafkaValues, kafkaSettings } from './settings.js'
 
 const ask = (property: string, config: Partial<Config>): Question => ({
   protocol: 'kafka-replication',
@@ -52,7 +52,7 @@ const NO_LOSS_STATES = 1_200_000
 
 const RETRIES = ['enable.idempotence', 'acks', 'retries', 'max.in.flight.requests.per.connection'] as const
 
-export const writing: readonly SystemPromise<typeof settings>[] = [
+export const writing: readonly SystemPromise<typeof kafkaSettings>[] = [
   {
     name: 'no-loss',
     text: 'no acknowledged record is lost',

@@ -1,6 +1,6 @@
 /** Where a replica set has its settings: `mongod.conf`, and the connection strings of its clients. */
 import { yamlIn } from '../files/yaml.js'
-import type { Entry } from '../system.js'
+import type { SettingLine } from '../system.js'
 
 const CONNECTION = /\bmongodb(?:\+srv)?:\/\/[^\s"'`<>]+/g
 
@@ -8,7 +8,7 @@ const CONNECTION = /\bmongodb(?:\+srv)?:\/\/[^\s"'`<>]+/g
 const WRITTEN = ['w', 'journal', 'readConcernLevel', 'readPreference', 'wtimeoutMS']
 
 /** Of a file with a connection string nothing else counts: it is the program's, or its environment. */
-export function settingsIn(written: string, file: string): readonly Entry[] {
+export function readMongodbSettings(written: string, file: string): readonly SettingLine[] {
   const text = written.replace(/^[ \t]*(#|\/\/).*/gm, '')
   const connections = [...text.matchAll(CONNECTION)]
   if (connections.length === 0) return yamlIn(text, file)

@@ -1,12 +1,12 @@
 /** MongoDB with a replica set: what its settings promise. */
 import { type Config, write } from '../../models/replica-set/configs.js'
-import { type Kind, oneOf, type Settings, trueOrFalse, type ValuesOf } from '../setting.js'
+import { oneWordOf, type Settings, type SettingType, trueOrFalse, type ValuesOf } from '../setting.js'
 import { type Question, system } from '../system.js'
-import { settingsIn } from './files.js'
+import { readMongodbSettings } from './files.js'
 
 const MANUAL = 'https://www.mongodb.com/docs/manual'
 
-const writeConcern: Kind<string> = {
+const writeConcern: SettingType<string> = {
   expected: 'majority, or a number of members',
   read: (text) => (/^(majority|\d+)$/.test(text) ? text : undefined),
 }
@@ -33,14 +33,14 @@ const settings = {
   },
   readConcernLevel: {
     about: 'whether a read shows what its member has (local), or what a majority has',
-    kind: oneOf(['local', 'available', 'majority', 'linearizable', 'snapshot']),
+    kind: oneWordOf(['local', 'available', 'majority', 'linearizable', 'snapshot']),
     defaults: [['4.4', 'local']],
     proposed: ['majority'],
     source: `${MANUAL}/reference/mongodb-defaults/`,
   },
   readPreference: {
     about: 'which members answer reads',
-    kind: oneOf(['primary', 'primaryPreferred', 'secondary', 'secondaryPreferred', 'nearest']),
+    kind: oneWordOf(['primary', 'primaryPreferred', 'secondary', 'secondaryPreferred', 'nearest']),
     defaults: [['4.4', 'primary']],
     proposed: ['primary'],
     source: `${MANUAL}/core/read-preference/`,
@@ -90,7 +90,7 @@ export const mongodb = system({
   files: 'mongod.conf, and files with the connection string of a client',
   typical:
     /^(storage\.(dbPath|wiredTiger)|systemLog\.|net\.(port|bindIp)|replication\.replSetName|replicaSet$|retryWrites$)/,
-  read: settingsIn,
+  read: readMongodbSettings,
   assumes: [
     'a replica set of three members that all have data, without arbiters',
     'no other write concern is set for the cluster (setDefaultRWConcern), nor by single operations',

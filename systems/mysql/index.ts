@@ -2,12 +2,12 @@
 import { inFields } from '../../kernel/fields.js'
 import { type Config, fields, write } from '../../models/semi-synchronous/configs.js'
 import { myCnfIn } from '../files/my-cnf.js'
-import { type Kind, oneOf, type Settings, type ValuesOf, wholeNumber } from '../setting.js'
+import { oneWordOf, type Settings, type SettingType, type ValuesOf, wholeNumber } from '../setting.js'
 import { type Question, system } from '../system.js'
 
 const MANUAL = 'https://dev.mysql.com/doc/refman/8.4/en'
 const SEMISYNC = `${MANUAL}/replication-semisync-interface.html`
-const onOrOff: Kind<'ON' | 'OFF'> = oneOf(['ON', 'OFF'], { '1': 'ON', true: 'ON', '0': 'OFF', false: 'OFF' })
+const onOrOff: SettingType<'ON' | 'OFF'> = oneWordOf(['ON', 'OFF'], { '1': 'ON', true: 'ON', '0': 'OFF', false: 'OFF' })
 const DAY = 86_400_000
 
 const settings = {
@@ -39,7 +39,7 @@ const settings = {
   rpl_semi_sync_source_wait_point: {
     about:
       'whether others see a transaction while it waits (AFTER_COMMIT), or not (before 8.0.26: rpl_semi_sync_master_wait_point)',
-    kind: oneOf(['AFTER_SYNC', 'AFTER_COMMIT']),
+    kind: oneWordOf(['AFTER_SYNC', 'AFTER_COMMIT']),
     defaults: [['5.7', 'AFTER_SYNC']],
     aliases: ['rpl_semi_sync_master_wait_point'],
     proposed: ['AFTER_SYNC'],
@@ -54,7 +54,7 @@ const settings = {
   },
   innodb_flush_log_at_trx_commit: {
     about: 'whether each commit brings the log of InnoDB to disk (1), or something does once a second',
-    kind: oneOf(['0', '1', '2']),
+    kind: oneWordOf(['0', '1', '2']),
     defaults: [['5.7', '1']],
     proposed: ['1'],
     source: `${MANUAL}/innodb-parameters.html#sysvar_innodb_flush_log_at_trx_commit`,

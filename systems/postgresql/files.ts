@@ -1,7 +1,7 @@
 /** The files of a primary and its standbys, and the connection URIs of their clients. */
 import { confIn } from '../files/conf.js'
 import { folderOf, notFollowed, remarkAt, replicasAmong } from '../files/servers.js'
-import type { Entry, SettingsFile } from '../system.js'
+import type { SettingLine, SettingsFile } from '../system.js'
 
 /** By itself or as a variable of the environment. In a server's files it would be the value of a name in lower case. */
 const URI = /^\s*(?:(?:export\s+)?[A-Z_\d]+\s*=\s*)?["']?postgres(?:ql)?:\/\//
@@ -33,7 +33,7 @@ function standbyFiles(all: readonly SettingsFile[]): string[] {
   )
 }
 
-const parametersIn = (text: string): Entry[] =>
+const parametersIn = (text: string): SettingLine[] =>
   text.split('\n').flatMap((line, i) =>
     URI.test(line)
       ? [...line.matchAll(/[?&](\w+)=([\w-]*)/g)].map(([, name, value]) => ({
@@ -44,7 +44,7 @@ const parametersIn = (text: string): Entry[] =>
       : [],
   )
 
-export function postgresqlIn(text: string, file: string, all: readonly SettingsFile[]): readonly Entry[] {
+export function postgresqlIn(text: string, file: string, all: readonly SettingsFile[]): readonly SettingLine[] {
   if (isClient(text)) return parametersIn(text)
   // The server reads what ALTER SYSTEM has written last.
   const entries = confIn(text, file).map((entry) =>

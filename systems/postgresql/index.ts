@@ -2,7 +2,7 @@
 import { system } from '../system.js'
 import { postgresqlIn } from './files.js'
 import { oneCommitOrder, readsNeverGoBack, readsOwnWrites, survivesFailover, survivesRestart } from './questions.js'
-import { conflict, settings } from './settings.js'
+import { postgresqlConflict, postgresqlSettings } from './settings.js'
 
 const REPLICATION = [
   'synchronous_commit',
@@ -17,13 +17,13 @@ export const postgresql = system({
   name: 'postgresql',
   title: 'PostgreSQL',
   versions: { oldest: '9.6', newest: '18' },
-  settings,
+  settings: postgresqlSettings,
   files:
     'postgresql.conf and postgresql.auto.conf of primary and standby, what SHOW ALL prints, a file of connection URIs',
   typical:
     /^(shared_buffers|effective_cache_size|(max|min)_wal_size|listen_addresses|data_directory|hba_file|datestyle|work_mem|primary_(conninfo|slot_name)|(wal|autovacuum|recovery)_\w+)$/,
   read: postgresqlIn,
-  conflict,
+  conflict: postgresqlConflict,
   assumes: [
     'the cluster manager promotes the standby that has received most, and first makes sure that the old primary has stopped',
     'drivers do not cancel a commit that waits for a standby, and no role or session sets its own synchronous_commit',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { audited } from '../../test/audited.js'
-import { recognised, setupOf, systems } from '../index.js'
+import { recogniseSystem, setupOf, systems } from '../index.js'
 import { postgresql } from './index.js'
 
 const setupWith = (files: Record<string, string>) =>
@@ -30,12 +30,12 @@ it.each([
 ])('reads %s', (_, text) => {
   for (const written of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`]) {
     expect(setup(written).values).toMatchObject({ fsync: 'off', synchronous_standby_names: LIST })
-    expect(recognised(systems, [{ file: 'settings', text: written }])?.name).toBe('postgresql')
+    expect(recogniseSystem(systems, [{ file: 'settings', text: written }])?.name).toBe('postgresql')
   }
 })
 
 it('recognises the sample file, which has only comments', () => {
-  expect(recognised(systems, [{ file: 'sample', text: '#wal_level = replica\n' }])?.name).toBe('postgresql')
+  expect(recogniseSystem(systems, [{ file: 'sample', text: '#wal_level = replica\n' }])?.name).toBe('postgresql')
 })
 
 it('takes each setting from the server on which it counts, and ALTER SYSTEM last', () => {

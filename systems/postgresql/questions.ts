@@ -3,18 +3,18 @@ import { readersAt } from '../../models/commit-visibility/configs.js'
 import { idsOf } from '../../models/requests.js'
 import { type Config, read, write } from '../../models/streaming-replication/configs.js'
 import type { Question } from '../system.js'
-import { type Values, wantsStandby } from './settings.js'
+import { type PostgresqlValues, wantsStandby } from './settings.js'
 import { standbysIn } from './standbys.js'
 
 /** Two standbys stand for more: what matters is whether a commit waits for none, some or all of them. */
-function scaled(values: Values): { standbys: number; awaited: number; method: 'FIRST' | 'ANY' } {
+function scaled(values: PostgresqlValues): { standbys: number; awaited: number; method: 'FIRST' | 'ANY' } {
   const { count = 0, names = [], method = 'FIRST' } = standbysIn(values.synchronous_standby_names) ?? {}
   const all = Math.max(values.standbys, names.length, count)
   const standbys = Math.min(2, all)
   return { standbys, method, awaited: count === all ? standbys : Math.min(1, count) }
 }
 
-function replicated(values: Values): Partial<Config> {
+function replicated(values: PostgresqlValues): Partial<Config> {
   const { standbys, awaited, method } = scaled(values)
   return {
     servers: standbys + 1,
@@ -27,46 +27,47 @@ function replicated(values: Values): Partial<Config> {
   }
 }
 
-const afterPowerLoss = ({ fsync }: Values, config: Partial<Config>): Question => ({
+const afterPowerLoss = ({ fsync }: PostgresqlValues, config: Partial<Config>): Question => ({
   protocol: 'streaming-replication',
   property: 'no acknowledged write is lost',
   config: { fsync, clients: [[write(1, 'server1')]], faults: { crash: 1, restart: 1, unsynced: 1 }, ...config },
 })
 
-export const survivesRestart = (values: Values): Question | string =>
+export const survivesRestart = (values: PostgresqlValues): Question | string =>
   values.full_page_writes === 'off' && values.fsync === 'on' && values.synchronous_commit !== 'off'
     ? 'with full_page_writes=off it depends on whether the file system can leave a page half written; if not, --assume full_page_writes=on'
     : afterPowerLoss(values, { ...replicated(values), failover: null })
 
-export function survivesFailover(values: Values): Question {
+export function survivesFailover(values: PostgresqlValues): Question {
   const failover = { promotes: 'furthest', stopsPrimary: true } as const
   const config = { ...replicated(values), standbyFsync: values['standby.fsync'], failover, writesApart: true }
   return { ...afterPowerLoss(values, config), reached: 'a standby is promoted' }
 }
 
 /** Of these servers, the primary being the first, those that a reading client may connect to. */
-function readable(values: Values, servers: readonly string[]): readonly string[] {
+function readable(values: PostgresqlValues, servers: readonly string[]): readonly string[] {
   if (wantsStandby(values)) return servers.slice(1)
   const wantsPrimary = ['primary', 'read-write'].includes(values.target_session_attrs)
   return wantsPrimary || values.hot_standby === 'off' || values.max_wal_senders === 0 ? servers.slice(0, 1) : servers
 }
 
-const readsEverywhere = (values: Values) => readable(values, idsOf('server', scaled(values).standbys + 1)).map(read)
+const readsEverywhere = (values: PostgresqlValues) =>
+  readable(values, idsOf('server', scaled(values).standbys + 1)).map(read)
 
-const reading = (values: Values, property: string, clients: Config['clients']): Question => ({
+const reading = (values: PostgresqlValues, property: string, clients: Config['clients']): Question => ({
   protocol: 'standby-reads',
   property,
   config: { ...replicated(values), sessions: null, clients },
 })
 
-export const readsOwnWrites = (values: Values): Question =>
+export const readsOwnWrites = (values: PostgresqlValues): Question =>
   reading(values, 'read-your-writes', [[write(1, 'server1'), ...readsEverywhere(values).toReversed()]])
 
 /** Twice round, since a standby may be behind its primary or ahead of it. */
-export const readsNeverGoBack = (values: Values): Question =>
+export const readsNeverGoBack = (values: PostgresqlValues): Question =>
   reading(values, 'monotonic-reads', [[write(1, 'server1')], [...readsEverywhere(values), ...readsEverywhere(values)]])
 
-export function oneCommitOrder(values: Values): Question {
+export function oneCommitOrder(values: PostgresqlValues): Question {
   const { standbys: all, awaited } = scaled(values)
   // Two readers show a fork, so a second standby is needed only if neither of them may ask the primary.
   const standbys = wantsStandby(values) ? all : 1

@@ -1,5 +1,5 @@
 /** The settings of PostgreSQL on which its promises depend. */
-import { isSince, type Kind, oneOf, type Settings, type ValuesOf, wholeNumber } from '../setting.js'
+import { isSince, oneWordOf, type Settings, type SettingType, type ValuesOf, wholeNumber } from '../setting.js'
 import { standbyNames, standbysIn } from './standbys.js'
 
 const MANUAL = 'https://www.postgresql.org/docs/current'
@@ -17,7 +17,7 @@ const BOOLEANS = {
 } as const
 
 /** The server takes any unambiguous prefix. */
-const onOrOff: Kind<'on' | 'off'> = {
+const onOrOff: SettingType<'on' | 'off'> = {
   expected: 'on or off',
   read: (text) => {
     const meant = Object.entries(BOOLEANS).filter(([word]) => word.startsWith(text.toLowerCase()))
@@ -26,11 +26,11 @@ const onOrOff: Kind<'on' | 'off'> = {
 }
 const onByDefault = { kind: onOrOff, defaults: [['9.1', 'on']], proposed: ['on'] } as const
 
-export const settings = {
+export const postgresqlSettings = {
   synchronous_commit: {
     about:
       'what a commit waits for: nothing, the disk of the primary, or standbys that have written, flushed or applied it',
-    kind: oneOf(['off', 'local', 'remote_write', 'on', 'remote_apply'], BOOLEANS),
+    kind: oneWordOf(['off', 'local', 'remote_write', 'on', 'remote_apply'], BOOLEANS),
     defaults: [['9.1', 'on']],
     proposed: ['on', 'remote_apply'],
     source: `${WAL}#GUC-SYNCHRONOUS-COMMIT`,
@@ -55,7 +55,7 @@ export const settings = {
   },
   wal_level: {
     about: 'how much is written to the WAL; minimal is too little for a standby',
-    kind: oneOf(['minimal', 'replica', 'logical'], { archive: 'replica', hot_standby: 'replica' }),
+    kind: oneWordOf(['minimal', 'replica', 'logical'], { archive: 'replica', hot_standby: 'replica' }),
     defaults: [
       ['9.1', 'minimal'],
       ['10', 'replica'],
@@ -82,7 +82,7 @@ export const settings = {
   },
   target_session_attrs: {
     about: 'which servers a reading client connects to (in its connection URI); read-write: only the primary',
-    kind: oneOf(['any', 'read-write', 'read-only', 'primary', 'standby', 'prefer-standby']),
+    kind: oneWordOf(['any', 'read-write', 'read-only', 'primary', 'standby', 'prefer-standby']),
     defaults: [['10', 'any']],
     since: '10',
     proposed: ['read-write'],
@@ -96,12 +96,12 @@ export const settings = {
   },
 } satisfies Settings
 
-export type Values = ValuesOf<typeof settings>
+export type PostgresqlValues = ValuesOf<typeof postgresqlSettings>
 
-export const wantsStandby = ({ target_session_attrs: wanted }: Values): boolean =>
+export const wantsStandby = ({ target_session_attrs: wanted }: PostgresqlValues): boolean =>
   wanted === 'standby' || wanted === 'read-only'
 
-export function conflict(values: Values, _isSet: unknown, version: string): string | undefined {
+export function postgresqlConflict(values: PostgresqlValues, _isSet: unknown, version: string): string | undefined {
   const { wal_level, max_wal_senders, synchronous_standby_names: list, hot_standby, target_session_attrs } = values
   if (wal_level === 'minimal' && max_wal_senders > 0)
     return `expected max_wal_senders=0 with wal_level=minimal, got ${max_wal_senders}: the server would not start`

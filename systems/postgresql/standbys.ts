@@ -1,5 +1,5 @@
 /** `synchronous_standby_names` as the manual has it: `FIRST 1 (a, b)`, `ANY 1 (*)`, `2 (a, b, c)`, `a, b`, `*`, or nothing. */
-import type { Kind } from '../setting.js'
+import type { SettingType } from '../setting.js'
 
 export interface Standbys {
   readonly method: 'FIRST' | 'ANY'
@@ -19,7 +19,7 @@ export function standbysIn(text: string): Standbys | null | undefined {
   return { method: word.toUpperCase() as Standbys['method'], count: Number(count), names }
 }
 
-export const standbyNames: Kind<string> = {
+export const standbyNames: SettingType<string> = {
   expected:
     "empty, '*', names with commas, or a list such as 'ANY 1 (standby1, standby2)' (a name with - or . needs double quotes)",
   read: (text) => (standbysIn(text) === undefined ? undefined : text.trim()),

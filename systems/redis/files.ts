@@ -2,16 +2,16 @@
 import { distance } from 'fastest-levenshtein'
 import { notFollowed, remarkAt, replicasAmong } from '../files/servers.js'
 import { namesIn, SettingsError } from '../setup.js'
-import type { Entry, SettingsFile } from '../system.js'
+import type { SettingLine, SettingsFile } from '../system.js'
 import { type Directive, directivesIn } from './directives.js'
-import { settings } from './settings.js'
+import { redisSettings } from './settings.js'
 
-const KNOWN = namesIn(settings)
+const KNOWN = namesIn(redisSettings)
 const isOfSentinel = ({ name, words }: Directive): boolean => name === 'sentinel' && words.length > 0
 const follows = ({ name, words }: Directive): boolean =>
   /^(replica|slave)of$/.test(name) && !/^(no one)?$/i.test(words.join(' '))
 
-export function redisIn(text: string, file: string, all: readonly SettingsFile[]): readonly Entry[] {
+export function redisIn(text: string, file: string, all: readonly SettingsFile[]): readonly SettingLine[] {
   const directives = directivesIn(text, file)
   const entries = withOneSave(directives.filter((each) => !isOfSentinel(each)).map((each) => entryOf(each, file)))
   const has = (other: SettingsFile, test: (directive: Directive) => boolean) =>
@@ -25,7 +25,7 @@ export function redisIn(text: string, file: string, all: readonly SettingsFile[]
   ]
 }
 
-function entryOf({ name, words, line }: Directive, file: string): Entry {
+function entryOf({ name, words, line }: Directive, file: string): SettingLine {
   const entry = { name, text: words.join(' '), line }
   if (KNOWN.has(name) && words.some((word) => word.startsWith('#')))
     throw new SettingsError(
@@ -47,9 +47,10 @@ function entryOf({ name, words, line }: Directive, file: string): Entry {
 }
 
 /** `save` lines add up, and `save ""` clears those before it. */
-function withOneSave(entries: readonly Entry[]): Entry[] {
-  const saves: Entry[] = []
-  const hasPoints = (entry: Entry | undefined) => entry !== undefined && Boolean(settings.save.kind.read(entry.text))
+function withOneSave(entries: readonly SettingLine[]): SettingLine[] {
+  const saves: SettingLine[] = []
+  const hasPoints = (entry: SettingLine | undefined) =>
+    entry !== undefined && Boolean(redisSettings.save.kind.read(entry.text))
   for (const entry of entries.filter(({ name }) => name === 'save'))
     saves.push(
       hasPoints(saves.at(-1)) && hasPoints(entry) ? { ...entry, text: `${saves.pop()!.text} ${entry.text}` } : entry,
@@ -58,7 +59,7 @@ function withOneSave(entries: readonly Entry[]): Entry[] {
 }
 
 /** The quorum for the first master, and the number of sentinels if this one has written down whom it knows. */
-function sentinelEntries(directives: readonly Directive[], file: string): Entry[] {
+function sentinelEntries(directives: readonly Directive[], file: string): SettingLine[] {
   const lines = directives.map(({ words: [option, master, ...rest], line }) => ({
     option: option!.toLowerCase(),
     master,
@@ -67,7 +68,7 @@ function sentinelEntries(directives: readonly Directive[], file: string): Entry[
   }))
   const audited = lines.find(({ option }) => option === 'monitor')?.master
   const peers = lines.filter(({ option, master }) => option === 'known-sentinel' && master === audited)
-  const entries = lines.flatMap(({ option, master, rest, line }): Entry[] => {
+  const entries = lines.flatMap(({ option, master, rest, line }): SettingLine[] => {
     if (option === 'known-sentinel') return []
     if (option !== 'monitor')
       return [

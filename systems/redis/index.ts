@@ -2,7 +2,7 @@
 import { type Config, quickRestart } from '../../models/sentinel-failover/configs.js'
 import { type Question, system } from '../system.js'
 import { redisIn } from './files.js'
-import { settings, type Values } from './settings.js'
+import { type RedisValues, redisSettings } from './settings.js'
 
 const PERSISTENCE = ['appendonly', 'appendfsync', 'no-appendfsync-on-rewrite', 'save'] as const
 const MIN_REPLICAS = ['min-replicas-to-write', 'min-replicas-max-lag'] as const
@@ -15,7 +15,7 @@ const asked = (property: string, config: Partial<Config>, reached?: string): Que
 })
 
 /** At most three sentinels and two replicas stand for more. A quorum that asks for all sentinels still does. */
-function cluster(values: Values): Pick<Config, 'instances' | 'sentinels' | 'quorum' | 'minReplicas' | 'maxLag'> {
+function cluster(values: RedisValues): Pick<Config, 'instances' | 'sentinels' | 'quorum' | 'minReplicas' | 'maxLag'> {
   const sentinels = Math.min(3, values.sentinels)
   const minReplicas = Math.min(2, values['min-replicas-to-write'])
   return {
@@ -27,7 +27,7 @@ function cluster(values: Values): Pick<Config, 'instances' | 'sentinels' | 'quor
   }
 }
 
-function afterRestart(property: string, values: Values): Question {
+function afterRestart(property: string, values: RedisValues): Question {
   const { appendonly, save } = values
   const appendfsync = values['no-appendfsync-on-rewrite'] === 'yes' ? 'no' : values.appendfsync
   return asked(
@@ -37,7 +37,7 @@ function afterRestart(property: string, values: Values): Question {
   )
 }
 
-function inFailover(property: string, values: Values, more: Partial<Config> = {}): Question {
+function inFailover(property: string, values: RedisValues, more: Partial<Config> = {}): Question {
   const config = cluster(values)
   return asked(property, { ...config, timeouts: config.quorum, ...more })
 }
@@ -46,7 +46,7 @@ export const redis = system({
   name: 'redis',
   title: 'Redis',
   versions: { oldest: '3.0', newest: '8.4' },
-  settings,
+  settings: redisSettings,
   files: 'redis.conf of master and replicas, sentinel.conf, or what CONFIG GET * prints',
   typical:
     /^(sentinel .+|(replica|slave)of|(replica|repl|aof|lazyfree)-[a-z-]+|maxmemory|protected-mode|dbfilename|requirepass|masterauth)$/,

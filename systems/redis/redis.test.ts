@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { audited } from '../../test/audited.js'
-import { recognised, setupOf } from '../index.js'
+import { recogniseSystem, setupOf } from '../index.js'
 import { postgresql } from '../postgresql/index.js'
 import { redis } from './index.js'
 
@@ -24,7 +24,7 @@ it.each([
   for (const written of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`]) {
     expect(setup(written).values).toMatchObject({ save: '', appendonly: 'yes', 'min-replicas-to-write': 1 })
     expect(setup(written).others).not.toContain('secret')
-    expect(recognised([postgresql, redis], [{ file: 'settings', text: written }])?.name).toBe('redis')
+    expect(recogniseSystem([postgresql, redis], [{ file: 'settings', text: written }])?.name).toBe('redis')
   }
 })
 

@@ -1,11 +1,11 @@
 /** The settings of Redis and Sentinel on which their promises depend. */
-import { type Kind, oneOf, type Settings, type ValuesOf, wholeNumber } from '../setting.js'
+import { oneWordOf, type Settings, type SettingType, type ValuesOf, wholeNumber } from '../setting.js'
 
 const MANUAL = 'https://redis.io/docs/latest/operate/oss_and_stack/management'
-const yesOrNo = oneOf(['yes', 'no'])
+const yesOrNo = oneWordOf(['yes', 'no'])
 const count = wholeNumber(0, 2 ** 31 - 1)
 
-const savePoints: Kind<string> = {
+const savePoints: SettingType<string> = {
   expected: '"" or pairs of seconds and changes, such as 3600 1',
   read: (text) => {
     const points = text.replace(/^(["'])(.*)\1$/, '$2').replace(/\s+/g, ' ')
@@ -13,7 +13,7 @@ const savePoints: Kind<string> = {
   },
 }
 
-export const settings = {
+export const redisSettings = {
   appendonly: {
     about: 'whether every write goes to an append-only file (AOF)',
     kind: yesOrNo,
@@ -23,7 +23,7 @@ export const settings = {
   },
   appendfsync: {
     about: 'when the AOF is synced to disk: before the reply, once a second, or when the operating system chooses',
-    kind: oneOf(['always', 'everysec', 'no']),
+    kind: oneWordOf(['always', 'everysec', 'no']),
     defaults: [['3.0', 'everysec']],
     proposed: ['always'],
     source: `${MANUAL}/persistence/`,
@@ -76,4 +76,4 @@ export const settings = {
   },
 } satisfies Settings
 
-export type Values = ValuesOf<typeof settings>
+export type RedisValues = ValuesOf<typeof redisSettings>

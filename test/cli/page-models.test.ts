@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { createContext, Script } from 'node:vm'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { settingOf, stepperOf } from '../../explore/stepper/index.js'
+import { settingOfTrace, stepperOf } from '../../explore/stepper/index.js'
 import { actorSpecs, catalogue } from '../../properties/index.js'
 import { parseTrace } from '../../traces/index.js'
 import type { Stepper } from '../../traces/report/index.js'
@@ -56,7 +56,7 @@ test.each(['two-phase-commit/impatient-participant', 'raft/leader-votes'])(
     expect(missingIn(html)).toEqual([])
     const here = stepperIn(html)
     const suite = catalogue.find(({ protocol }) => protocol.name === trace.protocol)!
-    const [setting, path] = [settingOf(suite, trace), trace.steps.map(({ event }) => event)]
+    const [setting, path] = [settingOfTrace(suite, trace), trace.steps.map(({ event }) => event)]
     const there = stepperOf(suite, { setting, path })
     expect(plain(await here.offer())).toEqual(plain(await there.offer()))
     expect(plain(await here.tell(setting, path))).toEqual(plain(await there.tell(setting, path)))

@@ -64,3 +64,21 @@ export function withoutFacade(sources: readonly Source[]): string[] {
     .filter((folder) => !paths.has(`${folder}/index.ts`))
     .map((folder) => `${folder}: expected a façade index.ts, got none`)
 }
+
+/** Each model is a namespace of its own, the engine is another language, and the rest is no part of the product. */
+const OWN_NAMESPACE = /^(models|bench|examples)\/|\/(wasm|testing|reference|template)\//
+
+/** Exported names that more than one file declares. */
+export function declaredTwice(sources: readonly Source[]): string[] {
+  const files = new Map<string, Set<string>>()
+  for (const { path, text } of sources) {
+    if (isTest(path) || OWN_NAMESPACE.test(path)) continue
+    for (const [, name] of text.matchAll(
+      /^export (?:async |abstract )?(?:const|function\*?|class|interface|type) (\w+)/gm,
+    ))
+      files.set(name!, (files.get(name!) ?? new Set<string>()).add(path))
+  }
+  return [...files]
+    .filter(([, paths]) => paths.size > 1)
+    .map(([name, paths]) => `${name}: expected one meaning, got one each in ${[...paths].join(', ')}`)
+}

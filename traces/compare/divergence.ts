@@ -4,7 +4,7 @@ import { startChosen } from '../machine/index.js'
 import { recordTrace } from '../record.js'
 import type { Minimality, Trace, TraceStep } from '../trace.js'
 import { differing, type EffectPart } from './effects.js'
-import { choicesOffered, type Pair } from './pair.js'
+import { choicesOffered, type ProtocolPair } from './pair.js'
 
 /** `property.kind` of a trace that tells two protocols apart: there is no property to judge it by. */
 export const COMPARISON_KIND = 'comparison'
@@ -43,7 +43,7 @@ export interface DivergenceContext {
 }
 
 /** Expects a run that parts from the other system; what follows that step is left out. */
-export function divergenceOf(found: Run, pair: Pair, { modelFiles, ...about }: DivergenceContext): Divergence {
+export function divergenceOf(found: Run, pair: ProtocolPair, { modelFiles, ...about }: DivergenceContext): Divergence {
   const parting = pair.part(found)
   if (!parting) throw new KernelBug('expected a run on which two protocols part')
   const { step, isFollowed, other } = parting

@@ -12,14 +12,14 @@ export type ListPart = keyof Lists
 const LISTS = ['client', 'sent', 'changes', 'timers', 'observed'] as const satisfies readonly ListPart[]
 
 /** The step with those effects alone that the others do not have, by content: names of messages say nothing. */
-export interface Split {
+export interface SplitEffects {
   readonly both: TraceStep
   readonly base: TraceStep
   readonly variant: TraceStep
 }
 
 /** Expects the same event on both sides. What both did is told as the base did it. */
-export function split(base: TraceStep, variant: TraceStep): Split {
+export function split(base: TraceStep, variant: TraceStep): SplitEffects {
   const [both, left, right] = [bare(base), bare(base), bare(variant)]
   for (const part of LISTS) {
     const common = commonIn<Lists[ListPart][number]>(base[part], variant[part])

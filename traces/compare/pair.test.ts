@@ -5,7 +5,7 @@ import { raftSuite } from '../../properties/raft.js'
 import { counters, erased, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { randomRun } from '../../test/runs.js'
 import { some, tries } from '../../test/thorough.js'
-import { Pair } from './index.js'
+import { ProtocolPair } from './index.js'
 
 const { next, send } = toyWords
 const suites = [...catalogue.filter(({ protocol }) => protocol.name !== 'raft'), raftSuite]
@@ -43,7 +43,7 @@ describe('Pair', () => {
   it.each(variants)(
     '$name parts from its base exactly where everything that can be seen does',
     ({ name, protocol, variant, config }) => {
-      const pair = new Pair(new System(protocol, { config }), new System(variant, { config }))
+      const pair = new ProtocolPair(new System(protocol, { config }), new System(variant, { config }))
       const partings: (number | undefined)[] = Array.from({ length: tries(4, 12) }, (_, seed) => {
         const run = randomRun(seed % 2 === 0 ? pair.base : pair.variant, seed)
         const step = pair.part(run)?.step
@@ -64,7 +64,7 @@ describe('Pair', () => {
   it.each(suites.map(({ protocol }) => [protocol.name, protocol] as const))(
     '%s never parts from itself',
     (_, protocol) => {
-      const pair = new Pair(new System(protocol), new System(protocol))
+      const pair = new ProtocolPair(new System(protocol), new System(protocol))
       // Ids are given in the order in which values are met: these two have met different ones.
       for (let seed = 100; seed < 104; seed++) randomRun(pair.variant, seed)
       for (let seed = 0; seed < 8; seed++) {
@@ -87,7 +87,7 @@ describe('Pair', () => {
 
   it('takes the order of messages as a difference on links that keep it, and on no others', () => {
     const startsAlike = (order: 'fifo' | 'unordered', a: string[], b: string[]) => {
-      const pair = new Pair(new System(sender(a, order)), new System(sender(b, order)))
+      const pair = new ProtocolPair(new System(sender(a, order)), new System(sender(b, order)))
       return pair.part(new Run(pair.base))?.step
     }
     expect(startsAlike('fifo', ['x', 'y'], ['y', 'x'])).toBe(0)
@@ -99,7 +99,7 @@ describe('Pair', () => {
   it('sees timers, which are no part of a state, and observers, which are no node', () => {
     const startsWith = (...effects: ReturnType<typeof toyWords.setTimer>[]) =>
       new System(erased(toy({ init: () => next(ToyState(), ...effects), timeout: { tick: (state) => next(state) } })))
-    const timed = new Pair(startsWith(), startsWith(toyWords.setTimer('tick')))
+    const timed = new ProtocolPair(startsWith(), startsWith(toyWords.setTimer('tick')))
     expect(timed.part(new Run(timed.base))?.step).toBe(0)
 
     const observedBy = (by: number) =>
@@ -120,12 +120,12 @@ describe('Pair', () => {
           }),
         ),
       )
-    const observed = new Pair(observedBy(1), observedBy(2))
+    const observed = new ProtocolPair(observedBy(1), observedBy(2))
     expect(observed.part(randomRun(observed.base, 1, 3))?.step).toBe(1)
   })
 
   it('refuses two that do not have the same nodes or configuration', () => {
     const [two, three] = ['two', 'three'].map((config) => new System(counters(), { config }))
-    expect(() => new Pair(two!, three!)).toThrow(/expected the nodes of counters, with which it is compared/)
+    expect(() => new ProtocolPair(two!, three!)).toThrow(/expected the nodes of counters, with which it is compared/)
   })
 })

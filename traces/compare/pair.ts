@@ -1,6 +1,6 @@
 /** Two protocols on one schedule: the first step at which they part. */
 import {
-  type Choice,
+  type ChosenEvent,
   canonicalText,
   describe,
   type Json,
@@ -25,7 +25,7 @@ export interface Parting {
   readonly other: Run
 }
 
-export class Pair {
+export class ProtocolPair {
   readonly #fromBase: Follower
   readonly #fromVariant: Follower
 
@@ -56,7 +56,7 @@ class Follower {
   /** Events of the one as events of the other. */
   readonly #events = new Map<number, number>()
   /** Of machines the same by reaction, since this says from which state to which: the choices of the other. */
-  readonly #actions = new Map<number, Choice | undefined>()
+  readonly #actions = new Map<number, ChosenEvent | undefined>()
   readonly #isMachine: boolean
 
   constructor(
@@ -100,7 +100,7 @@ class Follower {
   }
 
   /** An action is followed to the same state. Where it leads to one state alone, and that is another, it does something else. */
-  #sameAction({ states, choices, reactions }: Run, step: number, other: Run): Choice | undefined {
+  #sameAction({ states, choices, reactions }: Run, step: number, other: Run): ChosenEvent | undefined {
     const reaction = reactions[step]!
     if (this.#actions.has(reaction)) return this.#actions.get(reaction)
     const action = actionIn(describe(this.from, states[step]!, choices[step]!, false))
@@ -111,7 +111,7 @@ class Follower {
   }
 
   /** What the step of the run is in the other system, if it can be taken there. */
-  #resolve(run: Run, step: number, other: Run): Choice | undefined {
+  #resolve(run: Run, step: number, other: Run): ChosenEvent | undefined {
     const [before, choice] = [run.states[step]!, run.choices[step]!]
     const known = this.#events.get(choice.event)
     if (known !== undefined && !isEnabled(this.to, other.last, known)) return undefined

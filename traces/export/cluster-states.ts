@@ -1,6 +1,6 @@
 /** What of a cluster is no node's state, followed from step to step: messages in flight, faults, calls, clocks. */
 import { compareJson, type Json } from '../../kernel/index.js'
-import { begunBy, type Condition, Conditions } from '../conditions.js'
+import { begunBy, type Condition, NodeConditions } from '../conditions.js'
 import { type Itf, toItf } from '../itf/index.js'
 import type { ClientEvent, SentMessage, Trace, TraceStep } from '../trace.js'
 import { hasTime, hasTimers } from './losses.js'
@@ -13,7 +13,7 @@ export class ClusterStates {
   private readonly messages = new Map<string, Itf>()
   private readonly timers = new Set<string>()
   private readonly calls = new Map<string, Itf>()
-  private readonly conditions = new Conditions()
+  private readonly conditions = new NodeConditions()
   private sides: Json = { sides: [], bridge: '', oneWay: false }
   private time = 0
   private clocks: Readonly<Record<string, number>> = {}

@@ -58,3 +58,11 @@ export interface Exported {
 export class ExportError extends Error {
   override readonly name = 'ExportError'
 }
+
+/** What a page has of a format: `file` is how a saved one ends. */
+export interface PageExport {
+  readonly name: ExportName
+  readonly file: string
+  readonly text: string
+  readonly losses: readonly string[]
+}

@@ -13,7 +13,7 @@ import { nodeStates } from '../states.js'
 import type { Trace, TraceStep } from '../trace.js'
 import { ClusterStates } from './cluster-states.js'
 import { ExportError, type Exported } from './formats.js'
-import { hasObserved, titleOf, told } from './losses.js'
+import { hasObserved, lossPhrases, titleOf } from './losses.js'
 
 const ACTION_WIDTH_MAX = 64
 
@@ -47,7 +47,7 @@ export function toItfTrace(trace: Trace): Exported {
     states.push(state)
     index += 1
   }
-  const losses = told([
+  const losses = lossPhrases([
     [hasObserved(trace), 'what observers see'],
     [trace.clients.length > 0, 'what clients were answered, as variables: it is in the #meta of the state'],
     ...valueLosses([...trace.nodes.map(({ initial }) => initial), trace.steps as unknown as Json]),
@@ -103,7 +103,7 @@ export function machineToItf(trace: MachineTraceFile): Exported {
       names.map((name) => toItf(state[name] ?? null)),
     ),
   )
-  const losses = told([
+  const losses = lossPhrases([
     ...valueLosses(steps.map(({ state }) => state)),
     [true, 'how it was found and whether it is shortest: it cannot be replayed'],
   ])

@@ -6,7 +6,7 @@ import type { Json } from '../../kernel/index.js'
 import { neutralised } from '../render/text.js'
 import type { Trace, TraceStep } from '../trace.js'
 import { ExportError, type Exported } from './formats.js'
-import { told } from './losses.js'
+import { lossPhrases } from './losses.js'
 
 /**
  * One line for each event, its step as time. A client that was left without an answer goes on as another process, as
@@ -18,7 +18,7 @@ export function toJepsenEdn(trace: Trace): Exported {
     throw new ExportError('expected a trace in which clients call something, got one without operations of clients')
   const lines = [...historyLines(trace)]
   const isKeyed = trace.steps.some(({ client }) => client.some(({ key }) => key !== undefined))
-  const losses = told([
+  const losses = lossPhrases([
     [true, 'nodes: their states, messages and timers'],
     [
       isKeyed,

@@ -7,7 +7,7 @@ import type { Trace, TraceStep } from '../trace.js'
 /** A phrase, said where it is true of the trace. */
 export type Loss = readonly [isLost: boolean, phrase: string]
 
-export const told = (losses: readonly Loss[]): string[] =>
+export const lossPhrases = (losses: readonly Loss[]): string[] =>
   losses.filter(([isLost]) => isLost).map(([, phrase]) => phrase)
 
 export const hasStep = ({ steps }: Trace, ...types: readonly TraceStep['event']['type'][]): boolean =>

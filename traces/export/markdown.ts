@@ -9,7 +9,7 @@ import { reportOf } from '../report/build.js'
 import type { Report, ReportStep } from '../report/report.js'
 import type { Trace } from '../trace.js'
 import type { Exported, ExportOptions } from './formats.js'
-import { hasChanges, hasStep, titleOf, told } from './losses.js'
+import { hasChanges, hasStep, lossPhrases, titleOf } from './losses.js'
 
 /** A longer table is one that nobody reads: of such a run it has the steps that *Why* names, and the last ones. */
 const [ROWS_MAX, LAST_ROWS] = [100, 30]
@@ -20,7 +20,7 @@ export function toMarkdown(trace: Trace, { notes = [], file = 'trace.json' }: Ex
   const report = reportOf(trace)
   const rows = rowsIn(report)
   const note = (wanted: string) => notes.flatMap(({ label, text }) => (label === wanted ? [markdownText(text)] : []))
-  const losses = told([
+  const losses = lossPhrases([
     [
       hasStep(trace, 'deliver', 'lose'),
       'when each message was sent: its row is the one in which it arrives or is lost',

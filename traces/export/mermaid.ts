@@ -6,7 +6,7 @@
 import { neutralised } from '../render/text.js'
 import type { Report } from '../report/index.js'
 import type { Exported } from './formats.js'
-import { hasChanges, SETTING, titleOf, told } from './losses.js'
+import { hasChanges, lossPhrases, SETTING, titleOf } from './losses.js'
 import { choiceLabel, messageLabel, type SequenceRow, sequenceOf } from './sequence.js'
 
 /** Messages in flight that are named at the end. */
@@ -17,7 +17,7 @@ const SETTINGS = '%%{init: {"sequence": {"wrap": true, "width": 220}}}%%'
 export function toMermaid(report: Report): Exported {
   const { messages, barriers, afflictions, folded } = report
   const body = new Diagram(report).lines()
-  const losses = told([
+  const losses = lossPhrases([
     [messages.length > 0, 'when each message was sent: its arrow stands where it arrives or is lost'],
     [hasChanges(report), 'the states of nodes: only what each step changes is noted'],
     [barriers.length + afflictions.length > 0, 'how long a fault lasts: its begin and end are notes'],

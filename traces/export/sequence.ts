@@ -1,5 +1,5 @@
 /** The space-time diagram row by row, for formats that list events: its lanes, messages, operations and words. */
-import { indexOf, told } from '../picture/index.js'
+import { captionOf, indexOf } from '../picture/index.js'
 import type { Report, ReportMessage, ReportOperation, ReportStep } from '../report/index.js'
 
 export interface SequenceRow {
@@ -30,7 +30,9 @@ export function sequenceOf(report: Report): SequenceRow[] {
           const client = `${report.lanes[operation.lane]!.name}: `
           return { operation, words: step.ends?.find((text) => text.startsWith(client)) ?? operation.end!.result }
         }),
-      news: told(report, index, number, undefined).news.flatMap(({ kind, text }) => (kind === 'end' ? [] : [text])),
+      news: captionOf(report, index, number, undefined).news.flatMap(({ kind, text }) =>
+        kind === 'end' ? [] : [text],
+      ),
     }
   })
 }

@@ -9,7 +9,7 @@
 import { inAscii, neutralised } from '../render/text.js'
 import type { Report, ReportMessage } from '../report/index.js'
 import type { Exported } from './formats.js'
-import { hasChanges, hasTime, SETTING, titleOf, told } from './losses.js'
+import { hasChanges, hasTime, lossPhrases, SETTING, titleOf } from './losses.js'
 import { choiceLabel, messageLabel, type SequenceRow, sequenceOf } from './sequence.js'
 
 /** What ShiViz is to take the log apart with. */
@@ -18,7 +18,7 @@ export const SHIVIZ_PARSER = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'
 export function toShiViz(report: Report): Exported {
   const lines = new Log(report).lines()
   const { lasso, steps, folded } = report
-  const losses = told([
+  const losses = lossPhrases([
     [true, 'the order of events that no message connects'],
     [hasChanges(report), 'the states of nodes: only what each step changes is described'],
     [hasTime(report), 'how much time passes between the events of a node'],

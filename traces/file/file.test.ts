@@ -6,9 +6,9 @@ import { arbitraryTrace } from '../render/arbitrary.js'
 import { failoverLosesWrite, fixtures, impatientParticipant } from '../render/fixtures.js'
 import type { Trace } from '../trace.js'
 import schema from '../trace.schema.json' with { type: 'json' }
-import { formatTrace, parseTrace, TraceFileError } from './index.js'
+import { formatProtocolTrace, parseTrace, TraceFileError } from './index.js'
 
-const text = formatTrace(impatientParticipant)
+const text = formatProtocolTrace(impatientParticipant)
 
 function messageOf(file: string): string {
   try {
@@ -31,7 +31,7 @@ describe('formatTrace', () => {
   it('writes what parseTrace reads', () => {
     fc.assert(
       fc.property(arbitraryTrace, (trace) => {
-        expect(parseTrace(formatTrace(trace), 'a.json')).toEqual(trace)
+        expect(parseTrace(formatProtocolTrace(trace), 'a.json')).toEqual(trace)
       }),
     )
   })
@@ -46,9 +46,9 @@ describe('formatTrace', () => {
       initially: { sent: [hello], timers: [{ node: 'a', timer: 'tick', change: 'set' }] },
       steps: [{ event: deliver, message: 'm1', ...none }],
     }
-    expect(parseTrace(formatTrace(trace), 'a.json')).toEqual(trace)
+    expect(parseTrace(formatProtocolTrace(trace), 'a.json')).toEqual(trace)
     const { initially: _, ...without } = trace
-    expect(messageOf(formatTrace(without))).toContain('got m1, which no earlier step sent')
+    expect(messageOf(formatProtocolTrace(without))).toContain('got m1, which no earlier step sent')
   })
 
   it('does not depend on the order in which the trace was put together', () => {
@@ -61,7 +61,7 @@ describe('formatTrace', () => {
       ...(reversed(impatientParticipant) as Trace),
       steps: impatientParticipant.steps.map((s) => reversed(s) as never),
     }
-    expect(formatTrace(shuffled)).toBe(text)
+    expect(formatProtocolTrace(shuffled)).toBe(text)
   })
 
   it('writes one step per line and ends with a newline', () => {
@@ -73,7 +73,7 @@ describe('formatTrace', () => {
 describe('parseTrace of a damaged file', () => {
   it('says where a truncated file ends, wherever it was cut', () => {
     for (const trace of [impatientParticipant, failoverLosesWrite]) {
-      const bytes = Buffer.from(formatTrace(trace))
+      const bytes = Buffer.from(formatProtocolTrace(trace))
       for (let end = 0; end < bytes.length - 1; end += 50) {
         const cut = bytes.subarray(0, end).toString()
         expect(messageOf(cut)).toMatch(/^a\.json:\d+:\d+: expected (the rest of the trace|a trace), got/)
@@ -205,7 +205,7 @@ describe('parseTrace of a trace whose parts disagree', () => {
   })
 
   it('accepts every fixture', () => {
-    for (const trace of Object.values(fixtures)) expect(messageOf(formatTrace(trace))).toBe('no error')
+    for (const trace of Object.values(fixtures)) expect(messageOf(formatProtocolTrace(trace))).toBe('no error')
   })
 })
 

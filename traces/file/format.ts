@@ -3,7 +3,7 @@ import type { ScheduledEvent } from '../../kernel/index.js'
 import type { ClientEvent, SentMessage, Skew, StateChange, TimerChange, Trace, TraceNode, TraceStep } from '../trace.js'
 
 /** The text of a trace file: JSON, one field, node, step or sentence per line; ends with a newline. `parseTrace` reads it back. */
-export function formatTrace(trace: Trace): string {
+export function formatProtocolTrace(trace: Trace): string {
   const given = TRACE_FIELDS.filter((field) => trace[field] !== undefined)
   const fields = given.map((field) => `  ${JSON.stringify(field)}: ${fieldText(trace, field)}`)
   return `{\n${fields.join(',\n')}\n}\n`

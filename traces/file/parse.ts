@@ -1,7 +1,7 @@
 /** Reading a trace file: text in, a trace or a `TraceFileError` out. */
 import { TRACE_FORMAT, TRACE_VERSION, type Trace } from '../trace.js'
 import { TraceFileError } from './error.js'
-import { type Finding, located, shown } from './place.js'
+import { briefJson, type FileProblem, located } from './place.js'
 import { referenceFindings } from './references.js'
 import { shapeFindings } from './shape.js'
 import { parseJson } from './syntax.js'
@@ -21,25 +21,25 @@ export function parseTrace(text: string, fileName: string): Trace {
   return trace
 }
 
-function reject(text: string, fileName: string, findings: readonly Finding[]): void {
+function reject(text: string, fileName: string, findings: readonly FileProblem[]): void {
   if (findings.length > 0) throw new TraceFileError(fileName, located(text, findings))
 }
 
-function formatFindings(value: unknown): Finding[] {
+function formatFindings(value: unknown): FileProblem[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return [{ path: [], text: `expected a trace, which is an object, got ${shown(value)}` }]
+    return [{ path: [], text: `expected a trace, which is an object, got ${briefJson(value)}` }]
   }
   const format: unknown = (value as Readonly<Record<string, unknown>>).format
   if (format === TRACE_FORMAT) return []
   const hint = 'this is not a trace; `faultline check --out <dir>` writes traces, `faultline history` reads histories'
-  return [{ path: ['format'], text: `expected "format": "${TRACE_FORMAT}", got ${shown(format)} — ${hint}` }]
+  return [{ path: ['format'], text: `expected "format": "${TRACE_FORMAT}", got ${briefJson(format)} — ${hint}` }]
 }
 
-function versionFindings(value: unknown): Finding[] {
+function versionFindings(value: unknown): FileProblem[] {
   const version: unknown = (value as Readonly<Record<string, unknown>>).version
   if (version === TRACE_VERSION) return []
   const expected = `expected version ${TRACE_VERSION} of the trace format, the one this Faultline understands`
-  return [{ path: ['version'], text: `${expected}, got ${shown(version)} — ${versionHint(version)}` }]
+  return [{ path: ['version'], text: `${expected}, got ${briefJson(version)} — ${versionHint(version)}` }]
 }
 
 function versionHint(version: unknown): string {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { Story } from '../render/story.js'
 import type { Trace } from '../trace.js'
-import { formatTrace, parseTrace } from './index.js'
+import { formatProtocolTrace, parseTrace } from './index.js'
 
 /** A clock jumps, time goes on, a liar lies, a node turns gray, and the network is split in two ways. */
 const afflicted = new Story({
@@ -28,7 +28,7 @@ const afflicted = new Story({
 
 it('a run that never ends says where it repeats, and no other does', () => {
   const { property } = afflicted
-  const told = (trace: Trace) => () => parseTrace(formatTrace(trace), 'a.json')
+  const told = (trace: Trace) => () => parseTrace(formatProtocolTrace(trace), 'a.json')
   const endless = { ...afflicted, property: { ...property, kind: 'leadsTo' }, lasso: { start: 6, view: 'a view' } }
   expect(told(endless)()).toEqual(endless)
   expect(told({ ...endless, lasso: { start: 7 } })).toThrow(
@@ -54,7 +54,7 @@ it.each<[string, string, string, string]>([
   ['a third side of a one-way partition', '["a","c"],["b"]', '["a"],["c"],["b"]', 'expected two groups in a one-way'],
   ['a lie that is none', '"forged":true', '"forged":false', 'expected true as step 3, sent[0].forged, got false'],
 ])('rejects %s', (_, from, to, expected) => {
-  const file = formatTrace(afflicted)
+  const file = formatProtocolTrace(afflicted)
   expect(parseTrace(file, 'a.json')).toEqual(afflicted)
   expect(file).toContain(from)
   expect(() => parseTrace(file.replace(from, to), 'a.json')).toThrow(expected)

@@ -1,18 +1,18 @@
 /** Do the parts of a trace agree with each other? What a schema cannot say: names that must have been introduced. */
 import type { ScheduledEvent } from '../../kernel/index.js'
 import type { ClientEvent, SentMessage, Trace, TraceStep } from '../trace.js'
-import type { Finding, Path } from './place.js'
+import type { FileProblem, JsonPath } from './place.js'
 
 type EventOf<T extends ScheduledEvent['type']> = ScheduledEvent & { readonly type: T }
 
 /** Every reference to a message, node or client that does not exist (yet, or any more); empty when all hold. */
-export function referenceFindings(trace: Trace): Finding[] {
+export function referenceFindings(trace: Trace): FileProblem[] {
   return new References(trace).check()
 }
 
 /** One walk over the steps, which remembers what has been introduced so far. */
 class References {
-  private readonly findings: Finding[] = []
+  private readonly findings: FileProblem[] = []
   private readonly nodes = new Set<string>()
   private readonly sent = new Map<string, SentMessage>()
   /** Step in which a message stopped being in flight, and how. */
@@ -25,7 +25,7 @@ class References {
     this.time = trace.steps[0]?.time === undefined ? undefined : 0
   }
 
-  check(): Finding[] {
+  check(): FileProblem[] {
     this.unique(this.trace.clients, (i) => ['clients', i])
     this.unique(
       this.trace.nodes.map((node) => node.id),
@@ -44,7 +44,7 @@ class References {
   }
 
   private step(step: TraceStep, index: number): void {
-    const at = (...rest: Path): Path => ['steps', index, ...rest]
+    const at = (...rest: JsonPath): JsonPath => ['steps', index, ...rest]
     this.event(step, index)
     this.clocks(step, index)
     for (const [i, { forged }] of step.sent.entries()) {
@@ -84,7 +84,7 @@ class References {
   }
 
   private event({ event, message }: TraceStep, index: number): void {
-    const at = (...rest: Path): Path => ['steps', index, 'event', ...rest]
+    const at = (...rest: JsonPath): JsonPath => ['steps', index, 'event', ...rest]
     switch (event.type) {
       case 'deliver':
       case 'lose':
@@ -115,7 +115,7 @@ class References {
   }
 
   private partition({ groups, bridge, oneWay }: EventOf<'partition'>, index: number): void {
-    const at = (...rest: Path): Path => ['steps', index, 'event', ...rest]
+    const at = (...rest: JsonPath): JsonPath => ['steps', index, 'event', ...rest]
     for (const [g, group] of groups.entries()) {
       for (const [i, id] of group.entries()) this.node(id, at('groups', g, i))
     }
@@ -153,7 +153,7 @@ class References {
       this.report(['steps', index], `expected a field "message" in a step of type ${event.type}, got none`)
       return
     }
-    const path: Path = ['steps', index, 'message']
+    const path: JsonPath = ['steps', index, 'message']
     const message = this.sent.get(id)
     if (event.type === 'duplicate') this.inFlight(id, path)
     else this.leave(id, path, `${event.type === 'deliver' ? 'delivered' : 'lost'} in step ${index + 1}`)
@@ -166,7 +166,7 @@ class References {
     }
   }
 
-  private send(message: SentMessage, path: Path): void {
+  private send(message: SentMessage, path: JsonPath): void {
     this.node(message.from, [...path, 'from'])
     this.node(message.to, [...path, 'to'])
     if (this.sent.has(message.id)) {
@@ -178,18 +178,18 @@ class References {
     this.sent.set(message.id, message)
   }
 
-  private inFlight(id: string, path: Path): boolean {
+  private inFlight(id: string, path: JsonPath): boolean {
     const gone = this.gone.get(id)
     if (!this.sent.has(id)) this.report(path, `expected a message in flight, got ${id}, which no earlier step sent`)
     else if (gone !== undefined) this.report(path, `expected a message in flight, got ${id}, which was ${gone}`)
     return this.sent.has(id) && gone === undefined
   }
 
-  private leave(id: string, path: Path, how: string): void {
+  private leave(id: string, path: JsonPath, how: string): void {
     if (this.inFlight(id, path)) this.gone.set(id, how)
   }
 
-  private clientEvent(event: ClientEvent, path: Path): void {
+  private clientEvent(event: ClientEvent, path: JsonPath): void {
     if (event.client >= this.trace.clients.length) {
       const count = this.trace.clients.length
       this.report(
@@ -212,23 +212,23 @@ class References {
     this.open.delete(event.client)
   }
 
-  private node(id: string, path: Path): void {
+  private node(id: string, path: JsonPath): void {
     if (!this.nodes.has(id)) this.report(path, `expected the id of one of the nodes, got ${JSON.stringify(id)}`)
   }
 
-  private client(name: string, path: Path): void {
+  private client(name: string, path: JsonPath): void {
     if (!this.trace.clients.includes(name)) {
       this.report(path, `expected the name of one of the clients, got ${JSON.stringify(name)}`)
     }
   }
 
-  private unique(names: readonly string[], path: (index: number) => Path): void {
+  private unique(names: readonly string[], path: (index: number) => JsonPath): void {
     for (const [i, name] of names.entries()) {
       if (names.indexOf(name) < i) this.report(path(i), `expected a name of its own, got ${JSON.stringify(name)} again`)
     }
   }
 
-  private report(path: Path, text: string): void {
+  private report(path: JsonPath, text: string): void {
     this.findings.push({ path, text })
   }
 }

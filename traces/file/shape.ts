@@ -3,7 +3,7 @@ import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.
 import { closest, distance } from 'fastest-levenshtein'
 import machineSchema from '../machine-trace.schema.json' with { type: 'json' }
 import schema from '../trace.schema.json' with { type: 'json' }
-import { type Finding, type Path, placeName, shown } from './place.js'
+import { briefJson, type FileProblem, type JsonPath, placeName } from './place.js'
 
 const OPTIONS = {
   allErrors: true,
@@ -20,12 +20,12 @@ const OPTIONS = {
 const compiled = new Map<object, ValidateFunction>()
 
 /** What the schema objects to, in no particular order; empty when the value is a trace. */
-export const shapeFindings = (value: unknown): Finding[] => findingsOf(schema, value)
+export const shapeFindings = (value: unknown): FileProblem[] => findingsOf(schema, value)
 
 /** The same of a plain machine's trace. */
-export const machineShapeFindings = (value: unknown): Finding[] => findingsOf(machineSchema, value)
+export const machineShapeFindings = (value: unknown): FileProblem[] => findingsOf(machineSchema, value)
 
-function findingsOf(wanted: object, value: unknown): Finding[] {
+function findingsOf(wanted: object, value: unknown): FileProblem[] {
   // Compiled on first use: most commands never read a trace.
   const known = compiled.get(wanted)
   const validate = known ?? new Ajv2020(OPTIONS).compile(wanted)
@@ -33,7 +33,7 @@ function findingsOf(wanted: object, value: unknown): Finding[] {
   return validate(value) ? [] : (validate.errors ?? []).map((error) => inOurWords(error, value))
 }
 
-function inOurWords(error: ErrorObject, root: unknown): Finding {
+function inOurWords(error: ErrorObject, root: unknown): FileProblem {
   const path = pathOf(error.instancePath, root)
   const at = placeName(path)
   switch (error.keyword) {
@@ -44,7 +44,7 @@ function inOurWords(error: ErrorObject, root: unknown): Finding {
     case 'discriminator':
       return unknownEvent(error, path, at)
     default:
-      return { path, text: `expected ${expectation(error)} as ${at}, got ${shown(error.data)}` }
+      return { path, text: `expected ${expectation(error)} as ${at}, got ${briefJson(error.data)}` }
   }
 }
 
@@ -67,7 +67,7 @@ function expectation(error: ErrorObject): string {
   }
 }
 
-function unknownField(error: ErrorObject, path: Path, at: string): Finding {
+function unknownField(error: ErrorObject, path: JsonPath, at: string): FileProblem {
   const field = String(error.params.additionalProperty)
   const required: readonly string[] = error.parentSchema?.required ?? []
   // Of two names that are equally close, it is the one that must be there that was meant.
@@ -75,15 +75,15 @@ function unknownField(error: ErrorObject, path: Path, at: string): Finding {
   return {
     path: [...path, field],
     at: 'key',
-    text: `expected no field ${shown(field)} in ${at}${didYouMean(field, known) || ', got one'}`,
+    text: `expected no field ${briefJson(field)} in ${at}${didYouMean(field, known) || ', got one'}`,
   }
 }
 
-function unknownEvent(error: ErrorObject, path: Path, at: string): Finding {
+function unknownEvent(error: ErrorObject, path: JsonPath, at: string): FileProblem {
   const kinds: string[] = error.parentSchema?.oneOf.flatMap(kindsOf)
   const got = error.params.tagValue
   const hint = typeof got === 'string' ? didYouMean(got, kinds) : ''
-  return { path: [...path, 'type'], text: `expected ${oneOf(kinds)} as ${at}.type, got ${shown(got)}${hint}` }
+  return { path: [...path, 'type'], text: `expected ${oneOf(kinds)} as ${at}.type, got ${briefJson(got)}${hint}` }
 }
 
 function kindsOf(branch: { properties: { type: { const?: string; enum?: string[] } } }): string[] {
@@ -112,7 +112,7 @@ function typeName(type: string): string {
 }
 
 /** A JSON pointer as a path. Array indices are recognised by what they index, not by how they look. */
-function pathOf(pointer: string, root: unknown): Path {
+function pathOf(pointer: string, root: unknown): JsonPath {
   const path: (string | number)[] = []
   let value = root
   for (const escaped of pointer.split('/').slice(1)) {

@@ -1,7 +1,7 @@
 /** JSON with errors that say where. `JSON.parse` decides what is JSON; jsonc-parser only finds the place. */
 import { createScanner, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser'
 import { TraceFileError } from './error.js'
-import { positionOf } from './place.js'
+import { lineAndColumn } from './place.js'
 
 /** Deeper than any state needs to be, and shallow enough for every recursion over a value. */
 const NESTING_MAX = 200
@@ -60,7 +60,7 @@ function printable(text: string): string {
 }
 
 function syntaxError(text: string, file: string, offset: number, problem: string): TraceFileError {
-  return new TraceFileError(file, [{ ...positionOf(text, offset), text: problem }])
+  return new TraceFileError(file, [{ ...lineAndColumn(text, offset), text: problem }])
 }
 
 /** How many brackets are open at the end of the text, and where nesting is deepest. No recursion: the text is hostile. */

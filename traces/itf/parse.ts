@@ -1,6 +1,6 @@
 /** Reading a trace in the Informal Trace Format: text in, states or a `TraceFileError` out. */
 import { TraceFileError } from '../file/error.js'
-import { type Finding, located, type Path, shown } from '../file/place.js'
+import { briefJson, type FileProblem, type JsonPath, located } from '../file/place.js'
 import { parseJson } from '../file/syntax.js'
 import type { Itf } from './value.js'
 
@@ -40,7 +40,7 @@ const withoutMark = (text: string): string => (text.startsWith('\uFEFF') ? text.
 type Fields = { readonly [field: string]: unknown }
 
 /** What is wrong with a value that should be a trace; empty when it is one. */
-export function traceFindings(value: unknown): Finding[] {
+export function traceFindings(value: unknown): FileProblem[] {
   if (!isRecord(value)) return [expected('an object', [], value)]
   const { params, vars, states, loop } = value
   const found = [
@@ -63,19 +63,19 @@ export function traceFindings(value: unknown): Finding[] {
   ]
 }
 
-function nameFindings(names: unknown, path: Path): Finding[] {
+function nameFindings(names: unknown, path: JsonPath): FileProblem[] {
   if (!Array.isArray(names)) return [expected('a list of names', path, names)]
-  return names.flatMap((name: unknown, i): Finding[] => {
+  return names.flatMap((name: unknown, i): FileProblem[] => {
     if (typeof name !== 'string') return [expected('a name', [...path, i], name)]
     return names.indexOf(name) < i ? [expected('names that are different', [...path, i], name)] : []
   })
 }
 
-function stateFindings(state: unknown, wanted: readonly string[], path: Path): Finding[] {
+function stateFindings(state: unknown, wanted: readonly string[], path: JsonPath): FileProblem[] {
   if (!isRecord(state)) return [expected('an object', path, state)]
   const missing = wanted.filter((name) => !Object.hasOwn(state, name))
   return [
-    ...missing.map((name): Finding => ({ path, text: `expected a value of ${JSON.stringify(name)}, got none` })),
+    ...missing.map((name): FileProblem => ({ path, text: `expected a value of ${JSON.stringify(name)}, got none` })),
     ...Object.entries(state).flatMap(([name, value]) => {
       if (name !== '#meta') return valueFindings(value, [...path, name])
       return isRecord(value) ? [] : [expected('an object', [...path, name], value)]
@@ -83,7 +83,7 @@ function stateFindings(state: unknown, wanted: readonly string[], path: Path): F
   ]
 }
 
-function valueFindings(value: unknown, path: Path): Finding[] {
+function valueFindings(value: unknown, path: JsonPath): FileProblem[] {
   if (typeof value === 'string' || typeof value === 'boolean') return []
   if (typeof value === 'number')
     return Number.isSafeInteger(value) ? [] : [expected('an integer of at most 2^53 − 1', path, value)]
@@ -96,7 +96,7 @@ function valueFindings(value: unknown, path: Path): Finding[] {
   return specialFindings(special, value[special], [...path, special])
 }
 
-function specialFindings(name: string, value: unknown, path: Path): Finding[] {
+function specialFindings(name: string, value: unknown, path: JsonPath): FileProblem[] {
   switch (name) {
     case '#bigint':
       return typeof value === 'string' && /^-?[0-9]+$/.test(value)
@@ -121,9 +121,9 @@ function specialFindings(name: string, value: unknown, path: Path): Finding[] {
   }
 }
 
-const expected = (what: string, path: Path, got: unknown): Finding => ({
+const expected = (what: string, path: JsonPath, got: unknown): FileProblem => ({
   path,
-  text: `expected ${what}, got ${shown(got)}`,
+  text: `expected ${what}, got ${briefJson(got)}`,
 })
 
 const isRecord = (value: unknown): value is Fields =>

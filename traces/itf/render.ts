@@ -3,7 +3,7 @@ import type { Json } from '../../kernel/index.js'
 import { changesBetween } from '../changes.js'
 import { WHERE_ALL_IS } from '../render/footer.js'
 import { type Pen, penFor } from '../render/pen.js'
-import { printed, type RenderOptions } from '../render/render.js'
+import { joinedLines, type RenderOptions } from '../render/render.js'
 import { neutralised, padded, shortened, widthOf } from '../render/text.js'
 import { differenceWords } from '../render/words/difference.js'
 import { Room } from '../render/words/room.js'
@@ -32,7 +32,7 @@ export function renderItfTrace(trace: ItfTrace, options: RenderOptions): string 
   const columns = columnsOf(trace.states, width)
   const rows = trace.states.flatMap((_, i) => stateLines(trace, i, columns, room, pen))
   const cutWords = room.isCut ? flow([phrase(`SHORTENED ${WHERE_ALL_IS}`, 'dim')], width, pen) : []
-  return printed([
+  return joinedLines([
     ...head.map((line) => line.printed),
     rule,
     ...(rows.length === 0 ? ['no states'] : rows),
@@ -115,7 +115,7 @@ function valuePhrases({ vars, params = [], states: [first] }: ItfTrace, room: Ro
 
 /** Each variable by itself, so that one that changes much leaves room for the others. */
 function changePhrases(vars: readonly string[], before: ItfState, after: ItfState, room: Room): Phrase[] {
-  const [earlier, later] = [before, after].map((state) => valuesOf(vars, state))
+  const [earlier, later] = [before, after].map((state) => variablesOfState(vars, state))
   const changes = changesBetween(earlier!, later!).map((change) => ({ node: '', ...change }))
   if (changes.length === 0) return [phrase('changes nothing', 'dim')]
   const around = { initial: earlier, mentioned: new Set<string>(), isLoss: false }
@@ -125,5 +125,5 @@ function changePhrases(vars: readonly string[], before: ItfState, after: ItfStat
   })
 }
 
-export const valuesOf = (vars: readonly string[], state: ItfState): { readonly [variable: string]: Json } =>
+export const variablesOfState = (vars: readonly string[], state: ItfState): { readonly [variable: string]: Json } =>
   Object.fromEntries(vars.map((name) => [name, fromItf(state[name] as Itf)]))

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../kernel/index.js'
 import { TraceFileError } from '../file/error.js'
-import { type Finding, located, shown } from '../file/place.js'
+import { briefJson, type FileProblem, located } from '../file/place.js'
 import { machineShapeFindings } from '../file/shape.js'
 import { parseJson } from '../file/syntax.js'
 import type { TraceProperty } from '../property.js'
@@ -60,24 +60,24 @@ export function parseMachineTrace(text: string, fileName: string): MachineTraceF
   return value as MachineTraceFile
 }
 
-function versionFindings(value: unknown): Finding[] {
+function versionFindings(value: unknown): FileProblem[] {
   const { version } = value as { readonly version?: unknown }
   return version === MACHINE_TRACE_VERSION
     ? []
     : [
         {
           path: ['version'],
-          text: `expected version ${MACHINE_TRACE_VERSION} of a machine's trace, the one this Faultline understands, got ${shown(version)}`,
+          text: `expected version ${MACHINE_TRACE_VERSION} of a machine's trace, the one this Faultline understands, got ${briefJson(version)}`,
         },
       ]
 }
 
-function stepFindings(value: unknown): Finding[] {
+function stepFindings(value: unknown): FileProblem[] {
   const { steps, lasso } = value as MachineTraceFile
-  const odd = steps.flatMap(({ action }, i): Finding[] => {
+  const odd = steps.flatMap(({ action }, i): FileProblem[] => {
     if ((action === null) === (i === 0)) return []
     const expected = i === 0 ? 'no action (null), for nothing leads to the initial state' : 'the name of an action'
-    return [{ path: ['steps', i, 'action'], text: `expected ${expected}, got ${shown(action)}` }]
+    return [{ path: ['steps', i, 'action'], text: `expected ${expected}, got ${briefJson(action)}` }]
   })
   if (lasso === undefined || lasso.start < steps.length) return odd
   const states = `the number of a state (0 to ${steps.length - 1})`

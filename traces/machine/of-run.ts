@@ -1,6 +1,6 @@
 /** The run of a machine that was taken as a protocol (see `protocolOf`), as the trace of that machine; and a trace as a run. */
 import {
-  type Choice,
+  type ChosenEvent,
   canonicalText,
   describe,
   type Json,
@@ -145,17 +145,21 @@ export function runOfMachineTrace(
 }
 
 /** How an action, by its label, leads from where a run is to a state, if it does; and all ways in which it can be taken. */
-export function waysTo(run: Run, action: string, state: Json): { exact: Choice | undefined; all: readonly Choice[] } {
+export function waysTo(
+  run: Run,
+  action: string,
+  state: Json,
+): { exact: ChosenEvent | undefined; all: readonly ChosenEvent[] } {
   const { system, last } = run
   const wanted = canonicalText(state)
   const all = choicesOf(run, action)
-  const leads = ({ event, alternative }: Choice) =>
+  const leads = ({ event, alternative }: ChosenEvent) =>
     textAfter(system, system.successor(last, event, alternative)[0]!) === wanted
   return { exact: all.find(leads), all }
 }
 
 /** What a choice leads to, in words: for one of several that the same action has. */
-export function outcomeWords(system: System, state: State, { event, alternative }: Choice): string {
+export function outcomeWords(system: System, state: State, { event, alternative }: ChosenEvent): string {
   const [before, after] = [state, system.successor(state, event, alternative)].map(
     ([local]) => localJson(system, local!) as MachineTraceStep['state'],
   )
@@ -164,7 +168,7 @@ export function outcomeWords(system: System, state: State, { event, alternative 
 
 const textAfter = (system: System, local: number): string => canonicalText(localJson(system, local))
 
-function choicesOf({ system, last }: Run, action: string): Choice[] {
+function choicesOf({ system, last }: Run, action: string): ChosenEvent[] {
   const enabled: number[] = []
   system.enabled(last, enabled, enabled)
   return enabled

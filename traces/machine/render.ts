@@ -5,7 +5,7 @@ import { answerLines } from '../render/answer.js'
 import { belowFound } from '../render/footer.js'
 import { lengthWords, minimalityWords, originWords } from '../render/header.js'
 import { penFor } from '../render/pen.js'
-import { printed, type RenderOptions, WIDTH_MIN } from '../render/render.js'
+import { joinedLines, type RenderOptions, WIDTH_MIN } from '../render/render.js'
 import { section } from '../render/section.js'
 import { changeWords } from '../render/words/change.js'
 import { Room } from '../render/words/room.js'
@@ -52,7 +52,7 @@ export function renderMachineTrace(
   const start = lasso?.start
   const rows = stepRows(states).map((row, i) => `${i === steps && trace.verdict === undefined ? '✗' : ' '} ${row}`)
   const found = foundPhrases(trace).map((text) => belowFound(phrase(text)))
-  return printed([
+  return joinedLines([
     ...answerLines({ ...trace, target }, notes, width, pen),
     ...(start === undefined || start === steps
       ? rows

@@ -3,12 +3,12 @@ import { neutralised } from '../render/text.js'
 import type { Report } from '../report/index.js'
 import type { Ink } from './mark.js'
 import { BOLD, SIZE } from './sheet.js'
-import { wrapped } from './widths.js'
-import { eventIn, newsIn, type Told } from './words.js'
+import { wrappedToWidth } from './widths.js'
+import { eventIn, newsIn, type StepCaption } from './words.js'
 
 export const WORDS_WIDTH = 440
 
-export interface Line {
+export interface CaptionLine {
   readonly text: string
   readonly fill?: Ink
   readonly isBold?: boolean
@@ -16,11 +16,14 @@ export interface Line {
 
 const TEXT_WIDTH = WORDS_WIDTH - 14
 
-export const lines = (text: string, style: Omit<Line, 'text'>): Line[] =>
-  wrapped(neutralised(text), SIZE * (style.isBold ? BOLD : 1), TEXT_WIDTH).map((each) => ({ text: each, ...style }))
+export const lines = (text: string, style: Omit<CaptionLine, 'text'>): CaptionLine[] =>
+  wrappedToWidth(neutralised(text), SIZE * (style.isBold ? BOLD : 1), TEXT_WIDTH).map((each) => ({
+    text: each,
+    ...style,
+  }))
 
 /** Of a step that matters everything, of the others what a page says beside them. */
-export function stepLines({ steps }: Report, words: Told, step: number, isNamed: boolean): Line[] {
+export function stepLines({ steps }: Report, words: StepCaption, step: number, isNamed: boolean): CaptionLine[] {
   const { tone } = steps[step - 1]!
   const fill: Ink = !isNamed ? 'soft' : tone === 'fault' || tone === 'client' ? tone : 'ink'
   return [
@@ -32,7 +35,7 @@ export function stepLines({ steps }: Report, words: Told, step: number, isNamed:
 
 const NEWS_INKS = { ending: 'bad', end: 'client', note: 'fault', effect: 'soft' } as const
 
-function newsLines(words: Told, isNamed: boolean): readonly (readonly [string, Ink])[] {
+function newsLines(words: StepCaption, isNamed: boolean): readonly (readonly [string, Ink])[] {
   if (!isNamed) {
     const news = newsIn(words, SIZE, TEXT_WIDTH)
     const kinds = new Set(news.map(({ kind }) => kind))

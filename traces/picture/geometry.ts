@@ -21,7 +21,7 @@ export const LABEL_CHARACTER = 6.25
 const STUB = { down: 20, apart: 11, along: 20 } as const
 
 /** What there is room for. */
-export interface Frame {
+export interface DrawingArea {
   readonly width: number
   /** Of it, for the words beside the lanes. */
   readonly words?: number
@@ -50,7 +50,7 @@ export class Geometry {
   constructor(
     readonly report: Report,
     readonly folding: Folding,
-    { width, words = Math.max(WORDS_MIN, width * WORDS_SHARE), height = 0, heights, mayStack = false }: Frame,
+    { width, words = Math.max(WORDS_MIN, width * WORDS_SHARE), height = 0, heights, mayStack = false }: DrawingArea,
   ) {
     this.foot =
       4 +

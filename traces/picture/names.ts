@@ -10,7 +10,7 @@ export function namesThatFit(names: readonly string[], fits: (name: string) => b
   if (!isWhole.includes(false)) return names
   const longest = Math.max(...names.map(({ length }) => length))
   for (let length = Math.min(longest, LENGTH_MAX); ; length -= 1) {
-    const cut = shortened(names, length).map((name, i) => (isWhole[i] ? names[i]! : name))
+    const cut = shortenedNames(names, length).map((name, i) => (isWhole[i] ? names[i]! : name))
     if (length <= LENGTH_MIN || cut.every(fits)) return cut
   }
 }
@@ -19,7 +19,7 @@ export const laneNames = (names: readonly string[], size: number, width: number)
   namesThatFit(names, (name) => proseWidth(name, size) <= width)
 
 /** At most so many characters of each name, unless it takes more to tell them apart. */
-export function shortened(names: readonly string[], length: number): readonly string[] {
+export function shortenedNames(names: readonly string[], length: number): readonly string[] {
   const cut = names.map((name) => withoutMiddle(name, length))
   const apart = names.map((name, i) => {
     const alike = [...new Set(names.filter((_, other) => cut[other] === cut[i]))]

@@ -1,7 +1,7 @@
 /** A picture as a file: its colours, its text, and marks as elements. */
 import { neutralised } from '../render/text.js'
 import { HATCHES, type Ink, LABEL_FONT, type Mark } from './mark.js'
-import { wrapped } from './widths.js'
+import { wrappedToWidth } from './widths.js'
 
 const FONT = "system-ui, 'Segoe UI', 'Liberation Sans', 'DejaVu Sans', sans-serif"
 /** As in pages with a light ground. */
@@ -60,7 +60,7 @@ export class Sheet {
   /** A paragraph over the whole width. */
   put(text: string, style: TextStyle): void {
     const { size = SIZE, isBold } = style
-    for (const each of wrapped(neutralised(text), size * (isBold ? BOLD : 1), this.width - 2 * MARGIN)) {
+    for (const each of wrappedToWidth(neutralised(text), size * (isBold ? BOLD : 1), this.width - 2 * MARGIN)) {
       this.y += Math.ceil(size * 1.35)
       this.text(MARGIN, this.y - 3, each, style)
     }
@@ -72,7 +72,7 @@ export class Sheet {
     this.y += 10
     this.text(MARGIN, this.y + SIZE, name, { isBold: true })
     for (const paragraph of paragraphs) {
-      for (const each of wrapped(neutralised(paragraph), SIZE, PROSE_WIDTH)) {
+      for (const each of wrappedToWidth(neutralised(paragraph), SIZE, PROSE_WIDTH)) {
         this.text(MARGIN + LABEL_WIDTH, this.y + SIZE, each)
         this.y += LINE + 1
       }

@@ -1,5 +1,5 @@
 /** Which messages, calls and barriers cross which rows, so that only those in sight are drawn. */
-import { mentionedIn } from '../report/headline.js'
+import { explanationWords } from '../report/headline.js'
 import type { Report, ReportMessage, ReportOperation } from '../report/index.js'
 
 export interface DiagramIndex {
@@ -43,7 +43,7 @@ export function indexOf(report: Report): DiagramIndex {
     operations: (first, end) => operations.between(first, end),
     roles,
     ranks,
-    mentioned: mentionedIn(report),
+    mentioned: explanationWords(report),
     rankOf: (role) => (ranks.size === 1 ? 1 : (ranks.get(role) ?? 0)),
     originalOf: ({ copyOf }) => (copyOf === undefined ? undefined : copied.get(copyOf)),
     invokedIn: (step) => invoked.get(step),

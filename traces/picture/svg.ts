@@ -2,9 +2,9 @@
 
 import { propertyTitle } from '../property.js'
 import { neutralised } from '../render/text.js'
-import { headlineOf, notesIn, reasonsIn } from '../report/headline.js'
+import { notesIn, reasonsIn, reportHeadline } from '../report/headline.js'
 import type { Report } from '../report/index.js'
-import { type Line, lines, stepLines, WORDS_WIDTH } from './beside.js'
+import { type CaptionLine, lines, stepLines, WORDS_WIDTH } from './beside.js'
 import { Geometry, GUTTER } from './geometry.js'
 import { band } from './lanes.js'
 import { LEGEND_HEIGHT, legendOf } from './legend.js'
@@ -15,10 +15,10 @@ import { type Folding, foldingBy } from './rows.js'
 import { BOLD, LINE, MARGIN, PROSE_WIDTH, Sheet, SIZE } from './sheet.js'
 import { type DiagramIndex, indexOf } from './spans.js'
 import { proseWidth } from './widths.js'
-import { told } from './words.js'
+import { captionOf } from './words.js'
 
 /** What of a report is drawn, and what is said of it; without any, all of a counterexample. */
-export interface Shown {
+export interface PictureOptions {
   readonly folding?: Folding
   /** The step in which the property is first violated, where that is not the last one. */
   readonly violatedAt?: number | undefined
@@ -35,7 +35,7 @@ export interface Remark {
   readonly text: string
 }
 
-export interface Picture {
+export interface SvgPicture {
   readonly text: string
   /** What it does not say any more, a phrase each. */
   readonly losses: readonly string[]
@@ -45,7 +45,7 @@ export interface Picture {
 const LANES_WIDTH = 720
 const HEADS_HEIGHT = 46
 
-export function pictureOf(report: Report, shown: Shown = {}): Picture {
+export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPicture {
   const { folding = foldingBy(report), remarks = [], branchedAt, origin } = shown
   const index = indexOf(report)
   const isBad = report.verdict !== 'holds'
@@ -57,7 +57,7 @@ export function pictureOf(report: Report, shown: Shown = {}): Picture {
   }
   const gap = Math.floor(Math.max(110, Math.min(168, LANES_WIDTH / Math.max(1, folding.columns))))
   const frame = { width: GUTTER + gap * folding.columns + WORDS_WIDTH, words: WORDS_WIDTH }
-  const rows = folding.rows.map(({ from, to, isFolded }): readonly Line[] =>
+  const rows = folding.rows.map(({ from, to, isFolded }): readonly CaptionLine[] =>
     isFolded
       ? [{ text: `⋮ ${to - from + 1} ${to === from ? 'step' : 'steps'} folded`, fill: 'soft' }]
       : from === 0
@@ -66,14 +66,14 @@ export function pictureOf(report: Report, shown: Shown = {}): Picture {
             ...remarks.flatMap(({ step, text }) =>
               step === from ? lines(text, { fill: 'chosen-edge', isBold: true }) : [],
             ),
-            ...stepLines(report, told(report, index, from, violatedAt), from, isStrong(look, from)),
+            ...stepLines(report, captionOf(report, index, from, violatedAt), from, isStrong(look, from)),
           ],
   )
   const heights = rows.map((lines) => Math.max(42, lines.length * LINE + 8))
   const geometry = new Geometry(report, folding, { ...frame, heights })
   const width = Math.max(geometry.width + 2 * MARGIN, PROSE_WIDTH + 6 * MARGIN)
   const sheet = new Sheet(width)
-  const [headline, verdict] = [headlineOf(report), verdictOf(report)]
+  const [headline, verdict] = [reportHeadline(report), verdictOf(report)]
   const title = `${isBad ? '✗' : '✓'} ${headline ?? verdict}`
   sheet.put(title, { size: 19, isBold: true, fill: isBad ? 'bad' : 'good' })
   const count = `${report.steps.length} ${report.steps.length === 1 ? 'step' : 'steps'}`
@@ -101,7 +101,7 @@ function diagram(
   geometry: Geometry,
   index: DiagramIndex,
   look: Look,
-  rows: readonly (readonly Line[])[],
+  rows: readonly (readonly CaptionLine[])[],
   violatedAt: number | undefined,
 ): void {
   const { report, folding } = geometry
@@ -182,7 +182,7 @@ function inFlight({ messages, lanes }: Report): readonly string[] {
   return rest > 0 ? [...texts.slice(0, IN_FLIGHT_MAX), `and ${rest} more`] : texts
 }
 
-function lossesOf(report: Report, folding: Folding, rows: readonly (readonly Line[])[]): string[] {
+function lossesOf(report: Report, folding: Folding, rows: readonly (readonly CaptionLine[])[]): string[] {
   const hidden = [...report.folded, ...folding.hidden.map((lane) => report.lanes[lane]!.name)].map(neutralised)
   const isShort =
     rows.length > 1 &&

@@ -27,7 +27,7 @@ export function proseWidth(text: string, size: number): number {
 }
 
 /** Lines that are no wider than this; a longer word is cut. */
-export function wrapped(text: string, size: number, width: number): string[] {
+export function wrappedToWidth(text: string, size: number, width: number): string[] {
   const lines: string[] = []
   let line = ''
   for (const word of text.split(/(?<= )/)) {

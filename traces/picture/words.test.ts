@@ -4,8 +4,8 @@ import { failoverLosesWrite } from '../render/fixtures.js'
 import { reportOf } from '../report/index.js'
 import { laneNames } from './names.js'
 import { indexOf } from './spans.js'
-import { wrapped } from './widths.js'
-import { eventIn, newsIn, told } from './words.js'
+import { wrappedToWidth } from './widths.js'
+import { captionOf, eventIn, newsIn } from './words.js'
 
 describe('names of lanes', () => {
   it('are cut in the middle, and never where they differ', () => {
@@ -22,7 +22,7 @@ describe('names of lanes', () => {
 describe('the words of a step', () => {
   const report = reportOf(failoverLosesWrite)
   const index = indexOf(report)
-  const all = report.steps.map((_, i) => told(report, index, i + 1, 12))
+  const all = report.steps.map((_, i) => captionOf(report, index, i + 1, 12))
 
   it('say the event first, and what became of a message', () => {
     expect(all[0]!.event).toBe('client1 invokes write x 1')
@@ -34,7 +34,7 @@ describe('the words of a step', () => {
   it('begin with the field that the explanation names', () => {
     const explained = { ...report, why: ['node2 took another role @7.'] }
     expect(all[6]!.news[0]!.text).toBe('term 1→2, role backup→candidate')
-    expect(told(explained, indexOf(explained), 7, 12).news[0]!.text).toBe('role backup→candidate, term 1→2')
+    expect(captionOf(explained, indexOf(explained), 7, 12).news[0]!.text).toBe('role backup→candidate, term 1→2')
   })
 
   it('have arguments where there is room, and whole pieces of news', () => {
@@ -54,8 +54,8 @@ describe('the words of a step', () => {
 
 describe('lines', () => {
   it('break between words, and inside those that are longer than a line', () => {
-    expect(wrapped('one two three', 10, 50)).toEqual(['one two', 'three'])
-    expect(wrapped('x'.repeat(20), 10, 63).map(({ length }) => length)).toEqual([10, 10])
-    expect(wrapped('', 10, 50)).toEqual([''])
+    expect(wrappedToWidth('one two three', 10, 50)).toEqual(['one two', 'three'])
+    expect(wrappedToWidth('x'.repeat(20), 10, 63).map(({ length }) => length)).toEqual([10, 10])
+    expect(wrappedToWidth('', 10, 50)).toEqual([''])
   })
 })

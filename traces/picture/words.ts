@@ -3,7 +3,7 @@ import type { Report, ReportMessage } from '../report/index.js'
 import type { DiagramIndex } from './spans.js'
 import { proseWidth } from './widths.js'
 
-export interface Told {
+export interface StepCaption {
   /** `requestVote from server1 to server2`. */
   readonly event: string
   /** `requestVote server1 → server2`. */
@@ -21,7 +21,12 @@ export interface News {
 }
 
 /** @param violatedAt the step whose news is first of all that the property is violated */
-export function told(report: Report, index: DiagramIndex, number: number, violatedAt: number | undefined): Told {
+export function captionOf(
+  report: Report,
+  index: DiagramIndex,
+  number: number,
+  violatedAt: number | undefined,
+): StepCaption {
   const { notes = [], effects = [], ends = [], changes = [], lane, message } = report.steps[number - 1]!
   const sent = message === undefined ? undefined : report.messages[message]
   const place = lane === undefined ? '' : `${report.lanes[lane]?.name}: `
@@ -54,7 +59,7 @@ function mentionedFirst(text: string, fields: ReadonlySet<string>, mentioned: Re
 
 const FATES: Readonly<Record<string, string>> = { lose: 'lost: ', duplicate: 'duplicated: ' }
 
-function transmission(report: Report, message: ReportMessage, number: number): Omit<Told, 'news'> {
+function transmission(report: Report, message: ReportMessage, number: number): Omit<StepCaption, 'news'> {
   const { type, choice } = report.steps[number - 1]!
   const { from, to, body, brief, type: name, isForged } = message
   const [sender, receiver] = [report.lanes[from]?.name, report.lanes[to]?.name]
@@ -68,7 +73,7 @@ function transmission(report: Report, message: ReportMessage, number: number): O
   }
 }
 
-function eventOf(report: Report, index: DiagramIndex, number: number): Omit<Told, 'news'> {
+function eventOf(report: Report, index: DiagramIndex, number: number): Omit<StepCaption, 'news'> {
   const { words, type } = report.steps[number - 1]!
   const operation = type === 'invoke' ? index.invokedIn(number) : undefined
   const event = without(words, 'FAULT ')
@@ -84,7 +89,7 @@ const without = (text: string, start: string): string => (text.startsWith(start)
 const isDrawn = (effect: string): boolean => /^(?:[^ ]+: )?sends /.test(effect)
 
 /** The event with as many of its arguments as there is room for. */
-export function eventIn({ event, short, bare = short, details }: Told, size: number, width: number): string {
+export function eventIn({ event, short, bare = short, details }: StepCaption, size: number, width: number): string {
   const whole = details.map((each) => (each.startsWith(' ') ? event + each : `${event} ${each}`))
   return [...whole, event, short].find((text) => proseWidth(text, size) <= width) ?? bare
 }
@@ -93,7 +98,7 @@ export function eventIn({ event, short, bare = short, details }: Told, size: num
 const IS_REST = /^… \+\d+ more$/
 
 /** As many whole pieces of news as there is room for, and at least one. */
-export function newsIn({ news }: Told, size: number, width: number): readonly News[] {
+export function newsIn({ news }: StepCaption, size: number, width: number): readonly News[] {
   const kept: News[] = []
   let left = width
   for (const { text, kind } of news.filter((each) => !IS_REST.test(each.text))) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { type AnyProtocol, type Faults, replayExactly, type ScheduledEvent, System } from '../../kernel/index.js'
 import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../test/afflicted.js'
 import { formatTrace, parseTrace, recordTrace, replayTrace, systemOf, type Trace } from '../index.js'
-import { renderStepList, renderTrace } from './index.js'
+import { renderProtocolTrace, renderStepList } from './index.js'
 
 interface Story {
   readonly protocol: AnyProtocol
@@ -199,13 +199,13 @@ describe.each(Object.entries(stories))('a trace of %s', (name, story) => {
   })
 
   it('is drawn', async () => {
-    const drawn = renderTrace(trace, { width: 100, ascii: false, color: false })
+    const drawn = renderProtocolTrace(trace, { width: 100, ascii: false, color: false })
     await expect(drawn).toMatchFileSnapshot(`golden/afflicted-${name}.100.txt`)
   })
 
   it('is drawn in 7-bit characters', () => {
     const options = { width: 80, ascii: true, color: false }
-    expect(renderTrace(trace, options)).toMatch(/^[ -~\n]*$/)
+    expect(renderProtocolTrace(trace, options)).toMatch(/^[ -~\n]*$/)
     expect(renderStepList(trace, options)).toMatch(/^[ -~\n]*$/)
   })
 })

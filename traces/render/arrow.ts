@@ -5,7 +5,7 @@ import type { Arrow } from './sketch.js'
 import { widthOf } from './text.js'
 
 /** How much of its label an arrow shows. */
-export type Shown = 'full' | 'brief' | 'short' | 'least' | 'nothing'
+export type LabelLength = 'full' | 'brief' | 'short' | 'least' | 'nothing'
 
 /** Draws the arrow between two columns, with the fullest label that fits. */
 export function drawArrow(
@@ -15,7 +15,7 @@ export function drawArrow(
   to: number,
   lanes: readonly number[],
   pen: Pen,
-): Shown {
+): LabelLength {
   const { glyphs } = pen
   const rightwards = to > from
   const solid = arrow.kind !== 'lost' && arrow.kind !== 'copied'
@@ -32,7 +32,7 @@ export function drawArrow(
 }
 
 /** Best a full label within one gap, else across a lane rather than without its words. */
-function drawLabel(line: CanvasLine, arrow: Arrow, start: number, end: number, lanes: readonly number[]): Shown {
+function drawLabel(line: CanvasLine, arrow: Arrow, start: number, end: number, lanes: readonly number[]): LabelLength {
   const all: Stretch = [start, end]
   const inGaps = gapsOf(all, lanes, arrow)
   const attempts: readonly (readonly [keyof Arrow['labels'], readonly Stretch[]])[] = [

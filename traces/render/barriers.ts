@@ -1,6 +1,6 @@
 /** Where the barriers of a partition stand between the lanes. */
 import type { Trace } from '../trace.js'
-import { BRIDGE, clientKey, type Lane, nodeKey, type Partition, sidesOf } from './lanes.js'
+import { BRIDGE, clientKey, type Lane, nodeKey, type PartitionEvent, sidesOf } from './lanes.js'
 
 export interface Barrier {
   /** Number of the lane behind which it stands. */
@@ -10,7 +10,7 @@ export interface Barrier {
 
 /** Between neighbouring nodes on different sides; a client between them stays with the node it talks to. */
 export function barriersOf(
-  partition: Partition,
+  partition: PartitionEvent,
   lanes: readonly Lane[],
   homes: ReadonlyMap<string, string>,
 ): Barrier[] {

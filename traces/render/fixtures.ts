@@ -1,10 +1,10 @@
 /** Realistic counterexamples, made by hand: what the golden transcripts show. */
 import type { Trace } from '../trace.js'
-import { type Setting, Story } from './story.js'
+import { Story, type TraceHead } from './story.js'
 
 const NO_FAULTS_USED = { loss: 1, duplication: 1, crash: 1, restart: 1 }
 
-function setting(specific: Partial<Setting> & Pick<Setting, 'protocol' | 'property' | 'roles' | 'why'>): Setting {
+function setting(specific: Partial<TraceHead> & Pick<TraceHead, 'protocol' | 'property' | 'roles' | 'why'>): TraceHead {
   return {
     variant: null,
     config: { name: null, value: {} },

@@ -3,9 +3,9 @@ import { canonicalText, type Json } from '../../kernel/index.js'
 import { kindIn } from '../../kernel/system/events.js'
 import type { Trace, TraceNode } from '../trace.js'
 import { endsBadly, lassoWords } from './lasso.js'
-import { grouped } from './numbers.js'
+import { withCommas } from './numbers.js'
 import type { Pen } from './pen.js'
-import { mentionedIn } from './scene.js'
+import { nodesMentionedIn } from './scene.js'
 import { neutralised, widthOf } from './text.js'
 import { Room } from './words/room.js'
 import { isComposite, shapeOf } from './words/shape.js'
@@ -25,7 +25,7 @@ export function headerLines(trace: Trace, width: number, room: Room, pen: Pen, t
 
 /** What must be known of the first state to follow the picture. Tables of records are bookkeeping, unless WHY names them. */
 export function startLines(trace: Trace, width: number, room: Room, pen: Pen): string[] {
-  const mentioned = mentionedIn(trace)
+  const mentioned = nodesMentionedIn(trace)
   const isLeftOut = (field: string, value: Json | undefined) => {
     const shape = shapeOf(value)
     return !mentioned.has(field) && shape.kind === 'map' && shape.entries.some(([, entry]) => isComposite(entry))
@@ -111,7 +111,7 @@ const AMONG_WORDS: Readonly<Record<NonNullable<Trace['searched']>['among'], stri
 }
 
 export function minimalityWords({ minimality, searched }: Pick<Trace, 'minimality' | 'searched'>): string {
-  const states = searched === undefined ? '' : `${grouped(searched.states)} states`
+  const states = searched === undefined ? '' : `${withCommas(searched.states)} states`
   const among = searched === undefined ? '' : AMONG_WORDS[searched.among]
   switch (minimality) {
     case 'shortest':

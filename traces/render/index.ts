@@ -1,3 +1,3 @@
 /** Traces as text for a terminal. */
 export type { Note } from '../headline.js'
-export { type RenderOptions, renderStepList, renderTrace } from './render.js'
+export { type RenderOptions, renderProtocolTrace, renderStepList } from './render.js'

@@ -3,7 +3,7 @@ import type { Trace } from '../trace.js'
 import { failoverLosesWrite, newThenOldRead, replayedEffect } from './fixtures.js'
 import { lanesOf } from './lanes.js'
 import { abbreviated } from './names.js'
-import { cut, graphemes, inAscii, neutralised } from './text.js'
+import { firstColumns, graphemes, inAscii, neutralised } from './text.js'
 
 const order = (trace: Trace): string[] => lanesOf(trace).lanes.map(({ name }) => name)
 
@@ -65,7 +65,7 @@ describe('text', () => {
     expect(inAscii('x ∅→1 — naïve')).toBe('x none->1 -- na\\xefve')
   })
   it('cuts between what a terminal draws in one go', () => {
-    expect(cut('订单', 3)).toBe('订')
+    expect(firstColumns('订单', 3)).toBe('订')
     expect(
       graphemes('\u0301x')
         .map(({ text }) => text)

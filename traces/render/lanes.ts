@@ -20,7 +20,7 @@ export function laneGlyph(rank: number, { glyphs: { roles } }: Pen): string {
 export const nodeKey = (id: string): string => `node ${id}`
 export const clientKey = (client: number): string => `client ${client}`
 
-export type Partition = ScheduledEvent & { readonly type: 'partition' }
+export type PartitionEvent = ScheduledEvent & { readonly type: 'partition' }
 
 /** Two lanes between which something is drawn. */
 type Link = readonly [string, string]
@@ -163,7 +163,7 @@ function costOf(natural: readonly Lane[], trace: Trace, links: readonly Link[]):
 export const BRIDGE = 0.5
 
 /** The number of the side each node is on. A node that no side names is on none. */
-export function sidesOf({ groups, bridge }: Partition): ReadonlyMap<string, number> {
+export function sidesOf({ groups, bridge }: PartitionEvent): ReadonlyMap<string, number> {
   const sides = groups.flatMap((group, i) => group.map((id): [string, number] => [nodeKey(id), i]))
   return new Map(bridge === undefined ? sides : [...sides, [nodeKey(bridge), BRIDGE]])
 }

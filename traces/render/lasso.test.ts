@@ -1,7 +1,7 @@
 /** How a run that never ends is told: where it begins to repeat, and what follows its last step. */
 import { describe, expect, it } from 'vitest'
 import type { Trace } from '../trace.js'
-import { renderStepList, renderTrace } from './render.js'
+import { renderProtocolTrace, renderStepList } from './render.js'
 import { Story } from './story.js'
 
 const HELLO = { type: 'hello' }
@@ -35,25 +35,25 @@ const plain = (ascii = false) => ({ width: 100, ascii, color: false })
 
 describe('a run that never ends', () => {
   it('is drawn as a picture, in ASCII, and as a list', async () => {
-    await expect(renderTrace(told(1), plain())).toMatchFileSnapshot('golden/lasso.100.txt')
-    await expect(renderTrace(told(1), plain(true))).toMatchFileSnapshot('golden/lasso.ascii.txt')
+    await expect(renderProtocolTrace(told(1), plain())).toMatchFileSnapshot('golden/lasso.100.txt')
+    await expect(renderProtocolTrace(told(1), plain(true))).toMatchFileSnapshot('golden/lasso.ascii.txt')
     await expect(renderStepList(told(1), plain())).toMatchFileSnapshot('golden/lasso.list.txt')
   })
 
   it('marks the first step that repeats, and says what comes after the last', () => {
-    const lines = renderTrace(told(3), plain()).split('\n')
+    const lines = renderProtocolTrace(told(3), plain()).split('\n')
     const mark = lines.findIndex((line) => line.includes('steps 4 to 5 repeat forever'))
     expect(lines[mark]).toMatch(/^↺/)
     expect(lines[mark + 1]).toMatch(/^ +4 /)
     expect(lines.join()).toContain('✗ and again from step 4')
-    expect(renderTrace(told(4), plain())).toContain('step 5 repeats forever')
-    expect(renderTrace(told(4), plain()).replaceAll(/\s+/g, ' ')).toContain(
+    expect(renderProtocolTrace(told(4), plain())).toContain('step 5 repeats forever')
+    expect(renderProtocolTrace(told(4), plain()).replaceAll(/\s+/g, ' ')).toContain(
       '5 steps · the last of them repeats forever',
     )
   })
 
   it('that comes to a standstill has no such mark', () => {
-    const text = renderTrace(told(5, 'shortest'), plain())
+    const text = renderProtocolTrace(told(5, 'shortest'), plain())
     expect(text).not.toContain('from here on')
     expect(text).toContain('✗ it stays in this state forever')
     expect(text.replaceAll(/\s+/g, ' ')).toContain('5 steps · then nothing more happens · shortest (proved)')

@@ -5,7 +5,7 @@ import type { Pen } from './pen.js'
 import { type Arrow, arrowsOf, type Sketch } from './sketch.js'
 import { widthOf } from './text.js'
 
-export interface Layout {
+export interface LaneLayout {
   /** Column of each lane's line, from 0. */
   readonly columns: readonly number[]
   /** What is written above each lane. */
@@ -24,12 +24,12 @@ const CALL_WIDTH_MAX = 12
 const STEM_WIDTH_MAX = 24
 
 /** The layout of the lanes within `available` columns; null when they do not fit, however short their names. */
-export function layoutOf(
+export function laneLayoutOf(
   lanes: readonly Lane[],
   sketches: readonly Sketch[],
   available: number,
   pen: Pen,
-): Layout | null {
+): LaneLayout | null {
   const builder = new Builder(lanes, available, pen)
   const arrows = sketches.flatMap(arrowsOf)
   if (!builder.name(1) || !builder.widenFor(arrows, 'least')) return null
@@ -104,7 +104,7 @@ class Builder {
     this.accept(gaps)
   }
 
-  layout(): Layout {
+  layout(): LaneLayout {
     const columns = [leftMargin(this.names)]
     for (const gap of this.gaps) columns.push((columns.at(-1) ?? 0) + gap)
     return { columns, names: this.names, staggered: this.staggered, width: this.total(this.gaps, this.names) }

@@ -1,6 +1,6 @@
 /** What the symbols mean: only those that are in the picture. */
 import type { Trace } from '../trace.js'
-import { type Lane, laneGlyph, type Partition, roleRanks } from './lanes.js'
+import { type Lane, laneGlyph, type PartitionEvent, roleRanks } from './lanes.js'
 import type { Pen } from './pen.js'
 import { flow, type Phrase, phrase } from './wrap.js'
 
@@ -48,7 +48,7 @@ function symbols(trace: Trace, lanes: readonly Lane[], pen: Pen): Phrase[] {
 }
 
 /** The lane of the first node that is a bridge. */
-function bridgeGlyph(lanes: readonly Lane[], barriers: readonly Partition[], pen: Pen): string {
+function bridgeGlyph(lanes: readonly Lane[], barriers: readonly PartitionEvent[], pen: Pen): string {
   const bridges = new Set(barriers.map(({ bridge }) => bridge))
   const lane = lanes.find(({ kind, name }) => kind === 'node' && bridges.has(name))
   return laneGlyph(lane?.rank ?? 0, pen)

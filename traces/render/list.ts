@@ -2,7 +2,7 @@
 import type { TraceStep } from '../trace.js'
 import { endsBadly, endWords, repeatsFrom } from './lasso.js'
 import type { Pen } from './pen.js'
-import { type Row, rowNumber, rowsOf } from './rows.js'
+import { rowNumber, rowsOf, type StepRow } from './rows.js'
 import { isCited, type Scene } from './scene.js'
 import { rowPhrases } from './words/event.js'
 import { answerPhrases } from './words/operation.js'
@@ -37,7 +37,7 @@ export function listLines(scene: Scene, steps: readonly TraceStep[], width: numb
   })
 }
 
-function paragraphs(scene: Scene, row: Row, room: Room): Phrase[][] {
+function paragraphs(scene: Scene, row: StepRow, room: Room): Phrase[][] {
   const { step } = row
   const named = 'node' in step.event && step.event.type !== 'invoke' ? step.event.node : undefined
   const effects = effectPhrases(scene, step, room, named)
@@ -50,7 +50,7 @@ function paragraphs(scene: Scene, row: Row, room: Room): Phrase[][] {
   ].filter(({ length }) => length > 0)
 }
 
-function numbered(scene: Scene, row: Row, digits: number, pen: Pen): string {
+function numbered(scene: Scene, row: StepRow, digits: number, pen: Pen): string {
   const number = pen.clean(rowNumber(row, digits)).padStart(digits)
   if (row.last === scene.trace.steps.length && endsBadly(scene.trace))
     return `${pen.paint(`${pen.glyphs.violated} ${number}`, 'bad')} `

@@ -1,7 +1,7 @@
 /** What a counterexample took: every fault, timeout and tick left in it. */
 import type { Trace } from '../trace.js'
 import { endsBadly } from './lasso.js'
-import { type Row, rowsOf } from './rows.js'
+import { rowsOf, type StepRow } from './rows.js'
 import { neutralised } from './text.js'
 import { signed, tickWords } from './words/time.js'
 import { type Phrase, phrase } from './wrap.js'
@@ -30,15 +30,15 @@ export function needs(trace: Trace): Phrase[] {
   return [...found.map(({ what }, i) => phrase(found.length === 1 ? what : `${i + 1} ${what}`, 'fault')), ...proof]
 }
 
-const numbers = ({ first, last }: Row): number[] => Array.from({ length: last - first + 1 }, (_, i) => first + i)
+const numbers = ({ first, last }: StepRow): number[] => Array.from({ length: last - first + 1 }, (_, i) => first + i)
 
-function needed(row: Row): string | null {
+function needed(row: StepRow): string | null {
   if (row.first < row.last) return `each tick of ${tickWords(row)}`
   const what = eventNeeded(row)
   return what === null ? null : `${what} @${row.last}`
 }
 
-function eventNeeded(row: Row): string | null {
+function eventNeeded(row: StepRow): string | null {
   const { event, message = 'a message', sent } = row.step
   switch (event.type) {
     case 'lose':

@@ -1,15 +1,15 @@
 /** The rows of the picture, each with its state change in words beside it. */
-import { drawArrow, type Shown } from './arrow.js'
+import { drawArrow, type LabelLength } from './arrow.js'
 import { CanvasLine } from './canvas.js'
 import { endsBadly, endWords, repeatsFrom } from './lasso.js'
-import type { Layout } from './layout.js'
+import type { LaneLayout } from './layout.js'
 import { leftHalf } from './layout.js'
 import type { Pen } from './pen.js'
-import { type Row, rowNumber } from './rows.js'
+import { rowNumber, type StepRow } from './rows.js'
 import { actorOf, isCited, type Scene } from './scene.js'
 import { type Arrow, arrowsOf, type Sketch, type Tag } from './sketch.js'
 import type { Stage } from './stage.js'
-import { cut, padded, widthOf } from './text.js'
+import { firstColumns, padded, widthOf } from './text.js'
 import { briefEventWords, mustBeTold, rowPhrases } from './words/event.js'
 import { answerPhrases } from './words/operation.js'
 import type { Room } from './words/room.js'
@@ -25,10 +25,10 @@ export function gutterWidth(scene: Scene): number {
 /** Columns between the lanes and the words. */
 export const WORDS_GAP = 2
 
-export interface Picture {
+export interface TextPicture {
   readonly scene: Scene
   readonly stage: Stage
-  readonly layout: Layout
+  readonly layout: LaneLayout
   readonly wordsWidth: number
   /** What one value among the words may take. */
   readonly room: Room
@@ -36,7 +36,7 @@ export interface Picture {
 }
 
 /** The names of the lanes: on one line, or on two with the lanes named above passing through. */
-export function headingLines({ scene, stage, layout, wordsWidth, pen }: Picture): string[] {
+export function headingLines({ scene, stage, layout, wordsWidth, pen }: TextPicture): string[] {
   const { names, columns, staggered } = layout
   const rows = staggered ? [0, 1] : [0]
   return rows.map((row) => {
@@ -45,13 +45,13 @@ export function headingLines({ scene, stage, layout, wordsWidth, pen }: Picture)
     for (const [i, name] of names.entries()) {
       if (!staggered || i % 2 === row) line.put((columns[i] ?? 0) - leftHalf(name), name, 'strong')
     }
-    const [left, right] = row === 0 ? ['step', cut('what changes', wordsWidth)] : ['', '']
+    const [left, right] = row === 0 ? ['step', firstColumns('what changes', wordsWidth)] : ['', '']
     return `${padded(left, gutterWidth(scene))}${line.print(pen)}${' '.repeat(WORDS_GAP)}${right}`
   })
 }
 
 /** All lines of one row. Rows must be drawn in their order: the stage remembers. */
-export function rowLines(picture: Picture, row: Row, sketch: Sketch): string[] {
+export function rowLines(picture: TextPicture, row: StepRow, sketch: Sketch): string[] {
   const { stage, layout, pen } = picture
   const { step } = row
   const repeats = repeatLines(picture, row)
@@ -86,7 +86,7 @@ export function rowLines(picture: Picture, row: Row, sketch: Sketch): string[] {
 }
 
 /** Between two steps: from here on the run repeats itself. */
-function repeatLines({ scene, stage, layout, wordsWidth, pen }: Picture, row: Row): string[] {
+function repeatLines({ scene, stage, layout, wordsWidth, pen }: TextPicture, row: StepRow): string[] {
   const repeats = repeatsFrom(scene.trace, row)
   if (repeats === undefined) return []
   const width = gutterWidth(scene)
@@ -107,7 +107,7 @@ interface Placed {
 }
 
 /** Each stroke on the first line on which it covers no other. */
-function place({ stage, layout }: Picture, sketch: Sketch, lineAt: (index: number) => CanvasLine): Placed[] {
+function place({ stage, layout }: TextPicture, sketch: Sketch, lineAt: (index: number) => CanvasLine): Placed[] {
   const placed: Placed[] = []
   const put = (what: Arrow | Tag, from: number, to: number): void => {
     const [low, high] = [Math.min(from, to), Math.max(from, to)]
@@ -131,15 +131,16 @@ function place({ stage, layout }: Picture, sketch: Sketch, lineAt: (index: numbe
 }
 
 /** A tag is centred on its lane, and keeps off the lanes beside it. */
-function tagPlace(full: string, column: number, { columns, width }: Layout): { start: number; text: string } {
+function tagPlace(full: string, column: number, { columns, width }: LaneLayout): { start: number; text: string } {
   const left = Math.max(-1, ...columns.filter((other) => other < column)) + 1
   const right = Math.min(width, ...columns.filter((other) => other > column)) - 1
   const room = right - left + 1
-  const text = widthOf(full) <= room ? full : full.endsWith(']') ? `${cut(full, room - 1)}]` : cut(full, room)
+  const text =
+    widthOf(full) <= room ? full : full.endsWith(']') ? `${firstColumns(full, room - 1)}]` : firstColumns(full, room)
   return { start: Math.max(left, Math.min(column - leftHalf(text), right - widthOf(text) + 1)), text }
 }
 
-function strike({ layout, pen }: Picture, { what, from, to }: Placed, line: CanvasLine): Shown {
+function strike({ layout, pen }: TextPicture, { what, from, to }: Placed, line: CanvasLine): LabelLength {
   if ('labels' in what) return drawArrow(line, what, from, to, layout.columns, pen)
   line.put(from, what.text, what.tone)
   return 'full'
@@ -149,13 +150,13 @@ function strike({ layout, pen }: Picture, { what, from, to }: Placed, line: Canv
  * Whether the picture alone tells what the event of a step was. The body of a message was told when it was sent, so its
  * id and type do; a call is told by its argument only.
  */
-function isTold({ arrow, tag }: Sketch, placed: readonly Placed[], shown: readonly Shown[]): boolean {
+function isTold({ arrow, tag }: Sketch, placed: readonly Placed[], shown: readonly LabelLength[]): boolean {
   const index = placed.findIndex(({ what }) => what === arrow)
   if (arrow === undefined || index < 0) return tag !== undefined
   return shown[index] === 'full' || (shown[index] !== 'least' && shown[index] !== 'nothing' && arrow.kind === 'message')
 }
 
-function gutter({ scene, pen }: Picture, row: Row, line: number): string {
+function gutter({ scene, pen }: TextPicture, row: StepRow, line: number): string {
   const width = gutterWidth(scene)
   if (line > 0) return ' '.repeat(width)
   const text = pen.clean(rowNumber(row, width - 2)).padStart(width - 2)
@@ -164,7 +165,7 @@ function gutter({ scene, pen }: Picture, row: Row, line: number): string {
   return isCited(scene, row) ? `${pen.paint(`${pen.glyphs.cited}${text}`, 'strong')} ` : ` ${text} `
 }
 
-function wordLines({ scene, wordsWidth, room, pen }: Picture, row: Row, told: boolean): string[] {
+function wordLines({ scene, wordsWidth, room, pen }: TextPicture, row: StepRow, told: boolean): string[] {
   const { step } = row
   const event = mustBeTold(step) ? rowPhrases(scene, row, room) : told ? [] : [briefEventWords(scene, step, room)]
   const eventNode = 'node' in step.event && step.event.type !== 'invoke' ? step.event.node : undefined

@@ -6,7 +6,7 @@ import { Sampler } from '../../explore/sample/sampler.js'
 import { catalogue } from '../../properties/catalogue.js'
 import { propertiesFor } from '../../properties/suite.js'
 import type { Trace } from '../trace.js'
-import { renderTrace } from './index.js'
+import { renderProtocolTrace } from './index.js'
 
 /** As `faultline check` does it by default. */
 const SEED = 1
@@ -41,7 +41,11 @@ describe('golden transcripts of real counterexamples', () => {
     ['snapshot-isolation', 'reads-committed', 'transfer', 'no fractured reads'],
     ['optimistic-commit', 'plain-put', 'appends', 'an acknowledged commit stays in the log'],
   ])('%s/%s in %s: %s', async (protocol, variant, config, property) => {
-    const text = renderTrace(found(protocol, variant, config, property), { width: 100, ascii: false, color: false })
+    const text = renderProtocolTrace(found(protocol, variant, config, property), {
+      width: 100,
+      ascii: false,
+      color: false,
+    })
     await expect(text).toMatchFileSnapshot(`golden/real-${variant ?? protocol}.100.txt`)
   })
 })

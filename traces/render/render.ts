@@ -10,12 +10,12 @@ import { homesOf } from './barriers.js'
 import { footerLines } from './footer.js'
 import { startLines, variantName } from './header.js'
 import { type Lane, lanesOf } from './lanes.js'
-import { type Layout, layoutOf } from './layout.js'
+import { type LaneLayout, laneLayoutOf } from './layout.js'
 import { legendLines } from './legend.js'
 import { listLines } from './list.js'
 import { type Pen, penFor } from './pen.js'
-import { gutterWidth, headingLines, type Picture, rowLines, WORDS_GAP } from './picture.js'
-import { type Row, rowsOf } from './rows.js'
+import { gutterWidth, headingLines, rowLines, type TextPicture, WORDS_GAP } from './picture.js'
+import { rowsOf, type StepRow } from './rows.js'
 import { type Scene, sceneOf } from './scene.js'
 import { type Sketch, sketchOf } from './sketch.js'
 import { Stage } from './stage.js'
@@ -32,15 +32,15 @@ export interface RenderOptions {
 export const WIDTH_MIN = 40
 
 /** The trace as a picture with lanes, or as a list of steps where the lanes do not fit. Ends with a newline. */
-export function renderTrace(trace: Trace, options: RenderOptions, notes: readonly Note[] = []): string {
+export function renderProtocolTrace(trace: Trace, options: RenderOptions, notes: readonly Note[] = []): string {
   const width = Math.max(WIDTH_MIN, options.width)
   const pen = penFor(options)
   const scene = sceneOf(trace)
-  return framed(scene, tell(scene, trace.steps, width, pen), width, pen, notes)
+  return framed(scene, renderSteps(scene, trace.steps, width, pen), width, pen, notes)
 }
 
 /** Steps as they are told, without what stands above and below them. */
-export interface Told {
+export interface RenderedSteps {
   readonly legend: readonly string[]
   readonly body: readonly string[]
   /** Names of the lanes that take no part. */
@@ -49,14 +49,14 @@ export interface Told {
 }
 
 /** The first steps of a trace, or all of them, as a picture or a list. */
-export function tell(scene: Scene, steps: readonly TraceStep[], width: number, pen: Pen): Told {
+export function renderSteps(scene: Scene, steps: readonly TraceStep[], width: number, pen: Pen): RenderedSteps {
   const { lanes, folded } = lanesOf(scene.trace)
   const rows = rowsOf(steps, scene.trace.lasso).map((row): Drawn => ({ row, sketch: sketchOf(scene, row.step, pen) }))
   const lanesWidth = width - gutterWidth(scene) - WORDS_GAP - wordsWidthMin(width)
   const layout =
     lanes.length === 0
       ? null
-      : layoutOf(
+      : laneLayoutOf(
           lanes,
           rows.map(({ sketch }) => sketch),
           lanesWidth,
@@ -75,7 +75,7 @@ export function renderStepList(trace: Trace, options: RenderOptions): string {
   return framed(scene, listed(scene, trace.steps, width, pen), width, pen)
 }
 
-function listed(scene: Scene, steps: readonly TraceStep[], width: number, pen: Pen): Told {
+function listed(scene: Scene, steps: readonly TraceStep[], width: number, pen: Pen): RenderedSteps {
   const room = new Room(width)
   return { legend: [], body: listLines(scene, steps, width, room, pen), folded: [], room }
 }
@@ -91,14 +91,14 @@ function roomWithin(wordsWidth: number): Room {
 }
 
 interface Drawn {
-  readonly row: Row
+  readonly row: StepRow
   readonly sketch: Sketch
 }
 
 function picture(
   scene: Scene,
   lanes: readonly Lane[],
-  layout: Layout,
+  layout: LaneLayout,
   rows: readonly Drawn[],
   width: number,
   room: Room,
@@ -106,13 +106,13 @@ function picture(
 ): string[] {
   const stage = new Stage(lanes, layout, homesOf(scene.trace), pen)
   const wordsWidth = width - gutterWidth(scene) - layout.width - WORDS_GAP
-  const view: Picture = { scene, stage, layout, wordsWidth, room, pen }
+  const view: TextPicture = { scene, stage, layout, wordsWidth, room, pen }
   return [...headingLines(view), ...rows.flatMap(({ row, sketch }) => rowLines(view, row, sketch))]
 }
 
 function framed(
   scene: Scene,
-  { legend, body, folded, room }: Told,
+  { legend, body, folded, room }: RenderedSteps,
   width: number,
   pen: Pen,
   notes: readonly Note[] = [],
@@ -127,8 +127,8 @@ function framed(
     rule,
     ...footerLines(scene, folded, width, room, pen),
   ]
-  return printed(lines)
+  return joinedLines(lines)
 }
 
 /** The lines as a text, each ended, none with blanks at its end. */
-export const printed = (lines: readonly string[]): string => lines.map((line) => `${line.trimEnd()}\n`).join('')
+export const joinedLines = (lines: readonly string[]): string => lines.map((line) => `${line.trimEnd()}\n`).join('')

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Trace } from '../trace.js'
-import { renderStepList, renderTrace } from './index.js'
+import { renderProtocolTrace, renderStepList } from './index.js'
 import { rowNumber, rowsOf } from './rows.js'
-import { type Setting, Story } from './story.js'
+import { Story, type TraceHead } from './story.js'
 
-const setting: Setting = {
+const setting: TraceHead = {
   protocol: 'lease',
   variant: null,
   config: { name: null, value: {} },
@@ -17,7 +17,7 @@ const setting: Setting = {
   why: [],
   clock: true,
 }
-const draw = (trace: Trace, width = 100): string => renderTrace(trace, { width, ascii: false, color: false })
+const draw = (trace: Trace, width = 100): string => renderProtocolTrace(trace, { width, ascii: false, color: false })
 const row = (number: string, text: string): string =>
   text.split('\n').find((line) => line.slice(1).trimStart().startsWith(`${number} `)) ?? ''
 

@@ -1,7 +1,7 @@
 /** The rows of the picture: one for each step, but one for all ticks in a row between which nothing else happens. */
 import type { TraceLasso, TraceStep } from '../trace.js'
 
-export interface Row {
+export interface StepRow {
   /** Numbers of its first and last step, from 1. */
   readonly first: number
   readonly last: number
@@ -10,8 +10,8 @@ export interface Row {
 }
 
 /** `lasso`: a row of its own begins with the first step that repeats. */
-export function rowsOf(steps: readonly TraceStep[], lasso?: TraceLasso): Row[] {
-  const rows: Row[] = []
+export function rowsOf(steps: readonly TraceStep[], lasso?: TraceLasso): StepRow[] {
+  const rows: StepRow[] = []
   for (const [index, step] of steps.entries()) {
     const before = rows.at(-1)
     const goesOn = before !== undefined && index !== lasso?.start && isBareTick(before.step) && isBareTick(step)
@@ -27,7 +27,7 @@ function isBareTick({ event, sent, lost, changes, observed, timers, client }: Tr
 }
 
 /** What stands for the row where its number is asked for: `7`, `7–9`, or `9` where that does not fit. */
-export function rowNumber({ first, last }: Row, width: number): string {
+export function rowNumber({ first, last }: StepRow, width: number): string {
   const range = `${first}–${last}`
   return first === last || range.length > width ? String(last) : range
 }

@@ -11,7 +11,7 @@ export interface Flight {
   late: boolean
 }
 
-export interface Operation {
+export interface SceneOperation {
   readonly call: ClientEvent
   /** Where it was invoked, if the trace says so. */
   readonly node: NodeId | undefined
@@ -22,7 +22,7 @@ export interface Operation {
 export interface Scene {
   readonly trace: Trace
   readonly flights: ReadonlyMap<string, Flight>
-  readonly operations: ReadonlyMap<string, Operation>
+  readonly operations: ReadonlyMap<string, SceneOperation>
   /** `node/timer` of every timer that fires; setting any other changes nothing the reader can see. */
   readonly firing: ReadonlySet<string>
   /** Steps that a sentence of WHY names. */
@@ -34,7 +34,7 @@ export interface Scene {
 /** The scene of a trace. Never throws: what a trace refers to without introducing it is left out. */
 export function sceneOf(trace: Trace): Scene {
   const flights = new Map<string, Flight>()
-  const operations = new Map<string, Operation>()
+  const operations = new Map<string, SceneOperation>()
   const firing = new Set<string>()
   const receivers = new Receivers(trace.steps.length)
   for (const message of trace.initially?.sent ?? []) flights.set(message.id, { message, sentAt: 0, late: false })
@@ -48,7 +48,7 @@ export function sceneOf(trace: Trace): Scene {
     for (const id of step.lost) end(flights.get(id), number, 'undeliverable')
     for (const client of step.client) follow(operations, client, event, number)
   }
-  return { trace, flights, operations, firing, cited: citedIn(trace), mentioned: mentionedIn(trace) }
+  return { trace, flights, operations, firing, cited: citedIn(trace), mentioned: nodesMentionedIn(trace) }
 }
 
 function endFlight(flights: Map<string, Flight>, step: TraceStep, number: number, receivers: Receivers): void {
@@ -88,7 +88,12 @@ function end(flight: Flight | undefined, step: number, how: 'delivered' | 'lost'
   if (flight !== undefined) flight.end = { step, how }
 }
 
-function follow(operations: Map<string, Operation>, event: ClientEvent, cause: ScheduledEvent, number: number): void {
+function follow(
+  operations: Map<string, SceneOperation>,
+  event: ClientEvent,
+  cause: ScheduledEvent,
+  number: number,
+): void {
   if (event.type === 'invoke') {
     operations.set(event.operation, {
       call: event,
@@ -144,7 +149,7 @@ function citedIn(trace: Trace): Set<number> {
   return found
 }
 
-export function mentionedIn({ why, nodes }: Trace): Set<string> {
+export function nodesMentionedIn({ why, nodes }: Trace): Set<string> {
   const words = new Set(why.flatMap((sentence) => sentence.match(/[\p{L}\p{N}_#-]+/gu) ?? []))
   for (const { id } of nodes) words.delete(id)
   return words

@@ -45,13 +45,13 @@ export interface Tag {
 export interface Sketch {
   readonly arrow?: Arrow
   readonly tag?: Tag
-  readonly answers: readonly Answer[]
+  readonly answers: readonly ResponseSketch[]
   /** Lane of the client whose operation begins. */
   readonly opens?: string
 }
 
 /** The end of a client's operation; nothing is drawn from a node when none answered. */
-export interface Answer {
+export interface ResponseSketch {
   readonly lane: string
   readonly type: ClientEvent['type']
   readonly arrow?: Arrow
@@ -123,7 +123,7 @@ function swallowing({ swallowed }: TraceStep): Pick<Arrow, 'isSwallowed'> {
   return swallowed ? { isSwallowed: true } : {}
 }
 
-function answerOf(scene: Scene, step: TraceStep, event: ClientEvent, pen: Pen): Answer {
+function answerOf(scene: Scene, step: TraceStep, event: ClientEvent, pen: Pen): ResponseSketch {
   const lane = clientKey(event.client)
   const actor = actorOf(step.event)
   if (actor === undefined || event.type === 'info') return { lane, type: event.type }

@@ -1,14 +1,14 @@
 /** What a picture says of a setting that was made smaller, and of steps that were proved to be needed. */
 import { expect, test } from 'vitest'
-import { formatTrace } from '../file/format.js'
+import { formatProtocolTrace } from '../file/format.js'
 import { parseTrace } from '../file/index.js'
 import type { Trace } from '../trace.js'
 import { impatientParticipant, newThenOldRead } from './fixtures.js'
-import { renderTrace } from './index.js'
+import { renderProtocolTrace } from './index.js'
 
 /** In one line, so that no break hides a phrase. */
 const drawn = (trace: Trace): string =>
-  renderTrace(trace, { width: 100, ascii: false, color: false }).replaceAll(/\s+/g, ' ')
+  renderProtocolTrace(trace, { width: 100, ascii: false, color: false }).replaceAll(/\s+/g, ' ')
 const all = impatientParticipant.steps.map((_, i) => i + 1)
 
 test('a configuration that was made smaller keeps its name, and says what it was', () => {
@@ -40,7 +40,8 @@ test('only what was proved is said to be needed', () => {
 })
 
 test('steps that are needed must be steps of the trace, once each', () => {
-  const read = (needs: readonly number[]) => () => parseTrace(formatTrace({ ...impatientParticipant, needs }), 'a.json')
+  const read = (needs: readonly number[]) => () =>
+    parseTrace(formatProtocolTrace({ ...impatientParticipant, needs }), 'a.json')
   expect(read(all)).not.toThrow()
   expect(read([1, 8])).toThrow('expected the number of one of the 7 steps, once each, got 8')
   expect(read([2, 2])).toThrow('expected the number of one of the 7 steps, once each, got 2')

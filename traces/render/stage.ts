@@ -1,10 +1,10 @@
 /** The lanes as they stand at one moment: who is down or unwell, whose operation is open, where the barrier is. */
 import type { ScheduledEvent } from '../../kernel/index.js'
-import { type Condition, Conditions } from '../conditions.js'
+import { type Condition, NodeConditions } from '../conditions.js'
 import { type Barrier, barriersOf } from './barriers.js'
 import type { CanvasLine } from './canvas.js'
 import { type Lane, laneGlyph, nodeKey } from './lanes.js'
-import type { Layout } from './layout.js'
+import type { LaneLayout } from './layout.js'
 import type { Pen, Tone } from './pen.js'
 import type { Sketch } from './sketch.js'
 
@@ -15,7 +15,7 @@ interface Bar {
 }
 
 export class Stage {
-  private readonly conditions = new Conditions()
+  private readonly conditions = new NodeConditions()
   private readonly open = new Set<string>()
   private barriers: readonly Barrier[] = []
   /** The lane that stands in the barrier and reaches both sides. */
@@ -23,7 +23,7 @@ export class Stage {
 
   constructor(
     readonly lanes: readonly Lane[],
-    private readonly layout: Layout,
+    private readonly layout: LaneLayout,
     private readonly homes: ReadonlyMap<string, string>,
     private readonly pen: Pen,
   ) {}

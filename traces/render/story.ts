@@ -22,7 +22,7 @@ export interface Effects {
   readonly done?: readonly (readonly [client: string, type: 'ok' | 'fail' | 'info', value?: Json])[]
 }
 
-export type Setting = Omit<Trace, 'format' | 'version' | 'steps' | 'nodes' | 'modelFile' | 'fingerprint'> & {
+export type TraceHead = Omit<Trace, 'format' | 'version' | 'steps' | 'nodes' | 'modelFile' | 'fingerprint'> & {
   /** Role of each node, by id. */
   readonly roles: Readonly<Record<string, string>>
   /** The protocol has a clock: every step tells the time. */
@@ -37,7 +37,7 @@ export class Story {
   private time = 0
   private readonly skews = new Map<string, number>()
 
-  constructor(private readonly setting: Setting) {}
+  constructor(private readonly setting: TraceHead) {}
 
   invoke(
     client: string,

@@ -82,7 +82,7 @@ export function graphemes(text: string): Grapheme[] {
 }
 
 /** The first graphemes of a text, at most `width` columns of them. */
-export function cut(text: string, width: number): string {
+export function firstColumns(text: string, width: number): string {
   let used = 0
   let kept = ''
   for (const grapheme of graphemes(text)) {
@@ -95,7 +95,7 @@ export function cut(text: string, width: number): string {
 
 /** The text itself when it fits into `width` columns, else its beginning and an ellipsis. */
 export function shortened(text: string, width: number, ellipsis = '…'): string {
-  return widthOf(text) <= width ? text : `${cut(text, Math.max(0, width - widthOf(ellipsis)))}${ellipsis}`
+  return widthOf(text) <= width ? text : `${firstColumns(text, Math.max(0, width - widthOf(ellipsis)))}${ellipsis}`
 }
 
 /** The text followed by spaces up to `width` columns. */

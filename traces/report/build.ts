@@ -16,7 +16,7 @@ import { neutralised } from '../render/text.js'
 import { Room } from '../render/words/room.js'
 import type { Phrase } from '../render/wrap.js'
 import type { Trace } from '../trace.js'
-import { messagesOf, operationsOf } from './flights.js'
+import { messagesOf, reportOperations } from './flights.js'
 import type { ReportAffliction, ReportBarrier } from './report.js'
 import { REPORT_VERSION, type Report, type ReportLane, type ReportNode } from './report.js'
 import { type ReportMemory, stepsOf } from './steps.js'
@@ -31,7 +31,7 @@ const PHRASE_WIDTH_MAX = 90
 export function reportOf(trace: Trace, memory?: ReportMemory, order: readonly string[] = []): Report {
   const scene = sceneOf(trace)
   const { lanes, folded } = lanesOf(trace, { isGrowing: trace.origin.by === 'hand', order })
-  const setting: Setting = { scene, lanes, places: new Map(lanes.map(({ key }, i) => [key, i])), pen: PEN }
+  const setting: ReportContext = { scene, lanes, places: new Map(lanes.map(({ key }, i) => [key, i])), pen: PEN }
   const room = new Room(PHRASE_WIDTH_MAX)
   const messages = messagesOf(setting)
   const { name, title, kind } = trace.property
@@ -56,7 +56,7 @@ export function reportOf(trace: Trace, memory?: ReportMemory, order: readonly st
     }),
     steps: stepsOf(setting, new Map(messages.map(({ id }, i) => [id, i])), memory),
     messages,
-    operations: operationsOf(setting),
+    operations: reportOperations(setting),
     barriers: barriersIn(setting),
     afflictions: afflictionsOf(setting),
     why: reasonsOf(trace).map(neutralised),
@@ -69,7 +69,7 @@ export function reportOf(trace: Trace, memory?: ReportMemory, order: readonly st
 }
 
 /** Everything that the parts of a report are made of. */
-export interface Setting {
+export interface ReportContext {
   readonly scene: Scene
   readonly lanes: readonly Lane[]
   /** Places of the lanes by their keys. */
@@ -87,7 +87,7 @@ function reportLane(trace: Trace, { key, kind, name, rank }: Lane): ReportLane {
 }
 
 /** The barriers, in the order in which they go up. */
-function barriersIn({ scene: { trace }, lanes }: Setting): ReportBarrier[] {
+function barriersIn({ scene: { trace }, lanes }: ReportContext): ReportBarrier[] {
   const homes = homesOf(trace)
   const changes = trace.steps.flatMap(({ event }, i) =>
     event.type === 'partition' || event.type === 'heal' ? [{ event, at: i + 1 }] : [],
@@ -104,7 +104,7 @@ function barriersIn({ scene: { trace }, lanes }: Setting): ReportBarrier[] {
 }
 
 /** In the order in which they begin. */
-function afflictionsOf({ scene, places }: Setting): ReportAffliction[] {
+function afflictionsOf({ scene, places }: ReportContext): ReportAffliction[] {
   const found: { lane: number; kind: ReportAffliction['kind']; from: number; to?: number }[] = []
   for (const [i, { event }] of scene.trace.steps.entries()) {
     const lane = 'node' in event ? places.get(nodeKey(event.node)) : undefined

@@ -4,14 +4,14 @@ import { actorOf, type Flight, isForged } from '../render/scene.js'
 import { operationWords, resultWords } from '../render/words/operation.js'
 import { Room } from '../render/words/room.js'
 import { briefMessage, messageType, valueWords } from '../render/words/value.js'
-import type { Setting } from './build.js'
+import type { ReportContext } from './build.js'
 import type { ReportMessage, ReportOperation } from './report.js'
 
 const BODY_WIDTH_MAX = 160
 const LABEL = new Room(32)
 
 /** In the order in which they were sent. Those between lanes that are not drawn are left out. */
-export function messagesOf({ scene, places }: Setting): ReportMessage[] {
+export function messagesOf({ scene, places }: ReportContext): ReportMessage[] {
   return [...scene.flights.values()].flatMap(({ message, sentAt, end, late }): ReportMessage[] => {
     const [from, to] = [places.get(nodeKey(message.from)), places.get(nodeKey(message.to))]
     if (from === undefined || to === undefined) return []
@@ -41,7 +41,7 @@ function howOf(
 }
 
 /** In the order in which they began. */
-export function operationsOf({ scene, places }: Setting): ReportOperation[] {
+export function reportOperations({ scene, places }: ReportContext): ReportOperation[] {
   const ends = endsOf(scene.trace.steps)
   return [...scene.operations].flatMap(([id, operation]): ReportOperation[] => {
     const { call, node, beganAt, result } = operation
@@ -75,7 +75,7 @@ export function operationsOf({ scene, places }: Setting): ReportOperation[] {
 }
 
 /** The step in which each operation ends. */
-function endsOf(steps: Setting['scene']['trace']['steps']): Map<string, number> {
+function endsOf(steps: ReportContext['scene']['trace']['steps']): Map<string, number> {
   const ends = new Map<string, number>()
   for (const [i, { client }] of steps.entries()) {
     for (const { operation, type } of client) if (type !== 'invoke') ends.set(operation, i + 1)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { failoverLosesWrite } from '../render/fixtures.js'
-import { headlineOf } from './headline.js'
+import { reportHeadline } from './headline.js'
 import { type Report, reportOf } from './index.js'
 
 const found: Report = reportOf(failoverLosesWrite)
@@ -8,27 +8,27 @@ const found: Report = reportOf(failoverLosesWrite)
 describe('the headline', () => {
   test('is what the suite says of a planted bug, with a capital letter', () => {
     const notes = [{ label: 'BUG', text: 'a leader forgets its log' }]
-    expect(headlineOf({ ...found, notes })).toBe('A leader forgets its log')
+    expect(reportHeadline({ ...found, notes })).toBe('A leader forgets its log')
   })
 
   test('is an explanation of one sentence, without its steps, and a name stays as it is', () => {
     const why = ['node1 leads term 2 @4, and so does node2 (@5 to @7): both were elected @9.']
-    expect(headlineOf({ ...found, why })).toBe('node1 leads term 2, and so does node2')
+    expect(reportHeadline({ ...found, why })).toBe('node1 leads term 2, and so does node2')
   })
 
   test('names the operation that nothing explains', () => {
     const evidence = { level: 'linearizable', stuck: [{ operation: 1, why: 'it would return 1' }] }
-    expect(headlineOf({ ...found, evidence })).toMatch(/^client\d: read .* contradicts what happened before$/)
+    expect(reportHeadline({ ...found, evidence })).toMatch(/^client\d: read .* contradicts what happened before$/)
   })
 
   test('names transactions that no order explains', () => {
     const nodes = ['T1', 'T2', 'T3'].map((name) => ({ name, text: '' }))
     const evidence = { level: 'serializable', anomaly: 'write-skew', cycle: { nodes, edges: [] } }
-    expect(headlineOf({ ...found, evidence })).toBe('Write skew: no order of T1, T2 and T3 explains what they read')
+    expect(reportHeadline({ ...found, evidence })).toBe('Write skew: no order of T1, T2 and T3 explains what they read')
   })
 
   test('is missing where only the property says what is wrong', () => {
-    expect(headlineOf({ ...found, why: ['One thing.', 'Another.'] })).toBeUndefined()
-    expect(headlineOf({ ...found, why: ['x'.repeat(500)] })).toBeUndefined()
+    expect(reportHeadline({ ...found, why: ['One thing.', 'Another.'] })).toBeUndefined()
+    expect(reportHeadline({ ...found, why: ['x'.repeat(500)] })).toBeUndefined()
   })
 })

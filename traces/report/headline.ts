@@ -7,7 +7,7 @@ import type { Report } from './report.js'
 const LENGTH_MAX = 200
 
 /** `undefined` where only the name of the property says what is wrong. */
-export function headlineOf(report: Report): string | undefined {
+export function reportHeadline(report: Report): string | undefined {
   if (report.verdict === 'holds') return report.isWitness && `This can happen: ${propertyTitle(report.property)}`
   const found = noteOf(report) ?? historyOf(report) ?? onlyReasonOf(report)
   return found === undefined || found.length > LENGTH_MAX ? undefined : begun(found)
@@ -23,7 +23,7 @@ export const notesIn = ({ notes = [] }: Report, wanted: 'CHANGE' | 'SETTINGS'): 
   notes.filter(({ label }) => label === wanted).map(({ text }) => begun(text))
 
 /** The words of the explanation: a field that is among them is shown before others. */
-export const mentionedIn = ({ why }: Report): ReadonlySet<string> =>
+export const explanationWords = ({ why }: Report): ReadonlySet<string> =>
   new Set(why.flatMap((sentence) => sentence.slice(0, 2_000).match(/[\p{L}\p{N}_]+/gu) ?? []))
 
 /** The suite's own words, of a planted bug or of a promise that is known not to be kept. */

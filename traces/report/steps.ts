@@ -9,7 +9,7 @@ import { Room } from '../render/words/room.js'
 import { effectPhrases, isIdle, notePhrases } from '../render/words/step.js'
 import type { Phrase } from '../render/wrap.js'
 import type { TraceStep } from '../trace.js'
-import type { Setting } from './build.js'
+import type { ReportContext } from './build.js'
 import type { ReportStep, ReportTone } from './report.js'
 
 /** Columns of one value among the words of a step. */
@@ -25,7 +25,7 @@ type Told = Pick<ReportStep, 'type' | 'tone' | 'words' | 'choice' | 'notes' | 'e
 
 /** @param messages the places of messages by their names */
 export function stepsOf(
-  setting: Setting,
+  setting: ReportContext,
   messages: ReadonlyMap<string, number>,
   memory: ReportMemory = new WeakMap(),
 ): ReportStep[] {
@@ -46,7 +46,7 @@ function circumstancesOf({ flights, firing }: Scene, { message, timers }: TraceS
   return `${isLate} ${timers.map(({ node, timer }) => firing.has(timerKey(node, timer))).join()}`
 }
 
-function toldOf({ scene, pen }: Setting, step: TraceStep, number: number): Told {
+function toldOf({ scene, pen }: ReportContext, step: TraceStep, number: number): Told {
   const room = new Room(VALUE_WIDTH_MAX)
   const [event, ...more] = rowPhrases(scene, { first: number, last: number, step }, room)
   const ends = texts(answerPhrases(scene, step, room))
@@ -66,7 +66,7 @@ function toldOf({ scene, pen }: Setting, step: TraceStep, number: number): Told 
 }
 
 function placed(
-  { places, scene }: Setting,
+  { places, scene }: ReportContext,
   messages: ReadonlyMap<string, number>,
   step: TraceStep,
   { tag, ...told }: Told,

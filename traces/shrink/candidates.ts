@@ -1,6 +1,6 @@
 /** Shorter versions of a run: the moves that both shrinkers, ours and fast-check's, are made of. */
 import type { Run } from '../../kernel/index.js'
-import { continueWith, type Encoding, type Label, labelsOf, partiesOf } from './labels.js'
+import { continueWith, type Encoding, type LabelledEvent, labelsOf, partiesOf } from './labels.js'
 
 const ENCODINGS: readonly Encoding[] = ['content', 'oldest', 'newest']
 
@@ -15,9 +15,9 @@ export interface ShrinkProgress {
  * Replays the run without some of its events; what is no longer enabled is skipped. What stands before the first of them
  * is taken over as it is.
  */
-export function without(
+export function withoutEvents(
   run: Run,
-  labels: readonly Label[],
+  labels: readonly LabelledEvent[],
   encoding: Encoding,
   isLeftOut: (index: number) => boolean,
 ): Run {
@@ -42,7 +42,7 @@ export function* shorterRuns(run: Run, progress?: ShrinkProgress): IterableItera
       // From the end: late events depend on early ones, so they can go first.
       for (; from < run.length; from += size) {
         const end = run.length - from
-        const candidate = without(run, labels, encoding, (i) => i >= end - size && i < end)
+        const candidate = withoutEvents(run, labels, encoding, (i) => i >= end - size && i < end)
         if (candidate.length < run.length) yield [candidate, { encoding, size, from }]
       }
     }
@@ -54,7 +54,7 @@ export function* withoutParties(run: Run): IterableIterator<Run> {
   const labels = labelsOf(run)
   const parties = labels.map(({ scheduled }) => [scheduled.type, ...partiesOf(scheduled)])
   for (const party of new Set(parties.flat()))
-    for (const encoding of ENCODINGS) yield without(run, labels, encoding, (i) => parties[i]!.includes(party))
+    for (const encoding of ENCODINGS) yield withoutEvents(run, labels, encoding, (i) => parties[i]!.includes(party))
 }
 
 /** Some events are of use only together (a crash and a restart): neither can be left out alone. */
@@ -63,7 +63,7 @@ export function* withoutPairs(run: Run): IterableIterator<Run> {
   for (const encoding of ['content', 'oldest'] satisfies Encoding[])
     for (let first = 0; first < run.length; first++)
       for (let second = first + 1; second < run.length; second++)
-        yield without(run, labels, encoding, (i) => i === first || i === second)
+        yield withoutEvents(run, labels, encoding, (i) => i === first || i === second)
 }
 
 /** A lost message may as well arrive: what is not needed should not look as if it were. */
@@ -73,9 +73,9 @@ export function* gentler(run: Run): IterableIterator<Run> {
 }
 
 /** The run in which the message that an event loses arrives; nothing for other events. */
-export function* arriving(run: Run, labels: readonly Label[], index: number): IterableIterator<Run> {
+export function* arriving(run: Run, labels: readonly LabelledEvent[], index: number): IterableIterator<Run> {
   const { scheduled, place } = labels[index]!
   if (scheduled.type !== 'lose') return
-  const arrives: Label = { scheduled: { ...scheduled, type: 'deliver' }, place }
+  const arrives: LabelledEvent = { scheduled: { ...scheduled, type: 'deliver' }, place }
   yield continueWith(run.prefix(index), [arrives, ...labels.slice(index + 1)], 'content')
 }

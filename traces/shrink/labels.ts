@@ -4,7 +4,7 @@
  * (terms, counters, ids) far more often than their place.
  */
 import {
-  type Choice,
+  type ChosenEvent,
   describe,
   EVENT,
   kindOf,
@@ -23,7 +23,7 @@ import {
 export type Encoding = 'content' | 'oldest' | 'newest' | 'same'
 
 /** An event of a run. */
-export interface Label {
+export interface LabelledEvent {
   readonly scheduled: ScheduledEvent
   /** Place of its message among like messages, from the oldest; 0 for events that have no message. */
   readonly place: number
@@ -37,7 +37,7 @@ type OnMessage = ScheduledEvent & { readonly type: 'deliver' | 'lose' | 'duplica
 const isOnMessage = (event: ScheduledEvent): event is OnMessage =>
   event.type === 'deliver' || event.type === 'lose' || event.type === 'duplicate'
 
-export function labelsOf(run: Run): Label[] {
+export function labelsOf(run: Run): LabelledEvent[] {
   const { system } = run
   return run.choices.map((choice, i) => {
     const state = run.states[i]!
@@ -55,7 +55,7 @@ export const partiesOf = (event: ScheduledEvent): string[] =>
   PARTIES.flatMap((field) => (event as { readonly [party in typeof field]?: string })[field] ?? [])
 
 /** Continues a run with what is enabled of the labels, one after the other; skips the rest. Changes `run`, and returns it. */
-export function continueWith(run: Run, labels: Iterable<Label>, encoding: Encoding): Run {
+export function continueWith(run: Run, labels: Iterable<LabelledEvent>, encoding: Encoding): Run {
   for (const label of labels) {
     const choice = choiceOf(run, label, encoding)
     if (choice) run.take(choice)
@@ -64,7 +64,7 @@ export function continueWith(run: Run, labels: Iterable<Label>, encoding: Encodi
 }
 
 /** What a label means in the run's last state, if anything. */
-function choiceOf(run: Run, { scheduled, place, origin }: Label, encoding: Encoding): Choice | undefined {
+function choiceOf(run: Run, { scheduled, place, origin }: LabelledEvent, encoding: Encoding): ChosenEvent | undefined {
   const { system } = run
   if (encoding === 'content' || !isOnMessage(scheduled))
     return origin?.system === system ? choiceAt(run, origin.event, scheduled) : run.resolve(scheduled)
@@ -76,14 +76,14 @@ function choiceOf(run: Run, { scheduled, place, origin }: Label, encoding: Encod
 }
 
 /** An event of the same system: its number says it all, and no text need be compared. */
-function choiceAt(run: Run, event: number, scheduled: ScheduledEvent): Choice | undefined {
+function choiceAt(run: Run, event: number, scheduled: ScheduledEvent): ChosenEvent | undefined {
   const enabled: number[] = []
   run.system.enabled(run.last, enabled, enabled)
   return enabled.includes(event) ? alternativeOf(run, event, scheduled) : undefined
 }
 
 /** The way to go that is called as it was, or the only one where it had no name. */
-function alternativeOf({ system, last }: Run, event: number, scheduled: ScheduledEvent): Choice | undefined {
+function alternativeOf({ system, last }: Run, event: number, scheduled: ScheduledEvent): ChosenEvent | undefined {
   const wanted = 'choice' in scheduled ? scheduled.choice : undefined
   const count = system.alternativeCount(last, event)
   if (wanted === undefined) return count === 1 ? { event, alternative: 0 } : undefined
@@ -110,7 +110,7 @@ function eventsAlike(system: System, state: State, kind: number, from: number, t
   })
 }
 
-function placeOf(system: System, state: State, { event }: Choice): number {
+function placeOf(system: System, state: State, { event }: ChosenEvent): number {
   const { messages } = system
   const envelope = operandOf(event)
   const [from, to] = [messages.senderOf(envelope), messages.receiverOf(envelope)]

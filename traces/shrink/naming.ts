@@ -1,17 +1,17 @@
 /** Other names for the nodes and clients of a schedule. */
 import type { ScheduledEvent } from '../../kernel/index.js'
-import { type Label, PARTIES } from './labels.js'
+import { type LabelledEvent, PARTIES } from './labels.js'
 
 /** New names by old ones; what is not in it keeps its name. */
-export type Naming = ReadonlyMap<string, string>
+export type NewNames = ReadonlyMap<string, string>
 
-export const relabelled = ({ scheduled, place }: Label, naming: Naming): Label => ({
+export const relabelled = ({ scheduled, place }: LabelledEvent, naming: NewNames): LabelledEvent => ({
   scheduled: renamed(scheduled, naming),
   place,
 })
 
 /** The event with other names in its fields. What a message says is left as it is: it is looked up by its place. */
-function renamed(event: ScheduledEvent, naming: Naming): ScheduledEvent {
+function renamed(event: ScheduledEvent, naming: NewNames): ScheduledEvent {
   const to = (name: string): string => naming.get(name) ?? name
   if (event.type === 'partition') {
     const groups = event.groups.map((group) => group.map(to))

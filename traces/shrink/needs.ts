@@ -3,7 +3,7 @@
  * depends on it, too: the rest is replayed as far as it can be, by content and by place among like messages.
  */
 import type { Run } from '../../kernel/index.js'
-import { arriving, without } from './candidates.js'
+import { arriving, withoutEvents } from './candidates.js'
 import { type Encoding, labelsOf } from './labels.js'
 import type { FailsAt, ShrinkOptions } from './shrink.js'
 
@@ -23,7 +23,7 @@ export function failingWithout(
   for (const index of labels.keys()) {
     if (shouldStop()) return undefined
     const candidates = [
-      ...ENCODINGS.map((encoding) => without(run, labels, encoding, (i) => i === index)),
+      ...ENCODINGS.map((encoding) => withoutEvents(run, labels, encoding, (i) => i === index)),
       ...arriving(run, labels, index),
     ]
     found.push(candidates.find((candidate) => failsAt(candidate) !== undefined) ?? null)

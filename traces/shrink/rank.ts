@@ -44,7 +44,7 @@ function detailsOf(run: Run): string {
 }
 
 /** The events in their order. */
-export const storyOf = (run: Run): string => run.schedule().map(textOf).join('\n')
+export const scheduleKey = (run: Run): string => run.schedule().map(textOf).join('\n')
 
 /** Begins with who acts of its own accord: they should have the lowest numbers. */
 function textOf(event: ScheduledEvent): string {

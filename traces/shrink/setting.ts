@@ -1,19 +1,19 @@
 /** The setting of a run, and smaller ones: fewer nodes, fewer clients, fewer and simpler operations. */
 import { canonicalText, compareJson, type Json, type System } from '../../kernel/index.js'
-import { type Label, partiesOf } from './labels.js'
-import { type Naming, relabelled } from './naming.js'
+import { type LabelledEvent, partiesOf } from './labels.js'
+import { type NewNames, relabelled } from './naming.js'
 
 /** The operations of each client, in order. */
-export type Workload = readonly (readonly Json[])[]
+export type JsonWorkload = readonly (readonly Json[])[]
 
 /** A configuration, and the operations that replace those that the protocol has for it; `null` when none do. */
-export interface Setting {
+export interface Scenario {
   readonly config: object
-  readonly workload: Workload | null
+  readonly workload: JsonWorkload | null
 }
 
 /** How far the operations of a run may be changed without changing what its property means. */
-export type Operations =
+export type OperationFreedom =
   /** Not at all: what the property demands of a quiescent state depends on what there was to do. */
   | 'as they are'
   /** What is never begun may be left out: every run of what is left is a run of the whole. */
@@ -25,19 +25,19 @@ export type Operations =
 
 /** A setting, with what the labels of the run become in it. */
 export interface SettingCandidate {
-  readonly setting: Setting
-  readonly labels: readonly Label[]
+  readonly setting: Scenario
+  readonly labels: readonly LabelledEvent[]
 }
 
-export function settingOf({ cluster }: System): Setting {
+export function scenarioOf({ cluster }: System): Scenario {
   return { config: cluster.config, workload: cluster.isWorkloadReplaced ? cluster.workload : null }
 }
 
 /** The fields that operations have by convention, as far as they have them. */
-export type Operation = { readonly f: string; readonly key?: Json; readonly value?: Json; readonly at?: Json }
+export type OperationFields = { readonly f: string; readonly key?: Json; readonly value?: Json; readonly at?: Json }
 
 /** Only the operations that the run begins, and only the clients that begin any. */
-export function* trimmed(system: System, labels: readonly Label[]): IterableIterator<SettingCandidate> {
+export function* trimmed(system: System, labels: readonly LabelledEvent[]): IterableIterator<SettingCandidate> {
   const { config, workload } = system.cluster
   if (workload === null) return
   const begun = workload.map((_, c) => labels.filter(({ scheduled }) => isBegin(scheduled, c)).length)
@@ -49,7 +49,10 @@ export function* trimmed(system: System, labels: readonly Label[]): IterableIter
 }
 
 /** The workload without one of its operations. */
-export function* withoutOperation(system: System, labels: readonly Label[]): IterableIterator<SettingCandidate> {
+export function* withoutOperation(
+  system: System,
+  labels: readonly LabelledEvent[],
+): IterableIterator<SettingCandidate> {
   const { config, workload } = system.cluster
   for (const [c, operations] of (workload ?? []).entries())
     for (const position of operations.keys()) {
@@ -63,7 +66,10 @@ export function* withoutOperation(system: System, labels: readonly Label[]): Ite
  * One client less: its operations are another's, after those that the other has. Then: clients in another order. Only
  * among clients that ask the same nodes: a client whose operations say where they go belongs there.
  */
-export function* withOtherClients(system: System, labels: readonly Label[]): IterableIterator<SettingCandidate> {
+export function* withOtherClients(
+  system: System,
+  labels: readonly LabelledEvent[],
+): IterableIterator<SettingCandidate> {
   const { config, workload } = system.cluster
   const clients = [...(workload ?? []).keys()]
   for (const to of clients)
@@ -76,7 +82,7 @@ export function* withOtherClients(system: System, labels: readonly Label[]): Ite
     }
   for (const c of clients.slice(1)) {
     const [one, other] = [workload![c - 1]!, workload![c]!]
-    if (homeOf(one) !== homeOf(other) || textOf(one) <= textOf(other)) continue
+    if (homeOf(one) !== homeOf(other) || operationsKey(one) <= operationsKey(other)) continue
     const naming = new Map([
       [clientName(c - 1), clientName(c)],
       [clientName(c), clientName(c - 1)],
@@ -88,24 +94,26 @@ export function* withOtherClients(system: System, labels: readonly Label[]): Ite
 
 /** Where a client's operations go, in one text. */
 const homeOf = (operations: readonly Json[]): string =>
-  [...new Set(operations.map((operation) => canonicalText((operation as unknown as Operation).at ?? null)))].join()
+  [
+    ...new Set(operations.map((operation) => canonicalText((operation as unknown as OperationFields).at ?? null))),
+  ].join()
 
 /** In the order of these texts, operations that say something come before those that only ask. */
-export const textOf = (operations: readonly Json[]): string =>
+export const operationsKey = (operations: readonly Json[]): string =>
   operations
-    .map((operation) => `${(operation as unknown as Operation).value === undefined} ${canonicalText(operation)}`)
+    .map((operation) => `${(operation as unknown as OperationFields).value === undefined} ${canonicalText(operation)}`)
     .join()
 
 /** The workload with the value or key of one operation replaced by a smaller one that `pool` has for the same `f`. */
 export function* withSmallerValue(
   system: System,
-  labels: readonly Label[],
-  pool: Workload,
+  labels: readonly LabelledEvent[],
+  pool: JsonWorkload,
 ): IterableIterator<SettingCandidate> {
   const { config, workload } = system.cluster
-  const known = pool.flat() as unknown as readonly Operation[]
-  const inUse = (workload ?? []).flat() as unknown as readonly Operation[]
-  for (const [c, operations] of ((workload ?? []) as unknown as readonly (readonly Operation[])[]).entries())
+  const known = pool.flat() as unknown as readonly OperationFields[]
+  const inUse = (workload ?? []).flat() as unknown as readonly OperationFields[]
+  for (const [c, operations] of ((workload ?? []) as unknown as readonly (readonly OperationFields[])[]).entries())
     for (const [position, operation] of operations.entries())
       for (const field of ['key', 'value'] as const) {
         const { [field]: current } = operation
@@ -124,7 +132,7 @@ export function* withSmallerValue(
 }
 
 /** Only of what says something: that several read the same key is nothing special. */
-const saysTheSame = (a: Operation, b: Operation): boolean =>
+const saysTheSame = (a: OperationFields, b: OperationFields): boolean =>
   a.f === b.f &&
   a.value !== undefined &&
   b.value !== undefined &&
@@ -142,10 +150,14 @@ const NAMINGS_MAX = 24
  * What the labels of a run become in a system with fewer nodes or clients, for each choice of who is left out: those who
  * have no part in the run first.
  */
-export function movedTo(target: System, source: System, labels: readonly Label[]): (readonly Label[])[] {
+export function movedTo(
+  target: System,
+  source: System,
+  labels: readonly LabelledEvent[],
+): (readonly LabelledEvent[])[] {
   const used = new Set(labels.flatMap(({ scheduled }) => partiesOf(scheduled)))
   const groups = groupsOf(source).map((names, i) => namingsInto(names, groupsOf(target)[i]!, used))
-  let all: Naming[] = [new Map()]
+  let all: NewNames[] = [new Map()]
   for (const namings of groups)
     all = all.flatMap((a) => namings.map((b) => new Map([...a, ...b]))).slice(0, NAMINGS_MAX)
   return all.map((naming) =>
@@ -157,7 +169,7 @@ export function movedTo(target: System, source: System, labels: readonly Label[]
 }
 
 /** A partition among those who are left. */
-function withinGroups(label: Label, naming: Naming): Label {
+function withinGroups(label: LabelledEvent, naming: NewNames): LabelledEvent {
   const { scheduled } = label
   if (scheduled.type !== 'partition') return label
   const groups = scheduled.groups
@@ -176,7 +188,7 @@ export function groupsOf({ cluster }: System): string[][] {
 }
 
 /** Names in order, onto fewer names in order. */
-function namingsInto(from: readonly string[], to: readonly string[], used: ReadonlySet<string>): Naming[] {
+function namingsInto(from: readonly string[], to: readonly string[], used: ReadonlySet<string>): NewNames[] {
   const idle = (kept: readonly string[]) => kept.filter((name) => !used.has(name)).length
   const ways = subsets(from, Math.min(to.length, from.length)).sort((a, b) => idle(a) - idle(b))
   return ways.map((kept) => new Map(kept.map((name, i) => [name, to[i]!])))
@@ -191,5 +203,5 @@ function subsets(items: readonly string[], size: number): string[][] {
 }
 
 const clientName = (c: number): string => `client${c + 1}`
-const isBegin = (event: Label['scheduled'], c: number): boolean =>
+const isBegin = (event: LabelledEvent['scheduled'], c: number): boolean =>
   event.type === 'invoke' && event.client === clientName(c)

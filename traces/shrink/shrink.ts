@@ -6,7 +6,7 @@
 import type { Run } from '../../kernel/index.js'
 import { gentler, type ShrinkProgress, shorterRuns, withoutPairs, withoutParties } from './candidates.js'
 import { inCanonicalOrder, inTightOrder } from './order.js'
-import { Rank, storyOf } from './rank.js'
+import { Rank, scheduleKey } from './rank.js'
 import { renamings } from './symmetry.js'
 import { exchanged, windowed } from './window.js'
 
@@ -32,7 +32,7 @@ const PAIRS_LENGTH_MAX = 60
 
 /** Expects a run that fails. Deterministic; the result fails, and ends in the step that makes it fail. */
 export function shrinkRun(run: Run, failsAt: FailsAt, options: ShrinkOptions = {}): Shrunk {
-  const failing = cut(run, failsAt)
+  const failing = untilFailure(run, failsAt)
   if (!failing) throw new Error('expected a run that fails')
   const search = new Search(failing, failsAt, options)
   // Telling the story in another way can show that it is too long, and a shorter one can be told in another way.
@@ -41,7 +41,7 @@ export function shrinkRun(run: Run, failsAt: FailsAt, options: ShrinkOptions = {
 }
 
 /** The run up to the first state in which it fails. */
-export function cut(run: Run, failsAt: FailsAt): Run | undefined {
+export function untilFailure(run: Run, failsAt: FailsAt): Run | undefined {
   const end = failsAt(run)
   return end === undefined ? undefined : run.prefix(end)
 }
@@ -84,9 +84,9 @@ class Search {
   /** Goes on to the same events in an order in which fewer may be needed; `false` when they are in it already. */
   #tighten(): boolean {
     if (this.#tightened === this.best) return false
-    const before = storyOf(this.best)
-    const tight = cut(inTightOrder(this.best), this.failsAt)
-    if (tight?.length !== this.best.length || storyOf(tight) === before) return false
+    const before = scheduleKey(this.best)
+    const tight = untilFailure(inTightOrder(this.best), this.failsAt)
+    if (tight?.length !== this.best.length || scheduleKey(tight) === before) return false
     this.best = tight
     this.#tightened = tight
     return true
@@ -106,8 +106,8 @@ class Search {
   #firstTold(run: Run): Run {
     const alike = [run, ...renamings(run)].filter((other) => this.#rank.compare(new Rank(other)) === 0)
     const told = alike.flatMap((other) => {
-      const ordered = cut(inCanonicalOrder(other), this.failsAt)
-      return ordered?.length === run.length ? [{ ordered, text: storyOf(ordered) }] : []
+      const ordered = untilFailure(inCanonicalOrder(other), this.failsAt)
+      return ordered?.length === run.length ? [{ ordered, text: scheduleKey(ordered) }] : []
     })
     const [first = { ordered: run }] = told.sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0))
     return first.ordered
@@ -142,7 +142,7 @@ class Search {
       this.isStopped ||= this.#shouldStop()
       if (this.isStopped) return false
       this.candidatesTried++
-      const failing = isWanted(new Rank(candidate)) ? cut(candidate, this.failsAt) : undefined
+      const failing = isWanted(new Rank(candidate)) ? untilFailure(candidate, this.failsAt) : undefined
       if (!failing) continue
       this.#accept(failing)
       return true

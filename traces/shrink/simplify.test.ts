@@ -5,8 +5,8 @@ import { erased, type ToyOptions, type ToyState, toy, toyWords } from '../../tes
 import { randomRun, Steered } from '../../test/runs.js'
 import { failingWithout } from './needs.js'
 import { inTightOrder } from './order.js'
-import type { Operations } from './setting.js'
-import { type Place, shrinkWithSetting } from './simplify.js'
+import type { OperationFreedom } from './setting.js'
+import { type FailingSystem, shrinkWithSetting } from './simplify.js'
 import { renamings } from './symmetry.js'
 
 const { next, send, setTimer, complete } = toyWords
@@ -35,7 +35,7 @@ const go = (value: number, at?: string) => ({ f: 'go', value, ...(at === undefin
 
 type Fails = (states: readonly ToyState[]) => boolean
 
-function placeOn(system: System, fails: Fails): Place {
+function placeOn(system: System, fails: Fails): FailingSystem {
   const statesOf = (run: Run, i: number) =>
     system.cluster.nodes.map((_, node) => system.locals.stateOf(run.states[i]![node]!) as ToyState)
   const failsAt = (run: Run) => {
@@ -46,7 +46,7 @@ function placeOn(system: System, fails: Fails): Place {
 }
 
 interface Rules {
-  readonly operations?: Operations
+  readonly operations?: OperationFreedom
   readonly configs?: (config: object) => readonly object[]
 }
 

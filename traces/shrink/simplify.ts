@@ -3,40 +3,40 @@
  * smaller values; a smaller setting counts when the run, replayed in it, fails as well.
  */
 import { Run, type System } from '../../kernel/index.js'
-import { continueWith, type Encoding, type Label, labelsOf } from './labels.js'
+import { continueWith, type Encoding, type LabelledEvent, labelsOf } from './labels.js'
 import { failingWithout } from './needs.js'
 import {
+  type JsonWorkload,
   movedTo,
-  type Operations,
-  type Setting,
+  type OperationFreedom,
+  type Scenario,
   type SettingCandidate,
-  settingOf,
+  scenarioOf,
   trimmed,
-  type Workload,
   withOtherClients,
   withoutOperation,
   withSmallerValue,
 } from './setting.js'
-import { cut, type FailsAt, type ShrinkOptions, shrinkRun } from './shrink.js'
+import { type FailsAt, type ShrinkOptions, shrinkRun, untilFailure } from './shrink.js'
 import { renamedSettings } from './symmetry.js'
 
 /** A cluster, and where a run on it violates the property in question. */
-export interface Place {
+export interface FailingSystem {
   readonly system: System
   readonly failsAt: FailsAt
 }
 
 /** What a shrinker may do to the setting of a run, and how it gets there. */
-export interface Settings {
+export interface ScenarioChanges {
   /** The place in a setting; `undefined` where the setting contradicts itself. */
-  readonly placeIn: (setting: Setting) => Place | undefined
+  readonly placeIn: (setting: Scenario) => FailingSystem | undefined
   /** Configurations a little smaller than this one, in which what is expected of the property is the same. */
   readonly simplerConfigs: (config: object) => readonly object[]
-  readonly operations: Operations
+  readonly operations: OperationFreedom
 }
 
 export interface Simplified {
-  readonly place: Place
+  readonly place: FailingSystem
   readonly run: Run
   /** No event can be left out: checked of the run as it is here. False when shrinking was stopped before. */
   readonly isMinimal: boolean
@@ -49,8 +49,8 @@ const ENCODINGS: readonly Encoding[] = ['same', 'content', 'oldest', 'newest']
 /** Shrinks a failing run, then its setting, and the run again wherever the setting became smaller. Deterministic. */
 export function shrinkWithSetting(
   found: Run,
-  place: Place,
-  settings: Settings,
+  place: FailingSystem,
+  settings: ScenarioChanges,
   options: ShrinkOptions = {},
 ): Simplified {
   const search = new SettingSearch({ place, ...shrinkRun(found, place.failsAt, options) }, settings, options)
@@ -70,11 +70,11 @@ function proved({ place, run, isMinimal }: Simplified, options: ShrinkOptions): 
 class SettingSearch {
   #settingsTried = 0
   /** Where smaller values come from: what the operations were at first. */
-  readonly #pool: Workload
+  readonly #pool: JsonWorkload
 
   constructor(
     public best: Simplified,
-    readonly settings: Settings,
+    readonly settings: ScenarioChanges,
     readonly options: ShrinkOptions,
   ) {
     this.#pool = best.place.system.cluster.workload ?? []
@@ -109,13 +109,13 @@ class SettingSearch {
     }
   }
 
-  #current(): [System, readonly Label[]] {
+  #current(): [System, readonly LabelledEvent[]] {
     return [this.best.run.system, labelsOf(this.best.run)]
   }
 
   *#smallerConfigs(): IterableIterator<SettingCandidate> {
     const [system, labels] = this.#current()
-    const { config, workload } = settingOf(system)
+    const { config, workload } = scenarioOf(system)
     for (const smaller of this.settings.simplerConfigs(config)) {
       const setting = { config: smaller, workload }
       const target = this.#placeIn(setting)
@@ -138,17 +138,17 @@ class SettingSearch {
   }
 
   /** The run in another place, if it fails there. No replay has more steps or faults than there are labels for them. */
-  #failingIn(place: Place, labels: readonly Label[]): Run | undefined {
+  #failingIn(place: FailingSystem, labels: readonly LabelledEvent[]): Run | undefined {
     for (const encoding of ENCODINGS) {
-      const failing = cut(continueWith(new Run(place.system), labels, encoding), place.failsAt)
+      const failing = untilFailure(continueWith(new Run(place.system), labels, encoding), place.failsAt)
       if (failing) return failing
     }
     return undefined
   }
 
-  #places = new Map<string, Place | undefined>()
+  #places = new Map<string, FailingSystem | undefined>()
 
-  #placeIn(setting: Setting): Place | undefined {
+  #placeIn(setting: Scenario): FailingSystem | undefined {
     const key = JSON.stringify([setting.config, setting.workload])
     if (!this.#places.has(key)) {
       this.#settingsTried++

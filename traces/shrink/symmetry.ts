@@ -3,9 +3,9 @@
  * seed found it. No declaration is needed: a renaming counts only when the renamed run can be taken, and fails.
  */
 import { canonicalText, compareJson, type Json, Run, type System } from '../../kernel/index.js'
-import { continueWith, type Label, labelsOf, partiesOf } from './labels.js'
-import { type Naming, relabelled } from './naming.js'
-import { groupsOf, type Operation, type SettingCandidate, textOf, type Workload } from './setting.js'
+import { continueWith, type LabelledEvent, labelsOf, partiesOf } from './labels.js'
+import { type NewNames, relabelled } from './naming.js'
+import { groupsOf, type JsonWorkload, type OperationFields, operationsKey, type SettingCandidate } from './setting.js'
 
 /** More renamings than this, and only exchanges of two names are tried. */
 const RENAMINGS_MAX = 240
@@ -25,12 +25,12 @@ export function* renamings(run: Run): IterableIterator<Run> {
  * The setting with its clients, the nodes that their operations ask for, and their values renamed among each other: those
  * of which the operations come earlier in one order of all workloads, the first of all first.
  */
-export function renamedSettings(system: System, labels: readonly Label[]): SettingCandidate[] {
+export function renamedSettings(system: System, labels: readonly LabelledEvent[]): SettingCandidate[] {
   const { config, workload } = system.cluster
   if (workload === null) return []
   const given = textOfAll(workload)
   const asked = workload.flat().flatMap((operation) => {
-    const { at } = operation as unknown as Operation
+    const { at } = operation as unknown as OperationFields
     return typeof at === 'string' ? [at] : []
   })
   const clients = groupsOf(system).at(-1)!
@@ -47,18 +47,18 @@ export function renamedSettings(system: System, labels: readonly Label[]): Setti
   return [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, candidate]) => candidate)
 }
 
-const textOfAll = (workload: Workload): string => workload.map(textOf).join(' | ')
+const textOfAll = (workload: JsonWorkload): string => workload.map(operationsKey).join(' | ')
 
-function withPlaceNamed(operation: Json, naming: Naming): Json {
-  const { at } = operation as unknown as Operation
+function withPlaceNamed(operation: Json, naming: NewNames): Json {
+  const { at } = operation as unknown as OperationFields
   const name = typeof at === 'string' ? naming.get(at) : undefined
   return name === undefined ? operation : { ...(operation as object), at: name }
 }
 
 /** The same values, given to the operations such that they first appear in their order. */
-function withValuesInOrder(workload: Workload): Workload {
+function withValuesInOrder(workload: JsonWorkload): JsonWorkload {
   const values = workload.flat().flatMap((operation) => {
-    const { value } = operation as unknown as Operation
+    const { value } = operation as unknown as OperationFields
     return value === undefined ? [] : [value]
   })
   const found = new Map(values.map((value) => [canonicalText(value), value]))
@@ -66,13 +66,13 @@ function withValuesInOrder(workload: Workload): Workload {
   const names = new Map([...found.keys()].map((text, i) => [text, sorted[i]!]))
   return workload.map((operations) =>
     operations.map((operation) => {
-      const { value } = operation as unknown as Operation
+      const { value } = operation as unknown as OperationFields
       return value === undefined ? operation : { ...(operation as object), value: names.get(canonicalText(value))! }
     }),
   )
 }
 
-function namings(system: System, used: ReadonlySet<string>): Naming[] {
+function namings(system: System, used: ReadonlySet<string>): NewNames[] {
   const groups = groupsOf(system).filter((group) => group.length > 1 && group.some((name) => used.has(name)))
   const count = groups.reduce((product, group) => product * factorial(group.length), 1)
   if (count > RENAMINGS_MAX) return groups.flatMap(exchanges)
@@ -84,7 +84,7 @@ function namings(system: System, used: ReadonlySet<string>): Naming[] {
   return all.map((pairs) => new Map(pairs))
 }
 
-function exchanges(group: readonly string[]): Naming[] {
+function exchanges(group: readonly string[]): NewNames[] {
   return group.flatMap((a, i) =>
     group.slice(i + 1).map(
       (b) =>

@@ -2,7 +2,7 @@
  * Replacing a few consecutive events by others. Leaving events out cannot turn `timeout, vote, vote` at one node into
  * `timeout` at another; looking at what else was enabled can.
  */
-import type { Choice, Run } from '../../kernel/index.js'
+import type { ChosenEvent, Run } from '../../kernel/index.js'
 import { continueWith, type Encoding, labelsOf } from './labels.js'
 
 const WINDOW_MAX = 4
@@ -38,7 +38,7 @@ function* replacements(run: Run, lengthMax: number): IterableIterator<Run> {
   }
 }
 
-function choicesAt({ system, last }: Run): Choice[] {
+function choicesAt({ system, last }: Run): ChosenEvent[] {
   const events: number[] = []
   system.enabled(last, events, events)
   return events.flatMap((event) =>

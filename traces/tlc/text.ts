@@ -9,7 +9,7 @@
  * Source: tlc2.output of github.com/tlaplus/tlaplus.
  */
 import { TraceFileError } from '../file/error.js'
-import { positionOf } from '../file/place.js'
+import { lineAndColumn } from '../file/place.js'
 import type { Itf, ItfState, ItfTrace } from '../itf/index.js'
 import { TlaError, TlaReader } from './value.js'
 
@@ -120,5 +120,5 @@ function isBalanced(text: string): boolean {
 function wrong(text: string, { offset, expected }: TlaError, fileName: string): TraceFileError {
   const rest = text.slice(offset, offset + 20).trim()
   const got = rest === '' ? 'the end of the file — it may be cut off' : JSON.stringify(rest.split('\n', 1)[0])
-  return new TraceFileError(fileName, [{ ...positionOf(text, offset), text: `expected ${expected}, got ${got}` }])
+  return new TraceFileError(fileName, [{ ...lineAndColumn(text, offset), text: `expected ${expected}, got ${got}` }])
 }

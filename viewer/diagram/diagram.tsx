@@ -2,6 +2,7 @@
 import { type ReadonlySignal, useSignal } from '@preact/signals'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import {
+  captionOf,
   eventIn,
   type FoldedRow,
   Geometry,
@@ -14,13 +15,12 @@ import {
   legendOf,
   marksIn,
   newsIn,
-  told,
 } from '../../traces/picture/index.js'
 import { proseWidth } from '../../traces/picture/widths.js'
 import { visible } from '../state/words.js'
-import { shown } from '../text.js'
-import { goTo, type View } from '../view.js'
-import { drawn } from './drawn.js'
+import { isolatedText } from '../text.js'
+import { goTo, type TraceView } from '../view.js'
+import { markElement } from './drawn.js'
 import { foldingOf } from './folding.js'
 import { FoldingButtons } from './folding-buttons.js'
 import { Heads } from './heads.js'
@@ -29,7 +29,7 @@ import { remarksOn } from './remarks.js'
 /** Rows that are drawn beyond those in sight. */
 const MARGIN_ROWS = 6
 
-export function Diagram({ view }: { view: View }) {
+export function Diagram({ view }: { view: TraceView }) {
   const scroller = useRef<HTMLDivElement>(null)
   const [size, setSize] = useState({ width: 700, height: 600, around: 84 })
   // Read by the rows alone, so that scrolling renders nothing else.
@@ -104,7 +104,7 @@ export function Diagram({ view }: { view: View }) {
 }
 
 interface RowsProps {
-  readonly view: View
+  readonly view: TraceView
   readonly geometry: Geometry
   readonly look: Look
   readonly scrolled: ReadonlySignal<number>
@@ -171,7 +171,7 @@ function keepInSight(element: HTMLElement, place: number, row: number): void {
 }
 
 interface RowProps {
-  readonly view: View
+  readonly view: TraceView
   readonly number: number
   readonly geometry: Geometry
   readonly isStrong: boolean
@@ -218,7 +218,7 @@ function Row({ view, number, geometry, isStrong }: RowProps) {
 }
 
 /** Steps that do not matter for the violation, in one row. The first of them is shown when it is asked for. */
-function FoldedSteps({ view, row: { from, to }, geometry }: { view: View; row: FoldedRow; geometry: Geometry }) {
+function FoldedSteps({ view, row: { from, to }, geometry }: { view: TraceView; row: FoldedRow; geometry: Geometry }) {
   const count = to - from + 1
   return (
     <button
@@ -242,8 +242,18 @@ function FoldedSteps({ view, row: { from, to }, geometry }: { view: View; row: F
 const [SIZE, BOLD_SIZE, NEWS_SIZE] = [13, 14, 12]
 
 /** The event, and below it what else is news; where nothing is, the event has both lines. */
-function Words({ view, number, width, isStrong }: { view: View; number: number; width: number; isStrong: boolean }) {
-  const words = told(view.report, view.lines, number, view.violatedAt)
+function Words({
+  view,
+  number,
+  width,
+  isStrong,
+}: {
+  view: TraceView
+  number: number
+  width: number
+  isStrong: boolean
+}) {
+  const words = captionOf(view.report, view.lines, number, view.violatedAt)
   const news = newsIn(words, NEWS_SIZE, width)
   const isAlone = news.length === 0
   const remarks = remarksOn(view).filter(({ step }) => step === number)
@@ -256,13 +266,13 @@ function Words({ view, number, width, isStrong }: { view: View; number: number; 
             {text}
           </span>
         ))}
-        {shown(eventIn(words, isStrong ? BOLD_SIZE : SIZE, room))}
+        {isolatedText(eventIn(words, isStrong ? BOLD_SIZE : SIZE, room))}
       </span>
       {!isAlone && (
         <span class="effects">
           {news.map(({ text, kind }, i) => (
             <span key={i} class={kind}>
-              {shown(text)}
+              {isolatedText(text)}
             </span>
           ))}
         </span>
@@ -272,7 +282,7 @@ function Words({ view, number, width, isStrong }: { view: View; number: number; 
 }
 
 interface DrawingProps {
-  readonly view: View
+  readonly view: TraceView
   readonly geometry: Geometry
   readonly look: Look
   readonly first: number
@@ -292,20 +302,20 @@ function Drawing({ view, geometry, look, first, last }: DrawingProps) {
       viewBox={`0 ${top} ${geometry.lanesWidth} ${height}`}
       {...LABEL_FONT}
     >
-      {drawn(HATCHES)}
-      {marksIn(geometry, view.lines, look, first, last).map(drawn)}
+      {markElement(HATCHES)}
+      {marksIn(geometry, view.lines, look, first, last).map(markElement)}
     </svg>
   )
 }
 
 /** What the lines and signs in the picture mean: only those that are there. */
-function Legend({ view }: { view: View }) {
+function Legend({ view }: { view: TraceView }) {
   return (
     <div class="legend" aria-hidden="true">
       {legendOf(view.report, view.lines).map(({ text, width, marks }) => (
         <span key={text}>
           <svg aria-hidden="true" width={width} height={LEGEND_HEIGHT}>
-            {marks.map(drawn)}
+            {marks.map(markElement)}
           </svg>
           {visible(text)}
         </span>

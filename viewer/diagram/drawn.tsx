@@ -5,7 +5,7 @@ import { visible } from '../state/words.js'
 
 const paint = (ink: Ink): string => (ink.startsWith('hatch-') ? `url(#${ink})` : `var(--${ink})`)
 
-export function drawn(
+export function markElement(
   { name, key, class: of, fill, stroke, attributes, text, parts }: Mark,
   place?: number,
 ): ComponentChild {
@@ -16,5 +16,5 @@ export function drawn(
     ...(fill === undefined ? {} : { fill: paint(fill) }),
     ...(stroke === undefined ? {} : { stroke: paint(stroke) }),
   }
-  return h(name, properties, text === undefined ? parts?.map(drawn) : visible(text))
+  return h(name, properties, text === undefined ? parts?.map(markElement) : visible(text))
 }

@@ -2,17 +2,17 @@
 
 import type { Folding } from '../../traces/picture/index.js'
 import { visible } from '../state/words.js'
-import type { View } from '../view.js'
+import type { TraceView } from '../view.js'
 
-export function foldSteps({ folding }: View): void {
+export function foldSteps({ folding }: TraceView): void {
   folding.value = { ...folding.value, isPastOnly: !folding.value.isPastOnly }
 }
 
-export function foldLanes({ folding }: View): void {
+export function foldLanes({ folding }: TraceView): void {
   folding.value = { ...folding.value, isIdleHidden: !folding.value.isIdleHidden }
 }
 
-export function FoldingButtons({ view, folding }: { view: View; folding: Folding }) {
+export function FoldingButtons({ view, folding }: { view: TraceView; folding: Folding }) {
   const { isPastOnly, isIdleHidden } = view.folding.value
   const folded = folding.rows.reduce((sum, { from, to, isFolded }) => sum + (isFolded ? to - from + 1 : 0), 0)
   const hidden = folding.hidden.map((lane) => visible(view.report.lanes[lane]?.name ?? ''))

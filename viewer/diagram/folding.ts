@@ -1,7 +1,7 @@
 /** Which steps have a row of their own and which lanes are drawn, when the reader wants to see only what matters. */
 import { type Folding, foldingBy } from '../../traces/picture/index.js'
 import type { Report } from '../../traces/report/index.js'
-import { causesOf, lanesIn } from '../state/causes.js'
+import { causesOf, lanesInvolved } from '../state/causes.js'
 
 export interface FoldingChoice {
   /** Steps that do not matter are folded. */
@@ -17,7 +17,7 @@ export function foldingOf(report: Report, { isPastOnly, isIdleHidden }: FoldingC
   return foldingBy(
     report,
     isPastOnly ? (step) => step !== chosen && !matters.has(step) : undefined,
-    isIdleHidden ? lanesIn(report, matters) : undefined,
+    isIdleHidden ? lanesInvolved(report, matters) : undefined,
   )
 }
 

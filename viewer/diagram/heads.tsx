@@ -3,9 +3,9 @@ import { useMemo } from 'preact/hooks'
 import { type Geometry, GUTTER, LABEL_CHARACTER, namesThatFit } from '../../traces/picture/index.js'
 import { proseWidth } from '../../traces/picture/widths.js'
 import { visible } from '../state/words.js'
-import type { View } from '../view.js'
+import type { TraceView } from '../view.js'
 
-export function Heads({ view, geometry }: { view: View; geometry: Geometry }) {
+export function Heads({ view, geometry }: { view: TraceView; geometry: Geometry }) {
   const { report, lines } = view
   const number = view.step.value
   const step = report.steps[number - 1]

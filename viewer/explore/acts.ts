@@ -2,30 +2,39 @@
 import { batch } from '@preact/signals'
 import type { StepperGoal, StepperNext, StepperSetting, StepperTold } from '../../traces/report/index.js'
 import {
-  type Action,
   type Branch,
+  type BranchAction,
+  type BranchEdit,
+  branchOfStep,
   childrenOf,
   forked,
-  grown,
   lengthOf,
   nextName,
-  ownerOf,
   planted,
   removed,
   restOf,
   rootOf,
   type Skipped,
   stageOf,
-  type Turn,
   undone,
   usedBy,
   whyNotUndone,
+  withEdit,
 } from '../state/branches.js'
-import { act, drawn, type Exploration, isSame, type Model, show, stageFrom, textOf } from './explorer.js'
+import {
+  act,
+  canonicalJson,
+  type Exploration,
+  type ExplorerModel,
+  isSameEvent,
+  nextPaint,
+  showBranch,
+  stageFrom,
+} from './explorer.js'
 import { nextAt } from './known.js'
 
 /** Lets an event happen after the step that is looked at, and where that is wanted the rest of the schedule after it. */
-export function take(
+export function takeEvent(
   exploration: Exploration,
   choose: (next: readonly StepperNext[]) => number | undefined,
   { thenResume = false } = {},
@@ -33,12 +42,13 @@ export function take(
   return act(exploration, 'takes a step', async (model) => {
     if (exploration.comparison.value !== undefined) return tellNotWhileComparing(exploration)
     const [branch, step] = [exploration.branch.value, exploration.step.value]
-    const next = await nextAt(model, ownerOf(exploration.tree.value, branch, step), step)
+    const next = await nextAt(model, branchOfStep(exploration.tree.value, branch, step), step)
     const index = choose(next)
     const event = index === undefined ? undefined : next[index]?.event
     if (index === undefined || event === undefined) return
-    for (const each of [branch, ownerOf(exploration.tree.value, branch, step)]) {
-      if (!thenResume && isSame(stageOf(each).path[step], event)) return show(exploration, each.name, step + 1)
+    for (const each of [branch, branchOfStep(exploration.tree.value, branch, step)]) {
+      if (!thenResume && isSameEvent(stageOf(each).path[step], event))
+        return showBranch(exploration, each.name, step + 1)
     }
     await go(exploration, model, step, { type: 'take', index })
     if (thenResume) await resumeHere(exploration, model)
@@ -53,7 +63,7 @@ export function resume(exploration: Exploration): Promise<void> {
   })
 }
 
-async function resumeHere(exploration: Exploration, model: Model): Promise<void> {
+async function resumeHere(exploration: Exploration, model: ExplorerModel): Promise<void> {
   const root = rootOf(exploration.tree.value, exploration.branch.value)
   if (restOf(exploration.tree.value, exploration.branch.value).length === 0)
     exploration.notice.value = 'Nothing is left of the schedule.'
@@ -64,7 +74,7 @@ async function resumeHere(exploration: Exploration, model: Model): Promise<void>
 export function runUntil(exploration: Exploration, goal: StepperGoal, seed: number): Promise<void> {
   return act(exploration, 'tries random runs', async (model) => {
     if (exploration.comparison.value !== undefined) return tellNotWhileComparing(exploration)
-    await drawn()
+    await nextPaint()
     await go(exploration, model, exploration.step.value, { type: 'run', goal, seed })
   })
 }
@@ -80,9 +90,9 @@ export function undo(exploration: Exploration): void {
   const before = undone(tree, name.value)
   const isGone = !before.branches.some((each) => each.name === branch.name)
   batch(() => {
-    if (isGone) show(exploration, branch.parent!, branch.at)
+    if (isGone) showBranch(exploration, branch.parent!, branch.at)
     exploration.tree.value = before
-    if (!isGone) show(exploration, branch.name)
+    if (!isGone) showBranch(exploration, branch.name)
   })
 }
 
@@ -92,29 +102,33 @@ export function remove(exploration: Exploration, branch: Branch): void {
   if (after.branches.length === 0) return
   batch(() => {
     if (!after.branches.some(({ name }) => name === exploration.name.value))
-      show(exploration, branch.parent ?? after.branches[0]!.name, branch.parent === undefined ? undefined : branch.at)
+      showBranch(
+        exploration,
+        branch.parent ?? after.branches[0]!.name,
+        branch.parent === undefined ? undefined : branch.at,
+      )
     exploration.tree.value = after
   })
 }
 
 /** Begins at the initial states. */
-export function begin(exploration: Exploration, setting: StepperSetting): Promise<void> {
+export function beginExploring(exploration: Exploration, setting: StepperSetting): Promise<void> {
   return act(exploration, 'begins at the initial states', async (model) => {
     const same = exploration.tree.value.branches.find(
-      ({ first, turns, setting: own }) => first?.path.length === 0 && turns.length === 0 && isSame(own, setting),
+      ({ first, turns, setting: own }) => first?.path.length === 0 && turns.length === 0 && isSameEvent(own, setting),
     )
-    if (same !== undefined) return show(exploration, same.name)
+    if (same !== undefined) return showBranch(exploration, same.name)
     const told = await model.stepper.tell(setting, [])
     const name = nextName(exploration.tree.value)
     exploration.tree.value = planted(exploration.tree.value, setting, stageFrom(told), name)
-    show(exploration, name)
+    showBranch(exploration, name)
   })
 }
 
 /** The path of the branch in the protocol as it is, and in a variant of it. */
-export function compare(exploration: Exploration, variant: string): Promise<void> {
+export function compareWithVariant(exploration: Exploration, variant: string): Promise<void> {
   return act(exploration, 'compares', async ({ stepper }) => {
-    await drawn()
+    await nextPaint()
     const branch = exploration.branch.value
     const compared = await stepper.compare(branch.setting, variant, stageOf(branch).path)
     const { parting } = compared
@@ -147,11 +161,12 @@ export function turnOver(exploration: Exploration): void {
 }
 
 export function closeComparison(exploration: Exploration): void {
-  if (exploration.comparison.value !== undefined) show(exploration, exploration.name.value, exploration.step.value)
+  if (exploration.comparison.value !== undefined)
+    showBranch(exploration, exploration.name.value, exploration.step.value)
 }
 
 /** The path that is shown, up to its end, as a trace file: in the folder of the server, or for the reader to keep. */
-export function save(exploration: Exploration, keep: (name: string, text: string) => void): Promise<void> {
+export function saveBranch(exploration: Exploration, keep: (name: string, text: string) => void): Promise<void> {
   return act(exploration, 'saves the trace', async ({ stepper, offer }) => {
     const { setting, name } = exploration.branch.value
     const { path, report, violated } = exploration.stage.value
@@ -183,27 +198,34 @@ function tellNotWhileComparing(exploration: Exploration): void {
 }
 
 /** Does what makes a branch after some steps of the one that is shown, or lets it grow at its end; shows what came of it. */
-export async function go(exploration: Exploration, model: Model, step: number, action: Action): Promise<void> {
+export async function go(
+  exploration: Exploration,
+  model: ExplorerModel,
+  step: number,
+  action: BranchAction,
+): Promise<void> {
   const tree = exploration.tree.value
-  const owner = ownerOf(tree, exploration.branch.value, step)
+  const owner = branchOfStep(tree, exploration.branch.value, step)
   const isGrowing = step === lengthOf(owner) && !owner.isFixed
-  const same = childrenOf(tree, owner.name).find((each) => each.at === step && isSame(each.turns[0]?.action, action))
-  if (same !== undefined) return show(exploration, same.name, action.type === 'take' ? step + 1 : undefined)
+  const same = childrenOf(tree, owner.name).find(
+    (each) => each.at === step && isSameEvent(each.turns[0]?.action, action),
+  )
+  if (same !== undefined) return showBranch(exploration, same.name, action.type === 'take' ? step + 1 : undefined)
   const turn = await turnOf(exploration, model, owner, step, action)
   if (turn === undefined) return
   const name = isGrowing ? owner.name : nextName(tree)
-  exploration.tree.value = isGrowing ? grown(tree, name, turn) : forked(tree, owner, step, turn, name)
-  show(exploration, name)
+  exploration.tree.value = isGrowing ? withEdit(tree, name, turn) : forked(tree, owner, step, turn, name)
+  showBranch(exploration, name)
 }
 
 /** Asks the model what comes of an action; `undefined` where nothing does, and then the reader is told why. */
 export async function turnOf(
   exploration: Exploration,
-  model: Model,
+  model: ExplorerModel,
   owner: Branch,
   step: number,
-  action: Action,
-): Promise<Turn | undefined> {
+  action: BranchAction,
+): Promise<BranchEdit | undefined> {
   const path = stageOf(owner).path.slice(0, step)
   const used = usedBy(owner).slice(0, step + 1)
   switch (action.type) {
@@ -234,10 +256,10 @@ export async function turnOf(
 
 async function resumed(
   exploration: Exploration,
-  { stepper }: Model,
+  { stepper }: ExplorerModel,
   owner: Branch,
-  action: Action & { readonly type: 'resume' },
-): Promise<Turn> {
+  action: BranchAction & { readonly type: 'resume' },
+): Promise<BranchEdit> {
   const [path, used] = [stageOf(owner).path, usedBy(owner)]
   const root = stageOf(rootOf(exploration.tree.value, owner))
   const from = used.at(-1)!
@@ -247,9 +269,9 @@ async function resumed(
   const taken = rest.flatMap((_, i) => (left.has(i) ? [] : [from + i + 1]))
   // What could not happen is not left over: it is passed.
   const all = [...used, ...taken].with(-1, action.to)
-  const byHand = path.slice(owner.at).map(textOf)
+  const byHand = path.slice(owner.at).map(canonicalJson)
   const skipped = [...left].map((i): Skipped => {
-    const before = byHand.indexOf(textOf(rest[i]))
+    const before = byHand.indexOf(canonicalJson(rest[i]))
     return {
       step: from + i + 1,
       words: root.report.steps[from + i]?.words ?? '',
@@ -259,7 +281,7 @@ async function resumed(
   return { ...turnWith(told, action, all), skipped }
 }
 
-function turnWith(told: StepperTold, action: Action, used: readonly number[]): Turn {
+function turnWith(told: StepperTold, action: BranchAction, used: readonly number[]): BranchEdit {
   if (used.length !== told.path.length + 1) throw new Error('Expected the events of the path to be possible, got fewer')
   return { action, stage: stageFrom(told), used, skipped: [] }
 }

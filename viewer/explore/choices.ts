@@ -1,13 +1,13 @@
 /** What is possible after the step that is looked at, and what would become of the property: asked when it is looked at. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { StepperNext } from '../../traces/report/index.js'
-import { lengthOf, ownerOf, restOf } from '../state/branches.js'
-import { take } from './acts.js'
-import { type Exploration, isSame, textOf } from './explorer.js'
-import { byKind, type Kind, kindOf } from './kinds.js'
-import { type Known, keep, kept, nextAt, type Outcome, outcomesAt } from './known.js'
+import { branchOfStep, lengthOf, restOf } from '../state/branches.js'
+import { takeEvent } from './acts.js'
+import { canonicalJson, type Exploration, isSameEvent } from './explorer.js'
+import { byKind, categoryOf, type EventCategory } from './kinds.js'
+import { type EventOutcome, type Known, keep, kept, nextAt, outcomesAt } from './known.js'
 
-export interface Choice extends StepperNext, Partial<Outcome> {
+export interface OfferedEvent extends StepperNext, Partial<EventOutcome> {
   /** Its number among all that are possible, from 0 on. */
   readonly index: number
   /** The branch goes on with it. */
@@ -16,12 +16,12 @@ export interface Choice extends StepperNext, Partial<Outcome> {
 
 export interface Choices {
   /** All that are possible, by their kinds; absent until they are known. */
-  readonly all: ReadonlySignal<readonly Choice[] | undefined>
+  readonly all: ReadonlySignal<readonly OfferedEvent[] | undefined>
   /** Of these, those that the reader wants to see: numbers of keys are places among them. */
-  readonly wanted: ReadonlySignal<readonly Choice[]>
+  readonly wanted: ReadonlySignal<readonly OfferedEvent[]>
   readonly query: Signal<string>
   /** Only events of this kind. */
-  readonly kind: Signal<Kind | undefined>
+  readonly kind: Signal<EventCategory | undefined>
   /** Why they are not known, and will not be. */
   readonly trouble: Signal<string | undefined>
   /** The path is so long that the model is asked when the reader wants it only. */
@@ -38,7 +38,7 @@ const REST_MS = 60
 /** Listens from now on to what is looked at, as long as somebody wants to know. */
 export function choicesOn(exploration: Exploration, isAsked: ReadonlySignal<boolean>): Choices {
   const query = signal('')
-  const kind = signal<Kind | undefined>(undefined)
+  const kind = signal<EventCategory | undefined>(undefined)
   const trouble = signal<string | undefined>(undefined)
   const found = signal<Known | undefined>(undefined)
   const asked = signal(0)
@@ -46,9 +46,9 @@ export function choicesOn(exploration: Exploration, isAsked: ReadonlySignal<bool
   const all = computed(() => {
     const path = exploration.stage.value.path
     return found.value?.next
-      .map((each, index): Choice => {
-        const outcome = found.value?.outcomes?.get(textOf(each.event))
-        return { ...each, index, isTaken: isSame(path[exploration.step.value], each.event), ...outcome }
+      .map((each, index): OfferedEvent => {
+        const outcome = found.value?.outcomes?.get(canonicalJson(each.event))
+        return { ...each, index, isTaken: isSameEvent(path[exploration.step.value], each.event), ...outcome }
       })
       .sort(byKind)
   })
@@ -60,7 +60,7 @@ export function choicesOn(exploration: Exploration, isAsked: ReadonlySignal<bool
     trouble.value = undefined
     if (!isAsked.value || model === undefined || exploration.comparison.value !== undefined || isTooLong.value) return
     const rest = restOf(tree, branch, Math.min(step, lengthOf(branch)))
-    const owner = ownerOf(tree, branch, step)
+    const owner = branchOfStep(tree, branch, step)
     const before = kept(owner, step)
     found.value = before
     if (before?.outcomes !== undefined && before.restLength === rest.length) return
@@ -93,8 +93,8 @@ export function choicesOn(exploration: Exploration, isAsked: ReadonlySignal<bool
   return { all, wanted, query, kind, trouble, isTooLong, ask }
 }
 
-const isWanted = (next: StepperNext, query: string, kind: Kind | undefined): boolean =>
-  (kind === undefined || kindOf(next) === kind) && next.words.toLowerCase().includes(query.trim().toLowerCase())
+const isWanted = (next: StepperNext, query: string, kind: EventCategory | undefined): boolean =>
+  (kind === undefined || categoryOf(next) === kind) && next.words.toLowerCase().includes(query.trim().toLowerCase())
 
 /** Takes an event of the list. What it was found by is not what the next one is looked for by. */
 export function takeChoice(
@@ -103,7 +103,7 @@ export function takeChoice(
   choose: (next: readonly StepperNext[]) => number | undefined,
   options: { readonly thenResume?: boolean } = {},
 ): Promise<void> {
-  return take(
+  return takeEvent(
     exploration,
     (next) => {
       const index = choose(next)

@@ -19,21 +19,21 @@ import {
   lengthOf,
   MAIN,
   newTree,
-  type Stage,
+  type ReportedPath,
   stageOf,
 } from '../state/branches.js'
 
-export type Side = 'base' | 'variant'
+export type ComparisonSide = 'base' | 'variant'
 
 /** The path of a branch in the protocol as it is and in a variant. */
-export interface Comparison {
+export interface BranchComparison {
   readonly variant: string
   readonly compared: StepperCompared
   /** The one that is shown. */
-  readonly side: Side
+  readonly side: ComparisonSide
 }
 
-export interface Model {
+export interface ExplorerModel {
   readonly stepper: Stepper | RemoteStepper
   readonly offer: StepperOffer
 }
@@ -42,16 +42,16 @@ export interface Exploration {
   /** Number of the step that is looked at; 0 is the start. */
   readonly step: Signal<number>
   /** Absent in a page without a model, and until it is loaded. */
-  readonly model: Signal<Model | undefined>
+  readonly model: Signal<ExplorerModel | undefined>
   readonly tree: Signal<BranchTree>
   /** Name of the branch that is shown, or that is compared. */
   readonly name: Signal<string>
   readonly branch: ReadonlySignal<Branch>
-  readonly comparison: Signal<Comparison | undefined>
+  readonly comparison: Signal<BranchComparison | undefined>
   /** The branch as another property judges it. */
-  readonly judged: Signal<{ readonly of: Stage; readonly as: Stage } | undefined>
+  readonly judged: Signal<{ readonly of: ReportedPath; readonly as: ReportedPath } | undefined>
   /** What is shown. */
-  readonly stage: ReadonlySignal<Stage>
+  readonly stage: ReadonlySignal<ReportedPath>
   /** What the model is asked at the moment. */
   readonly busy: Signal<string | undefined>
   /** What went wrong at last. */
@@ -64,9 +64,9 @@ export interface Exploration {
 export function explorationOf(report: Report, step: Signal<number>): Exploration {
   const tree = signal(newTree(foundStage(report), NO_SETTING))
   const name = signal(MAIN)
-  const comparison = signal<Comparison | undefined>(undefined)
+  const comparison = signal<BranchComparison | undefined>(undefined)
   const branch = computed(() => branchOf(tree.value, name.value))
-  const judged = signal<{ readonly of: Stage; readonly as: Stage } | undefined>(undefined)
+  const judged = signal<{ readonly of: ReportedPath; readonly as: ReportedPath } | undefined>(undefined)
   return {
     step,
     model: signal(undefined),
@@ -92,7 +92,7 @@ export const isJudged = ({ judged, branch, comparison }: Exploration): boolean =
 
 const NO_SETTING: StepperSetting = { variant: null, config: '', property: null }
 
-function foundStage(report: Report, path: Stage['path'] = []): Stage {
+function foundStage(report: Report, path: ReportedPath['path'] = []): ReportedPath {
   const { verdict = 'violated', property, steps } = report
   const violated = verdict === 'violated' ? [{ property: property.name, step: steps.length }] : []
   return { report, path, violated, isQuiet: false }
@@ -113,7 +113,11 @@ export async function attach(exploration: Exploration, stepper: Stepper | Remote
 const queues = new WeakMap<Exploration, Promise<void>>()
 
 /** Does something with the model after all that was asked before. Errors are told to the reader. */
-export function act(exploration: Exploration, words: string, action: (model: Model) => Promise<void>): Promise<void> {
+export function act(
+  exploration: Exploration,
+  words: string,
+  action: (model: ExplorerModel) => Promise<void>,
+): Promise<void> {
   const acted = (queues.get(exploration) ?? Promise.resolve()).then(async () => {
     const model = exploration.model.value
     if (model === undefined) return
@@ -135,12 +139,12 @@ export function act(exploration: Exploration, words: string, action: (model: Mod
 }
 
 /** Lets the browser draw what is said by now: a model in the page lets nothing else happen while it is asked. */
-export async function drawn(): Promise<void> {
+export async function nextPaint(): Promise<void> {
   await new Promise((settle) => requestAnimationFrame(() => setTimeout(settle)))
 }
 
 /** Shows a branch, at a step or at its end. */
-export function show(exploration: Exploration, name: string, step?: number): void {
+export function showBranch(exploration: Exploration, name: string, step?: number): void {
   batch(() => {
     exploration.comparison.value = undefined
     exploration.name.value = name
@@ -149,15 +153,15 @@ export function show(exploration: Exploration, name: string, step?: number): voi
   })
 }
 
-export function stageFrom({ report, path, next, violated, isQuiet }: StepperTold): Stage {
+export function stageFrom({ report, path, next, violated, isQuiet }: StepperTold): ReportedPath {
   return { report, path, next, violated, isQuiet }
 }
 
 /** Whether two events are the same, whoever wrote them. */
-export const isSame = (left: unknown, right: unknown): boolean =>
-  left === right || (left !== undefined && right !== undefined && textOf(left) === textOf(right))
+export const isSameEvent = (left: unknown, right: unknown): boolean =>
+  left === right || (left !== undefined && right !== undefined && canonicalJson(left) === canonicalJson(right))
 
-export function textOf(value: unknown): string {
+export function canonicalJson(value: unknown): string {
   return JSON.stringify(value, (_, each: unknown) =>
     each !== null && typeof each === 'object' && !Array.isArray(each)
       ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)))

@@ -23,12 +23,12 @@ const KINDS = {
   forge: 'forged messages',
 } as const satisfies Record<StepperNext['event']['type'], string>
 
-export type Kind = (typeof KINDS)[keyof typeof KINDS]
+export type EventCategory = (typeof KINDS)[keyof typeof KINDS]
 
-export const kindOf = ({ event }: Pick<StepperNext, 'event'>): Kind => KINDS[event.type]
+export const categoryOf = ({ event }: Pick<StepperNext, 'event'>): EventCategory => KINDS[event.type]
 
-const ORDER: readonly Kind[] = [...new Set(Object.values(KINDS))]
+const ORDER: readonly EventCategory[] = [...new Set(Object.values(KINDS))]
 
 /** Events of a kind side by side, and otherwise in the order in which they are given. */
 export const byKind = (left: Pick<StepperNext, 'event'>, right: Pick<StepperNext, 'event'>): number =>
-  ORDER.indexOf(kindOf(left)) - ORDER.indexOf(kindOf(right))
+  ORDER.indexOf(categoryOf(left)) - ORDER.indexOf(categoryOf(right))

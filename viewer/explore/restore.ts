@@ -1,9 +1,9 @@
 /** Makes the branches of an address again: the model is deterministic, so that they are what somebody saw. */
 import { batch } from '@preact/signals'
-import { forked, grown, lengthOf, MAIN, ownerOf, planted } from '../state/branches.js'
+import { branchOfStep, forked, lengthOf, MAIN, planted, withEdit } from '../state/branches.js'
 import { type Recipe, recipesOf } from '../state/link.js'
 import { turnOf } from './acts.js'
-import { act, type Exploration, type Model, show, stageFrom } from './explorer.js'
+import { act, type Exploration, type ExplorerModel, showBranch, stageFrom } from './explorer.js'
 
 /** Adds what is not there yet. What cannot be made again is left out, and the reader is told. */
 export function restoreBranches(exploration: Exploration, text: string): Promise<void> {
@@ -24,7 +24,7 @@ export function restoreBranches(exploration: Exploration, text: string): Promise
   })
 }
 
-async function made(exploration: Exploration, model: Model, recipe: Recipe): Promise<void> {
+async function made(exploration: Exploration, model: ExplorerModel, recipe: Recipe): Promise<void> {
   let begun = recipe.type !== 'fork'
   if (recipe.type === 'root') {
     const told = await model.stepper.tell(recipe.setting, [])
@@ -37,10 +37,10 @@ async function made(exploration: Exploration, model: Model, recipe: Recipe): Pro
     if (from === undefined || (begun && from.isFixed)) throw new Error('Expected a branch to go on from')
     const at = begun || recipe.type !== 'fork' ? lengthOf(from) : recipe.at
     if (at > lengthOf(from)) throw new Error('Expected so many steps')
-    const owner = begun ? from : ownerOf(tree, from, at)
+    const owner = begun ? from : branchOfStep(tree, from, at)
     const turn = await turnOf(exploration, model, owner, at, action)
     if (turn === undefined) throw new Error('Expected something to come of it')
-    exploration.tree.value = begun ? grown(tree, from.name, turn) : forked(tree, owner, at, turn, recipe.name)
+    exploration.tree.value = begun ? withEdit(tree, from.name, turn) : forked(tree, owner, at, turn, recipe.name)
     begun = true
   }
 }
@@ -48,6 +48,6 @@ async function made(exploration: Exploration, model: Model, recipe: Recipe): Pro
 /** Shows a branch of an address; `false` where there is none of this name. */
 export function showNamed(exploration: Exploration, name: string, step: number | undefined): boolean {
   if (!exploration.tree.value.branches.some((branch) => branch.name === name)) return false
-  batch(() => show(exploration, name, step))
+  batch(() => showBranch(exploration, name, step))
   return true
 }

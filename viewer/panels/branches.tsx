@@ -1,13 +1,22 @@
 /** The tree of branches: all that was tried, and how it went. */
 import { useState } from 'preact/hooks'
 import { remove, resume, undo } from '../explore/acts.js'
-import { show } from '../explore/explorer.js'
-import { type Branch, descendantsOf, lengthOf, MAIN, restOf, rowsOf, type Skipped, stageOf } from '../state/branches.js'
+import { showBranch } from '../explore/explorer.js'
+import {
+  type Branch,
+  branchRows,
+  descendantsOf,
+  lengthOf,
+  MAIN,
+  restOf,
+  type Skipped,
+  stageOf,
+} from '../state/branches.js'
 import { visible } from '../state/words.js'
-import { shown } from '../text.js'
-import { isEndless, titleOfProperty, type View } from '../view.js'
+import { isolatedText } from '../text.js'
+import { isEndless, type TraceView, titleOfProperty } from '../view.js'
 
-export function BranchList({ view }: { view: View }) {
+export function BranchList({ view }: { view: TraceView }) {
   const { exploration } = view
   const [doomed, setDoomed] = useState<string>()
   const { value: tree } = exploration.tree
@@ -58,9 +67,9 @@ export function BranchList({ view }: { view: View }) {
   )
 }
 
-function Rows({ view }: { view: View }) {
+function Rows({ view }: { view: TraceView }) {
   const { exploration } = view
-  const rows = rowsOf(exploration.tree.value)
+  const rows = branchRows(exploration.tree.value)
   const move = (event: KeyboardEvent, at: number) => {
     const { depth } = rows[at]!
     const parent = rows.findLastIndex((row, i) => i < at && row.depth < depth)
@@ -85,7 +94,7 @@ function Rows({ view }: { view: View }) {
     event.preventDefault()
     const next = rows[to]
     if (next === undefined) return
-    show(exploration, next.branch.name)
+    showBranch(exploration, next.branch.name)
     focusOn(next.branch.name)
   }
   return (
@@ -102,11 +111,11 @@ function Rows({ view }: { view: View }) {
             title={storyOf(view, branch)}
             tabIndex={isCurrent ? 0 : -1}
             data-branch={branch.name}
-            onClick={() => show(exploration, branch.name)}
+            onClick={() => showBranch(exploration, branch.name)}
             onKeyDown={(event) => {
               if (event.key === 'Enter' || event.key === ' ') {
                 event.preventDefault()
-                show(exploration, branch.name)
+                showBranch(exploration, branch.name)
               } else move(event, i)
             }}
           >
@@ -138,7 +147,7 @@ function toneOf(branch: Branch): string {
 }
 
 /** `✗ agreement @12`, `✓ holds, 9 steps`. */
-function storyOf(view: View, branch: Branch): string {
+function storyOf(view: TraceView, branch: Branch): string {
   const { violated, report } = stageOf(branch)
   const worst = violated.find(({ property }) => property === report.property.name) ?? violated[0]
   const length = lengthOf(branch)
@@ -160,7 +169,7 @@ function LeftOut({ skipped }: { skipped: readonly Skipped[] }) {
       <ul>
         {skipped.slice(0, LEFT_OUT_MAX).map(({ step, words, before }) => (
           <li key={step}>
-            original step {step}: {shown(words)}{' '}
+            original step {step}: {isolatedText(words)}{' '}
             <span class="fate">
               {before === undefined ? 'not possible any more' : `had happened in step ${before}`}
             </span>

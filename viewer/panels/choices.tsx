@@ -1,11 +1,11 @@
 /** The events that are possible after the step that is looked at, each to be taken. */
 import type { ReportChoice } from '../../traces/report/index.js'
-import { type Choice, takeChoice } from '../explore/choices.js'
-import { type Kind, kindOf } from '../explore/kinds.js'
+import { type OfferedEvent, takeChoice } from '../explore/choices.js'
+import { categoryOf, type EventCategory } from '../explore/kinds.js'
 import { restOf } from '../state/branches.js'
 import { visible } from '../state/words.js'
-import { shown } from '../text.js'
-import { isEndless, type View } from '../view.js'
+import { isolatedText } from '../text.js'
+import { isEndless, type TraceView } from '../view.js'
 
 /** More of them are found by their words. */
 const SHOWN_MAX = 100
@@ -14,12 +14,12 @@ const NUMBERED = 9
 /** From so many on, there is something to search. */
 const MANY = 6
 
-export function ChoiceList({ view }: { view: View }) {
+export function ChoiceList({ view }: { view: TraceView }) {
   const { all, wanted, trouble, isTooLong, ask } = view.choices
   if (trouble.value !== undefined)
     return (
       <p class="bad" role="alert">
-        {shown(trouble.value)}
+        {isolatedText(trouble.value)}
       </p>
     )
   if (isTooLong.value)
@@ -34,16 +34,18 @@ export function ChoiceList({ view }: { view: View }) {
   if (all.value === undefined) return <p class="aside">asking the model …</p>
   if (all.value.length === 0) return <p class="aside">Nothing can happen here.</p>
   const listed = wanted.value.slice(0, SHOWN_MAX)
-  const kinds = [...new Set(all.value.map(kindOf))]
+  const kinds = [...new Set(all.value.map(categoryOf))]
   return (
     <>
       {all.value.length >= MANY && <Filter view={view} kinds={kinds} />}
-      {[...new Set(listed.map(kindOf))].map((kind) => (
+      {[...new Set(listed.map(categoryOf))].map((kind) => (
         <section key={kind} class="kind" aria-label={kind}>
           {kinds.length > 1 && <h4>{kind}</h4>}
           <ol class="choices">
             {listed.map((choice, i) =>
-              kindOf(choice) === kind ? <Item key={choice.index} view={view} choice={choice} number={i + 1} /> : null,
+              categoryOf(choice) === kind ? (
+                <Item key={choice.index} view={view} choice={choice} number={i + 1} />
+              ) : null,
             )}
           </ol>
         </section>
@@ -57,9 +59,9 @@ export function ChoiceList({ view }: { view: View }) {
 }
 
 /** How many events of each kind are possible; a kind can be looked at alone. */
-function Filter({ view, kinds }: { view: View; kinds: readonly Kind[] }) {
+function Filter({ view, kinds }: { view: TraceView; kinds: readonly EventCategory[] }) {
   const { query, kind, all, wanted } = view.choices
-  const count = (each: Kind) => all.value?.filter((choice) => kindOf(choice) === each).length
+  const count = (each: EventCategory) => all.value?.filter((choice) => categoryOf(choice) === each).length
   return (
     <div class="filter">
       {kinds.length > 1 &&
@@ -91,7 +93,7 @@ function Filter({ view, kinds }: { view: View; kinds: readonly Kind[] }) {
   )
 }
 
-function Item({ view, choice, number }: { view: View; choice: Choice; number: number }) {
+function Item({ view, choice, number }: { view: TraceView; choice: OfferedEvent; number: number }) {
   const { words, tone, outcome, skipped = 0, isTaken, index } = choice
   const { exploration } = view
   const hasRest = restOf(exploration.tree.value, exploration.branch.value, exploration.step.value).length > 0
@@ -111,7 +113,7 @@ function Item({ view, choice, number }: { view: View; choice: Choice; number: nu
         <span class="outcome" aria-hidden="true">
           {isEndless(view.report) ? '' : outcome === undefined ? '…' : outcome === 'violated' ? '✗' : '✓'}
         </span>
-        <span class={`event ${tone}`}>{shown(words)}</span>
+        <span class={`event ${tone}`}>{isolatedText(words)}</span>
         {fate !== undefined && (
           <span class="fate">
             <span aria-hidden="true">{briefly(choice)}</span>
@@ -135,7 +137,7 @@ function Item({ view, choice, number }: { view: View; choice: Choice; number: nu
 }
 
 /** Beside the mark, which says already whether the property holds. */
-function briefly({ isTaken, skipped = 0 }: Choice): string {
+function briefly({ isTaken, skipped = 0 }: OfferedEvent): string {
   if (isTaken) return 'as it happened'
   return skipped === 0 ? '' : `${skipped} skipped`
 }

@@ -3,8 +3,8 @@ import { useEffect, useState } from 'preact/hooks'
 import { type CodePiece, codeLines } from '../../traces/report/code.js'
 import type { ReportSources, SourceFunction } from '../../traces/report/index.js'
 import { inflated } from '../payload.js'
-import type { Source } from '../state/sources.js'
-import { shown } from '../text.js'
+import type { FunctionSource } from '../state/sources.js'
+import { isolatedText } from '../text.js'
 
 const ID = 'sources-gzip'
 
@@ -20,21 +20,21 @@ export function useSources(): ReportSources | null | undefined {
 }
 
 /** `called` is what a reader knows it by. */
-export function Heading({ called, source }: { called: string; source: Source }) {
+export function Heading({ called, source }: { called: string; source: FunctionSource }) {
   return (
     <>
-      <b>{shown(called)}</b>{' '}
+      <b>{isolatedText(called)}</b>{' '}
       {'file' in source && (
         <small>
-          {shown(source.file)}:{source.line}
+          {isolatedText(source.file)}:{source.line}
         </small>
       )}
     </>
   )
 }
 
-export function Code({ called, source }: { called: string; source: Source }) {
-  if ('lacking' in source) return <p class="aside">The source is not shown: {shown(source.lacking)}.</p>
+export function Code({ called, source }: { called: string; source: FunctionSource }) {
+  if ('lacking' in source) return <p class="aside">The source is not shown: {isolatedText(source.lacking)}.</p>
   const lines = codeLines(source.text.replaceAll('\t', '  ').replaceAll('\r', ''))
   const edge = Math.min(...lines.filter((line) => line.length > 0).map(indentOf))
   return (
@@ -69,7 +69,7 @@ function Line({ of: { line, last }, number, pieces, edge }: LineProps) {
       <code style={hanging}>
         {pieces.map(({ kind, text }, i) => {
           const cut = i === 0 ? text.slice(Math.min(edge, indentOf(pieces))) : text
-          return kind === 'other' || kind === 'name' ? shown(cut) : <i class={kind}>{shown(cut)}</i>
+          return kind === 'other' || kind === 'name' ? isolatedText(cut) : <i class={kind}>{isolatedText(cut)}</i>
         })}
       </code>
     </span>

@@ -1,11 +1,11 @@
 /** The path of a branch in the protocol as it is and in a variant: which one is shown, and where they part. */
 import type { StepperTold } from '../../traces/report/index.js'
 import { closeComparison, turnOver } from '../explore/acts.js'
-import { shown } from '../text.js'
-import { goTo, type View } from '../view.js'
+import { isolatedText } from '../text.js'
+import { goTo, type TraceView } from '../view.js'
 import { BesideButton } from './beside-button.js'
 
-export function ComparisonBar({ view }: { view: View }) {
+export function ComparisonBar({ view }: { view: TraceView }) {
   const { exploration } = view
   const { variant, side, compared } = exploration.comparison.value!
   const names = { base: 'as it is', variant } as const
@@ -20,7 +20,7 @@ export function ComparisonBar({ view }: { view: View }) {
             title="The other one (v)"
             onClick={() => each !== side && turnOver(exploration)}
           >
-            {shown(names[each])}{' '}
+            {isolatedText(names[each])}{' '}
             <span class={compared[each].violated.length > 0 ? 'bad' : 'good'}>
               {compared[each].violated.length > 0 ? '✗' : '✓'}
             </span>
@@ -51,7 +51,7 @@ const PARTS: Readonly<Record<string, string>> = {
   synced: 'what is on disk',
 }
 
-function Parting({ view }: { view: View }) {
+function Parting({ view }: { view: TraceView }) {
   const { compared } = view.exploration.comparison.value!
   const { step, kind, differsIn } = compared.parting!
   return (
@@ -68,7 +68,7 @@ function Parting({ view }: { view: View }) {
 }
 
 /** What each does in the step in which they part. */
-function Sides({ view }: { view: View }) {
+function Sides({ view }: { view: TraceView }) {
   const { compared, variant } = view.exploration.comparison.value!
   return (
     <dl class="parts">
@@ -79,7 +79,7 @@ function Sides({ view }: { view: View }) {
         </dd>
       </div>
       <div>
-        <dt>{shown(variant)}</dt>
+        <dt>{isolatedText(variant)}</dt>
         <dd>
           <Doing view={view} told={compared.variant} other={compared.base} />
         </dd>
@@ -88,17 +88,17 @@ function Sides({ view }: { view: View }) {
   )
 }
 
-function Doing({ view, told, other }: { view: View; told: StepperTold; other: StepperTold }) {
+function Doing({ view, told, other }: { view: TraceView; told: StepperTold; other: StepperTold }) {
   const { step, kind } = view.exploration.comparison.value!.compared.parting!
   const own = told.report.steps[step - 1]
-  if (step === 0) return <>{shown(told.report.start.join('; ') || 'begins as it says above')}</>
+  if (step === 0) return <>{isolatedText(told.report.start.join('; ') || 'begins as it says above')}</>
   if (kind === 'enabled') {
     const [left, right] = [firstOnly(told.skipped, other.skipped), firstOnly(other.skipped, told.skipped)]
     if (left < right) return <>not possible</>
-    return <>{shown(own?.words ?? '')}</>
+    return <>{isolatedText(own?.words ?? '')}</>
   }
   const { words = '', ends = [], effects = [] } = own ?? {}
-  return <>{shown([words, ...ends, ...effects].join('; '))}</>
+  return <>{isolatedText([words, ...ends, ...effects].join('; '))}</>
 }
 
 /** The first place that is in one list only. */

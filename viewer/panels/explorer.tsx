@@ -1,13 +1,13 @@
 /** The explorer: where runs begin, what they run to, and what is done with a path. */
 import { useState } from 'preact/hooks'
 import type { StepperOffer, StepperSetting } from '../../traces/report/index.js'
-import { begin, compare, save } from '../explore/acts.js'
+import { beginExploring, compareWithVariant, saveBranch } from '../explore/acts.js'
 import { visible } from '../state/words.js'
-import { shown } from '../text.js'
-import { titleOfProperty, type View } from '../view.js'
+import { isolatedText } from '../text.js'
+import { type TraceView, titleOfProperty } from '../view.js'
 import { propertiesOf, RunForm } from './run-form.js'
 
-export function Explorer({ view }: { view: View }) {
+export function Explorer({ view }: { view: TraceView }) {
   const offer = view.exploration.model.value?.offer
   if (offer === undefined) return null
   return (
@@ -35,7 +35,7 @@ export function Explorer({ view }: { view: View }) {
 /** A name in an option cannot turn the line round either. */
 const optionText = (text: string): string => visible(text).slice(0, 120)
 
-function SettingForm({ view, offer }: { view: View; offer: StepperOffer }) {
+function SettingForm({ view, offer }: { view: TraceView; offer: StepperOffer }) {
   const { exploration } = view
   const now = exploration.branch.value.setting
   const [setting, setSetting] = useState<StepperSetting>(now)
@@ -53,7 +53,7 @@ function SettingForm({ view, offer }: { view: View; offer: StepperOffer }) {
       aria-label="Where runs begin"
       onSubmit={(event) => {
         event.preventDefault()
-        begin(exploration, setting)
+        beginExploring(exploration, setting)
       }}
     >
       {!view.report.machine && (
@@ -84,7 +84,7 @@ function SettingForm({ view, offer }: { view: View; offer: StepperOffer }) {
       )}
       {bug !== undefined && (
         <p class="aside">
-          {shown(bug.about ?? bug.name)}. It violates ‘{shown(titleOfProperty(view, bug.caughtBy))}’.
+          {isolatedText(bug.about ?? bug.name)}. It violates ‘{isolatedText(titleOfProperty(view, bug.caughtBy))}’.
         </p>
       )}
       <label>
@@ -151,7 +151,7 @@ function Budgets({ names, own, given, onChange }: BudgetProps) {
       <div class="numbers">
         {names.map((name) => (
           <label key={name}>
-            {shown(name)}{' '}
+            {isolatedText(name)}{' '}
             <input
               inputMode="numeric"
               pattern="\d{1,6}|∞|"
@@ -181,7 +181,7 @@ function amountIn(text: string): number | null | undefined {
 }
 
 /** What is done with the path of the branch that is shown. */
-function PathForm({ view, offer }: { view: View; offer: StepperOffer }) {
+function PathForm({ view, offer }: { view: TraceView; offer: StepperOffer }) {
   const { exploration } = view
   const own = exploration.branch.value.setting.variant
   const variants = offer.variants.map(({ name }) => name)
@@ -192,7 +192,7 @@ function PathForm({ view, offer }: { view: View; offer: StepperOffer }) {
       aria-label="This schedule"
       onSubmit={(event) => {
         event.preventDefault()
-        if (variant !== undefined) compare(exploration, variant)
+        if (variant !== undefined) compareWithVariant(exploration, variant)
       }}
     >
       {variant !== undefined && (
@@ -210,7 +210,7 @@ function PathForm({ view, offer }: { view: View; offer: StepperOffer }) {
           <button type="submit">Compare</button>
         </>
       )}
-      <button type="button" onClick={() => save(exploration, download)}>
+      <button type="button" onClick={() => saveBranch(exploration, download)}>
         Save as a trace
       </button>
     </form>

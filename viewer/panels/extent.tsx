@@ -1,8 +1,8 @@
 /** From which step to which an operation took, as links. */
 import { StepLink } from '../text.js'
-import type { View } from '../view.js'
+import type { TraceView } from '../view.js'
 
-export function Extent({ view, operation }: { view: View; operation: number | undefined }) {
+export function OperationSteps({ view, operation }: { view: TraceView; operation: number | undefined }) {
   const found = operation === undefined ? undefined : view.report.operations[operation]
   if (found === undefined) return null
   const { beganAt, end } = found

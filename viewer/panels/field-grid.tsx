@@ -1,11 +1,11 @@
 /** One field of all nodes: a column a node, a row for each step in which it changed. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import { shortened } from '../../traces/picture/index.js'
-import { type FieldRow, historyOf } from '../state/fields.js'
+import { shortenedNames } from '../../traces/picture/index.js'
+import { type FieldRow, fieldHistoryOf } from '../state/fields.js'
 import type { Tree } from '../state/tree.js'
 import { visible, words } from '../state/words.js'
 import { keepInPanel } from '../steady.js'
-import { goTo, type View } from '../view.js'
+import { goTo, type TraceView } from '../view.js'
 
 /** More rows at once would be slow: those around the step that is looked at are shown. */
 const ROWS_MAX = 120
@@ -13,13 +13,13 @@ const CELL_MAX = 90
 const ENTRIES_MAX = 8
 const NAME_MAX = 14
 
-export function FieldGrid({ view, field }: { view: View; field: string }) {
+export function FieldGrid({ view, field }: { view: TraceView; field: string }) {
   const { report, step } = view
-  const { nodes, rows } = useMemo(() => historyOf(report, field), [report, field])
+  const { nodes, rows } = useMemo(() => fieldHistoryOf(report, field), [report, field])
   const table = useRef<HTMLTableElement>(null)
   useLayoutEffect(() => keepInPanel(table.current?.querySelector('[aria-current]')), [step.value, field])
   const listed = around(rows, step.value)
-  const names = shortened(
+  const names = shortenedNames(
     nodes.map(({ id }) => visible(id)),
     NAME_MAX,
   )

@@ -1,11 +1,11 @@
 /** The messages that are in flight after the step that is looked at. */
 import type { ReportMessage } from '../../traces/report/index.js'
-import { StepLink, shown } from '../text.js'
-import type { View } from '../view.js'
+import { isolatedText, StepLink } from '../text.js'
+import type { TraceView } from '../view.js'
 
 const SHOWN_MAX = 60
 
-export function Flying({ view }: { view: View }) {
+export function Flying({ view }: { view: TraceView }) {
   const { report, step } = view
   const flying = report.messages.flatMap((message, i) => (isFlying(message, step.value) ? [[i, message] as const] : []))
   return (
@@ -27,9 +27,10 @@ export function Flying({ view }: { view: View }) {
             >
               {message.id}
             </button>{' '}
-            {shown(message.body)}{' '}
+            {isolatedText(message.body)}{' '}
             <span class="way">
-              {shown(report.lanes[message.from]?.name ?? '')} → {shown(report.lanes[message.to]?.name ?? '')}
+              {isolatedText(report.lanes[message.from]?.name ?? '')} →{' '}
+              {isolatedText(report.lanes[message.to]?.name ?? '')}
             </span>{' '}
             <Fate view={view} message={message} />
           </li>
@@ -43,7 +44,7 @@ export function Flying({ view }: { view: View }) {
 const isFlying = ({ sentAt, end }: ReportMessage, step: number): boolean =>
   sentAt <= step && (end === undefined || end.step > step)
 
-function Fate({ view, message: { sentAt, end, isForged } }: { view: View; message: ReportMessage }) {
+function Fate({ view, message: { sentAt, end, isForged } }: { view: TraceView; message: ReportMessage }) {
   const sent = sentAt === 0 ? 'sent at the start' : 'sent '
   return (
     <span class="fate">

@@ -1,22 +1,22 @@
 /** How the run was found, and what it needs. */
 import type { ComponentChildren } from 'preact'
 import { propertyTitle } from '../../traces/property.js'
-import { Linked, shown } from '../text.js'
-import type { View } from '../view.js'
+import { isolatedText, Linked } from '../text.js'
+import type { TraceView } from '../view.js'
 
 /** A long trace that was not shrunk has hundreds of faults. */
 const NEEDS_MAX = 40
 
-export function Found({ view }: { view: View }) {
+export function ProvenancePanel({ view }: { view: TraceView }) {
   const { property, target, about, budgets, start, needs, folded, missing } = view.report
   const out = folded.length === 0 ? [] : [`${folded.join(', ')}: not involved, and not drawn`]
   return (
     <>
       <Part title="Property">
         <li>
-          {shown(propertyTitle(property))} <span class="aside">({shown(property.kind)})</span>
+          {isolatedText(propertyTitle(property))} <span class="aside">({isolatedText(property.kind)})</span>
         </li>
-        <li>{shown(target)}</li>
+        <li>{isolatedText(target)}</li>
       </Part>
       <Part title="Search" texts={[...about, ...budgets]} />
       <Part title="Needs">
@@ -45,7 +45,7 @@ function Part({ title, texts, children }: PartProps) {
   return (
     <section class="part">
       <h3>{title}</h3>
-      <ul>{texts === undefined ? children : texts.map((text) => <li key={text}>{shown(text)}</li>)}</ul>
+      <ul>{texts === undefined ? children : texts.map((text) => <li key={text}>{isolatedText(text)}</li>)}</ul>
     </section>
   )
 }

@@ -1,12 +1,12 @@
 /** What clients saw: a bar an operation, from its beginning to its end, with the moment at which it may have taken effect. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { shortened } from '../../traces/picture/index.js'
+import { shortenedNames } from '../../traces/picture/index.js'
 import type { Report, ReportEvidence, ReportOperation } from '../../traces/report/index.js'
-import type { Stage } from '../state/branches.js'
+import type { ReportedPath } from '../state/branches.js'
 import { visible } from '../state/words.js'
-import { shown } from '../text.js'
-import { goTo, type View } from '../view.js'
-import { Extent } from './extent.js'
+import { isolatedText } from '../text.js'
+import { goTo, type TraceView } from '../view.js'
+import { OperationSteps } from './extent.js'
 
 const LANE = 30
 const NAMES = 76
@@ -15,7 +15,7 @@ const AXIS = 20
 /** With less than this behind a bar, its label stands before it. */
 const LABEL_ROOM = 66
 
-export function HistoryPanel({ view }: { view: View }) {
+export function HistoryPanel({ view }: { view: TraceView }) {
   const { report, step } = view
   const box = useRef<HTMLDivElement>(null)
   const [width, setWidth] = useState(900)
@@ -36,7 +36,7 @@ export function HistoryPanel({ view }: { view: View }) {
   const scale = (Math.max(300, width) - NAMES - 16) / (count + 1)
   const x = (at: number) => NAMES + (at - first + 0.5) * scale
   const lanes = [...new Set(report.operations.map(({ lane }) => lane))].sort((a, b) => a - b)
-  const names = shortened(
+  const names = shortenedNames(
     lanes.map((lane) => visible(report.lanes[lane]?.name ?? '')),
     10,
   )
@@ -193,8 +193,8 @@ function factsOf({ operations }: Report, evidence: ReportEvidence | undefined) {
  * That of the property that the page tells of. Where that is none of histories, the model is asked about one that is
  * violated as well: a read is as stale, whatever else went wrong.
  */
-function useEvidence({ exploration, report }: View): ReportEvidence | undefined {
-  const [asked, setAsked] = useState<{ readonly of: Stage; readonly evidence: ReportEvidence | undefined }>()
+function useEvidence({ exploration, report }: TraceView): ReportEvidence | undefined {
+  const [asked, setAsked] = useState<{ readonly of: ReportedPath; readonly evidence: ReportEvidence | undefined }>()
   const { value: stage } = exploration.stage
   const { value: model } = exploration.model
   const { setting } = exploration.branch.value
@@ -224,7 +224,7 @@ function useEvidence({ exploration, report }: View): ReportEvidence | undefined 
 const SHOWN_MAX = 40
 
 interface OperationsProps {
-  readonly view: View
+  readonly view: TraceView
   /** By their places: why no order explains them. */
   readonly stuck: ReadonlyMap<number, string>
   readonly marked: ReadonlySet<number>
@@ -243,9 +243,9 @@ function Operations({ view, stuck, marked }: OperationsProps) {
         return (
           <li key={id} class={why !== undefined ? 'stuck' : marked.has(from + i) ? 'marked' : ''}>
             {why !== undefined && <span class="bad">✗ </span>}
-            <b>{shown(lanes[lane]?.name ?? '')}</b> {shown(call)} {end === undefined ? '…' : shown(end.result)}{' '}
-            <Extent view={view} operation={from + i} />
-            {why !== undefined && <span class="bad"> {shown(why)}</span>}
+            <b>{isolatedText(lanes[lane]?.name ?? '')}</b> {isolatedText(call)}{' '}
+            {end === undefined ? '…' : isolatedText(end.result)} <OperationSteps view={view} operation={from + i} />
+            {why !== undefined && <span class="bad"> {isolatedText(why)}</span>}
           </li>
         )
       })}

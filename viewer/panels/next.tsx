@@ -1,13 +1,13 @@
 /** What else could happen, the branches that came of it, and the explorer: of the model, or as it was computed beforehand. */
 import type { ReportChoice } from '../../traces/report/index.js'
 import { restOf } from '../state/branches.js'
-import { shown } from '../text.js'
-import { goTo, isEndless, type View } from '../view.js'
+import { isolatedText } from '../text.js'
+import { goTo, isEndless, type TraceView } from '../view.js'
 import { BranchList } from './branches.js'
 import { ChoiceList, fateOf } from './choices.js'
 import { Explorer } from './explorer.js'
 
-export function WhatIf({ view }: { view: View }) {
+export function WhatIf({ view }: { view: TraceView }) {
   const { model, comparison, busy } = view.exploration
   const isAlive = model.value !== undefined
   return (
@@ -30,7 +30,7 @@ export function WhatIf({ view }: { view: View }) {
 }
 
 /** Events follow the state that is looked at: who means the step itself has to look at the one before. */
-function Where({ view }: { view: View }) {
+function Where({ view }: { view: TraceView }) {
   const { tree, branch, model } = view.exploration
   const step = view.step.value
   const last = view.report.steps.length
@@ -77,13 +77,13 @@ function Computed({ choices }: { choices: readonly ReportChoice[] | null | undef
 function ComputedChoice({ choice: { words, outcome, skipped, isTaken } }: { choice: ReportChoice }) {
   return (
     <li class={`${outcome} ${isTaken ? 'taken' : ''}`}>
-      <span class="outcome">{outcome === 'violated' ? '✗' : '✓'}</span> {shown(words)}{' '}
+      <span class="outcome">{outcome === 'violated' ? '✗' : '✓'}</span> {isolatedText(words)}{' '}
       <span class="fate">{fateOf({ outcome, skipped, isTaken: isTaken === true })}</span>
     </li>
   )
 }
 
-function Doom({ view }: { view: View }) {
+function Doom({ view }: { view: TraceView }) {
   const { step, report } = view
   const doom = report.alternatives?.doom
   const bad = doom?.bad[step.value]

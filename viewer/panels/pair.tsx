@@ -3,10 +3,10 @@ import { effect } from '@preact/signals'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import { type Other, viewOfOther } from '../beside.js'
 import { Diagram } from '../diagram/diagram.js'
-import { shown } from '../text.js'
-import { goTo, type View } from '../view.js'
+import { isolatedText } from '../text.js'
+import { goTo, type TraceView } from '../view.js'
 
-export function Pair({ view, other }: { view: View; other: Other }) {
+export function SideBySide({ view, other }: { view: TraceView; other: Other }) {
   const { stage, partingAt, isFirst, title, own } = other
   const beside = useMemo(() => viewOfOther(view, other), [view, stage, partingAt])
   const box = useRef<HTMLDivElement>(null)
@@ -24,7 +24,7 @@ export function Pair({ view, other }: { view: View; other: Other }) {
             <span class={shows.violatedAt === undefined ? 'good' : 'bad'}>
               {shows.violatedAt === undefined ? '✓' : '✗'}
             </span>{' '}
-            {shown(name)}
+            {isolatedText(name)}
           </h3>
           <Diagram key={shows === view ? 'own' : 'other'} view={shows} />
         </section>
@@ -34,7 +34,7 @@ export function Pair({ view, other }: { view: View; other: Other }) {
 }
 
 /** A run that is longer than the other goes on alone. */
-function steppedTogether(view: View, beside: View): () => void {
+function steppedTogether(view: TraceView, beside: TraceView): () => void {
   const ends = [
     effect(() => {
       const step = Math.min(view.step.value, beside.report.steps.length)

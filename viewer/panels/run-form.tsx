@@ -2,9 +2,9 @@
 import { useState } from 'preact/hooks'
 import type { StepperGoal, StepperOffer, StepperSetting } from '../../traces/report/index.js'
 import { runUntil } from '../explore/acts.js'
-import type { Json } from '../state/tree.js'
+import type { StateJson } from '../state/tree.js'
 import { visible } from '../state/words.js'
-import { titleOfProperty, type View } from '../view.js'
+import { type TraceView, titleOfProperty } from '../view.js'
 
 const GOALS = {
   property: 'a property is violated, or reached',
@@ -13,7 +13,7 @@ const GOALS = {
   steps: 'this many steps are taken',
 } as const satisfies Record<StepperGoal['type'], string>
 
-export function RunForm({ view }: { view: View }) {
+export function RunForm({ view }: { view: TraceView }) {
   const { exploration, report, step } = view
   const { offer } = exploration.model.value!
   const { setting } = exploration.branch.value
@@ -143,9 +143,9 @@ export function pathIn(text: string): readonly string[] {
 }
 
 /** JSON, or else the text itself. */
-export function valueIn(text: string): Json {
+export function valueIn(text: string): StateJson {
   try {
-    return JSON.parse(text) as Json
+    return JSON.parse(text) as StateJson
   } catch {
     return text.trim()
   }

@@ -1,12 +1,12 @@
 /** The code that did what the step that is looked at has done: its handler, what that called, and what a variant replaces. */
 import type { ReportSources } from '../../traces/report/index.js'
-import { MAIN, ownerOf } from '../state/branches.js'
-import { initialHandlers, type Replaced, type Source, sourcesAt } from '../state/sources.js'
-import { shown } from '../text.js'
-import type { View } from '../view.js'
+import { branchOfStep, MAIN } from '../state/branches.js'
+import { type FunctionSource, initialHandlers, type ReplacedFunction, sourcesAt } from '../state/sources.js'
+import { isolatedText } from '../text.js'
+import type { TraceView } from '../view.js'
 import { Code, Heading, useSources } from './code.js'
 
-export function SourcePanel({ view }: { view: View }) {
+export function SourcePanel({ view }: { view: TraceView }) {
   const sources = useSources()
   return (
     <>
@@ -21,7 +21,7 @@ export function SourcePanel({ view }: { view: View }) {
   )
 }
 
-function StepSource({ view, sources }: { view: View; sources: ReportSources }) {
+function StepSource({ view, sources }: { view: TraceView; sources: ReportSources }) {
   const { report, step } = view
   const at = report.steps[step.value - 1]
   if (at === undefined)
@@ -37,14 +37,14 @@ function StepSource({ view, sources }: { view: View; sources: ReportSources }) {
 }
 
 /** The number of the step, where it is one of those that the page was written of. */
-function foundStep({ exploration, step }: View): number | undefined {
+function foundStep({ exploration, step }: TraceView): number | undefined {
   const { tree, branch, comparison } = exploration
-  const { name, isFixed } = ownerOf(tree.value, branch.value, step.value)
+  const { name, isFixed } = branchOfStep(tree.value, branch.value, step.value)
   return name === MAIN && isFixed && comparison.value === undefined ? step.value : undefined
 }
 
 interface HandlerProps {
-  readonly view: View
+  readonly view: TraceView
   readonly sources: ReportSources
   readonly name: string
   readonly found?: number | undefined
@@ -55,7 +55,7 @@ function Handler({ view, sources, name, found }: HandlerProps) {
   const own = replaced.find((each) => each.name === name)
   return (
     <>
-      <h3>{handler === undefined ? shown(name) : <Heading called={nameOf(name, view)} source={handler} />}</h3>
+      <h3>{handler === undefined ? isolatedText(name) : <Heading called={nameOf(name, view)} source={handler} />}</h3>
       {handler === undefined ? <Absent name={name} sources={sources} /> : <Code called={name} source={handler} />}
       {own !== undefined && <Original of={own} base={sources.base} />}
       {replaced
@@ -70,23 +70,23 @@ function Handler({ view, sources, name, found }: HandlerProps) {
             <Original of={each} base={sources.base} />
           </details>
         ))}
-      {value !== undefined && <p class="replaced">In this variant {shown(value)}.</p>}
+      {value !== undefined && <p class="replaced">In this variant {isolatedText(value)}.</p>}
       {called !== undefined && called.length > 0 && <Called functions={called} />}
     </>
   )
 }
 
 /** Actions of a plain machine are known by their own names. */
-const nameOf = (name: string, { report }: View): string =>
+const nameOf = (name: string, { report }: TraceView): string =>
   report.machine ? name.replace(/^machine\.(receive\.)?/, '') : name
 
 function Absent({ name, sources: { missing } }: { name: string; sources: ReportSources }) {
   if (name.endsWith('.recover') && !missing?.includes(name))
     return <p class="aside">The role has no such handler: the node goes on with what survived.</p>
-  return <p class="aside">Its source is not in this page. {missing !== undefined && shown(missing)}</p>
+  return <p class="aside">Its source is not in this page. {missing !== undefined && isolatedText(missing)}</p>
 }
 
-function Original({ of: { name, original }, base }: { of: Replaced; base: string }) {
+function Original({ of: { name, original }, base }: { of: ReplacedFunction; base: string }) {
   if (original === undefined) return null
   return (
     <>
@@ -98,7 +98,7 @@ function Original({ of: { name, original }, base }: { of: Replaced; base: string
   )
 }
 
-function Called({ functions }: { functions: readonly Source[] }) {
+function Called({ functions }: { functions: readonly FunctionSource[] }) {
   return (
     <>
       <h3>Also ran in this step</h3>

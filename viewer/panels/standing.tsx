@@ -1,14 +1,14 @@
 /** Under the title: what is shown, where that is not the counterexample that was found. */
 import { judgeBy } from '../explore/acts.js'
-import { show } from '../explore/explorer.js'
+import { showBranch } from '../explore/explorer.js'
 import { promisedOf } from '../explore/known.js'
 import { type Branch, MAIN, restOf, stageOf } from '../state/branches.js'
-import { StepLink, shown } from '../text.js'
-import { titleOfProperty, type View } from '../view.js'
+import { isolatedText, StepLink } from '../text.js'
+import { type TraceView, titleOfProperty } from '../view.js'
 import { BesideButton } from './beside-button.js'
 import { ComparisonBar } from './comparison.js'
 
-export function Standing({ view }: { view: View }) {
+export function Standing({ view }: { view: TraceView }) {
   const { exploration, step } = view
   const { value: branch } = exploration.branch
   const { value: comparison } = exploration.comparison
@@ -25,7 +25,7 @@ export function Standing({ view }: { view: View }) {
           It is not the counterexample that was found.{' '}
           <button
             type="button"
-            onClick={() => show(exploration, MAIN, Math.min(step.value, stageOf(main).path.length))}
+            onClick={() => showBranch(exploration, MAIN, Math.min(step.value, stageOf(main).path.length))}
           >
             Back to that
           </button>
@@ -48,14 +48,14 @@ function originOf({ parent, at, setting }: Branch, isFound: boolean) {
   const name = typeof config === 'string' ? config : 'a configuration of its own'
   return (
     <>
-      begins at the initial states: {shown(name)}
-      {variant === null ? '' : <>, variant {shown(variant)}</>}.
+      begins at the initial states: {isolatedText(name)}
+      {variant === null ? '' : <>, variant {isolatedText(variant)}</>}.
     </>
   )
 }
 
 /** Each property that it violates. */
-function Outcome({ view }: { view: View }) {
+function Outcome({ view }: { view: TraceView }) {
   const { exploration } = view
   const { violated, isQuiet } = exploration.stage.value
   const isOnlyLater =
@@ -76,7 +76,7 @@ function Outcome({ view }: { view: View }) {
           {i > 0 ? ', ' : ''}
           <span class="bad">✗</span>{' '}
           {property === view.report.property.name ? (
-            <span class="bad">{shown(titleOfProperty(view, property))}</span>
+            <span class="bad">{isolatedText(titleOfProperty(view, property))}</span>
           ) : (
             <button
               type="button"
@@ -84,7 +84,7 @@ function Outcome({ view }: { view: View }) {
               title="Explain why it is violated"
               onClick={() => judgeBy(exploration, property)}
             >
-              {shown(titleOfProperty(view, property))}
+              {isolatedText(titleOfProperty(view, property))}
             </button>
           )}{' '}
           <StepLink view={view} step={step} />

@@ -1,20 +1,20 @@
 /** What happens in the step that is looked at, the state after it, and how that differs from an earlier one. */
 import { useMemo } from 'preact/hooks'
-import { mentionedIn } from '../../traces/report/headline.js'
+import { explanationWords } from '../../traces/report/headline.js'
 import type { ReportNode } from '../../traces/report/index.js'
 import { differences } from '../state/diff.js'
-import { fieldsOf } from '../state/fields.js'
-import { NOTHING, type Tree } from '../state/tree.js'
+import { nodeFieldNames } from '../state/fields.js'
+import { EMPTY_TREE, type Tree } from '../state/tree.js'
 import { visible } from '../state/words.js'
-import { shown } from '../text.js'
-import type { View } from '../view.js'
+import { isolatedText } from '../text.js'
+import type { TraceView } from '../view.js'
 import { FieldGrid } from './field-grid.js'
 import { Flying } from './flying.js'
-import { Changes, Value } from './value.js'
+import { ChangeList, ValueTree } from './value.js'
 
-export function StatePanel({ view }: { view: View }) {
+export function StatePanel({ view }: { view: TraceView }) {
   const { report } = view
-  const fields = useMemo(() => fieldsOf(report), [report])
+  const fields = useMemo(() => nodeFieldNames(report), [report])
   const field = fields.find((name) => name === view.field.value)
   return (
     <>
@@ -25,7 +25,7 @@ export function StatePanel({ view }: { view: View }) {
   )
 }
 
-function FieldChoice({ view: { field }, fields }: { view: View; fields: readonly string[] }) {
+function FieldChoice({ view: { field }, fields }: { view: TraceView; fields: readonly string[] }) {
   return (
     <label class="base-choice">
       show{' '}
@@ -49,12 +49,12 @@ function FieldChoice({ view: { field }, fields }: { view: View; fields: readonly
 /** A map by request has as many as there were requests. */
 const FIELDS_MAX = 200
 
-function Nodes({ view }: { view: View }) {
+function Nodes({ view }: { view: TraceView }) {
   const { report, states, step, baseStep } = view
   const [now, before] = [states.after(step.value), states.after(Math.min(baseStep.value, report.steps.length))]
   const isSame = ({ id }: ReportNode) =>
-    Number(differences(before.nodes.get(id) ?? NOTHING, now.nodes.get(id) ?? NOTHING).length === 0)
-  const mentioned = useMemo(() => mentionedIn(report), [report])
+    Number(differences(before.nodes.get(id) ?? EMPTY_TREE, now.nodes.get(id) ?? EMPTY_TREE).length === 0)
+  const mentioned = useMemo(() => explanationWords(report), [report])
   const place = ({ lane = Number.MAX_SAFE_INTEGER }: ReportNode) => lane
   // What the step has changed is what it is looked at for.
   const order = [...report.nodes].sort((a, b) => isSame(a) - isSame(b) || place(a) - place(b))
@@ -67,8 +67,8 @@ function Nodes({ view }: { view: View }) {
           node={node}
           mentioned={mentioned}
           isMachine={report.machine === true}
-          before={before.nodes.get(node.id) ?? NOTHING}
-          now={now.nodes.get(node.id) ?? NOTHING}
+          before={before.nodes.get(node.id) ?? EMPTY_TREE}
+          now={now.nodes.get(node.id) ?? EMPTY_TREE}
         />
       ))}
       {[...now.observers].map(([name, tree]) => (
@@ -76,7 +76,7 @@ function Nodes({ view }: { view: View }) {
           <h3>
             {visible(name)} <small>observer: no node can see it</small>
           </h3>
-          <Fields before={before.observers.get(name) ?? NOTHING} now={tree} mentioned={mentioned} />
+          <Fields before={before.observers.get(name) ?? EMPTY_TREE} now={tree} mentioned={mentioned} />
         </article>
       ))}
       {!report.machine && <Flying view={view} />}
@@ -85,7 +85,7 @@ function Nodes({ view }: { view: View }) {
 }
 
 /** The words of the step, whole: in the diagram they are cut. */
-function Happens({ view }: { view: View }) {
+function Happens({ view }: { view: TraceView }) {
   const step = view.report.steps[view.step.value - 1]
   if (step === undefined) return <p class="happens">Before the first step.</p>
   const { words, notes = [], effects = [], ends = [] } = step
@@ -93,22 +93,22 @@ function Happens({ view }: { view: View }) {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard
     <div class={`happens ${step.tone}`} aria-live="polite" tabIndex={0} data-scrolls>
       <p>
-        <b>{shown(words)}</b>
+        <b>{isolatedText(words)}</b>
       </p>
       {notes.map((text) => (
         <p key={text} class="note">
-          {shown(text)}
+          {isolatedText(text)}
         </p>
       ))}
       {ends.map((text) => (
         <p key={text} class="end">
-          {shown(text)}
+          {isolatedText(text)}
         </p>
       ))}
       {effects.length > 0 && (
         <ul>
           {effects.map((text, i) => (
-            <li key={i}>{shown(text)}</li>
+            <li key={i}>{isolatedText(text)}</li>
           ))}
         </ul>
       )}
@@ -116,7 +116,7 @@ function Happens({ view }: { view: View }) {
   )
 }
 
-function BaseChoice({ view }: { view: View }) {
+function BaseChoice({ view }: { view: TraceView }) {
   const { base, step, report, cited, faults } = view
   const numbers = [...new Set([0, ...cited, ...faults, ...(base.value === 'previous' ? [] : [base.value])])]
     .filter((number) => number <= report.steps.length)
@@ -186,7 +186,7 @@ function Fields({ before, now, mentioned, declared }: FieldsProps & { declared?:
   const hidden = declared === undefined ? undefined : 'role'
   if (now.kind !== 'record' || before.kind === 'leaf') {
     const found = differences(before, now)
-    return <div class="fields">{found.length === 0 ? <Value tree={now} /> : <Changes found={found} />}</div>
+    return <div class="fields">{found.length === 0 ? <ValueTree tree={now} /> : <ChangeList found={found} />}</div>
   }
   const names = [...new Set([...now.entries.keys(), ...before.entries.keys()])]
   names.sort((a, b) => Number(mentioned.has(b)) - Number(mentioned.has(a)))
@@ -229,8 +229,8 @@ function Field({ name, before, now }: { name: string; before: Tree | undefined; 
     <div class={found.length > 0 ? 'field differs' : 'field'}>
       <dt>{visible(name)}</dt>
       <dd>
-        {found.length === 0 || (found[0]!.path.length > 0 && now !== undefined) ? <Value tree={now!} /> : null}
-        {found.length > 0 && <Changes found={found} />}
+        {found.length === 0 || (found[0]!.path.length > 0 && now !== undefined) ? <ValueTree tree={now!} /> : null}
+        {found.length > 0 && <ChangeList found={found} />}
       </dd>
     </div>
   )

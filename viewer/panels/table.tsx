@@ -1,19 +1,19 @@
 /** The steps as a table: the same as the picture, for who cannot see it, or wants to copy it. */
 
 import { useState } from 'preact/hooks'
-import { shortened } from '../../traces/picture/index.js'
+import { shortenedNames } from '../../traces/picture/index.js'
 import { visible } from '../state/words.js'
 import { ColumnHeads, PAGE_ROWS, Pager, Scroller } from '../tables.js'
-import { shown } from '../text.js'
-import { goTo, type View } from '../view.js'
+import { isolatedText } from '../text.js'
+import { goTo, type TraceView } from '../view.js'
 
 const NAME_MAX = 18
 
-export function Table({ view }: { view: View }) {
+export function StepTable({ view }: { view: TraceView }) {
   const { report, step } = view
   const [page, setPage] = useState(Math.floor(Math.max(0, step.value - 1) / PAGE_ROWS))
   const from = page * PAGE_ROWS
-  const names = shortened(
+  const names = shortenedNames(
     report.lanes.map(({ name }) => visible(name)),
     NAME_MAX,
   )
@@ -39,9 +39,9 @@ export function Table({ view }: { view: View }) {
                       </button>
                     </th>
                     <td class="name">{lane === undefined ? '' : names[lane]}</td>
-                    <td>{shown([words, ...notes].join('; '))}</td>
+                    <td>{isolatedText([words, ...notes].join('; '))}</td>
                     <td>
-                      {shown([...ends, ...effects].join('; '))}
+                      {isolatedText([...ends, ...effects].join('; '))}
                       {number === view.violatedAt && <b class="bad"> ✗ {report.ending}</b>}
                     </td>
                   </tr>

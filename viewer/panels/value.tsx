@@ -2,13 +2,13 @@
 import { useState } from 'preact/hooks'
 import type { Difference } from '../state/diff.js'
 import type { Tree } from '../state/tree.js'
-import { pathWords, words } from '../state/words.js'
+import { treePathWords, words } from '../state/words.js'
 
 const SHORT_MAX = 140
 const LONG_MAX = 20_000
 const DIFFERENCES_MAX = 40
 
-export function Value({ tree }: { tree: Tree }) {
+export function ValueTree({ tree }: { tree: Tree }) {
   const [isOpen, setOpen] = useState(false)
   const { text, isCut } = words(tree, isOpen ? LONG_MAX : SHORT_MAX)
   return (
@@ -23,7 +23,7 @@ export function Value({ tree }: { tree: Tree }) {
   )
 }
 
-export function Changes({ found }: { found: readonly Difference[] }) {
+export function ChangeList({ found }: { found: readonly Difference[] }) {
   return (
     <ul class="changes">
       {found.slice(0, DIFFERENCES_MAX).map((each, i) => (
@@ -31,13 +31,13 @@ export function Changes({ found }: { found: readonly Difference[] }) {
           <span class="path">{pathOf(each)}</span>
           {each.type !== 'added' && (
             <del>
-              <Value tree={each.before} />
+              <ValueTree tree={each.before} />
             </del>
           )}
           {each.type === 'changed' && <span class="arrow"> → </span>}
           {each.type !== 'removed' && (
             <ins>
-              <Value tree={each.after} />
+              <ValueTree tree={each.after} />
             </ins>
           )}
         </li>
@@ -52,7 +52,7 @@ function pathOf(difference: Difference): string {
   const { path, type } = difference
   const member = type === 'added' ? difference.after : difference.before
   const isMember = type !== 'changed' && member.kind === 'leaf' && String(member.value) === path.at(-1)
-  const shown = pathWords(isMember ? path.slice(0, -1) : path)
+  const shown = treePathWords(isMember ? path.slice(0, -1) : path)
   const sign = type === 'added' ? '+ ' : type === 'removed' ? '− ' : ''
   return `${shown}${shown === '' ? '' : ' '}${sign}`
 }

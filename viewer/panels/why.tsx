@@ -1,16 +1,16 @@
 /** On top of the page: why the property does not hold, and what to change. */
 import { notesIn, reasonsIn } from '../../traces/report/headline.js'
-import { Linked, StepLink, shown } from '../text.js'
-import { isEndless, titleOfProperty, type View } from '../view.js'
+import { isolatedText, Linked, StepLink } from '../text.js'
+import { isEndless, type TraceView, titleOfProperty } from '../view.js'
 import { BesideButton } from './beside-button.js'
-import { Extent } from './extent.js'
-import { Ring } from './ring.js'
+import { OperationSteps } from './extent.js'
+import { CycleDiagram } from './ring.js'
 
-export function Answer({ view }: { view: View }) {
+export function AnswerPanel({ view }: { view: TraceView }) {
   return view.violatedAt === undefined ? <Holds view={view} /> : <Why view={view} />
 }
 
-function Why({ view }: { view: View }) {
+function Why({ view }: { view: TraceView }) {
   const { evidence, ending, steps, lasso } = view.report
   const [change] = notesIn(view.report, 'CHANGE')
   const [settings] = notesIn(view.report, 'SETTINGS')
@@ -27,7 +27,7 @@ function Why({ view }: { view: View }) {
           ))}
           {(lasso !== undefined || !view.cited.includes(last)) && (
             <p class="ending bad">
-              ✗ {shown(ending)} <StepLink view={view} step={last} />
+              ✗ {isolatedText(ending)} <StepLink view={view} step={last} />
             </p>
           )}
         </div>
@@ -44,8 +44,8 @@ function Why({ view }: { view: View }) {
             <BesideButton view={view} />
           </div>
         )}
-        {settings !== undefined && <p class="aside settings">Settings: {shown(settings)}</p>}
-        {evidence?.cycle !== undefined && <Ring view={view} cycle={evidence.cycle} />}
+        {settings !== undefined && <p class="aside settings">Settings: {isolatedText(settings)}</p>}
+        {evidence?.cycle !== undefined && <CycleDiagram view={view} cycle={evidence.cycle} />}
         <Involved view={view} />
       </div>
     </section>
@@ -53,13 +53,13 @@ function Why({ view }: { view: View }) {
 }
 
 /** Beside a numbered sentence, which kind of edge of the ring it tells. */
-function EdgeType({ view, text }: { view: View; text: string }) {
+function EdgeType({ view, text }: { view: TraceView; text: string }) {
   const edge = view.report.evidence?.cycle?.edges.find((each) => each.text !== '' && text.endsWith(each.text))
   return edge === undefined ? null : <span class={`edge-type edge-${edge.type.replace(' ', '-')}`}>{edge.type}</span>
 }
 
 /** Of a witness, or of a branch in which the property holds so far. */
-function Holds({ view }: { view: View }) {
+function Holds({ view }: { view: TraceView }) {
   const { report, exploration } = view
   const others = exploration.stage.value.violated.map(({ property }) => titleOfProperty(view, property))
   return (
@@ -72,7 +72,7 @@ function Holds({ view }: { view: View }) {
               <Linked view={view} text={text} />
             </p>
           ))}
-          {others.length > 0 && <p class="bad">✗ {shown(others.join(', '))}</p>}
+          {others.length > 0 && <p class="bad">✗ {isolatedText(others.join(', '))}</p>}
           {!isEndless(report) && report.property.kind !== 'sometimes' && (
             <p>This is one schedule; it proves nothing about others.</p>
           )}
@@ -83,7 +83,7 @@ function Holds({ view }: { view: View }) {
 }
 
 /** The operations that show what is wrong, where no cycle does: the wrong ones, and those that they contradict. */
-function Involved({ view }: { view: View }) {
+function Involved({ view }: { view: TraceView }) {
   const { evidence, operations, lanes } = view.report
   const { stuck = [], marked = [] } = evidence ?? {}
   if (evidence?.cycle !== undefined || evidence?.points !== undefined || stuck.length + marked.length === 0) return null
@@ -93,9 +93,9 @@ function Involved({ view }: { view: View }) {
     const { call, end, lane } = operation
     return (
       <li key={place} class={why === undefined ? 'marked' : 'stuck'}>
-        <b>{shown(lanes[lane]?.name ?? '')}</b> {shown(call)} {end === undefined ? '' : shown(end.result)}{' '}
-        <Extent view={view} operation={place} />
-        {why !== undefined && <span class="fate"> {shown(why)}</span>}
+        <b>{isolatedText(lanes[lane]?.name ?? '')}</b> {isolatedText(call)}{' '}
+        {end === undefined ? '' : isolatedText(end.result)} <OperationSteps view={view} operation={place} />
+        {why !== undefined && <span class="fate"> {isolatedText(why)}</span>}
       </li>
     )
   }

@@ -3,39 +3,39 @@ import { type Signal, signal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import { HelpDialog, type Sign } from '../help-dialog.js'
-import { shown } from '../text.js'
+import { isolatedText } from '../text.js'
 import { switchTheme } from '../theme.js'
 import type { Theme } from '../view.js'
 
-export interface Frame {
+export interface PageFrame {
   readonly theme: Signal<Theme>
   readonly isTable: Signal<boolean>
   readonly isHelpOpen: Signal<boolean>
 }
 
-export const frameOf = (): Frame => ({ theme: signal('system'), isTable: signal(false), isHelpOpen: signal(false) })
+export const frameOf = (): PageFrame => ({ theme: signal('system'), isTable: signal(false), isHelpOpen: signal(false) })
 
-export interface Key {
+export interface Shortcut {
   readonly keys: readonly string[]
   readonly does: string
   readonly act: () => void
 }
 
 interface FramedProps {
-  readonly frame: Frame
+  readonly frame: PageFrame
   /** Absent where nothing is judged. */
   readonly verdict?: 'valid' | 'invalid' | 'unknown' | undefined
   readonly title: ComponentChildren
   readonly target: string
   readonly facts: readonly string[]
-  readonly keys: readonly Key[]
+  readonly keys: readonly Shortcut[]
   readonly signs: readonly Sign[]
   readonly children: ComponentChildren
 }
 
 const MARKS = { valid: ['good', '✓'], invalid: ['bad', '✗'], unknown: ['open', '?'] } as const
 
-export function Mark({ verdict }: { verdict: keyof typeof MARKS }) {
+export function VerdictMark({ verdict }: { verdict: keyof typeof MARKS }) {
   const [tone, sign] = MARKS[verdict]
   return (
     <span class={tone} title={verdict}>
@@ -46,7 +46,7 @@ export function Mark({ verdict }: { verdict: keyof typeof MARKS }) {
 }
 
 export function Framed({ frame, verdict, title, target, facts, keys, signs, children }: FramedProps) {
-  const common: readonly Key[] = [
+  const common: readonly Shortcut[] = [
     { keys: ['t'], does: 'as a table, or as a picture', act: () => toggle(frame.isTable) },
     { keys: ['c'], does: 'light or dark', act: () => switchTheme(frame) },
     { keys: ['?'], does: 'this list', act: () => toggle(frame.isHelpOpen) },
@@ -58,9 +58,9 @@ export function Framed({ frame, verdict, title, target, facts, keys, signs, chil
       <header>
         <div class="title">
           <h1>
-            {verdict !== undefined && <Mark verdict={verdict} />} {title}
+            {verdict !== undefined && <VerdictMark verdict={verdict} />} {title}
           </h1>
-          <p class="target">{shown(target)}</p>
+          <p class="target">{isolatedText(target)}</p>
           <div class="buttons">
             <button type="button" onClick={() => switchTheme(frame)} title="Light or dark (c)">
               Theme
@@ -78,7 +78,7 @@ export function Framed({ frame, verdict, title, target, facts, keys, signs, chil
             </button>
           </div>
         </div>
-        <p class="facts">{shown(facts.join(' · '))}</p>
+        <p class="facts">{isolatedText(facts.join(' · '))}</p>
       </header>
       {children}
       {frame.isHelpOpen.value && <HelpDialog isOpen={frame.isHelpOpen} keys={all} signs={signs} />}
@@ -91,7 +91,7 @@ export const toggle = (flag: Signal<boolean>): void => {
 }
 
 /** The keys that are meant last. */
-function useKeys(keys: readonly Key[]): void {
+function useKeys(keys: readonly Shortcut[]): void {
   const now = useRef(keys)
   now.current = keys
   useEffect(() => {

@@ -5,13 +5,13 @@ import type { MachinePage, SpacePage } from '../../traces/report/space.js'
 import { payloadOf } from '../payload.js'
 import { keepTheme } from '../theme.js'
 import { frameOf } from './frame.js'
-import { History } from './history/history.js'
-import { Machine } from './machine/machine.js'
+import { HistoryScreen } from './history/history.js'
+import { MachineScreen } from './machine/machine.js'
 import { Space } from './space/space.js'
 
 type Shown = HistoryPage | SpacePage | MachinePage
 
-export async function start(page: Document): Promise<void> {
+export async function startRecordedPage(page: Document): Promise<void> {
   const root = page.getElementById('app')
   if (root === null) return
   try {
@@ -28,10 +28,10 @@ export async function start(page: Document): Promise<void> {
 function body(shown: Shown, frame: ReturnType<typeof frameOf>): ComponentChildren {
   switch (shown.kind) {
     case 'history':
-      return <History page={shown} frame={frame} />
+      return <HistoryScreen page={shown} frame={frame} />
     case 'space':
       return <Space page={shown} frame={frame} />
     case 'machine':
-      return <Machine page={shown} frame={frame} />
+      return <MachineScreen page={shown} frame={frame} />
   }
 }

@@ -1,46 +1,46 @@
 import { describe, expect, test } from 'vitest'
 import type { Report } from '../../traces/report/index.js'
 import {
+  type BranchEdit,
   type BranchTree,
   branchOf,
+  branchOfStep,
+  branchRows,
   descendantsOf,
   forked,
   forksOf,
-  grown,
   lengthOf,
   newTree,
   nextName,
-  ownerOf,
   planted,
+  type ReportedPath,
   removed,
   restOf,
-  rowsOf,
-  type Stage,
-  type Turn,
   undone,
   usedBy,
   whyNotUndone,
+  withEdit,
 } from './branches.js'
-import { linkOf, recipesOf } from './link.js'
+import { encodeBranches, recipesOf } from './link.js'
 
 const SETTING = { variant: null, config: 'small', property: null }
 
 /** A path of ticks: what matters here is how long it is. */
-const stage = (length: number): Stage => ({
+const stage = (length: number): ReportedPath => ({
   report: { steps: Array(length).fill({}) } as unknown as Report,
   path: Array.from({ length }, () => ({ type: 'tick' }) as const),
   violated: [],
   isQuiet: false,
 })
 
-const taken = (length: number, index = 0): Turn => ({
+const taken = (length: number, index = 0): BranchEdit => ({
   action: { type: 'take', index },
   stage: stage(length),
   used: Array.from({ length: length + 1 }, (_, i) => Math.min(i, length - 1)),
   skipped: [],
 })
 
-const resumed = (length: number, to: number): Turn => ({
+const resumed = (length: number, to: number): BranchEdit => ({
   action: { type: 'resume', to },
   stage: stage(length),
   used: Array.from({ length: length + 1 }, (_, i) => Math.min(i, to)).with(-1, to),
@@ -53,14 +53,14 @@ const at = (tree: BranchTree, name: string) => branchOf(tree, name)
 function grove(): BranchTree {
   let tree = newTree(stage(6), SETTING)
   tree = forked(tree, at(tree, 'main'), 3, taken(4))
-  tree = grown(tree, 'A', taken(5, 2))
+  tree = withEdit(tree, 'A', taken(5, 2))
   tree = forked(tree, at(tree, 'A'), 4, taken(5, 1))
   return forked(tree, at(tree, 'main'), 1, taken(2, 7))
 }
 
 describe('a tree of branches', () => {
   test('is drawn with each branch under the one it leaves', () => {
-    expect(rowsOf(grove()).map(({ branch, lines, depth }) => [lines + branch.name, depth])).toEqual([
+    expect(branchRows(grove()).map(({ branch, lines, depth }) => [lines + branch.name, depth])).toEqual([
       ['main', 0],
       ['├─ A', 1],
       ['│  └─ B', 2],
@@ -83,8 +83,8 @@ describe('a tree of branches', () => {
 
   test('knows whose a step is: what is shared is the parent’s', () => {
     const tree = grove()
-    expect([0, 3, 4, 5].map((step) => ownerOf(tree, at(tree, 'B'), step).name)).toEqual(['main', 'main', 'A', 'B'])
-    expect(ownerOf(tree, at(tree, 'main'), 6).name).toBe('main')
+    expect([0, 3, 4, 5].map((step) => branchOfStep(tree, at(tree, 'B'), step).name)).toEqual(['main', 'main', 'A', 'B'])
+    expect(branchOfStep(tree, at(tree, 'main'), 6).name).toBe('main')
   })
 
   test('knows what is left of the schedule of its root after any step', () => {
@@ -92,7 +92,7 @@ describe('a tree of branches', () => {
     expect(restOf(tree, at(tree, 'main'), 2)).toHaveLength(4)
     expect(restOf(tree, at(tree, 'main'))).toHaveLength(0)
     expect(usedBy(at(tree, 'A')).slice(0, 4)).toEqual([0, 1, 2, 3])
-    tree = grown(tree, 'C', resumed(7, 6))
+    tree = withEdit(tree, 'C', resumed(7, 6))
     expect(restOf(tree, at(tree, 'C'))).toHaveLength(0)
     expect(restOf(tree, at(tree, 'C'), 1)).toHaveLength(5)
   })
@@ -102,7 +102,7 @@ describe('a tree of branches', () => {
     tree = undone(tree, 'A')
     expect(lengthOf(at(tree, 'A'))).toBe(4)
     tree = undone(tree, 'A')
-    expect(rowsOf(tree).map(({ branch }) => branch.name)).toEqual(['main', 'C'])
+    expect(branchRows(tree).map(({ branch }) => branch.name)).toEqual(['main', 'C'])
     expect(whyNotUndone(tree, 'main')).toBe('This is as it was found.')
   })
 
@@ -113,10 +113,10 @@ describe('a tree of branches', () => {
     expect(whyNotUndone(undone(tree, 'A'), 'A')).toMatch(/Branch B/)
     // What resumed the schedule of a root that grew by hand needs that schedule.
     let own = planted(newTree(stage(0), SETTING), SETTING, stage(0))
-    own = grown(grown(own, 'A', taken(1)), 'A', taken(2))
+    own = withEdit(withEdit(own, 'A', taken(1)), 'A', taken(2))
     own = forked(own, at(own, 'A'), 0, taken(1, 3))
     expect(whyNotUndone(own, 'A')).toBeUndefined()
-    expect(whyNotUndone(grown(own, 'B', resumed(3, 2)), 'A')).toMatch(/Branch B/)
+    expect(whyNotUndone(withEdit(own, 'B', resumed(3, 2)), 'A')).toMatch(/Branch B/)
   })
 
   test('deletes a branch with those that leave it, and no other', () => {
@@ -128,9 +128,9 @@ describe('a tree of branches', () => {
 
 describe('a link', () => {
   test('tells how to make each branch again', () => {
-    const tree = grown(grove(), 'C', resumed(7, 6))
-    expect(linkOf(tree)).toBe('A-main-3-0.2~B-A-4-1~C-main-1-7.r6')
-    expect(recipesOf(linkOf(tree))).toEqual([
+    const tree = withEdit(grove(), 'C', resumed(7, 6))
+    expect(encodeBranches(tree)).toBe('A-main-3-0.2~B-A-4-1~C-main-1-7.r6')
+    expect(recipesOf(encodeBranches(tree))).toEqual([
       {
         type: 'fork',
         name: 'A',
@@ -165,8 +165,8 @@ describe('a link', () => {
     const goal = { type: 'field', node: 'n-1', path: ['log', '0'], value: { a: '…~' } } as const
     const action = { type: 'run', goal, seed: 7 } as const
     let tree = planted(newTree(stage(0), SETTING), setting, stage(0))
-    tree = grown(tree, 'A', { ...taken(4), action })
-    const link = linkOf(tree)
+    tree = withEdit(tree, 'A', { ...taken(4), action })
+    const link = encodeBranches(tree)
     expect(encodeURI(link)).toBe(link)
     expect(new URLSearchParams(`tree=${link}`).get('tree')).toBe(link)
     expect(recipesOf(link)).toEqual([{ type: 'root', name: 'A', setting, actions: [action] }])
@@ -179,8 +179,10 @@ describe('a link', () => {
   })
 
   test('tells of what the page began with when that grew by hand', () => {
-    const tree = grown(newTree(stage(0), SETTING), 'main', taken(1, 4))
-    expect(recipesOf(linkOf(tree))).toEqual([{ type: 'main', name: 'main', actions: [{ type: 'take', index: 4 }] }])
-    expect(linkOf(newTree(stage(6), SETTING))).toBe('')
+    const tree = withEdit(newTree(stage(0), SETTING), 'main', taken(1, 4))
+    expect(recipesOf(encodeBranches(tree))).toEqual([
+      { type: 'main', name: 'main', actions: [{ type: 'take', index: 4 }] },
+    ])
+    expect(encodeBranches(newTree(stage(6), SETTING))).toBe('')
   })
 })

@@ -7,7 +7,7 @@ import type { Report, StepperGoal, StepperNext, StepperSetting } from '../../tra
 export type PathEvent = StepperNext['event']
 
 /** A path, and what the page knows of it. */
-export interface Stage {
+export interface ReportedPath {
   readonly report: Report
   readonly path: readonly PathEvent[]
   /** What can follow; absent where the model was not asked yet. */
@@ -17,7 +17,7 @@ export interface Stage {
 }
 
 /** What a reader does to a branch. Each says all that is needed to do it again. */
-export type Action =
+export type BranchAction =
   /** The event with this number, from 0 on, among those that are possible. */
   | { readonly type: 'take'; readonly index: number }
   /** What is left of the schedule of the root, up to this length of it. */
@@ -32,9 +32,9 @@ export interface Skipped {
   readonly before?: number
 }
 
-export interface Turn {
-  readonly action: Action
-  readonly stage: Stage
+export interface BranchEdit {
+  readonly action: BranchAction
+  readonly stage: ReportedPath
   /** For each number of steps of the path: how much of the schedule of the root is used up by then. */
   readonly used: readonly number[]
   readonly skipped: readonly Skipped[]
@@ -50,8 +50,8 @@ export interface Branch {
   /** It is what was found, and stays as it is. */
   readonly isFixed: boolean
   /** Of a root: what it began with. */
-  readonly first?: Stage
-  readonly turns: readonly Turn[]
+  readonly first?: ReportedPath
+  readonly turns: readonly BranchEdit[]
 }
 
 export interface BranchTree {
@@ -63,7 +63,7 @@ export interface BranchTree {
 
 export const MAIN = 'main'
 
-export function newTree(first: Stage, setting: StepperSetting): BranchTree {
+export function newTree(first: ReportedPath, setting: StepperSetting): BranchTree {
   return {
     branches: [{ name: MAIN, at: 0, setting, isFixed: first.report.steps.length > 0, first, turns: [] }],
     made: 0,
@@ -77,7 +77,7 @@ export function branchOf({ branches }: BranchTree, name: string): Branch {
   return found
 }
 
-export function stageOf(branch: Branch): Stage {
+export function stageOf(branch: Branch): ReportedPath {
   return (branch.turns.at(-1)?.stage ?? branch.first)!
 }
 
@@ -106,8 +106,8 @@ export function restOf(tree: BranchTree, branch: Branch, at = lengthOf(branch)):
 }
 
 /** The branch that a step belongs to, rather than the ones that share it: what forks here forks from that one. */
-export function ownerOf(tree: BranchTree, branch: Branch, at: number): Branch {
-  return branch.parent !== undefined && at <= branch.at ? ownerOf(tree, branchOf(tree, branch.parent), at) : branch
+export function branchOfStep(tree: BranchTree, branch: Branch, at: number): Branch {
+  return branch.parent !== undefined && at <= branch.at ? branchOfStep(tree, branchOf(tree, branch.parent), at) : branch
 }
 
 export const childrenOf = ({ branches }: BranchTree, name: string): readonly Branch[] =>
@@ -129,13 +129,24 @@ function lettersOf(number: number): string {
 }
 
 /** With one branch more, which has the next name, unless another one is given. */
-export function forked(tree: BranchTree, from: Branch, at: number, turn: Turn, name = nextName(tree)): BranchTree {
+export function forked(
+  tree: BranchTree,
+  from: Branch,
+  at: number,
+  turn: BranchEdit,
+  name = nextName(tree),
+): BranchTree {
   const { setting } = from
   return added(tree, { name, parent: from.name, at, setting, isFixed: false, turns: [turn] })
 }
 
 /** With one root more: runs that begin at the initial states of a setting. */
-export function planted(tree: BranchTree, setting: StepperSetting, first: Stage, name = nextName(tree)): BranchTree {
+export function planted(
+  tree: BranchTree,
+  setting: StepperSetting,
+  first: ReportedPath,
+  name = nextName(tree),
+): BranchTree {
   return added(tree, { name, at: 0, setting, isFixed: false, first, turns: [] })
 }
 
@@ -144,7 +155,7 @@ function added({ branches, made }: BranchTree, branch: Branch): BranchTree {
   return { branches: [...branches, branch], made: Math.max(made + 1, (number ?? made) + 1) }
 }
 
-export function grown(tree: BranchTree, name: string, turn: Turn): BranchTree {
+export function withEdit(tree: BranchTree, name: string, turn: BranchEdit): BranchTree {
   return changed(tree, name, (branch) => ({ ...branch, turns: [...branch.turns, turn] }))
 }
 
@@ -189,7 +200,7 @@ export interface TreeRow {
 }
 
 /** From top to bottom, each with those that branch off from it below. */
-export function rowsOf(tree: BranchTree): readonly TreeRow[] {
+export function branchRows(tree: BranchTree): readonly TreeRow[] {
   const below = (branch: Branch, depth: number, lines: string, indent: string): TreeRow[] => {
     const children = childrenOf(tree, branch.name)
     return [

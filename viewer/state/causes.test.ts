@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { Story } from '../../traces/render/story.js'
 import { reportOf } from '../../traces/report/index.js'
 import { foldingOf } from '../diagram/folding.js'
-import { causesOf, lanesIn } from './causes.js'
+import { causesOf, lanesInvolved } from './causes.js'
 
 function storyOf(why: readonly string[]) {
   return new Story({
@@ -45,7 +45,7 @@ describe('the causal past', () => {
   test('has those lanes on which something of it happens', () => {
     const report = told()
     const names = report.lanes.map(({ name }) => name)
-    const inPast = lanesIn(report, new Set([2, 6]))
+    const inPast = lanesInvolved(report, new Set([2, 6]))
     expect(names.filter((_, lane) => inPast[lane]).sort()).toEqual(['a', 'b'])
   })
 

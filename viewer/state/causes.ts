@@ -22,7 +22,7 @@ export function causesOf(report: Report): ReadonlySet<number> {
 }
 
 /** Of each lane, whether it has a part in these steps. */
-export function lanesIn({ lanes, steps, messages, operations }: Report, matters: ReadonlySet<number>): boolean[] {
+export function lanesInvolved({ lanes, steps, messages, operations }: Report, matters: ReadonlySet<number>): boolean[] {
   const hasPart = lanes.map(() => false)
   for (const number of matters) {
     const { lane, message } = steps[number - 1] ?? {}

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { failoverLosesWrite, fixtures } from '../../traces/render/fixtures.js'
 import { reportOf } from '../../traces/report/index.js'
-import { fieldsOf, historyOf } from './fields.js'
-import { States } from './states.js'
+import { fieldHistoryOf, nodeFieldNames } from './fields.js'
+import { StateTrees } from './states.js'
 import { words } from './words.js'
 
 test('the rows of a field are the start and the steps in which it changed', () => {
   const report = reportOf(failoverLosesWrite)
-  const { nodes, rows } = historyOf(report, 'log')
+  const { nodes, rows } = fieldHistoryOf(report, 'log')
   expect(nodes.length).toBeGreaterThan(1)
   expect(rows[0]!.step).toBe(0)
   const changing = report.steps.flatMap(({ changes = [] }, i) =>
@@ -20,9 +20,9 @@ test('the rows of a field are the start and the steps in which it changed', () =
 test('every field of every node is what the state says after that step', () => {
   for (const trace of Object.values(fixtures)) {
     const report = reportOf(trace)
-    const states = new States(report)
-    for (const field of fieldsOf(report)) {
-      const { nodes, rows } = historyOf(report, field)
+    const states = new StateTrees(report)
+    for (const field of nodeFieldNames(report)) {
+      const { nodes, rows } = fieldHistoryOf(report, field)
       for (const { step, values } of rows) {
         for (const [column, { id }] of nodes.entries()) {
           const tree = states.after(step).nodes.get(id)!

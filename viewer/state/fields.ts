@@ -1,6 +1,6 @@
 /** One field of all nodes side by side, over the steps in which it changed. */
 import type { Report, ReportNode } from '../../traces/report/index.js'
-import { changed, NOTHING, type Tree, treeOf } from './tree.js'
+import { changedTree, EMPTY_TREE, type Tree, treeOf } from './tree.js'
 
 /** The field of each node after a step; absent where a node has none. */
 export interface FieldRow {
@@ -17,7 +17,7 @@ export interface FieldHistory {
 }
 
 /** Names of the fields of all nodes, in their order. O(steps). */
-export function fieldsOf({ nodes, steps }: Report): string[] {
+export function nodeFieldNames({ nodes, steps }: Report): string[] {
   const initial = nodes.flatMap(({ initial }) => {
     const tree = treeOf(initial)
     return tree.kind === 'leaf' ? [] : [...tree.entries.keys()]
@@ -27,7 +27,7 @@ export function fieldsOf({ nodes, steps }: Report): string[] {
 }
 
 /** O(steps and changes). Nodes stand as their lanes do. */
-export function historyOf({ nodes, steps }: Report, field: string): FieldHistory {
+export function fieldHistoryOf({ nodes, steps }: Report, field: string): FieldHistory {
   const place = ({ lane = Number.MAX_SAFE_INTEGER }: ReportNode) => lane
   const ordered = [...nodes].sort((a, b) => place(a) - place(b))
   const columns = new Map(ordered.map(({ id }, i) => [id, i]))
@@ -40,8 +40,8 @@ export function historyOf({ nodes, steps }: Report, field: string): FieldHistory
     for (const change of own) {
       const column = columns.get(change.node)!
       const before = next[column]
-      const whole: Tree = before === undefined ? NOTHING : { kind: 'record', entries: new Map([[field, before]]) }
-      next[column] = entryOf(changed(whole, [change]), field)
+      const whole: Tree = before === undefined ? EMPTY_TREE : { kind: 'record', entries: new Map([[field, before]]) }
+      next[column] = entryOf(changedTree(whole, [change]), field)
     }
     rows.push({ step: i + 1, values: next, isChanged: next.map((value, column) => value !== values[column]) })
     values = next

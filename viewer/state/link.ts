@@ -3,17 +3,17 @@
  * step 7 with the event that is fourth among those possible, takes the first one then, and resumes the schedule.
  */
 import type { StepperSetting } from '../../traces/report/index.js'
-import type { Action, Branch, BranchTree } from './branches.js'
+import type { Branch, BranchAction, BranchTree } from './branches.js'
 
 /** How to make a branch again. */
-export type Recipe = { readonly name: string; readonly actions: readonly Action[] } & (
+export type Recipe = { readonly name: string; readonly actions: readonly BranchAction[] } & (
   | { readonly type: 'fork'; readonly parent: string; readonly at: number }
   | { readonly type: 'root'; readonly setting: StepperSetting }
   /** What the page began with, where it can grow. */
   | { readonly type: 'main' }
 )
 
-export function linkOf({ branches }: BranchTree): string {
+export function encodeBranches({ branches }: BranchTree): string {
   return branches
     .flatMap((branch, i) => (i === 0 && branch.turns.length === 0 ? [] : [partOf(branch, i === 0)]))
     .join('~')
@@ -24,7 +24,7 @@ function partOf({ name, parent, at, setting, turns }: Branch, isFirst: boolean):
   return `${name}-${origin}-${turns.map(({ action }) => actionText(action)).join('.')}`
 }
 
-function actionText(action: Action): string {
+function actionText(action: BranchAction): string {
   switch (action.type) {
     case 'take':
       return String(action.index)
@@ -54,12 +54,12 @@ function recipeOf(text: string): Recipe[] {
     : []
 }
 
-function actionsOf(text: string): readonly Action[] | undefined {
+function actionsOf(text: string): readonly BranchAction[] | undefined {
   const actions = text === '' ? [] : text.split('.').map(actionOf)
   return actions.every((action) => action !== undefined) ? actions : undefined
 }
 
-function actionOf(text: string): Action | undefined {
+function actionOf(text: string): BranchAction | undefined {
   if (/^\d{1,5}$/.test(text)) return { type: 'take', index: Number(text) }
   if (/^r\d{1,7}$/.test(text)) return { type: 'resume', to: Number(text.slice(1)) }
   const given = text.startsWith('g') ? unpacked(text.slice(1)) : undefined

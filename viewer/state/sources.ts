@@ -2,25 +2,25 @@
 import type { ReportSources } from '../../traces/report/index.js'
 
 /** Or why it is not there. */
-export type Source = ReportSources['functions'][number]
+export type FunctionSource = ReportSources['functions'][number]
 
-export interface Replaced {
+export interface ReplacedFunction {
   /** `rules.majority`, `server.receive.vote`. */
   readonly name: string
-  readonly source: Source
+  readonly source: FunctionSource
   /** In the protocol as it is; absent where that has none. */
-  readonly original: Source | undefined
+  readonly original: FunctionSource | undefined
   /** Whether it ran in the step; absent where that is not known. */
   readonly hasRun?: boolean
 }
 
 export interface StepSources {
   /** Absent where it is not in the page. */
-  readonly handler: Source | undefined
+  readonly handler: FunctionSource | undefined
   /** What ran besides; absent where that is not known. */
-  readonly called: readonly Source[] | undefined
+  readonly called: readonly FunctionSource[] | undefined
   /** What the variant replaces. */
-  readonly replaced: readonly Replaced[]
+  readonly replaced: readonly ReplacedFunction[]
   /** What it replaces that is no function, in words. */
   readonly value: string | undefined
 }
@@ -34,7 +34,7 @@ export function sourcesAt(
 ): StepSources {
   const own = Object.entries(targets[target] ?? {}).filter(([, place]) => target !== base && place >= 0)
   const at = (name: string): number | undefined => targets[target]?.[name] ?? targets[base]?.[name]
-  const sourceAt = (place: number | undefined): Source | undefined =>
+  const sourceAt = (place: number | undefined): FunctionSource | undefined =>
     place === undefined ? undefined : functions[place]
   const called = step === undefined ? undefined : calls[steps[step - 1] ?? -1]
   return {

@@ -5,8 +5,8 @@ import { catalogue } from '../../properties/catalogue.js'
 import { recordTrace } from '../../traces/index.js'
 import { reportOf } from '../../traces/report/index.js'
 import { differences } from './diff.js'
-import { States } from './states.js'
-import { changed, NOTHING, treeOf } from './tree.js'
+import { StateTrees } from './states.js'
+import { changedTree, EMPTY_TREE, treeOf } from './tree.js'
 
 const DEPTH = 120
 
@@ -32,7 +32,7 @@ describe('states', () => {
   ])('of %s are the same, whichever step is asked for first', (protocol, config) => {
     const { run, report } = sampled(protocol, config)
     expect(run.length).toBeGreaterThan(5)
-    const states = new States(report)
+    const states = new StateTrees(report)
     const order = [run.length, ...Array.from({ length: run.length + 1 }, (_, i) => i), 0]
     for (const step of order) {
       const { nodes } = states.after(step)
@@ -58,10 +58,10 @@ describe('states', () => {
 
   it('share what did not change, and leave the state before as it was', () => {
     const before = treeOf({ a: { x: 1 }, b: { y: 1 } })
-    const after = changed(before, [{ path: ['a', 'x'], before: 1, after: 2 }])
+    const after = changedTree(before, [{ path: ['a', 'x'], before: 1, after: 2 }])
     if (before.kind === 'leaf' || after.kind === 'leaf') throw new Error('Expected records, got leaves')
     expect(after.entries.get('b')).toBe(before.entries.get('b'))
     expect(differences(before, treeOf({ a: { x: 1 }, b: { y: 1 } }))).toEqual([])
-    expect(differences(NOTHING, changed(NOTHING, [{ path: ['z', 'q'], after: 1 }]))).toHaveLength(1)
+    expect(differences(EMPTY_TREE, changedTree(EMPTY_TREE, [{ path: ['z', 'q'], after: 1 }]))).toHaveLength(1)
   })
 })

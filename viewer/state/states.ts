@@ -1,9 +1,9 @@
 /** The state of every node and observer after any step, made when it is asked for. */
 import type { Report } from '../../traces/report/index.js'
-import { changed, NOTHING, type Tree, treeOf } from './tree.js'
+import { changedTree, EMPTY_TREE, type Tree, treeOf } from './tree.js'
 
 /** Trees by the names of nodes, or of observers. */
-export interface Whole {
+export interface ClusterTrees {
   readonly nodes: ReadonlyMap<string, Tree>
   readonly observers: ReadonlyMap<string, Tree>
 }
@@ -11,12 +11,12 @@ export interface Whole {
 /** How far apart the states are that are kept. */
 const KEPT_EVERY = 50
 
-export class States {
-  readonly #kept = new Map<number, Whole>()
-  #last: { readonly step: number; readonly whole: Whole }
+export class StateTrees {
+  readonly #kept = new Map<number, ClusterTrees>()
+  #last: { readonly step: number; readonly whole: ClusterTrees }
 
   constructor(private readonly report: Report) {
-    const whole: Whole = {
+    const whole: ClusterTrees = {
       nodes: new Map(report.nodes.map(({ id, initial }) => [id, treeOf(initial)])),
       observers: new Map(),
     }
@@ -25,7 +25,7 @@ export class States {
   }
 
   /** After so many steps. O(steps) the first time, then O(KEPT_EVERY). */
-  after(step: number): Whole {
+  after(step: number): ClusterTrees {
     if (this.#last.step === step) return this.#last.whole
     let at = Math.floor(step / KEPT_EVERY) * KEPT_EVERY
     while (!this.#kept.has(at)) at -= KEPT_EVERY
@@ -39,7 +39,7 @@ export class States {
     return whole
   }
 
-  #next({ nodes, observers }: Whole, index: number): Whole {
+  #next({ nodes, observers }: ClusterTrees, index: number): ClusterTrees {
     const { changes = [], observed = [] } = this.report.steps[index] ?? {}
     return { nodes: applied(nodes, changes), observers: applied(observers, observed) }
   }
@@ -50,6 +50,6 @@ type Changes = NonNullable<Report['steps'][number]['changes']>
 function applied(trees: ReadonlyMap<string, Tree>, changes: Changes): ReadonlyMap<string, Tree> {
   if (changes.length === 0) return trees
   const next = new Map(trees)
-  for (const change of changes) next.set(change.node, changed(next.get(change.node) ?? NOTHING, [change]))
+  for (const change of changes) next.set(change.node, changedTree(next.get(change.node) ?? EMPTY_TREE, [change]))
   return next
 }

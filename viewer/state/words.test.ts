@@ -1,9 +1,9 @@
 /** Values in one line: whole where they are short, cut where they are long, harmless whatever they hold. */
 import { expect, test } from 'vitest'
-import { type Json, treeOf } from './tree.js'
-import { pathWords, visible, words } from './words.js'
+import { type StateJson, treeOf } from './tree.js'
+import { treePathWords, visible, words } from './words.js'
 
-test.each<[Json, string]>([
+test.each<[StateJson, string]>([
   [null, '∅'],
   ['leader', 'leader'],
   ['two words', "'two words'"],
@@ -34,5 +34,5 @@ test('what would turn the line round, or cannot be seen, is an escape', () => {
 })
 
 test('a path reads as in a program', () => {
-  expect(pathWords(['log', '0', 'term'])).toBe('log[0].term')
+  expect(treePathWords(['log', '0', 'term'])).toBe('log[0].term')
 })

@@ -1,13 +1,13 @@
 /** Values in one line, as a person would write them, and never longer than asked for. */
-import type { Branch, Leaf, Tree } from './tree.js'
+import type { Tree, TreeBranch, TreeLeaf } from './tree.js'
 
-export interface Cut {
+export interface CutText {
   readonly text: string
   readonly isCut: boolean
 }
 
 /** `{a 1, b 2}` for a record, `vote(yes)` for one with a type, `{a→1}` for a map, `[a, b]` for a list. */
-export function words(tree: Tree, lengthMax: number): Cut {
+export function words(tree: Tree, lengthMax: number): CutText {
   const writer = new Writer(lengthMax)
   writer.write(tree)
   return writer.result()
@@ -22,7 +22,7 @@ class Writer {
     return this.#text.length > this.lengthMax
   }
 
-  result(): Cut {
+  result(): CutText {
     return this.#isFull
       ? { text: `${cut(this.#text, this.lengthMax)}…`, isCut: true }
       : { text: this.#text, isCut: false }
@@ -34,7 +34,7 @@ class Writer {
     else this.#branch(tree)
   }
 
-  #branch({ kind: given, entries }: Branch): void {
+  #branch({ kind: given, entries }: TreeBranch): void {
     const kind = given === 'record' ? kindOf(entries) : given
     const type = kind === 'record' ? entries.get('type') : undefined
     const operation = kind === 'record' && type === undefined ? operationOf(entries) : undefined
@@ -69,7 +69,7 @@ class Writer {
 }
 
 /** Of observers only changes are known: what is numbered is a list, and what is named by itself a set. */
-function kindOf(entries: Branch['entries']): Branch['kind'] {
+function kindOf(entries: TreeBranch['entries']): TreeBranch['kind'] {
   const all = [...entries]
   if (all.length > 0 && all.every(([name], i) => name === String(i))) return 'list'
   const isSet = all.length > 0 && all.every(([name, tree]) => tree.kind === 'leaf' && String(tree.value) === name)
@@ -81,10 +81,10 @@ function operationOf(entries: ReadonlyMap<string, Tree>): (readonly [string, Tre
   const f = entries.get('f')
   if (f?.kind !== 'leaf' || typeof f.value !== 'string') return undefined
   if (![...entries.keys()].every((name) => name === 'f' || name === 'key' || name === 'value')) return undefined
-  return [...entries].filter(([, { kind, ...rest }]) => kind !== 'leaf' || (rest as Leaf).value !== null)
+  return [...entries].filter(([, { kind, ...rest }]) => kind !== 'leaf' || (rest as TreeLeaf).value !== null)
 }
 
-export function leafWords({ value }: Leaf, lengthMax = Number.POSITIVE_INFINITY): string {
+export function leafWords({ value }: TreeLeaf, lengthMax = Number.POSITIVE_INFINITY): string {
   if (value === null) return '∅'
   if (typeof value !== 'string') return String(value)
   // One more than is shown, so that the reader is told that there is more.
@@ -108,7 +108,7 @@ function cut(text: string, length: number): string {
 }
 
 /** `log[0].term`. */
-export function pathWords(path: readonly string[], from = 0): string {
+export function treePathWords(path: readonly string[], from = 0): string {
   return path
     .slice(from)
     .map((name, i) => (/^\d+$/.test(name) ? `[${name}]` : `${i === 0 ? '' : '.'}${visible(name)}`))

@@ -7,7 +7,14 @@
  */
 
 import type { Value } from '../../../history/index.js'
-import { type Edge, type IsolationLevel, isolationLevels, type Order, refutes, ruleOf } from '../levels/index.js'
+import {
+  cycleRefutes,
+  type Edge,
+  type ExtraOrder,
+  type IsolationLevel,
+  isolationLevels,
+  ruleOf,
+} from '../levels/index.js'
 import { type AccessAt, type Flaw, finalWrite, NONE, type Observations } from '../observations/index.js'
 import { contract } from './contract.js'
 import { type CycleForm, type FoundCycle, findCycles } from './cycles.js'
@@ -15,7 +22,7 @@ import { dependencies } from './dependency-graph.js'
 import { type AnomalyName, anomalyNames } from './names.js'
 import { lostUpdates, writeSkews } from './patterns.js'
 import { edgeOf } from './prove-edge.js'
-import { type CyclicVersions, type KeyAssumptions, type VersionSource, versionsOf } from './versions.js'
+import { type CyclicVersions, type KeyAssumptions, type VersionSource, versionOrdersOf } from './versions.js'
 
 export interface AnomalyOptions {
   /** Registers only: what the user says of each key. Nothing of it is taken for granted without. */
@@ -86,7 +93,7 @@ export function anomaliesOf(observations: Observations, options: AnomalyOptions 
  */
 export function findAnomalies(observations: Observations, options: AnomalyOptions = {}): Anomalies {
   const { invoked, completed } = observations
-  const versions = versionsOf(observations, options.keys ?? {}, options.transactionOrder)
+  const versions = versionOrdersOf(observations, options.keys ?? {}, options.transactionOrder)
   const graph = dependencies(observations, versions)
   const times = invoked.length > 0 ? { invoked, completed } : undefined
   const { found, undecided: notFound } = findCycles(graph, times, options)
@@ -144,12 +151,12 @@ function updatesOf(observations: Observations): Anomaly[] {
   return [{ name: 'lost-update', count, refutes: 'parallel-snapshot-isolation', example }]
 }
 
-const orders: Readonly<Record<CycleForm, Order>> = { '': 'none', '-process': 'session', '-realtime': 'real-time' }
+const orders: Readonly<Record<CycleForm, ExtraOrder>> = { '': 'none', '-process': 'session', '-realtime': 'real-time' }
 
 /** Of levels that imply neither each other, the first. */
 function refutedBy({ form }: FoundCycle, edges: readonly Edge[]): IsolationLevel {
   return isolationLevels.find((level) => {
     const rule = ruleOf(level, 'adya')
-    return rule.order === orders[form] && refutes(edges, rule)
+    return rule.order === orders[form] && cycleRefutes(edges, rule)
   })!
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { components } from './components.js'
-import { ALL_KINDS, Edges, ON, RW, WR, WW } from './graph.js'
+import { ALL_KINDS, DependencyEdges, ON, RW, WR, WW } from './graph.js'
 
 /** `from kind to`; nodes from 8 on are stand-ins. */
 function graphOf(...all: [from: number, kind: number, to: number][]) {
-  const edges = new Edges(8)
+  const edges = new DependencyEdges(8)
   edges.standIn()
   edges.standIn()
   for (const [from, kind, to] of all) edges.add(from, to, kind)

@@ -1,7 +1,7 @@
 /** Strongly connected components of dependencies, where only some kinds of edges count. */
 import { NO_MORE, PASSED, StronglyConnected } from '../../graphs/index.js'
 import { NONE } from '../observations/index.js'
-import { type Graph, ON, RW } from './graph.js'
+import { ON, RW, type TransactionGraph } from './graph.js'
 
 export interface Components {
   /** The number of the component of each state, or `NONE` for a state on no cycle. */
@@ -16,7 +16,7 @@ export interface Components {
  * @param layers 1: states are the nodes. 2: each node is twice there, as `2 * node` and, right after an rw-edge, as
  *   `2 * node + 1`, from which no rw-edge leads on: cycles are those without adjacent rw-edges
  */
-export function components(graph: Graph, kinds: number, layers: 1 | 2): Components {
+export function components(graph: TransactionGraph, kinds: number, layers: 1 | 2): Components {
   const { start, to, kind, count } = graph
   const states = graph.size * layers
   const mask = kinds | ON

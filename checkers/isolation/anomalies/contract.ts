@@ -1,6 +1,6 @@
 /** Cycles with fewer hops that say the same: what is overwritten twice is overwritten. */
 import { RW, SO, WW, WW_DISPUTED } from './graph.js'
-import type { Hop, Shape } from './shortest-cycle.js'
+import type { CycleShape, Hop } from './shortest-cycle.js'
 
 const WRITES = WW | WW_DISPUTED
 
@@ -10,7 +10,7 @@ const WRITES = WW | WW_DISPUTED
  */
 export function contract(
   hops: readonly Hop[],
-  { rw }: Pick<Shape, 'rw'>,
+  { rw }: Pick<CycleShape, 'rw'>,
   type: 'list-append' | 'register',
 ): readonly Hop[] {
   const rest = [...hops]

@@ -2,7 +2,7 @@ import seedrandom from 'seedrandom'
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../observations/observations.js'
 import { cycleClasses, cycleForms, findCycles } from './cycles.js'
-import { addRealTime, Edges, fanOut, RT, RW, SO, WR, WW, WW_DISPUTED } from './graph.js'
+import { addRealTime, DependencyEdges, fanOut, RT, RW, SO, WR, WW, WW_DISPUTED } from './graph.js'
 import { hopsFrom } from './simple-cycle.js'
 import { shortestOfAll, type TypedHop } from './testing/all-cycles.js'
 
@@ -48,7 +48,7 @@ function randomGraph(seed: string) {
     random() < 0.6
       ? { invoked: Int32Array.from(spans, ({ from }) => from), completed: Int32Array.from(spans, ({ to }) => to) }
       : undefined
-  const edges = new Edges(nodes)
+  const edges = new DependencyEdges(nodes)
   for (const { from, to, kind } of hops) edges.add(from, to, kind, kind === SO ? -1 : 0)
   if (times !== undefined) addRealTime(edges, times.invoked, times.completed, NEVER)
   return { nodes, hops, times, graph: edges.graph() }
@@ -99,7 +99,7 @@ test('real time leads from each that ended to all that began later, and nowhere 
 
 describe('fanOut', () => {
   test.each([1, 3, 8, 9, 40])('leads from each source to all of %d targets but itself', (count) => {
-    const edges = new Edges(count + 3)
+    const edges = new DependencyEdges(count + 3)
     const targets = Array.from({ length: count }, (_, i) => i)
     const sources = Array.from({ length: count + 3 }, (_, i): [number, number] => [i, i % 2 === 0 ? RW : WW])
     fanOut(edges, sources, targets, 5, (node) => (node < count ? node : undefined))

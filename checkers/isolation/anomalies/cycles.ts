@@ -2,10 +2,10 @@
  * Which classes of cycles there are, and of each a shortest cycle.
  * Source: Adya (1999) for the classes, Kingsbury & Alvaro, "Elle" (2020), for the finer ones and their forms.
  */
-import { type Graph, RT, RW, SO, WR, WW, WW_DISPUTED } from './graph.js'
+import { RT, RW, SO, type TransactionGraph, WR, WW, WW_DISPUTED } from './graph.js'
 import { partsOf } from './parts.js'
-import { type SeekLimits, type Sought, seek } from './seek.js'
-import { type Hop, type Shape, type Times, Walks } from './shortest-cycle.js'
+import { type SeekLimits, type SoughtCycle, seekCycle } from './seek.js'
+import { type CycleShape, type Hop, type TransactionTimes, Walks } from './shortest-cycle.js'
 
 /**
  * - `G0`: writes alone. `G1c`: writes, and reads of what others wrote.
@@ -22,7 +22,7 @@ export interface FoundCycle {
   readonly class: CycleClass | 'long-fork'
   readonly form: CycleForm
   /** How its rw-hops must lie. */
-  readonly rw: Shape['rw']
+  readonly rw: CycleShape['rw']
   /** How many parts of the history have such a cycle: in a part every transaction comes before every other one. */
   readonly count: number
   readonly hops: readonly Hop[]
@@ -36,7 +36,7 @@ interface Cycles {
   readonly undecided: readonly (`${CycleClass}${CycleForm}` | 'long-fork')[]
 }
 
-interface ClassRule extends Sought {
+interface ClassRule extends SoughtCycle {
   readonly class: FoundCycle['class']
   readonly hasForms: boolean
 }
@@ -63,7 +63,11 @@ const rules: readonly ClassRule[] = [
 const formKinds: Readonly<Record<CycleForm, number>> = { '': 0, '-process': SO, '-realtime': SO | RT }
 
 /** A form is only looked for where the plainer ones of its class are not there at all. */
-export function findCycles(graph: Graph, times: Times | undefined, limits: SeekLimits = {}): Cycles {
+export function findCycles(
+  graph: TransactionGraph,
+  times: TransactionTimes | undefined,
+  limits: SeekLimits = {},
+): Cycles {
   const parts = partsOf(graph, times)
   const found: FoundCycle[] = []
   const undecided: Cycles['undecided'][number][] = []
@@ -73,7 +77,7 @@ export function findCycles(graph: Graph, times: Times | undefined, limits: SeekL
     if (form === '-realtime' && times === undefined) continue
     for (const rule of rules) {
       if (found.some((each) => each.class === rule.class) || (form !== '' && !rule.hasForms)) continue
-      const { best, count, isDecided } = seek(withForm(rule, formKinds[form]), parts, walks, limits)
+      const { best, count, isDecided } = seekCycle(withForm(rule, formKinds[form]), parts, walks, limits)
       if (best !== undefined) {
         const { class: name, rw } = rule
         found.push({ class: name, form, rw, count, hops: best, isShortest: isDecided })

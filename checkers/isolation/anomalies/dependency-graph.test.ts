@@ -5,13 +5,13 @@ import { dependencies } from './dependency-graph.js'
 import { ALL_KINDS, ON, RW, SO, WR, WW } from './graph.js'
 import { hopsFrom } from './simple-cycle.js'
 import { historyOf, randomHistory } from './testing/histories.js'
-import { type KeyAssumptions, versionsOf } from './versions.js'
+import { type KeyAssumptions, versionOrdersOf } from './versions.js'
 
 const names: Readonly<Record<number, string>> = { [WW]: 'ww', [WR]: 'wr', [RW]: 'rw', [SO]: 'so', 16: 'rt', 64: 'ww?' }
 
 function hopsOf(history: TransactionHistory, keys: KeyAssumptions = {}, order?: (number | undefined)[]) {
   const seen = observe(history)
-  const graph = dependencies(seen, versionsOf(seen, keys, order))
+  const graph = dependencies(seen, versionOrdersOf(seen, keys, order))
   return Array.from({ length: graph.count }, (_, node) => hopsFrom(graph, node, ALL_KINDS & ~ON, { edges: 1e6 })).flat()
 }
 
@@ -93,11 +93,11 @@ test('what makes versions go in a cycle is told, and left out', () => {
     { steps: 'rx1', session: 0 },
   )
   const seen = observe(history)
-  const { cyclic } = versionsOf(seen, { sequential: true }, undefined)
+  const { cyclic } = versionOrdersOf(seen, { sequential: true }, undefined)
   expect(cyclic).toEqual([{ key: 0, source: 'sequential', writers: [0, 1] }])
   expect(told(history, { sequential: true })).not.toContain('0 ww 1')
   const initial = historyOf('register', { steps: 'wx1', session: 0 }, { steps: 'rx', session: 0 })
-  expect(versionsOf(observe(initial), { sequential: true }, undefined).cyclic).toEqual([
+  expect(versionOrdersOf(observe(initial), { sequential: true }, undefined).cyclic).toEqual([
     { key: 0, source: 'sequential', writers: [-1, 0] },
   ])
 })

@@ -7,13 +7,13 @@
  */
 import { type Value, valueKey } from '../../../history/index.js'
 import { INITIAL, NEVER, NONE, type Observations, readsByKey, writersByKey } from '../observations/index.js'
-import { addRealTime, Edges, fanOut, type Graph, RW, SO, WR, WW, WW_DISPUTED } from './graph.js'
-import type { Versions } from './versions.js'
+import { addRealTime, DependencyEdges, fanOut, RW, SO, type TransactionGraph, WR, WW, WW_DISPUTED } from './graph.js'
+import type { VersionOrders } from './versions.js'
 
 /** @param versions the order of versions of registers, as far as the user tells it */
-export function dependencies(observations: Observations, versions: Versions): Graph {
+export function dependencies(observations: Observations, versions: VersionOrders): TransactionGraph {
   const { count, invoked, completed } = observations
-  const edges = new Edges(count)
+  const edges = new DependencyEdges(count)
   if (observations.history.type === 'list-append') addLists(edges, observations)
   else addRegisters(edges, observations, versions)
   addReads(edges, observations)
@@ -23,7 +23,7 @@ export function dependencies(observations: Observations, versions: Versions): Gr
 }
 
 /** From the writer to the reader. */
-function addReads(edges: Edges, { count, readStart, readKey, readWriter }: Observations): void {
+function addReads(edges: DependencyEdges, { count, readStart, readKey, readWriter }: Observations): void {
   for (let reader = 0; reader < count; reader += 1) {
     for (let read = readStart[reader]!; read < readStart[reader + 1]!; read += 1) {
       // A writer that need not have happened is never the only one.
@@ -32,7 +32,7 @@ function addReads(edges: Edges, { count, readStart, readKey, readWriter }: Obser
   }
 }
 
-function addSessions(edges: Edges, { count, sessionBefore, isOptional }: Observations): void {
+function addSessions(edges: DependencyEdges, { count, sessionBefore, isOptional }: Observations): void {
   for (let node = 0; node < count; node += 1) {
     if (isOptional[node] === 1) continue
     let before = sessionBefore[node]!
@@ -41,7 +41,7 @@ function addSessions(edges: Edges, { count, sessionBefore, isOptional }: Observa
   }
 }
 
-function addLists(edges: Edges, observations: Observations): void {
+function addLists(edges: DependencyEdges, observations: Observations): void {
   const { keys, chainStart, chain, unseenStart, unseen, isContradicted, readWriter } = observations
   const reads = readsByKey(observations)
   const repeats = observations.flawCounts.has('duplicate-elements')
@@ -80,7 +80,7 @@ function repeatsElements({ history, transactionOf, readAccess }: Observations, r
   return new Set(list.map(valueKey)).size < list.length
 }
 
-function addRegisters(edges: Edges, observations: Observations, versions: Versions): void {
+function addRegisters(edges: DependencyEdges, observations: Observations, versions: VersionOrders): void {
   const { keys, readWriter } = observations
   const [reads, writes] = [readsByKey(observations), writersByKey(observations)]
   const place = new Map<number, number>()

@@ -2,7 +2,7 @@
 import { showValue } from '../../../history/index.js'
 import type { Edge, OrderProof } from '../levels/index.js'
 import type { TransactionHistory } from '../observations/index.js'
-import { Phrases, type TransactionNaming } from './phrases.js'
+import { type TransactionNaming, TransactionPhrases } from './phrases.js'
 
 /**
  * One sentence, such as `T1 comes before T2: T2 read "x" → [2 3], of which T1 had appended 3.` Why an edge is `forced` does
@@ -14,12 +14,12 @@ export function explainEdge(
   edge: Edge,
   naming: TransactionNaming = {},
 ): string {
-  const phrases = new Phrases(history, naming)
+  const phrases = new TransactionPhrases(history, naming)
   const [from, to] = [phrases.name(edge.from), phrases.name(edge.to)]
   return `${from} comes before ${to}: ${reason(edge, phrases, from, to)}.`
 }
 
-function reason(edge: Edge, phrases: Phrases, from: string, to: string): string {
+function reason(edge: Edge, phrases: TransactionPhrases, from: string, to: string): string {
   switch (edge.type) {
     case 'so':
       return `${phrases.client(edge.from)} made ${from} first and then ${to}`
@@ -36,14 +36,14 @@ function reason(edge: Edge, phrases: Phrases, from: string, to: string): string 
 
 type Of<T extends Edge['type']> = Extract<Edge, { readonly type: T }>
 
-function wr({ write, read }: Of<'wr'>, phrases: Phrases): string {
+function wr({ write, read }: Of<'wr'>, phrases: TransactionPhrases): string {
   const value = phrases.value(write)
   const writer = phrases.name(write.transaction)
   const isList = phrases.history.type === 'list-append'
   return `${phrases.clause(read, [value])}, ${isList ? `of which ${writer} had appended ${showValue(value)}` : `which ${writer} had written`}`
 }
 
-function ww({ write, overwrite, proof }: Of<'ww'>, phrases: Phrases): string {
+function ww({ write, overwrite, proof }: Of<'ww'>, phrases: TransactionPhrases): string {
   const [earlier, later] = [phrases.value(write), phrases.value(overwrite)]
   if (proof.type === 'list') {
     const shows = `${phrases.clause(proof.read, [earlier, later])}, which shows this order`
@@ -56,7 +56,7 @@ function ww({ write, overwrite, proof }: Of<'ww'>, phrases: Phrases): string {
   return `${phrases.clause(write)} and ${phrases.clause(overwrite)}, ${follows(proof, phrases)}`
 }
 
-function rw({ read, write, overwrite, proof }: Of<'rw'>, phrases: Phrases): string {
+function rw({ read, write, overwrite, proof }: Of<'rw'>, phrases: TransactionPhrases): string {
   const seen = write === undefined ? [] : [phrases.value(write)]
   const writer = write === undefined ? 'was there before all writes' : `${phrases.name(write.transaction)} had written`
   const found = phrases.history.type === 'register' ? `, which ${writer},` : ''
@@ -66,7 +66,7 @@ function rw({ read, write, overwrite, proof }: Of<'rw'>, phrases: Phrases): stri
 }
 
 /** How it is known which of two versions of a register comes later. */
-function follows(proof: OrderProof, phrases: Phrases): string {
+function follows(proof: OrderProof, phrases: TransactionPhrases): string {
   if (proof.type === 'writes-follow-reads')
     return `which comes later, because ${phrases.clause(proof.read)} before it wrote`
   if (proof.type === 'assumed') return `which comes later if ${assumptions[proof.keys]}`

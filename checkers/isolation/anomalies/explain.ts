@@ -6,7 +6,7 @@ import type { Anomaly, AnomalyExample } from './anomalies.js'
 import { assumptions, explainEdge } from './explain-edge.js'
 import { tellFlaw } from './flaw-words.js'
 import { meaningOf } from './names.js'
-import { Phrases, type TransactionNaming } from './phrases.js'
+import { type TransactionNaming, TransactionPhrases } from './phrases.js'
 
 /** One statement a line, without indentation: the meaning first, then what happened, then the contradiction. */
 export function explainAnomaly(
@@ -14,10 +14,13 @@ export function explainAnomaly(
   anomaly: Anomaly,
   naming: TransactionNaming = {},
 ): readonly string[] {
-  return [`${anomaly.name}: ${meaningOf(anomaly.name)}.`, ...told(anomaly.example, new Phrases(history, naming))]
+  return [
+    `${anomaly.name}: ${meaningOf(anomaly.name)}.`,
+    ...told(anomaly.example, new TransactionPhrases(history, naming)),
+  ]
 }
 
-function told(example: AnomalyExample, phrases: Phrases): readonly string[] {
+function told(example: AnomalyExample, phrases: TransactionPhrases): readonly string[] {
   switch (example.type) {
     case 'flaw':
       return [tellFlaw(example.flaw, phrases, 'short')]
@@ -33,7 +36,7 @@ function told(example: AnomalyExample, phrases: Phrases): readonly string[] {
 /** Longer cycles are not repeated in the last line. */
 const REPEATED_MAX = 5
 
-function cycleTold(edges: readonly Edge[], phrases: Phrases): readonly string[] {
+function cycleTold(edges: readonly Edge[], phrases: TransactionPhrases): readonly string[] {
   const steps = edges.map((edge, i) => `${i + 1}. ${explainEdge(phrases, edge, phrases.naming)}`)
   const pairs = edges.map((edge) => [phrases.name(edge.from), phrases.name(edge.to)])
   const [first, ...rest] = pairs.map(([from, to], i) => `${from}${i === 0 ? ' comes' : ''} before ${to}`)
@@ -46,7 +49,7 @@ function cycleTold(edges: readonly Edge[], phrases: Phrases): readonly string[] 
 
 function updatesTold(
   { updates, of }: Extract<AnomalyExample, { type: 'updates' }>,
-  phrases: Phrases,
+  phrases: TransactionPhrases,
 ): readonly string[] {
   const steps = updates
     .slice(0, REPEATED_MAX)
@@ -58,7 +61,7 @@ function updatesTold(
 
 function versionsTold(
   { source, writes }: Extract<AnomalyExample, { type: 'versions' }>,
-  phrases: Phrases,
+  phrases: TransactionPhrases,
 ): readonly string[] {
   const versions = writes.map((write) => (write === null ? 'the initial version' : `what ${phrases.clause(write)}`))
   const steps = versions.map((version, i) => {

@@ -1,7 +1,7 @@
 /** What is wrong with a single read, in English: what each flaw means, and what happened. */
 import { showValue, type Value } from '../../../history/index.js'
 import type { AccessAt, Flaw, FlawName } from '../observations/index.js'
-import type { Phrases } from './phrases.js'
+import type { TransactionPhrases } from './phrases.js'
 
 interface FlawWords {
   /** For somebody who works with data and not with the theory. */
@@ -12,7 +12,7 @@ interface FlawWords {
 }
 
 interface Told {
-  readonly phrases: Phrases
+  readonly phrases: TransactionPhrases
   readonly read: AccessAt
   /** What the read did, with its name in front; of long lists what is around the fault. */
   readonly found: string
@@ -24,7 +24,11 @@ interface Told {
   readonly third: AccessAt
 }
 
-export function tellFlaw({ name, value, accesses }: Flaw, phrases: Phrases, length: 'short' | 'full'): string {
+export function tellFlaw(
+  { name, value, accesses }: Flaw,
+  phrases: TransactionPhrases,
+  length: 'short' | 'full',
+): string {
   const [read, other, third] = accesses
   const found = phrases.clause(read, [value])
   const { happened, rule } = words[name]

@@ -21,7 +21,7 @@ export const ON = 32
 export const WW_DISPUTED = 64
 export const ALL_KINDS = 0xff
 
-export interface Graph {
+export interface TransactionGraph {
   /** Transactions are 0 … count − 1, stand-ins count … size − 1. */
   readonly count: number
   readonly size: number
@@ -37,7 +37,7 @@ export interface Graph {
 const CAPACITY = 64
 
 /** Edges in the order in which they are added; of several from one node that order is kept. */
-export class Edges {
+export class DependencyEdges {
   length = 0
   size: number
   #from = new Int32Array(CAPACITY)
@@ -74,7 +74,7 @@ export class Edges {
   }
 
   /** O(nodes + edges). */
-  graph(): Graph {
+  graph(): TransactionGraph {
     const { count, size, length } = this
     const start = new Int32Array(size + 1)
     for (let i = 0; i < length; i += 1) start[this.#from[i]! + 1]! += 1
@@ -100,7 +100,7 @@ export class Edges {
  * @param sources with the kind of their edges
  */
 export function fanOut(
-  edges: Edges,
+  edges: DependencyEdges,
   sources: Iterable<readonly [source: number, kind: number]>,
   targets: ArrayLike<number>,
   key: number,
@@ -133,7 +133,7 @@ const FEW = 8
  * Real time: from each transaction that ended before others began to these, in O(n log n) edges and time. Each end is a
  * stand-in that leads to the next end and to whatever began in between.
  */
-export function addRealTime(edges: Edges, invoked: Int32Array, completed: Int32Array, endless: number): void {
+export function addRealTime(edges: DependencyEdges, invoked: Int32Array, completed: Int32Array, endless: number): void {
   const { count } = edges
   const byEnd = new Int32Array(count)
   let ended = 0

@@ -3,18 +3,18 @@
 import { grouped } from '../../../integers/index.js'
 import { NEVER, NONE } from '../observations/index.js'
 import { components } from './components.js'
-import { ALL_KINDS, addRealTime, Edges, type Graph } from './graph.js'
-import type { Times } from './shortest-cycle.js'
+import { ALL_KINDS, addRealTime, DependencyEdges, type TransactionGraph } from './graph.js'
+import type { TransactionTimes } from './shortest-cycle.js'
 
-export interface Part {
-  readonly graph: Graph
+export interface Subgraph {
+  readonly graph: TransactionGraph
   /** Of its transactions the numbers in the whole, ascending. */
   readonly nodes: Int32Array
-  readonly times: Times | undefined
+  readonly times: TransactionTimes | undefined
 }
 
 /** Those with a cycle; O(nodes + edges), with real time O(n log n). */
-export function partsOf(graph: Graph, times: Times | undefined): readonly Part[] {
+export function partsOf(graph: TransactionGraph, times: TransactionTimes | undefined): readonly Subgraph[] {
   const { of, count } = components(graph, ALL_KINDS, 1)
   const { start, items } = grouped(count, (put) => {
     for (let node = 0; node < of.length; node += 1) if (of[node] !== NONE) put(of[node]!, node)
@@ -28,11 +28,16 @@ export function partsOf(graph: Graph, times: Times | undefined): readonly Part[]
 }
 
 /** @param members ascending: transactions, then stand-ins */
-function part(graph: Graph, times: Times | undefined, members: Int32Array, local: Int32Array): Part {
+function part(
+  graph: TransactionGraph,
+  times: TransactionTimes | undefined,
+  members: Int32Array,
+  local: Int32Array,
+): Subgraph {
   const { start, to, kind, key } = graph
   const firstStandIn = members.findIndex((node) => node >= graph.count)
   const nodes = members.slice(0, firstStandIn === -1 ? members.length : firstStandIn)
-  const edges = new Edges(nodes.length)
+  const edges = new DependencyEdges(nodes.length)
   for (const [i, node] of nodes.entries()) local[node] = i
   const standIns = members.subarray(nodes.length).filter((node) => key[start[node]!] !== NONE)
   for (const node of standIns) local[node] = edges.standIn()

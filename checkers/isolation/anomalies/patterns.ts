@@ -2,7 +2,7 @@
 
 import {
   type AccessAt,
-  AMBIGUOUS,
+  AMBIGUOUS_WRITER,
   finalWrite,
   INITIAL,
   NONE,
@@ -12,8 +12,8 @@ import {
   writtenBy,
 } from '../observations/index.js'
 import { components } from './components.js'
-import { ALL_KINDS, type Graph, RT, RW, SO, WW, WW_DISPUTED } from './graph.js'
-import type { Budget, Hop } from './shortest-cycle.js'
+import { ALL_KINDS, RT, RW, SO, type TransactionGraph, WW, WW_DISPUTED } from './graph.js'
+import type { EdgeBudget, Hop } from './shortest-cycle.js'
 import { hopsFrom } from './simple-cycle.js'
 
 /** Several committed transactions that read one version of a key and wrote the next one each. */
@@ -40,7 +40,7 @@ export function lostUpdates(observations: Observations): { readonly count: numbe
     for (let i = reads.start[key]!; i < reads.start[key + 1]!; i += 1) {
       const [node, read] = [reads.reader[i]!, reads.read[i]!]
       const writer = readWriter[read]!
-      if (writer === AMBIGUOUS || !writtenBy(observations, node).includes(key)) continue
+      if (writer === AMBIGUOUS_WRITER || !writtenBy(observations, node).includes(key)) continue
       const known = updaters.get(writer)
       if (known === undefined) updaters.set(writer, new Map([[node, read]]))
       else if (!known.has(node)) known.set(node, read)
@@ -76,9 +76,9 @@ interface WriteSkews {
  * Two transactions each of which missed what the other wrote, without a key that both wrote: the cycle of the first such
  * pair, and how many pairs there are.
  */
-export function writeSkews(graph: Graph, observations: Observations): WriteSkews {
+export function writeSkews(graph: TransactionGraph, observations: Observations): WriteSkews {
   const { of } = components(graph, ALL_KINDS & ~(SO | RT), 1)
-  const budget: Budget = { edges: HOPS_MAX }
+  const budget: EdgeBudget = { edges: HOPS_MAX }
   const isList = observations.history.type === 'list-append'
   const missedBy = new Map<number, ReadonlyMap<number, Hop>>()
   const missed = (node: number) => {
@@ -109,7 +109,7 @@ export function writeSkews(graph: Graph, observations: Observations): WriteSkews
 }
 
 /** Who missed a version of a list missed all later ones. */
-function withLater(graph: Graph, missed: readonly Hop[], budget: Budget): readonly Hop[] {
+function withLater(graph: TransactionGraph, missed: readonly Hop[], budget: EdgeBudget): readonly Hop[] {
   const all = [...missed]
   const known = new Set(missed.map(({ to, key }) => `${key} ${to}`))
   for (const { from, to, kind, key } of all) {

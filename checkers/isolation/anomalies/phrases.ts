@@ -14,7 +14,7 @@ export interface TransactionNaming extends Naming {
 const AROUND = 2
 const ELEMENTS_MAX = 10
 
-export class Phrases {
+export class TransactionPhrases {
   constructor(
     readonly history: TransactionHistory,
     readonly naming: TransactionNaming,

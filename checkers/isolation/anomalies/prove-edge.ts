@@ -4,10 +4,10 @@ import type { Edge, OrderProof } from '../levels/index.js'
 import { type AccessAt, finalWrite, INITIAL, NONE, type Observations, readAt } from '../observations/index.js'
 import { RT, RW, SO, WR } from './graph.js'
 import type { Hop } from './shortest-cycle.js'
-import type { VersionSource, Versions } from './versions.js'
+import type { VersionOrders, VersionSource } from './versions.js'
 
 /** The edge of a hop between nodes. O(steps of both, and of the longest list). */
-export function edgeOf(observations: Observations, versions: Versions, hop: Hop): Edge {
+export function edgeOf(observations: Observations, versions: VersionOrders, hop: Hop): Edge {
   const { from, to, kind, key } = hop
   if (kind === SO) return { type: 'so', from, to }
   if (kind === RT) return { type: 'rt', from, to }
@@ -87,7 +87,11 @@ function missedInList(observations: Observations, { from, to, key }: Hop): Misse
   return undefined
 }
 
-function orderedByUser(observations: Observations, versions: Versions, { from, to, key }: Hop): Ordered | undefined {
+function orderedByUser(
+  observations: Observations,
+  versions: VersionOrders,
+  { from, to, key }: Hop,
+): Ordered | undefined {
   const source = sourceOf(versions, key, from, to)
   if (source === undefined) return undefined
   const write = finalWrite(observations, from, key)
@@ -99,7 +103,11 @@ function orderedByUser(observations: Observations, versions: Versions, { from, t
   }
 }
 
-function missedInRegister(observations: Observations, versions: Versions, { from, to, key }: Hop): Missed | undefined {
+function missedInRegister(
+  observations: Observations,
+  versions: VersionOrders,
+  { from, to, key }: Hop,
+): Missed | undefined {
   const overwrite = finalWrite(observations, to, key)
   for (const { at: read, writer } of readsOf(observations, from, key)) {
     if (writer === INITIAL) return { type: 'rw', read, overwrite, proof: { type: 'initial' } }
@@ -111,7 +119,7 @@ function missedInRegister(observations: Observations, versions: Versions, { from
   return undefined
 }
 
-function sourceOf(versions: Versions, key: number, from: number, to: number): VersionSource | undefined {
+function sourceOf(versions: VersionOrders, key: number, from: number, to: number): VersionSource | undefined {
   let found: VersionSource | undefined
   versions.each(key, (earlier, later, source) => {
     if (earlier === from && later === to) found ??= source

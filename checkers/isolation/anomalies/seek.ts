@@ -1,12 +1,12 @@
 /** One class of cycles in one form: whether there is such a cycle, in how many parts, and a shortest one. */
 import { NONE } from '../observations/index.js'
 import { type Components, components } from './components.js'
-import { type Graph, ON, RW } from './graph.js'
-import type { Part } from './parts.js'
-import type { Budget, Hop, Shape, Walks } from './shortest-cycle.js'
+import { ON, RW, type TransactionGraph } from './graph.js'
+import type { Subgraph } from './parts.js'
+import type { CycleShape, EdgeBudget, Hop, Walks } from './shortest-cycle.js'
 import { shortestSimple } from './simple-cycle.js'
 
-export interface Sought extends Shape {
+export interface SoughtCycle extends CycleShape {
   /** Kinds of all edges that the cycle may have. */
   readonly within: number
   readonly lengthMin: number
@@ -33,7 +33,12 @@ const BOUNDS = [2, 3, 6, 12, Number.MAX_SAFE_INTEGER]
 const EDGES_MAX = 5_000_000
 const EDGES_IN_ALL_MAX = 30_000_000
 
-export function seek(sought: Sought, parts: readonly Part[], walks: readonly Walks[], limits: SeekLimits): Sighting {
+export function seekCycle(
+  sought: SoughtCycle,
+  parts: readonly Subgraph[],
+  walks: readonly Walks[],
+  limits: SeekLimits,
+): Sighting {
   let best: readonly Hop[] | undefined
   let count = 0
   let isDecided = true
@@ -61,7 +66,7 @@ interface Component {
   readonly rank: Int32Array | undefined
 }
 
-function componentsFor(graph: Graph, sought: Sought): readonly Component[] {
+function componentsFor(graph: TransactionGraph, sought: SoughtCycle): readonly Component[] {
   const layers = sought.rw === 'adjacent' || (sought.first & RW) === 0 ? 1 : 2
   const found = components(graph, sought.within, layers)
   if (found.count === 0) return []
@@ -84,8 +89,8 @@ function componentsFor(graph: Graph, sought: Sought): readonly Component[] {
 /** Where a first hop of the class stays inside, and may lead back. */
 function addStarts(
   all: readonly Component[],
-  graph: Graph,
-  { first, rw }: Sought,
+  graph: TransactionGraph,
+  { first, rw }: SoughtCycle,
   { of }: Components,
   layers: 1 | 2,
   rank: Int32Array | undefined,
@@ -106,7 +111,7 @@ function addStarts(
 }
 
 /** Nodes to which an rw-hop leads from the same component (or, over stand-ins, might). */
-function reachedByRw({ start, to, kind, size, count }: Graph, of: Int32Array): Uint8Array {
+function reachedByRw({ start, to, kind, size, count }: TransactionGraph, of: Int32Array): Uint8Array {
   const isReached = new Uint8Array(size)
   const open: number[] = []
   const reach = (from: number, target: number) => {
@@ -131,8 +136,8 @@ class Search {
   #origin = NONE
 
   constructor(
-    readonly sought: Sought,
-    readonly graph: Graph,
+    readonly sought: SoughtCycle,
+    readonly graph: TransactionGraph,
     readonly walks: Walks,
     readonly component: Component,
     readonly limits: SeekLimits,
@@ -159,7 +164,7 @@ class Search {
     return isInside(node, isAfterRw) && (rank === undefined || rank[node]! >= rank[this.#origin]!)
   }
 
-  #upTo(bound: number, budget: Budget): readonly Hop[] | undefined {
+  #upTo(bound: number, budget: EdgeBudget): readonly Hop[] | undefined {
     const { sought, walks, limits } = this
     let best: readonly Hop[] | undefined
     for (const origin of this.component.starts) {
@@ -175,7 +180,7 @@ class Search {
   }
 
   /** What the last walk found; where it came back to where it was, the shortest that does not. */
-  #simple(origin: number, length: number, most: number, budget: Budget): readonly Hop[] | undefined {
+  #simple(origin: number, length: number, most: number, budget: EdgeBudget): readonly Hop[] | undefined {
     const hops = this.walks.hops(origin, this.sought)
     if (new Set(hops.map(({ from }) => from)).size === hops.length) return hops
     const { hops: simple, isDecided } = shortestSimple(

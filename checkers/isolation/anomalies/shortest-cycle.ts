@@ -1,6 +1,6 @@
-/** The shortest cycles through one transaction, by breadth first search: what kinds of hops they may have is a `Shape`. */
+/** The shortest cycles through one transaction, by breadth first search: what kinds of hops they may have is a `CycleShape`. */
 import { NONE } from '../observations/index.js'
-import { type Graph, RT, RW } from './graph.js'
+import { RT, RW, type TransactionGraph } from './graph.js'
 
 export interface Hop {
   readonly from: number
@@ -10,7 +10,7 @@ export interface Hop {
 }
 
 /** Which cycles are looked for. */
-export interface Shape {
+export interface CycleShape {
   /** Kinds of the first hop. */
   readonly first: number
   /** Kinds of the others. */
@@ -23,11 +23,11 @@ export interface Shape {
 }
 
 /** What may still be looked at; counts down. */
-export interface Budget {
+export interface EdgeBudget {
   edges: number
 }
 
-export interface Times {
+export interface TransactionTimes {
   readonly invoked: Int32Array
   readonly completed: Int32Array
 }
@@ -57,8 +57,8 @@ export class Walks {
 
   /** @param times of the transactions, if real time counts: so that the last hop need not be looked for */
   constructor(
-    readonly graph: Graph,
-    readonly times: Times | undefined,
+    readonly graph: TransactionGraph,
+    readonly times: TransactionTimes | undefined,
   ) {
     this.#seen = new Int32Array(graph.size * PHASES)
     this.#before = new Int32Array(graph.size * PHASES)
@@ -72,10 +72,10 @@ export class Walks {
    */
   shortest(
     origin: number,
-    { first, others, rw }: Shape,
+    { first, others, rw }: CycleShape,
     bound: number,
     isInside: (node: number, isAfterRw: boolean) => boolean,
-    budget: Budget,
+    budget: EdgeBudget,
   ): number {
     const { graph, times } = this
     const { start, to, kind, count } = graph
@@ -152,7 +152,7 @@ export class Walks {
   }
 
   /** The hops of the cycle that the last search found. */
-  hops(origin: number, { rw }: Shape): readonly Hop[] {
+  hops(origin: number, { rw }: CycleShape): readonly Hop[] {
     const { to, kind, key, count } = this.graph
     const hops: Hop[] = []
     let state = origin * PHASES + (rw === 'apart' ? ENOUGH : rw === 'adjacent' ? AFTER_RW : 0)

@@ -2,21 +2,21 @@
  * The shortest cycle with rw-hops apart that meets no transaction twice: by trying, for the rare case that breadth first
  * search, which knows no past, comes back to where it was.
  */
-import { type Graph, ON, RW } from './graph.js'
-import type { Budget, Hop, Shape } from './shortest-cycle.js'
+import { ON, RW, type TransactionGraph } from './graph.js'
+import type { CycleShape, EdgeBudget, Hop } from './shortest-cycle.js'
 
 /** Longer ones are not looked for. */
 const LENGTH_MAX = 12
 
 /** `isDecided`: whether none of `least` up to `bound` hops is shorter, or there is none at all. */
 export function shortestSimple(
-  graph: Graph,
+  graph: TransactionGraph,
   origin: number,
-  shape: Shape,
+  shape: CycleShape,
   least: number,
   bound: number,
   isInside: (node: number, isAfterRw: boolean) => boolean,
-  budget: Budget,
+  budget: EdgeBudget,
 ): { readonly hops?: readonly Hop[]; readonly isDecided: boolean } {
   const lengthMax = Math.min(bound, graph.count)
   for (let length = least; length <= Math.min(lengthMax, LENGTH_MAX); length += 1) {
@@ -48,7 +48,12 @@ export function shortestSimple(
 }
 
 /** All hops of some kinds from a transaction. */
-export function hopsFrom({ start, to, kind, key, count }: Graph, from: number, kinds: number, budget: Budget): Hop[] {
+export function hopsFrom(
+  { start, to, kind, key, count }: TransactionGraph,
+  from: number,
+  kinds: number,
+  budget: EdgeBudget,
+): Hop[] {
   const hops: Hop[] = []
   for (let edge = start[from]!; edge < start[from + 1]!; edge += 1) {
     if ((kind[edge]! & kinds) === 0) continue

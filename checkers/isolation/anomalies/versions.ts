@@ -27,7 +27,7 @@ export interface CyclicVersions {
   readonly writers: readonly number[]
 }
 
-export interface Versions {
+export interface VersionOrders {
   readonly cyclic: readonly CyclicVersions[]
   /** Pairs of versions of a key, by their writers: the earlier may be `INITIAL`. */
   each(key: number, take: (earlier: number, later: number, source: VersionSource) => void): void
@@ -44,11 +44,11 @@ interface VersionPairs {
  * O(steps); for real time O(steps × concurrency).
  * @param transactionOrder of each transaction of the history a number: lower ones wrote their versions earlier
  */
-export function versionsOf(
+export function versionOrdersOf(
   observations: Observations,
   assumptions: KeyAssumptions,
   transactionOrder: readonly (number | undefined)[] | undefined,
-): Versions {
+): VersionOrders {
   const accepted = new Map<number, VersionPairs>()
   const cyclic: CyclicVersions[] = []
   if (observations.history.type === 'register') {

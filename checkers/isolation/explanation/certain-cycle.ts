@@ -2,9 +2,9 @@
 
 import type { Value } from '../../../history/index.js'
 import { type Anomalies, findAnomalies } from '../anomalies/index.js'
-import { type Edge, type OrderProof, type Rule, refutes } from '../levels/index.js'
+import { cycleRefutes, type Edge, type LevelRule, type OrderProof } from '../levels/index.js'
 import type { AccessAt, Observations, TransactionHistory } from '../observations/index.js'
-import { type CoreTransaction, coreOf, type IsolationEvidence } from './evidence.js'
+import { type CoreTransaction, type IsolationEvidence, subhistoryOf } from './evidence.js'
 import { anomalyName } from './naming.js'
 
 /** Shared by all levels that are asked about one history; those that had no time are not remembered. */
@@ -22,22 +22,23 @@ export function anomaliesIn(seen: Observations, shouldStop: () => boolean): Anom
 /** `undefined` where no cycle is known that a level forbids, whatever the order of what is left open. */
 export function certainEvidence(
   seen: Observations,
-  rule: Rule,
+  rule: LevelRule,
   shouldStop: () => boolean,
 ): IsolationEvidence | undefined {
   if (seen.candidates.size > 0) return undefined
   for (const { example } of anomaliesIn(seen, shouldStop).anomalies)
-    if (example.type === 'cycle' && refutes(example.edges, rule)) return evidenceOfCycle(seen.history, rule, example)
+    if (example.type === 'cycle' && cycleRefutes(example.edges, rule))
+      return evidenceOfCycle(seen.history, rule, example)
   return undefined
 }
 
 function evidenceOfCycle(
   history: TransactionHistory,
-  { level, definition }: Rule,
+  { level, definition }: LevelRule,
   { edges, keys }: { readonly edges: readonly Edge[]; readonly keys: readonly Value[] },
 ): IsolationEvidence {
   const contradiction = { type: 'cycle', edges } as const
-  const transactions = coreOf(
+  const transactions = subhistoryOf(
     history,
     stepsOfEdges(edges),
     edges.map(({ from }) => from),
@@ -85,5 +86,5 @@ function alsoShown({ type, transactions }: TransactionHistory, core: readonly Co
     for (const [access, { type: kind, key, value = null }] of accesses.entries())
       if (kind === 'append' && shown.get(key)?.has(value) && !there.has(`${transaction} ${access}`))
         missing.push({ transaction, access })
-  return coreOf({ type, transactions, realTime: false }, missing)
+  return subhistoryOf({ type, transactions, realTime: false }, missing)
 }

@@ -3,10 +3,22 @@
  * neighbours), so that cycles are short; for histories of a dozen transactions, not for long ones.
  */
 
-import type { Edge, Order, OrderProof, Rule } from '../levels/index.js'
-import { AMBIGUOUS, finalWrite, INITIAL, NONE, type Observations, readAt, writtenBy } from '../observations/index.js'
+import type { Edge, ExtraOrder, LevelRule, OrderProof } from '../levels/index.js'
+import {
+  AMBIGUOUS_WRITER,
+  finalWrite,
+  INITIAL,
+  NONE,
+  type Observations,
+  readAt,
+  writtenBy,
+} from '../observations/index.js'
 
-export function certainEdges(seen: Observations, { order, base }: Rule, sources: ReadonlyMap<number, number>): Edge[] {
+export function certainEdges(
+  seen: Observations,
+  { order, base }: LevelRule,
+  sources: ReadonlyMap<number, number>,
+): Edge[] {
   const reads = readEdges(seen, sources)
   const edges = [...orderEdges(seen, order), ...reads]
   // Dirty writes may be in any order where nothing is said of reads.
@@ -17,7 +29,7 @@ export function certainEdges(seen: Observations, { order, base }: Rule, sources:
   return edges
 }
 
-function orderEdges({ count, session, invoked, completed }: Observations, order: Order): Edge[] {
+function orderEdges({ count, session, invoked, completed }: Observations, order: ExtraOrder): Edge[] {
   const edges: Edge[] = []
   for (let from = 0; from < count && order !== 'none'; from += 1) {
     for (let to = 0; to < count; to += 1) {
@@ -28,9 +40,9 @@ function orderEdges({ count, session, invoked, completed }: Observations, order:
   return edges
 }
 
-/** The writer that a read met: a node, `INITIAL`, or `AMBIGUOUS` where nothing is decided yet. */
+/** The writer that a read met: a node, `INITIAL`, or `AMBIGUOUS_WRITER` where nothing is decided yet. */
 function sourceOf({ readWriter }: Observations, sources: ReadonlyMap<number, number>, read: number): number {
-  return readWriter[read] === AMBIGUOUS ? (sources.get(read) ?? AMBIGUOUS) : readWriter[read]!
+  return readWriter[read] === AMBIGUOUS_WRITER ? (sources.get(read) ?? AMBIGUOUS_WRITER) : readWriter[read]!
 }
 
 type ReadEdge = Edge & { readonly type: 'wr' }

@@ -1,10 +1,14 @@
 /** What a level promises that a cycle breaks, for somebody who has never heard of cycles. */
 
-import type { Phrases } from '../anomalies/index.js'
-import { type Edge, type Rule, ruleOf } from '../levels/index.js'
+import type { TransactionPhrases } from '../anomalies/index.js'
+import { type Edge, type LevelRule, ruleOf } from '../levels/index.js'
 import type { IsolationEvidence } from './evidence.js'
 
-export function closing(cycle: readonly Edge[], { level, definition }: IsolationEvidence, phrases: Phrases): string {
+export function closing(
+  cycle: readonly Edge[],
+  { level, definition }: IsolationEvidence,
+  phrases: TransactionPhrases,
+): string {
   const rule = ruleOf(level, definition)
   const antiDependencies = cycle.filter((edge): edge is Edge & { type: 'rw' } => edge.type === 'rw')
   const round =
@@ -22,10 +26,10 @@ function withoutAntiDependency(cycle: readonly Edge[]): string {
 }
 
 function promise(
-  { base }: Rule,
+  { base }: LevelRule,
   cycle: readonly Edge[],
   [missed]: readonly (Edge & { type: 'rw' })[],
-  phrases: Phrases,
+  phrases: TransactionPhrases,
 ): string {
   const [reader, writer] = [phrases.name(missed!.from), phrases.name(missed!.to)]
   switch (base) {

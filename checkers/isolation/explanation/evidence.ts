@@ -37,7 +37,7 @@ export interface IsolationEvidence extends Evidence {
 }
 
 /** A part of a history: which transactions it has, and which of their steps. */
-export interface Part {
+export interface Subhistory {
   readonly history: TransactionHistory
   /** Of each transaction of the part its index in the whole, and of each of its steps the place there. */
   readonly transactions: readonly number[]
@@ -48,7 +48,7 @@ export interface Part {
  * Transactions of which only some steps matter, by index.
  * @param named those that are there even without a step
  */
-export function coreOf(
+export function subhistoryOf(
   { transactions }: TransactionHistory,
   steps: readonly AccessAt[],
   named: readonly number[] = [],
@@ -72,13 +72,13 @@ export function coreOf(
 }
 
 /** The transactions of a part, with the steps that it has. */
-export function coreOfPart(whole: TransactionHistory, { transactions, accesses }: Part): CoreTransaction[] {
+export function coreOfPart(whole: TransactionHistory, { transactions, accesses }: Subhistory): CoreTransaction[] {
   const steps = transactions.flatMap((transaction, i) => accesses[i]!.map((access) => ({ transaction, access })))
-  return coreOf(whole, steps, transactions)
+  return subhistoryOf(whole, steps, transactions)
 }
 
 /** The same contradiction, with nodes and steps of the part named by their places in the whole. */
-export function inTheWhole(contradiction: Contradiction, seen: Observations, part: Part): Contradiction {
+export function inTheWhole(contradiction: Contradiction, seen: Observations, part: Subhistory): Contradiction {
   const transaction = (node: number) => part.transactions[seen.transactionOf[node]!]!
   const at = (place: AccessAt): AccessAt => ({
     transaction: part.transactions[place.transaction]!,

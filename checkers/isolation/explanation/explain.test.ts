@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { type RecordedTransactions, sameValue, type Transaction, type Value } from '../../../history/index.js'
 import { tries } from '../../../test/thorough.js'
 import { checkHistory } from '../check.js'
-import { refutes } from '../levels/cycle-levels.js'
+import { cycleRefutes } from '../levels/cycle-levels.js'
 import type { Contradiction, Edge } from '../levels/dependencies.js'
 import { isolationLevels, ruleOf } from '../levels/levels.js'
 import type { AccessAt } from '../observations/flaws.js'
@@ -29,7 +29,9 @@ class Told {
       const { edges } = contradiction
       const isRound = edges.every(({ to }, i) => to === edges[(i + 1) % edges.length]!.from)
       const { level, definition } = this.evidence
-      return isRound && refutes(edges, ruleOf(level, definition)) && edges.every((edge) => this.#edge(edge, assumed))
+      return (
+        isRound && cycleRefutes(edges, ruleOf(level, definition)) && edges.every((edge) => this.#edge(edge, assumed))
+      )
     }
     if (contradiction.type === 'sources') {
       const { read, cases } = contradiction

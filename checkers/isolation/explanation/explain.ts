@@ -2,7 +2,7 @@
 
 import { showValue } from '../../../history/index.js'
 import type { Naming } from '../../verdict.js'
-import { explainEdge, type Phrases, tellFlaw } from '../anomalies/index.js'
+import { explainEdge, type TransactionPhrases, tellFlaw } from '../anomalies/index.js'
 import type { Contradiction, Edge } from '../levels/index.js'
 import { closing } from './closing.js'
 import type { IsolationEvidence } from './evidence.js'
@@ -26,7 +26,7 @@ export function explainIsolation(evidence: IsolationEvidence, naming: Naming = {
 function contradictionLines(
   contradiction: Contradiction,
   evidence: IsolationEvidence,
-  phrases: Phrases,
+  phrases: TransactionPhrases,
   indent: string,
 ): string[] {
   if (contradiction.type === 'cycle') return cycleLines(contradiction.edges, evidence, phrases, indent)
@@ -54,13 +54,23 @@ function contradictionLines(
   ]
 }
 
-function cycleLines(edges: readonly Edge[], evidence: IsolationEvidence, phrases: Phrases, indent: string): string[] {
+function cycleLines(
+  edges: readonly Edge[],
+  evidence: IsolationEvidence,
+  phrases: TransactionPhrases,
+  indent: string,
+): string[] {
   const lines = edges.map((edge, i) => `${indent}${i + 1}. ${explainEdge(phrases, edge, phrases.naming)}`)
   return [...lines, `${indent}${closing(edges, evidence, phrases)}`, ...forcedLines(edges, evidence, phrases, indent)]
 }
 
 /** Why writes are in the only order that is possible; said once for each pair. */
-function forcedLines(edges: readonly Edge[], evidence: IsolationEvidence, phrases: Phrases, indent: string): string[] {
+function forcedLines(
+  edges: readonly Edge[],
+  evidence: IsolationEvidence,
+  phrases: TransactionPhrases,
+  indent: string,
+): string[] {
   const said = new Set<string>()
   return edges.flatMap((edge) => {
     if (!('proof' in edge) || edge.proof.type !== 'forced') return []

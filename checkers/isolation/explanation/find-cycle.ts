@@ -1,6 +1,6 @@
 /** The shortest cycle among a few edges that a level forbids. */
 
-import { type Edge, type Rule, refutes } from '../levels/index.js'
+import { cycleRefutes, type Edge, type LevelRule } from '../levels/index.js'
 
 /**
  * The shortest forbidden cycle, of equally short ones that with fewer antiDependencies, then the first in order of the edges.
@@ -10,7 +10,7 @@ import { type Edge, type Rule, refutes } from '../levels/index.js'
  * visible): that is all the conditions of the levels look at. A shortest forbidden walk meets no node twice: one of the
  * two parts of a longer one is forbidden as well.
  */
-export function findCycle(edges: readonly Edge[], count: number, rule: Rule): readonly Edge[] | undefined {
+export function findCycle(edges: readonly Edge[], count: number, rule: LevelRule): readonly Edge[] | undefined {
   const outgoing: Edge[][] = Array.from({ length: count }, () => [])
   for (const edge of edges) outgoing[edge.from]!.push(edge)
   let best: readonly Edge[] | undefined
@@ -38,7 +38,7 @@ interface Path {
 function cycleFrom(
   first: Edge,
   outgoing: readonly (readonly Edge[])[],
-  rule: Rule,
+  rule: LevelRule,
   lengthMax: number,
 ): readonly Edge[] | undefined {
   const seen = new Set<string>()
@@ -50,7 +50,7 @@ function cycleFrom(
         const longer = { edge, before: path, length: path.length + 1 }
         if (edge.to === first.from) {
           const cycle = edgesOf(longer)
-          if (refutes(cycle, rule)) return cycle
+          if (cycleRefutes(cycle, rule)) return cycle
         }
         const state = stateOf(longer)
         if (seen.has(state)) continue

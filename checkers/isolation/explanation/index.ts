@@ -10,12 +10,12 @@
 export { anomaliesIn, certainEvidence } from './certain-cycle.js'
 export {
   type CoreTransaction,
-  coreOf,
   coreOfPart,
   type IsolationEvidence,
   inTheWhole,
   namedIn,
-  type Part,
+  type Subhistory,
+  subhistoryOf,
 } from './evidence.js'
 export { explainIsolation } from './explain.js'
 export { minimise, partOfTransactions } from './minimise.js'

@@ -12,7 +12,7 @@
 import { type Value, valueKey } from '../../../history/index.js'
 import type { Access, Transaction } from '../../../history/transactions.js'
 import type { TransactionHistory } from '../observations/index.js'
-import type { Part } from './evidence.js'
+import type { Subhistory } from './evidence.js'
 
 /** Parts that are judged at most, and how many steps they have together. */
 const TRIES_MAX = 5_000
@@ -30,7 +30,7 @@ export function minimise(
   transactions: readonly number[],
   isBad: (history: TransactionHistory) => boolean,
   shouldStop: () => boolean,
-): Part {
+): Subhistory {
   const smaller = new Smaller(history, isBad, shouldStop)
   const some = closed(history, transactions)
   // Without time to look, they are taken at their word.
@@ -45,7 +45,7 @@ export function minimise(
 }
 
 /** Some transactions with what they read of each other and at first: if these contradict each other, all do. */
-export function partOfTransactions(history: TransactionHistory, transactions: readonly number[]): Part {
+export function partOfTransactions(history: TransactionHistory, transactions: readonly number[]): Subhistory {
   return partOf(history, closed(history, transactions))
 }
 
@@ -221,7 +221,7 @@ function writersOutside({ type, transactions }: TransactionHistory, inside: Read
   return writers
 }
 
-function partOf(history: TransactionHistory, kept: Kept): Part {
+function partOf(history: TransactionHistory, kept: Kept): Subhistory {
   const transactions = [...kept.keys()]
   const accesses = [...kept.values()]
   const within = transactions.map((index, i): Transaction => {

@@ -3,7 +3,7 @@
  * rests on, pruning finds the cheapest contradiction there is.
  */
 import type { Limits } from '../../verdict.js'
-import type { Rule } from '../levels/index.js'
+import type { LevelRule } from '../levels/index.js'
 import { type Observations, observe } from '../observations/index.js'
 import { layouts, Pruner, polygraphOf, Reasons } from '../polygraph/index.js'
 import { partOfTransactions } from './minimise.js'
@@ -14,7 +14,7 @@ const NEIGHBOURS_MAX = 400
 /** Nodes that suffice to refute a level that some nodes refute: other ones, if pruning alone refutes it near them. */
 export function refutedNearby(
   seen: Observations,
-  rule: Rule,
+  rule: LevelRule,
   nodes: readonly number[],
   limits: Limits,
 ): readonly number[] {

@@ -3,15 +3,15 @@
  * writes that are forced because the other one would be a contradiction; then, where nothing is forced, two cases.
  */
 
-import type { Contradiction, Edge, Rule } from '../levels/index.js'
-import { AMBIGUOUS, finalWrite, type Observations, readAt } from '../observations/index.js'
+import type { Contradiction, Edge, LevelRule } from '../levels/index.js'
+import { AMBIGUOUS_WRITER, finalWrite, type Observations, readAt } from '../observations/index.js'
 import { antiDependencies, certainEdges, openPairs } from './certain-edges.js'
 import { findCycle } from './find-cycle.js'
 
 interface Attempt {
   readonly seen: Observations
-  readonly rule: Rule
-  /** Of `AMBIGUOUS` reads, what this case takes them to have met. */
+  readonly rule: LevelRule
+  /** Of `AMBIGUOUS_WRITER` reads, what this case takes them to have met. */
   readonly sources: ReadonlyMap<number, number>
   /** Steps that may still be taken. */
   readonly left: { steps: number }
@@ -28,7 +28,7 @@ const TRANSACTIONS_MAX = 40
  */
 export function prove(
   seen: Observations,
-  rule: Rule,
+  rule: LevelRule,
   shouldStop: () => boolean = () => false,
 ): Contradiction | undefined {
   if (seen.count > TRANSACTIONS_MAX) return undefined
@@ -42,7 +42,9 @@ function withSources(attempt: Attempt): Contradiction | undefined {
   const known = certainEdges(seen, rule, sources).filter(({ from, to }) => isThere(from) && isThere(to))
   const cycle = findCycle(known, seen.count, rule)
   if (cycle !== undefined) return { type: 'cycle', edges: cycle }
-  const open = [...seen.candidates.keys()].find((read) => seen.readWriter[read] === AMBIGUOUS && !sources.has(read))
+  const open = [...seen.candidates.keys()].find(
+    (read) => seen.readWriter[read] === AMBIGUOUS_WRITER && !sources.has(read),
+  )
   if (open === undefined) return withOrders(attempt, known, new Set())
   const cases = []
   for (const writer of seen.candidates.get(open)!) {

@@ -3,13 +3,13 @@
 import { showValue } from '../../../history/index.js'
 import type { Access, Transaction } from '../../../history/transactions.js'
 import type { Naming } from '../../verdict.js'
-import { Phrases } from '../anomalies/index.js'
+import { TransactionPhrases } from '../anomalies/index.js'
 import type { TransactionHistory } from '../observations/index.js'
 import type { CoreTransaction, IsolationEvidence } from './evidence.js'
 
 /** What an explanation of evidence is written with. */
-export function phrasesOf(evidence: IsolationEvidence, naming: Naming): Phrases {
-  return new Phrases(historyOf(evidence), naming)
+export function phrasesOf(evidence: IsolationEvidence, naming: Naming): TransactionPhrases {
+  return new TransactionPhrases(historyOf(evidence), naming)
 }
 
 /** The transactions and steps of the evidence, at the places that they have in the history that was judged. */

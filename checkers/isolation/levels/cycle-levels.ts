@@ -1,12 +1,12 @@
 /** Which levels a cycle refutes: the conditions on graphs, read the other way round. */
 import type { Edge } from './dependencies.js'
-import type { BaseLevel, Definition, Rule } from './levels.js'
+import type { BaseLevel, Definition, LevelRule } from './levels.js'
 
 /**
  * Whether no history in which these edges are true keeps a level; the edges form a cycle, each ending where the next
  * begins. Says nothing about the rest of the history.
  */
-export function refutes(cycle: readonly Edge[], { base, order, definition }: Rule): boolean {
+export function cycleRefutes(cycle: readonly Edge[], { base, order, definition }: LevelRule): boolean {
   const types = cycle.map(({ type }) => type)
   if (order === 'none' && (types.includes('so') || types.includes('rt'))) return false
   if (order === 'session' && types.includes('rt')) return false

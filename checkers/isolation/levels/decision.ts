@@ -1,7 +1,7 @@
 /** What an algorithm for one level says of a history; the explanation is made afterwards, of as few transactions as suffice. */
 import type { Limits } from '../../verdict.js'
 import type { Observations } from '../observations/index.js'
-import type { Rule } from './levels.js'
+import type { LevelRule } from './levels.js'
 
 export type Decision =
   | {
@@ -21,4 +21,4 @@ export type Decision =
   | { readonly verdict: 'unknown'; readonly reason: string }
 
 /** Decides one level; the flaws of single reads have been looked at before. */
-export type Decide = (observations: Observations, rule: Rule, limits: Limits) => Decision
+export type Decide = (observations: Observations, rule: LevelRule, limits: Limits) => Decision

@@ -5,17 +5,17 @@
  * `levels.ts`. Here are only definitions, and the types that all algorithms for levels share. Assumes no reads by
  * predicate. Read next: `levels.ts`, then `cycle-levels.ts` for the conditions on cycles.
  */
-export { refutes } from './cycle-levels.js'
+export { cycleRefutes } from './cycle-levels.js'
 export type { Decide, Decision } from './decision.js'
 export type { Contradiction, Edge, OrderProof } from './dependencies.js'
 export { levelNamed, levelsNear } from './level-names.js'
 export {
   type BaseLevel,
   type Definition,
+  type ExtraOrder,
   type IsolationLevel,
   implies,
   isolationLevels,
-  type Order,
-  type Rule,
+  type LevelRule,
   ruleOf,
 } from './levels.js'

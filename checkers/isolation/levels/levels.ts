@@ -40,17 +40,17 @@ export type BaseLevel = Exclude<
 >
 
 /** What orders transactions besides what they read and write: nothing, their sessions, or sessions and real time. */
-export type Order = 'none' | 'session' | 'real-time'
+export type ExtraOrder = 'none' | 'session' | 'real-time'
 
 /** What a level asks of a history. */
-export interface Rule {
+export interface LevelRule {
   readonly level: IsolationLevel
   readonly definition: Definition
   readonly base: BaseLevel
-  readonly order: Order
+  readonly order: ExtraOrder
 }
 
-const FORMS: Partial<Record<IsolationLevel, readonly [BaseLevel, Order]>> = {
+const FORMS: Partial<Record<IsolationLevel, readonly [BaseLevel, ExtraOrder]>> = {
   // Without reads by predicate PL-2.99 forbids what PL-3 does.
   'repeatable-read': ['serializable', 'none'],
   'strong-session-snapshot-isolation': ['snapshot-isolation', 'session'],
@@ -59,7 +59,7 @@ const FORMS: Partial<Record<IsolationLevel, readonly [BaseLevel, Order]>> = {
   'strict-serializable': ['serializable', 'real-time'],
 }
 
-export function ruleOf(level: IsolationLevel, definition: Definition): Rule {
+export function ruleOf(level: IsolationLevel, definition: Definition): LevelRule {
   const [base, form] = FORMS[level] ?? [level as BaseLevel, 'none']
   const order = definition === 'biswas-enea' && form === 'none' ? 'session' : form
   return { level, definition, base, order }

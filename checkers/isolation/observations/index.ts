@@ -8,6 +8,6 @@
  */
 export { readsByKey, startsOf, writersByKey } from './by-key.js'
 export type { AccessAt, Flaw, FlawName } from './flaws.js'
-export { AMBIGUOUS, INITIAL, NEVER, NONE, type Observations, type TransactionHistory } from './observations.js'
+export { AMBIGUOUS_WRITER, INITIAL, NEVER, NONE, type Observations, type TransactionHistory } from './observations.js'
 export { observe } from './observe.js'
 export { finalWrite, readAt, writtenBy } from './steps.js'

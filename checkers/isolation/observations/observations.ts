@@ -10,7 +10,7 @@ import type { Flaw, FlawName } from './flaws.js'
 /** In place of a writer: what the key held at first. */
 export const INITIAL = -1
 /** In place of a writer: several transactions wrote what was read; see `candidates`. */
-export const AMBIGUOUS = -2
+export const AMBIGUOUS_WRITER = -2
 /** In place of a node or a position: none. */
 export const NONE = -1
 /** In place of a position: the end of a transaction that nobody saw end. */
@@ -44,14 +44,14 @@ export interface Observations {
   readonly keys: readonly Value[]
   /**
    * External reads of node n, in the order of its steps: from `readStart[n]` up to `readStart[n + 1]`. Reads with a flaw
-   * of their own are left out. `readWriter` is a node, `INITIAL` or `AMBIGUOUS`.
+   * of their own are left out. `readWriter` is a node, `INITIAL` or `AMBIGUOUS_WRITER`.
    */
   readonly readStart: Int32Array
   readonly readKey: Int32Array
   readonly readWriter: Int32Array
   /** Which step of its transaction a read is. */
   readonly readAccess: Int32Array
-  /** Of each `AMBIGUOUS` read the nodes that may have been read from, ascending; `INITIAL` among them is first. */
+  /** Of each `AMBIGUOUS_WRITER` read the nodes that may have been read from, ascending; `INITIAL` among them is first. */
   readonly candidates: ReadonlyMap<number, Int32Array>
   /** The last write of each key that node n writes: keys in the order of these writes, each once. For lists: last append. */
   readonly writeStart: Int32Array

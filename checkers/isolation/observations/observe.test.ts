@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { HistoryError, readTransactions, type Transaction, type Value } from '../../../history/index.js'
-import { AMBIGUOUS, INITIAL, type TransactionHistory } from './observations.js'
+import { AMBIGUOUS_WRITER, INITIAL, type TransactionHistory } from './observations.js'
 import { observe } from './observe.js'
 
 type Step = readonly ['w' | 'r' | 'a', string, Value?]
@@ -59,7 +59,7 @@ test('a read of a register meets its writer, or what was there at first', () => 
 
 test('a read of what several wrote may have met each of them', () => {
   const seen = registers([['w', 'x', 1]], [['w', 'x', 1]], [['r', 'x', 1]], [['w', 'x', null]], [['r', 'x', null]])
-  expect([...seen.readWriter]).toEqual([AMBIGUOUS, AMBIGUOUS])
+  expect([...seen.readWriter]).toEqual([AMBIGUOUS_WRITER, AMBIGUOUS_WRITER])
   expect([...seen.candidates.values()].map((writers) => [...writers])).toEqual([
     [0, 1],
     [INITIAL, 3],

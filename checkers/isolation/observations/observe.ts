@@ -5,7 +5,7 @@ import { grouped } from '../../../integers/index.js'
 import { COMMITTED, type Columns, columnsOf, NO_STEP } from './columns.js'
 import { readLists } from './lists.js'
 import { type Longest, UNSEEN } from './longest.js'
-import { AMBIGUOUS, NEVER, NONE, type Observations, type TransactionHistory } from './observations.js'
+import { AMBIGUOUS_WRITER, NEVER, NONE, type Observations, type TransactionHistory } from './observations.js'
 import type { Reads } from './reads.js'
 import { observedUnknown, readRegisters } from './registers.js'
 
@@ -130,7 +130,7 @@ function readsOf(columns: Columns, reads: Reads, { count, transactionOf, nodeOf 
   }
   const candidates = new Map<number, Int32Array>()
   for (const [read, writers] of reads.candidates) {
-    if (reads.writer[read] !== AMBIGUOUS) continue
+    if (reads.writer[read] !== AMBIGUOUS_WRITER) continue
     candidates.set(
       read,
       Int32Array.from(writers, (writer) => (writer < 0 ? writer : nodeOf[writer]!)),

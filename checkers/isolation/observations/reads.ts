@@ -8,7 +8,7 @@ export class Reads {
   /** Whether any read was seen, good or bad. */
   observes = false
   readonly step: Int32Array
-  /** A transaction, `INITIAL` or `AMBIGUOUS`. */
+  /** A transaction, `INITIAL` or `AMBIGUOUS_WRITER`. */
   readonly writer: Int32Array
   readonly candidates = new Map<number, readonly number[]>()
   /** How many reads there are before those of each transaction, as far as they have begun. */

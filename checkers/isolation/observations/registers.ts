@@ -4,7 +4,7 @@ import { initialOf } from '../../../history/value.js'
 import { UNKNOWN } from '../../../integers/index.js'
 import { ABORTED, COMMITTED, type Columns, NO_STEP, UNKNOWN_END } from './columns.js'
 import { Flaws } from './flaws.js'
-import { AMBIGUOUS, INITIAL } from './observations.js'
+import { AMBIGUOUS_WRITER, INITIAL } from './observations.js'
 import { Reads } from './reads.js'
 
 /** The external reads of all committed transactions. O(steps), where values are written once. */
@@ -53,7 +53,7 @@ function addExternal(
 ): void {
   reads.compare(step, (before) => sameValue(columns.value(before)!, value))
   const found = resolver.resolve(step, value)
-  if (found === AMBIGUOUS) reads.add(step, AMBIGUOUS, resolver.candidates)
+  if (found === AMBIGUOUS_WRITER) reads.add(step, AMBIGUOUS_WRITER, resolver.candidates)
   else if (found !== UNRESOLVED) reads.add(step, found)
   else {
     const { keys, key } = columns
@@ -70,7 +70,7 @@ const NO_VALUE = -1
 
 /** Finds the transactions that a read may have read from, or what is wrong with it. */
 class Resolver {
-  /** After `AMBIGUOUS`: transactions, ascending, `INITIAL` first. */
+  /** After `AMBIGUOUS_WRITER`: transactions, ascending, `INITIAL` first. */
   candidates: number[] = []
   /** After `UNRESOLVED`: what is wrong, and the write that shows it. */
   fault: 'unwritten-read' | 'future-read' | 'G1a' | 'G1b' = 'unwritten-read'
@@ -97,7 +97,7 @@ class Resolver {
     }
   }
 
-  /** A transaction, `INITIAL`, `AMBIGUOUS` or `UNRESOLVED`. */
+  /** A transaction, `INITIAL`, `AMBIGUOUS_WRITER` or `UNRESOLVED`. */
   resolve(step: number, value: Value): number {
     const { columns } = this
     const { transaction, status, isFinal } = columns
@@ -130,7 +130,7 @@ class Resolver {
     }
     if (count > 1) {
       this.candidates.reverse()
-      return AMBIGUOUS
+      return AMBIGUOUS_WRITER
     }
     if (count === 1) return found
     if (own !== NO_STEP) [this.fault, this.write] = ['future-read', own]

@@ -1,16 +1,21 @@
 /** From observations to what is known and what is open. */
 
 import { grouped } from '../../../integers/index.js'
-import type { Order } from '../levels/index.js'
-import { AMBIGUOUS, INITIAL, NONE, type Observations, readsByKey } from '../observations/index.js'
+import type { ExtraOrder } from '../levels/index.js'
+import { AMBIGUOUS_WRITER, INITIAL, NONE, type Observations, readsByKey } from '../observations/index.js'
 import { SHOWS } from './edge-list.js'
-import { type Layout, NOWHERE } from './layout.js'
+import { NO_EDGES, type PolygraphLayout } from './layout.js'
 import { addLists } from './lists.js'
 import { type Moments, momentsOf } from './moments.js'
 import { Polygraph, REAL_TIME, SESSION, WITHIN } from './polygraph.js'
 
 /** O(steps), but for reads of what keys held at first: those are O(reads × writers that follow no other). */
-export function polygraphOf(observations: Observations, layout: Layout, order: Order, isGuided = false): Polygraph {
+export function polygraphOf(
+  observations: Observations,
+  layout: PolygraphLayout,
+  order: ExtraOrder,
+  isGuided = false,
+): Polygraph {
   const isLists = observations.history.type === 'list-append'
   const slots = isLists ? { start: observations.unseenStart, node: observations.unseen } : slotsOfWrites(observations)
   const hasMoments = order === 'real-time' || (isGuided && observations.invoked.length > 0)
@@ -25,7 +30,7 @@ export function polygraphOf(observations: Observations, layout: Layout, order: O
   if (isLists) addLists(polygraph)
   else {
     addReads(polygraph)
-    if (layout.rw !== NOWHERE) addInitialReads(polygraph, order !== 'none')
+    if (layout.rw !== NO_EDGES) addInitialReads(polygraph, order !== 'none')
   }
   return polygraph
 }
@@ -69,7 +74,7 @@ function addReads(polygraph: Polygraph): void {
     for (let i = start[key]!; i < start[key + 1]!; i += 1) {
       const [read, node] = [reads[i]!, nodes[i]!]
       const writer = readWriter[read]!
-      if (writer === AMBIGUOUS) {
+      if (writer === AMBIGUOUS_WRITER) {
         const sources = Array.from(candidates.get(read)!, sourceOf)
         polygraph.openReads.push({ node, key, sources, candidates: sources })
         continue

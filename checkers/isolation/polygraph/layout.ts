@@ -10,24 +10,24 @@ import type { BaseLevel } from '../levels/index.js'
 import { CLOSES, ORDERS, SHOWS } from './edge-list.js'
 
 /** In place of a kind of edges: they are not there. */
-export const NOWHERE = -1
+export const NO_EDGES = -1
 
-export interface Layout {
+export interface PolygraphLayout {
   /** Whether begin and end are two nodes, 2t and 2t + 1. */
   readonly isSplit: boolean
   /** Whether an overwriting transaction comes after the beginning only, or just after the end, of the overwritten one. */
   readonly overwritesAtEnd: boolean
   /** What kind of edge ww and rw are. */
   readonly ww: typeof ORDERS | typeof SHOWS
-  readonly rw: typeof ORDERS | typeof CLOSES | typeof NOWHERE
+  readonly rw: typeof ORDERS | typeof CLOSES | typeof NO_EDGES
   /** Whether the order of two writes that nobody read can be left to any order of the nodes. */
   readonly isUnreadFree: boolean
 }
 
-const plain: Layout = { isSplit: false, overwritesAtEnd: false, ww: ORDERS, rw: ORDERS, isUnreadFree: true }
+const plain: PolygraphLayout = { isSplit: false, overwritesAtEnd: false, ww: ORDERS, rw: ORDERS, isUnreadFree: true }
 
 /** Of levels whose condition is one of paths. */
-export const layouts: Readonly<Partial<Record<BaseLevel, Layout>>> = {
+export const layouts: Readonly<Partial<Record<BaseLevel, PolygraphLayout>>> = {
   serializable: plain,
   'snapshot-isolation': { ...plain, isSplit: true, isUnreadFree: false },
   prefix: { ...plain, isSplit: true, overwritesAtEnd: true },
@@ -36,4 +36,4 @@ export const layouts: Readonly<Partial<Record<BaseLevel, Layout>>> = {
 }
 
 /** Of levels that look at single steps, and at paths only where versions have no order. */
-export const steps: Layout = { ...plain, rw: NOWHERE }
+export const singleSteps: PolygraphLayout = { ...plain, rw: NO_EDGES }

@@ -1,7 +1,7 @@
 /** Lists show the order of their appends; those that no list shows come after all others. */
 import { INITIAL, NONE } from '../observations/index.js'
 import { CLOSES, SHOWS } from './edge-list.js'
-import { NOWHERE } from './layout.js'
+import { NO_EDGES } from './layout.js'
 import type { Polygraph } from './polygraph.js'
 
 /** The reason of edges that are so because a list of a key shows it. */
@@ -31,7 +31,7 @@ export function addLists(polygraph: Polygraph): void {
       const writer = readWriter[read]!
       if (writer !== INITIAL) polygraph.addRead(writer, node, NONE)
       const at = writer === INITIAL ? chainStart[key]! : placeOf(key, writer) + 1
-      if (layout.rw !== NOWHERE) addOverwritten(polygraph, node, key, at)
+      if (layout.rw !== NO_EDGES) addOverwritten(polygraph, node, key, at)
     }
   }
 }

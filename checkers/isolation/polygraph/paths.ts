@@ -6,7 +6,7 @@ import type { Polygraph } from './polygraph.js'
 
 const [GIVEN_COST, FOUND_COST] = [1, 8]
 
-export interface Path {
+export interface PolygraphPath {
   readonly cost: number
   /** From first to last. */
   readonly edges: readonly number[]
@@ -40,12 +40,12 @@ export class Paths {
     round: number,
     onlyShowing: boolean,
     costMax = 2 ** 30,
-  ): Path | undefined {
+  ): PolygraphPath | undefined {
     const { edges, round: rounds } = this.polygraph
     const { start, items: out } = this.#out
     const [cost, parent, buckets, touched] = [this.#cost, this.#parent, this.#buckets, this.#touched]
     touched.length = 0
-    let found: Path | undefined
+    let found: PolygraphPath | undefined
     // Where it begins is not reached by that: a cycle comes back to it.
     let open = 1
     buckets[0] = [from]

@@ -6,12 +6,12 @@
  */
 
 import { Integers } from '../../../integers/index.js'
-import type { Order } from '../levels/index.js'
+import type { ExtraOrder } from '../levels/index.js'
 import { NONE, type Observations } from '../observations/index.js'
 import { ALWAYS } from '../solver/index.js'
 import type { Chains } from './chains.js'
 import { EdgeList, SHOWS } from './edge-list.js'
-import type { Layout } from './layout.js'
+import type { PolygraphLayout } from './layout.js'
 import type { Moments } from './moments.js'
 
 /** What an edge stands for. `WITHIN` goes from the beginning of a transaction to its end. */
@@ -82,8 +82,8 @@ export class Polygraph {
 
   constructor(
     readonly observations: Observations,
-    readonly layout: Layout,
-    order: Order,
+    readonly layout: PolygraphLayout,
+    order: ExtraOrder,
     slots: { readonly start: Int32Array; readonly node: Int32Array },
     readonly moments: Moments | undefined,
   ) {
@@ -190,7 +190,11 @@ export class Polygraph {
   }
 }
 
-function sessionChains({ count, sessions, session, sessionBefore }: Observations, layout: Layout, nodes: number) {
+function sessionChains(
+  { count, sessions, session, sessionBefore }: Observations,
+  layout: PolygraphLayout,
+  nodes: number,
+) {
   const chain = new Int32Array(nodes)
   const place = new Int32Array(nodes).fill(-1)
   const places = new Int32Array(count)

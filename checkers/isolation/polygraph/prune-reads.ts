@@ -2,7 +2,7 @@
 import { NONE } from '../observations/index.js'
 import type { Inferences } from './inferences.js'
 import type { OpenRead, Polygraph } from './polygraph.js'
-import type { Reach } from './reach.js'
+import type { Reachability } from './reach.js'
 
 export class ReadPruner {
   /** The reads that were open at first, by which inferences name them. */
@@ -12,8 +12,8 @@ export class ReadPruner {
 
   constructor(
     private readonly polygraph: Polygraph,
-    private readonly reach: Reach,
-    private readonly visible: Reach,
+    private readonly reach: Reachability,
+    private readonly visible: Reachability,
     private readonly inferences: Inferences,
   ) {
     this.all = polygraph.openReads

@@ -13,7 +13,7 @@ import { CLOSES, ORDERS } from './edge-list.js'
 import { Inferences } from './inferences.js'
 import type { OpenRead, Polygraph } from './polygraph.js'
 import { ReadPruner } from './prune-reads.js'
-import { Reach } from './reach.js'
+import { Reachability } from './reach.js'
 
 /** Why there is no order, as the edges of the rounds before `round` show. */
 export type Refutation = { readonly round: number } & (
@@ -38,8 +38,8 @@ const PAIRS_BETWEEN_STOPS = 8192
 const STOPPED = { type: 'unfinished', reason: 'the search was told to stop' } as const
 
 export class Pruner {
-  readonly reach: Reach
-  readonly visible: Reach
+  readonly reach: Reachability
+  readonly visible: Reachability
   readonly inferences = new Inferences()
   /** Pairs of slots whose order is open. */
   readonly pairFirst = new Integers()
@@ -57,9 +57,9 @@ export class Pruner {
     private readonly limits: Limits,
   ) {
     const { nodes, edges, layout, chains, slotNode, openReads } = polygraph
-    this.reach = new Reach(nodes, edges, false, chains)
+    this.reach = new Reachability(nodes, edges, false, chains)
     const hasOther = layout.rw === CLOSES && layout.ww === ORDERS
-    this.visible = hasOther ? new Reach(nodes, edges, true, chains) : this.reach
+    this.visible = hasOther ? new Reachability(nodes, edges, true, chains) : this.reach
     this.#headBehind = new Int32Array(slotNode.length).fill(NONE)
     this.#reads =
       openReads.length > 0 ? new ReadPruner(polygraph, this.reach, this.visible, this.inferences) : undefined

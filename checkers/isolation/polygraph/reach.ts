@@ -13,7 +13,7 @@ const WORDS_MAX = 2 ** 24
 /** Below this many nodes bits are as good as chains. */
 const NODES_FEW = 512
 
-export class Reach {
+export class Reachability {
   /** Nodes in an order that all edges follow, and of each its place; after `compute` said `true`. */
   readonly order: Int32Array
   readonly place: Int32Array

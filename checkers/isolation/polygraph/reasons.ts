@@ -2,10 +2,10 @@
 import { NONE } from '../observations/index.js'
 import type { Inferences } from './inferences.js'
 import { keyShown } from './lists.js'
-import { type Path, Paths } from './paths.js'
+import { Paths, type PolygraphPath } from './paths.js'
 import { type OpenRead, type Polygraph, REAL_TIME, SESSION, WITHIN } from './polygraph.js'
 import type { Refutation } from './prune.js'
-import { shortCycle } from './short-cycle.js'
+import { shortPolygraphCycle } from './short-cycle.js'
 
 export class Reasons {
   readonly #nodes = new Set<number>()
@@ -38,7 +38,7 @@ export class Reasons {
   addRefutation(refutation: Refutation): void {
     const { round } = refutation
     const { edges } = this.polygraph
-    if (refutation.type === 'cycle') this.addCycle(shortCycle(this.polygraph, this.#paths, round).edges)
+    if (refutation.type === 'cycle') this.addCycle(shortPolygraphCycle(this.polygraph, this.#paths, round).edges)
     else if (refutation.type === 'closed') {
       const [from, to] = [edges.from[refutation.edge]!, edges.to[refutation.edge]!]
       this.addCycle([refutation.edge, ...this.#path(to, from, round, true).edges])
@@ -181,11 +181,11 @@ export class Reasons {
     }
   }
 
-  #path(from: number, to: number, round: number, onlyShowing: boolean): Path {
+  #path(from: number, to: number, round: number, onlyShowing: boolean): PolygraphPath {
     return this.#paths.find(from, (node) => node === to, round, onlyShowing)!
   }
 
-  #addPath({ edges }: Path): void {
+  #addPath({ edges }: PolygraphPath): void {
     const { from, to } = this.polygraph.edges
     this.#addEnd(from[edges[0]!]!)
     this.#addEnd(to[edges.at(-1)!]!)

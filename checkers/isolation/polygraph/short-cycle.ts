@@ -1,18 +1,18 @@
 /** A short cycle of a graph that has one. */
 import { adjacencyOf, CLOSES } from './edge-list.js'
-import type { Path, Paths } from './paths.js'
+import type { Paths, PolygraphPath } from './paths.js'
 import type { Polygraph } from './polygraph.js'
 
 /** Edges that are looked at for a shorter one. */
 const STEPS_MAX = 4_000_000
 
 /** The shortest of those through some of its nodes; all of them, if there are not too many. */
-export function shortCycle(polygraph: Polygraph, paths: Paths, round: number): Path {
+export function shortPolygraphCycle(polygraph: Polygraph, paths: Paths, round: number): PolygraphPath {
   const nodes = cyclicNodes(polygraph)
   const end = paths.steps + STEPS_MAX
   // Neighbours are often on the same cycle: with a large stride the whole graph is looked at.
   const stride = strideFor(nodes.length)
-  let best: Path | undefined
+  let best: PolygraphPath | undefined
   for (let i = 0, at = 0; i < nodes.length && (best === undefined || paths.steps < end); i += 1) {
     const node = nodes[at]!
     best = paths.find(node, (other) => other === node, round, false, best && best.cost - 1) ?? best

@@ -7,4 +7,4 @@
  */
 export { ALWAYS, negate } from './literals.js'
 export { Solver } from './solver.js'
-export { NONE, type Theory, type VariableSource } from './theory.js'
+export { NO_VARIABLE, type Theory, type VariableSource } from './theory.js'

@@ -5,7 +5,7 @@
 import { Integers } from '../../../integers/index.js'
 
 /** What a refutation was derived from. */
-export interface Origins {
+export interface ProofPremises {
   /** Numbers of clauses, as they were given. */
   readonly clauses: readonly number[]
   /** What the theory said. */
@@ -46,7 +46,7 @@ export class Proof {
   }
 
   /** What the steps follow from in the end. */
-  trace(steps: readonly number[]): Origins {
+  trace(steps: readonly number[]): ProofPremises {
     const clauses: number[] = []
     const evidence: number[][] = []
     const seen = new Set(steps)

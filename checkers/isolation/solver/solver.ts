@@ -11,10 +11,10 @@ import { grown } from '../../../integers/index.js'
 import { Causes } from './causes.js'
 import { Clauses, NO_CLAUSE } from './clauses.js'
 import { negate, variableOf } from './literals.js'
-import { type Origins, Proof } from './proof.js'
+import { Proof, type ProofPremises } from './proof.js'
 import { Ranking } from './ranking.js'
 import { luby } from './restarts.js'
-import { NONE, type Theory, type VariableSource } from './theory.js'
+import { NO_VARIABLE, type Theory, type VariableSource } from './theory.js'
 
 type Answer = 'satisfiable' | 'unsatisfiable' | 'conflicts' | 'stopped'
 
@@ -37,7 +37,7 @@ export class Solver implements VariableSource {
   conflicts = 0
   decisions = 0
   /** What was refuted, after `unsatisfiable`; empty where the proof grew too long to be kept. */
-  origins: Origins = { clauses: [], evidence: [] }
+  origins: ProofPremises = { clauses: [], evidence: [] }
   hasOrigins = false
 
   variables = 0
@@ -186,7 +186,7 @@ export class Solver implements VariableSource {
       return true
     }
     const variable = this.theory.choose(this)
-    if (variable === NONE) return false
+    if (variable === NO_VARIABLE) return false
     this.#assume(2 * variable + this.#phase[variable]!)
     return true
   }

@@ -12,7 +12,7 @@ export interface Theory {
   retract(literal: number): void
   /** Whether a literal that is open would be true as things stand, so that it need not be decided. */
   isSettled(literal: number): boolean
-  /** A variable that must be decided, perhaps a new one; or `NONE`, if all is well as things stand. */
+  /** A variable that must be decided, perhaps a new one; or `NO_VARIABLE`, if all is well as things stand. */
   choose(solver: VariableSource): number
   readonly conflict: readonly number[]
   readonly evidence: readonly number[]
@@ -29,4 +29,4 @@ export interface VariableSource {
 }
 
 /** In place of a variable. */
-export const NONE = -1
+export const NO_VARIABLE = -1

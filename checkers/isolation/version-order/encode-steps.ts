@@ -4,8 +4,8 @@
  *
  * Source: Adya (1999) and Biswas & Enea (2019), as in their axioms.
  */
-import type { Rule } from '../levels/index.js'
-import { AMBIGUOUS, INITIAL, type Observations } from '../observations/index.js'
+import type { LevelRule } from '../levels/index.js'
+import { AMBIGUOUS_WRITER, INITIAL, type Observations } from '../observations/index.js'
 import { ORDERS, type Polygraph, SHOWS } from '../polygraph/index.js'
 import { ALWAYS } from '../solver/index.js'
 import { Formula } from './formula.js'
@@ -22,7 +22,7 @@ interface Read {
 }
 
 /** @param place of each node in the order that is tried first */
-export function encodeSteps(polygraph: Polygraph, rule: Rule, place: Int32Array): Formula {
+export function encodeSteps(polygraph: Polygraph, rule: LevelRule, place: Int32Array): Formula {
   return new StepEncoder(polygraph, rule, place).encode()
 }
 
@@ -35,7 +35,7 @@ class StepEncoder {
 
   constructor(
     polygraph: Polygraph,
-    private readonly rule: Rule,
+    private readonly rule: LevelRule,
     private readonly place: Int32Array,
   ) {
     this.#formula = new Formula(polygraph)
@@ -68,7 +68,7 @@ class StepEncoder {
     for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) {
       const key = readKey[read]!
       const writer = readWriter[read]!
-      const sources = writer === AMBIGUOUS ? this.#choose(node, read) : [{ writer, literal: ALWAYS }]
+      const sources = writer === AMBIGUOUS_WRITER ? this.#choose(node, read) : [{ writer, literal: ALWAYS }]
       reads.push({ key, sources })
     }
     return reads

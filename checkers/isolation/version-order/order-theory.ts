@@ -5,13 +5,13 @@
 
 import { Integers } from '../../../integers/index.js'
 import { adjacencyOf, CLOSES, type EdgeList, SHOWS } from '../polygraph/index.js'
-import { ALWAYS, NONE, type Theory, type VariableSource } from '../solver/index.js'
+import { ALWAYS, NO_VARIABLE, type Theory, type VariableSource } from '../solver/index.js'
 import { Closings } from './closings.js'
 import { DynamicGraph } from './dynamic-graph.js'
 
 /** Says what must be decided, if that is not all. */
 export interface Chooser {
-  /** A variable, perhaps a new one with edges; or `NONE`. */
+  /** A variable, perhaps a new one with edges; or `NO_VARIABLE`. */
   choose(solver: VariableSource, theory: OrderTheory): number
 }
 
@@ -94,7 +94,7 @@ export class OrderTheory implements Theory {
   }
 
   choose(solver: VariableSource): number {
-    return this.chooser?.choose(solver, this) ?? NONE
+    return this.chooser?.choose(solver, this) ?? NO_VARIABLE
   }
 
   assert(literal: number): boolean {

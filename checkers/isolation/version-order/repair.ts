@@ -15,7 +15,7 @@ import { negate, type VariableSource } from '../solver/index.js'
 import type { Formula } from './formula.js'
 import type { Chooser, OrderTheory } from './order-theory.js'
 
-export class Repair implements Chooser {
+export class OrderRepair implements Chooser {
   /** Slots of each transaction. */
   readonly #slotStart: Int32Array
   readonly #slots: Int32Array

@@ -8,13 +8,22 @@
  */
 
 import type { Limits } from '../../verdict.js'
-import type { Decision, Order, Rule } from '../levels/index.js'
+import type { Decision, ExtraOrder, LevelRule } from '../levels/index.js'
 import { NONE, type Observations } from '../observations/index.js'
-import { Inferences, layouts, type Polygraph, Pruner, polygraphOf, Reach, Reasons, steps } from '../polygraph/index.js'
+import {
+  Inferences,
+  layouts,
+  type Polygraph,
+  Pruner,
+  polygraphOf,
+  Reachability,
+  Reasons,
+  singleSteps,
+} from '../polygraph/index.js'
 import { encode } from './encode.js'
 import { encodeSteps } from './encode-steps.js'
 import { Formula } from './formula.js'
-import { Repair } from './repair.js'
+import { OrderRepair } from './repair.js'
 import { scheduledOrder } from './scheduled-order.js'
 import { solve } from './solve.js'
 import { timedOrder } from './timed-order.js'
@@ -26,30 +35,30 @@ const VALID = { verdict: 'valid', algorithm: PRUNING } as const
  * Exact for all levels but read uncommitted: `unknown` only where a limit ends the search. `configurations` limits the
  * conflicts of the solver, by default to a million.
  */
-export function decideBySearch(observations: Observations, rule: Rule, limits: Limits): Decision {
+export function decideBySearch(observations: Observations, rule: LevelRule, limits: Limits): Decision {
   const layout = layouts[rule.base]
-  const polygraph = polygraphOf(observations, layout ?? steps, rule.order, true)
+  const polygraph = polygraphOf(observations, layout ?? singleSteps, rule.order, true)
   return layout === undefined ? decideSteps(polygraph, rule, limits) : decidePaths(polygraph, rule.order, limits)
 }
 
-function decidePaths(polygraph: Polygraph, order: Order, limits: Limits): Decision {
+function decidePaths(polygraph: Polygraph, order: ExtraOrder, limits: Limits): Decision {
   return polygraph.openReads.length === 0
     ? decideOrders(polygraph, order, limits)
     : decideReads(polygraph, order, limits)
 }
 
 /** It is known who read from whom; open is in which order versions were written. */
-function decideOrders(polygraph: Polygraph, order: Order, limits: Limits): Decision {
+function decideOrders(polygraph: Polygraph, order: ExtraOrder, limits: Limits): Decision {
   const reasons = () => new Reasons(polygraph, new Inferences(), [])
   const cyclic = refuteCycle(polygraph, reasons)
   if (cyclic !== undefined) return cyclic
   const place = polygraph.observations.invoked.length > 0 ? timedOrder(polygraph) : scheduledOrder(polygraph)
   const formula = new Formula(polygraph)
   guide(polygraph, formula, order)
-  return solve(formula, polygraph, place, reasons, limits, new Repair(polygraph, formula))
+  return solve(formula, polygraph, place, reasons, limits, new OrderRepair(polygraph, formula))
 }
 
-function decideReads(polygraph: Polygraph, order: Order, limits: Limits): Decision {
+function decideReads(polygraph: Polygraph, order: ExtraOrder, limits: Limits): Decision {
   const reads = polygraph.openReads
   const pruner = new Pruner(polygraph, limits)
   const reasons = () => new Reasons(polygraph, pruner.inferences, reads)
@@ -68,13 +77,13 @@ function decideReads(polygraph: Polygraph, order: Order, limits: Limits): Decisi
 }
 
 function refuteCycle(polygraph: Polygraph, reasons: () => Reasons): Decision | undefined {
-  if (new Reach(polygraph.nodes, polygraph.edges, false, undefined).isAcyclic()) return undefined
+  if (new Reachability(polygraph.nodes, polygraph.edges, false, undefined).isAcyclic()) return undefined
   const why = reasons()
   why.addRefutation({ type: 'cycle', round: 1 })
   return { verdict: 'invalid', algorithm: PRUNING, nodes: why.nodes() }
 }
 
-function decideSteps(polygraph: Polygraph, rule: Rule, limits: Limits): Decision {
+function decideSteps(polygraph: Polygraph, rule: LevelRule, limits: Limits): Decision {
   const reasons = () => new Reasons(polygraph, new Inferences(), [])
   const cyclic = refuteCycle(polygraph, reasons)
   if (cyclic !== undefined) return cyclic
@@ -87,7 +96,7 @@ function decideSteps(polygraph: Polygraph, rule: Rule, limits: Limits): Decision
  * order close to that in which things happened, so that what contradicts itself is found among few transactions.
  * @param order what the level asks for anyway
  */
-function guide(polygraph: Polygraph, formula: Formula, order: Order): void {
+function guide(polygraph: Polygraph, formula: Formula, order: ExtraOrder): void {
   const { observations, moments } = polygraph
   const { count, sessionBefore } = observations
   if (order === 'real-time') return

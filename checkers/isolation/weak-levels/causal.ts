@@ -8,7 +8,7 @@ import { clocksCost, forceByClocks } from './clocks.js'
 import { Flow, flowCost } from './flow.js'
 import type { ForcedEdges } from './forced.js'
 import type { Ground } from './ground.js'
-import { sourcesOf } from './sources.js'
+import { flowSourcesOf } from './sources.js'
 import { suspectsOf } from './suspects.js'
 import type { TopologicalOrder } from './topological-order.js'
 
@@ -23,7 +23,7 @@ export class Causal {
     const suspects = suspectsOf(ground, sequence, this.#before)
     this.#before.push(sequence.rank)
     if (suspects.length === 0) return
-    const sources = sourcesOf(suspects, sequence)
+    const sources = flowSourcesOf(suspects, sequence)
     const isClocks = ground.bySession && clocksCost(ground, suspects) < flowCost(ground, suspects, sources)
     const way = ground.way ?? (isClocks ? 'clocks' : 'flow')
     if (way === 'clocks' && ground.bySession) forceByClocks(ground, forced, sequence, suspects)

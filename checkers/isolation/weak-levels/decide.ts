@@ -9,11 +9,11 @@
  */
 
 import type { Limits } from '../../verdict.js'
-import type { BaseLevel, Decision, Order, Rule } from '../levels/index.js'
-import { AMBIGUOUS, type Observations } from '../observations/index.js'
+import type { BaseLevel, Decision, ExtraOrder, LevelRule } from '../levels/index.js'
+import { AMBIGUOUS_WRITER, type Observations } from '../observations/index.js'
 import { Causal } from './causal.js'
 import { ForcedEdges } from './forced.js'
-import { Ground, Stopped, type Way } from './ground.js'
+import { type CausalAlgorithm, Ground, Stopped } from './ground.js'
 import { precedenceFrom } from './precedence.js'
 import { nodesOf, sufficientNodes } from './proof.js'
 import { forceReadAtomic } from './read-atomic.js'
@@ -26,27 +26,27 @@ export type WeakLevel = (typeof weakLevels)[number]
 const ALGORITHM = 'order inference'
 
 /** Whether the level is one that is decided here. */
-export function isWeak({ base, order }: Rule): boolean {
+export function isWeakLevel({ base, order }: LevelRule): boolean {
   return weakOf(base) !== undefined && order !== 'real-time'
 }
 
 const weakOf = (base: BaseLevel): WeakLevel | undefined => weakLevels.find((level) => level === base)
 
-export function decideWeak(observations: Observations, rule: Rule, limits: Limits): Decision {
+export function decideWeak(observations: Observations, rule: LevelRule, limits: Limits): Decision {
   return decideWeakLevels(observations, [rule], limits)[0]!
 }
 
 /** Several levels at once, for less than one after the other: what holds at a strong level holds at the weaker ones. */
 export function decideWeakLevels(
   observations: Observations,
-  rules: readonly Rule[],
+  rules: readonly LevelRule[],
   limits: Limits,
-  way?: Way,
+  way?: CausalAlgorithm,
 ): Decision[] {
-  const grounds = new Map<Order, Ground>()
+  const grounds = new Map<ExtraOrder, Ground>()
   const decided = new Map<string, Decision>()
   // What order of all has been found to keep the level with the same sessions.
-  const valid = new Map<Order, number>()
+  const valid = new Map<ExtraOrder, number>()
   const strongestFirst = rules.toSorted((a, b) => strength(b) - strength(a))
   for (const rule of strongestFirst) {
     const id = idOf(rule)
@@ -69,10 +69,10 @@ export function decideWeakLevels(
   return rules.map((rule) => decided.get(idOf(rule))!)
 }
 
-const strength = ({ base }: Rule) => weakLevels.indexOf(base as WeakLevel)
-const idOf = ({ base, order, definition }: Rule) => `${base} ${order} ${definition}`
+const strength = ({ base }: LevelRule) => weakLevels.indexOf(base as WeakLevel)
+const idOf = ({ base, order, definition }: LevelRule) => `${base} ${order} ${definition}`
 
-function decideOne(ground: Ground, level: WeakLevel, rule: Rule): Decision {
+function decideOne(ground: Ground, level: WeakLevel, rule: LevelRule): Decision {
   try {
     const nodes = refutation(ground, level, rule)
     if (nodes) return { verdict: 'invalid', algorithm: ALGORITHM, nodes }
@@ -80,13 +80,13 @@ function decideOne(ground: Ground, level: WeakLevel, rule: Rule): Decision {
     if (!(thrown instanceof Stopped)) throw thrown
     return { verdict: 'unknown', reason: 'the order of transactions was not inferred when told to stop' }
   }
-  if (ground.observations.readWriter.includes(AMBIGUOUS) && level !== 'read-uncommitted')
+  if (ground.observations.readWriter.includes(AMBIGUOUS_WRITER) && level !== 'read-uncommitted')
     return { verdict: 'unknown', reason: 'several transactions wrote the same value, and one of them was read' }
   return { verdict: 'valid', algorithm: ALGORITHM }
 }
 
 /** Nodes that suffice to refute the level, if it does not hold. */
-function refutation(ground: Ground, level: WeakLevel, rule: Rule): readonly number[] | undefined {
+function refutation(ground: Ground, level: WeakLevel, rule: LevelRule): readonly number[] | undefined {
   const { observations, bySession } = ground
   const byReads = level !== 'read-uncommitted'
   const base = byReads ? ground.base : ground.unread
@@ -123,7 +123,7 @@ interface Demands {
   readonly whole?: (forced: ForcedEdges, sequence: TopologicalOrder) => void
 }
 
-function demandsOf(ground: Ground, level: WeakLevel, { definition }: Rule): Demands {
+function demandsOf(ground: Ground, level: WeakLevel, { definition }: LevelRule): Demands {
   const readAtomic = (forced: ForcedEdges) => forceReadAtomic(ground, forced)
   if (level === 'read-atomic') return { direct: readAtomic }
   if (level === 'causal') {

@@ -5,12 +5,12 @@
  */
 import type { ForcedEdges } from './forced.js'
 import type { Ground } from './ground.js'
-import { type Batch, type Sources, WORDS } from './sources.js'
+import { type Batch, type FlowSources, WORDS } from './sources.js'
 import type { Suspects } from './suspects.js'
 import type { TopologicalOrder } from './topological-order.js'
 
 /** In steps, roughly. */
-export function flowCost({ observations, visible }: Ground, suspects: Suspects, { batches }: Sources): number {
+export function flowCost({ observations, visible }: Ground, suspects: Suspects, { batches }: FlowSources): number {
   let [ways, pairs] = [0, 0]
   for (const { ranks, end } of batches.flat()) ways += end - ranks[0]! + 1
   for (let i = 0; i < suspects.length; i += 1) pairs += suspects.high[i]! - suspects.low[i]!
@@ -49,7 +49,7 @@ export class Flow {
     }
   }
 
-  follow({ batches }: Sources): void {
+  follow({ batches }: FlowSources): void {
     for (const [length, ofLength] of batches.entries()) {
       if (ofLength.length === 0) continue
       this.#length = length

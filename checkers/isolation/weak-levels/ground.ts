@@ -7,7 +7,7 @@ import { type Precedence, precedenceOf } from './precedence.js'
 import { turnsOf } from './topological-order.js'
 
 /** Both say the same: bits that flow from writers to readers, and vector clocks, which need sessions. */
-export type Way = 'flow' | 'clocks'
+export type CausalAlgorithm = 'flow' | 'clocks'
 
 export class Ground {
   readonly writes: Writes
@@ -22,7 +22,7 @@ export class Ground {
     readonly observations: Observations,
     readonly bySession: boolean,
     limits: Limits,
-    readonly way?: Way,
+    readonly way?: CausalAlgorithm,
   ) {
     this.writes = new Writes(observations)
     this.watch = new Watch(limits)

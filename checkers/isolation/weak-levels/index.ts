@@ -7,4 +7,4 @@
  * it is known who read from whom. A round takes O(n^1.5) up to read atomic, and O(n × sessions) for causal; few are
  * needed. Read next: `decide.ts`, then `read-atomic.ts`.
  */
-export { decideWeak, decideWeakLevels, isWeak, type WeakLevel, weakLevels } from './decide.js'
+export { decideWeak, decideWeakLevels, isWeakLevel, type WeakLevel, weakLevels } from './decide.js'

@@ -2,7 +2,7 @@
 import type { Observations } from '../observations/index.js'
 import type { Forced } from './forced.js'
 import type { Ground } from './ground.js'
-import { type Graph, shortCycle } from './short-cycle.js'
+import { type PrecedenceGraph, shortPrecedenceCycle } from './short-cycle.js'
 
 /** Those of something that comes before the initial version; ascending. */
 export function nodesOf(ground: Ground, impossible: Forced): readonly number[] {
@@ -12,10 +12,10 @@ export function nodesOf(ground: Ground, impossible: Forced): readonly number[] {
 }
 
 /** Those of a cycle, if there is one; ascending. */
-export function sufficientNodes(ground: Ground, graph: Graph): readonly number[] {
+export function sufficientNodes(ground: Ground, graph: PrecedenceGraph): readonly number[] {
   const { forced, observations } = graph
   const nodes = new Set<number>()
-  const links = shortCycle(graph)
+  const links = shortPrecedenceCycle(graph)
   for (const { from } of links) nodes.add(from)
   for (const link of links) if (link.type === 'forced') show(ground, nodes, forced.at(link.edge))
   // Last, for a reader that is there anyway may have read the list.

@@ -4,7 +4,7 @@
  * Source: AWDIT's algorithm for read atomic, O(n^1.5): the smaller of what is read and what is written is looked through,
  * and of a session only the last writer of a key matters.
  */
-import { AMBIGUOUS, NONE } from '../observations/index.js'
+import { AMBIGUOUS_WRITER, NONE } from '../observations/index.js'
 import type { ForcedEdges } from './forced.js'
 import type { Ground } from './ground.js'
 
@@ -25,7 +25,7 @@ function forceByReads({ observations, writes, watch }: Ground, forced: ForcedEdg
     let readKeys = 0
     for (let at = from; at < to; at += 1) {
       const [key, writer] = [readKey[at]!, readWriter[at]!]
-      if (writer === AMBIGUOUS) continue
+      if (writer === AMBIGUOUS_WRITER) continue
       if (keySeen[key] !== node) {
         keySeen[key] = node
         readFrom[key] = writer
@@ -64,7 +64,8 @@ function forceBySessions({ observations, bySessions, watch }: Ground, forced: Fo
     watch.step()
     for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) {
       const [key, writer] = [readKey[read]!, readWriter[read]!]
-      if (writer !== AMBIGUOUS && writtenIn[key] === session[node]) forced.offer(lastWriter[key]!, writer, node, key)
+      if (writer !== AMBIGUOUS_WRITER && writtenIn[key] === session[node])
+        forced.offer(lastWriter[key]!, writer, node, key)
     }
     if (isOptional[node] === 1) continue
     for (let write = writeStart[node]!; write < writeStart[node + 1]!; write += 1) {

@@ -3,7 +3,7 @@
  * `a`, and then reads a key that `a` writes from `b`, `a` comes before `b`.
  * Source: AWDIT's algorithm for read committed, O(n^1.5): of all later reads of a key the first of another's suffices.
  */
-import { AMBIGUOUS, NONE } from '../observations/index.js'
+import { AMBIGUOUS_WRITER, NONE } from '../observations/index.js'
 import type { ForcedEdges } from './forced.js'
 import type { Ground } from './ground.js'
 
@@ -33,7 +33,7 @@ export function forceReadCommitted({ observations, writes, watch }: Ground, forc
     let laterKeys = 0
     for (let read = to - 1; read >= from; read -= 1) {
       const writer = readWriter[read]!
-      if (writer === AMBIGUOUS) continue
+      if (writer === AMBIGUOUS_WRITER) continue
       if (writer >= 0 && firstOf[writer] === read) {
         const [first, end] = [writeStart[writer]!, writeStart[writer + 1]!]
         if (end - first <= laterKeys) {

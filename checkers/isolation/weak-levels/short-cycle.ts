@@ -8,7 +8,7 @@ import type { ForcedEdges } from './forced.js'
 import { type Precedence, precedenceFrom } from './precedence.js'
 import { beforeAt } from './topological-order.js'
 
-export interface Graph {
+export interface PrecedenceGraph {
   readonly observations: Observations
   readonly bySession: boolean
   readonly byReads: boolean
@@ -38,7 +38,7 @@ const [LIGHT, HEAVY] = [1, 2]
 const EDGES_MAX = 4_000_000
 
 /** The shortest cycle, or a short one where there is much to search; the graph has one. */
-export function shortCycle(graph: Graph): readonly Link[] {
+export function shortPrecedenceCycle(graph: PrecedenceGraph): readonly Link[] {
   const { observations, base, forced } = graph
   const second = precedenceFrom(observations.count, forced.from, forced.to, forced.length)
   const components = componentsOf(observations.count, base, second)
@@ -97,7 +97,7 @@ class CycleSearch {
   readonly #keyOfPlace: Int32Array
 
   constructor(
-    private readonly graph: Graph,
+    private readonly graph: PrecedenceGraph,
     private readonly components: Components,
   ) {
     const { observations, forced } = graph

@@ -14,7 +14,7 @@ export interface Batch {
   readonly end: number
 }
 
-export interface Sources {
+export interface FlowSources {
   /** Of each writer how long its way to the last reader is: the place of the highest digit to the base of 4. */
   readonly lengthOf: Uint8Array
   /** Batches of each length: short ways are not gone along with long ones. */
@@ -24,7 +24,7 @@ export interface Sources {
 const LENGTHS = 16
 const FEW = 4 * BATCH
 
-export function sourcesOf(suspects: Suspects, { nodes, rank }: TopologicalOrder): Sources {
+export function flowSourcesOf(suspects: Suspects, { nodes, rank }: TopologicalOrder): FlowSources {
   const reach = reachOf(suspects, rank)
   const sizes = new Int32Array(LENGTHS)
   for (let at = 0; at < nodes.length; at += 1) if (reach[at]! >= 0) sizes[digits(reach[at]! - at)]! += 1

@@ -2,7 +2,7 @@
  * Reads that may have missed a write, if everything happened as in a given topological order: another writer of the key stands
  * between the one that was read from and the reader. All other reads agree with the line, whatever they could see.
  */
-import { AMBIGUOUS, INITIAL } from '../observations/index.js'
+import { AMBIGUOUS_WRITER, INITIAL } from '../observations/index.js'
 import type { Ground } from './ground.js'
 import type { TopologicalOrder } from './topological-order.js'
 
@@ -33,7 +33,7 @@ export function suspectsOf(ground: Ground, { nodes }: TopologicalOrder, before: 
     watch.step()
     for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) {
       const from = readWriter[read]!
-      if (from === AMBIGUOUS) continue
+      if (from === AMBIGUOUS_WRITER) continue
       const of = readKey[read]!
       let first = from === INITIAL ? writersStart[of]! : placeOf[writeOfRead[read]!]! + 1
       let last = end[of]! - 1

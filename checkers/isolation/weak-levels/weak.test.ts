@@ -1,12 +1,12 @@
 /** The weak levels against their definitions. */
 import { describe, expect, test } from 'vitest'
 import { minimise } from '../explanation/minimise.js'
-import { implies, type Rule, ruleOf } from '../levels/levels.js'
+import { implies, type LevelRule, ruleOf } from '../levels/levels.js'
 import type { TransactionHistory } from '../observations/observations.js'
 import { observe } from '../observations/observe.js'
 import { compareWithReference } from '../reference/compare.js'
 import { randomHistories } from '../reference/random-transactions.js'
-import type { Way } from './ground.js'
+import type { CausalAlgorithm } from './ground.js'
 import { decideWeakLevels, weakLevels } from './index.js'
 import { laggingHistory } from './testing/lagging.js'
 import { holdsNaively } from './testing/naive.js'
@@ -22,7 +22,7 @@ const shapes = [
 
 test.each(['flow', 'clocks'] as const)(
   `agrees with the definitions on ${HISTORIES} histories each, by %s`,
-  (way: Way) => {
+  (way: CausalAlgorithm) => {
     const judged = compareWithReference({
       seed: process.env.FAULTLINE_ISOLATION_SEED ?? `weak ${way}`,
       histories: HISTORIES,
@@ -130,7 +130,7 @@ test('whoever is told to stop says so, and no more', () => {
 })
 
 describe('the nodes of a refutation suffice', () => {
-  const refuted = (history: TransactionHistory, rule: Rule) => {
+  const refuted = (history: TransactionHistory, rule: LevelRule) => {
     const observations = observe(history)
     const isFlawed = observations.flaws.some(({ refutes }) => implies(rule.level, refutes))
     return isFlawed ? undefined : decideWeakLevels(observations, [rule], {})[0]!
@@ -138,7 +138,7 @@ describe('the nodes of a refutation suffice', () => {
   const rules = weakLevels.flatMap((level) => [ruleOf(level, 'adya'), ruleOf(level, 'biswas-enea')])
 
   /** Of the history of these nodes alone, which is what is judged first when it is made small. */
-  const expectEnough = (history: TransactionHistory, rule: Rule): number | undefined => {
+  const expectEnough = (history: TransactionHistory, rule: LevelRule): number | undefined => {
     const decision = refuted(history, rule)
     if (decision?.verdict !== 'invalid') return undefined
     const { transactionOf } = observe(history)

@@ -7,14 +7,14 @@ import { eventsAbout, Histories } from '../testing/histories.js'
 import { naiveObjects } from '../testing/objects.js'
 import { disagreement } from '../testing/shown.js'
 import { specified } from '../testing/specified.js'
-import { type Conflict, mentionedIn, type NamedOperation, type NotLinearizableEvidence } from './evidence.js'
+import { type Conflict, type NamedOperation, type NotLinearizableEvidence, operationsOfEdge } from './evidence.js'
 
 const samples = tries(120, 2_000)
 
 /** Whoever is named, and what the reasons rest on. */
 function namedIn(conflict: Conflict): readonly NamedOperation[] {
   if (conflict.type === 'cycle')
-    return [...conflict.edges.flatMap(mentionedIn), ...(conflict.effects ?? []).map(({ shownBy }) => shownBy)]
+    return [...conflict.edges.flatMap(operationsOfEdge), ...(conflict.effects ?? []).map(({ shownBy }) => shownBy)]
   if (conflict.type === 'taken-again') return [conflict.operation, ...conflict.puts, ...conflict.takes]
   return [conflict.operation, conflict.attempt, conflict.late].filter((each) => each !== undefined)
 }

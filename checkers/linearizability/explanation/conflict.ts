@@ -12,9 +12,23 @@
 import type { Value } from '../../../history/index.js'
 import type { Problem } from '../search/index.js'
 import type { SequentialSpecification } from '../specifications/index.js'
-import { type Conflict, type ConflictEdge, type Effect, mentionedIn, type NamedOperation } from './evidence.js'
-import { OrderGraph, type Path } from './order-graph.js'
-import { type Access, accessesOf, INITIAL, precedes, type Sources, sourcesOf, writersOf } from './sources.js'
+import {
+  type Conflict,
+  type ConflictEdge,
+  type NamedOperation,
+  type ObservedEffect,
+  operationsOfEdge,
+} from './evidence.js'
+import { OrderGraph, type WeightedPath } from './order-graph.js'
+import {
+  accessesOf,
+  INITIAL_WRITER,
+  precedes,
+  type RegisterAccess,
+  type ValueSources,
+  valueSourcesOf,
+  writersOf,
+} from './sources.js'
 import { unsupplied } from './supply.js'
 
 /** All pairs of operations are compared, so only the last ones before the contradiction are looked at. */
@@ -39,7 +53,7 @@ export function findConflict<State>(
   const writers = writersOf(accesses, specification.initial as Value)
   const early = accesses.map((_, i) => i).filter((i) => accesses[i]!.operation.invoked <= until)
   const seenBy = new Map<number, number>()
-  const sources = sourcesOf(accesses, writers, early.slice(-operationsMax), seenBy)
+  const sources = valueSourcesOf(accesses, writers, early.slice(-operationsMax), seenBy)
   const edges = new Contradiction(accesses, sources).find()
   return edges && { type: 'cycle', edges, ...effectsIn(edges, accesses, seenBy) }
 }
@@ -47,15 +61,15 @@ export function findConflict<State>(
 /** Operations of the cycle that nobody saw the end of, and who shows that they took effect, if the edges do not. */
 function effectsIn(
   edges: readonly ConflictEdge[],
-  accesses: readonly Access[],
+  accesses: readonly RegisterAccess[],
   seenBy: ReadonlyMap<number, number>,
 ): Pick<Extract<Conflict, { type: 'cycle' }>, 'effects'> {
   const indices = new Map(accesses.map(({ operation }, i) => [operation.index, i]))
   const isShown = ({ from, because, since = [] }: ConflictEdge, { index }: NamedOperation): boolean =>
     (because === 'read-from' && from.index === index) ||
     since.some((edge) => isShown(edge, { index } as NamedOperation))
-  const effects = new Map<number, Effect>()
-  const pending = edges.flatMap(mentionedIn)
+  const effects = new Map<number, ObservedEffect>()
+  const pending = edges.flatMap(operationsOfEdge)
   for (const operation of pending) {
     const reader = seenBy.get(indices.get(operation.index)!)
     if (reader === undefined || effects.has(operation.index) || edges.some((edge) => isShown(edge, operation))) continue
@@ -74,8 +88,8 @@ class Contradiction {
   private readonly writes: readonly number[]
 
   constructor(
-    private readonly accesses: readonly Access[],
-    private readonly sources: Sources,
+    private readonly accesses: readonly RegisterAccess[],
+    private readonly sources: ValueSources,
   ) {
     this.nodes = [...sources.keys()].sort((a, b) => a - b)
     this.graph = new OrderGraph(this.nodes.length)
@@ -102,7 +116,7 @@ class Contradiction {
         this.graph.add(from, to, { from: a, to: b, type: a.process === b.process ? 'process' : 'real-time' }, 1)
       }
       const source = this.sources.get(i)
-      if (source === undefined || source === INITIAL) continue
+      if (source === undefined || source === INITIAL_WRITER) continue
       const { operation, left } = this.accesses[source]!
       const edge = { from: operation, to: a, type: 'value', because: 'read-from', value: left! } as const
       this.graph.add(this.nodes.indexOf(source), from, edge, 1)
@@ -118,7 +132,7 @@ class Contradiction {
       const writer = this.nodes.indexOf(source)
       for (const other of this.writes) {
         if (other === reader || other === writer) continue
-        if (source === INITIAL) found.push(...this.overwritten(reader, other))
+        if (source === INITIAL_WRITER) found.push(...this.overwritten(reader, other))
         else {
           if (this.graph.reaches(writer, other)) found.push(...this.overwritten(reader, other, writer))
           if (this.graph.reaches(other, reader)) found.push(...this.older(other, writer, reader))
@@ -160,12 +174,12 @@ class Contradiction {
     return [() => this.graph.add(other, writer, edge, weightOfOlder + premise.weight)]
   }
 
-  private at(node: number): Access {
+  private at(node: number): RegisterAccess {
     return this.accesses[this.nodes[node]!]!
   }
 }
 
-function since(premise: Path<ConflictEdge> | undefined): { since?: readonly ConflictEdge[] } {
+function since(premise: WeightedPath<ConflictEdge> | undefined): { since?: readonly ConflictEdge[] } {
   return premise === undefined ? {} : { since: premise.edges }
 }
 

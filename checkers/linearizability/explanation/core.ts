@@ -23,14 +23,14 @@ const budgetTotal = 300_000
 const budgetEach = 20_000
 
 /** Whether the operations are illegal for certain, and what it cost to find out. */
-export type Judge = (
+export type IllegalityTest = (
   operations: readonly Operation[],
   budget: number,
 ) => { readonly isIllegal: boolean; readonly cost: number }
 
 export interface Reduction<State> {
   readonly specification: SequentialSpecification<State>
-  readonly isIllegal: Judge
+  readonly isIllegal: IllegalityTest
   /** Whether the order is real time, so that what comes later cannot matter. */
   readonly isTimed: boolean
   /** Operations that are probably all that it takes. */
@@ -58,7 +58,7 @@ export function reduced<State>(
   if (suspects.length > 0) {
     const isSuspect = new Set(suspects.map(({ index }) => index))
     const innocent = units().filter((unit) => unit.every(({ index }) => !isSuspect.has(index)))
-    attempt(without(current, innocent.flat()))
+    attempt(withoutOperations(current, innocent.flat()))
   }
   for (let before = -1; before !== current.length && left > 0 && !shouldStop(); ) {
     before = current.length
@@ -66,7 +66,7 @@ export function reduced<State>(
       shortest(current, attempt)
       const unsettled = withoutSettled(problemOf(specification, undefined, current, () => false))
       // What is said of a value that is left must not miss where it came from.
-      if (!isSuppliedBy(specification, unsettled, without(current, unsettled))) attempt(unsettled)
+      if (!isSuppliedBy(specification, unsettled, withoutOperations(current, unsettled))) attempt(unsettled)
     }
     removeByParts(units, () => current, attempt)
   }
@@ -105,12 +105,15 @@ function removeByParts(
   for (let size = Math.ceil(units().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     const parts = units()
     for (let at = 0; at < parts.length; at += size) {
-      attempt(without(current(), parts.slice(at, at + size).flat()))
+      attempt(withoutOperations(current(), parts.slice(at, at + size).flat()))
     }
   }
 }
 
-export function without(operations: readonly Operation[], removed: readonly Operation[]): readonly Operation[] {
+export function withoutOperations(
+  operations: readonly Operation[],
+  removed: readonly Operation[],
+): readonly Operation[] {
   const indices = new Set(removed.map(({ index }) => index))
   return operations.filter(({ index }) => !indices.has(index))
 }
@@ -156,7 +159,7 @@ function valueUnits<State>(
 }
 
 /** Judges by the fast algorithm where there is one, otherwise by search. */
-export function judgeOperations<State>(specification: SequentialSpecification<State>): Judge {
+export function illegalityTest<State>(specification: SequentialSpecification<State>): IllegalityTest {
   return (operations, budget) => {
     const problem: Problem<State> = problemOf(specification, undefined, operations, () => false)
     const fast = judgeDistinctValues(specification, problem)

@@ -69,19 +69,19 @@ export interface ConflictEdge {
 }
 
 /** Every operation that an edge, or what it rests on, speaks of. */
-export function mentionedIn({ from, to, writer, seenBy, since = [] }: ConflictEdge): readonly NamedOperation[] {
-  return [from, to, ...(writer ? [writer] : []), ...(seenBy ? [seenBy] : []), ...since.flatMap(mentionedIn)]
+export function operationsOfEdge({ from, to, writer, seenBy, since = [] }: ConflictEdge): readonly NamedOperation[] {
+  return [from, to, ...(writer ? [writer] : []), ...(seenBy ? [seenBy] : []), ...since.flatMap(operationsOfEdge)]
 }
 
 /** Nobody saw the end of an operation, but it took effect: somebody found what it left. */
-export interface Effect {
+export interface ObservedEffect {
   readonly operation: NamedOperation
   readonly shownBy: NamedOperation
 }
 
 /** The operations contradict each other in a cycle, or one of them found what cannot have been there. */
 export type Conflict =
-  | { readonly type: 'cycle'; readonly edges: readonly ConflictEdge[]; readonly effects?: readonly Effect[] }
+  | { readonly type: 'cycle'; readonly edges: readonly ConflictEdge[]; readonly effects?: readonly ObservedEffect[] }
   /** `never-written` of an object that holds one value, `never-put-in` of one that holds many. */
   | {
       readonly type: 'never-written' | 'never-put-in'
@@ -134,7 +134,9 @@ export interface NotLinearizableEvidence {
 
 export type LinearizabilityEvidence = LinearizableEvidence | NotLinearizableEvidence
 
-export function named<State>(specification: SequentialSpecification<State>): (operation: Operation) => NamedOperation {
+export function operationNamer<State>(
+  specification: SequentialSpecification<State>,
+): (operation: Operation) => NamedOperation {
   return (operation) => ({ ...operation, text: textOf(specification, operation) })
 }
 

@@ -4,14 +4,14 @@ import type { Naming } from '../../verdict.js'
 import {
   type Conflict,
   type ConflictEdge,
-  type Effect,
   type LinearizabilityEvidence,
   type Linearization,
-  mentionedIn,
   type NamedOperation,
   type NotLinearizableEvidence,
   neededOf,
+  type ObservedEffect,
   type Obstacle,
+  operationsOfEdge,
   type Prefix,
 } from './evidence.js'
 import { Voice } from './voice.js'
@@ -32,7 +32,7 @@ export function explainLinearizability(evidence: LinearizabilityEvidence, naming
   if (conflict === undefined) return stuck(evidence, new Voice(naming, castOf(prefixes[0]!)))
   if (conflict.type === 'cycle') {
     const { edges, effects = [] } = conflict
-    const voice = new Voice(naming, [...edges.flatMap(mentionedIn), ...effects.map(({ shownBy }) => shownBy)])
+    const voice = new Voice(naming, [...edges.flatMap(operationsOfEdge), ...effects.map(({ shownBy }) => shownBy)])
     return [...cycle(edges, voice), ...effects.map((effect) => took(effect, voice))]
   }
   if (conflict.type !== 'taken-again') return neverThere(conflict, new Voice(naming, [conflict.operation]))
@@ -75,7 +75,7 @@ function takenAgain({ operation, value, times, puts, takes }: TakenAgain, voice:
   return [`${who} took out ${showValue(value)}, ${before}, and ${supply}.`]
 }
 
-function took({ operation, shownBy }: Effect, voice: Voice): string {
+function took({ operation, shownBy }: ObservedEffect, voice: Voice): string {
   return `${voice.who(operation)} took effect, because ${voice.who(shownBy)}${voice.end(shownBy)} found what it left.`
 }
 

@@ -2,8 +2,8 @@
 import type { Operation } from '../../../history/index.js'
 import { type Problem, REJECTED, Search } from '../search/index.js'
 import type { SequentialSpecification } from '../specifications/index.js'
-import { named, type Obstacle, stateText } from './evidence.js'
-import { longestOf, type Place, prefixOf } from './prefixes.js'
+import { type Obstacle, operationNamer, stateText } from './evidence.js'
+import { longestOf, type OperationIndex, prefixOf } from './prefixes.js'
 
 /** Operations one after the other, by their indices in `Problem.operations`. */
 export type Orders = readonly (readonly number[])[]
@@ -36,17 +36,17 @@ export function prefixesOf<State>(
   { problem, orders, areLongest }: Farthest<State>,
 ): ReturnType<typeof longestOf> {
   const { operations, transitions } = problem
-  const indices = (places: readonly Place[]) => new Set(places.map(({ at }) => at))
+  const indices = (places: readonly OperationIndex[]) => new Set(places.map(({ at }) => at))
   const course = {
     specification,
     problems: [problem],
-    open: (places: readonly Place[]) => {
+    open: (places: readonly OperationIndex[]) => {
       const placed = indices(places)
       const end = boundAfter(problem, placed).completed!
       return operations.flatMap(({ invoked }, at) => (invoked < end && !placed.has(at) ? [{ object: 0, at }] : []))
     },
     describe: ([state]: readonly number[]) => stateText(specification, transitions.state(state!)),
-    late: (places: readonly Place[], [state]: readonly number[]) => {
+    late: (places: readonly OperationIndex[], [state]: readonly number[]) => {
       return lateFor(specification, problem, state!, boundAfter(problem, indices(places)))
     },
   }
@@ -75,7 +75,7 @@ function lateFor<State>(
   state: number,
   rejected: Operation,
 ): readonly Obstacle[] {
-  const name = named(specification)
+  const name = operationNamer(specification)
   const target = calls[operations.indexOf(rejected)]!
   const late: Obstacle[] = []
   for (const [i, operation] of operations.entries()) {

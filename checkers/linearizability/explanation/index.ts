@@ -13,10 +13,10 @@ export {
   type LinearizableEvidence,
   type Linearization,
   type NotLinearizableEvidence,
-  named,
+  operationNamer,
   stateText,
 } from './evidence.js'
 export { explainLinearizability } from './explain.js'
 export type { Orders } from './farthest.js'
-export { longestOf, type Place, prefixOf } from './prefixes.js'
+export { longestOf, type OperationIndex, prefixOf } from './prefixes.js'
 export { type Illegal, invalid, lazily, withCore } from './refutation.js'

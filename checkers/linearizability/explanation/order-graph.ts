@@ -1,6 +1,6 @@
 /** A small directed graph of what must come before what, with weights for how much there is to explain. */
 
-export interface Path<Edge> {
+export interface WeightedPath<Edge> {
   readonly edges: readonly Edge[]
   readonly weight: number
 }
@@ -47,7 +47,7 @@ export class OrderGraph<Edge> {
   }
 
   /** The lightest path, as of the last `close`; from a node to itself, the lightest cycle. */
-  path(from: number, to: number): Path<Edge> | undefined {
+  path(from: number, to: number): WeightedPath<Edge> | undefined {
     const weight = this.distance[from * this.n + to]!
     if (weight === Number.POSITIVE_INFINITY) return undefined
     const edges: Edge[] = []
@@ -65,7 +65,7 @@ export class OrderGraph<Edge> {
   }
 
   /** The lightest cycle, as of the last `close`; of equal ones, the one through the lowest node. */
-  cycle(): Path<Edge> | undefined {
+  cycle(): WeightedPath<Edge> | undefined {
     let best: number | undefined
     for (let node = 0; node < this.n; node += 1) {
       const weight = this.distance[node * this.n + node]!

@@ -2,10 +2,10 @@
 
 import { type Problem, REJECTED } from '../search/index.js'
 import type { SequentialSpecification } from '../specifications/index.js'
-import { type NotLinearizableEvidence, named, type Obstacle, type Prefix } from './evidence.js'
+import { type NotLinearizableEvidence, type Obstacle, operationNamer, type Prefix } from './evidence.js'
 
 /** One operation of some object's problem. */
-export interface Place {
+export interface OperationIndex {
   readonly object: number
   /** Index of `Problem.operations`. */
   readonly at: number
@@ -15,23 +15,23 @@ export interface Course<State> {
   readonly specification: SequentialSpecification<State>
   readonly problems: readonly Problem<State>[]
   /** What may come next after these operations, whatever it does. */
-  open(placed: readonly Place[]): readonly Place[]
+  open(placed: readonly OperationIndex[]): readonly OperationIndex[]
   /** What the objects are like, as a clause. */
   describe(states: readonly number[]): string
   /** What came too late to be placed after these operations. */
-  late?(placed: readonly Place[], states: readonly number[]): readonly Obstacle[]
+  late?(placed: readonly OperationIndex[], states: readonly number[]): readonly Obstacle[]
 }
 
 /**
  * An order as far as it gets. Unfinished operations that nothing after them needs stand at its end, and its state is the one
  * before them.
  */
-export function prefixOf<State>(course: Course<State>, found: readonly Place[]): Prefix {
+export function prefixOf<State>(course: Course<State>, found: readonly OperationIndex[]): Prefix {
   const { specification, problems, open, describe, late } = course
-  const isRequired = ({ object, at }: Place) => problems[object]!.required[at]!
+  const isRequired = ({ object, at }: OperationIndex) => problems[object]!.required[at]!
   const placed = found.slice(0, 1 + found.findLastIndex(isRequired))
   const states = problems.map(({ transitions }) => transitions.initial)
-  const after = (from: readonly number[], { object, at }: Place) =>
+  const after = (from: readonly number[], { object, at }: OperationIndex) =>
     problems[object]!.transitions.stepAnyway(from[object]!, problems[object]!.calls[at]!)
   for (const place of placed) states[place.object] = after(states, place)
   let next = open(placed)
@@ -49,8 +49,8 @@ export function prefixOf<State>(course: Course<State>, found: readonly Place[]):
     if (state !== REJECTED) last[place.object] = state
     return state !== REJECTED
   })
-  const name = named(specification)
-  const operation = ({ object, at }: Place) => name(problems[object]!.operations[at]!)
+  const name = operationNamer(specification)
+  const operation = ({ object, at }: OperationIndex) => name(problems[object]!.operations[at]!)
   const obstacles = next.flatMap((place): Obstacle[] => {
     if (idle.includes(place)) return []
     if (!isRequired(place)) return [{ type: 'no-use', operation: operation(place) }]

@@ -5,7 +5,7 @@ import type { DistinctValuesVerdict } from '../distinct-values/index.js'
 import { type Problem, problemOf } from '../search/index.js'
 import type { SequentialSpecification } from '../specifications/index.js'
 import { findConflict } from './conflict.js'
-import { coreOf, judgeOperations, reduced } from './core.js'
+import { coreOf, illegalityTest, reduced } from './core.js'
 import { type Core, type LinearizabilityEvidence, type NotLinearizableEvidence, stateText } from './evidence.js'
 import { endOf, type Farthest, farthest, type Orders, prefixesOf } from './farthest.js'
 import { withOrigin } from './supply.js'
@@ -29,7 +29,7 @@ export function invalid<State>(
   const suspects = (fast?.suspects ?? []).map((i) => problem.operations[i]!)
   let minimal: readonly Operation[] | undefined
   const core = () => {
-    const isIllegal = judgeOperations(specification)
+    const isIllegal = illegalityTest(specification)
     const reduction = { specification, isIllegal, isTimed: true, suspects, shouldStop }
     minimal ??= withOrigin(specification, problem.all, reduced(problem.operations, reduction))
     return minimal

@@ -2,15 +2,15 @@
 import { type Operation, type Value, valueKey } from '../../../history/index.js'
 import { callOf, ended } from '../search/index.js'
 import type { SequentialSpecification } from '../specifications/index.js'
-import { type NamedOperation, named } from './evidence.js'
+import { type NamedOperation, operationNamer } from './evidence.js'
 
 /** In place of an operation: what left the initial value. */
-export const INITIAL = -1
+export const INITIAL_WRITER = -1
 
 /** With more writers of a value than this, nobody is looked for among them. */
 const candidatesMax = 16
 
-export interface Access {
+export interface RegisterAccess {
   readonly operation: NamedOperation
   readonly found?: Value
   readonly left?: Value
@@ -19,9 +19,9 @@ export interface Access {
 export function accessesOf<State>(
   specification: SequentialSpecification<State>,
   operations: readonly Operation[],
-): readonly Access[] | undefined {
-  const name = named(specification)
-  const accesses: Access[] = []
+): readonly RegisterAccess[] | undefined {
+  const name = operationNamer(specification)
+  const accesses: RegisterAccess[] = []
   for (const operation of operations) {
     const { kind, values } = specification.operations[operation.f]!
     if (values === undefined && kind !== 'read') return undefined
@@ -33,10 +33,10 @@ export function accessesOf<State>(
 /** Which operations left a value, by its key. */
 export type Writers = ReadonlyMap<string, readonly number[]>
 /** Operations that took effect for certain, each with the one that left what it found, as far as that is certain. */
-export type Sources = ReadonlyMap<number, number | undefined>
+export type ValueSources = ReadonlyMap<number, number | undefined>
 
-export function writersOf(accesses: readonly Access[], initial: Value): Writers {
-  const writers = new Map<string, number[]>([[valueKey(initial), [INITIAL]]])
+export function writersOf(accesses: readonly RegisterAccess[], initial: Value): Writers {
+  const writers = new Map<string, number[]>([[valueKey(initial), [INITIAL_WRITER]]])
   for (const [i, { left }] of accesses.entries()) {
     if (left === undefined) continue
     const known = writers.get(valueKey(left))
@@ -51,18 +51,18 @@ function writersFor(writers: Writers, value: Value, reader: number): readonly nu
 }
 
 /** @param seenBy gets, for each operation that nobody saw the end of and that took effect all the same, whoever shows it */
-export function sourcesOf(
-  accesses: readonly Access[],
+export function valueSourcesOf(
+  accesses: readonly RegisterAccess[],
   writers: Writers,
   among: readonly number[],
   seenBy: Map<number, number>,
-): Sources {
+): ValueSources {
   const sources = new Map<number, number | undefined>()
   const certain = among.filter((i) => ended(accesses[i]!.operation))
   for (const reader of certain) {
     const source = sourceOf(accesses, writers, reader)
     sources.set(reader, source)
-    if (source === undefined || source === INITIAL || sources.has(source)) continue
+    if (source === undefined || source === INITIAL_WRITER || sources.has(source)) continue
     if (!ended(accesses[source]!.operation)) seenBy.set(source, reader)
     // Somebody found what it left, so it took effect, even if nobody saw it end. Where that is long ago, what it found
     // itself is left open.
@@ -72,22 +72,22 @@ export function sourcesOf(
   return sources
 }
 
-function sourceOf(accesses: readonly Access[], writers: Writers, reader: number): number | undefined {
+function sourceOf(accesses: readonly RegisterAccess[], writers: Writers, reader: number): number | undefined {
   const { operation, found } = accesses[reader]!
   if (found === undefined) return undefined
   const all = writersFor(writers, found, reader)
   if (all.length === 1) return all[0]
-  const possible = all.filter((i) => i === INITIAL || !precedes(operation, accesses[i]!.operation))
+  const possible = all.filter((i) => i === INITIAL_WRITER || !precedes(operation, accesses[i]!.operation))
   if (possible.length > candidatesMax) return undefined
   const fresh = possible.filter((i) => !isReplaced(accesses, i, operation))
   return fresh.length === 1 ? fresh[0] : undefined
 }
 
 /** Whether real time alone puts another write between a writer and a reader. */
-function isReplaced(accesses: readonly Access[], writer: number, reader: Operation): boolean {
+function isReplaced(accesses: readonly RegisterAccess[], writer: number, reader: Operation): boolean {
   return accesses.some(({ operation, left }, i) => {
     if (i === writer || left === undefined || !precedes(operation, reader)) return false
-    return writer === INITIAL || precedes(accesses[writer]!.operation, operation)
+    return writer === INITIAL_WRITER || precedes(accesses[writer]!.operation, operation)
   })
 }
 

@@ -5,7 +5,7 @@
 import { type Operation, type Value, valueKey } from '../../../history/index.js'
 import { callOf, type Problem } from '../search/index.js'
 import type { SequentialSpecification, Traffic } from '../specifications/index.js'
-import { type Conflict, named } from './evidence.js'
+import { type Conflict, operationNamer } from './evidence.js'
 
 export type Unsupplied = Extract<Conflict, { readonly operation: unknown }>
 type NeverThere = Exclude<Unsupplied, { type: 'taken-again' }>
@@ -51,7 +51,7 @@ export function unsupplied<State>(
     if (operation.status === 'ok') seen.push({ operation, traffic })
   }
   seen.sort((a, b) => a.operation.completed! - b.operation.completed!)
-  const name = named(specification)
+  const name = operationNamer(specification)
   const { holds } = specification
   const atFirst = (holds ?? [specification.initial as Value]).map(valueKey)
   for (const { operation, traffic } of seen) {

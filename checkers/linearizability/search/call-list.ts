@@ -5,7 +5,7 @@
 import type { Operation } from '../../../history/index.js'
 
 /** Integers in pieces of one array: to make one large array takes no longer than to make a small one. */
-export class Room {
+export class Arena {
   #used = 0
   readonly #all: Int32Array
 
@@ -28,7 +28,7 @@ export class CallList {
   private readonly ends: number
 
   /** @param operations in order of invocation */
-  constructor(operations: readonly Operation[], required: readonly boolean[], room: Room) {
+  constructor(operations: readonly Operation[], required: readonly boolean[], room: Arena) {
     const n = operations.length
     this.ends = 2 * n
     this.after = room.take(2 * n + 1)

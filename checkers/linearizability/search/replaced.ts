@@ -7,7 +7,7 @@ const lookedAtMax = 64
 
 const [LOOKS, BLIND, REPLACES] = [0, 1, 2]
 
-export class Replaced {
+export class Overwrites {
   readonly #n: number
   /** What each operation does with the state; absent where none replaces it. */
   readonly #roles: Uint8Array | undefined

@@ -17,10 +17,10 @@
  */
 
 import { Sequences } from '../../../integers/index.js'
-import { CallList, Room } from './call-list.js'
+import { Arena, CallList } from './call-list.js'
 import { DeadEnds } from './dead-ends.js'
 import type { Problem } from './problem.js'
-import { Replaced } from './replaced.js'
+import { Overwrites } from './replaced.js'
 import { REJECTED } from './transitions.js'
 import { Windows } from './windows.js'
 
@@ -70,7 +70,7 @@ export class Search<State> {
 
   /** Whether orders were given up before their end, so that those that are known need not be the longest. */
   hasGivenUp = false
-  private replaced!: Replaced
+  private replaced!: Overwrites
 
   /**
    * @param aim `verdict`: whether there is an order. `longest`: how far orders get, of an object that is known to have none;
@@ -121,14 +121,14 @@ export class Search<State> {
   /** Only now, because an object that another algorithm judges is never searched. */
   private begin(): void {
     const { problem, n } = this
-    const room = new Room(CallList.room(n) + Windows.room(n) + (FRAME + 2) * n)
+    const room = new Arena(CallList.room(n) + Windows.room(n) + (FRAME + 2) * n)
     this.list = new CallList(problem.operations, problem.required, room)
     this.windows = new Windows(this.list, problem.required, room)
     this.isPlaced = room.take(n)
     this.open = room.take(n)
     this.frames = room.take(FRAME * n)
     this.twin = this.requiredCount < n ? twinsOf(problem) : undefined
-    this.replaced = new Replaced(problem)
+    this.replaced = new Overwrites(problem)
     this.visited = new Sequences(n >> 1)
     this.enter(NONE)
   }

@@ -5,7 +5,7 @@
  * unplaced ones. Whatever returned before is placed; whatever was called after is not. Only operations that were open
  * at that return differ, so one bit each says it all, and entries stay short however long the history is.
  */
-import type { CallList, Room } from './call-list.js'
+import type { Arena, CallList } from './call-list.js'
 
 export class Windows {
   /** Place of each operation among the completed ones, or among the others. */
@@ -23,7 +23,7 @@ export class Windows {
   constructor(
     list: CallList,
     private readonly required: readonly boolean[],
-    room: Room,
+    room: Arena,
   ) {
     const n = required.length
     this.rank = room.take(n)

@@ -3,6 +3,7 @@
  * value is its canonical key and a line break, which no key contains.
  */
 import { HistoryError, showValue, type Value, valueKey } from '../../../history/index.js'
+import { isList } from '../../../history/value.js'
 import { type Call, type OperationSpecification, reject } from './specification.js'
 
 export type Items = string
@@ -23,7 +24,7 @@ export function firstOf(items: Items): Items {
 }
 
 /** The single values, each as an `Items` of its own. */
-export function each(items: Items): Items[] {
+export function singleItems(items: Items): Items[] {
   return items
     .split('\n')
     .slice(0, -1)
@@ -33,8 +34,8 @@ export function each(items: Items): Items[] {
 const shownMax = 8
 
 /** For a reader; of many values, both ends. */
-export function show(items: Items): string {
-  const keys = each(items).map((key) => key.slice(0, -1))
+export function itemsText(items: Items): string {
+  const keys = singleItems(items).map((key) => key.slice(0, -1))
   if (keys.length <= shownMax) return keys.join(', ')
   const half = shownMax / 2
   return `${keys.slice(0, half).join(', ')}, … (${keys.length - shownMax} more), ${keys.slice(-half).join(', ')}`
@@ -52,7 +53,7 @@ export function expectsItem({ input }: Call): string | undefined {
 }
 
 /** Takes what comes first, and returns it; nil when there is nothing. */
-export const take: OperationSpecification<Items> = {
+export const takeFirst: OperationSpecification<Items> = {
   kind: 'update',
   step: (state, call) => {
     const rejected = differs(state, call)
@@ -84,8 +85,4 @@ function differs(state: Items, { output }: Call) {
 /** One that nobody saw the end of may have taken anything; if that is left out, it need not have happened either. */
 function found({ output }: Call): readonly Value[] {
   return output === null || output === undefined ? [] : [output]
-}
-
-export function isList(value: Value | undefined): value is readonly Value[] {
-  return Array.isArray(value)
 }

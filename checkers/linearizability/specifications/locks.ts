@@ -24,20 +24,20 @@ export interface MutexOptions {
 }
 
 /** The holder, and how often it has acquired; nil when free. */
-export type Held = readonly [process: number, times: number] | null
+export type LockHolder = readonly [process: number, times: number] | null
 
 /** `acquire` and `release`. It starts free. */
-export function mutex(options: MutexOptions = {}): SequentialSpecification<Held> {
+export function mutex(options: MutexOptions = {}): SequentialSpecification<LockHolder> {
   const { reentrant = false } = options
   const isOwned = reentrant || options.release === 'holder'
   const who = ({ process }: Call) => (isOwned ? process! : 0)
-  const holder = (held: Held) => (isOwned ? `process ${held![0]} holds it` : 'it is held')
-  const acquire = (held: Held, call: Call) => {
+  const holder = (held: LockHolder) => (isOwned ? `process ${held![0]} holds it` : 'it is held')
+  const acquire = (held: LockHolder, call: Call) => {
     if (held === null) return [who(call), 1] as const
     if (reentrant && held[0] === who(call)) return [held[0], held[1] + 1] as const
     return reject(holder(held))
   }
-  const release = (held: Held, call: Call) => {
+  const release = (held: LockHolder, call: Call) => {
     if (held === null) return reject('it is free')
     if (held[0] !== who(call)) return reject(holder(held))
     return held[1] === 1 ? null : ([held[0], held[1] - 1] as const)

@@ -1,6 +1,7 @@
 /** Append-only log. */
 import type { Operation, Value } from '../../../history/index.js'
-import { type Items, initialItems, isList, item, itemsOf, show } from './items.js'
+import { isList } from '../../../history/value.js'
+import { type Items, initialItems, item, itemsOf, itemsText } from './items.js'
 import { patterned } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
 import { reject, type SequentialSpecification } from './specification.js'
@@ -24,7 +25,7 @@ export function log(options: RegisterOptions = {}): SequentialSpecification<Item
       read: {
         kind: 'read',
         step: (state, { output }) =>
-          seen(output) === state ? state : reject(() => `it would return [${show(state)}]`),
+          seen(output) === state ? state : reject(() => `it would return [${itemsText(state)}]`),
         saysNothing: ({ output }) => nil === 'wildcard' && output === null,
         withinReach: (state, { output }) => seen(output)?.startsWith(state) === true,
         concerns: ({ output }) => (isList(output) ? output : []),
@@ -32,7 +33,7 @@ export function log(options: RegisterOptions = {}): SequentialSpecification<Item
       },
     },
     partition: ({ key }: Operation) => key,
-    describeState: (state) => (state === '' ? 'the log is empty' : `the log holds ${show(state)}`),
+    describeState: (state) => (state === '' ? 'the log is empty' : `the log holds ${itemsText(state)}`),
   }
   return initial.length > 0 ? specification : patterned(specification, { kind: 'log', add: 'append', read: 'read' })
 }

@@ -1,6 +1,6 @@
 /** Priority queue of numbers, each its own priority. */
 import type { Operation } from '../../../history/index.js'
-import { each, type Items, initialItems, item, look, show, take } from './items.js'
+import { type Items, initialItems, item, itemsText, look, singleItems, takeFirst } from './items.js'
 import { patterned } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
 import type { SequentialSpecification } from './specification.js'
@@ -15,7 +15,7 @@ export function priorityQueue(options: PriorityOptions = {}): SequentialSpecific
   const { first = 'greatest', nil } = options
   const initial = initialItems('priority-queue', options.initial)
   const add = (state: Items, value: number): Items => {
-    const items = each(state)
+    const items = singleItems(state)
     const comesFirst = first === 'greatest' ? (a: number, b: number) => a > b : (a: number, b: number) => a < b
     const at = items.findIndex((other) => comesFirst(value, Number(other)))
     return (at === -1 ? [...items, item(value)] : [...items.slice(0, at), item(value), ...items.slice(at)]).join('')
@@ -32,11 +32,12 @@ export function priorityQueue(options: PriorityOptions = {}): SequentialSpecific
         concerns: ({ input }) => [input],
         traffic: ({ input }) => ({ puts: [input] }),
       },
-      poll: take,
+      poll: takeFirst,
       peek: look(nil),
     },
     partition: ({ key }: Operation) => key,
-    describeState: (state) => (state === '' ? 'the queue is empty' : `the queue holds ${show(state)} (${first} first)`),
+    describeState: (state) =>
+      state === '' ? 'the queue is empty' : `the queue holds ${itemsText(state)} (${first} first)`,
   }
   return initial.length > 0
     ? specification

@@ -1,6 +1,6 @@
 /** First-in-first-out queue, and last-in-first-out stack. */
 import type { Operation, Value } from '../../../history/index.js'
-import { expectsItem, type Items, initialItems, item, itemsOf, look, show, take } from './items.js'
+import { expectsItem, type Items, initialItems, item, itemsOf, itemsText, look, takeFirst } from './items.js'
 import { patterned } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
 import type { OperationSpecification, SequentialSpecification } from './specification.js'
@@ -14,11 +14,12 @@ export function queue(options: RegisterOptions = {}): SequentialSpecification<It
     holds: initial,
     operations: {
       enqueue: insert((state, value) => state + item(value)),
-      dequeue: take,
+      dequeue: takeFirst,
       peek: look(options.nil),
     },
     partition: ({ key }: Operation) => key,
-    describeState: (state) => (state === '' ? 'the queue is empty' : `the queue holds ${show(state)} (oldest first)`),
+    describeState: (state) =>
+      state === '' ? 'the queue is empty' : `the queue holds ${itemsText(state)} (oldest first)`,
   }
   return initial.length > 0
     ? specification
@@ -34,11 +35,12 @@ export function stack(options: RegisterOptions = {}): SequentialSpecification<It
     holds: initial,
     operations: {
       push: insert((state, value) => item(value) + state),
-      pop: take,
+      pop: takeFirst,
       peek: look(options.nil),
     },
     partition: ({ key }: Operation) => key,
-    describeState: (state) => (state === '' ? 'the stack is empty' : `the stack holds ${show(state)} (newest first)`),
+    describeState: (state) =>
+      state === '' ? 'the stack is empty' : `the stack holds ${itemsText(state)} (newest first)`,
   }
   return initial.length > 0
     ? specification

@@ -1,6 +1,7 @@
 /** Set of values. */
 import type { Operation, Value } from '../../../history/index.js'
-import { each, expectsItem, type Items, initialItems, isList, item, itemsOf, show } from './items.js'
+import { isList } from '../../../history/value.js'
+import { expectsItem, type Items, initialItems, item, itemsOf, itemsText, singleItems } from './items.js'
 import { patterned } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
 import { type Call, type OperationSpecification, reject, type SequentialSpecification } from './specification.js'
@@ -21,7 +22,7 @@ export function set(options: RegisterOptions = {}): SequentialSpecification<Item
       add: change((state, value) => ordered(state + value), false),
       remove: change(
         (state, value) =>
-          each(state)
+          singleItems(state)
             .filter((other) => other !== value)
             .join(''),
         true,
@@ -41,15 +42,15 @@ export function set(options: RegisterOptions = {}): SequentialSpecification<Item
         step: (state, { output }) => (seen(output) === state ? state : reject(() => `it would return ${whole(state)}`)),
         saysNothing: ({ output }) => nil === 'wildcard' && output === null,
         withinReach: (state, { output }) => {
-          const all = new Set(each(seen(output) ?? ''))
-          return each(state).every((element) => all.has(element))
+          const all = new Set(singleItems(seen(output) ?? ''))
+          return singleItems(state).every((element) => all.has(element))
         },
         concerns: ({ output }) => (isList(output) ? output : []),
         traffic: ({ output }) => ({ finds: isList(output) ? output : [] }),
       },
     },
     partition: ({ key, input }: Operation, used) => (used.has('read') ? key : key === undefined ? input : [key, input]),
-    describeState: (state) => (state === '' ? 'the set is empty' : `the set holds ${show(state)}`),
+    describeState: (state) => (state === '' ? 'the set is empty' : `the set holds ${itemsText(state)}`),
   }
   return initial.length > 0 ? specification : patterned(specification, { kind: 'set', add: 'add', read: 'read' })
 }
@@ -90,7 +91,7 @@ function has(state: Items, value: Items): boolean {
 }
 
 function ordered(items: Items): Items {
-  return [...new Set(each(items))].sort().join('')
+  return [...new Set(singleItems(items))].sort().join('')
 }
 
 /** The state that a read found; nil is the empty set. */
@@ -100,5 +101,5 @@ function seen(output: Value | undefined): Items | undefined {
 }
 
 function whole(state: Items): string {
-  return `[${show(state)}]`
+  return `[${itemsText(state)}]`
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type History, type HistoryEvent, pairOperations } from '../../../history/index.js'
 import { tries } from '../../../test/thorough.js'
-import { judge } from '../linearizable.js'
+import { linearizabilityOutcome } from '../linearizable.js'
 import { holds } from '../testing/definition.js'
 import { Histories } from '../testing/histories.js'
 import { naiveObjects } from '../testing/objects.js'
@@ -24,7 +24,7 @@ test('every specification has its share', () => {
 
 describe.each(naiveObjects)('$name', (naive) => {
   const specification = specified(naive.name)
-  const verdict = (history: History) => judge(specification, pairOperations(history)).type
+  const verdict = (history: History) => linearizabilityOutcome(specification, pairOperations(history)).type
   const share = Math.ceil(samples / specificationsTried.filter((name) => name === specification.name).length)
 
   test(`agrees with the definition on ${share} random histories, of which enough are bad`, () => {

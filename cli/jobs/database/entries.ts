@@ -12,14 +12,14 @@ export const DATABASE_FOLDER = '.faultline'
 /** Where entries go that are of no use: out of the way, and not lost. */
 const SET_ASIDE = join(DATABASE_FOLDER, 'set-aside')
 
-export interface Entry {
+export interface DatabaseEntry {
   readonly file: string
   readonly text: string
   readonly trace: Trace
 }
 
 /** All entries, by name. What is no trace is set aside; what cannot be read is complained about, and left. */
-export function readEntries(): Entry[] {
+export function readEntries(): DatabaseEntry[] {
   return namesIn(DATABASE_FOLDER).flatMap((name) => {
     const file = join(DATABASE_FOLDER, name)
     const text = textOf(file)
@@ -69,7 +69,7 @@ export function setAside(file: string, problem: string): void {
 }
 
 /** Removes an entry, unless another check has written it again since. */
-export function removeEntry({ file, text }: Entry): void {
+export function removeEntry({ file, text }: DatabaseEntry): void {
   if (textOf(file) !== text) return
   try {
     rmSync(file, { force: true })
@@ -79,7 +79,7 @@ export function removeEntry({ file, text }: Entry): void {
 }
 
 /** Writes an entry again: the model has changed, and the failure looks different. */
-export function updateEntry({ file, text }: Entry, trace: Trace): void {
+export function updateEntry({ file, text }: DatabaseEntry, trace: Trace): void {
   const now = formatTrace(trace)
   if (now !== text) writeText(file, now)
 }
@@ -123,5 +123,5 @@ function identityOf({ modelFile, protocol, variant, config, property }: Trace): 
 const isMissing = (error: unknown): boolean => (error as { code?: string }).code === 'ENOENT'
 
 /** The path of a trace's model, which the file gives relative to its own folder. */
-export const modelFileOf = ({ file, trace }: Entry): string | null =>
+export const modelFileOf = ({ file, trace }: DatabaseEntry): string | null =>
   trace.modelFile === null ? null : join(dirname(file), trace.modelFile)

@@ -5,12 +5,12 @@ import { canonicalText, type Json, protocolName, toJson } from '../../../kernel/
 import type { Suite } from '../../../properties/index.js'
 import { traceName } from '../../file-names.js'
 import { configName, suitesOf, type Target } from '../../plan/targets.js'
-import { type Entry, modelFileOf } from './entries.js'
+import { type DatabaseEntry, modelFileOf } from './entries.js'
 
 /** A target that the entry is to be re-run on; `undefined` when this check is about others; or what is wrong with it. */
 type Match = { readonly target: Target | undefined } | { readonly problem: string }
 
-export async function match(entry: Entry, targets: readonly Target[]): Promise<Match> {
+export async function match(entry: DatabaseEntry, targets: readonly Target[]): Promise<Match> {
   const misnamed = misnomer(entry, targets)
   if (misnamed !== undefined) return { problem: misnamed }
   const relative = modelFileOf(entry)
@@ -33,7 +33,7 @@ export async function match(entry: Entry, targets: readonly Target[]): Promise<M
 }
 
 /** An entry that has the name of one of the targets must be of that target. */
-function misnomer({ file, trace }: Entry, targets: readonly Target[]): string | undefined {
+function misnomer({ file, trace }: DatabaseEntry, targets: readonly Target[]): string | undefined {
   const { protocol, variant, config, property } = trace
   const called = basename(file, '.json')
   const named = targets.flatMap((target) =>
@@ -46,7 +46,7 @@ function misnomer({ file, trace }: Entry, targets: readonly Target[]): string | 
 }
 
 /** What the model no longer has, if anything. */
-function misfit({ file, trace }: Entry, suites: readonly Suite[]): string | undefined {
+function misfit({ file, trace }: DatabaseEntry, suites: readonly Suite[]): string | undefined {
   const { protocol, variant, config, property } = trace
   const name = protocolName({ name: protocol, variant })
   const protocols = (suite: Suite) => [suite.protocol, ...suite.variants.map((bug) => bug.protocol)]
@@ -81,7 +81,7 @@ function alienField(value: Json, { protocol }: Suite): { got: string; known: str
   return got === undefined ? undefined : { got, known }
 }
 
-function isConfigOf({ config, protocol }: Target, { trace }: Entry): boolean {
+function isConfigOf({ config, protocol }: Target, { trace }: DatabaseEntry): boolean {
   if (typeof config === 'string') return trace.config.name === config
   const first = Object.values(protocol.definition.configs)[0]!
   return (

@@ -13,11 +13,19 @@ import type { Answers } from '../messages.js'
 import type { WorkerPool } from '../pool.js'
 import type { SavedFailure, TargetOutcome } from '../sample.js'
 import type { Stop } from '../stop.js'
-import { DATABASE_FOLDER, type Entry, modelFileOf, readEntries, removeEntry, setAside, updateEntry } from './entries.js'
+import {
+  DATABASE_FOLDER,
+  type DatabaseEntry,
+  modelFileOf,
+  readEntries,
+  removeEntry,
+  setAside,
+  updateEntry,
+} from './entries.js'
 import { match } from './match-target.js'
 
 export interface Rerun extends SavedFailure {
-  readonly entry: Entry
+  readonly entry: DatabaseEntry
   /** The failure on the model as it is now: present exactly when it fails. */
   readonly trace?: Trace
 }
@@ -47,7 +55,7 @@ export async function rerunSaved(
 
 async function rerun(
   pool: WorkerPool,
-  entry: Entry,
+  entry: DatabaseEntry,
   target: Target,
   options: Pick<SamplingPlan, 'faults' | 'proofStates'>,
   stop: Stop,

@@ -4,8 +4,8 @@ import {
   type Conflict,
   type NamedOperation,
   type NotLinearizableEvidence,
-  named,
   neededOf,
+  operationNamer,
 } from '../../../checkers/linearizability/explanation/evidence.js'
 import { judgedAsLine } from '../../../history/formats/judged-as.js'
 import { jsonLine } from '../../../history/formats/write-json-lines.js'
@@ -68,7 +68,7 @@ export function historyCore(
   const refuted = new Set(own ? refutedBy(own).map(({ index }) => index) : [])
   const operations = pairOperations(history).map((operation) => ({
     process: operation.process,
-    text: named(specification)(operation).text,
+    text: operationNamer(specification)(operation).text,
     isRefuted: refuted.has(operation.index),
   }))
   return {

@@ -5,12 +5,12 @@ import type { Recorded } from '../../../history/recorded.js'
 import { UsageError } from '../../errors.js'
 import type { HistoryFlags } from '../../plan/history-flags.js'
 import { chunksOf, expectReadable, headOf } from './bytes.js'
-import { type HistorySource, sourceOf } from './sources.js'
+import { type HistorySource, historySourceOf } from './sources.js'
 
 type HistoryInput = Parameters<typeof readRecorded>[0]
 
 /** What a path names: a file, or a folder with a history. Throws `UsageError` when there is neither, or it cannot be read. */
-export const historyInput = (path: string): HistoryInput => inputOf(sourceOf(path))
+export const historyInput = (path: string): HistoryInput => inputOf(historySourceOf(path))
 
 /** Throws `UsageError` for a file that cannot be read. */
 export function inputOf({ file, logs }: HistorySource): HistoryInput {
@@ -19,7 +19,7 @@ export function inputOf({ file, logs }: HistorySource): HistoryInput {
 }
 
 /** The format that a history looks like, from its beginning; logs of several sessions are Cobra's. */
-export function recognised({ file, logs }: HistorySource): string | undefined {
+export function formatOfSource({ file, logs }: HistorySource): string | undefined {
   return logs === undefined ? recogniseFormat(headOf(file)) : 'cobra'
 }
 
@@ -34,7 +34,7 @@ export function readSource(source: HistorySource, { format, ties }: ReadingFlags
   try {
     return readRecorded(inputOf(source), { file: source.file, ...named })
   } catch (error) {
-    const likely = format === undefined || !(error instanceof HistoryError) ? format : recognised(source)
+    const likely = format === undefined || !(error instanceof HistoryError) ? format : formatOfSource(source)
     if (likely === format || likely === undefined) throw error
     throw new UsageError(`${(error as Error).message} (it looks like ${likely}: leave out --format)`)
   }

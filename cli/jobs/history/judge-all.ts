@@ -5,9 +5,9 @@ import { UsageError } from '../../errors.js'
 import type { HistoryFlags } from '../../plan/history-flags.js'
 import { WorkerLost, WorkerPool } from '../pool.js'
 import { stopControl } from '../stop.js'
-import { inputOf, recognised } from './input.js'
+import { formatOfSource, inputOf } from './input.js'
 import type { FileOutcome } from './outcome.js'
-import { groupedPaths, sourceOf } from './sources.js'
+import { groupedPaths, historySourceOf } from './sources.js'
 
 /** After Ctrl-C a search may take this long to say what it has. */
 const GRACE_INTERRUPT_MS = 1000
@@ -58,10 +58,10 @@ interface Judging {
 
 async function judgeOne(group: readonly string[], { flags, pool, end, stopReason }: Judging): Promise<FileOutcome> {
   const [first, ...more] = group
-  const source = sourceOf(first!, ...more)
+  const source = historySourceOf(first!, ...more)
   // Mistakes that need no worker come first; the format is what there is to say of a file that is never judged.
   inputOf(source)
-  const format = flags.format ?? recognised(source) ?? 'unknown'
+  const format = flags.format ?? formatOfSource(source) ?? 'unknown'
   const progress = new Int32Array(new SharedArrayBuffer(4))
   const cut = (reason: string) =>
     unanswered(source.name, flags, reason, { format, operations: Atomics.load(progress, 0) })

@@ -9,11 +9,11 @@ import { ALL, checkNamed, familyChecks, type HistoryFlags, isolationChecks, valu
 import { checkerOptions, judgeFamily } from './families.js'
 import { readSource } from './input.js'
 import { judgeOperations } from './operations.js'
-import type { FileOutcome, Judged, JudgedFile, Task } from './outcome.js'
+import type { FileOutcome, HistoryJudgement, JudgedFile, Task } from './outcome.js'
 import { judgeTransactions } from './transactions.js'
 
 /** With all that the checker found, and what it was found in: a page may show more of it than the outcome says. */
-export async function judge(task: Task): Promise<JudgedFile> {
+export async function judgeHistoryFile(task: Task): Promise<JudgedFile> {
   const { source, flags } = task
   const recorded = readSource(source, flags)
   const begin = performance.now()
@@ -30,7 +30,7 @@ export async function judge(task: Task): Promise<JudgedFile> {
   return { outcome, recorded, ...(judgedBy === undefined ? {} : { judge: judgedBy }) }
 }
 
-function judgeRecorded(recorded: Recorded, task: Task): Judged | Promise<Judged> {
+function judgeRecorded(recorded: Recorded, task: Task): HistoryJudgement | Promise<HistoryJudgement> {
   const { flags, source } = task
   const check = flags.check ?? checkNamed(checkFor(recorded), `in ${source.file}`)
   if (familyChecks.includes(check)) return judgeByFamily(recorded, check, task)
@@ -43,7 +43,7 @@ function judgeRecorded(recorded: Recorded, task: Task): Judged | Promise<Judged>
   )
 }
 
-function judgeByFamily(recorded: Recorded, check: string, { flags, onRead, shouldStop }: Task): Judged {
+function judgeByFamily(recorded: Recorded, check: string, { flags, onRead, shouldStop }: Task): HistoryJudgement {
   if (flags.model !== undefined) throw new UsageError(`expected no --model with --check ${check}`)
   onRead(recorded.kind === 'events' ? recorded.operations : recorded.transactions.length)
   const { options, nil } = flags
@@ -51,7 +51,7 @@ function judgeByFamily(recorded: Recorded, check: string, { flags, onRead, shoul
   return { checker: check, model: '', ...outcome }
 }
 
-function judgeIsolation(recorded: Recorded, check: string, { flags, onRead, shouldStop }: Task): Judged {
+function judgeIsolation(recorded: Recorded, check: string, { flags, onRead, shouldStop }: Task): HistoryJudgement {
   if (flags.model !== undefined)
     throw new UsageError(
       `expected no --model with --check ${check}: transactions are judged by what they read and wrote`,

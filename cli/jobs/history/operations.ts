@@ -27,7 +27,7 @@ import { isTooLarge, UsageError, unknownName } from '../../errors.js'
 import { type HistoryFlags, valueOf } from '../../plan/history-flags.js'
 import { isModelFile } from '../../plan/model-word.js'
 import { historyCore, type JudgedBy } from './core.js'
-import type { Judged, Task } from './outcome.js'
+import type { HistoryJudgement, Task } from './outcome.js'
 import { judgeShared } from './shares.js'
 import { type SpecificationReference, specificationOf } from './specification.js'
 
@@ -44,7 +44,7 @@ export async function judgeOperations(
   recorded: RecordedHistory,
   check: string,
   { flags, onRead, shouldStop }: Task,
-): Promise<Judged> {
+): Promise<HistoryJudgement> {
   onRead(recorded.operations)
   const judge = await judgeFor(recorded, check, flags)
   const result = await resultOf(recorded, judge, flags, shouldStop)

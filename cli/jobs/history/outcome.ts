@@ -41,7 +41,7 @@ export interface Task {
 }
 
 /** What is known of a history once it was judged. */
-export type Judged = Omit<FileOutcome, 'file' | 'format' | 'seconds'> & { readonly judge?: JudgedBy }
+export type HistoryJudgement = Omit<FileOutcome, 'file' | 'format' | 'seconds'> & { readonly judge?: JudgedBy }
 
 /** A history with what was found in it. */
 export interface JudgedFile {

@@ -3,10 +3,10 @@
  * the object alone, and of a round the first illegal object decides, whoever is done first.
  */
 import type { CheckResult, LinearizabilityEvidence, SequentialSpecification } from '../../../checkers/index.js'
-import type { Judgement } from '../../../checkers/linearizability/linearizable.js'
+import type { PendingJudgement } from '../../../checkers/linearizability/linearizable.js'
 import { problemOf } from '../../../checkers/linearizability/search/problem.js'
 import { Search } from '../../../checkers/linearizability/search/search.js'
-import { type Searched, searchedUntil, type Turn } from '../../../checkers/linearizability/turns.js'
+import { searchedUntil, type Turn, type TurnResult } from '../../../checkers/linearizability/turns.js'
 import type { ShareRequest } from '../messages.js'
 import { WorkerLost, WorkerPool } from '../pool.js'
 import type { SpecificationReference } from './specification.js'
@@ -25,7 +25,7 @@ interface Helpers {
 }
 
 export async function judgeShared(
-  judgement: Judgement,
+  judgement: PendingJudgement,
   helpers: Helpers,
 ): Promise<CheckResult<LinearizabilityEvidence>> {
   const { rounds, take } = judgement
@@ -55,18 +55,18 @@ export function searchShare(
   { key, operations, target }: ShareRequest,
   specification: SequentialSpecification,
   shouldStop: () => boolean,
-): Searched {
+): TurnResult {
   const problem = problemOf(specification, key, operations, shouldStop)
   return searchedUntil(new Search(problem), target)
 }
 
-type Answer = Searched | { readonly type: 'error'; readonly error: unknown }
+type Answer = TurnResult | { readonly type: 'error'; readonly error: unknown }
 
 class SharedTurns {
   readonly #pool: WorkerPool
 
   constructor(
-    readonly judgement: Judgement,
+    readonly judgement: PendingJudgement,
     readonly helpers: Helpers,
   ) {
     this.#pool = new WorkerPool(helpers.workers, helpers.memoryLimit, 'history-worker.js')
@@ -74,7 +74,7 @@ class SharedTurns {
   }
 
   /** Settles when the outcome of the round is known, or nobody is waited for any more. */
-  async take(turns: readonly Turn[]): Promise<readonly (Searched | undefined)[]> {
+  async take(turns: readonly Turn[]): Promise<readonly (TurnResult | undefined)[]> {
     const answers: (Answer | undefined)[] = turns.map(() => undefined)
     let next = 0
     /** The first turn that ends the round, as far as is known: what comes after it has no say. */
@@ -130,12 +130,12 @@ class SharedTurns {
  * With an error or an illegal object, nothing else matters. If the round was cut short, what is before it may be unknown: an
  * object that was found illegal by then is illegal all the same.
  */
-function inOrder(answers: readonly (Answer | undefined)[]): readonly (Searched | undefined)[] {
+function inOrder(answers: readonly (Answer | undefined)[]): readonly (TurnResult | undefined)[] {
   const end = answers.find((answer) => answer?.type === 'illegal' || answer?.type === 'error')
   if (end?.type === 'error') throw end.error
-  const cut: Searched = { type: 'unfinished', cost: 0 }
+  const cut: TurnResult = { type: 'unfinished', cost: 0 }
   return answers.map((answer) => {
-    if (end === undefined) return answer as Searched | undefined
+    if (end === undefined) return answer as TurnResult | undefined
     return answer === undefined || answer.type !== 'illegal' ? cut : answer
   })
 }

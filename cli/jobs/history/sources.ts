@@ -43,7 +43,7 @@ export function groupedPaths(paths: readonly string[]): readonly (readonly strin
 }
 
 /** Throws `UsageError` for a folder without a history. */
-export function sourceOf(path: string, ...more: readonly string[]): HistorySource {
+export function historySourceOf(path: string, ...more: readonly string[]): HistorySource {
   if (more.length > 0) return sessionsOf([path, ...more])
   if (isFolder(path)) return folderOf(path)
   return { name: path, file: path, notes: isSession(path) ? loneSession(path) : expectHistory(path) }

@@ -28,7 +28,7 @@ interface SourceMap {
 }
 
 /** Functions of one model. */
-export class Origins {
+export class FunctionOrigins {
   readonly #maps = new Map<Script, SourceMap | undefined>()
   readonly #texts = new Map<string, readonly string[] | SourceLacking>()
   readonly #places = new Map<Script, Map<number, Place | undefined>>()

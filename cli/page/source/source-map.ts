@@ -6,14 +6,14 @@ export interface Position {
   readonly column: number
 }
 
-export interface Origin extends Position {
+export interface OriginalPosition extends Position {
   /** Place in the map's list of sources. */
   readonly source: number
 }
 
 interface Segment {
   readonly column: number
-  readonly origin: Origin
+  readonly origin: OriginalPosition
 }
 
 export interface SourceMapText {
@@ -31,8 +31,8 @@ export class Mapping {
   }
 
   /** Where the code between two positions comes from, in its order. */
-  between(start: Position, end: Position): readonly Origin[] {
-    const found: Origin[] = []
+  between(start: Position, end: Position): readonly OriginalPosition[] {
+    const found: OriginalPosition[] = []
     for (let line = start.line; line <= end.line; line++)
       for (const { column, origin } of this.#lines[line] ?? []) {
         const isBefore = line === start.line && column < start.column

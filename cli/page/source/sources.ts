@@ -8,7 +8,7 @@ import { codePieces } from '../../../traces/report/code.js'
 import type { ReportSources, SourceFunction, SourceLacking } from '../../../traces/report/sources.js'
 import { replayedOn } from '../../plan/model-of-trace.js'
 import { type Inspector, inspecting, type Span } from './inspector.js'
-import { Origins } from './origins.js'
+import { FunctionOrigins } from './origins.js'
 
 export interface SourcedModel {
   /** Absolute; null when the protocol comes with Faultline. */
@@ -24,7 +24,7 @@ const CALLS_MAX = 300
 
 /** `run` is one of the protocol; without one only what it is made of is there. */
 export function sourcesOf(model: SourcedModel, config: object, run?: Run): ReportSources {
-  return inspecting((inspector) => new Collection(inspector, new Origins(model.file)).of(model, config, run))
+  return inspecting((inspector) => new Collection(inspector, new FunctionOrigins(model.file)).of(model, config, run))
 }
 
 /** Throws `UsageError` or `ModelError` where the model does not do what the trace says. */
@@ -46,7 +46,7 @@ class Collection {
 
   constructor(
     readonly inspector: Inspector,
-    readonly origins: Origins,
+    readonly origins: FunctionOrigins,
   ) {}
 
   of({ protocol, suite }: SourcedModel, config: object, run: Run | undefined): ReportSources {

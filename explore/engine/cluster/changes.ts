@@ -1,5 +1,5 @@
 /** Changes of the value of a word. Each has a number, by which the engine asks what it makes of a value. */
-export class Changes {
+export class WordChanges {
   readonly #changes: ((value: number) => number)[] = []
   readonly #ids = new Map<string, number>()
 
@@ -13,7 +13,7 @@ export class Changes {
     return id
   }
 
-  /** What a change makes of a value; `NONE` where it cannot happen. */
+  /** What a change makes of a value; `NO_NUMBER` where it cannot happen. */
   of(change: number, value: number): number {
     return this.#changes[change]!(value)
   }

@@ -4,18 +4,18 @@ import { ClientLog } from '../../../kernel/system/client-log.js'
 import * as client from '../../../kernel/system/client-word.js'
 import { EVENT, eventOf } from '../../../kernel/system/events.js'
 import type { Completion } from '../../../kernel/system/reactions.js'
-import { NONE } from '../engine.js'
-import type { Changes } from './changes.js'
+import { NO_NUMBER } from '../engine.js'
+import type { WordChanges } from './changes.js'
 import { Lists } from './lists.js'
 
-export class Clients {
+export class ClientWords {
   readonly #values = new Lists()
   readonly #log: ClientLog
   readonly #scratch: Int32Array
 
   constructor(
     readonly system: System,
-    readonly changes: Changes,
+    readonly changes: WordChanges,
   ) {
     this.#log = new ClientLog(system)
     this.#scratch = new Int32Array(system.at.network)
@@ -62,9 +62,11 @@ export class Clients {
       const word = words[c]!
       if (client.isPending(word)) {
         if (budget.giveUp.limit === 0 || !mayHappen(eventOf(EVENT.giveUp, c))) return []
-        return [{ after: this.#after(value, (next) => this.#log.giveUp(next, c)), node: NONE, operation: NONE }]
+        return [
+          { after: this.#after(value, (next) => this.#log.giveUp(next, c)), node: NO_NUMBER, operation: NO_NUMBER },
+        ]
       }
-      const nodes = requests[client.positionOf(word)]?.nodes ?? []
+      const nodes = requests[client.workloadPosition(word)]?.nodes ?? []
       return nodes
         .filter((node) => mayHappen(eventOf(EVENT.invoke, c * 64 + node)))
         .map((node) => {
@@ -81,7 +83,7 @@ export class Clients {
     return clients.every((requests, c) =>
       client.isPending(words[c]!)
         ? budgets.giveUp === 0
-        : requests[client.positionOf(words[c]!)] === undefined || budgets.crash > 0,
+        : requests[client.workloadPosition(words[c]!)] === undefined || budgets.crash > 0,
     )
   }
 }

@@ -1,8 +1,8 @@
 /** The word of a row that says what the environment has done and may still do: the partition, the budgets, and the time. */
 import type { System } from '../../../kernel/index.js'
 import { type BudgetName, EVENT, eventOf } from '../../../kernel/system/events.js'
-import { NONE, WHOLE } from '../engine.js'
-import type { Changes } from './changes.js'
+import { NO_NUMBER, WHOLE } from '../engine.js'
+import type { WordChanges } from './changes.js'
 import { Lists } from './lists.js'
 import type { TimedLocals } from './timed.js'
 
@@ -21,7 +21,7 @@ export class Environment {
 
   constructor(
     readonly system: System,
-    readonly changes: Changes,
+    readonly changes: WordChanges,
     readonly locals: TimedLocals,
     readonly mayHappen: (event: number) => boolean,
   ) {}
@@ -43,17 +43,17 @@ export class Environment {
   /** The gate of a link: open where no partition is in its way. */
   reach(link: number): number {
     const { splits } = this.system
-    if (splits.length === 0) return NONE
+    if (splits.length === 0) return NO_NUMBER
     return this.changes.idOf(`reach ${link}`, (value) => {
       const partition = this.#values.listOf(value)[0]!
-      return partition > 0 && splits[partition - 1]!.blocked[link] ? NONE : value
+      return partition > 0 && splits[partition - 1]!.blocked[link] ? NO_NUMBER : value
     })
   }
 
   /** The gate of what costs these budgets: open as long as they last. */
   spend(names: readonly BudgetName[]): number {
     const counted = names.filter((name) => this.system.budget[name].slot >= 0)
-    if (counted.length === 0) return NONE
+    if (counted.length === 0) return NO_NUMBER
     return this.changes.idOf(`spend ${counted.join()}`, (value) => this.#spent(value, counted))
   }
 
@@ -61,7 +61,7 @@ export class Environment {
     const words = [...this.#values.listOf(value)]
     for (const name of names) {
       const { slot } = this.system.budget[name]
-      if (slot >= 0 && words[slot - this.system.at.partition]!-- === 0) return NONE
+      if (slot >= 0 && words[slot - this.system.at.partition]!-- === 0) return NO_NUMBER
     }
     return this.#values.idOf(words)
   }
@@ -81,7 +81,7 @@ export class Environment {
   ) {
     if ((name !== undefined && this.system.budget[name].limit === 0) || !this.mayHappen(event)) return []
     const spent = this.#spent(value, name === undefined ? [] : [name])
-    if (spent === NONE) return []
+    if (spent === NO_NUMBER) return []
     return [{ after: this.#values.idOf(this.#values.listOf(spent).with(place, word)), effects }]
   }
 
@@ -121,7 +121,7 @@ export class Environment {
       if (!this.mayHappen(event)) return []
       const envelope = messages.envelopeOf(from, to, message, 'byzantine')
       learn(envelope)
-      const speak = (local: number) => (locals.canStep(this.locals.localOf(local)) ? local : NONE)
+      const speak = (local: number) => (locals.canStep(this.locals.localOf(local)) ? local : NO_NUMBER)
       const effects = [from, CHANGE + this.changes.idOf(`speak ${from}`, speak), to, envelope]
       return this.#deed(value, event, 'byzantine', 0, this.#values.listOf(value)[0]!, effects)
     })
@@ -141,4 +141,4 @@ export class Environment {
 }
 
 /** In place of a node, where an event depends on the whole state. */
-export const nodeOfDeed = ({ tick }: Deed): number => (tick === undefined ? NONE : WHOLE)
+export const nodeOfDeed = ({ tick }: Deed): number => (tick === undefined ? NO_NUMBER : WHOLE)

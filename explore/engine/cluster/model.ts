@@ -9,10 +9,10 @@ import { type BudgetName, EVENT, eventOf } from '../../../kernel/system/events.j
 import { FLAG } from '../../../kernel/system/locals.js'
 import { canBefall, marked } from '../../../kernel/system/node-events.js'
 import { STIMULUS, stimulusKind, stimulusOf } from '../../../kernel/system/reactions.js'
-import { CLOSED, Engine, LOOK, NONE, type Read, TRAIT } from '../engine.js'
+import { CLOSED, Engine, LOOK, NO_NUMBER, type Read, TRAIT } from '../engine.js'
 import type { RowModel } from '../rows.js'
-import { Changes } from './changes.js'
-import { Clients } from './clients.js'
+import { WordChanges } from './changes.js'
+import { ClientWords } from './clients.js'
 import { Environment, nodeOfDeed } from './environment.js'
 import { Lists } from './lists.js'
 import { type Renaming, renamingsIn } from './renamings.js'
@@ -47,8 +47,8 @@ export class ClusterModel implements RowModel {
   /** The words that are no node's: how far clients have come, and what the environment may do. */
   readonly #clientWord: number
   readonly #environmentWord: number
-  readonly #changes = new Changes()
-  readonly #clients: Clients
+  readonly #changes = new WordChanges()
+  readonly #clients: ClientWords
   readonly #environment: Environment
   readonly #locals: TimedLocals
   readonly #questions = new Lists()
@@ -76,7 +76,7 @@ export class ClusterModel implements RowModel {
     this.#environmentWord = this.#clientWord + 1
     this.words = this.#environmentWord + 1
     this.#locals = new TimedLocals(system)
-    this.#clients = new Clients(system, this.#changes)
+    this.#clients = new ClientWords(system, this.#changes)
     this.#environment = new Environment(system, this.#changes, this.#locals, mayHappen)
     const traits = {
       fifo,
@@ -123,9 +123,9 @@ export class ClusterModel implements RowModel {
   readsOf(slot: number): Read[] {
     const { system } = this
     const part = (word: number, what: string, read: (value: number) => number): Read[] => [
-      [word, this.#changes.idOf(what, read), NONE],
+      [word, this.#changes.idOf(what, read), NO_NUMBER],
     ]
-    if (slot === NETWORK) return Array.from({ length: this.nodes }, (_, node): Read => [node, LOOK.inbox, NONE])
+    if (slot === NETWORK) return Array.from({ length: this.nodes }, (_, node): Read => [node, LOOK.inbox, NO_NUMBER])
     if (slot < NETWORK)
       return part(this.#observers, `observer ${slot}`, (value) => system.observers.partOf(value, OBSERVERS - slot))
     if (slot === system.at.history)
@@ -137,15 +137,15 @@ export class ClusterModel implements RowModel {
         (value) => this.#environment.wordsOf(value)[slot - system.at.partition]!,
       )
     // A node: with a clock, its state alone.
-    if (!this.#locals.areTimed) return [[slot, LOOK.itself, NONE]]
+    if (!this.#locals.areTimed) return [[slot, LOOK.itself, NO_NUMBER]]
     return part(slot, 'state', (local) => this.#locals.localOf(local))
   }
 
   /** Whether clients may have become quiescent, and then what is in flight to each node. */
   get restReads(): { readonly clients: Read; readonly inboxes: readonly Read[] } {
     const rest = this.#changes.idOf('clients rest', (value) => (this.#clients.mayRest(value) ? 1 : 0))
-    const inboxes = Array.from({ length: this.nodes }, (_, node): Read => [node, LOOK.isEmpty, NONE])
-    return { clients: [this.#clientWord, rest, NONE], inboxes }
+    const inboxes = Array.from({ length: this.nodes }, (_, node): Read => [node, LOOK.isEmpty, NO_NUMBER])
+    return { clients: [this.#clientWord, rest, NO_NUMBER], inboxes }
   }
 
   clientsMayRest(): boolean {
@@ -334,15 +334,21 @@ export class ClusterModel implements RowModel {
 
   #clientEvents(value: number): number[][] {
     return this.#clients.events(value, this.#mayHappen).map(({ after, node, operation }) => {
-      if (node === NONE) return [after, this.#environment.spend(['giveUp']), NONE, 0, 0]
-      return [after, NONE, node, this.#questions.idOf([node, stimulusOf(STIMULUS.invoke, operation)]) << KIND_BITS, 0]
+      if (node === NO_NUMBER) return [after, this.#environment.spend(['giveUp']), NO_NUMBER, 0, 0]
+      return [
+        after,
+        NO_NUMBER,
+        node,
+        this.#questions.idOf([node, stimulusOf(STIMULUS.invoke, operation)]) << KIND_BITS,
+        0,
+      ]
     })
   }
 
   #environmentEvents(value: number): number[][] {
     const learn = (envelope: number) => this.#learn(envelope)
     return this.#environment.deeds(value, learn).map((deed) => {
-      const { after, effects, tick = NONE } = deed
+      const { after, effects, tick = NO_NUMBER } = deed
       const at = effects.length === 0 ? 0 : this.engine.write([0, 0, effects.length / 2, ...effects])
       return [after, tick, nodeOfDeed(deed), 0, at]
     })

@@ -1,7 +1,7 @@
 /** Ways to rename the nodes of a cluster, as the engine takes them. */
 import type { System } from '../../../kernel/index.js'
-import type { Changes } from './changes.js'
-import type { Clients } from './clients.js'
+import type { WordChanges } from './changes.js'
+import type { ClientWords } from './clients.js'
 import type { Environment } from './environment.js'
 import type { TimedLocals } from './timed.js'
 
@@ -18,9 +18,9 @@ export interface Renaming {
 
 interface Parts {
   readonly system: System
-  readonly changes: Changes
+  readonly changes: WordChanges
   readonly locals: TimedLocals
-  readonly clients: Clients
+  readonly clients: ClientWords
   readonly environment: Environment
   readonly learn: (envelope: number) => void
 }

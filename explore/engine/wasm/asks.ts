@@ -4,7 +4,7 @@
  */
 
 /** In place of a number: there is none, or it cannot be. */
-export const NONE: u32 = u32.MAX_VALUE
+export const NO_NUMBER: u32 = u32.MAX_VALUE
 
 /** The ways a node may react in a state: where they lie (see `nodes`). */
 export declare function askReactions(local: u32, question: u32): u32
@@ -12,7 +12,7 @@ export declare function askReactions(local: u32, question: u32): u32
 export declare function askEvents(local: u32): u32
 /** What may happen that is the business of no node: see `cluster`. */
 export declare function askFieldEvents(word: u32, value: u32): u32
-/** What becomes of a value by a change; `NONE` where the change cannot happen. */
+/** What becomes of a value by a change; `NO_NUMBER` where the change cannot happen. */
 export declare function askChange(change: u32, value: u32): u32
 export declare function askIsDead(local: u32, envelope: u32): bool
 /** Whether an event that depends on the state as a whole can happen in the state at `row`. */
@@ -42,7 +42,7 @@ export function freeze(frozen: bool): void {
 /** To be called where something is not known that nobody may ask now. */
 export function missed(): u32 {
   hasMissed = true
-  return NONE
+  return NO_NUMBER
 }
 
 export function forgetMissed(): void {

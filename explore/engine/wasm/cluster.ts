@@ -3,7 +3,7 @@
  * The first words of a row are the nodes'; the last is what the environment may still do, and the one in front of it how far
  * clients have come.
  */
-import { askFieldEvents, askMayHappen, hasMissed, isFrozen, missed, NONE } from './asks'
+import { askFieldEvents, askMayHappen, hasMissed, isFrozen, missed, NO_NUMBER } from './asks'
 import { get, put } from './memory'
 import {
   COUNT_MASK,
@@ -34,7 +34,7 @@ const CHANGES_FROM: usize = 12
  * effects otherwise. `WHOLE` in place of a node: the model is asked about the state as a whole whether it can happen.
  */
 const FIELD_ENTRY: usize = 20
-const WHOLE: u32 = NONE - 1
+const WHOLE: u32 = NO_NUMBER - 1
 
 /** Adds what one step leads to from the state in the parent's row. Gives how many steps there are. */
 export function expandCluster(): u32 {
@@ -94,8 +94,8 @@ function takeEntry(node: u32, pair: u32, entry: usize): u32 {
   const environment = row + ((load<usize>(WORDS) - 1) << 2)
   const before = load<u32>(environment)
   const gate = load<u32>(entry, GATE)
-  const after = gate === NONE ? before : changed(gate, before)
-  if (after === NONE) return 0
+  const after = gate === NO_NUMBER ? before : changed(gate, before)
+  if (after === NO_NUMBER) return 0
   const moves = movesOf(node, pair, entry)
   if (moves === NOTHING) return 0
   return takeMoves(node, moves, row, own + CHILD, after)
@@ -134,7 +134,7 @@ function changeAll(effects: usize, row: usize): bool {
     const value = row + ((<usize>word) << 2)
     const before = load<u32>(value)
     const after = word < nodes ? moved(word, before, load<u32>(change, 4)) : changed(load<u32>(change, 4), before)
-    if (after === NONE) return false
+    if (after === NO_NUMBER) return false
     store<u32>(value, after)
   }
   return true
@@ -171,9 +171,9 @@ function takeField(word: u32): u32 {
     copyRow(row, own + CHILD)
     store<u32>(own + CHILD + place, load<u32>(entry))
     if (node >= WHOLE) {
-      if (node === NONE && gate !== NONE) {
+      if (node === NO_NUMBER && gate !== NO_NUMBER) {
         const after = changed(gate, load<u32>(row + last))
-        if (after === NONE) continue
+        if (after === NO_NUMBER) continue
         store<u32>(own + CHILD + last, after)
       }
       taken += takeEffects(load<usize>(entry, 16), own + CHILD)
@@ -194,7 +194,7 @@ function mayHappen(event: u32, row: usize): bool {
 
 function eventsOf(word: u32, value: u32): usize {
   const known = get(FIELD_EVENTS, word, value)
-  if (known !== NONE) return known
+  if (known !== NO_NUMBER) return known
   if (isFrozen) {
     missed()
     return NOTHING

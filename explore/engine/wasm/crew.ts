@@ -4,7 +4,7 @@
  * states that belong to its part of the slots, in the order in which one thread would have found them; and then these get
  * the numbers that they would have got.
  */
-import { freeze, NONE } from './asks'
+import { freeze, NO_NUMBER } from './asks'
 import { FINDING, isNew, numberFinding, originOf, takeSlots } from './findings'
 import { look, makeRoom, tell } from './judge'
 import { keep, placeIn } from './memory'
@@ -156,7 +156,7 @@ function workOn(task: u32, part: u32, end: u32): void {
     for (let i = first; i < end; i++) store<u8>(load<usize>(MARKS) + i, look(load<u32>(FROM) + i) ? 0 : 1)
   else if (task === COUNT) {
     for (let i = first; i < end; i++) countSteps(load<u32>(stepsOf(i)))
-    store<u32>(partAt(part), numberPart(part, NONE), NUMBER_OF_FIRST)
+    store<u32>(partAt(part), numberPart(part, NO_NUMBER), NUMBER_OF_FIRST)
   } else numberPart(part, load<u32>(partAt(part), NUMBER_OF_FIRST))
 }
 
@@ -177,7 +177,7 @@ function followPart(part: u32, first: u32, end: u32): void {
   const thread = threadNumber()
   store<u32>(partAt(part), load<u32>(own + FOUND))
   for (let i = first; i < end; i++) {
-    store<u32>(stepsOf(i), hasRoom(thread) ? collect(load<u32>(FROM) + i, i) : NONE)
+    store<u32>(stepsOf(i), hasRoom(thread) ? collect(load<u32>(FROM) + i, i) : NO_NUMBER)
     if (countWaiting() >= TOGETHER) takeSlots()
   }
   takeSlots()
@@ -221,14 +221,14 @@ function followRest(from: u32): u32 {
   for (let i: u32 = 0; i < states; i++) {
     const part = partAt(i / PART_SIZE)
     if (i % PART_SIZE === 0) store<u32>(part, load<u32>(own + FOUND), LATE)
-    if (load<u32>(stepsOf(i)) === NONE) {
-      const steps = hasRoom(share) ? collect(from + i, i) : NONE
+    if (load<u32>(stepsOf(i)) === NO_NUMBER) {
+      const steps = hasRoom(share) ? collect(from + i, i) : NO_NUMBER
       // Where all states look different now, all begins anew.
       if (layouts !== before) {
         endWaiting()
         return from
       }
-      if (steps === NONE) return from + i
+      if (steps === NO_NUMBER) return from + i
       store<u32>(stepsOf(i), steps)
       takeSlots()
     }
@@ -250,7 +250,7 @@ function numberPart(part: u32, first: u32): u32 {
     const isLate = next === end || (late < lateEnd && originOf(late) < originOf(next))
     const finding = isLate ? late++ : next++
     if (!isNew(finding)) continue
-    if (first !== NONE) numberFinding(finding, first + count, from + originOf(finding))
+    if (first !== NO_NUMBER) numberFinding(finding, first + count, from + originOf(finding))
     count++
   }
   return count

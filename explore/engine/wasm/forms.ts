@@ -2,7 +2,7 @@
  * States that differ only in the names of interchangeable nodes: the one that stands for all of them is the least, word by
  * word, of what the ways to rename make of a state. These are a group, so equal forms mean one orbit.
  */
-import { askIsLess, isFrozen, missed, NONE } from './asks'
+import { askIsLess, isFrozen, missed, NO_NUMBER } from './asks'
 import { EMPTY, lastOf, rankOf, shorterOf, withMessage } from './inboxes'
 import { get, put } from './memory'
 import { changed, inboxOf, localOf, pairOf } from './nodes'
@@ -94,7 +94,7 @@ function change(from: usize, to: usize, place: usize, by: u32): void {
 function renamedPair(number: u32, node: u32, pair: u32): u32 {
   const key = number * load<u32>(NODES) + node
   const known = get(RENAMED, pair, key)
-  if (known !== NONE) return known
+  if (known !== NO_NUMBER) return known
   // Any pair will do: the state is left to the main thread.
   if (isFrozen) return missed() & 0
   const renaming = renamingAt(number)
@@ -134,12 +134,12 @@ function isLessInFlight(a: usize, b: usize): bool {
   while (true) {
     const first = takeLast(left, nodes)
     const second = takeLast(right, nodes)
-    if (first === NONE || second === NONE) return isLess
+    if (first === NO_NUMBER || second === NO_NUMBER) return isLess
     if (first !== second) isLess = first < second
   }
 }
 
-/** Takes the message of the highest rank; `NONE` where there is none. */
+/** Takes the message of the highest rank; `NO_NUMBER` where there is none. */
 function takeLast(inboxes: usize, nodes: u32): u32 {
   let best: usize = 0
   for (let node: u32 = 0; node < nodes; node++) {
@@ -147,7 +147,7 @@ function takeLast(inboxes: usize, nodes: u32): u32 {
     const inbox = load<u32>(at)
     if (inbox !== EMPTY && (best === 0 || rankOf(lastOf(inbox)) > rankOf(lastOf(load<u32>(best))))) best = at
   }
-  if (best === 0) return NONE
+  if (best === 0) return NO_NUMBER
   const message = lastOf(load<u32>(best))
   store<u32>(best, shorterOf(load<u32>(best)))
   return message

@@ -2,7 +2,7 @@
  * What is in flight to a node: an inbox, which is a shorter one and a message behind it; 0 is empty. Messages lie by rank, so
  * that the same messages in an order that makes no difference are the same inbox.
  */
-import { NONE } from './asks'
+import { NO_NUMBER } from './asks'
 import { get, placeIn, put } from './memory'
 import { ASIDE, ENVELOPES, INBOXES, LONGER } from './places'
 import { FIFO, has, REPEATS } from './traits'
@@ -43,7 +43,7 @@ export function lengthOf(inbox: u32): u32 {
 
 function followedBy(shorter: u32, envelope: u32): u32 {
   const known = get(LONGER, shorter, envelope)
-  if (known !== NONE) return known
+  if (known !== NO_NUMBER) return known
   const inbox = load<u32>(LONGER, 8) + 1
   put(LONGER, shorter, envelope, inbox)
   const length = lengthOf(shorter) + 1

@@ -1,6 +1,6 @@
 /** What may happen in a state of a plain machine: each action says by what it reads which words of the row it writes. */
 
-import { hasMissed, NONE } from './asks'
+import { hasMissed, NO_NUMBER } from './asks'
 import { own } from './own'
 import { ACTIONS, CHILD, CONSTRAINT, PARENT } from './places'
 import { copyRow } from './rows'
@@ -34,7 +34,7 @@ export function expandMachine(): u32 {
         store<u32>(word, (load<u32>(word) & load<u32>(write, 4)) | load<u32>(write, 8))
       }
       way = end
-      if (constraint !== NONE && answerOf(constraint, child) <= DISABLED) continue
+      if (constraint !== NO_NUMBER && answerOf(constraint, child) <= DISABLED) continue
       if (hasMissed) return taken
       found(child)
       taken++

@@ -1,5 +1,5 @@
 /** Blocks of memory, lists that grow, and tables from two numbers to one. */
-import { NONE, tellFull } from './asks'
+import { NO_NUMBER, tellFull } from './asks'
 import { BLOCKS, FREE, SLOTS, SPARE, START, TOP } from './places'
 
 /** Forgets all that is known. */
@@ -81,7 +81,7 @@ function lengthen(list: usize, least: usize): void {
 /** Bytes of a slot: the first number plus 1, the second one, and the value. */
 const SLOT: usize = 12
 
-/** The value of two numbers; `NONE` where there is none. */
+/** The value of two numbers; `NO_NUMBER` where there is none. */
 export function get(table: usize, first: u32, second: u32): u32 {
   const slots = load<usize>(table)
   const mask = load<u32>(table, 4)
@@ -90,7 +90,7 @@ export function get(table: usize, first: u32, second: u32): u32 {
     const slot = slots + <usize>at * SLOT
     const key = load<u32>(slot)
     if (key === first + 1 && load<u32>(slot, 4) === second) return load<u32>(slot, 8)
-    if (key === 0) return NONE
+    if (key === 0) return NO_NUMBER
     at = (at + 1) & mask
   }
 }

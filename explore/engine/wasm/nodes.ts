@@ -2,7 +2,7 @@
  * What is known of the nodes of a cluster. A node's value in a state is a pair: its local state, and the messages in flight to
  * it. What may happen to a pair, and what becomes of it when a message is sent to it, is found out once.
  */
-import { askChange, askEvents, askIsDead, askReactions, isFrozen, missed, NONE } from './asks'
+import { askChange, askEvents, askIsDead, askReactions, isFrozen, missed, NO_NUMBER } from './asks'
 import {
   DELIVERY,
   DUPLICATION,
@@ -39,7 +39,7 @@ import { DISCOUNTS, DROPS, FIFO, has, REPEATS } from './traits'
 export const NOTHING: usize = START - 4
 
 /** Of a gate: what is behind it is not looked at. */
-const CLOSED: u32 = NONE - 1
+const CLOSED: u32 = NO_NUMBER - 1
 
 /** A question is a number of the model, or an envelope and what happens to it. */
 const KIND_BITS: u32 = 2
@@ -67,14 +67,14 @@ const DISCOUNTED: u32 = 1 << 31
 /** The changes of the model begin here where they are told from envelopes. */
 const MODEL_CHANGE: u32 = 1 << 31
 
-/** What a change of the model makes of a value; `NONE` where it cannot happen. */
+/** What a change of the model makes of a value; `NO_NUMBER` where it cannot happen. */
 export function changed(change: u32, value: u32): u32 {
   const known = get(CHANGES, change, value)
   // What cannot happen is kept as the number below.
-  if (known !== NONE) return known === CLOSED ? NONE : known
+  if (known !== NO_NUMBER) return known === CLOSED ? NO_NUMBER : known
   if (isFrozen) return missed()
   const after = askChange(change, value)
-  put(CHANGES, change, value, after === NONE ? CLOSED : after)
+  put(CHANGES, change, value, after === NO_NUMBER ? CLOSED : after)
   return after
 }
 
@@ -99,7 +99,7 @@ export function pairOf(node: u32, local: u32, given: u32): u32 {
   const table = tableOf(node)
   const inbox = has(DROPS) ? withoutDead(local, given) : given
   const known = get(table, local, inbox)
-  if (known !== NONE) return known
+  if (known !== NO_NUMBER) return known
   const pair = load<u32>(table, 8)
   put(table, local, inbox, pair)
   const at = placeIn(table + 12, <usize>pair * PAIR, PAIR)
@@ -110,7 +110,7 @@ export function pairOf(node: u32, local: u32, given: u32): u32 {
 
 function isDead(local: u32, envelope: u32): bool {
   const known = get(DEAD, local, envelope)
-  if (known !== NONE) return known === 1
+  if (known !== NO_NUMBER) return known === 1
   const dead = askIsDead(local, envelope)
   put(DEAD, local, envelope, dead ? 1 : 0)
   return dead
@@ -125,13 +125,13 @@ function withoutDead(local: u32, inbox: u32): u32 {
   return withAside(EMPTY, taken)
 }
 
-/** What becomes of a pair when a message is sent to it, or by a change of the model; `NONE` where that cannot happen. */
+/** What becomes of a pair when a message is sent to it, or by a change of the model; `NO_NUMBER` where that cannot happen. */
 export function moved(node: u32, pair: u32, effect: u32): u32 {
   const known = get(EFFECTS, pair, effect)
-  if (known !== NONE) return known === CLOSED ? NONE : known
+  if (known !== NO_NUMBER) return known === CLOSED ? NO_NUMBER : known
   if (isFrozen) return missed()
   const after = movedAnew(node, pair, effect)
-  put(EFFECTS, pair, effect, after === NONE ? CLOSED : after)
+  put(EFFECTS, pair, effect, after === NO_NUMBER ? CLOSED : after)
   return after
 }
 
@@ -140,7 +140,7 @@ function movedAnew(node: u32, pair: u32, effect: u32): u32 {
   const inbox = inboxOf(node, pair)
   if ((effect & MODEL_CHANGE) === 0) return pairOf(node, local, withMessage(inbox, effect))
   const after = changed(effect & ~MODEL_CHANGE, local)
-  return after === NONE ? NONE : pairOf(node, after, inbox)
+  return after === NO_NUMBER ? NO_NUMBER : pairOf(node, after, inbox)
 }
 
 /** What may happen to the messages of a pair. */
@@ -214,7 +214,7 @@ export function othersOf(node: u32, pair: u32): usize {
 
 function eventsOf(local: u32): usize {
   let events = get(EVENTS, local, 0)
-  if (events === NONE) {
+  if (events === NO_NUMBER) {
     events = askEvents(local)
     put(EVENTS, local, 0, events)
   }
@@ -237,7 +237,7 @@ export function movesOf(node: u32, pair: u32, entry: usize): usize {
 /** The same of a question that comes from elsewhere. */
 export function movesAsked(node: u32, pair: u32, question: u32): usize {
   const known = get(FOLLOWED, pair, question)
-  if (known !== NONE) return known
+  if (known !== NO_NUMBER) return known
   if (isFrozen) {
     missed()
     return NOTHING
@@ -276,7 +276,7 @@ function onlyMove(after: u32): usize {
 
 function reactionsTo(local: u32, question: u32): usize {
   let reactions = get(REACTIONS, local, question)
-  if (reactions === NONE) {
+  if (reactions === NO_NUMBER) {
     reactions = askReactions(local, question)
     if (load<u32>(reactions) === 0) reactions = <u32>NOTHING
     put(REACTIONS, local, question, reactions)
@@ -289,7 +289,7 @@ export function isInVain(node: u32, pair: u32, envelope: u32): bool {
   if (moved(node, pair, envelope) === pair) return true
   if (!has(DISCOUNTS)) return false
   const local = localOf(node, pair)
-  if (isFrozen && get(DEAD, local, envelope | DISCOUNTED) === NONE) {
+  if (isFrozen && get(DEAD, local, envelope | DISCOUNTED) === NO_NUMBER) {
     missed()
     return true
   }

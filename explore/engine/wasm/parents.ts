@@ -45,7 +45,7 @@ export function forgetParents(from: u32, to: u32, marks: usize): u32 {
 /** Words for which it is known how many bits there are in front of them. */
 const RANK_WORDS: u32 = 256
 
-/** The state that another one was reached from first; `NONE` for an initial one. */
+/** The state that another one was reached from first; `NO_NUMBER` for an initial one. */
 export function parentOf(state: u32): u32 {
   const children = load<usize>(CHILDREN)
   let known = rankUpTo(children, state)

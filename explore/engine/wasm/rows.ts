@@ -4,7 +4,7 @@
  * this pair of values is known. So keys are equal exactly where rows are.
  */
 
-import { isFrozen, missed, NONE } from './asks'
+import { isFrozen, missed, NO_NUMBER } from './asks'
 import { helpers, PACK, refill, share } from './crew'
 import { get, placeIn, put } from './memory'
 import { own } from './own'
@@ -74,7 +74,7 @@ function foldAll(row: usize, like: usize, from: usize, to: usize): void {
 
 function folded(fold: usize, first: u32, second: u32): u32 {
   const known = get(fold + TABLE, first, second)
-  if (known !== NONE) return known
+  if (known !== NO_NUMBER) return known
   if (isFrozen) {
     missed()
     return 0

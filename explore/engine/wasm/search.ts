@@ -1,5 +1,5 @@
 /** Following states: what one step leads to from each of them. */
-import { askForm, forgetMissed, hasMissed, isFrozen, missed, NONE } from './asks'
+import { askForm, forgetMissed, hasMissed, isFrozen, missed, NO_NUMBER } from './asks'
 import { expandCluster } from './cluster'
 import { expandTogether, isShared } from './crew'
 import { toForm } from './forms'
@@ -102,7 +102,7 @@ export function countSteps(steps: u32): void {
 }
 
 /**
- * Lets wait what one step leads to from a state; gives how many steps there are, or `NONE` where not all is known, or there is
+ * Lets wait what one step leads to from a state; gives how many steps there are, or `NO_NUMBER` where not all is known, or there is
  * no room.
  */
 export function collect(state: u32, from: u32): u32 {
@@ -115,7 +115,7 @@ export function collect(state: u32, from: u32): u32 {
   if (!hasMissed) return steps
   forgetMissed()
   forgetWaiting(before)
-  return NONE
+  return NO_NUMBER
 }
 
 /** To be called before keys mean something else: what waits is added, or found anew. */

@@ -1,5 +1,5 @@
 /** An exact set of states: their keys in the order in which they were found. */
-import { NONE, tellFull } from './asks'
+import { NO_NUMBER, tellFull } from './asks'
 import { refill } from './crew'
 import { own, threadNumber } from './own'
 import { noteParent } from './parents'
@@ -75,7 +75,7 @@ export function endWaiting(): void {
   waiting = 0
 }
 
-/** Adds a state, as reached from another one (`NONE`: an initial one); by and by, in the order in which this is called. */
+/** Adds a state, as reached from another one (`NO_NUMBER`: an initial one); by and by, in the order in which this is called. */
 export function push(key: u64, parent: u32): void {
   if (isRecent(key)) return
   wait(key, parent)
@@ -153,9 +153,9 @@ export function slotOf(key: u64, hash: u64): usize {
   }
 }
 
-/** The number of a state, or `NONE`. */
+/** The number of a state, or `NO_NUMBER`. */
 export function find(key: u64): u32 {
   flush()
   const found = load<u32>(slotOf(key, hashOf(key)))
-  return found === 0 ? NONE : (found & numberMask()) - 1 + load<u32>(STORED)
+  return found === 0 ? NO_NUMBER : (found & numberMask()) - 1 + load<u32>(STORED)
 }

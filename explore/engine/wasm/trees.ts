@@ -2,7 +2,7 @@
  * What pure functions of a state say, by what they read. What such a function reads next depends on what it has read so far,
  * so its answers are the leaves of a tree whose forks are what it reads. A leaf is odd, and a fork is where it lies.
  */
-import { askTree, isFrozen, missed, NONE, tellImpure } from './asks'
+import { askTree, isFrozen, missed, NO_NUMBER, tellImpure } from './asks'
 import { get, keep, placeIn, put } from './memory'
 import { changed, inboxOf, localOf } from './nodes'
 import { BRANCHES, NODES, TREES } from './places'
@@ -14,10 +14,10 @@ const WIDE: u32 = u32.MAX_VALUE
 /** A fork has the place of a value, a shift or what is looked at of it, and a mask; then its branches, if they are not looked up. */
 const FORK: usize = 12
 /** What is looked at of a value: the value itself, or what a change with a number makes of it. */
-const ITSELF: u32 = NONE
+const ITSELF: u32 = NO_NUMBER
 /** Of a node: its inbox, and whether that is empty. */
-const INBOX: u32 = NONE - 1
-const IS_EMPTY: u32 = NONE - 2
+const INBOX: u32 = NO_NUMBER - 1
+const IS_EMPTY: u32 = NO_NUMBER - 2
 
 /** Room for so many trees. */
 export function plant(trees: u32): void {
@@ -66,7 +66,7 @@ function branchOf(fork: usize, row: usize): u32 {
 
 function farBranchOf(fork: usize, value: u32): u32 {
   const branch = get(BRANCHES, <u32>fork, lookedAt(fork, value))
-  return branch === NONE ? UNKNOWN : branch
+  return branch === NO_NUMBER ? UNKNOWN : branch
 }
 
 /** Of a node's value its state is looked at, and its messages only where that is asked for. */

@@ -4,7 +4,7 @@ import type { AnyProperty } from '../../../properties/index.js'
 import type { RelativeView } from '../../../properties/liveness.js'
 import type { Judge } from '../../judge.js'
 import type { ClusterSpace } from '../cluster-space.js'
-import { FAIRNESS_DEFAULT, fairnessFlaw, type Label } from './labels.js'
+import { FAIRNESS_DEFAULT, type FairnessLabel, fairnessFlaw } from './labels.js'
 import { Likeness } from './likeness.js'
 import type { FairModel, Steps, StepVisitor } from './steps.js'
 
@@ -26,7 +26,7 @@ export class ClusterSteps implements Steps {
     this.#recoveries = [...SPENT_BY.values()].map((name) => space.system.at.budgets[name]).filter((slot) => slot >= 0)
   }
 
-  get labels(): readonly Label[] {
+  get labels(): readonly FairnessLabel[] {
     return this.likeness.labels
   }
 

@@ -8,15 +8,15 @@
  * Source: Emerson & Lei, "Modalities for model checking" (1987); Lichtenstein & Pnueli, "Checking that finite state
  * concurrent programs satisfy their linear specification" (1985).
  */
-import { Components } from '../../../checkers/graphs/index.js'
-import type { Graph } from './graph.js'
+import { ComponentSearch } from '../../../checkers/graphs/index.js'
+import type { TransitionGraph } from './graph.js'
 
 export const STRENGTH = { none: 0, weak: 1, strong: 2 } as const
 /** Of each label, one of `STRENGTH`. */
 export type Strengths = Uint8Array
 
 /** Whether a behaviour may stay in the vertex forever: nothing fair is possible there. */
-export function mayStay({ offsets, labels, open }: Graph, vertex: number, strengths: Strengths): boolean {
+export function mayStay({ offsets, labels, open }: TransitionGraph, vertex: number, strengths: Strengths): boolean {
   if (open[vertex] === 1) return false
   for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++)
     if (strengths[labels[edge]!] !== STRENGTH.none) return false
@@ -24,8 +24,8 @@ export function mayStay({ offsets, labels, open }: Graph, vertex: number, streng
 }
 
 /** The largest strongly connected sets within these vertices through all of which a fair behaviour can go forever. */
-export function fairComponents(graph: Graph, vertices: readonly number[], strengths: Strengths): number[][] {
-  const components = new Components(graph)
+export function fairComponents(graph: TransitionGraph, vertices: readonly number[], strengths: Strengths): number[][] {
+  const components = new ComponentSearch(graph)
   const region = new Int32Array(graph.size)
   const fair: number[][] = []
   const work: (readonly number[])[] = [vertices]
@@ -50,7 +50,7 @@ export function fairComponents(graph: Graph, vertices: readonly number[], streng
 
 /** Labels that no step within a component has: strongly fair ones possible somewhere in it, weakly fair ones everywhere. */
 function missingIn(
-  { offsets, labels, targets }: Graph,
+  { offsets, labels, targets }: TransitionGraph,
   component: readonly number[],
   region: Int32Array,
   strengths: Strengths,
@@ -78,12 +78,12 @@ function missingIn(
   return missing
 }
 
-function isAnyPossible({ offsets, labels }: Graph, vertex: number, wanted: ReadonlySet<number>): boolean {
+function isAnyPossible({ offsets, labels }: TransitionGraph, vertex: number, wanted: ReadonlySet<number>): boolean {
   for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) if (wanted.has(labels[edge]!)) return true
   return false
 }
 
-export function isPossible({ offsets, labels }: Graph, vertex: number, wanted: number): boolean {
+export function isEnabledAt({ offsets, labels }: TransitionGraph, vertex: number, wanted: number): boolean {
   for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) if (labels[edge] === wanted) return true
   return false
 }

@@ -5,10 +5,10 @@
 import { grouped, Integers as Ints } from '../../../integers/index.js'
 
 /** The target of a step that nobody took: a bound was in its way. */
-export const NOWHERE = -1
+export const BEYOND_BOUND = -1
 
 /** Edges by source, and of one source by label, then target; each once. */
-export interface Graph {
+export interface TransitionGraph {
   readonly size: number
   readonly initial: readonly number[]
   /** Where the edges of each vertex begin, and, last, where they all end. */
@@ -39,7 +39,7 @@ export class GraphBuilder {
   }
 
   /** Where a label leads somewhere, that it was also in the way of a bound does not matter. */
-  build(size: number, initial: readonly number[]): Graph {
+  build(size: number, initial: readonly number[]): TransitionGraph {
     const { start: starts, items: order } = grouped(size, (put) => {
       for (let i = 0; i < this.#sources.length; i++) put(this.#sources.at(i), i)
     })
@@ -54,7 +54,7 @@ export class GraphBuilder {
         const [label, target] = [this.#labels.at(edge), this.#targets.at(edge)]
         // Of one label, the target that is nowhere comes last.
         const isFirst = used === first || labels[used - 1] !== label
-        if (!isFirst && (target === NOWHERE || targets[used - 1] === target)) continue
+        if (!isFirst && (target === BEYOND_BOUND || targets[used - 1] === target)) continue
         labels[used] = label
         targets[used++] = target
       }

@@ -3,7 +3,7 @@ import { EVENT, kindOf, type System } from '../../../kernel/index.js'
 import type { Fairness } from '../../../properties/liveness.js'
 import { STRENGTH, type Strengths } from './fair.js'
 
-export interface Label {
+export interface FairnessLabel {
   /** Names by which fairness can be asked for: `deliver`, `deliver vote`. */
   readonly kinds: readonly string[]
   /** It is a bound that is in its way, where something is: no fault budget. */
@@ -19,14 +19,14 @@ export const FAIRNESS_DEFAULT: Fairness = { weak: STEPS }
 const NAMES: ReadonlyMap<number, string> = new Map(Object.entries(EVENT).map(([name, kind]) => [kind, name]))
 
 /** The names of an event; `detail` is its type of message, or its timer. */
-export function labelOf(event: number, detail: string | undefined): Label {
+export function labelOf(event: number, detail: string | undefined): FairnessLabel {
   const name = NAMES.get(kindOf(event))!
   const isBounded = name === 'timeout' || name === 'tick'
   return { kinds: detail === undefined ? [name] : [name, `${name} ${detail}`], isBounded }
 }
 
 /** What fairness asks for, label by label. */
-export function strengthsOf({ weak = [], strong = [] }: Fairness, labels: readonly Label[]): Strengths {
+export function strengthsOf({ weak = [], strong = [] }: Fairness, labels: readonly FairnessLabel[]): Strengths {
   return Uint8Array.from(labels, ({ kinds }) => {
     if (kinds.some((kind) => strong.includes(kind))) return STRENGTH.strong
     return kinds.some((kind) => weak.includes(kind)) ? STRENGTH.weak : STRENGTH.none

@@ -1,6 +1,6 @@
 /** A short counterexample: a shortest way to a fair cycle, or to a state in which a behaviour may stay, and once round. */
-import { fairComponents, isPossible, mayStay, STRENGTH, type Strengths } from './fair.js'
-import { type Graph, NOWHERE } from './graph.js'
+import { fairComponents, isEnabledAt, mayStay, STRENGTH, type Strengths } from './fair.js'
+import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 import type { GraphStep, Owed } from './owed.js'
 import { Round } from './round.js'
 
@@ -24,7 +24,7 @@ const EFFORT_MAX = 4_000_000
  * `comesBack`: it comes to such a vertex again and again. Default: to any.
  */
 export function fairLasso(
-  graph: Graph,
+  graph: TransitionGraph,
   owed: Owed,
   strengths: Strengths,
   comesBack: (vertex: number) => boolean = () => true,
@@ -64,21 +64,31 @@ export function fairLasso(
 }
 
 /** What a cycle through all of a fair component must do: take a step with a label, or come to where it is not possible. */
-function duesOf(graph: Graph, component: readonly number[], inside: ReadonlySet<number>, strengths: Strengths) {
+function duesOf(
+  graph: TransitionGraph,
+  component: readonly number[],
+  inside: ReadonlySet<number>,
+  strengths: Strengths,
+) {
   const { offsets, labels, targets } = graph
   const dues = new Set<number>()
   const taken = new Set<number>()
   for (const vertex of component)
     for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) {
       if (strengths[labels[edge]!] !== STRENGTH.none) dues.add(labels[edge]!)
-      if (targets[edge] !== NOWHERE && inside.has(targets[edge]!)) taken.add(labels[edge]!)
+      if (targets[edge] !== BEYOND_BOUND && inside.has(targets[edge]!)) taken.add(labels[edge]!)
     }
   // What is strongly fair must be done where it can be; to come to where it is not possible is no way out.
   return { dues, mustTake: (label: number) => strengths[label] === STRENGTH.strong && taken.has(label) }
 }
 
 /** By definition (see `fair.ts`), of one cycle. */
-export function isFairCycle(graph: Graph, at: number, cycle: readonly GraphStep[], strengths: Strengths): boolean {
+export function isFairCycle(
+  graph: TransitionGraph,
+  at: number,
+  cycle: readonly GraphStep[],
+  strengths: Strengths,
+): boolean {
   const vertices = [at, ...cycle.slice(0, -1).map(({ target }) => target)]
   const taken = new Set(cycle.map(({ label }) => label))
   const possible = new Set<number>()
@@ -86,6 +96,6 @@ export function isFairCycle(graph: Graph, at: number, cycle: readonly GraphStep[
     for (let edge = graph.offsets[vertex]!; edge < graph.offsets[vertex + 1]!; edge++) possible.add(graph.labels[edge]!)
   return [...possible].every((label) => {
     if (strengths[label] === STRENGTH.none || taken.has(label)) return true
-    return strengths[label] === STRENGTH.weak && vertices.some((vertex) => !isPossible(graph, vertex, label))
+    return strengths[label] === STRENGTH.weak && vertices.some((vertex) => !isEnabledAt(graph, vertex, label))
   })
 }

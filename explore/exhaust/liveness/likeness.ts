@@ -21,10 +21,10 @@ import type { RelativeView } from '../../../properties/liveness.js'
 import { ClusterSpace } from '../cluster-space.js'
 import { runTo } from '../path.js'
 import type { States } from '../states.js'
-import { type Label, labelOf } from './labels.js'
+import { type FairnessLabel, labelOf } from './labels.js'
 
 export class Likeness {
-  readonly labels: Label[] = []
+  readonly labels: FairnessLabel[] = []
   /** The words of the state asked about last that tell it apart: the first `length` of them. */
   words = new Int32Array(128)
   length = 0

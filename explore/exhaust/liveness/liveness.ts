@@ -5,7 +5,7 @@ import type { States } from '../states.js'
 import { strengthsOf } from './labels.js'
 import type { Lasso } from './lasso.js'
 import type { Promise } from './owed.js'
-import { type JudgedPromise, judged, type LivenessFinding } from './settle.js'
+import { type JudgedPromise, type LivenessFinding, livenessResult } from './settle.js'
 import { StateGraph } from './state-graph.js'
 import type { FairModel } from './steps.js'
 
@@ -65,7 +65,7 @@ export class Liveness {
     }
     const { labels } = graph.steps
     const strengths = strengthsOf(property.fairness ?? this.model.fairness, labels)
-    return { ...judged(property, graph.graph!, this.#promise(property, graph), strengths, labels), graph }
+    return { ...livenessResult(property, graph.graph!, this.#promise(property, graph), strengths, labels), graph }
   }
 
   /** What is promised, by vertex. Throws `ModelError` where the property sees what its view leaves out. */

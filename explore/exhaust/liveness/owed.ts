@@ -2,7 +2,7 @@
 
 import { Integers as Ints } from '../../../integers/index.js'
 import { STRENGTH, type Strengths } from './fair.js'
-import { type Graph, NOWHERE } from './graph.js'
+import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 
 /** What is promised, vertex by vertex. */
 export interface Promise {
@@ -32,12 +32,12 @@ export class Owed {
   readonly #distance: Int32Array
 
   constructor(
-    readonly graph: Graph,
+    readonly graph: TransitionGraph,
     readonly promise: Promise,
   ) {
-    this.#before = new Int32Array(2 * graph.size).fill(NOWHERE)
-    this.#edge = new Int32Array(2 * graph.size).fill(NOWHERE)
-    this.#distance = new Int32Array(2 * graph.size).fill(NOWHERE)
+    this.#before = new Int32Array(2 * graph.size).fill(BEYOND_BOUND)
+    this.#edge = new Int32Array(2 * graph.size).fill(BEYOND_BOUND)
+    this.#distance = new Int32Array(2 * graph.size).fill(BEYOND_BOUND)
     this.#search()
   }
 
@@ -55,7 +55,7 @@ export class Owed {
     const { size, offsets, targets } = graph
     const queue = new Ints()
     const reach = (place: number, before: number, edge: number, distance: number): void => {
-      if (this.#distance[place] !== NOWHERE) return
+      if (this.#distance[place] !== BEYOND_BOUND) return
       this.#distance[place] = distance
       this.#before[place] = before
       this.#edge[place] = edge
@@ -64,8 +64,8 @@ export class Owed {
       else if (promise.begins?.(place)) this.#begin(place, place, reach)
     }
     for (const vertex of graph.initial) {
-      if (promise.begins === undefined) this.#begin(vertex, NOWHERE, reach)
-      else reach(vertex, NOWHERE, NOWHERE, 0)
+      if (promise.begins === undefined) this.#begin(vertex, BEYOND_BOUND, reach)
+      else reach(vertex, BEYOND_BOUND, BEYOND_BOUND, 0)
     }
     for (let next = 0; next < queue.length; next++) {
       const place = queue.at(next)
@@ -74,7 +74,7 @@ export class Owed {
       const distance = this.#distance[place]! + 1
       for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) {
         const target = targets[edge]!
-        if (target === NOWHERE) continue
+        if (target === BEYOND_BOUND) continue
         if (!isOwed) reach(target, place, edge, distance)
         else if (promise.isKept(target)) this.kept++
         else reach(target + size, place, edge, distance)
@@ -92,7 +92,7 @@ export class Owed {
       return
     }
     this.begun++
-    reach(vertex + this.graph.size, before, NOWHERE, before === NOWHERE ? 0 : this.#distance[before]!)
+    reach(vertex + this.graph.size, before, BEYOND_BOUND, before === BEYOND_BOUND ? 0 : this.#distance[before]!)
   }
 
   /** A shortest way from an initial vertex on which the promise is owed at the end. */
@@ -100,9 +100,9 @@ export class Owed {
     const { labels, targets, size } = this.graph
     const steps: GraphStep[] = []
     let place = vertex + size
-    for (let before = this.#before[place]!; before !== NOWHERE; before = this.#before[place]!) {
+    for (let before = this.#before[place]!; before !== BEYOND_BOUND; before = this.#before[place]!) {
       const edge = this.#edge[place]!
-      if (edge !== NOWHERE) steps.unshift({ label: labels[edge]!, target: targets[edge]! })
+      if (edge !== BEYOND_BOUND) steps.unshift({ label: labels[edge]!, target: targets[edge]! })
       place = before
     }
     return { start: place >= size ? place - size : place, steps }
@@ -114,7 +114,7 @@ export class Owed {
     const isCut = (vertex: number): boolean => {
       if (open[vertex] === 1) return true
       for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) {
-        if (targets[edge] !== NOWHERE) continue
+        if (targets[edge] !== BEYOND_BOUND) continue
         if (isBounded(labels[edge]!) || strengths[labels[edge]!] !== STRENGTH.none) return true
       }
       return false

@@ -1,7 +1,7 @@
 /** From a lasso in a graph to a run that goes once along its stem and once round its cycle. */
 import {
   type AnyView,
-  type Choice,
+  type ChosenEvent,
   describe,
   KernelBug,
   ModelError,
@@ -58,7 +58,7 @@ function stepIn(system: System, graph: StateGraph, state: readonly number[], { l
       if (found !== undefined || candidate !== label) return
       const after = Array.from(words.subarray(0, length))
       if (graph.vertexOf(after, length) !== target) return
-      const choice: Choice = { event, alternative }
+      const choice: ChosenEvent = { event, alternative }
       found = { event: describe(system, state, choice), after }
     },
     blocked: () => {},

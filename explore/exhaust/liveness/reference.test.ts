@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { tries } from '../../../test/thorough.js'
 import { mayStay, STRENGTH } from './fair.js'
-import { type Graph, GraphBuilder, NOWHERE } from './graph.js'
+import { BEYOND_BOUND, GraphBuilder, type TransitionGraph } from './graph.js'
 import { fairLasso, isFairCycle } from './lasso.js'
 import { Owed, type Promise } from './owed.js'
 import { hasFairLasso } from './reference.js'
@@ -10,14 +10,18 @@ import { hasFairLasso } from './reference.js'
 const LABELS = 4
 
 interface Sample {
-  readonly graph: Graph
+  readonly graph: TransitionGraph
   readonly promise: Promise
   readonly strengths: Uint8Array
 }
 
 const sample: fc.Arbitrary<Sample> = fc.integer({ min: 1, max: 7 }).chain((size) => {
   const vertex = fc.nat(size - 1)
-  const edge = fc.tuple(vertex, fc.nat(LABELS - 1), fc.oneof({ weight: 12, arbitrary: vertex }, fc.constant(NOWHERE)))
+  const edge = fc.tuple(
+    vertex,
+    fc.nat(LABELS - 1),
+    fc.oneof({ weight: 12, arbitrary: vertex }, fc.constant(BEYOND_BOUND)),
+  )
   const some = fc.array(fc.boolean(), { minLength: size, maxLength: size })
   return fc
     .record({
@@ -105,7 +109,7 @@ describe('the search for fair lassos', () => {
       [0, 1, 3],
     ]
     const promise = { isKept: (at: number) => at === 3 }
-    const under = (graph: Graph, away: number) =>
+    const under = (graph: TransitionGraph, away: number) =>
       fairLasso(graph, new Owed(graph, promise), Uint8Array.of(STRENGTH.weak, away))
     expect(under(graphOf(4, ways), STRENGTH.strong)).toMatchObject({ stem: [{ target: 1 }], cycle: { length: 2 } })
     const everywhere: Edge[] = [...ways, [1, 1, 3], [2, 1, 3]]
@@ -116,14 +120,14 @@ describe('the search for fair lassos', () => {
 
 type Edge = readonly [from: number, label: number, to: number]
 
-function graphOf(size: number, edges: readonly Edge[]): Graph {
+function graphOf(size: number, edges: readonly Edge[]): TransitionGraph {
   const builder = new GraphBuilder()
   for (let at = 0; at < size; at++) builder.explored(at)
   for (const edge of edges) builder.add(...edge)
   return builder.build(size, [0])
 }
 
-function hasEdge({ offsets, labels, targets }: Graph, from: number, label: number, to: number): boolean {
+function hasEdge({ offsets, labels, targets }: TransitionGraph, from: number, label: number, to: number): boolean {
   for (let edge = offsets[from]!; edge < offsets[from + 1]!; edge++)
     if (labels[edge] === label && targets[edge] === to) return true
   return false

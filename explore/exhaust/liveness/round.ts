@@ -1,7 +1,7 @@
 /** Ways round within a strongly connected set of vertices, shortest first. */
 
-import { isPossible } from './fair.js'
-import { type Graph, NOWHERE } from './graph.js'
+import { isEnabledAt } from './fair.js'
+import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 import type { GraphStep } from './owed.js'
 
 /** What a way round must do: take a step with each of these labels, or, unless it must, pass where it is not possible. */
@@ -12,7 +12,7 @@ interface Dues {
 
 export class Round {
   constructor(
-    readonly graph: Graph,
+    readonly graph: TransitionGraph,
     /** Edges that may still be looked at for shortest cycles. */
     public effort: number,
   ) {}
@@ -29,17 +29,17 @@ export class Round {
     const pay = (label: number, target: number): boolean => {
       let paid = left.delete(label)
       for (const due of [...left])
-        if (!mustTake(due) && !isPossible(this.graph, target, due)) paid = left.delete(due) || paid
+        if (!mustTake(due) && !isEnabledAt(this.graph, target, due)) paid = left.delete(due) || paid
       return paid
     }
-    pay(NOWHERE, at)
+    pay(BEYOND_BOUND, at)
     let here = at
     while (left.size > 0) {
       const way = this.#walk(
         here,
         inside,
         (label, target) =>
-          left.has(label) || [...left].some((due) => !mustTake(due) && !isPossible(this.graph, target, due)),
+          left.has(label) || [...left].some((due) => !mustTake(due) && !isEnabledAt(this.graph, target, due)),
       )
       if (way === undefined) return undefined
       for (const step of way) pay(step.label, step.target)
@@ -64,7 +64,7 @@ export class Round {
       for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) {
         this.effort--
         const target = targets[edge]!
-        if (target === NOWHERE || !inside.has(target)) continue
+        if (target === BEYOND_BOUND || !inside.has(target)) continue
         const step = { label: labels[edge]!, target }
         if (isWanted(step.label, target)) return [...wayBack(before, from, vertex), step]
         if (before.has(target) || target === from) continue

@@ -1,8 +1,8 @@
 /** What a graph says of a promise: a fair behaviour that breaks it, or why its pass would say nothing. */
 import type { LivenessKind, LivenessProperty } from '../../../properties/liveness.js'
 import { fairComponents, mayStay, type Strengths } from './fair.js'
-import type { Graph } from './graph.js'
-import type { Label } from './labels.js'
+import type { TransitionGraph } from './graph.js'
+import type { FairnessLabel } from './labels.js'
 import { fairLasso, type Lasso } from './lasso.js'
 import { Owed, type Promise } from './owed.js'
 
@@ -29,12 +29,12 @@ export interface JudgedPromise {
 }
 
 /** `labels` are those of the steps in the graph. */
-export function judged(
+export function livenessResult(
   { name, kind, view }: Pick<LivenessProperty<never>, 'name' | 'kind' | 'view'>,
-  graph: Graph,
+  graph: TransitionGraph,
   promise: Promise,
   strengths: Strengths,
-  labels: readonly Label[],
+  labels: readonly FairnessLabel[],
 ): JudgedPromise {
   const { owed, lasso, vacuous } = settled(kind, graph, promise, strengths)
   const cut = owed.cut(strengths, (label) => labels[label]!.isBounded)
@@ -55,14 +55,14 @@ interface Settled {
   readonly vacuous?: string
 }
 
-function settled(kind: LivenessKind, graph: Graph, promise: Promise, strengths: Strengths): Settled {
+function settled(kind: LivenessKind, graph: TransitionGraph, promise: Promise, strengths: Strengths): Settled {
   if (kind === 'eventuallyAlways') return settledForEver(graph, promise, strengths)
   const owed = new Owed(graph, promise)
   return { owed, lasso: fairLasso(graph, owed, strengths), ...vacuity({ kind }, owed) }
 }
 
 /** That it holds forever from some moment on is broken by what comes back, again and again, to where it does not hold. */
-function settledForEver(graph: Graph, { isKept }: Promise, strengths: Strengths): Settled {
+function settledForEver(graph: TransitionGraph, { isKept }: Promise, strengths: Strengths): Settled {
   const owed = new Owed(graph, { isKept: () => false })
   const lasso = fairLasso(graph, owed, strengths, (vertex) => !isKept(vertex))
   if (lasso !== undefined) return { owed, lasso }

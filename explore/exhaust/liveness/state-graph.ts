@@ -2,7 +2,7 @@
 
 import { Integers as Ints, Sequences } from '../../../integers/index.js'
 import type { States } from '../states.js'
-import { type Graph, GraphBuilder, NOWHERE } from './graph.js'
+import { BEYOND_BOUND, GraphBuilder, type TransitionGraph } from './graph.js'
 import type { Steps } from './steps.js'
 
 /** States of a search between two questions whether to stop. */
@@ -18,7 +18,7 @@ export class StateGraph {
   readonly #builder = new GraphBuilder()
   /** Under a view: the steps of the first state whose steps are known, as texts; and which state that is. */
   readonly #known = new Map<number, { readonly state: number; readonly steps: ReadonlyMap<number, string> }>()
-  graph: Graph | undefined
+  graph: TransitionGraph | undefined
 
   /** States are vertices by themselves. */
   readonly #isEquality: boolean
@@ -71,7 +71,7 @@ export class StateGraph {
     return this.#isEquality ? index : this.#vertexOf.at(index)
   }
 
-  /** The vertex of the state that the first `length` words are; `NOWHERE` where the search did not come. */
+  /** The vertex of the state that the first `length` words are; `BEYOND_BOUND` where the search did not come. */
   vertexOf(words: ArrayLike<number>, length: number): number {
     const { likeness } = this.steps
     if (likeness === null) return this.#vertices.find(words, length)
@@ -89,7 +89,7 @@ export class StateGraph {
         builder.add(vertex, label, target)
         taken?.set(label, `${taken.get(label) ?? ''} ${target}`)
       },
-      blocked: (label) => builder.add(vertex, label, NOWHERE),
+      blocked: (label) => builder.add(vertex, label, BEYOND_BOUND),
     })
     if (taken !== undefined) this.#expectAlike(vertex, index, taken)
   }
@@ -101,7 +101,7 @@ export class StateGraph {
       this.#known.set(vertex, { state, steps })
       return
     }
-    const isKnown = (targets: string | undefined) => targets === undefined || !targets.includes(String(NOWHERE))
+    const isKnown = (targets: string | undefined) => targets === undefined || !targets.includes(String(BEYOND_BOUND))
     for (const label of new Set([...known.steps.keys(), ...steps.keys()])) {
       const [before, now] = [known.steps.get(label), steps.get(label)]
       if (isKnown(before) && isKnown(now) && sorted(before) !== sorted(now))

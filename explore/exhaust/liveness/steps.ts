@@ -1,6 +1,6 @@
 /** What liveness asks of a model: its steps by what they are called, and whether something holds in a state. */
 import type { Fairness, LivenessProperty } from '../../../properties/liveness.js'
-import type { Label } from './labels.js'
+import type { FairnessLabel } from './labels.js'
 import type { Likeness } from './likeness.js'
 
 export interface StepVisitor {
@@ -15,7 +15,7 @@ export interface StepVisitor {
 
 export interface Steps {
   /** More may come to be known. */
-  readonly labels: readonly Label[]
+  readonly labels: readonly FairnessLabel[]
   /** What makes states alike; `null`: only equal ones are. */
   readonly likeness: Likeness | null
   of(state: readonly number[], visitor: StepVisitor): void

@@ -3,14 +3,14 @@
  * It must have no effect where it can be delivered, and stay obsolete in every step that leaves it in flight. So by
  * induction over the steps that were looked at, its delivery would never have had an effect.
  */
-import { type Choice, describe, EVENT, eventOf, type ModelError, type System } from '../../../kernel/index.js'
+import { type ChosenEvent, describe, EVENT, eventOf, type ModelError, type System } from '../../../kernel/index.js'
 import { isEnabled } from '../../../kernel/system/labels.js'
 
 export class ObsoleteCheck {
   /** Dead messages in flight, state by state, that were looked at. */
   watched = 0
   /** The choice that is being looked at: where the last error was found. */
-  choice: Choice | undefined
+  choice: ChosenEvent | undefined
 
   constructor(readonly system: System) {}
 
@@ -59,7 +59,7 @@ export class ObsoleteCheck {
       }
   }
 
-  #revived(state: readonly number[], envelope: number, after: readonly number[], choice: Choice): ModelError {
+  #revived(state: readonly number[], envelope: number, after: readonly number[], choice: ChosenEvent): ModelError {
     const { obsolete, locals, messages } = this.system
     const node = messages.receiverOf(envelope)
     const step = JSON.stringify(describe(this.system, state, choice))

@@ -4,7 +4,7 @@
  * twins, and every property holds in both or in neither.
  */
 import { PairTable } from '../../../integers/index.js'
-import { type Choice, describe, ModelError, protocolName, type System } from '../../../kernel/index.js'
+import { type ChosenEvent, describe, ModelError, protocolName, type System } from '../../../kernel/index.js'
 import { type NodeSymmetry, nodeSymmetryOf } from './node-symmetry.js'
 import { generators } from './permutations.js'
 import type { TwinVerdicts } from './twin-verdicts.js'
@@ -15,7 +15,7 @@ export class SymmetryCheck {
   readonly #twins: readonly Twins[]
   readonly #observed: readonly PairTable[]
   /** The choice that is being looked at: where the last error was found. */
-  choice: Choice | undefined
+  choice: ChosenEvent | undefined
 
   constructor(
     readonly system: System,

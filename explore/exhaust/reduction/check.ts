@@ -1,12 +1,12 @@
 /** Debug mode of the reductions: a search that uses none of them, and verifies that they would have been sound. */
-import type { Choice, System } from '../../../kernel/index.js'
+import type { ChosenEvent, System } from '../../../kernel/index.js'
 import { ObsoleteCheck } from './check-obsolete.js'
 import { SymmetryCheck } from './check-symmetry.js'
 import type { SecondLook } from './second-look.js'
 import type { TwinVerdicts } from './twin-verdicts.js'
 
 /** What was compared. */
-export interface Checked {
+export interface ReductionsChecked {
   /** Dead messages in flight that were watched, state by state. */
   readonly deadMessages: number
   /** Reactions and verdicts that were compared with those under other names, in how many ways to rename the nodes. */
@@ -34,11 +34,11 @@ export class ReductionCheck implements SecondLook {
   }
 
   /** The choice in the state visited last at which the error was found, if it was found at one. */
-  get choice(): Choice | undefined {
+  get choice(): ChosenEvent | undefined {
     return this.#stage?.choice
   }
 
-  get checked(): Checked {
+  get checked(): ReductionsChecked {
     const { reactions, verdicts, symmetry } = this.#symmetry
     return {
       deadMessages: this.#obsolete.watched,

@@ -3,17 +3,17 @@
  * another, and what it holds becomes another value.
  */
 import { canonicalText, ModelError, toJson } from '../../../kernel/index.js'
-import type { Field, Variable } from '../../../kernel/machine/fields.js'
+import type { PackedField, Variable } from '../../../kernel/machine/fields.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
 import { codeIn } from '../../../kernel/machine/variables-view.js'
 import { type Rename, renaming } from '../../../kernel/value/renamed.js'
 import type { Permutation } from './permutations.js'
-import type { Renaming } from './twin-verdicts.js'
+import type { NameExchange } from './twin-verdicts.js'
 
 /** What one field becomes: where it goes, and what each of its values turns into. */
 interface FieldMove {
-  readonly from: Field
-  readonly to: Field
+  readonly from: PackedField
+  readonly to: PackedField
   readonly code: (code: number) => number
 }
 
@@ -31,7 +31,7 @@ export function symmetricSetsOf(system: MachineSystem): (readonly string[])[] {
 }
 
 /** What the exchange of the members of all sets, in one list, does. Throws `ModelError` when it leads out of a domain. */
-export function exchangeOf(system: MachineSystem, members: readonly string[], permutation: Permutation): Renaming {
+export function exchangeOf(system: MachineSystem, members: readonly string[], permutation: Permutation): NameExchange {
   const rename = renaming(new Map(members.map((member, i) => [member, members[permutation[i]!]!])))
   const place = `${system.machine.name}: symmetric`
   const names = members.flatMap((member, i) =>
@@ -62,7 +62,7 @@ function movesOf(variable: Variable, rename: Rename, place: string): FieldMove[]
 const same = (code: number): number => code
 
 /** What values become, as codes; remembered. */
-function codes(from: Field, to: Field, rename: Rename, place: string): (code: number) => number {
+function codes(from: PackedField, to: PackedField, rename: Rename, place: string): (code: number) => number {
   const known: number[] = []
   if (from.count !== Infinity) {
     for (let code = 0; code < from.count; code++) known.push(to.codeOf(rename(from.valueOf(code)), place))

@@ -7,13 +7,13 @@
  * the same. What is left is tried in full, exchange by exchange, each followed by sorting.
  */
 import { canonicalText, ModelError, toJson } from '../../../kernel/index.js'
-import type { Field } from '../../../kernel/machine/fields.js'
+import type { PackedField } from '../../../kernel/machine/fields.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
 import { codeIn } from '../../../kernel/machine/variables-view.js'
 import { renaming } from '../../../kernel/value/renamed.js'
 import { exchangeOf, mentioned, symmetricSetsOf } from './field-symmetry.js'
 import { countWithin, withinGroups } from './permutations.js'
-import type { Renaming } from './twin-verdicts.js'
+import type { NameExchange } from './twin-verdicts.js'
 
 const EXCHANGES_MAX = 5_040
 
@@ -21,7 +21,7 @@ export class MachineCanonical {
   /** How many exchanges there are, those by sorting included. */
   readonly permutations: number
   readonly sets: readonly (readonly string[])[]
-  readonly #exchanges: readonly Renaming[]
+  readonly #exchanges: readonly NameExchange[]
   /** Of each set that is sorted, the fields of each member in one order. */
   readonly #sorted: readonly Columns[]
   readonly #best: Int32Array
@@ -49,7 +49,7 @@ export class MachineCanonical {
   }
 
   /** An exchange of two members for each neighbouring pair of each set: all others can be composed of these. */
-  generators(): Renaming[] {
+  generators(): NameExchange[] {
     const members = this.sets.flat()
     return this.sets.flatMap((set) =>
       set.slice(1).map((second, i) => {
@@ -83,8 +83,11 @@ function isLess(a: Int32Array, b: Int32Array): boolean {
  * The sets that can be sorted, with the fields of each member: no field is about two members of such sets, and no value
  * names one. The largest sets come first, since two of them may be in each other's way.
  */
-function sortable(system: MachineSystem, sets: readonly (readonly string[])[]): Map<readonly string[], Field[][]> {
-  const found = new Map<readonly string[], Field[][]>()
+function sortable(
+  system: MachineSystem,
+  sets: readonly (readonly string[])[],
+): Map<readonly string[], PackedField[][]> {
+  const found = new Map<readonly string[], PackedField[][]>()
   for (const set of [...sets].sort((a, b) => b.length - a.length)) {
     const taken = [...found.keys()].flat()
     const columns = columnsOf(system, set, taken)
@@ -93,8 +96,12 @@ function sortable(system: MachineSystem, sets: readonly (readonly string[])[]): 
   return found
 }
 
-function columnsOf(system: MachineSystem, set: readonly string[], taken: readonly string[]): Field[][] | undefined {
-  const columns = new Map(set.map((member) => [member, new Map<string, Field>()]))
+function columnsOf(
+  system: MachineSystem,
+  set: readonly string[],
+  taken: readonly string[],
+): PackedField[][] | undefined {
+  const columns = new Map(set.map((member) => [member, new Map<string, PackedField>()]))
   for (const variable of system.layout.variables)
     for (const [i, field] of variable.fields.entries()) {
       const { key, values } = mentioned(variable, i, [...set, ...taken])
@@ -121,7 +128,7 @@ class Columns {
   readonly #codes: Int32Array
   readonly #width: number
 
-  constructor(readonly columns: readonly (readonly Field[])[]) {
+  constructor(readonly columns: readonly (readonly PackedField[])[]) {
     this.#width = columns[0]!.length
     this.#codes = new Int32Array(columns.length * this.#width)
   }

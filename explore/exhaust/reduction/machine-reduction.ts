@@ -6,7 +6,7 @@ import { pathTo } from '../path.js'
 import type { States } from '../states.js'
 import { MachineCanonical } from './machine-canonical.js'
 import type { SecondLook } from './second-look.js'
-import type { Renaming, TwinVerdicts } from './twin-verdicts.js'
+import type { NameExchange, TwinVerdicts } from './twin-verdicts.js'
 
 export interface MachineSymmetry {
   readonly sets: readonly (readonly string[])[]
@@ -17,7 +17,7 @@ export interface MachineSymmetry {
 export class MachineReduction implements MachineForms {
   readonly #canonical: MachineCanonical
   /** All exchanges can be composed of these. */
-  readonly generators: readonly Renaming[]
+  readonly generators: readonly NameExchange[]
 
   /** Throws `ModelError` when the declaration contradicts the domains. */
   constructor(readonly system: MachineSystem) {
@@ -74,7 +74,7 @@ export class MachineReduction implements MachineForms {
     return { at }
   }
 
-  #expectSameSteps(state: MachineState, exchange: Renaming): void {
+  #expectSameSteps(state: MachineState, exchange: NameExchange): void {
     const twin = moved(exchange, state)
     const expected = new Set(this.#successors(state).map((after) => moved(exchange, after).join()))
     const found = new Set(this.#successors(twin).map((after) => after.join()))
@@ -84,7 +84,7 @@ export class MachineReduction implements MachineForms {
   }
 
   /** The action, of the state or of its twin, that only one of them has. */
-  #actionTo(state: MachineState, twin: MachineState, odd: string, exchange: Renaming): string {
+  #actionTo(state: MachineState, twin: MachineState, odd: string, exchange: NameExchange): string {
     const after = odd.split(',').map(Number)
     const ofTwin = this.system.actionBetween(twin, after)
     const before = this.#successors(state).find((next) => moved(exchange, next).join() === odd)
@@ -97,7 +97,7 @@ export class MachineReduction implements MachineForms {
     return all
   }
 
-  #asymmetric(what: string, { names }: Renaming, state: MachineState, how: string): ModelError {
+  #asymmetric(what: string, { names }: NameExchange, state: MachineState, how: string): ModelError {
     return new ModelError(
       `${this.system.machine.name}: ${what}`,
       `expected it to be symmetric, as the machine declares, but with ${names} there is ${how} for ${canonicalText(this.system.jsonOf(state))}`,
@@ -105,7 +105,7 @@ export class MachineReduction implements MachineForms {
   }
 }
 
-function moved(exchange: Renaming, state: MachineState): number[] {
+function moved(exchange: NameExchange, state: MachineState): number[] {
   const into = new Int32Array(state.length)
   exchange.apply(state, into, into.length)
   return [...into]

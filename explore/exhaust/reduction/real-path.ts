@@ -1,5 +1,5 @@
 /** From the path of a reduced search back to a run of the protocol itself, with the names that its nodes really have. */
-import { type Choice, EVENT, eventOf, KernelBug, Run, type State } from '../../../kernel/index.js'
+import { type ChosenEvent, EVENT, eventOf, KernelBug, Run, type State } from '../../../kernel/index.js'
 import { isEnabled } from '../../../kernel/system/labels.js'
 import { normalise } from '../normal.js'
 import { pathTo } from '../path.js'
@@ -25,7 +25,7 @@ export function realRunTo(space: ReducedSpace, set: States, index: number): Run 
 }
 
 /** The first choice that leads to a state for which the wanted one stands. */
-function choiceTo(space: ReducedSpace, state: State, wanted: readonly number[]): Choice | undefined {
+function choiceTo(space: ReducedSpace, state: State, wanted: readonly number[]): ChosenEvent | undefined {
   const { system } = space
   const events: number[] = []
   system.enabled(state, events, events)
@@ -44,7 +44,7 @@ export function representative(space: ReducedSpace, state: State): number[] {
   return space.representative([...words])
 }
 
-function deadDelivery({ system, dropsDead }: ReducedSpace, state: State): Choice | undefined {
+function deadDelivery({ system, dropsDead }: ReducedSpace, state: State): ChosenEvent | undefined {
   if (!dropsDead) return undefined
   const isDue = (envelope: number) =>
     system.obsolete.isDeadIn(state, envelope) && isEnabled(system, state, eventOf(EVENT.deliver, envelope))

@@ -1,5 +1,5 @@
 /** What a report says of the reductions of a search. */
-import type { Checked, ReductionCheck } from './check.js'
+import type { ReductionCheck, ReductionsChecked } from './check.js'
 import type { MachineSymmetry } from './machine-reduction.js'
 import type { ReducedSpace } from './reduced-space.js'
 
@@ -13,7 +13,7 @@ export interface ReductionReport {
    */
   readonly symmetry: NodesExchanged | MachineSymmetry | null
   /** The debug mode: nothing was reduced, and what is declared was looked at. */
-  readonly checked?: Checked
+  readonly checked?: ReductionsChecked
 }
 
 interface NodesExchanged {

@@ -1,5 +1,5 @@
 /** States that were judged, looked at once more for the sake of a reduction. */
-import type { Renaming, TwinVerdicts } from './twin-verdicts.js'
+import type { NameExchange, TwinVerdicts } from './twin-verdicts.js'
 
 export interface SecondLook {
   at(state: readonly number[], index: number): void
@@ -13,7 +13,7 @@ const TWINS_SHARE = 8
  * Of a search in which states stand for others: properties are asked under other names, in all ways to exchange them in
  * turn. `undefined` where no names are exchanged.
  */
-export function twinLook(twins: TwinVerdicts, renamings: readonly Renaming[]): SecondLook | undefined {
+export function twinLook(twins: TwinVerdicts, renamings: readonly NameExchange[]): SecondLook | undefined {
   if (renamings.length === 0) return undefined
   return {
     at: (state, index) => {

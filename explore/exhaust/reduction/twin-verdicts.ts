@@ -5,7 +5,7 @@
 import { ModelError } from '../../../kernel/index.js'
 
 /** One way to exchange names, and what it makes of a state. */
-export interface Renaming {
+export interface NameExchange {
   /** `a → b, b → a` */
   readonly names: string
   apply(words: readonly number[], into: Int32Array, length: number): void
@@ -32,7 +32,7 @@ export class TwinVerdicts<Property extends { readonly name: string } = { readonl
   ) {}
 
   /** Throws `ModelError` where a property says something else of the state under other names. */
-  compare(state: readonly number[], renaming: Renaming): void {
+  compare(state: readonly number[], renaming: NameExchange): void {
     const { verdicts } = this
     const twin = this.#renamed(state, renaming)
     for (const property of this.properties) {
@@ -46,7 +46,7 @@ export class TwinVerdicts<Property extends { readonly name: string } = { readonl
     }
   }
 
-  #renamed(state: readonly number[], renaming: Renaming): readonly number[] {
+  #renamed(state: readonly number[], renaming: NameExchange): readonly number[] {
     const { length } = state
     if (length > this.#words.length) this.#words = new Int32Array(2 * length)
     renaming.apply(state, this.#words, length)

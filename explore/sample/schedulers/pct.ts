@@ -8,7 +8,7 @@
  */
 
 import type { System } from '../../../kernel/index.js'
-import { FaultDice, type Policy, pick, placeOf, type RandomSource, type Scheduler } from './scheduler.js'
+import { eventPlace, FaultDice, type Policy, pick, type RandomSource, type Scheduler } from './scheduler.js'
 
 /** Runs are much shorter than allowed; change points beyond the end would be wasted. */
 const LENGTH_GUESS = 60
@@ -48,15 +48,15 @@ class PctPolicy implements Policy {
     }
     const chosen = this.#highest(steps)
     return pick(
-      steps.filter((event) => placeOf(this.system, event) === chosen),
+      steps.filter((event) => eventPlace(this.system, event) === chosen),
       this.random,
     )
   }
 
   #highest(steps: readonly number[]): number {
-    let best = placeOf(this.system, steps[0]!)
+    let best = eventPlace(this.system, steps[0]!)
     for (const event of steps) {
-      const place = placeOf(this.system, event)
+      const place = eventPlace(this.system, event)
       if (this.#priorityOf(place) > this.#priorityOf(best)) best = place
     }
     return best

@@ -6,7 +6,7 @@
  * Source: Yuan, Yang & Gu, "Partial Order Aware Concurrency Sampling" (2018).
  */
 import type { System } from '../../../kernel/index.js'
-import { FaultDice, type Policy, pick, placeOf, type RandomSource, type Scheduler } from './scheduler.js'
+import { eventPlace, FaultDice, type Policy, pick, type RandomSource, type Scheduler } from './scheduler.js'
 
 const PRIORITY_MAX = 2 ** 30
 
@@ -31,8 +31,8 @@ class PosPolicy implements Policy {
     if (steps.length === 0) return undefined
     let chosen = steps[0]!
     for (const event of steps) if (this.#priorityOf(event) > this.#priorityOf(chosen)) chosen = event
-    const place = placeOf(this.system, chosen)
-    for (const event of steps) if (placeOf(this.system, event) === place) this.#priorities.delete(event)
+    const place = eventPlace(this.system, chosen)
+    for (const event of steps) if (eventPlace(this.system, event) === place) this.#priorities.delete(event)
     return chosen
   }
 

@@ -24,7 +24,7 @@ export interface Scheduler {
 export const pick = (from: readonly number[], random: RandomSource): number => from[random.nextInt(0, from.length - 1)]!
 
 /** Where an event happens: a node's index, or 64 and more for clients. Events at one place never happen at once. */
-export function placeOf({ messages }: System, event: number): number {
+export function eventPlace({ messages }: System, event: number): number {
   const operand = operandOf(event)
   switch (kindOf(event)) {
     case EVENT.deliver:

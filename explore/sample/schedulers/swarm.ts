@@ -7,8 +7,8 @@
  * Source: Groce et al., "Swarm Testing" (2012), for omitting features at random.
  */
 import { EVENT, kindOf, operandOf, type System } from '../../../kernel/index.js'
-import { KINDS, type Kind } from '../../../kernel/system/events.js'
-import { type Policy, pick, placeOf, type RandomSource, type Scheduler } from './scheduler.js'
+import { type EventDefinition, KINDS } from '../../../kernel/system/events.js'
+import { eventPlace, type Policy, pick, type RandomSource, type Scheduler } from './scheduler.js'
 
 /** Relative speeds. A link of weight 1 beside one of weight 64 delivers next to nothing while the other has messages. */
 const WEIGHTS = [1, 4, 16, 64]
@@ -36,7 +36,7 @@ class SwarmPolicy implements Policy {
   ) {
     this.#faultsLeft = FAULT_LIMITS[random.nextInt(0, FAULT_LIMITS.length - 1)]!
     this.#faultPercent = FAULT_PERCENT[random.nextInt(0, FAULT_PERCENT.length - 1)]!
-    const canHappen = ({ spends = [] }: Kind) => spends.every((name) => system.cluster.budgets[name] > 0)
+    const canHappen = ({ spends = [] }: EventDefinition) => spends.every((name) => system.cluster.budgets[name] > 0)
     this.#isUsed = KINDS.map((kind) => (kind.kind < KINDS_ALWAYS || canHappen(kind)) && random.nextInt(0, 1) === 1)
   }
 
@@ -68,7 +68,8 @@ class SwarmPolicy implements Policy {
 
   #weightOf(event: number): number {
     // Timers of a node, or a client.
-    if (kindOf(event) !== EVENT.deliver) return this.#drawn(2 ** 13 * (1 + kindOf(event)) + placeOf(this.system, event))
+    if (kindOf(event) !== EVENT.deliver)
+      return this.#drawn(2 ** 13 * (1 + kindOf(event)) + eventPlace(this.system, event))
     const { messages } = this.system
     return this.#drawn(messages.linkOf(operandOf(event))) * this.#drawn(messages.typeOf(operandOf(event)))
   }

@@ -1,14 +1,14 @@
 /** Two columns of text, base and variant, that say row by row what differs; one below the other where it is narrow. */
 import type { Pen } from '../pen.js'
 import { flow, type Phrase, phrase, type TextLine } from '../wrap.js'
-import type { Contrast, Sides } from './contrast.js'
+import type { BySide, Contrast } from './contrast.js'
 
 /** Narrower than this, columns would be towers. */
 const COLUMNS_WIDTH_MIN = 72
 /** ` │ ` */
 const BETWEEN = 3
 
-export function columnLines(titles: Sides<string>, rows: readonly Contrast[], width: number, pen: Pen): string[] {
+export function columnLines(titles: BySide<string>, rows: readonly Contrast[], width: number, pen: Pen): string[] {
   if (width < COLUMNS_WIDTH_MIN) return stacked(titles, rows, width, pen)
   const left = Math.floor((width - BETWEEN) / 2)
   const right = width - BETWEEN - left
@@ -22,7 +22,7 @@ export function columnLines(titles: Sides<string>, rows: readonly Contrast[], wi
   return [heading, ...pairs.map(([a, b]) => `${a.printed}${' '.repeat(left - a.width)}${between}${b.printed}`)]
 }
 
-function stacked(titles: Sides<string>, rows: readonly Contrast[], width: number, pen: Pen): string[] {
+function stacked(titles: BySide<string>, rows: readonly Contrast[], width: number, pen: Pen): string[] {
   const rule = pen.paint(pen.glyphs.rule.repeat(width), 'dim')
   return (['base', 'variant'] as const).flatMap((side) => [
     rule,

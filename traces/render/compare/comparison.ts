@@ -1,13 +1,13 @@
 /** Two protocols side by side: the steps they have in common as a picture, then the step at which they part in two columns. */
 import type { Json } from '../../../kernel/index.js'
 import { changesBetween } from '../../changes.js'
-import { type Divergence, lastStep, type SideName, type Split, split } from '../../compare/index.js'
+import { type Divergence, lastStep, type SideName, type SplitEffects, split } from '../../compare/index.js'
 import { machineTraceOf, stepRows } from '../../machine/index.js'
 import type { StateChange, Trace, TraceStep } from '../../trace.js'
 import { WHERE_ALL_IS } from '../footer.js'
 import { headerLines } from '../header.js'
 import { type Pen, penFor } from '../pen.js'
-import { printed, type RenderOptions, type Told, tell, WIDTH_MIN } from '../render.js'
+import { joinedLines, type RenderedSteps, type RenderOptions, renderSteps, WIDTH_MIN } from '../render.js'
 import { type Scene, sceneOf } from '../scene.js'
 import { section } from '../section.js'
 import { neutralised } from '../text.js'
@@ -17,13 +17,13 @@ import { Room } from '../words/room.js'
 import { effectPhrases, notePhrases } from '../words/step.js'
 import { type Phrase, phrase } from '../wrap.js'
 import { columnLines } from './columns.js'
-import { type Contrast, contrasts, type Sides } from './contrast.js'
+import { type BySide, type Contrast, contrasts } from './contrast.js'
 import { machineContrast, machineStep } from './machine-step.js'
 import { divergenceSentence } from './sentence.js'
 
 export interface ComparisonText {
   /** How the two are called. */
-  readonly names: Sides<string>
+  readonly names: BySide<string>
   /** What became of them afterwards, in sentences. */
   readonly then?: readonly string[]
 }
@@ -40,7 +40,7 @@ export function renderDivergence(
   const scenes = { base: sceneOf(divergence.base), variant: sceneOf(divergence.variant) }
   const scene = scenes[foundIn]
   const common = scene.trace.steps.slice(0, Math.max(0, step - 1))
-  const told = scene.trace.machine ? tellMachine(scene.trace, step, width, pen) : tell(scene, common, width, pen)
+  const told = scene.trace.machine ? tellMachine(scene.trace, step, width, pen) : renderSteps(scene, common, width, pen)
   const rule = pen.paint(pen.glyphs.rule.repeat(width), 'dim')
   const title = [phrase(`${pen.glyphs.differs} DIFFERENT: ${divergenceSentence(divergence)}`, 'bad')]
   // In the place of a protocol's name: the two of them.
@@ -48,7 +48,7 @@ export function renderDivergence(
   const titles = { base: `base: ${neutralised(names.base)}`, variant: `variant: ${neutralised(names.variant)}` }
   const hasPicture = common.length > 0 || (scene.trace.machine === true && step > 0)
   const picture = hasPicture ? [...told.legend, rule, ...told.body] : []
-  return printed([
+  return joinedLines([
     ...headerLines(pair, width, told.room, pen, title),
     ...picture,
     rule,
@@ -66,7 +66,7 @@ export function renderDivergence(
 }
 
 /** The states that two machines have in common, and the actions between them. */
-function tellMachine(trace: Trace, step: number, width: number, pen: Pen): Told {
+function tellMachine(trace: Trace, step: number, width: number, pen: Pen): RenderedSteps {
   const rows = stepRows(machineTraceOf(trace).steps.slice(0, step))
   return { legend: [], body: rows.map((row) => pen.clean(row)), folded: [], room: new Room(width) }
 }
@@ -74,7 +74,7 @@ function tellMachine(trace: Trace, step: number, width: number, pen: Pen): Told 
 const cellRoom = (width: number): Room => new Room(Math.max(48, width))
 
 /** The event of the step, and what both do. */
-function partingLines(divergence: Divergence, scenes: Sides<Scene>, room: Room, width: number, pen: Pen): string[] {
+function partingLines(divergence: Divergence, scenes: BySide<Scene>, room: Room, width: number, pen: Pen): string[] {
   const { step, foundIn, kind } = divergence
   if (kind === 'start') return section('START', [[phrase('before the first step')]], width, pen)
   const scene = scenes[foundIn]
@@ -104,7 +104,7 @@ const allPhrases = (scene: Scene, step: TraceStep, room: Room): Phrase[] => [
   ...answerPhrases(scene, step, room),
 ]
 
-function rowsOf(divergence: Divergence, scenes: Sides<Scene>, room: Room): Contrast[] {
+function rowsOf(divergence: Divergence, scenes: BySide<Scene>, room: Room): Contrast[] {
   if (divergence.base.machine)
     return [
       machineContrast(
@@ -122,7 +122,7 @@ function rowsOf(divergence: Divergence, scenes: Sides<Scene>, room: Room): Contr
   }
 }
 
-function enabledContrast({ foundIn, offered, ...divergence }: Divergence, scenes: Sides<Scene>, room: Room): Contrast {
+function enabledContrast({ foundIn, offered, ...divergence }: Divergence, scenes: BySide<Scene>, room: Room): Contrast {
   const taken = divergence[foundIn].steps[divergence.step - 1]!
   const effects = allPhrases(scenes[foundIn], taken, room)
   const able = effects.length > 0 ? effects : [phrase('takes the step, which changes nothing')]
@@ -142,7 +142,7 @@ function unableWords(offered: readonly string[] | undefined, what = 'take this s
 }
 
 /** How the two start, as if starting were a step. */
-function startOf({ base, variant }: Divergence): Split {
+function startOf({ base, variant }: Divergence): SplitEffects {
   const parts = base.nodes.flatMap(({ id, initial }, i) => {
     const other = variant.nodes[i]?.initial ?? null
     return changesBetween(initial, other).map((change) => ({ node: id, ...change }))

@@ -1,5 +1,5 @@
 /** What two protocols did differently in one step, in words: for each kind of effect what stands left and right. */
-import type { SideName, Split } from '../../compare/index.js'
+import type { SideName, SplitEffects } from '../../compare/index.js'
 import type { SentMessage, StateChange, TraceStep } from '../../trace.js'
 import type { Scene } from '../scene.js'
 import { neutralised } from '../text.js'
@@ -10,10 +10,10 @@ import { Room } from '../words/room.js'
 import { valueWords } from '../words/value.js'
 import { type Phrase, phrase } from '../wrap.js'
 
-export type Sides<T> = Readonly<Record<SideName, T>>
+export type BySide<T> = Readonly<Record<SideName, T>>
 
 /** One kind of effect that differs; neither side is empty. */
-export type Contrast = Sides<readonly Phrase[]>
+export type Contrast = BySide<readonly Phrase[]>
 
 interface Telling {
   readonly mine: TraceStep
@@ -30,7 +30,7 @@ const TELLERS: readonly Tell[] = [answers, sends, changes, timers, observed, res
 
 const HIDDEN = 'records nothing that differs: the order of its messages or its disk must'
 
-export function contrasts({ both, ...steps }: Split, scenes: Sides<Scene>, room: Room): Contrast[] {
+export function contrasts({ both, ...steps }: SplitEffects, scenes: BySide<Scene>, room: Room): Contrast[] {
   const found = TELLERS.flatMap((tell) => {
     const side = (name: SideName, given: Room): Phrase[] =>
       tell({

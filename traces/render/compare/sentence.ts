@@ -1,7 +1,7 @@
 /** The parting of two protocols in one sentence. */
 
 import type { Json } from '../../../kernel/index.js'
-import { type Divergence, lastStep, type SideName, type Split, split } from '../../compare/index.js'
+import { type Divergence, lastStep, type SideName, type SplitEffects, split } from '../../compare/index.js'
 import { eventName } from '../../replay.js'
 import type { StateChange, TraceStep } from '../../trace.js'
 import { type Scene, sceneOf } from '../scene.js'
@@ -11,7 +11,7 @@ import { answerPhrases, operationWords } from '../words/operation.js'
 import { Room } from '../words/room.js'
 import { shapeOf } from '../words/shape.js'
 import { valueWords } from '../words/value.js'
-import { groupWords, messageGroups, type Sides } from './contrast.js'
+import { type BySide, groupWords, messageGroups } from './contrast.js'
 import { machineSentence } from './machine-step.js'
 
 const ROOM = new Room(48)
@@ -79,7 +79,7 @@ type Part = 'client' | 'sent' | 'changes' | 'timers' | 'observed'
 const PARTS: readonly Part[] = ['client', 'sent', 'changes', 'timers', 'observed']
 
 /** What each side does that says most; what it does not do, where that is nothing, or nothing that anybody sees. */
-function told({ both, ...steps }: Split, scenes: Sides<Scene>): readonly [base: string, variant: string] {
+function told({ both, ...steps }: SplitEffects, scenes: BySide<Scene>): readonly [base: string, variant: string] {
   const parts = { base: firstPart(steps.base), variant: firstPart(steps.variant) }
   const side = (mine: SideName, theirs: SideName): string => {
     const isSilent = parts[theirs] === 'client' && !['client', 'sent'].includes(parts[mine] ?? '')

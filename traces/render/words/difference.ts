@@ -8,7 +8,7 @@ import { widthOf } from '../text.js'
 import { changeWords, isMember, lossWords, memberWords, pathWords } from './change.js'
 import type { Room } from './room.js'
 import { isComposite, isDefault, isOperationId } from './shape.js'
-import { type Branch, changesIn, treeOf, valueAt, withoutShifts } from './tree.js'
+import { type ChangeTree, changesIn, changeTreeOf, valueAt, withoutShifts } from './tree.js'
 import { valueWords } from './value.js'
 
 /** Columns that the changes of one node in one step may take. */
@@ -28,7 +28,7 @@ export interface Surroundings {
 /** The changes as texts to be separated by semicolons. */
 export function differenceWords(changes: readonly StateChange[], around: Surroundings, room: Room): string[] {
   const teller = new Teller(around, room.within(Math.min(room.width, VALUE_WIDTH_MAX)))
-  const { chosen, left } = choose(teller.clausesOf(treeOf(withoutShifts(changes))))
+  const { chosen, left } = choose(teller.clausesOf(changeTreeOf(withoutShifts(changes))))
   if (left > 0) room.noteCut()
   return [...sentences(chosen), ...(left > 0 ? [`… +${left} more`] : [])]
 }
@@ -77,14 +77,14 @@ class Teller {
   ) {}
 
   /** What to say about a state. It may be a set or list itself, as those of observers are. */
-  clausesOf(state: Branch): Clause[] {
+  clausesOf(state: ChangeTree): Clause[] {
     const { members, others } = this.partsOf(state)
     const told = members.length === 0 ? [] : [this.clauseOf('', this.memberText(members), members)]
     return [...told, ...others.flatMap((field) => this.clauses(field))]
   }
 
   /** What to say about a field. Several changes inside one of its records share a heading. */
-  private clauses(field: Branch): Clause[] {
+  private clauses(field: ChangeTree): Clause[] {
     const branch = this.innermost(field)
     const { members, others } = this.partsOf(branch)
     if (branch.change !== undefined || others.length === 0 || isFilled(branch)) return [this.clause('', field, 0)]
@@ -94,11 +94,11 @@ class Teller {
     return [...told, ...others.map((child) => this.clause(heading, child, from))]
   }
 
-  private clause(heading: string, branch: Branch, from: number): Clause {
+  private clause(heading: string, branch: ChangeTree, from: number): Clause {
     return this.clauseOf(heading, this.text(branch, from), [branch])
   }
 
-  private clauseOf(heading: string, text: string, branches: readonly Branch[]): Clause {
+  private clauseOf(heading: string, text: string, branches: readonly ChangeTree[]): Clause {
     const { isLoss, mentioned } = this.around
     const changes = branches.flatMap(changesIn)
     const isId = changes.every(({ before, after }) => isOperationId(after) || isOperationId(before))
@@ -111,7 +111,7 @@ class Teller {
   }
 
   /** Everything at a branch and below; its name begins with the part of the path at `from`. */
-  private text(start: Branch, from: number): string {
+  private text(start: ChangeTree, from: number): string {
     const branch = this.innermost(start)
     const { path, change } = branch
     if (change !== undefined) {
@@ -126,7 +126,7 @@ class Teller {
   }
 
   /** The branch itself, or the only one below it, and so on: what changed is only there. */
-  private innermost(start: Branch): Branch {
+  private innermost(start: ChangeTree): ChangeTree {
     let branch = start
     for (;;) {
       const [only, ...rest] = branch.children
@@ -135,7 +135,7 @@ class Teller {
     }
   }
 
-  private partsOf({ children }: Branch): { readonly members: Branch[]; readonly others: Branch[] } {
+  private partsOf({ children }: ChangeTree): { readonly members: ChangeTree[]; readonly others: ChangeTree[] } {
     return {
       members: children.filter((child) => this.isMember(child, children)),
       others: children.filter((child) => !this.isMember(child, children)),
@@ -143,14 +143,14 @@ class Teller {
   }
 
   /** What entered or left a set, or the end of a list. Where the rest of a list moved, nobody knows what left it. */
-  private isMember({ change, path }: Branch, siblings: readonly Branch[]): boolean {
+  private isMember({ change, path }: ChangeTree, siblings: readonly ChangeTree[]): boolean {
     if (change === undefined) return false
     const isInList = Array.isArray(valueAt(this.around.initial, path.slice(0, -1)))
     const isAtEnd = change.before === undefined || siblings.every((other) => isRemoval(other.change))
     return isMember(change, isInList && isAtEnd)
   }
 
-  private memberText(members: readonly Branch[]): string {
+  private memberText(members: readonly ChangeTree[]): string {
     return memberWords(members.flatMap(changesIn), this.around.isLoss, this.room)
   }
 }
@@ -158,7 +158,7 @@ class Teller {
 const isRemoval = (change: StateChange | undefined): boolean => change !== undefined && change.after === undefined
 
 /** Whether a record was blank before and no longer is: then only what it now holds is news. */
-function isFilled({ children }: Branch): boolean {
+function isFilled({ children }: ChangeTree): boolean {
   return (
     children.length > 1 &&
     children.every(({ change }) => change?.before !== undefined && change.after !== undefined) &&
@@ -166,6 +166,6 @@ function isFilled({ children }: Branch): boolean {
   )
 }
 
-function fillingOf({ path, children }: Branch): Json {
+function fillingOf({ path, children }: ChangeTree): Json {
   return Object.fromEntries(children.map(({ change }) => [change?.path[path.length] ?? '', change?.after ?? null]))
 }

@@ -1,7 +1,7 @@
 /** The event of a step in words. */
 import type { Json, ScheduledEvent } from '../../../kernel/index.js'
 import type { TraceStep } from '../../trace.js'
-import type { Row } from '../rows.js'
+import type { StepRow } from '../rows.js'
 import { isForged, type Scene } from '../scene.js'
 import { neutralised } from '../text.js'
 import { type Phrase, phrase } from '../wrap.js'
@@ -11,7 +11,7 @@ import { clockWords, jumpWords, tickWords } from './time.js'
 import { valueWords } from './value.js'
 
 /** What happens in a row of the picture: its event, and what time does. */
-export function rowPhrases(scene: Scene, row: Row, room: Room): Phrase[] {
+export function rowPhrases(scene: Scene, row: StepRow, room: Room): Phrase[] {
   if (row.step.event.type !== 'tick') return [eventWords(scene, row.step, room)]
   return [phrase(tickWords(row)), ...clockWords(row.step).map((text) => phrase(text, 'fault'))]
 }

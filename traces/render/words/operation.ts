@@ -6,12 +6,12 @@ import { clientName, type Scene } from '../scene.js'
 import { neutralised } from '../text.js'
 import { type Phrase, phrase } from '../wrap.js'
 import type { Room } from './room.js'
-import { NIL, valueWords } from './value.js'
+import { NIL_TEXT, valueWords } from './value.js'
 
 /** `write x 1`, `read x`, `commit`, `txn r x, append y 1`. */
 export function operationWords({ f, key, value }: Pick<ClientEvent, 'f' | 'key' | 'value'>, room: Room): string {
   const argument = value === undefined || value === null ? [] : [argumentWords(value, room)]
-  return [neutralised(f), ...(key === undefined ? [] : [valueWords(key, room, NIL)]), ...argument].join(' ')
+  return [neutralised(f), ...(key === undefined ? [] : [valueWords(key, room, NIL_TEXT)]), ...argument].join(' ')
 }
 
 /** Whether a value lists the steps of a transaction. (An empty list may be anything.) */
@@ -20,8 +20,8 @@ export const hasSteps = (value: Json | undefined): value is readonly (readonly [
 
 /** The steps of a transaction stand alone; any other value as it always does. */
 function argumentWords(value: Json, room: Room): string {
-  if (!hasSteps(value)) return valueWords(value, room, NIL)
-  return valueWords(value, room.within(room.width + 2), NIL).replace(/^\[(.*)\]$/, '$1')
+  if (!hasSteps(value)) return valueWords(value, room, NIL_TEXT)
+  return valueWords(value, room.within(room.width + 2), NIL_TEXT).replace(/^\[(.*)\]$/, '$1')
 }
 
 /** Short form of how an operation ended: `= 1`, `= r x → [1]`, `= ok`, `failed`, `unknown`. */

@@ -1,9 +1,9 @@
 /** A value taken apart for printing, so that what says least can be left out where there is little room. */
 import type { Json } from '../../../kernel/index.js'
 import { neutralised, shortened } from '../text.js'
-import { isDefault, isEmpty, isOperationId, type Shape, shapeOf } from './shape.js'
+import { isDefault, isEmpty, isOperationId, shapeOf, type ValueShape } from './shape.js'
 
-export type Part = Leaf | Branch
+export type TextPart = Leaf | Branch
 
 interface Leaf {
   readonly kind: 'leaf'
@@ -22,7 +22,7 @@ interface Branch {
 /** A field, element or entry. */
 interface Entry {
   readonly label: string
-  readonly part: Part
+  readonly part: TextPart
   readonly weight: number
   /** 1 in the outermost value. A list adds no depth to its elements. */
   readonly depth: number
@@ -36,7 +36,7 @@ export const WEIGHT = { operationId: 0, empty: 1, nothing: 2, untouched: 3, zero
 const PARTS_MAX = 150
 const DEPTH_MAX = 6
 
-export function partOf(value: Json | undefined, nothing: string): Part {
+export function partOf(value: Json | undefined, nothing: string): TextPart {
   return new Builder(nothing).part(value, 0)
 }
 
@@ -45,7 +45,7 @@ class Builder {
 
   constructor(private readonly nothing: string) {}
 
-  part(value: Json | undefined, depth: number): Part {
+  part(value: Json | undefined, depth: number): TextPart {
     const shape = shapeOf(value)
     switch (shape.kind) {
       case 'simple':
@@ -68,13 +68,13 @@ class Builder {
   }
 
   /** `append x 1`; `r x → [1]` for a read that found something. */
-  private operation({ words, found }: Shape & { kind: 'operation' }, depth: number): string {
+  private operation({ words, found }: ValueShape & { kind: 'operation' }, depth: number): string {
     const asked = words.map((word) => this.simple(word)).join(' ')
-    return found === undefined ? asked : `${asked} → ${printed(this.part(found, depth + 1))}`
+    return found === undefined ? asked : `${asked} → ${partText(this.part(found, depth + 1))}`
   }
 
   /** A single argument that is a text, or is called like the message, needs no name. */
-  private message({ type, fields }: Shape & { kind: 'message' }, depth: number): Part {
+  private message({ type, fields }: ValueShape & { kind: 'message' }, depth: number): TextPart {
     const name = neutralised(type)
     const [only] = fields
     if (only === undefined) return { kind: 'leaf', text: name }
@@ -111,7 +111,7 @@ class Builder {
   }
 
   private key(key: Json): string {
-    return shortened(printed(this.part(key, DEPTH_MAX - 1)), KEY_WIDTH_MAX)
+    return shortened(partText(this.part(key, DEPTH_MAX - 1)), KEY_WIDTH_MAX)
   }
 }
 
@@ -133,14 +133,14 @@ function weightOf(label: string, value: Json, depth: number): number {
 const NEAR = 2
 export const farness = ({ entry }: Placed): number => Math.max(NEAR, entry.depth)
 
-export function printed(part: Part): string {
+export function partText(part: TextPart): string {
   if (part.kind === 'leaf') return part.text
   const shown = part.entries.filter(({ isShown }) => isShown)
   const isMarked =
     part.hasMore ||
     part.entries.some(({ isShown, weight }) => !isShown && weight > WEIGHT.untouched) ||
     (shown.length === 0 && part.entries.length > 0)
-  const texts = shown.map((entry) => `${entry.label}${printed(entry.part)}`)
+  const texts = shown.map((entry) => `${entry.label}${partText(entry.part)}`)
   return `${part.open}${[...texts, ...(isMarked ? ['…'] : [])].join(', ')}${part.close}`
 }
 
@@ -152,7 +152,7 @@ export interface Placed {
 }
 
 /** Every entry at every depth, each before its own entries. */
-export function entriesIn(part: Part, inside: readonly Entry[] = [], found: Placed[] = []): Placed[] {
+export function entriesIn(part: TextPart, inside: readonly Entry[] = [], found: Placed[] = []): Placed[] {
   if (part.kind === 'leaf') return found
   for (const entry of part.entries) {
     found.push({ entry, inside, place: found.length })

@@ -1,6 +1,6 @@
 /** Making a value shorter by leaving out what says least. */
 import { shortened, widthOf } from '../text.js'
-import { entriesIn, farness, type Part, type Placed, printed, WEIGHT } from './part.js'
+import { entriesIn, farness, type Placed, partText, type TextPart, WEIGHT } from './part.js'
 
 const leastTellingFirst = (a: Placed, b: Placed): number =>
   a.entry.weight - b.entry.weight || farness(b) - farness(a) || b.place - a.place
@@ -9,9 +9,9 @@ const leastTellingFirst = (a: Placed, b: Placed): number =>
 const TEXT_WIDTH_MAX = 36
 
 /** The value in at most `width` columns, and as telling as that allows. Changes the part. */
-export function prune(part: Part, width: number): string {
-  const fits = () => widthOf(printed(part)) <= width
-  if (fits()) return printed(part)
+export function prune(part: TextPart, width: number): string {
+  const fits = () => widthOf(partText(part)) <= width
+  if (fits()) return partText(part)
   if (part.kind === 'leaf') return shortened(part.text, Math.min(width, TEXT_WIDTH_MAX))
   const all = entriesIn(part).sort(leastTellingFirst)
   const kept = all.filter(({ entry }) => entry.part.kind === 'leaf').at(-1)
@@ -23,10 +23,10 @@ export function prune(part: Part, width: number): string {
   }
   if (fits()) restore(spare, fits)
   else if (kept !== undefined) {
-    const rest = widthOf(printed(part)) - widthOf(printed(kept.entry.part))
+    const rest = widthOf(partText(part)) - widthOf(partText(kept.entry.part))
     shorten(kept.entry.part, width - rest)
   }
-  return shortened(printed(part), width)
+  return shortened(partText(part), width)
 }
 
 /** Leaves out one entry after the other until what is left fits; false when it does not even then. */
@@ -46,6 +46,6 @@ function restore(entries: readonly Placed[], fits: () => boolean): void {
   }
 }
 
-function shorten(part: Part, width: number): void {
+function shorten(part: TextPart, width: number): void {
   if (part.kind === 'leaf' && width > 1) part.text = shortened(part.text, width)
 }

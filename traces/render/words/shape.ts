@@ -2,7 +2,7 @@
 import { isTransaction } from '../../../history/transactions.js'
 import type { Json } from '../../../kernel/index.js'
 
-export type Shape =
+export type ValueShape =
   | { readonly kind: 'simple' }
   | { readonly kind: 'list' | 'set'; readonly items: readonly Json[] }
   | { readonly kind: 'map'; readonly entries: readonly (readonly [Json, Json])[] }
@@ -14,7 +14,7 @@ export type Shape =
   /** Its steps, each as an operation. */
   | { readonly kind: 'transaction'; readonly items: readonly Json[] }
 
-export function shapeOf(value: Json | undefined): Shape {
+export function shapeOf(value: Json | undefined): ValueShape {
   if (typeof value !== 'object' || value === null) return { kind: 'simple' }
   if (Array.isArray(value)) {
     return isTransaction(value) && value.length > 0

@@ -1,11 +1,11 @@
 /** Time and clocks in words. */
 import type { ScheduledEvent } from '../../../kernel/index.js'
 import type { TraceStep } from '../../trace.js'
-import type { Row } from '../rows.js'
+import type { StepRow } from '../rows.js'
 import { actorOf } from '../scene.js'
 
 /** `time 3→4`; several ticks say which steps they are: `time 2→5 (@4–@6)`. */
-export function tickWords({ first, last, step: { time } }: Row): string {
+export function tickWords({ first, last, step: { time } }: StepRow): string {
   const ticks = last - first + 1
   const steps = ticks === 1 ? '' : ` (@${first}–@${last})`
   if (time === undefined) return `time advances by ${ticks === 1 ? 'one tick' : `${ticks} ticks`}${steps}`

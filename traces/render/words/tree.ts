@@ -3,14 +3,14 @@ import type { Json } from '../../../kernel/index.js'
 import type { StateChange } from '../../trace.js'
 
 /** A field, or an entry of one: either it changed as a whole, or something below it did. */
-export interface Branch {
+export interface ChangeTree {
   readonly path: readonly string[]
-  readonly children: Branch[]
+  readonly children: ChangeTree[]
   change?: StateChange
 }
 
-export function treeOf(changes: readonly StateChange[]): Branch {
-  const root: Branch = { path: [], children: [] }
+export function changeTreeOf(changes: readonly StateChange[]): ChangeTree {
+  const root: ChangeTree = { path: [], children: [] }
   for (const change of changes) {
     let at = root
     for (const [i, name] of change.path.entries()) {
@@ -29,7 +29,7 @@ export function treeOf(changes: readonly StateChange[]): Branch {
 }
 
 /** All changes at a branch and below. */
-export function changesIn({ change, children }: Branch): StateChange[] {
+export function changesIn({ change, children }: ChangeTree): StateChange[] {
   return [...(change === undefined ? [] : [change]), ...children.flatMap(changesIn)]
 }
 

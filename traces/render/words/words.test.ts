@@ -3,7 +3,7 @@ import type { Json } from '../../../kernel/index.js'
 import { operationWords } from './operation.js'
 import { Room } from './room.js'
 import { sendWords } from './send.js'
-import { briefMessage, NIL, valueWords } from './value.js'
+import { briefMessage, NIL_TEXT, valueWords } from './value.js'
 
 const room = (width: number) => new Room(width)
 
@@ -104,7 +104,7 @@ describe('valueWords with little room', () => {
   })
 
   it('says nil where a client would', () => {
-    expect(valueWords([null, 1], room(20), NIL)).toBe('[nil, 1]')
+    expect(valueWords([null, 1], room(20), NIL_TEXT)).toBe('[nil, 1]')
     expect(valueWords('nil')).toBe("'nil'")
   })
 

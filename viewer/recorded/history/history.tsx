@@ -4,26 +4,26 @@ import { effect } from '@preact/signals'
 import { useEffect, useMemo } from 'preact/hooks'
 import type { HistoryPage } from '../../../history/page/index.js'
 import type { Sign } from '../../help-dialog.js'
-import { shown } from '../../text.js'
-import { type Frame, Framed, type Key, Mark, toggle } from '../frame.js'
+import { isolatedText } from '../../text.js'
+import { Framed, type PageFrame, type Shortcut, toggle, VerdictMark } from '../frame.js'
 import { wordsOf } from './bar.js'
 import { Levels } from './levels.js'
-import { Picture } from './picture.js'
+import { HistoryPicture } from './picture.js'
 import { mattering } from './scene.js'
-import { Table } from './table.js'
-import { chooseFile, choosePart, type HistoryView, move, nextOfPart, viewOf } from './view.js'
+import { OperationTable } from './table.js'
+import { chooseFile, choosePart, type HistoryView, historyViewOf, move, nextOfPart } from './view.js'
 import { Why } from './why.js'
-import { Extent } from './words.js'
+import { OperationLines } from './words.js'
 
-export function History({ page, frame }: { page: HistoryPage; frame: Frame }) {
-  const view = useMemo(() => viewOf(page), [page])
+export function HistoryScreen({ page, frame }: { page: HistoryPage; frame: PageFrame }) {
+  const view = useMemo(() => historyViewOf(page), [page])
   useEffect(() => keepInAddress(view, frame, window), [view, frame])
   const { file, verdict, story, facts, levels, drawn } = view.file.value
   return (
     <Framed
       frame={frame}
       verdict={verdict}
-      title={shown(story)}
+      title={isolatedText(story)}
       target={file}
       facts={facts}
       keys={keysOf(view)}
@@ -41,9 +41,9 @@ export function History({ page, frame }: { page: HistoryPage; frame: Frame }) {
             <>
               {drawn !== undefined &&
                 (frame.isTable.value ? (
-                  <Table view={view} drawn={drawn} />
+                  <OperationTable view={view} drawn={drawn} />
                 ) : (
-                  <Picture view={view} scene={view.scene.value!} />
+                  <HistoryPicture view={view} scene={view.scene.value!} />
                 ))}
               <Chosen view={view} />
             </>
@@ -82,9 +82,9 @@ function Chosen({ view }: { view: HistoryView }) {
         'No operation is chosen: → chooses one.'
       ) : (
         <>
-          <b>{shown(drawn!.lanes[operation.lane]!)}</b> <span class="value">{shown(wordsOf(operation))}</span>{' '}
-          <Extent view={view} operation={at} />
-          {stuck !== undefined && <span class="bad"> ✗ {shown(stuck.why)}</span>}
+          <b>{isolatedText(drawn!.lanes[operation.lane]!)}</b>{' '}
+          <span class="value">{isolatedText(wordsOf(operation))}</span> <OperationLines view={view} operation={at} />
+          {stuck !== undefined && <span class="bad"> ✗ {isolatedText(stuck.why)}</span>}
         </>
       )}
     </p>
@@ -159,7 +159,7 @@ function Controls({ view }: { view: HistoryView }) {
         <span class="count">
           {(['invalid', 'unknown', 'valid'] as const).map((verdict) => (
             <span key={verdict}>
-              <Mark verdict={verdict} /> {files.filter((each) => each.verdict === verdict).length}{' '}
+              <VerdictMark verdict={verdict} /> {files.filter((each) => each.verdict === verdict).length}{' '}
             </span>
           ))}
         </span>
@@ -202,7 +202,7 @@ function switchAxis(view: HistoryView): void {
   if (view.file.value.drawn?.times !== undefined) view.axis.value = view.axis.value === 'time' ? 'order' : 'time'
 }
 
-function keysOf(view: HistoryView): Key[] {
+function keysOf(view: HistoryView): Shortcut[] {
   const last = (view.file.value.drawn?.operations.length ?? 1) - 1
   const choose = (operation: number) => () => {
     view.chosen.value = operation
@@ -243,7 +243,7 @@ const SIGNS: readonly Sign[] = [
 ]
 
 /** What is looked at, in the address, so that a link restores it: `#file=2&part=1&operation=7&table`. */
-function keepInAddress(view: HistoryView, frame: Frame, window: Window): () => void {
+function keepInAddress(view: HistoryView, frame: PageFrame, window: Window): () => void {
   restore(view, frame, window.location.hash)
   const listen = () => restore(view, frame, window.location.hash)
   window.addEventListener('hashchange', listen)
@@ -264,7 +264,7 @@ function keepInAddress(view: HistoryView, frame: Frame, window: Window): () => v
   }
 }
 
-function restore(view: HistoryView, frame: Frame, hash: string): void {
+function restore(view: HistoryView, frame: PageFrame, hash: string): void {
   if (hash.length < 2) return
   const wanted = new URLSearchParams(hash.slice(1))
   const number = (name: string) => {

@@ -3,7 +3,7 @@
 import type { PageLevel } from '../../../history/page/index.js'
 import { visible } from '../../state/words.js'
 import { ColumnHeads } from '../../tables.js'
-import { Mark } from '../frame.js'
+import { VerdictMark } from '../frame.js'
 
 const [WIDTH, BOX, ROW, TALL] = [620, 284, 42, 26]
 const SIGNS = { valid: '✓', invalid: '✗', unknown: '?' } as const
@@ -28,7 +28,7 @@ function Table({ levels }: { levels: readonly PageLevel[] }) {
           <tr key={name}>
             <th scope="row">{name}</th>
             <td>
-              <Mark verdict={verdict} />
+              <VerdictMark verdict={verdict} />
             </td>
             <td>{visible(because)}</td>
           </tr>

@@ -4,7 +4,7 @@ import type { DrawnFault, DrawnHistory, DrawnOperation } from '../../../history/
 import { visible } from '../../state/words.js'
 import { useWidth } from '../frame.js'
 import { Bar } from './bar.js'
-import { mattering, type Scene } from './scene.js'
+import { type HistoryScene, mattering } from './scene.js'
 import type { HistoryView } from './view.js'
 
 export const LANE = 34
@@ -13,7 +13,7 @@ const BAND = 18
 /** What is drawn beyond the edges of what is in sight. */
 const MARGIN = 300
 
-export function Picture({ view, scene }: { view: HistoryView; scene: Scene }) {
+export function HistoryPicture({ view, scene }: { view: HistoryView; scene: HistoryScene }) {
   const { drawn, ids } = scene
   const [width, setWidth] = useState(900)
   const [seen, setSeen] = useState({ left: 0, top: 0, height: 500 })

@@ -1,7 +1,7 @@
 /** What is left of a history when only what matters is looked at. */
 import { expect, test } from 'vitest'
 import type { DrawnHistory } from '../../../history/page/index.js'
-import { mattering, sceneOf } from './scene.js'
+import { historySceneOf, mattering } from './scene.js'
 
 const operation = (lane: number, begin: number, end?: number) => ({
   lane,
@@ -34,14 +34,14 @@ const drawn: DrawnHistory = {
 }
 
 test('all of it is all of it', () => {
-  const { drawn: all, ids, eventAt } = sceneOf(drawn, undefined)
+  const { drawn: all, ids, eventAt } = historySceneOf(drawn, undefined)
   expect(all).toBe(drawn)
   expect(ids).toEqual([0, 1, 2, 3])
   expect(eventAt(2.5)).toBe(2.5)
 })
 
 test('lanes, events, times, faults and gaps are those of the operations that are left', () => {
-  const { drawn: some, ids, eventAt } = sceneOf(drawn, [1, 3])
+  const { drawn: some, ids, eventAt } = historySceneOf(drawn, [1, 3])
   expect(ids).toEqual([1, 3])
   expect(some.lanes).toEqual(['client 1', 'client 2'])
   expect(some.operations.map(({ lane, begin, end }) => [lane, begin, end])).toEqual([

@@ -1,7 +1,7 @@
 /** What of the history is in the picture: all that the page has, or only the operations that matter. */
 import type { DrawnHistory, PagePart } from '../../../history/page/index.js'
 
-export interface Scene {
+export interface HistoryScene {
   readonly drawn: DrawnHistory
   /** The place of each operation in what the page has. */
   readonly ids: readonly number[]
@@ -15,7 +15,7 @@ export function mattering(part: PagePart | undefined): number[] {
   return [...new Set(all)].sort((a, b) => a - b)
 }
 
-export function sceneOf(drawn: DrawnHistory, ids: readonly number[] | undefined): Scene {
+export function historySceneOf(drawn: DrawnHistory, ids: readonly number[] | undefined): HistoryScene {
   if (ids === undefined) return { drawn, ids: drawn.operations.map((_, i) => i), eventAt: (event) => event }
   const chosen = ids.map((id) => drawn.operations[id]!)
   const kept = chosen.flatMap(({ begin, end }) => (end === undefined ? [begin] : [begin, end]))

@@ -3,12 +3,12 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { DrawnHistory } from '../../../history/page/index.js'
 import { ColumnHeads, PAGE_ROWS, Pager, Scroller } from '../../tables.js'
-import { shown } from '../../text.js'
+import { isolatedText } from '../../text.js'
 import type { HistoryView } from './view.js'
 
 const ENDS = { ok: 'ended', fail: 'failed', info: 'outcome unknown', pending: 'open at the end' } as const
 
-export function Table({ view, drawn }: { view: HistoryView; drawn: DrawnHistory }) {
+export function OperationTable({ view, drawn }: { view: HistoryView; drawn: DrawnHistory }) {
   const { operations, lanes, lines, unit } = drawn
   const chosen = view.chosen.value
   const [page, setPage] = useState(0)
@@ -47,13 +47,13 @@ export function Table({ view, drawn }: { view: HistoryView; drawn: DrawnHistory 
                     {last}
                   </button>
                 </th>
-                <td>{shown(lanes[lane]!)}</td>
+                <td>{isolatedText(lanes[lane]!)}</td>
                 <td>
                   {name !== undefined && <b>{name} </b>}
-                  {shown(call)}
+                  {isolatedText(call)}
                 </td>
-                <td>{shown(result)}</td>
-                <td>{shown(notes.join('; '))}</td>
+                <td>{isolatedText(result)}</td>
+                <td>{isolatedText(notes.join('; '))}</td>
               </tr>
             )
           })}

@@ -1,7 +1,7 @@
 /** What is looked at: a file, what is told of it, and one of its operations. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { DrawnHistory, HistoryPage, HistoryPageFile, PagePart } from '../../../history/page/index.js'
-import { mattering, type Scene, sceneOf } from './scene.js'
+import { type HistoryScene, historySceneOf, mattering } from './scene.js'
 
 export interface HistoryView {
   readonly page: HistoryPage
@@ -16,12 +16,12 @@ export interface HistoryView {
   readonly file: ReadonlySignal<HistoryPageFile>
   readonly part: ReadonlySignal<PagePart | undefined>
   /** What is in the picture. */
-  readonly scene: ReadonlySignal<Scene | undefined>
+  readonly scene: ReadonlySignal<HistoryScene | undefined>
   /** By how their lines, or their names, are written in sentences. */
   readonly named: ReadonlySignal<ReadonlyMap<string, number>>
 }
 
-export function viewOf(page: HistoryPage): HistoryView {
+export function historyViewOf(page: HistoryPage): HistoryView {
   const fileAt = signal(0)
   const partAt = signal(0)
   const file = computed(() => page.files[fileAt.value]!)
@@ -40,7 +40,7 @@ export function viewOf(page: HistoryPage): HistoryView {
     scene: computed(() => {
       const { drawn } = file.value
       const ids = mattering(part.value)
-      return drawn && sceneOf(drawn, isFocused.value && ids.length > 0 ? ids : undefined)
+      return drawn && historySceneOf(drawn, isFocused.value && ids.length > 0 ? ids : undefined)
     }),
     named: computed(() => namesOf(file.value.drawn)),
   }

@@ -1,9 +1,9 @@
 /** What is wrong with the history, or why nothing is, and the cycle of those that contradict each other. */
-import { Ring } from '../../panels/ring.js'
+import { CycleDiagram } from '../../panels/ring.js'
 import { visible } from '../../state/words.js'
-import { shown } from '../../text.js'
+import { isolatedText } from '../../text.js'
 import { choosePart, type HistoryView } from './view.js'
-import { Extent, Sentence } from './words.js'
+import { OperationLines, Sentence } from './words.js'
 
 export function Why({ view }: { view: HistoryView }) {
   const { parts, drawn, verdict, story } = view.file.value
@@ -16,19 +16,19 @@ export function Why({ view }: { view: HistoryView }) {
           <legend class="unseen">What is told</legend>
           {parts.map(({ title, anomaly }, i) => (
             <button key={i} type="button" aria-pressed={i === view.partAt.value} onClick={() => choosePart(view, i)}>
-              {shown(anomaly === undefined ? title : anomaly)}
+              {isolatedText(anomaly === undefined ? title : anomaly)}
             </button>
           ))}
         </fieldset>
       )}
       {part === undefined ? (
-        <p>{shown(story)}. Nothing more is told of it.</p>
+        <p>{isolatedText(story)}. Nothing more is told of it.</p>
       ) : (
         <div class="prose">
           <h3>
-            {shown(part.title)}
+            {isolatedText(part.title)}
             {part.anomaly !== undefined && !part.title.startsWith(part.anomaly) && (
-              <small> ({shown(part.anomaly)})</small>
+              <small> ({isolatedText(part.anomaly)})</small>
             )}
           </h3>
           {part.why.map((text, i) => (
@@ -39,12 +39,12 @@ export function Why({ view }: { view: HistoryView }) {
         </div>
       )}
       {part?.cycle !== undefined && (
-        <Ring
+        <CycleDiagram
           cycle={{
             nodes: part.cycle.nodes.map((node) => ({ ...node, name: visible(node.name) })),
             edges: part.cycle.edges.map((edge) => ({ ...edge, text: visible(edge.text) })),
           }}
-          place={(operation) => <Extent view={view} operation={operation} />}
+          place={(operation) => <OperationLines view={view} operation={operation} />}
         />
       )}
       {part?.stuck !== undefined && part.stuck.length > 0 && (
@@ -53,8 +53,8 @@ export function Why({ view }: { view: HistoryView }) {
           <ul class="needs">
             {part.stuck.map(({ operation, why }) => (
               <li key={operation}>
-                <Extent view={view} operation={operation} /> {shown(drawn!.operations[operation]!.call)}
-                {shown(drawn!.operations[operation]!.result)}: {shown(why)}
+                <OperationLines view={view} operation={operation} /> {isolatedText(drawn!.operations[operation]!.call)}
+                {isolatedText(drawn!.operations[operation]!.result)}: {isolatedText(why)}
               </li>
             ))}
           </ul>

@@ -1,5 +1,5 @@
 /** Sentences in which lines and transactions lead to the operations that they name. */
-import { shown } from '../../text.js'
+import { isolatedText } from '../../text.js'
 import type { HistoryView } from './view.js'
 
 export function Sentence({ view, text }: { view: HistoryView; text: string }) {
@@ -9,7 +9,7 @@ export function Sentence({ view, text }: { view: HistoryView; text: string }) {
       {text.split(/(\b(?:line|byte) \d+\b|\bT\d+\b)/).map((part, i) => {
         const operation = i % 2 === 1 ? named.get(part) : undefined
         return operation === undefined ? (
-          <span key={i}>{shown(part)}</span>
+          <span key={i}>{isolatedText(part)}</span>
         ) : (
           <OperationLink key={i} view={view} operation={operation} text={part} />
         )
@@ -35,7 +35,7 @@ export function OperationLink({ view, operation, text }: { view: HistoryView; op
 }
 
 /** `line 3 to line 7`, each a link. */
-export function Extent({ view, operation }: { view: HistoryView; operation: number | undefined }) {
+export function OperationLines({ view, operation }: { view: HistoryView; operation: number | undefined }) {
   const drawn = view.file.value.drawn
   const found = operation === undefined ? undefined : drawn?.operations[operation]
   if (drawn === undefined || found === undefined || operation === undefined) return null

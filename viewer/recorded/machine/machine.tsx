@@ -5,15 +5,15 @@ import { useEffect, useMemo } from 'preact/hooks'
 import type { MachinePage } from '../../../traces/report/space.js'
 import type { Sign } from '../../help-dialog.js'
 import { Code, Heading, useSources } from '../../panels/code.js'
-import { Changes, Value } from '../../panels/value.js'
+import { ChangeList, ValueTree } from '../../panels/value.js'
 import { differences } from '../../state/diff.js'
 import { sourcesAt } from '../../state/sources.js'
 import { type Tree, treeOf } from '../../state/tree.js'
 import { ColumnHeads, Scroller } from '../../tables.js'
-import { shown } from '../../text.js'
-import { type Frame, Framed, type Key } from '../frame.js'
+import { isolatedText } from '../../text.js'
+import { Framed, type PageFrame, type Shortcut } from '../frame.js'
 
-export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
+export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageFrame }) {
   const step = useMemo(() => signal(page.steps.length - 1), [page])
   const trees = useMemo(() => page.steps.map(({ state }) => treeOf(state)), [page])
   useEffect(() => restored(step, page), [step, page])
@@ -22,7 +22,7 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
     step.value = Math.max(0, Math.min(last, to))
     window.history.replaceState(null, '', `#step=${step.value}`)
   }
-  const keys: Key[] = [
+  const keys: Shortcut[] = [
     { keys: ['ArrowRight', 'ArrowDown', 'j'], does: 'next step', act: () => goTo(step.value + 1)() },
     { keys: ['ArrowLeft', 'ArrowUp', 'k'], does: 'step before', act: () => goTo(step.value - 1)() },
     { keys: ['Home'], does: 'the start', act: goTo(0) },
@@ -38,7 +38,7 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
           'Trace of states'
         ) : (
           <>
-            {shown(property.name)} <small>({shown(property.kind)}) does not hold</small>
+            {isolatedText(property.name)} <small>({isolatedText(property.kind)}) does not hold</small>
           </>
         )
       }
@@ -74,12 +74,12 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
                         {i}
                       </button>
                     </th>
-                    <td class="value">{shown(page.steps[i]!.action ?? 'start')}</td>
+                    <td class="value">{isolatedText(page.steps[i]!.action ?? 'start')}</td>
                     <td>
                       {frame.isTable.value || i === 0 ? (
-                        <Value tree={trees[i]!} />
+                        <ValueTree tree={trees[i]!} />
                       ) : (
-                        <Changes found={differences(trees[i - 1]!, trees[i]!)} />
+                        <ChangeList found={differences(trees[i - 1]!, trees[i]!)} />
                       )}
                       {i === last && property !== undefined && <b class="bad"> ✗</b>}
                     </td>
@@ -100,7 +100,7 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
               <h2>Why</h2>
               <div class="prose">
                 {why.map((text, i) => (
-                  <p key={i}>{shown(text)}</p>
+                  <p key={i}>{isolatedText(text)}</p>
                 ))}
               </div>
             </>
@@ -108,7 +108,7 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
           <h2 id="state-title">
             State <span class="at">after step {step.value}</span>
           </h2>
-          <Fields before={trees[step.value - 1]} state={trees[step.value]!} />
+          <VariableList before={trees[step.value - 1]} state={trees[step.value]!} />
         </section>
         <ActionSource label={page.steps[step.value]!.action} />
       </main>
@@ -117,7 +117,7 @@ export function Machine({ page, frame }: { page: MachinePage; frame: Frame }) {
 }
 
 /** The variables; those that differ from the state before are marked. */
-export function Fields({ before, state }: { before: Tree | undefined; state: Tree }) {
+export function VariableList({ before, state }: { before: Tree | undefined; state: Tree }) {
   if (state.kind === 'leaf') return null
   return (
     <dl aria-live="polite">
@@ -126,10 +126,10 @@ export function Fields({ before, state }: { before: Tree | undefined; state: Tre
         const found = old === undefined ? [] : differences(old, tree)
         return (
           <div key={name} class={`field ${found.length > 0 ? 'differs' : ''}`}>
-            <dt>{shown(name)}</dt>
+            <dt>{isolatedText(name)}</dt>
             <dd>
-              {(found.length === 0 || tree.kind !== 'leaf') && <Value tree={tree} />}
-              {found.length > 0 && <Changes found={found} />}
+              {(found.length === 0 || tree.kind !== 'leaf') && <ValueTree tree={tree} />}
+              {found.length > 0 && <ChangeList found={found} />}
             </dd>
           </div>
         )

@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks'
 import type { SpaceSteps } from '../../../traces/report/space.js'
 import { ColumnHeads, Scroller } from '../../tables.js'
-import { shown } from '../../text.js'
+import { isolatedText } from '../../text.js'
 import { useWidth } from '../frame.js'
 
 const [HEIGHT, LEFT, BELOW, ABOVE] = [170, 58, 34, 12]
@@ -137,7 +137,7 @@ export function Actions({ steps: { actions, isAll, states } }: { steps: SpaceSte
         <tbody>
           {listed.map(({ name, steps }) => (
             <tr key={name}>
-              <th scope="row">{shown(name)}</th>
+              <th scope="row">{isolatedText(name)}</th>
               <td class="number">{steps.toLocaleString('en')}</td>
               <td class="share">
                 <svg width="100%" height={12} aria-hidden="true">

@@ -44,9 +44,9 @@ export function graphViewOf(graph: SpaceGraph): GraphView {
   return { graph, chosen: signal(end), path: signal(0), layers, places, out, into }
 }
 
-export type Way = 'up' | 'down' | 'left' | 'right' | 'first' | 'violation'
+export type GraphMove = 'up' | 'down' | 'left' | 'right' | 'first' | 'violation'
 
-export function stepInGraph(view: GraphView, way: Way): void {
+export function stepInGraph(view: GraphView, way: GraphMove): void {
   const { graph, chosen, layers, out, into } = view
   const at = chosen.value
   const { depth } = graph.states[at]!

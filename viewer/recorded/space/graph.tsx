@@ -1,17 +1,17 @@
 /** A small space as a graph: the first state at the top, each other one as deep as it is far from there. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { Value } from '../../panels/value.js'
+import { ValueTree } from '../../panels/value.js'
 import { differences } from '../../state/diff.js'
 import { type Tree, treeOf } from '../../state/tree.js'
 import { visible, words } from '../../state/words.js'
 import { ColumnHeads, Scroller } from '../../tables.js'
-import { shown } from '../../text.js'
+import { isolatedText } from '../../text.js'
 import type { GraphView } from './graph-view.js'
 
 const [ACROSS, DOWN, RADIUS, MARGIN] = [46, 62, 12, 40]
 
-export function Graph({ view, isTable }: { view: GraphView; isTable: boolean }) {
+export function StateGraphPanel({ view, isTable }: { view: GraphView; isTable: boolean }) {
   const { graph } = view
   return (
     <section class="panel graph" aria-labelledby="graph-title">
@@ -34,7 +34,7 @@ export function Graph({ view, isTable }: { view: GraphView; isTable: boolean }) 
                 view.chosen.value = states.at(-1) ?? 0
               }}
             >
-              {shown(property)}
+              {isolatedText(property)}
             </button>
           ))}
         </fieldset>
@@ -149,7 +149,7 @@ function Details({ view }: { view: GraphView }) {
       <div aria-live="polite">
         {violates.map((name) => (
           <p key={name} class="bad">
-            ✗ violates {shown(name)}
+            ✗ violates {isolatedText(name)}
           </p>
         ))}
         <dl>
@@ -158,9 +158,9 @@ function Details({ view }: { view: GraphView }) {
             const isOther = before.size > 0 && differs(before.get(name), tree)
             return (
               <div key={name} class={`field ${isOther ? 'differs' : ''}`}>
-                <dt>{shown(name)}</dt>
+                <dt>{isolatedText(name)}</dt>
                 <dd>
-                  <Value tree={tree} />
+                  <ValueTree tree={tree} />
                 </dd>
               </div>
             )
@@ -207,7 +207,7 @@ function Steps({
               >
                 {other}
               </button>{' '}
-              {shown(action)}
+              {isolatedText(action)}
             </li>
           )
         })}
@@ -241,7 +241,7 @@ function Table({ view }: { view: GraphView }) {
                 {fields.map(({ name, value }) => `${visible(name)} ${words(treeOf(value), 60).text}`).join(', ')}
               </td>
               <td>{[...new Set(out[i]!.map((edge) => graph.edges[edge]!.to))].join(', ')}</td>
-              <td>{shown(violates.join(', '))}</td>
+              <td>{isolatedText(violates.join(', '))}</td>
             </tr>
           ))}
         </tbody>

@@ -4,19 +4,19 @@ import { useMemo } from 'preact/hooks'
 import type { SpacePage } from '../../../traces/report/space.js'
 import type { Sign } from '../../help-dialog.js'
 import { ColumnHeads } from '../../tables.js'
-import { shown } from '../../text.js'
-import { type Frame, Framed, type Key, Mark } from '../frame.js'
+import { isolatedText } from '../../text.js'
+import { Framed, type PageFrame, type Shortcut, VerdictMark } from '../frame.js'
 import { Actions, Depths } from './charts.js'
-import { Graph } from './graph.js'
+import { StateGraphPanel } from './graph.js'
 import { graphViewOf, stepInGraph } from './graph-view.js'
 
 const STORIES = { valid: 'all that was asked holds', invalid: 'not all holds', unknown: 'not all is decided' } as const
 
-export function Space({ page, frame }: { page: SpacePage; frame: Frame }) {
+export function Space({ page, frame }: { page: SpacePage; frame: PageFrame }) {
   const { graph, verdict, target, config, facts, notes, statesPerDepth, steps, missing } = page
   const view = useMemo(() => (graph === undefined ? undefined : graphViewOf(graph)), [graph])
   const isTable = frame.isTable.value
-  const keys: Key[] =
+  const keys: Shortcut[] =
     view === undefined
       ? []
       : [
@@ -37,7 +37,7 @@ export function Space({ page, frame }: { page: SpacePage; frame: Frame }) {
       verdict={verdict}
       title={
         <>
-          {shown(target)} <small>{STORIES[verdict]}</small>
+          {isolatedText(target)} <small>{STORIES[verdict]}</small>
         </>
       }
       target={config}
@@ -69,18 +69,18 @@ export function Space({ page, frame }: { page: SpacePage; frame: Frame }) {
           <dl>
             {notes.map(({ name, text }) => (
               <div key={name} class="field">
-                <dt>{shown(name)}</dt>
-                <dd>{shown(text)}</dd>
+                <dt>{isolatedText(name)}</dt>
+                <dd>{isolatedText(text)}</dd>
               </div>
             ))}
           </dl>
           {missing.map((text) => (
             <p key={text} class="aside">
-              {shown(text)}
+              {isolatedText(text)}
             </p>
           ))}
         </section>
-        {view !== undefined && <Graph view={view} isTable={isTable} />}
+        {view !== undefined && <StateGraphPanel view={view} isTable={isTable} />}
       </main>
     </Framed>
   )
@@ -96,11 +96,11 @@ function Properties({ page: { properties } }: { page: SpacePage }) {
           {properties.map(({ name, kind, verdict, story, expected, page }) => (
             <tr key={name}>
               <th scope="row">
-                <Mark verdict={verdict} /> {shown(name)}
+                <VerdictMark verdict={verdict} /> {isolatedText(name)}
               </th>
-              <td>{shown(kind)}</td>
+              <td>{isolatedText(kind)}</td>
               <td>
-                {shown(story)}
+                {isolatedText(story)}
                 {page !== undefined && (
                   <>
                     {' '}

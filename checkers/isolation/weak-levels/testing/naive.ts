@@ -2,10 +2,10 @@
  * The weak levels by their axioms, naively: everything that is visible is a set, everything that is forced an edge. For
  * registers, of any size that patience allows.
  */
-import type { Rule } from '../../levels/levels.js'
+import type { LevelRule } from '../../levels/levels.js'
 import { INITIAL, type Observations } from '../../observations/observations.js'
 
-export function holdsNaively(observations: Observations, { base, order, definition }: Rule): boolean {
+export function holdsNaively(observations: Observations, { base, order, definition }: LevelRule): boolean {
   const { count, sessionBefore, readStart, readKey, readWriter, writeStart, writeKey } = observations
   const nodes = [...Array(count).keys()]
   const readFrom = nodes.map((node) =>
