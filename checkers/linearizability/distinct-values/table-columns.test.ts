@@ -200,3 +200,19 @@ test('equal values are the same however they are written down', () => {
   const history = lines.map(([process, type, f, value]): HistoryEvent => ({ process, type, f, value: value! }))
   expect(judgeColumns(specifications.queue(), tableOf(history))?.legality).toEqual({ isLegal: true })
 })
+
+test('in a long history, a removal without an end excuses a value that is missing, but only from its invocation on', () => {
+  const call = (f: string, value: number): HistoryEvent[] => [
+    { process: 0, type: 'invoke', f, value: f === 'enqueue' ? value : null },
+    { process: 0, type: 'ok', f, value },
+  ]
+  const before = Array.from({ length: 3_000 }, (_, i) => [...call('enqueue', i), ...call('dequeue', i)]).flat()
+  const skipping = [...call('enqueue', -1), ...call('enqueue', -2), ...call('dequeue', -2)]
+  const unfinished: HistoryEvent = { process: 1, type: 'invoke', f: 'dequeue' }
+  const checker = linearizable(specifications.queue())
+  expect(checker.check([...before, unfinished, ...skipping])).toHaveProperty('verdict', 'valid')
+  expect(checker.check([...before, ...skipping, unfinished])).toMatchObject({
+    verdict: 'invalid',
+    algorithm: 'queue order',
+  })
+})
