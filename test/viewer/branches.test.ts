@@ -149,6 +149,17 @@ describe.skipIf(EXECUTABLE === undefined)('what if', () => {
     expect(await tree(page)).toContain('└─ C after 2 ✓ holds, 3 steps')
   })
 
+  test('offers replacements for the very step that is clicked', async () => {
+    const { page } = await toy({ hash: '#tab=what-if' })
+    const heading = () => page.locator('.where h3').textContent()
+    await page.locator('button.row').nth(4).click()
+    await soon(heading).toBe('Instead of step 4')
+    await page.keyboard.press('2')
+    await soon(() => current(page)).toBe('A')
+    expect((await tree(page)).join()).toContain('A after 3')
+    await soon(heading).toBe('After step 4, what can follow')
+  })
+
   test('is a tree for the keyboard, and deletes only when asked twice', async () => {
     const { page } = await toy({ hash: '#step=3&tab=what-if' })
     for (const key of ['2', '3', 'ArrowLeft', '1']) await page.keyboard.press(key, { delay: 100 })

@@ -200,7 +200,10 @@ function Row({ view, number, geometry, isStrong }: RowProps) {
       class={`row ${marks.join(' ')}`}
       style={{ top: `${geometry.top(number)}px`, height: `${geometry.row}px` }}
       aria-current={number === view.step.value ? 'step' : undefined}
-      onClick={() => goTo(view, number)}
+      onClick={() => {
+        goTo(view, number)
+        view.exploration.isReplacing.value = true
+      }}
     >
       <span class="number" style={{ width: `${GUTTER}px` }}>
         {isViolated ? '✗ ' : view.cited.includes(number) ? '▸ ' : ''}

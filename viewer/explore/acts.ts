@@ -41,7 +41,7 @@ export function takeEvent(
 ): Promise<void> {
   return act(exploration, 'takes a step', async (model) => {
     if (exploration.comparison.value !== undefined) return tellNotWhileComparing(exploration)
-    const [branch, step] = [exploration.branch.value, exploration.step.value]
+    const [branch, step] = [exploration.branch.value, exploration.offeredAt.value]
     const next = await nextAt(model, branchOfStep(exploration.tree.value, branch, step), step)
     const index = choose(next)
     const event = index === undefined ? undefined : next[index]?.event

@@ -48,13 +48,13 @@ export function choicesOn(exploration: Exploration, isAsked: ReadonlySignal<bool
     return found.value?.next
       .map((each, index): OfferedEvent => {
         const outcome = found.value?.outcomes?.get(canonicalJson(each.event))
-        return { ...each, index, isTaken: isSameEvent(path[exploration.step.value], each.event), ...outcome }
+        return { ...each, index, isTaken: isSameEvent(path[exploration.offeredAt.value], each.event), ...outcome }
       })
       .sort(byKind)
   })
   effect(() => {
     const { value: model } = exploration.model
-    const [branch, step] = [exploration.branch.value, exploration.step.value]
+    const [branch, step] = [exploration.branch.value, exploration.offeredAt.value]
     const { value: tree } = exploration.tree
     found.value = undefined
     trouble.value = undefined

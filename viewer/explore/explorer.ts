@@ -41,6 +41,10 @@ export interface ExplorerModel {
 export interface Exploration {
   /** Number of the step that is looked at; 0 is the start. */
   readonly step: Signal<number>
+  /** The reader means that step itself, not the state after it: events are offered in its place. Ends with the next move. */
+  readonly isReplacing: Signal<boolean>
+  /** The step after which events are offered. */
+  readonly offeredAt: ReadonlySignal<number>
   /** Absent in a page without a model, and until it is loaded. */
   readonly model: Signal<ExplorerModel | undefined>
   readonly tree: Signal<BranchTree>
@@ -67,8 +71,14 @@ export function explorationOf(report: Report, step: Signal<number>): Exploration
   const comparison = signal<BranchComparison | undefined>(undefined)
   const branch = computed(() => branchOf(tree.value, name.value))
   const judged = signal<{ readonly of: ReportedPath; readonly as: ReportedPath } | undefined>(undefined)
+  const isReplacing = signal(false)
+  step.subscribe(() => {
+    isReplacing.value = false
+  })
   return {
     step,
+    isReplacing,
+    offeredAt: computed(() => Math.max(0, step.value - Number(isReplacing.value))),
     model: signal(undefined),
     tree,
     name,
@@ -149,6 +159,7 @@ export function showBranch(exploration: Exploration, name: string, step?: number
     exploration.comparison.value = undefined
     exploration.name.value = name
     const last = lengthOf(exploration.branch.value)
+    exploration.isReplacing.value = false
     exploration.step.value = Math.max(0, Math.min(last, step ?? last))
   })
 }

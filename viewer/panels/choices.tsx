@@ -96,7 +96,7 @@ function Filter({ view, kinds }: { view: TraceView; kinds: readonly EventCategor
 function Item({ view, choice, number }: { view: TraceView; choice: OfferedEvent; number: number }) {
   const { words, tone, outcome, skipped = 0, isTaken, index } = choice
   const { exploration } = view
-  const hasRest = restOf(exploration.tree.value, exploration.branch.value, exploration.step.value).length > 0
+  const hasRest = restOf(exploration.tree.value, exploration.branch.value, exploration.offeredAt.value).length > 0
   const isOpen = outcome === undefined || isEndless(view.report)
   const fate = isOpen ? (isTaken ? 'as it happened' : undefined) : fateOf({ outcome, skipped, isTaken })
   return (

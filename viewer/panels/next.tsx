@@ -2,7 +2,7 @@
 import type { ReportChoice } from '../../traces/report/index.js'
 import { restOf } from '../state/branches.js'
 import { isolatedText } from '../text.js'
-import { goTo, isEndless, type TraceView } from '../view.js'
+import { isEndless, type TraceView } from '../view.js'
 import { BranchList } from './branches.js'
 import { ChoiceList, fateOf } from './choices.js'
 import { Explorer } from './explorer.js'
@@ -19,7 +19,7 @@ export function WhatIf({ view }: { view: TraceView }) {
           {isAlive ? (
             <ChoiceList view={view} />
           ) : (
-            <Computed choices={view.report.alternatives?.choices[view.step.value]} />
+            <Computed choices={view.report.alternatives?.choices[view.exploration.offeredAt.value]} />
           )}
           {isAlive && <BranchList view={view} />}
         </>
@@ -29,21 +29,32 @@ export function WhatIf({ view }: { view: TraceView }) {
   )
 }
 
-/** Events follow the state that is looked at: who means the step itself has to look at the one before. */
+/** Whether the events replace the step that is looked at, or follow it. */
 function Where({ view }: { view: TraceView }) {
-  const { tree, branch, model } = view.exploration
-  const step = view.step.value
+  const { tree, branch, model, isReplacing } = view.exploration
+  const step = view.exploration.offeredAt.value
+  const chosen = view.step.value
+  const isInstead = step < chosen
   const last = view.report.steps.length
   const hasRest = model.value === undefined || restOf(tree.value, branch.value, step).length > 0
   return (
     <div class="where">
-      <h3>
-        {step === 0 ? 'At the start' : `After step ${step}`}
-        <small>{step < last ? `, instead of step ${step + 1}` : ', what can follow'}</small>
-      </h3>
-      {step > 0 && (
-        <button type="button" onClick={() => goTo(view, step - 1)}>
-          Instead of step {step}
+      {isInstead ? (
+        <h3>Instead of step {chosen}</h3>
+      ) : (
+        <h3>
+          {step === 0 ? 'At the start' : `After step ${step}`}
+          <small>{step < last ? `, instead of step ${step + 1}` : ', what can follow'}</small>
+        </h3>
+      )}
+      {chosen > 0 && (
+        <button
+          type="button"
+          onClick={() => {
+            isReplacing.value = !isInstead
+          }}
+        >
+          {isInstead ? 'After' : 'Instead of'} step {chosen}
         </button>
       )}
       {!isEndless(view.report) && (
@@ -84,9 +95,9 @@ function ComputedChoice({ choice: { words, outcome, skipped, isTaken } }: { choi
 }
 
 function Doom({ view }: { view: TraceView }) {
-  const { step, report } = view
+  const { exploration, report } = view
   const doom = report.alternatives?.doom
-  const bad = doom?.bad[step.value]
+  const bad = doom?.bad[exploration.offeredAt.value]
   if (doom === undefined || bad === undefined) return null
   return (
     <p class="doom aside">
