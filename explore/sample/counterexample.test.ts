@@ -33,6 +33,7 @@ const SEEDS: Readonly<Record<string, readonly [number, number]>> = {
 /** In a smaller setting, without the operations before it, a bug may show in fewer steps: so few are proved for it there. */
 const SHORTER_WHERE_SMALLER: Readonly<Record<string, number>> = {
   'polled-source/waits-for-gaps': 6,
+  'dynamo-store/no-context': 7,
   'cassandra-store/late-writes-stored': 13,
   'multi-leader/no-tie-break': 4,
   'multi-leader/arrival-wins': 4,
@@ -43,6 +44,7 @@ const SHORTER_WHERE_SMALLER: Readonly<Record<string, number>> = {
   'crdt-state/no-tie-break': 4,
   'crdt-operations/in-order-of-source': 5,
   'crdt-operations/sends-once': 2,
+  'crdt-operations/delivers-twice': 4,
   'kafka-replication/joins-by-earlier-life': 9,
 }
 const propertyOf = (suite: Suite, bug: PlantedBug) => suite.properties.find(({ name }) => name === bug.caughtBy)!
