@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { HistoryEvent as Event } from '../../history/index.js'
-import { tries } from '../../test/thorough.js'
 import { consistency } from './checker.js'
 import { consistencyLevels, impliesConsistency } from './levels.js'
 
@@ -71,7 +70,7 @@ test('whatever holds at a level holds at those it implies, in random histories',
     return Math.floor((seed / 2147483648) * below)
   }
   const seen = new Map(consistencyLevels.map((level) => [level, 0]))
-  for (let i = 0; i < tries(1_000, 3_000); i += 1) {
+  for (let i = 0; i < 3000; i += 1) {
     const words = Array.from({ length: 3 + random(4) }, (_, at) =>
       random(2) === 0 ? `${1 + random(2)}w${at}` : `${1 + random(3)}r${['-', ...'0123456'][random(6)]}`,
     )
@@ -82,6 +81,6 @@ test('whatever holds at a level holds at those it implies, in random histories',
         if (impliesConsistency(level, weaker)) expect(held, words.join(' ')).toContain(weaker)
     }
   }
-  for (const [level, times] of seen) expect(times, level).toBeGreaterThan(tries(16, 50))
+  for (const [level, times] of seen) expect(times, level).toBeGreaterThan(50)
   expect(new Set(seen.values()).size).toBeGreaterThan(4)
 })

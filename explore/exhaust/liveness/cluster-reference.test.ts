@@ -126,9 +126,9 @@ it('says the same of random protocols as a fixpoint over a graph of texts, and e
       // It is judged by definition, step by step, before it is told.
       if (isViolated) exhaustion.counterexample('goes on', { modelFile: null })
     }),
-    { numRuns: tries(200, 1_000), seed: 7 },
+    { numRuns: tries(400, 1_000), seed: 7 },
   )
-  expect(Math.min(seen.invalid, seen.valid)).toBeGreaterThan(tries(2, 5))
+  expect(Math.min(seen.invalid, seen.valid)).toBeGreaterThan(5)
 })
 
 it('says the same of what is to hold for ever in the end', () => {
@@ -151,7 +151,7 @@ it('says the same of what is to hold for ever in the end', () => {
       seen[isViolated ? 'invalid' : 'valid']++
       if (isViolated) exhaustion.counterexample('stays', { modelFile: null })
     }),
-    { numRuns: tries(250, 1_000), seed: 11 },
+    { numRuns: tries(500, 1_000), seed: 11 },
   )
-  expect(Math.min(seen.invalid, seen.valid)).toBeGreaterThan(tries(2, 5))
+  expect(Math.min(seen.invalid, seen.valid)).toBeGreaterThan(5)
 })
