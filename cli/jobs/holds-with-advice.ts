@@ -27,6 +27,15 @@ const STANDBY = { synchronousStandbys: { method: 'FIRST', count: 1, names: ['ser
 const FENCED = { failover: { promotes: 'server2', stopsPrimary: true } }
 const FENCING = 'the old primary stopped before a standby is promoted (fencing)'
 const FAILOVERS = ['sticky-failover', 'lsn-token-failover', 'timeline-token-failover']
+const SENTINEL_FAILOVERS = [
+  'asynchronous',
+  'isolated-master',
+  'min-replicas',
+  'two-replicas',
+  'sentinel-crash',
+  'unfenced-storage',
+  'fenced-storage',
+]
 
 const COORDINATION =
   'this needs coordination, which the design leaves out: an operation would have to wait for other replicas, as in raft'
@@ -139,28 +148,12 @@ export const ADVICE: Readonly<Record<string, readonly Advice[]>> = {
     { in: ['no-persistence', 'snapshots'], of: NOTHING_LOST, set: { appendonly: 'yes', appendfsync: 'always' } },
     { in: ['quorum-of-all'], of: ['the remaining sentinels can authorize a failover'], set: { quorum: 2 } },
     {
-      in: [
-        'asynchronous',
-        'isolated-master',
-        'min-replicas',
-        'two-replicas',
-        'sentinel-crash',
-        'unfenced-storage',
-        'fenced-storage',
-      ],
+      in: SENTINEL_FAILOVERS,
       of: [...NOTHING_LOST, ...LEVELS],
       text: 'asynchronous replication with failover cannot keep this: a master would have to hear from a majority before it answers, as in raft',
     },
     {
-      in: [
-        'asynchronous',
-        'isolated-master',
-        'min-replicas',
-        'two-replicas',
-        'sentinel-crash',
-        'unfenced-storage',
-        'fenced-storage',
-      ],
+      in: SENTINEL_FAILOVERS,
       of: ['one master at a time accepts writes'],
       text: 'sentinels cannot stop a master that they cannot reach: let whatever it writes to refuse older epochs, as in --config fenced-storage',
     },
