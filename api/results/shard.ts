@@ -30,7 +30,7 @@ export interface ShardOutput<Command extends 'check' | 'history' = 'check' | 'hi
 /** A shard's part of one target or history. */
 export interface ShardWork {
   readonly name: string
-  /** Such as `runs 500 to 999`. */
+  /** The range that the shard covered, such as `runs 500 to 999`. */
   readonly part: string
   /** The properties or checkers that this part violates, including expected violations. */
   readonly violated: readonly string[]

@@ -1,7 +1,7 @@
 /** Finds Spark, Java and Python, and builds the command line of `spark-submit`. */
-import { accessSync, constants, statSync } from 'node:fs'
-import { delimiter, join, resolve } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { UsageError } from '../errors.js'
+import { findExecutable } from '../executable.js'
 
 export type ProcessVariables = Readonly<Record<string, string | undefined>>
 
@@ -22,18 +22,9 @@ export const isOnThisMachine = (master: string): boolean =>
 
 const LOOPBACK = '127.0.0.1'
 
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK)
-    return statSync(path).isFile()
-  } catch {
-    return false
-  }
-}
-
 function findProgram(name: string, { PATH = '' }: ProcessVariables): string | undefined {
   const folders = name.includes('/') ? ['.'] : PATH.split(delimiter).filter((folder) => folder !== '')
-  return folders.map((folder) => resolve(folder, name)).find(isExecutable)
+  return findExecutable(name, folders)
 }
 
 /** Finds `bin/name` under the folder that `variable` names, or else on PATH, as Spark's own scripts do. */

@@ -1,9 +1,9 @@
 /** Resources of this machine that a local cluster needs: programs, ports and a user. */
 import { randomInt } from 'node:crypto'
-import { accessSync, constants, statSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { delimiter, resolve } from 'node:path'
+import { delimiter } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { findExecutable } from '../../executable.js'
 import { BusyPortError, ClusterError } from './errors.js'
 import { LOOPBACK } from './proxy.js'
 import type { ProcessOwner } from './supervisor-protocol.js'
@@ -16,22 +16,13 @@ const [PORT_MIN, PORT_MAX] = [20_000, 32_000]
 const PORT_ATTEMPTS = 200
 const POLL_TIMEOUT_MS = 180_000
 
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK)
-    return statSync(path).isFile()
-  } catch {
-    return false
-  }
-}
-
 /**
  * Searches PATH, then `fallbacks`.
  * @param hint how to install the program
  */
 export function findProgram(name: string, fallbacks: readonly string[] = [], hint = 'Install it'): string {
   const folders = [...(process.env.PATH ?? '').split(delimiter).filter(Boolean), ...fallbacks, '/usr/sbin']
-  const path = folders.map((folder) => resolve(folder, name)).find(isExecutable)
+  const path = findExecutable(name, folders)
   if (path === undefined) throw new ClusterError(`${name} was not found on PATH. ${hint}, or add its folder to PATH`)
   return path
 }

@@ -137,7 +137,7 @@ export abstract class LocalServer {
         if (!running.isExitExpected) onDeath?.(error)
         return error
       })
-    // Until it is ready, `start` reports its exit.
+    // An exit before the server is ready is reported by `start`, not by `onDeath`.
     const running: Incarnation = { program, ended, isExitExpected: true }
     this.#running = running
     return running

@@ -115,7 +115,7 @@ export interface HistoryTimeline {
   /** The earliest time in the file. All other times here are relative to it. */
   readonly start: number
   readonly duration: number
-  /** Known only if the file states its unit. */
+  /** The length of the file's time unit in milliseconds. Absent if the file does not state its unit. */
   readonly millisecondsPerUnit?: number
   /** The latency axis is logarithmic, from 10^`decades[0]` to 10^`decades[1]`, and is divided into `rows`. */
   readonly decades: readonly [number, number]
