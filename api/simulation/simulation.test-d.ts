@@ -11,6 +11,7 @@ import {
   type RoleContext,
   simulation,
   type TransactionalStore,
+  transactionalStore,
 } from './index.js'
 
 type Saga = typeof import('../../test/simulation/programs/saga.js')
@@ -32,6 +33,18 @@ call('sql', 'transact', [
   ['put', 'orders', 'o1', { total: 1 }],
   ['delete', 'outbox', 'o1'],
 ])
+expectTypeOf(call('sql', 'get', 'orders', 'o1')).toEqualTypeOf<Promise<{ total: number } | undefined>>()
+expectTypeOf(call('sql', 'scan', 'outbox')).toEqualTypeOf<Promise<[key: string, row: string][]>>()
+declare const either: 'orders' | 'outbox'
+expectTypeOf(call('sql', 'get', either, 'o1')).toEqualTypeOf<Promise<{ total: number } | string | undefined>>()
+declare const schemaless: RoleContext<{ sql: TransactionalStore }>
+expectTypeOf(schemaless.call('sql', 'scan', 'any')).toEqualTypeOf<Promise<[key: string, row: unknown][]>>()
+// @ts-expect-error: no such table
+call('sql', 'get', 'order', 'o1')
+// @ts-expect-error: the key is missing
+call('sql', 'get', 'orders')
+// @ts-expect-error: an unknown option
+call('kv', 'set', 'k', 1, { ttlMs: 1, ttl: 1 })
 call('replica1', 'write', { key: 'x', value: 1 })
 send('replica1', 'query', { op: 'a', key: 'x' })
 // @ts-expect-error: no such role
@@ -53,13 +66,14 @@ const typed = simulation({
   file,
   config: { fixed: true },
   cluster: ({ fixed }) => ({ shop: fixed ? 2 : 1, bank: 1 }),
-  roles: { kv: keyValueStore<number>() },
+  roles: { kv: keyValueStore<number>(), sql: transactionalStore<{ points: number; names: string }>() },
   services: ['bank'],
   workload: [[{ f: 'checkout', value: 'o1' }]],
 })
 declare const view: ViewOf<typeof typed>
 expectTypeOf(view.nodes.bank[0]!.disk).toEqualTypeOf<ImmutableMap<string, 'charged' | 'void'>>()
 expectTypeOf(view.nodes.kv[0]!.disk.get('k')).toEqualTypeOf<number | undefined>()
+expectTypeOf(view.nodes.sql[0]!.disk.get('points')?.get('k')).toEqualTypeOf<number | undefined>()
 expectTypeOf(view.config.fixed).toEqualTypeOf<boolean>()
 // @ts-expect-error: hidden from properties
 view.nodes.shop[0]!.step

@@ -9,6 +9,14 @@ export interface ServiceRole<Methods, State> extends RoleOf<never, unknown, Stat
   readonly [methodsOfService]: Methods
 }
 
+declare const resultsByTable: unique symbol
+
+/** A method whose result depends on its first argument, a key of `Results`. A generic method would lose that in `call`. */
+export interface TableMethod<Results, Rest extends unknown[]> {
+  (table: keyof Results & string, ...rest: Rest): Results[keyof Results]
+  readonly [resultsByTable]: Results
+}
+
 type Method = (...args: never[]) => unknown
 type Fields<T, Tag extends string> = T extends unknown ? Omit<T, Tag> : never
 /** An object argument, which may be left out if it has no required field. */
@@ -38,7 +46,15 @@ type RoleAt<Roles, Node> = Node extends keyof Roles
   : { [Role in keyof Roles]: Node extends NodeOf<Role> ? Roles[Role] : never }[keyof Roles]
 type MethodName<Methods> = keyof Methods & string
 type ArgumentsOf<M> = M extends (...args: infer Args) => unknown ? Args : never
-type ResultOf<M> = M extends (...args: never[]) => infer Result ? Awaited<Result> : never
+/** `call` infers `Given` only for a `TableMethod`. Other methods keep their parameters, which rejects unknown fields. */
+type CallArguments<M, Given extends unknown[]> = M extends { readonly [resultsByTable]: unknown }
+  ? Given
+  : ArgumentsOf<M>
+type ResultOf<M, Given extends unknown[]> = M extends { readonly [resultsByTable]: infer Results }
+  ? Results[Given[0] & keyof Results]
+  : M extends (...args: never[]) => infer Result
+    ? Awaited<Result>
+    : never
 
 /** Roles with any names and methods. */
 export type UntypedRoles = Record<string, (context: never) => Record<string, (...args: unknown[]) => unknown>>
@@ -64,11 +80,15 @@ export interface RoleContext<
   /** An object that properties and traces can read. A crash clears it. */
   readonly show: Show
   /** Calls a method of a node. The promise stays pending for as long as no reply arrives. */
-  readonly call: <Node extends NodeOf<keyof Roles>, Name extends MethodName<CallsOf<RoleAt<Roles, Node>>>>(
+  readonly call: <
+    Node extends NodeOf<keyof Roles>,
+    Name extends MethodName<CallsOf<RoleAt<Roles, Node>>>,
+    const Given extends ArgumentsOf<CallsOf<RoleAt<Roles, Node>>[Name]>,
+  >(
     node: Node,
     method: Name,
-    ...args: ArgumentsOf<CallsOf<RoleAt<Roles, Node>>[Name]>
-  ) => Promise<ResultOf<CallsOf<RoleAt<Roles, Node>>[Name]>>
+    ...args: CallArguments<CallsOf<RoleAt<Roles, Node>>[Name], Given>
+  ) => Promise<ResultOf<CallsOf<RoleAt<Roles, Node>>[Name], Given>>
   /** Calls a method of a node without a reply. */
   readonly send: <Node extends NodeOf<keyof Roles>, Name extends MethodName<SendsOf<RoleAt<Roles, Node>>>>(
     node: Node,

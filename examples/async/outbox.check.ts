@@ -30,7 +30,7 @@ const outbox = simulation({
 type View = ViewOf<typeof outbox>
 const published = ({ nodes }: View) => nodes.queue[0]!.published
 const earned = ({ nodes }: View) => (nodes.db[0]!.disk.get('orders')?.size ?? 0) * TOTAL
-const awarded = ({ nodes }: View) => Number(nodes.ledger[0]!.disk.get('points')?.get('alice') ?? 0)
+const awarded = ({ nodes }: View) => nodes.ledger[0]!.disk.get('points')?.get('alice') ?? 0
 
 const atMostOnce = always<View>('no points are awarded twice', (view) => awarded(view) <= earned(view), {
   explain: (view, past) => {

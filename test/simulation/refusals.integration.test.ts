@@ -84,6 +84,15 @@ describe('a package that uses a socket', () => {
     ])
   })
 
+  test.each([
+    ['unused', './faek.ts', /the alias for unused is '.\/faek.ts', but \/.*\/faek.ts does not exist. Correct the path/],
+    ['net', '../fake.ts', /the alias for net is '..\/fake.ts', but .* does not exist/],
+    ['unused', 'fake.ts', "no such package is installed. Install it, or write './fake.ts' for a file"],
+  ])('refuses the alias of %s to %s', (name, to, message) => {
+    const valid = { a: './fake', b: './fake.js', c: '@acme/driver', d: 'node:events' }
+    expect(() => new Sandbox(file, { alias: { ...valid, [name]: to } })).toThrow(message)
+  })
+
   test.each(['@acme/driver', 'net'])('runs with an alias for %s', (name) => {
     expect(runMethod(new Sandbox(file, { alias: { [name]: './fake.ts' } }), 'go').value).toBe('fake')
   })

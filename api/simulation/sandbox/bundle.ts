@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto'
 import { existsSync, realpathSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
-import { basename, dirname, resolve } from 'node:path'
-import { type BuildFailure, buildSync, type Message, type Metafile } from 'esbuild'
+import { basename, dirname, isAbsolute, resolve } from 'node:path'
+import { type BuildFailure, type BuildOptions, buildSync, type Message, type Metafile } from 'esbuild'
 import { SandboxError } from './errors.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
 import { recordProgram } from './program-sources.js'
@@ -28,6 +28,16 @@ const LOCATION = {
   __dirname: '"/"',
 }
 
+const RESOLUTION = {
+  write: false,
+  bundle: true,
+  format: 'cjs',
+  platform: 'node',
+  // Unused code can be dropped only from ES modules, and each node evaluates all that is left.
+  mainFields: ['module', 'main'],
+  logLevel: 'silent',
+} satisfies BuildOptions
+
 /** An alias for `fs` applies to `node:fs` too, and the reverse. */
 function withBothSpellings(alias: Readonly<Record<string, string>>): Record<string, string> {
   const spellings = (name: string, bare = name.replace(/^node:/, '')) =>
@@ -43,22 +53,41 @@ function describeBuildError({ text, location }: Message): string {
   return `${place}${text}${isUnresolved ? '. Install it, or replace it with the option alias' : ''}`
 }
 
+/** A misspelt replacement would otherwise go unnoticed until something imports it. */
+function checkAliases(folder: string, alias: Readonly<Record<string, string>>): void {
+  const entries = Object.entries(alias)
+  if (entries.length === 0) return
+  const contents = entries.map(([, to]) => `import ${JSON.stringify(String(to))}`).join('\n')
+  try {
+    buildSync({ ...RESOLUTION, stdin: { contents, resolveDir: folder }, absWorkingDir: folder })
+  } catch (error) {
+    const missing = (error as Partial<BuildFailure>).errors?.find(
+      ({ text, location }) => location?.file === '<stdin>' && text.startsWith('Could not resolve'),
+    )
+    const entry = missing?.location ? entries[missing.location.line - 1] : undefined
+    // The program's own build reports any other failure.
+    if (entry === undefined) return
+    const [name, to] = entry
+    const problem =
+      to.startsWith('.') || isAbsolute(to)
+        ? `${resolve(folder, to)} does not exist. Correct the path, which starts from the folder of the program`
+        : `no such package is installed. Install it, or write './${to}' for a file in the folder of the program`
+    throw new SandboxError(`the alias for ${name} is '${to}', but ${problem}`)
+  }
+}
+
 /** Relative paths in `alias` start from the folder of `file`. */
 export function bundleProgram(file: string, alias: Readonly<Record<string, string>>): ProgramBundle {
   if (!existsSync(file)) throw new SandboxError(`the program ${file} does not exist`)
   const path = realpathSync(file)
   const [folder, entry] = [dirname(path), basename(path)]
+  checkAliases(folder, alias)
   try {
     const { outputFiles, metafile } = buildSync({
+      ...RESOLUTION,
       absWorkingDir: folder,
       entryPoints: [`./${entry}`],
       outfile: 'program.bundle.js',
-      write: false,
-      bundle: true,
-      format: 'cjs',
-      platform: 'node',
-      // Unused code can be dropped only from ES modules, and each node evaluates all that is left.
-      mainFields: ['module', 'main'],
       target: 'node20.19',
       // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
       supported: { 'for-await': false, 'dynamic-import': false },
@@ -70,7 +99,6 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
       sourcemap: 'external',
       sourcesContent: false,
       metafile: true,
-      logLevel: 'silent',
     })
     const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
     const instrumented = instrument(textOf('.js'), textOf('.js.map'))

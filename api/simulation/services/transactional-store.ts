@@ -2,9 +2,9 @@
  * A strictly serializable store of tables. A transaction is one call with its conditions and writes, as in DynamoDB's
  * TransactWriteItems or etcd's Txn. A read-modify-write reads first, and then commits with `expect`.
  */
-import { Map as ImmutableMap, is, List, Record, type RecordOf } from 'immutable'
+import { Map as ImmutableMap, is, List, type MapOf, Record, type RecordOf } from 'immutable'
 import { Transition } from '../../../kernel/vocabulary.js'
-import type { FrozenValue, ServiceRole } from '../types.js'
+import type { FrozenValue, ServiceRole, TableMethod } from '../types.js'
 import { defineService, expectArgument, replyTo, type ServiceCall } from './service.js'
 
 /** One statement of a transaction, for tables with these row types. */
@@ -18,16 +18,16 @@ export type TransactionStatement<Tables = { [table: string]: unknown }> = {
 
 interface TransactionalMethods<Tables> {
   /** Returns `undefined` for an absent row. */
-  get(table: keyof Tables & string, key: string): Tables[keyof Tables] | undefined
+  get: TableMethod<{ [Table in keyof Tables]: Tables[Table] | undefined }, [key: string]>
   /** Returns the rows of a table, ordered by key. */
-  scan(table: keyof Tables & string): [key: string, row: Tables[keyof Tables]][]
+  scan: TableMethod<{ [Table in keyof Tables]: [key: string, row: Tables[Table]][] }, []>
   /** Applies all statements in order, or none if an `insert` finds a row or an `expect` finds another. Returns whether it committed. */
   transact(statements: readonly TransactionStatement<Tables>[]): boolean
 }
 
 interface TransactionalFields<Tables> {
   /** The rows by table and key. A table without rows is absent. */
-  disk: ImmutableMap<keyof Tables & string, ImmutableMap<string, FrozenValue<Tables[keyof Tables]>>>
+  disk: MapOf<{ [Table in keyof Tables]: ImmutableMap<string, FrozenValue<Tables[Table]>> | undefined }>
 }
 
 export type TransactionalStore<Tables = { [table: string]: unknown }> = ServiceRole<
