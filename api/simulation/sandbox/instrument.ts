@@ -1,9 +1,11 @@
 /**
  * Adds a countdown to every loop and function of a bundle, through which the watchdog can end a step. The `timeout` of
  * `node:vm` needs no instrumentation, but starts a thread for each call, which takes longer than most steps.
+ * Also shows the operands of asynchronous `yield*` to the detection of unhandled rejections.
  */
 import { decode, encode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
 import { type AnyNode, type Class, parse } from 'acorn'
+import { DELEGATE_GLOBAL } from '../guest/environment/boundary.js'
 
 /** Declares the countdown and the function that renews it, for all scripts of a context. */
 export const COUNTDOWN_DECLARATION =
@@ -60,7 +62,7 @@ export function instrument(original: string, sourceMap: string): InstrumentedCod
     return map.names[lines[line]?.find(([column]) => column === offset - lineStarts[line]!)?.[4] ?? -1]
   }
 
-  function visit(node: AnyNode, parent: AnyNode): void {
+  function visit(node: AnyNode, parent: AnyNode, isInAsync: boolean): void {
     hasOpaqueCode ||= usesOpaqueCode(node, parent)
     if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression')
       insertions.push(...restoreName(node, parent, sourceNameAt))
@@ -69,15 +71,19 @@ export function instrument(original: string, sourceMap: string): InstrumentedCod
     const isWrapped = isBody && node.type !== 'BlockStatement'
     if (isWrapped) insertions.push({ offset: node.start, text: isLoop ? `{${CHECK};` : `(${CHECK},` })
     else if (isBody) insertions.push({ offset: node.start + 1, text: `${CHECK};` })
+    const isDelegate = isInAsync && parent.type === 'YieldExpression' && parent.delegate
+    if (isDelegate) insertions.push({ offset: node.start, text: `${DELEGATE_GLOBAL}(` })
+    const isAsync = 'async' in node ? node.async : isInAsync
     for (const value of Object.values(node))
       if (Array.isArray(value)) {
-        for (const child of value) if (isNode(child)) visit(child, node)
-      } else if (isNode(value)) visit(value, node)
+        for (const child of value) if (isNode(child)) visit(child, node, isAsync)
+      } else if (isNode(value)) visit(value, node, isAsync)
+    if (isDelegate) insertions.push({ offset: node.end, text: ')' })
     if (isWrapped) insertions.push({ offset: node.end, text: isLoop ? '}' : ')' })
   }
 
   const program = parse(original, { ecmaVersion: 'latest', sourceType: 'commonjs', preserveParens: true })
-  visit(program, program)
+  visit(program, program, false)
   insertions.sort((a, b) => a.offset - b.offset)
   const pieces = insertions.map(({ offset, text }, i) => original.slice(insertions[i - 1]?.offset ?? 0, offset) + text)
   shiftColumns(lines, lineStarts, insertions)

@@ -64,5 +64,8 @@ export interface Guest {
   leave(): string | undefined
 }
 
+/** The global function through which the bundled program passes the operand of `yield*` in an async generator. */
+export const DELEGATE_GLOBAL = '__delegate'
+
 /** The file name of the bundled program in stack frames. */
 export const PROGRAM_FILE = 'faultline:program'

@@ -4,7 +4,7 @@
  * A promise is handled once `then` or `await` has been applied to it. A promise that settles before that gets a handler
  * of ours, which also keeps it out of Node's own list of rejections, where it would stay until the search yields.
  */
-import type { PromiseHookSet } from './boundary.js'
+import { DELEGATE_GLOBAL, type PromiseHookSet } from './boundary.js'
 import { type AsyncContext, running } from './running.js'
 import { captureFrames } from './stack.js'
 
@@ -103,6 +103,44 @@ export function installPromiseTracking(): void {
     },
   }
   Object.assign(promisePrototype, patch)
+  Object.defineProperty(globalThis, DELEGATE_GLOBAL, { value: withHandledItems })
+  const fromAsync: unknown = Reflect.get(Array, 'fromAsync')
+  if (typeof fromAsync !== 'function') return
+  Object.assign(Array, {
+    fromAsync(items: unknown, ...rest: unknown[]) {
+      return fromAsync.call(this, withHandledItems(items), ...rest)
+    },
+  })
+}
+
+/**
+ * The engine awaits each item of a synchronous iterable that is iterated asynchronously, but calls no hook for that. The
+ * returned iterable counts those handlers itself. Any other value is returned as it is.
+ */
+function withHandledItems(source: unknown): unknown {
+  const iterable = source as Partial<Iterable<unknown> & AsyncIterable<unknown>> | null | undefined
+  if (typeof iterable?.[Symbol.iterator] !== 'function' || Symbol.asyncIterator in Object(iterable)) return source
+  const handling = (iterator: Iterator<unknown>, name: 'next' | 'return' | 'throw') =>
+    iterator[name] &&
+    ((...args: [unknown?]) => {
+      const result = iterator[name]!(...args)
+      if (Object(result) !== result) return result
+      const { done } = result
+      // The engine makes the same conversion, which then changes nothing, so the order of microtasks stays.
+      const value = NativePromise.resolve(result.value)
+      recordOf(value).handlerCount++
+      return { done, value }
+    })
+  return {
+    [Symbol.iterator]() {
+      const iterator = iterable[Symbol.iterator]!()
+      return {
+        next: handling(iterator, 'next'),
+        return: handling(iterator, 'return'),
+        throw: handling(iterator, 'throw'),
+      }
+    },
+  }
 }
 
 /** Ends a step. Returns the reasons of its rejections that still have no handler. */
