@@ -7,6 +7,14 @@ import type { NodeId } from './event.js'
 type Handler = (...args: never[]) => unknown
 
 export interface RoleRuntime {
+  /** Completes the state after a crash. `reset` is the initial state with the durable fields of `before`. */
+  crashed(before: never, reset: never): unknown
+  /** Whether a crash may drop a message that waits for the node. */
+  mayLoseMessage(message: never): boolean
+  /** Whether the crash that led to this state may have dropped the operation with this id. */
+  mayLoseOperation(state: never, operation: string): boolean
+  /** Drops an operation at a node that is down. */
+  readonly loseOperation: Handler
   /** Returns the state of a crashed node after the loss of its disk. */
   wiped(state: never): unknown
   /** Whether the node's timers may fire at this reading of its clock. */

@@ -17,6 +17,7 @@ import {
 } from '../kernel/index.js'
 import { localJson } from '../kernel/machine/as-protocol.js'
 import { budgetsJson } from '../kernel/system/budgets.js'
+import { losingNodeOf } from '../kernel/system/crash-losses.js'
 import { changesBetween } from './changes.js'
 import { NodeConditions } from './conditions.js'
 import {
@@ -146,6 +147,7 @@ export class StepRecorder {
       ...clockReadings(system, effects.after),
       ...(message === undefined ? {} : { message }),
       ...(isSwallowed(system, event, this.#conditions.in('gray')) ? { swallowed: true } : {}),
+      ...(losingNodeOf(system, before, choice.event) < 0 ? {} : { swallowed: 'down' }),
       ...(isSynced(system, effects) ? { synced: true } : {}),
       ...detailsOf(system, effects),
       sent,

@@ -107,8 +107,8 @@ export interface TraceStep {
   readonly skews?: readonly Skew[]
   /** The message this step delivers, loses or duplicates: present exactly when the event is one of these. */
   readonly message?: string
-  /** A gray node dropped the message or request without running its handler. */
-  readonly swallowed?: true
+  /** The node dropped the message or request without running its handler: it is gray, or a program that is `down`. */
+  readonly swallowed?: true | 'down'
   /** The node wrote changed durable fields to disk. Only buffered roles do. */
   readonly synced?: true
   /** Sentences that relate the step to the source of a simulated program. The fingerprint does not cover them. */

@@ -2,7 +2,7 @@
 import type { AnyView, NodeId } from '../../kernel/index.js'
 import { VIEW_CONTEXT } from '../../kernel/runtime.js'
 import { always, finallyHolds, type Property } from '../../properties/property.js'
-import { isProgramState, type ProgramState, pendingOperationsOf } from './nodes/node-state.js'
+import { isProgramState, PROGRAMMING_ERROR, type ProgramState, pendingOperationsOf } from './nodes/node-state.js'
 import type { LoadedProgram } from './nodes/program.js'
 import type { SourceLocator } from './nodes/source-locator.js'
 import { callText } from './nodes/values.js'
@@ -25,7 +25,10 @@ function everyProgramNode(holds: (state: ProgramState) => boolean) {
   return Object.assign((view: unknown) => parts((view as AnyView).ids).every((part) => part(view)), { parts })
 }
 
-/** No program fails an assertion, throws outside a method that is awaited, or leaves a rejected promise without a handler. */
+/**
+ * No program fails an assertion, has a programming error in a method, throws outside a method that is awaited, or leaves a
+ * rejected promise without a handler.
+ */
 export const nothingUncaught: Property<unknown> = always<unknown>(
   'no error is uncaught',
   everyProgramNode(({ uncaught }) => uncaught === null),
@@ -33,9 +36,13 @@ export const nothingUncaught: Property<unknown> = always<unknown>(
     explain: (view, past) =>
       programNodesOf(view).flatMap(([id, { uncaught }]) => {
         const step = past.since((earlier) => ((earlier as AnyView).stateOf(id) as ProgramState).uncaught !== null)
-        return uncaught === null
-          ? []
-          : [`${past.at(step)}, ${id} has an uncaught error or an unhandled rejection: ${uncaught}`]
+        if (uncaught === null) return []
+        if (!uncaught.startsWith(PROGRAMMING_ERROR))
+          return [`${past.at(step)}, ${id} has an uncaught error or an unhandled rejection: ${uncaught}`]
+        return [
+          `${past.at(step)}, ${id} has ${uncaught}`,
+          'If that error is intended, set checks: { programmingErrors: false } in the simulation.',
+        ]
       }),
   },
 )

@@ -68,8 +68,11 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   readonly alias?: Readonly<Record<string, string>>
   /** Evaluates the program's modules once for all nodes. Faster, but they must then hold no state. */
   readonly sharedModules?: boolean
-  /** Turns off a property that is checked by default. */
-  readonly checks?: { readonly hangs?: boolean; readonly uncaught?: boolean }
+  /**
+   * Turns off a property that is checked by default. With `programmingErrors: false`, a `TypeError` or `ReferenceError`
+   * that the engine raises in a method only rejects the call.
+   */
+  readonly checks?: { readonly hangs?: boolean; readonly uncaught?: boolean; readonly programmingErrors?: boolean }
   /** Timers count as idle if they change nothing in this many firings. Default: 10. */
   readonly idleRounds?: number
   /** The default budgets of `check` are those of a pure protocol divided by this number. Default: 20. */

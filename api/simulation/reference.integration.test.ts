@@ -1,7 +1,9 @@
 /** Compares the semantics of timers and crashes with brute-force references, on small seeded programs. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { searchOf } from '../../explore/exhaust/index.js'
 import type { AnyView } from '../../kernel/index.js'
+import { always } from '../../properties/property.js'
 import { fieldIn, observedValues, simulateSource } from '../../test/simulation/inline-program.js'
 
 /** A timer, and the timers that its callback sets. */
@@ -111,4 +113,76 @@ test('a crash leaves exactly the prefixes of a step that divide no run of writes
     return [...cuts.map(prefix), `${prefix(statements.length)} ok`].sort()
   })
   expect(observeEach(EFFECTS, programs, options, afterCrash)).toEqual(expected)
+})
+
+/** Each job has two effects, with a write first, so that the job can be absent, half done or done. */
+const JOBS = `export function peer({ config, disk, send }) {
+  if (config.source !== 'client') for (const job of config.jobs) send('app', 'run', job)
+  return { note: (job) => void (disk[job] = true) }
+}
+export const app = ({ disk, send }) => ({ run(job) { disk[job] = true; send('peer', 'note', job) } })`
+
+interface JobProgram {
+  readonly source: 'client' | 'unordered' | 'fifo'
+  readonly jobs: readonly number[]
+}
+
+/**
+ * The final progress of each job, on a node whose inputs arrive in a buffer before it handles them. A crash empties the
+ * buffer. A client submits its next job once the previous one has ended, and the node is up.
+ */
+function referenceProgress({ source, jobs }: JobProgram, crashes: number): string[] {
+  const outcomes = new Set<string>()
+  const visit = (waiting: readonly number[], buffer: readonly number[], progress: readonly number[], left: number) => {
+    if (waiting.length + buffer.length === 0) outcomes.add(progress.join(''))
+    if (left > 0) visit(waiting, [], progress, left - 1)
+    const arrivals =
+      source === 'unordered' ? waiting : source === 'fifo' || buffer.length === 0 ? waiting.slice(0, 1) : []
+    for (const job of arrivals)
+      visit(
+        waiting.filter((other) => other !== job),
+        [...buffer, job],
+        progress,
+        left,
+      )
+    const [job] = buffer
+    if (job !== undefined)
+      visit(waiting, progress[job] === 1 ? buffer.slice(1) : buffer, progress.with(job, progress[job]! + 1), left)
+  }
+  visit(
+    jobs,
+    [],
+    jobs.map(() => 0),
+    crashes,
+  )
+  return [...outcomes].sort()
+}
+
+test.each([
+  ['client', 1],
+  ['client', 2],
+  ['unordered', 1],
+  ['fifo', 1],
+] as const)('crashes lose exactly the inputs that a node can have received: %s, %i', (source, crash) => {
+  const config: JobProgram = { source, jobs: [0, 1, 2] }
+  const protocol = simulateSource(JOBS, {
+    config,
+    cluster: { app: 1, peer: 1 },
+    services: ['peer'],
+    workload: source === 'client' ? [config.jobs.map((value) => ({ f: 'run', value }))] : [],
+    faults: { crash, restart: crash },
+    ...(source === 'fifo' && { network: { order: 'fifo' } }),
+  })
+  const finalProgress = (view: AnyView) => {
+    const isBusy = (view.stateOf('app') as { partsLeft: number }).partsLeft > 0 || view.inFlight.length > 0
+    if (isBusy || !view.isUp('app') || (source === 'client' && view.history.length < 6)) return undefined
+    const effectsOf = (job: number) => ['app', 'peer'].filter((node) => job in fieldIn(view, node, 'disk')).length
+    return config.jobs.map(effectsOf).join('')
+  }
+  const expected = referenceProgress(config, crash)
+  expect(observedValues(protocol, finalProgress)).toEqual(expected)
+  const searched = new Set<string | undefined>([undefined])
+  const collect = always<AnyView>('collect', (view) => searched.add(finalProgress(view)).size > 0)
+  searchOf(protocol, [collect]).run(() => undefined)
+  expect(searched).toEqual(new Set([undefined, ...expected]))
 })

@@ -5,12 +5,12 @@ import { exhaustVerdictOf } from '../../explore/exhaust/conclude.js'
 import { searchOf, symbolicSearchOf } from '../../explore/exhaust/index.js'
 import { guidedSearch } from '../../explore/guided/index.js'
 import { Sampler } from '../../explore/index.js'
-import type { AnyView } from '../../kernel/index.js'
+import { type AnyView, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { eventually } from '../../properties/liveness.js'
 import { always } from '../../properties/property.js'
-import { fieldIn, observedValues, simulateSource } from '../../test/simulation/inline-program.js'
-import { keyValueStore } from './index.js'
+import { fieldIn, observedValues, reachableStates, simulateSource } from '../../test/simulation/inline-program.js'
+import { keyValueStore, nothingUncaught } from './index.js'
 
 const SOURCE = `export const app = ({ call, disk }) => ({ async run() {
   disk.started = true
@@ -50,8 +50,29 @@ test('breadth-first, depth-first, symbolic and resumed searches agree', () => {
   expect(counts).toEqual(['1', '2'])
 })
 
+test('all searches lose the same requests and operations in a crash, with and without a restart', () => {
+  const source = `export const db = ({ disk }) => ({ put: (n) => void (disk[n] = true) })
+    export const app = ({ send }) => ({ run: (n) => send('db', 'put', n) })`
+  for (const restart of [0, 1]) {
+    const workload = [[1, 2].map((value) => ({ f: 'run', value }))]
+    const protocol = simulateSource(source, { cluster: { app: 1, db: 1 }, workload, faults: { crash: 1, restart } })
+    const counts = [searchOf, symbolicSearchOf].map(
+      (search) => search(protocol, [nothingUncaught]).run(toTheEnd).distinct,
+    )
+    expect(counts).toEqual(Array(2).fill(reachableStates(new System(protocol)).length))
+  }
+})
+
+test('fairness does not force a client to lose its operation at a crashed node', () => {
+  const source = 'export const app = () => ({ run() {} })'
+  const protocol = simulateSource(source, { cluster: { app: 1 }, workload: [[{ f: 'run' }]], faults: { crash: 1 } })
+  const isInvoked = eventually<AnyView>('invoked', ({ history }) => history.length > 0) as AnyProperty
+  const report = searchOf(protocol, [isInvoked]).run(toTheEnd)
+  expect(exhaustVerdictOf(isInvoked, report, null, undefined).verdict).toBe('invalid')
+})
+
 test('guided search finds the retry that counts twice', () => {
-  const request = { seed: 1, steps: 2_000, depth: 50, open: ['at most 1'], until: ['at most 1'] }
+  const request = { seed: 1, steps: 10_000, depth: 50, open: ['at most 1'], until: ['at most 1'] }
   expect(guidedSearch(new Sampler(faulty(), [atMost(1)]), request).findings).toHaveLength(1)
 })
 

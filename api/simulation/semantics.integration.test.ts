@@ -57,18 +57,6 @@ describe('calls', () => {
   })
 
   test.each([
-    ['missing()', ['method-error']],
-    ["call('db', 'add').then((n) => n.a.b)", ['method-error']],
-    ["console.error('in a handler:', new TypeError('x is not a function'))", ['method-error']],
-    ['(function f() { return f() + 1 })()', ['method-error']],
-    ["Promise.reject(new Error('declined'))", []],
-    ["Promise.reject(new TypeError('fetch failed'))", []],
-  ])('a method that fails in %s has the notes %j', (body, notes) => {
-    const source = `${COUNTER}\nexport const app = ({ call }) => ({ run: () => ${body} })`
-    expect(searchSimulation(simulateSource(source, WITH_DB)).notes).toEqual(notes)
-  })
-
-  test.each([
     ['context.disk = {}', RUN, 'disk cannot be replaced'],
     ['context.show = {}', RUN, 'show cannot be replaced'],
     ['', [[{ f: 'run', args: [1] }]], 'the operation run has the field args'],
@@ -109,12 +97,6 @@ describe('restarts', () => {
   test('a restarted node draws new random values, and keeps its disk unless that is wiped', () => {
     expect(count({ crash: 1, restart: 1 })).toBe('3')
     expect(count({ crash: 1, restart: 1, wipe: 1 })).toBe('4')
-  })
-
-  test('the result says that a crash loses no request', () => {
-    const source = `${COUNTER}\nexport const app = ({ call }) => ({ run: () => call('db', 'add') })`
-    const protocol = simulateSource(source, { ...WITH_DB, services: [], faults: { crash: 1, restart: 1 } })
-    expect(searchSimulation(protocol).notes).toEqual(['waiting-requests'])
   })
 
   test.each([{}, { clock: { horizon: 1 } }])('the wall clock does not go back in a restart, with %j', (timing) => {

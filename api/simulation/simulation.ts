@@ -62,7 +62,7 @@ export function simulation<
   const { name } = given
   const declaration = new Declaration(simulation)
     .checkOptions(String(name), given, OPTIONS)
-    .checkOptions(`${name}: checks`, given.checks, ['hangs', 'uncaught'])
+    .checkOptions(`${name}: checks`, given.checks, ['hangs', 'uncaught', 'programmingErrors'])
   try {
     const definition = defineProtocol(given, declaration)
     checkProtocol(definition, declaration)
@@ -99,10 +99,11 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
     declaration.location ?? { file: path, line: 1, column: 1 },
   )
   const locator = new SourceLocator(program, dirname(realpathSync(path)))
+  const checksProgrammingErrors = checks.uncaught !== false && checks.programmingErrors !== false
   const programRoles = new Map(
     scenario.programRoles.map((role): [string, ProgramRole] => [
       role,
-      { program, name: role, isService: services.includes(role) },
+      { program, name: role, isService: services.includes(role), checksProgrammingErrors },
     ]),
   )
   const definitions = new Map<string, ErasedRole>()

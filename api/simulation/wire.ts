@@ -84,6 +84,16 @@ export interface WireEffect {
   readonly show?: Encoded
 }
 
+/** An error that suggests faulty code. */
+export interface WireDefect {
+  /** The method that threw it; `undefined` if the program logged it. */
+  readonly method: string | undefined
+  readonly message: string
+  readonly site?: string | undefined
+  /** Whether the engine raised it, so that it cannot be a deliberate failure. */
+  readonly isCertain: boolean
+}
+
 export interface NodeOutput {
   readonly sends: readonly WireMessage[]
   /** Workload operations that ended in this step. */
@@ -98,10 +108,8 @@ export interface NodeOutput {
   readonly methods?: readonly string[] | undefined
   /** The first uncaught exception or unhandled rejection of this step. */
   readonly uncaught?: { readonly message: string; readonly site?: string | undefined } | undefined
-  /** The first error of this step that suggests faulty code. `method` threw it, or else the program logged it. */
-  readonly defect?:
-    | { readonly method: string | undefined; readonly message: string; readonly site?: string | undefined }
-    | undefined
+  /** The first certain defect of this step, or else the first likely one. */
+  readonly defect?: WireDefect | undefined
   /** The time at which the wall clock resumes after a crash, in milliseconds from its origin. Absent if it was not read. */
   readonly resumeMs?: number | undefined
   /** Whether the step depends on the time. */

@@ -39,11 +39,12 @@ export function messageTypesOf({ cluster }: System): string[] {
   return [...new Set(cluster.nodes.flatMap(({ definition }) => Object.keys(definition.receive ?? {})))]
 }
 
-/** The handler behind a reaction; `undefined` if none ran (a crash, a default, input dropped by a gray node). */
+/** The handler behind a reaction; `undefined` if none ran (a crash, a default, input that a node drops). */
 export function handlerOf(system: System, { before, stimulus }: Reaction): string | undefined {
   const { cluster, locals, messages, reactions } = system
   const { role, definition } = cluster.nodes[locals.nodeOf(before)]!
   const operand = stimulusOperand(stimulus)
+  if (!locals.isUp(before) && stimulusKind(stimulus) !== STIMULUS.restart) return undefined
   switch (stimulusKind(stimulus)) {
     case STIMULUS.receive: {
       const type = messages.typeOf(operand)

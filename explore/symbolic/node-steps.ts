@@ -4,6 +4,7 @@
  */
 import { PairTable } from '../../kernel/base/integers/index.js'
 import { EVENT, ModelError, type System } from '../../kernel/index.js'
+import { mayLoseInCrash } from '../../kernel/system/crash-losses.js'
 import { KINDS } from '../../kernel/system/events.js'
 import { canAffect, withToggledFlag } from '../../kernel/system/node-events.js'
 import { STIMULUS, stimulusOf } from '../../kernel/system/reactions.js'
@@ -37,6 +38,7 @@ export interface StepFailure {
 }
 
 const SATURATED_KINDS = [EVENT.deliver, EVENT.timeout, EVENT.lose, EVENT.duplicate]
+const INPUT_KINDS = [EVENT.deliver, EVENT.invoke]
 
 export class NodeSteps {
   readonly compiler: ReactionCompiler
@@ -85,7 +87,7 @@ export class NodeSteps {
     const { locals } = this.#system
     if (kind === EVENT.lose || kind === EVENT.duplicate) this.#disturb(kind, local, rest, isInternal, sink)
     else if (KINDS[kind]!.of === 'node') this.#affectNode(kind, local, rest, sink)
-    else if (!locals.canStep(local)) return
+    else if (!locals.canStep(local) && !(this.#system.losesInCrashes && INPUT_KINDS.includes(kind))) return
     else if (kind === EVENT.deliver) this.#deliver(local, rest, isInternal, sink)
     else if (kind === EVENT.forge) this.#forge(local, rest, sink)
     else if (kind === EVENT.invoke) this.#react(kind, local, STIMULUS.invoke, operation, rest, false, sink)
@@ -143,6 +145,12 @@ export class NodeSteps {
     sink: StepSink,
   ): void {
     const system = this.#system
+    if (
+      !system.locals.canStep(local) &&
+      INPUT_KINDS.includes(kind) &&
+      !mayLoseInCrash(system, local, stimulus, operand)
+    )
+      return
     const isFree = isInternal || this.#freeKinds.includes(kind)
     const now = system.nowAt(this.#context.state, system.locals.nodeOf(local))
     try {

@@ -8,6 +8,8 @@ import type { Completion } from './reactions.js'
 import type { System } from './system.js'
 
 const GAVE_UP = 'the client stopped waiting'
+/** The error of an operation that ends with the crash of its node. */
+export const CRASHED = 'the node crashed'
 
 /** Mutates the client words and the history slot of a scratch state vector. */
 export class ClientLog {
@@ -40,7 +42,7 @@ export class ClientLog {
   abandonAt(next: Int32Array, node: number): void {
     for (let c = 0; c < this.system.cluster.clients.length; c++) {
       const word = next[this.system.at.clients + c]!
-      if (client.isPending(word) && client.nodeOf(word) === node) this.#abandon(next, c, 'the node crashed')
+      if (client.isPending(word) && client.nodeOf(word) === node) this.#abandon(next, c, CRASHED)
     }
   }
 

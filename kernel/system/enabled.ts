@@ -1,11 +1,12 @@
 /** Computes the enabled events of a state. */
 import * as client from './client-word.js'
 import type { ClusterClock } from './cluster.js'
+import { mayLoseInCrash } from './crash-losses.js'
 import { EVENT, eventOf } from './events.js'
 import { left, type State } from './layout.js'
 import { FLAG } from './locals.js'
 import { canAffect } from './node-events.js'
-import type { Reaction } from './reactions.js'
+import { type Reaction, STIMULUS } from './reactions.js'
 import type { System } from './system.js'
 
 /**
@@ -65,6 +66,8 @@ function messageEvents(system: System, state: State, steps: number[], faults: nu
     if (isDuplicate(state, network, i)) continue // a copy has the same events
     if (isDeliverable(system, state, i) && !(keepsIgnored && isIgnored(system, state, envelope)))
       steps.push(eventOf(EVENT.deliver, envelope))
+    else if (system.losesInCrashes && !keepsIgnored && isLosableInCrash(system, state, i))
+      faults.push(eventOf(EVENT.deliver, envelope))
     if (mayLose) faults.push(eventOf(EVENT.lose, envelope))
     if (mayDuplicate) faults.push(eventOf(EVENT.duplicate, envelope))
   }
@@ -111,9 +114,19 @@ export function sendsNewMessage(
 }
 
 export function isDeliverable(system: System, state: State, position: number): boolean {
+  const receiver = state[system.messages.receiverOf(state[position]!)]!
+  return system.locals.canStep(receiver) && canArrive(system, state, position)
+}
+
+function isLosableInCrash(system: System, state: State, position: number): boolean {
   const envelope = state[position]!
-  const link = system.messages.linkOf(envelope)
-  if (!system.locals.canStep(state[system.messages.receiverOf(envelope)]!)) return false
+  const receiver = state[system.messages.receiverOf(envelope)]!
+  return mayLoseInCrash(system, receiver, STIMULUS.receive, envelope) && canArrive(system, state, position)
+}
+
+/** Whether neither a partition nor an earlier message of a FIFO link holds the message back. */
+function canArrive(system: System, state: State, position: number): boolean {
+  const link = system.messages.linkOf(state[position]!)
   const partition = state[system.at.partition]!
   if (partition > 0 && system.splits[partition - 1]!.blocked[link]) return false
   if (system.cluster.fifo)
@@ -161,5 +174,7 @@ function clientEvents(system: System, state: State, steps: number[], faults: num
     if (!request) continue
     for (const node of request.nodes)
       if (system.locals.canStep(state[node]!)) steps.push(eventOf(EVENT.invoke, c * 64 + node))
+      else if (mayLoseInCrash(system, state[node]!, STIMULUS.invoke, system.operationAt(c, word)))
+        faults.push(eventOf(EVENT.invoke, c * 64 + node))
   }
 }

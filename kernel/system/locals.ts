@@ -109,6 +109,11 @@ export class Locals {
     return (this.#restOf[local]! & (FLAG.up | FLAG.paused)) === FLAG.up
   }
 
+  /** Whether the node is a simulated program that is down. It may drop inputs: see `crash-losses.ts`. */
+  isCrashedProgram(local: number): boolean {
+    return !this.isUp(local) && this.nodes[this.nodeOf(local)]!.definition.runtime !== undefined
+  }
+
   has(local: number, flag: number): boolean {
     return (this.#restOf[local]! & flag) !== 0
   }

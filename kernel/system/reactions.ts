@@ -205,6 +205,7 @@ export class Reactions {
     const operand = stimulusOperand(stimulus)
     switch (stimulusKind(stimulus)) {
       case STIMULUS.receive:
+        if (this.locals.isCrashedProgram(local)) return [[null, new Transition(state, [])]]
         // A gray node silently drops everything but health checks.
         if (this.#isDroppedByGray(local, this.messages.typeOf(operand))) return [[null, new Transition(state, [])]]
         return this.#outcome(
@@ -222,6 +223,8 @@ export class Reactions {
       }
       case STIMULUS.invoke: {
         const { f, invocation } = this.operations[operand]!
+        if (this.locals.isCrashedProgram(local))
+          return this.#outcome(place, definition.runtime!.loseOperation, [state, invocation], local)
         if (this.#isDroppedByGray(local, undefined)) return [[null, new Transition(state, [])]]
         return this.#outcome(place, definition.invoke?.[f], [state, invocation, context], local)
       }
@@ -237,8 +240,10 @@ export class Reactions {
         return this.#outcome(place, definition.runtime?.callFailure, [state, context], local)
       case STIMULUS.proceed:
         return this.#outcome(place, definition.runtime?.proceed, [state, context], local)
-      default:
-        return [[null, new Transition(this.#reset(local, state, definition.durable), [])]]
+      default: {
+        const reset = this.#reset(local, state, definition.durable)
+        return [[null, new Transition(definition.runtime?.crashed(state as never, reset as never) ?? reset, [])]]
+      }
     }
   }
 
@@ -286,7 +291,8 @@ export class Reactions {
     const kind = stimulusKind(stimulus)
     const sends: number[] = []
     const completions: Completion[] = []
-    const isDown = kind === STIMULUS.crash || kind === STIMULUS.powerLoss || kind === STIMULUS.wipe
+    const staysDown = kind === STIMULUS.wipe || (kind !== STIMULUS.restart && this.locals.isCrashedProgram(before))
+    const isDown = kind === STIMULUS.crash || kind === STIMULUS.powerLoss || staysDown
     // A timer that fires is spent; a crash clears them all.
     let timers = isDown ? 0 : this.locals.timersOf(before)
     let disk = this.locals.diskOf(kind === STIMULUS.wipe ? this.start(node).before : before)

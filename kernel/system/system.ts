@@ -49,6 +49,8 @@ export class System {
   readonly nodeEvents: readonly NodeEvent[]
   /** Whether the budgets allow any timeout, node fault or recovery. */
   readonly nodesMayAct: boolean
+  /** Whether a crash can drop inputs, as that of a simulated program does. */
+  readonly losesInCrashes: boolean
   readonly #firstOperation: readonly number[]
   readonly #successors: Successors
 
@@ -88,6 +90,7 @@ export class System {
         (runtime === undefined || protocol.definition.runtime !== undefined),
     )
     this.nodesMayAct = cluster.budgets.timeout > 0 || this.nodeEvents.length > 0
+    this.losesInCrashes = protocol.definition.runtime !== undefined && cluster.budgets.crash > 0
     this.#successors = new Successors(this)
     this.obsolete = new Obsolescence(this)
     this.initial = this.#initialState()

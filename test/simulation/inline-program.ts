@@ -8,7 +8,7 @@ import type { ErasedOptions } from '../../api/simulation/scenario.js'
 import { exhaustVerdictOf } from '../../explore/exhaust/conclude.js'
 import { searchOf } from '../../explore/exhaust/index.js'
 import { resolveWarnings } from '../../kernel/guards/diagnostics.js'
-import { type AnyProtocol, type AnyView, System, viewOf } from '../../kernel/index.js'
+import { type AnyProtocol, type AnyView, type State, System, viewOf } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { suite } from '../../properties/suite.js'
 
@@ -45,16 +45,12 @@ export function searchSimulation(protocol: AnyProtocol, given: readonly AnyPrope
 export const fieldIn = <T = Record<string, unknown>>(view: AnyView, node: string, field = 'show'): T =>
   (view.stateOf(node) as Record<string, { toJS(): T }>)[field]!.toJS()
 
-/** The distinct values of `observe` in all reachable states, sorted. `undefined` is left out. */
-export function observedValues(protocol: AnyProtocol, observe: (view: AnyView) => unknown): string[] {
-  const system = new System(protocol)
+/** A plain search with the kernel alone. */
+export function reachableStates(system: System): State[] {
   const keyOf = (state: readonly number[]) =>
     `${state.slice(0, system.at.network)} ${system.inFlight(state).toSorted()}`
   const states = new Map([[keyOf(system.initial), system.initial]])
-  const values = new Set<string>()
   for (const state of states.values()) {
-    const value = observe(viewOf(system, state))
-    if (value !== undefined) values.add(typeof value === 'string' ? value : JSON.stringify(value))
     const events: number[] = []
     system.enabled(state, events, events)
     for (const event of events)
@@ -63,7 +59,17 @@ export function observedValues(protocol: AnyProtocol, observe: (view: AnyView) =
         if (!states.has(keyOf(after))) states.set(keyOf(after), after)
       }
   }
-  return [...values].sort()
+  return [...states.values()]
+}
+
+/** The distinct values of `observe` in all reachable states, sorted. `undefined` is left out. */
+export function observedValues(protocol: AnyProtocol, observe: (view: AnyView) => unknown): string[] {
+  const system = new System(protocol)
+  const values = reachableStates(system).map((state) => observe(viewOf(system, state)))
+  const texts = values.flatMap((value) =>
+    value === undefined ? [] : typeof value === 'string' ? value : JSON.stringify(value),
+  )
+  return [...new Set(texts)].sort()
 }
 
 /** The outcomes of the clients' operations, once all `count` have ended: `ok 1, info timed out`. */

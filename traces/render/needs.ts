@@ -71,6 +71,8 @@ function eventNeeded(row: StepRow): string | null {
       return `failed call of ${event.node}`
     case 'deliver':
     case 'invoke':
+      if (row.step.swallowed !== 'down') return null
+      return `loss of ${event.type === 'invoke' ? `${event.client}'s request` : message} in the crash`
     case 'proceed':
       return null
     default:

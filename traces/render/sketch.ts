@@ -31,7 +31,7 @@ export interface Arrow {
   /** Alternative labels. `least` always fits where the arrow does. */
   readonly labels: Labels
   readonly tone: Tone
-  /** The message arrives, but a gray node drops it. */
+  /** The message arrives, but its receiver drops it. */
   readonly isSwallowed?: true
 }
 

@@ -35,7 +35,7 @@ export function messagesOf({ scene, places }: ReportContext): ReportMessage[] {
 
 function howOf(
   { how }: NonNullable<Flight['end']>,
-  step: { readonly swallowed?: true } | undefined,
+  step: { readonly swallowed?: true | 'down' } | undefined,
 ): NonNullable<ReportMessage['end']>['how'] {
   return how === 'delivered' && step?.swallowed ? 'swallowed' : how
 }

@@ -16,7 +16,12 @@ const HIDDEN = {
   serving: ImmutableMap<number, string>(),
   /** Whether a fault has doomed the node's next call. */
   isRefused: false,
+  /** While the node is down, the clients that have lost an operation in its crash, sorted. */
+  interrupted: '',
 }
+
+/** The start of `uncaught` for an error of the engine that a method threw or logged. */
+export const PROGRAMMING_ERROR = 'a programming error'
 
 export const HIDDEN_FIELDS = Object.keys(HIDDEN)
 

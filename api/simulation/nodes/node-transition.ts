@@ -3,10 +3,10 @@ import { meantBy } from '../../../kernel/base/nearest.js'
 import { type ErasedEffect, Transition } from '../../../kernel/vocabulary.js'
 import { decodeValue } from '../guest/environment/codec.js'
 import { SandboxError } from '../sandbox/errors.js'
-import type { NodeInput, WireRequest, WireResult } from '../wire.js'
+import type { NodeInput, WireDefect, WireRequest, WireResult } from '../wire.js'
 import type { InputStep, StepPart } from './input-step.js'
 import { callMessageOf, replyMessageOf } from './messages.js'
-import { type Caller, ProgramState } from './node-state.js'
+import { type Caller, PROGRAMMING_ERROR, ProgramState } from './node-state.js'
 import { type LoadedProgram, type NodeContext, roleOfNode } from './program.js'
 import { callText, encodedError, encodeKernelValue, isUndefined, shownText, shownValue } from './values.js'
 
@@ -21,6 +21,8 @@ export interface ProgramRole {
   readonly name: string
   /** A service never crashes, so its steps are not divided. */
   readonly isService: boolean
+  /** Whether a programming error in a method counts as uncaught. */
+  readonly checksProgrammingErrors: boolean
 }
 
 export class NodeTransition {
@@ -43,7 +45,7 @@ export class NodeTransition {
     const { name: role, program } = this.role
     // After a crash, the volatile fields are those of the first start.
     this.step = undefined
-    Object.assign(this.fields, { life, partsLeft: 0 })
+    Object.assign(this.fields, { life, partsLeft: 0, interrupted: '' })
     const [disk, tickMs] = [JSON.parse(this.fields.stored), program.clockOf?.(config).tickMs]
     const start = { role, self, nodes, life, config: encodeKernelValue(config), disk, tickMs, locates: false }
     return this.apply({ kind: 'start', ...start, resumeMs: this.fields.resumeMs })
@@ -71,6 +73,7 @@ export class NodeTransition {
     fields.partsLeft = step.parts.length
     fields.uncaught ??= step.uncaught ?? null
     if (!role.isService) fields.resumeMs = step.resumeMs ?? fields.resumeMs
+    if (step.defect !== undefined) this.reportDefect(step.defect)
     this.noteAssumptions(step)
     this.effects.push({ effect: step.timers.length > 0 ? 'set-timer' : 'cancel-timer', timer: PROGRAM_TIMER })
     return this.proceed()
@@ -148,10 +151,23 @@ export class NodeTransition {
     return id === undefined ? { ...fields, type: method } : callMessageOf(request)
   }
 
-  private noteAssumptions({ defect, drawsRandom, readsClock }: InputStep): void {
+  private reportDefect({ method, message, site, isCertain }: WireDefect): void {
+    const { program, name, checksProgrammingErrors } = this.role
+    const error = site === undefined ? message : `${message} (${site})`
+    if (isCertain && checksProgrammingErrors) {
+      this.fields.uncaught ??= `${PROGRAMMING_ERROR} ${method === undefined ? 'that it logs' : `in ${method}`}: ${error}`
+      return
+    }
+    const event = method === undefined ? `${name} logs` : `${name}.${method} throws`
+    program.note(
+      'method-error',
+      `${name}.${method}`,
+      () => `${event} ${error}; that violates no property by itself, and the code that it skips is not checked`,
+    )
+  }
+
+  private noteAssumptions({ drawsRandom, readsClock }: InputStep): void {
     const { program, name } = this.role
-    if (defect !== undefined)
-      program.note('method-error', `${name}.${defect.method}`, () => describeDefect(name, defect))
     if (drawsRandom)
       program.note(
         'fixed-randomness',
@@ -174,11 +190,6 @@ export class NodeTransition {
           `the result covers the first ${(clock.horizon + 1) * clock.tickMs} ms, in ticks of ${clock.tickMs} ms; later deadlines are never reached`,
       )
   }
-}
-
-function describeDefect(role: string, { method, message, site }: NonNullable<InputStep['defect']>): string {
-  const error = site === undefined ? message : `${message} (${site})`
-  return `${method === undefined ? `${role} logs` : `${role}.${method} throws`} ${error}; that violates no property by itself, and the code that it skips is not checked`
 }
 
 const isAnswer = ({ message, completion }: StepPart): boolean => completion !== undefined || message?.kind === 'reply'

@@ -3,6 +3,7 @@ import type { Json } from '../../../kernel/index.js'
 import type { RoleRuntime } from '../../../kernel/runtime.js'
 import { Choice, type ErasedRole, Transition } from '../../../kernel/vocabulary.js'
 import type { WireRequest } from '../wire.js'
+import { crashLosses } from './crash-losses.js'
 import { argumentsOf, isCallMessage, isReplyMessage, resultOf } from './messages.js'
 import { HIDDEN_FIELDS, ProgramState } from './node-state.js'
 import { NodeTransition, PROGRAM_TIMER, type ProgramRole } from './node-transition.js'
@@ -35,6 +36,7 @@ export function programRoleOf(
   const tableOf = <T>(names: readonly string[], handler: T) => Object.fromEntries(names.map((name) => [name, handler]))
   const stepOf = (state: ProgramState, context: NodeContext) => program.stepOf(state.step, context)
   const runtime: RoleRuntime = {
+    ...crashLosses,
     wiped: (state: ProgramState) => state.remove('disk').remove('stored'),
     isDue: (state: ProgramState, now, context: NodeContext) =>
       (stepOf(state, context).timers[0]?.dueTick ?? Infinity) <= now,
@@ -94,14 +96,6 @@ class ProgramHandlers {
         ? transition.apply({ kind: 'reply', id: message.$call, result: resultOf(message) })
         : new Transition(state, [])
     }
-    const { program, name } = this.role
-    if (state.life > 0)
-      program.note(
-        'waiting-requests',
-        name,
-        () =>
-          `a crash of ${name} loses no request: each waits for the restart, or runs at least to its first effect; only the fault loss drops one`,
-      )
     // A message of a pure role is passed as one object.
     if (!isCallMessage(message)) return transition.apply({ kind: 'request', method, args: [encodeKernelValue(fields)] })
     const args = argumentsOf(message)

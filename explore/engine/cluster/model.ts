@@ -3,11 +3,12 @@
  * their history, and the environment. Handlers run only for enabled events, and may rely on that.
  */
 import type { System } from '../../../kernel/index.js'
+import { mayLoseInCrash } from '../../../kernel/system/crash-losses.js'
 import { isDeliverable } from '../../../kernel/system/enabled.js'
 import { type BudgetName, EVENT, eventOf } from '../../../kernel/system/events.js'
 import { FLAG } from '../../../kernel/system/locals.js'
 import { canAffect, withToggledFlag } from '../../../kernel/system/node-events.js'
-import { STIMULUS, stimulusKind, stimulusOf } from '../../../kernel/system/reactions.js'
+import { STIMULUS, stimulusKind, stimulusOf, stimulusOperand } from '../../../kernel/system/reactions.js'
 import { CLOSED, Engine, NO_NUMBER, PROJECTION, type Read, TRAIT } from '../engine.js'
 import type { RowModel } from '../rows.js'
 import { WordChanges } from './changes.js'
@@ -293,7 +294,8 @@ export class ClusterRowModel implements RowModel {
       return [1, this.#locals.idOf(withToggledFlag(this.system, event, local), now), 0]
     }
     const kind = stimulusKind(stimulus!)
-    if ((isMessage || kind === STIMULUS.invoke) && !locals.canStep(local)) return [0]
+    const isBlocked = (isMessage || kind === STIMULUS.invoke) && !locals.canStep(local)
+    if (isBlocked && !mayLoseInCrash(this.system, local, kind, stimulusOperand(stimulus!))) return [0]
     const ids = reactions.idsFrom(reactions.alternatives(local, stimulus!, now))
     let header = ids.length
     if (cluster.keepsIgnored && (isMessage || (cluster.repeats && kind === STIMULUS.timeout))) {

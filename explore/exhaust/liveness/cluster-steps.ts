@@ -1,5 +1,6 @@
 /** Labelled transitions of a cluster, including those that are disabled only by an exhausted budget. */
 import { type AnyView, EVENT, eventOf, kindOf, ModelError, protocolName } from '../../../kernel/index.js'
+import { losingNodeOf } from '../../../kernel/system/crash-losses.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { RelativeView } from '../../../properties/liveness.js'
 import type { Judge } from '../../judge.js'
@@ -40,7 +41,9 @@ export class ClusterSteps implements Steps {
     this.#events.length = 0
     system.enabled(this.#withRecoveries(state), this.#events, this.#events)
     for (const event of this.#events) {
-      const label = equivalence.label(state, event)
+      // An input that is lost in a crash belongs to that fault, so no fairness applies to it.
+      const losing = losingNodeOf(system, state, event)
+      const label = equivalence.label(state, losing < 0 ? event : eventOf(EVENT.crash, losing))
       const recovery = SPENT_BY.get(kindOf(event))
       const slot = recovery === undefined ? -1 : system.at.budgets[recovery]
       if (slot >= 0 && state[slot] === 0) visitor.blocked(label)

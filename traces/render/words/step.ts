@@ -116,10 +116,11 @@ function grouped(changes: readonly StateChange[]): [string, StateChange[]][] {
   return [...groups]
 }
 
-/** Returns the caveats of a step: a late, duplicated or forged message, a skewed clock, or a gray receiver. */
+/** Returns the caveats of a step: a late, duplicated or forged message, a skewed clock, or a receiver that drops it. */
 export function notePhrases(scene: Scene, step: TraceStep): Phrase[] {
   const { event, swallowed } = step
   const actor = actorOf(event)
+  if (swallowed === 'down') return [phrase(`lost in the crash of ${actor}, before it had any effect`, 'fault')]
   const inside = swallowed && actor !== undefined ? [`lost inside ${actor}, which is gray`] : []
   return [...messageNotes(scene, step), ...readingAt(step), ...inside].map((text) => phrase(text, 'fault'))
 }

@@ -2,6 +2,7 @@
  * Lossless encoding of messages and disk contents as JSON. Values that JSON preserves are unchanged; others become
  * `{ $type, value }`. The host and the guest both use this module, each with its own built-in classes.
  */
+import { markConstructed } from './engine-errors.js'
 
 export type Encoded = null | boolean | number | string | readonly Encoded[] | { readonly [key: string]: Encoded }
 
@@ -172,7 +173,7 @@ function decodeFields<T extends object>(fields: Fields, target: T): T {
 
 function decodeError({ name, message, base = name, fields = {}, ...hidden }: Fields): Error {
   const type = Object.hasOwn(ERROR_CLASSES, base as string) ? ERROR_CLASSES[base as 'Error'] : Error
-  const error: Error = Reflect.construct(Error, [message], type)
+  const error: Error = markConstructed(Reflect.construct(Error, [message], type))
   if (error.name !== name) setOwn(error, 'name', name, false)
   for (const [key, value] of Object.entries(hidden)) setOwn(error, key, decodeValue(value), false)
   return decodeFields(fields as Fields, error)

@@ -3,6 +3,7 @@ import type { Guest, Host, NodeInstance } from './boundary.js'
 import { type BuiltInChange, redoBuiltInChanges, snapshotBuiltIns, undoBuiltInChanges } from './built-ins.js'
 import { installDate } from './date.js'
 import { replaceEngineApis } from './engine-apis.js'
+import { installErrorClasses } from './engine-errors.js'
 import { installLocale } from './locale.js'
 import { installLibraryGlobals } from './modules.js'
 import type { SteppedNode } from './port.js'
@@ -23,6 +24,7 @@ const createScope = (): ModuleScope => ({ program: undefined, modules: new Map()
 
 function installGlobals(): void {
   installStackTraces()
+  installErrorClasses()
   installPromiseTracking()
   installDate()
   installLocale()

@@ -1,6 +1,7 @@
 /** The runtime of one node: applies an input to the program and collects the output of the step. */
 import type { Located, NodeInput, NodeMemory, NodeOutput, WireEffect, WireMessage, WireResult } from '../../wire.js'
 import { decodeValue, type Encoded } from '../environment/codec.js'
+import { isProgrammingError } from '../environment/engine-errors.js'
 import { callMethod, encodeOrRefuse, loadProgram, methodNamesOf } from '../environment/node-support.js'
 import type { SteppedNode, TimerRequest } from '../environment/port.js'
 import { createRandomStream } from '../environment/random.js'
@@ -131,8 +132,11 @@ export class NodeRuntime implements SteppedNode {
   /** Keeps a fault of the program from passing as an ordinary failure. `method` threw the error, or else it was logged. */
   private inspectError(error: unknown, method: string | undefined): void {
     if (isFailedAssertion(error)) this.reportUncaught(error)
-    else if (isLikelyDefect(error))
-      this.log.defect ??= { method, message: describeProgramError(error), site: siteOfError(error) }
+    else if (isLikelyDefect(error)) {
+      const isCertain = isProgrammingError(error)
+      if (this.log.defect === undefined || (isCertain && !this.log.defect.isCertain))
+        this.log.defect = { method, message: describeProgramError(error), site: siteOfError(error), isCertain }
+    }
   }
 
   private apply(input: NodeInput): void {

@@ -2,7 +2,7 @@
 
 const ENGINE_ERRORS = [RangeError, ReferenceError, SyntaxError, TypeError]
 
-/** The errors with which the engine reports faulty code. A failed `fetch` is a `TypeError` too, but an expected one. */
+/** The classes that suggest faulty code, whoever threw them. A failed `fetch` is a `TypeError` too, but an expected one. */
 export const isLikelyDefect = (error: unknown): boolean =>
   ENGINE_ERRORS.some((type) => error instanceof type) && (error as Error).message !== 'fetch failed'
 
