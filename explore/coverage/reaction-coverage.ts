@@ -74,12 +74,17 @@ export class ReactionCoverage {
 
   #infoOf(reaction: Reaction): ReactionInfo {
     const { before, stimulus } = reaction
-    const operand = stimulusOperand(stimulus)
-    const isMessage = stimulusKind(stimulus) === STIMULUS.receive
-    const event: Fingerprint = isMessage ? this.fingerprints.ofEnvelope(operand) : hashInteger(operand)
+    const event = this.#eventOf(stimulus)
     const node = hashInteger(this.system.locals.nodeOf(before))
     const { a, b } = hashSequence(stimulusKind(stimulus), [node, this.fingerprints.ofLocal(before), event])
     return { handler: this.#handlerNames.indexOf(handlerOf(this.system, reaction) ?? ''), input: toUint53(a, b) }
+  }
+
+  /** Envelopes and timers with data are interned in order of first use, which differs between workers. */
+  #eventOf(stimulus: number): Fingerprint {
+    const [kind, operand] = [stimulusKind(stimulus), stimulusOperand(stimulus)]
+    if (kind === STIMULUS.receive) return this.fingerprints.ofEnvelope(operand)
+    return kind === STIMULUS.timeout ? this.fingerprints.ofTimer(operand) : hashInteger(operand)
   }
 
   #handlerCoverage(): PartialCoverage['handlers'] {

@@ -13,6 +13,7 @@ import {
   toJson,
 } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
+import { zookeeperLock } from '../../models/zookeeper-lock/index.js'
 import { dispatcher, greeting, hasty, lease } from '../../test/fault-protocols.js'
 import { counters, erased, stream } from '../../test/protocols.js'
 import { Sampler } from '../sample/sampler.js'
@@ -250,4 +251,18 @@ test('the cases above are not vacuous: runs end in several ways, and every fault
   expect(actualCoverage(counters(everything), {}).budgetsNever).toEqual([])
   expect(actualCoverage(dispatcher(), { faults: { gray: 1, loss: 1, crash: 1 } }).budgetsNever).toEqual([])
   expect(actualCoverage(stream(40, {}), {}).ends.depth).toBeGreaterThan(0)
+})
+
+test('handler inputs do not depend on the order in which a worker first sees timers with data', () => {
+  const request = (start: number) => ({ seed: 5, start, count: 10, depth: 60, open: [] })
+  const starts = Array.from({ length: 12 }, (_, i) => 10 * i)
+  const newSampler = () => new Sampler(erased(zookeeperLock), [], { config: 'fenced' })
+  const shared = newSampler()
+  const [together, apart] = [new Coverage(), new Coverage()]
+  for (const start of starts) {
+    together.add(shared.batch(request(start)).coverage)
+    apart.add(newSampler().batch(request(start)).coverage)
+  }
+  expect(together.report!.handlers['service.timeout.expire']!.events).toBeGreaterThan(0)
+  expect(apart.report).toEqual(together.report)
 })

@@ -156,6 +156,11 @@ export class StateFingerprints {
     return this.#values.ofText(timers.labelsIn(bits).join())
   }
 
+  ofTimer(timer: number): Fingerprint {
+    const { names, labels } = this.system.cluster.timers
+    return timer < names.length ? hashInteger(timer) : this.#values.ofText(labels[timer]!)
+  }
+
   ofEnvelope(envelope: number): Fingerprint {
     const { messages } = this.system
     return hashSequence(2, [this.#values.ofText(messages.textOf(envelope)), hashInteger(messages.linkOf(envelope))])
