@@ -283,6 +283,15 @@ describe('services', () => {
 
   test.each([
     ['a closure', 'export function db() { let n = 0; return { hit: () => ++n === 3 } }'],
+    ['a parameter', 'export const db = (_, n = 0) => ({ hit: () => (n += 1) === 3 })'],
+    ['an array pattern', 'export function db() { let n = 0; return { hit: () => ([n = 0] = [n + 1])[0] === 3 } }'],
+    ['an object pattern', 'export function db() { let n = 0; return { hit: () => ({ n } = { n: n + 1 }).n === 3 } }'],
+    ['a rest element', 'export function db() { let s = []; return { hit: () => ([...s] = [0, ...s]).length === 3 } }'],
+    ['a loop variable', 'export function db() { let n = 0; return { hit() { for (n of [n + 1]); return n === 3 } } }'],
+    [
+      'a variable that a helper assigns',
+      'let n = 0; const next = () => ++(n); export const db = () => ({ hit: () => next() === 3 })',
+    ],
     ['a module', 'const seen = []; export const db = () => ({ hit: () => seen.push(0) === 3 })'],
     ['a Map', 'export function db() { const m = new Map(); return { hit: () => m.set(m.size, 0).size === 3 } }'],
     ['a field', 'export const db = () => ({ n: 0, hit() { return ++this.n === 3 } })'],
@@ -312,6 +321,36 @@ describe('services', () => {
   ])('state that a service keeps in %s is not lost', (_, db) => {
     expect(searchSimulation(simulateSource(`${APP}\n${db}`, CALLERS), [neverThird]).verdicts['never third']).toBe(
       'invalid',
+    )
+  })
+
+  test('a variable that a service initialises after its start is part of its memory', () => {
+    const source = `${APP}
+      export const counter = ({ disk }) => ({ next: () => (disk.n = (disk.n ?? 0) + 1) })
+      export function db({ call }) {
+        const methods = {}
+        ;(async () => {
+          methods.hit = () => ticket ?? 0
+          var ticket = await call('counter', 'next').catch(() => -1)
+        })()
+        return methods
+      }`
+    const options = { cluster: { app: 1, db: 1, counter: 1 }, services: ['db', 'counter'], faults: { callFailure: 1 } }
+    const protocol = simulateSource(source, { ...WITH_DB, ...options })
+    const results = observedValues(protocol, ({ history }) => history.findLast(({ type }) => type === 'ok')?.value)
+    expect(results).toEqual(expect.arrayContaining(['-1', '0', '1']))
+  })
+
+  test('RegExp.$1 can be read after a match, but cannot carry state to a later step', () => {
+    const serviceWith = (hit: string) =>
+      simulateSource(`${APP}\nexport const db = () => ({ hit: () => ${hit} })`, CALLERS)
+    expect(
+      searchSimulation(serviceWith("/(b)/.test('abc') && RegExp.$1 === 'b'"), [neverThird]).verdicts,
+    ).toMatchObject({
+      'never third': 'invalid',
+    })
+    expect(() => searchSimulation(serviceWith("/(.*)/.exec(RegExp.$1 + 'x')[1] === 'xxx'"), [neverThird])).toThrow(
+      'RegExp.$1 was read without a match in the same step',
     )
   })
 

@@ -1,4 +1,4 @@
-/** Measures simulated async code: steps per second, beside another implementation of `simulation`, and memory over time. */
+/** Measures simulated async code: steps per second, beside another implementation of `simulation`, and peak memory. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -9,8 +9,9 @@ import { Sampler } from '../../explore/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import { type AnyProperty, always } from '../../properties/property.js'
 import { cpuSeconds, median, withTimes } from './measure.js'
-import { fromRoot } from './places.js'
+import { COMMAND, fromRoot } from './places.js'
 import { table, thousands } from './text.js'
+import { timed } from './timed.js'
 
 type Simulate = (options: object) => AnyProtocol
 
@@ -95,18 +96,17 @@ export async function benchSimulation(otherFolder: string | undefined): Promise<
   }
 }
 
-/** Samples the busy saga for this many CPU seconds, and prints the memory twenty times. */
+/** Fuzzes the busy saga for this many seconds, as a whole command on two workers. */
 export function benchSimulationMemory(seconds: number): void {
-  const sampler = new Sampler((simulation as unknown as Simulate)(BUSY_SAGA), [PROPERTY])
-  const print = (cells: readonly string[]) =>
-    process.stdout.write(`${cells.map((text) => text.padStart(16)).join('')}\n`)
-  print(['CPU seconds', 'steps', 'interned values', 'memory, MB'])
-  const begin = cpuSeconds()
-  for (let [start, steps, printed] = [0, 0, 0]; printed < 20; start += 100) {
-    steps += sampler.batch({ seed: 1, start, count: 100, depth: DEPTH, open: [PROPERTY.name] }).steps
-    const elapsed = cpuSeconds() - begin
-    if (elapsed < ((printed + 1) * seconds) / 20) continue
-    printed = Math.floor((20 * elapsed) / seconds)
-    print([elapsed, steps, sampler.system.size, process.memoryUsage.rss() / 1e6].map(thousands))
-  }
+  const file = fromRoot('test/simulation/programs/busy.check.ts')
+  const args = ['check', file, '--fuzz', `${seconds}s`, '--workers', '2', '--json', '--no-database']
+  const { stdout, stderr, end, wall, peak } = timed(process.execPath, [COMMAND, ...args], fromRoot('.'))
+  if (end !== 0) throw new Error(`expected check to pass, got ${end}: ${stderr}`)
+  if (peak === undefined) throw new Error('measuring memory needs GNU time')
+  const [{ guided }] = (JSON.parse(stdout) as { targets: [{ guided: { steps: number } }] }).targets
+  table(
+    'check --fuzz of the saga with 3 clients, two workers',
+    ['seconds', 'guided steps', 'peak resident memory, MiB'],
+    [[wall, guided.steps, peak].map(thousands)],
+  )
 }

@@ -8,8 +8,9 @@ import type { NodeInstance } from '../guest/environment/boundary.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
 import type { NodeInput, NodeMemory } from '../wire.js'
-import { type FunctionNumbers, snapshotOf } from './heap-snapshot.js'
+import { snapshotOf } from './heap-snapshot.js'
 import { type InputFacts, InputStep } from './input-step.js'
+import { NodeFunctions } from './node-functions.js'
 import { describeNondeterminism } from './nondeterminism.js'
 
 /** Running nodes that wait at the end of a history for its next input. */
@@ -20,7 +21,7 @@ const REPLAYED_FIRST = 50
 interface LiveNode {
   readonly instance: NodeInstance
   /** Present while its memory can be compared. */
-  functions?: FunctionNumbers | undefined
+  functions?: NodeFunctions | undefined
 }
 
 const digestOf = (text: string): string => hash('sha1', text, 'base64url').slice(0, 14)
@@ -95,7 +96,7 @@ export class InputTree {
     const history = parent?.history() ?? []
     const start = history[0]?.input ?? input
     if (!isService || this.opaqueStarts.has(start)) return { node, output: this.replay(node, history, [input]) }
-    node.functions = new Map()
+    node.functions = new NodeFunctions(this.sandbox.bundle)
     const started = this.replay(node, history.slice(0, 1), parent ? [] : [input])
     if (snapshotOf(memoryOf(node), node.functions, true) === undefined) {
       this.opaqueStarts.add(start)

@@ -6,6 +6,7 @@ import { KernelBug } from '../../../kernel/index.js'
 import type { ErasedRole } from '../../../kernel/vocabulary.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
+import { limitHeapGrowth } from './heap-growth.js'
 import type { InputStep } from './input-step.js'
 import { InputTree } from './input-tree.js'
 import { freezeValue } from './values.js'
@@ -50,7 +51,11 @@ export class LoadedProgram {
   treeOf({ nodes }: NodeContext): InputTree {
     const known = this.treeOfSystem.get(nodes)
     if (known !== undefined) return known
-    if (this.shared === undefined || this.shared.size > SHARED_STEPS_MAX) this.shared = new InputTree(this.sandbox)
+    if (this.shared !== undefined && this.shared.size > SHARED_STEPS_MAX) {
+      this.shared = undefined
+      limitHeapGrowth()
+    }
+    this.shared ??= new InputTree(this.sandbox)
     this.treeOfSystem.set(nodes, this.shared)
     return this.shared
   }

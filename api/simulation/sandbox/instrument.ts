@@ -6,6 +6,7 @@
 import { decode, encode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
 import { type AnyNode, type Class, parse } from 'acorn'
 import { DELEGATE_GLOBAL } from '../guest/environment/boundary.js'
+import { isNode, mutableNamesOf } from './mutable-names.js'
 
 /** Declares the countdown and the function that renews it, for all scripts of a context. */
 export const COUNTDOWN_DECLARATION =
@@ -23,9 +24,9 @@ export interface InstrumentedCode {
   readonly sourceMap: string
   /** Whether the program may run code that has no countdown: WebAssembly, or JavaScript that it generates. */
   readonly hasOpaqueCode: boolean
+  /** The names of the variables that may be reassigned, apart from assignments in generated code. */
+  readonly mutableNames: ReadonlySet<string>
 }
-
-const isNode = (value: unknown): value is AnyNode => typeof (value as AnyNode | null)?.type === 'string'
 
 function usesOpaqueCode(node: AnyNode, parent: AnyNode): boolean {
   if (node.type !== 'Identifier') return false
@@ -90,6 +91,7 @@ export function instrument(original: string, sourceMap: string): InstrumentedCod
   return {
     code: pieces.join('') + original.slice(insertions.at(-1)?.offset ?? 0),
     hasOpaqueCode,
+    mutableNames: mutableNamesOf(program),
     sourceMap: JSON.stringify({ ...map, mappings: encode(lines) }),
   }
 }

@@ -4,6 +4,7 @@ import { type BuiltInChange, redoBuiltInChanges, snapshotBuiltIns, undoBuiltInCh
 import { installDate } from './date.js'
 import { replaceEngineApis } from './engine-apis.js'
 import { installErrorClasses } from './engine-errors.js'
+import { clearLastMatch, guardLegacyRegExp } from './legacy-regexp.js'
 import { installLocale } from './locale.js'
 import { installLibraryGlobals } from './modules.js'
 import type { SteppedNode } from './port.js'
@@ -29,6 +30,7 @@ function installGlobals(): void {
   installDate()
   installLocale()
   replaceEngineApis()
+  guardLegacyRegExp()
   installLibraryGlobals()
   Math.random = randomFraction
   console.error = (...values) => {
@@ -55,6 +57,7 @@ export function installEnvironment(host: Host, createNode: () => SteppedNode): G
     },
     begin(input) {
       running.context = undefined
+      clearLastMatch()
       runTask(() => node.begin(input))
       runTicks()
     },

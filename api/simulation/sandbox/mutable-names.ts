@@ -1,0 +1,56 @@
+/**
+ * Finds the variables of a bundle whose value may change after the call that declared them has returned or suspended.
+ * The analysis goes by name, not by scope, so it errs towards "mutable".
+ */
+import type { AnyNode } from 'acorn'
+
+export const isNode = (value: unknown): value is AnyNode => typeof (value as AnyNode | null)?.type === 'string'
+
+type Target = AnyNode | null | undefined
+
+/** The variables that a pattern assigns. */
+function namesIn(target: Target): string[] {
+  switch (target?.type) {
+    case 'Identifier':
+      return [target.name]
+    case 'ParenthesizedExpression':
+      return namesIn(target.expression)
+    case 'ArrayPattern':
+      return target.elements.flatMap(namesIn)
+    case 'ObjectPattern':
+      return target.properties.flatMap(namesIn)
+    case 'Property':
+      return namesIn(target.value)
+    case 'AssignmentPattern':
+      return namesIn(target.left)
+    case 'RestElement':
+      return namesIn(target.argument)
+    default:
+      return []
+  }
+}
+
+export function mutableNamesOf(program: AnyNode): Set<string> {
+  const names = new Set<string>()
+
+  function addTargets(target: Target): void {
+    for (const name of namesIn(target)) names.add(name)
+  }
+
+  /** A function that can suspend may run its declarations later, or again. */
+  function visit(node: AnyNode, canSuspend: boolean): void {
+    if (node.type === 'AssignmentExpression' || node.type === 'ForInStatement' || node.type === 'ForOfStatement')
+      addTargets(node.left)
+    else if (node.type === 'UpdateExpression') addTargets(node.argument)
+    else if (canSuspend && (node.type === 'VariableDeclarator' || node.type.startsWith('Class')))
+      addTargets((node as { id?: Target }).id)
+    const inner = 'params' in node ? node.async || node.generator : canSuspend
+    for (const value of Object.values(node))
+      if (Array.isArray(value)) {
+        for (const child of value) if (isNode(child)) visit(child, inner)
+      } else if (isNode(value)) visit(value, inner)
+  }
+
+  visit(program, false)
+  return names
+}
