@@ -155,6 +155,11 @@ export interface WorkerSetup {
   readonly target: string | undefined
 }
 
+export interface WorkerData extends WorkerSetup {
+  /** Shared: the number of the running step of a simulated program. */
+  readonly heartbeat: Int32Array
+}
+
 export type AnswerMessage =
   | { readonly progress: Progresses[keyof Progresses] }
   | { readonly answer: Answers[keyof Answers] }

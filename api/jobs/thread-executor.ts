@@ -5,7 +5,8 @@ import { ModelError } from '../../kernel/errors.js'
 import { UsageError } from '../errors.js'
 import { workerScriptUrl } from '../places.js'
 import { type Executor, type JobAnswer, type ProgressListener, WorkerLost, type WorkerScript } from './executor.js'
-import type { AnswerMessage, Job, WireError, WorkerSetup } from './messages.js'
+import { createHeartbeat, STALL_MESSAGE, watchHeartbeat } from './heartbeat.js'
+import type { AnswerMessage, Job, WireError, WorkerData, WorkerSetup } from './messages.js'
 
 /** Most objects of a run die with it. A young generation above V8's 48 MB needs fewer collections and promotes less. */
 const YOUNG_GENERATION_MB = 192
@@ -21,7 +22,8 @@ export class ThreadExecutor implements Executor {
   readonly #worker: Worker
   #running: RunningJob | undefined
 
-  constructor(script: WorkerScript, workerData: WorkerSetup, memoryLimitBytes: number | undefined) {
+  constructor(script: WorkerScript, setup: WorkerSetup, memoryLimitBytes: number | undefined) {
+    const workerData: WorkerData = { ...setup, heartbeat: createHeartbeat() }
     this.#worker = new Worker(workerScriptUrl(script), {
       workerData,
       stdout: true,
@@ -35,6 +37,10 @@ export class ThreadExecutor implements Executor {
     this.#worker.on('message', (message: AnswerMessage) => this.#receive(message))
     this.#worker.on('error', (error) => this.#fail(error))
     this.#worker.on('exit', () => this.#fail(new Error('it exited without an error')))
+    this.#worker.on(
+      'exit',
+      watchHeartbeat(workerData.heartbeat, () => this.#endStalled()),
+    )
     // A worker that has never had a job must not keep the process alive.
     this.#worker.unref()
   }
@@ -59,6 +65,12 @@ export class ThreadExecutor implements Executor {
     if ('progress' in message) this.#running?.onProgress(message.progress)
     else if ('answer' in message) this.#running?.resolve(message.answer)
     else this.#running?.reject(restoreError(message.error))
+  }
+
+  #endStalled(): void {
+    this.isAlive = false
+    this.#running?.reject(new ModelError('simulation', STALL_MESSAGE))
+    void this.close()
   }
 
   #fail(error: unknown): void {

@@ -7,7 +7,8 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { ModelError } from '../../kernel/errors.js'
 import { stackOf } from '../stack.js'
 import type { JobContext, JobHandler } from './executor.js'
-import type { AnswerMessage, Job, WireError, WorkerSetup } from './messages.js'
+import { BETWEEN_STEPS, publishHeartbeat } from './heartbeat.js'
+import type { AnswerMessage, Job, WireError, WorkerData } from './messages.js'
 
 /** Writes synchronously, because buffered output is lost when a thread is terminated. */
 const standardError = new Writable({
@@ -26,8 +27,13 @@ export function redirectConsole(): void {
 
 export function answerJobs(handle: JobHandler): void {
   redirectConsole()
-  const { wrapUp } = workerData as WorkerSetup
-  const send = (message: AnswerMessage): void => parentPort!.postMessage(message)
+  const { wrapUp, heartbeat } = workerData as WorkerData
+  publishHeartbeat(heartbeat)
+  const send = (message: AnswerMessage): void => {
+    // A step that another watchdog has interrupted never reports its end.
+    heartbeat[0] = BETWEEN_STEPS
+    parentPort!.postMessage(message)
+  }
   const context: JobContext = {
     shouldStop: () => Atomics.load(wrapUp, 0) === 1,
     onProgress: (progress) => send({ progress }),

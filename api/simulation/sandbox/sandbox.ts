@@ -115,6 +115,7 @@ export class Sandbox {
       throw this.failure ?? this.refusalError() ?? error
     } finally {
       stopHooks()
+      this.watchdog.finish()
       this.isRunning = false
     }
   }

@@ -1,6 +1,7 @@
 /** Limits the time and the memory of one step. */
 import { getHeapStatistics } from 'node:v8'
 import { createContext, Script } from 'node:vm'
+import { BETWEEN_STEPS, ownHeartbeat } from '../../jobs/heartbeat.js'
 
 /** The number of loop iterations and calls between two polls. */
 export const POLL_INTERVAL = 500
@@ -8,6 +9,8 @@ const CHECK_INTERVAL_MS = 5
 const MAX_GROWTH_MB = 512
 // The guards of the kernel replace the clocks while a handler runs.
 const readNanoseconds = process.hrtime.bigint
+/** Counts the steps of all sandboxes of this thread, from 1. */
+let stepNumber = BETWEEN_STEPS
 
 export const describeEndlessStep = (limit: string): string =>
   `a step did not end within ${limit}: look for an endless loop or chain of promises. ` +
@@ -18,12 +21,21 @@ export class StepWatchdog {
   private startMs: number | undefined
   private startHeapBytes: number | undefined
   private nextCheckMs = 0
+  private readonly heartbeat = ownHeartbeat()
 
   constructor(private readonly timeoutMs: number) {}
 
+  /** Begins a step. */
   reset(): void {
+    stepNumber = (stepNumber % 2 ** 30) + 1
+    this.heartbeat[0] = stepNumber
     this.startMs = undefined
     this.startHeapBytes = undefined
+  }
+
+  /** Ends a run of steps. */
+  finish(): void {
+    this.heartbeat[0] = BETWEEN_STEPS
   }
 
   /** Returns a message if the step has exceeded a limit. */
