@@ -34,7 +34,7 @@ export const VIEW_CONTEXT = Symbol.for('faultline.view.context')
 
 export type RuntimeEvent = 'proceed' | 'callFailure'
 
-/** A node of a state whose network is empty. */
+/** A node of one state, with its context. */
 export interface RestingNode {
   readonly id: NodeId
   readonly role: string
@@ -50,10 +50,14 @@ export interface ProtocolRuntime {
   readonly stepCost: number
   /** A digest of the program's code, which is not among the model file's imports. */
   readonly sourceDigest: string
+  /** The folder to which the file names in descriptions are relative. */
+  readonly sourceFolder: string
   /** Properties that every suite of the protocol checks. */
   readonly properties: readonly { readonly name: string }[]
   /** The number of steps of the programs that are stored for the system with this context of a node. */
   storedSteps(context: never): number
+  /** Describes, for traces, the tick that led to this true time and these nodes. */
+  describeTick(nodes: readonly RestingNode[], time: number): readonly string[]
   /** Whether the programs' timers, and the messages that they cause, would change nothing but hidden fields. */
   areTimersIdle(nodes: readonly RestingNode[]): boolean
 }

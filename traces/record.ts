@@ -18,6 +18,7 @@ import {
 import { localJson } from '../kernel/machine/as-protocol.js'
 import { budgetsJson } from '../kernel/system/budgets.js'
 import { losingNodeOf } from '../kernel/system/crash-losses.js'
+import { nodesIn } from '../kernel/system/quiet.js'
 import { changesBetween } from './changes.js'
 import { NodeConditions } from './conditions.js'
 import {
@@ -149,7 +150,7 @@ export class StepRecorder {
       ...(isSwallowed(system, event, this.#conditions.in('gray')) ? { swallowed: true } : {}),
       ...(losingNodeOf(system, before, choice.event) < 0 ? {} : { swallowed: 'down' }),
       ...(isSynced(system, effects) ? { synced: true } : {}),
-      ...detailsOf(system, effects),
+      ...(kind === EVENT.tick ? tickDetailsOf(system, effects.after) : detailsOf(system, effects)),
       sent,
       lost: [...(isConsumed ? [] : left), ...vanished],
       changes: nodeChanges(system, before, effects.after),
@@ -186,6 +187,11 @@ function clockReadings({ at, cluster }: System, state: State): Pick<TraceStep, '
     .map(({ id }, i): Skew => ({ node: id, by: state[at.time + 1 + i]! }))
     .filter(({ by }) => by !== 0)
   return { time: state[at.time]!, ...(skews.length === 0 ? {} : { skews }) }
+}
+
+function tickDetailsOf(system: System, after: State): Pick<TraceStep, 'details'> {
+  const { runtime } = system.cluster.protocol.definition
+  return runtime === undefined ? {} : { details: runtime.describeTick(nodesIn(system, after), after[system.at.time]!) }
 }
 
 function detailsOf({ cluster, locals }: System, { reaction }: StepEffects): Pick<TraceStep, 'details'> {

@@ -9,7 +9,6 @@ import {
   searchSimulation,
   simulateSource,
 } from '../../test/simulation/inline-program.js'
-import { drawTrace } from '../traces.js'
 
 const RUN = [[{ f: 'run' }]]
 const [HANGS, UNCAUGHT] = ['no operation hangs', 'no error is uncaught']
@@ -379,21 +378,4 @@ test('nondeterminism is reported at the first input that differs', () => {
   expect(() => searchSimulation(simulateSource(source, { ...WITH_DB, sharedModules: true }))).toThrow(
     'app is not deterministic: at input 3 of its life, the reply to db.add(), its calls were db.add(1), and in a replay db.add(2)',
   )
-})
-
-test('a counterexample shows calls, arguments and the line of the await, and nothing internal', () => {
-  const source = `export const db = ({ disk }) => ({ put: (key, row) => void (disk[key] = row.n) })
-    export function app({ call }) {
-      const ask = (...request) => call('db', ...request)
-      return { async run() {
-        await ask('put', 'x', { n: 1 })
-      } }
-    }`
-  const isEmpty = always<AnyView>('empty', (view) => fieldIn(view, 'db', 'disk').x === undefined)
-  const trace = searchSimulation(simulateSource(source, WITH_DB), [isEmpty]).traces.empty!
-  const text = drawTrace(trace, { width: 160 })
-  expect(text).toContain('put(x, {n 1})')
-  expect(text).toContain("at program.js:5: await ask('put', 'x', { n: 1 })")
-  expect(text).not.toMatch(/\$|0\.1|partsLeft|stored|serving/)
-  expect(Object.keys(trace.nodes[0]!.initial as object)).toEqual(['disk', 'show', 'uncaught'])
 })

@@ -23,6 +23,7 @@ import { SandboxError } from './sandbox/errors.js'
 import { Sandbox } from './sandbox/sandbox.js'
 import { type ErasedOptions, SimulationScenario } from './scenario.js'
 import { serviceClocks } from './services/service.js'
+import { describeTick } from './ticks.js'
 import type { UntypedRoles } from './types.js'
 
 const STEP_COST_DEFAULT = 20
@@ -98,7 +99,8 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
     scenario.clockOf,
     declaration.location ?? { file: path, line: 1, column: 1 },
   )
-  const locator = new SourceLocator(program, dirname(realpathSync(path)))
+  const sourceFolder = dirname(realpathSync(path))
+  const locator = new SourceLocator(program, sourceFolder)
   const checksProgrammingErrors = checks.uncaught !== false && checks.programmingErrors !== false
   const programRoles = new Map(
     scenario.programRoles.map((role): [string, ProgramRole] => [
@@ -133,12 +135,14 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
     [...programRoles.keys()].some((role) => Object.keys(definitions.get(role)!.invoke!).length > 0)
   const runtime: ProtocolRuntime = {
     stepCost,
+    sourceFolder,
     sourceDigest: sandbox.bundle.digest,
     properties: [
       ...(checks.uncaught === false ? [] : [nothingUncaught]),
       ...(checksHangs ? [nothingHangs(program, locator)] : []),
     ],
     storedSteps: (context: NodeContext) => program.treeOf(context).size,
+    describeTick: (nodes, time) => describeTick(nodes, time, scenario.clockOf!),
     areTimersIdle: (nodes) => program.unguarded(() => areTimersIdle(program, programRoles, nodes, idleRounds)),
   }
   // A pure role's declarations were written for another protocol, so they count as inherited.

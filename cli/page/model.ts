@@ -19,6 +19,7 @@ export async function modelFor(
   suite: Suite,
   reference: Pick<ProtocolReference, 'file' | 'suite'>,
 ): Promise<PageModel | { readonly lacking: string }> {
+  if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
   const { script, lacking } = await bundleModel(reference)
   if (script === undefined) return { lacking }
   const begin = {

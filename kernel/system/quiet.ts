@@ -1,4 +1,5 @@
 /** Decides whether a state is quiescent. */
+import type { RestingNode } from '../runtime.js'
 import { callOnce } from './calls.js'
 import * as client from './client-word.js'
 import { isIgnored, sendsNewMessage } from './enabled.js'
@@ -60,22 +61,22 @@ function programsAreIdle(system: System, state: State): boolean {
   idleStates.set(system, known)
   const key = cluster.nodes.map((_, node) => `${state[node]} ${system.nowAt(state, node)}`).join()
   if (!known.has(key)) {
-    const nodes = cluster.nodes.map(({ id, role, context }, node) => {
-      const local = state[node]!
-      return {
-        id,
-        role,
-        context,
-        state: locals.stateOf(local),
-        isUp: locals.isUp(local),
-        now: system.nowAt(state, node),
-      }
-    })
     const scope = cluster.guards.scopeOf(`${cluster.guards.model}: timers`)
-    known.set(key, callOnce(scope, runtime.areTimersIdle, [nodes]) === true)
+    known.set(key, callOnce(scope, runtime.areTimersIdle, [nodesIn(system, state)]) === true)
   }
   return known.get(key)!
 }
+
+/** The nodes of a state, as a runtime reads them. */
+export const nodesIn = (system: System, state: State): RestingNode[] =>
+  system.cluster.nodes.map(({ id, role, context }, node) => ({
+    id,
+    role,
+    context,
+    state: system.locals.stateOf(state[node]!),
+    isUp: system.isUp(state, node),
+    now: system.nowAt(state, node),
+  }))
 
 /** Follows chains of timers that only set other timers, since a later one may have an effect. */
 function timersAreQuiet(system: System, state: State, start: number): boolean {

@@ -1,8 +1,10 @@
 /** A simulation through the command line and Vitest, in processes of their own. */
 import type { ChildProcess } from 'node:child_process'
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import { expect, test, vi } from 'vitest'
+import { gunzipSync } from 'node:zlib'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { modelFiles } from '../../api/plan/model-files.js'
 import { createProject, REPOSITORY, vitest } from '../cli/docs-project.js'
 import { faultline, LONG } from '../cli/run.js'
@@ -16,7 +18,7 @@ test(
   async () => {
     const { code, stdout } = await faultline(['check', SAGA, '--workers', '1'], LONG)
     expect(code).toBe(1)
-    expect(stdout).toContain("at saga.ts:18: await ask(() => call('bank',")
+    expect(stdout).toMatch(/at saga.ts:18: await[^a-z]+ask\(\(\) => call\('bank', 'charge', key\)\)/)
     expect(stdout).toMatch(/charged at most once +always +violated/)
     expect(stdout).toMatch(/no operation hangs +finally +valid up to 500 runs/)
     expect(stdout).toMatch(/^note: .*shop draws random values/m)
@@ -39,7 +41,14 @@ test(
     const replayed = await faultline(`replay by1/${TRACE}`, { cwd, ...LONG })
     expect([replayed.code, replayed.stderr]).toEqual([1, ''])
     expect((await faultline(`show by1/${TRACE} --html page.html`, { cwd, ...LONG })).stderr).not.toContain('error')
-    expect(readFileSync(join(cwd, 'page.html'), 'utf8')).toContain('both visits count')
+    const page = readFileSync(join(cwd, 'page.html'), 'utf8')
+    expect(page).toContain('a simulated program runs only in Node')
+    const sources = JSON.parse(
+      gunzipSync(Buffer.from(/id="sources-gzip">([^<]*)/.exec(page)![1]!, 'base64')).toString(),
+    )
+    expect(sources.functions).toContainEqual(
+      expect.objectContaining({ file: 'counter.ts', line: 11, text: expect.stringContaining('async visit(') }),
+    )
   },
   LONG.testMs,
 )
@@ -77,6 +86,30 @@ test(
     const { stdout, stderr } = await vitest(cwd)
     expect(stdout).toMatch(/1 failed \| 5 passed/)
     expect(stderr).toContain('at counter.ts:10:')
+  },
+  LONG.testMs,
+)
+
+test(
+  'a regular expression that backtracks ends the check with a message',
+  async () => {
+    const cwd = createProject(PAGE)
+    const [program, mark] = [join(cwd, 'counter.ts'), 'if (config.atomic)']
+    writeFileSync(program, readFileSync(program, 'utf8').replace(mark, `/(a+)+$/.test('a'.repeat(60) + '!'); ${mark}`))
+    // The watch counts its polls, so the test need not wait for 30 seconds.
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    onTestFinished(() => void vi.useRealTimers())
+    // Workers exist only in the build.
+    const { check }: typeof import('../../api/index.js') = createRequire(import.meta.url)(
+      join(REPOSITORY, 'dist/api/index.js'),
+    )
+    let message: string | undefined
+    check(join(cwd, 'counter.check.ts'), { workers: 1 }).then(
+      ({ verdict }) => (message = verdict),
+      (error: Error) => (message = error.message),
+    )
+    await vi.waitUntil(() => vi.advanceTimersByTime(1_000) && message, LONG.hangMs)
+    expect(message).toMatch(/a step did not end within 30 s.*regular expression that backtracks/)
   },
   LONG.testMs,
 )

@@ -40,11 +40,23 @@ export function captionOf(
 const FATES: Readonly<Record<string, string>> = { lose: 'lost: ', duplicate: 'duplicated: ' }
 
 function transmission(report: Report, message: ReportMessage, number: number): Omit<StepCaption, 'summary'> {
-  const { type, choice } = report.steps[number - 1]!
-  const { from, to, body, brief, type: name, isForged } = message
+  const { type, choice, isSwallowed } = report.steps[number - 1]!
+  const { from, to, body, brief, type: name, isForged, form } = message
   const [sender, receiver] = [report.lanes[from]?.name, report.lanes[to]?.name]
-  const what = `${FATES[type] ?? ''}${isForged ? 'FORGED ' : ''}${name}`
   const taken = choice === undefined ? '' : ` [${choice}]`
+  if (form !== undefined) {
+    const isArrival = type === 'deliver' && !isSwallowed
+    const fate = isArrival ? '' : (FATES[type] ?? FATES.lose)
+    // `db.get returns undefined`, `db receives get(o1) from shop`, `lost: get(o1) from shop to db`.
+    const sentence = (text: string) => {
+      if (form === 'reply') return `${fate}${sender}.${text}`
+      return isArrival ? `${receiver} receives ${text}` : `${fate}${text}`
+    }
+    const rest = form === 'reply' ? ` to ${receiver}` : ` from ${sender}${isArrival ? '' : ` to ${receiver}`}`
+    const short = sentence(brief)
+    return { event: `${sentence(body)}${taken}`, short, bare: `${fate}${brief}`, details: [rest] }
+  }
+  const what = `${FATES[type] ?? ''}${isForged ? 'FORGED ' : ''}${name}`
   return {
     event: `${what} from ${sender} to ${receiver}${taken}`,
     short: `${what} ${sender} → ${receiver}`,

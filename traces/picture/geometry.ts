@@ -2,6 +2,7 @@
 import type { Report, ReportMessage } from '../report/index.js'
 import type { Point } from './mark.js'
 import type { Folding } from './rows.js'
+import { wrappedToWidth } from './widths.js'
 
 const ROW_MIN = 42
 const ROW_MAX = 58
@@ -17,6 +18,10 @@ const WORDS_MIN = 260
 const STACKED = { y: 52, row: 86, gap: 38 } as const
 /** Share of a wide diagram that the captions take. */
 const WORDS_SHARE = 0.37
+/** The font size and line height of a summary, and the most lines that a row gives it to show a source line. */
+export const SUMMARY = { size: 12, line: 16, linesMax: 3 } as const
+/** The part of `wordsWidth` that is not text. */
+export const WORDS_PADDING = 14
 /** Width of one label character. */
 export const LABEL_CHARACTER = 6.25
 
@@ -48,6 +53,8 @@ export class Geometry {
   readonly wordsLeft: number
   readonly wordsWidth: number
   readonly width: number
+  /** Number of lines below a row's event: 1, or more if source lines need them. */
+  readonly summaryLines: number
   readonly #tops: readonly number[] | undefined
 
   constructor(
@@ -63,13 +70,15 @@ export class Geometry {
     const count = Math.max(1, folding.columns)
     const leastWords = WORDS_MIN - 30
     this.isStacked = mayStack && GUTTER + count * GAP_MIN + leastWords > width
-    this.row = this.isStacked ? STACKED.row : Math.max(ROW_MIN, Math.min(ROW_MAX, each))
     const [beside, leastGap] = this.isStacked ? [0, STACKED.gap] : [words, GAP_MIN]
     this.gap = Math.floor(Math.max(leastGap, Math.min(GAP_MAX, (width - GUTTER - beside) / count)))
     this.lanesWidth = this.gap * count
     this.wordsLeft = GUTTER + (this.isStacked ? 0 : this.lanesWidth)
     this.wordsWidth = Math.max(leastWords, width - this.wordsLeft)
     this.width = Math.max(GUTTER + this.lanesWidth, this.wordsLeft + this.wordsWidth)
+    this.summaryLines = heights === undefined ? summaryLinesOf(report, this.wordsWidth - WORDS_PADDING) : 1
+    const extra = (this.summaryLines - 1) * SUMMARY.line
+    this.row = this.isStacked ? STACKED.row + extra : Math.max(ROW_MIN + extra, Math.min(ROW_MAX, each))
     this.#tops = heights && sums(heights)
   }
 
@@ -99,7 +108,7 @@ export class Geometry {
 
   /** Vertical position of a step's event. */
   y(step: number): number {
-    return this.top(step) + (this.isStacked ? STACKED.y : this.row / 2)
+    return this.top(step) + (this.isStacked ? this.row - (STACKED.row - STACKED.y) : this.row / 2)
   }
 
   #topOf(row: number): number {
@@ -133,6 +142,12 @@ export class Geometry {
 /** Returns the first label that fits, or else the last. Expects the longest first. */
 export function fitting(labels: readonly string[], width: number): string {
   return labels.find((label) => label.length * LABEL_CHARACTER <= width) ?? labels.at(-1) ?? ''
+}
+
+function summaryLinesOf({ steps }: Report, width: number): number {
+  const details = new Set(steps.flatMap((step) => step.details?.join('; ') ?? []))
+  const counts = Array.from(details, (text) => wrappedToWidth(text, SUMMARY.size, width).length)
+  return Math.min(SUMMARY.linesMax, Math.max(1, ...counts))
 }
 
 /** Prefix sums: the top of each row, then the bottom of the last. */

@@ -21,9 +21,10 @@ export function rowsOf(steps: readonly TraceStep[], lasso?: TraceLasso): StepRow
   return rows
 }
 
-/** Whether the step is a tick without effects. A hand-written trace may give a tick effects. */
-function isBareTick({ event, sent, lost, changes, observed, timers, client }: TraceStep): boolean {
-  return event.type === 'tick' && [sent, lost, changes, observed, timers, client].every(({ length }) => length === 0)
+/** Whether the step is a tick without effects or details. A hand-written trace may give a tick effects. */
+function isBareTick({ event, sent, lost, changes, observed, timers, client, details = [] }: TraceStep): boolean {
+  const lists = [sent, lost, changes, observed, timers, client, details]
+  return event.type === 'tick' && lists.every(({ length }) => length === 0)
 }
 
 /** Formats a row's step numbers: `7`, `7–9`, or `9` if the range does not fit. */

@@ -60,7 +60,7 @@ function endFlight(flights: Map<string, Flight>, step: TraceStep, number: number
   if (step.event.type === 'lose') end(flight, number, 'lost')
   if (step.event.type !== 'deliver') return
   end(flight, number, 'delivered')
-  flight.late = receivers.receives(flight, number)
+  if (step.swallowed !== 'down') flight.late = receivers.receives(flight, number)
 }
 
 /**

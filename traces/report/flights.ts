@@ -1,8 +1,10 @@
 /** Builds the messages and operations of a report, with their end points, times and outcomes. */
+import type { Json } from '../../kernel/index.js'
 import { clientKey, nodeKey } from '../render/lanes.js'
 import { actorOf, type Flight, isForged } from '../render/scene.js'
 import { operationWords, resultWords } from '../render/words/operation.js'
 import { Room } from '../render/words/room.js'
+import { shapeOf } from '../render/words/shape.js'
 import { briefMessage, messageType, valueWords } from '../render/words/value.js'
 import type { ReportContext } from './build.js'
 import type { ReportMessage, ReportOperation } from './report.js'
@@ -23,6 +25,7 @@ export function messagesOf({ scene, places }: ReportContext): ReportMessage[] {
         body: valueWords(message.body, new Room(BODY_WIDTH_MAX)),
         brief: briefMessage(message.body, LABEL),
         type: messageType(message.body, LABEL),
+        ...formOf(message.body),
         sentAt,
         ...(end === undefined ? {} : { end: { step: end.step, how: howOf(end, scene.trace.steps[end.step - 1]) } }),
         ...(late ? { isLate: true } : {}),
@@ -31,6 +34,12 @@ export function messagesOf({ scene, places }: ReportContext): ReportMessage[] {
       },
     ]
   })
+}
+
+function formOf(body: Json): Pick<ReportMessage, 'form'> {
+  const shape = shapeOf(body)
+  if (shape.kind === 'reply') return { form: 'reply' }
+  return shape.kind === 'message' && shape.isPositional ? { form: 'request' } : {}
 }
 
 function howOf(

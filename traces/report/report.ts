@@ -95,7 +95,9 @@ export interface ReportStep {
   readonly tag?: string
   /** Index of the message that the step delivers, loses or duplicates. */
   readonly message?: number
-  /** A gray node drops the message or call. */
+  /** The source lines of a simulated program's step. `effects` has them too. */
+  readonly details?: readonly string[]
+  /** A node that is gray or down drops the message or call. */
   readonly isSwallowed?: true
   readonly time?: number
   readonly skews?: readonly Skew[]
@@ -112,6 +114,8 @@ export interface ReportMessage {
   readonly body: string
   readonly brief: string
   readonly type: string
+  /** Present for the messages of a simulated program. */
+  readonly form?: 'request' | 'reply'
   /** Step that sent the message; 0 if it is in flight initially. */
   readonly sentAt: number
   readonly end?: { readonly step: number; readonly how: 'delivered' | 'lost' | 'undeliverable' | 'swallowed' }

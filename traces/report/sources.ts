@@ -22,6 +22,8 @@ export interface MissingSource {
 }
 
 export interface ReportSources {
+  /** Set for a simulated program: `calls` then lists excerpts around the lines of each step, and there are no handlers. */
+  readonly isProgram?: true
   readonly functions: readonly (SourceFunction | MissingSource)[]
   /** Target name of the base protocol. */
   readonly base: string

@@ -99,6 +99,7 @@ function placed(
     ...(lane === undefined ? {} : { lane }),
     ...(tag === undefined ? {} : { tag }),
     ...(message === undefined ? {} : { message }),
+    ...filled('details', texts(detailPhrases(step))),
     ...(step.swallowed ? { isSwallowed: true } : {}),
     ...(step.time === undefined ? {} : { time: step.time }),
     ...(step.skews === undefined ? {} : { skews: step.skews }),

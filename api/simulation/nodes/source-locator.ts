@@ -13,7 +13,7 @@ import type { ProgramState } from './node-state.js'
 import type { LoadedProgram, NodeContext } from './program.js'
 import { callText } from './values.js'
 
-const LINE_WIDTH_MAX = 90
+const LINE_WIDTH_MAX = 160
 const WAITS_MAX = 3
 
 /** A promise that is neither settled nor being reacted to. */
@@ -83,7 +83,9 @@ export class SourceLocator {
   private quote({ frames = [] }: Located): string {
     const site = frames.find((frame) => /\bawait\b/.test(this.lineAt(frame))) ?? frames[0]!
     const text = this.lineAt(site)
-    return text === '' ? site : `${site}: ${text.length > LINE_WIDTH_MAX ? `${text.slice(0, LINE_WIDTH_MAX)}…` : text}`
+    if (text === '') return site
+    const continues = text.length > LINE_WIDTH_MAX || /[([{,]$/.test(text)
+    return `${site}: ${text.slice(0, LINE_WIDTH_MAX)}${continues ? '…' : ''}`
   }
 
   private lineAt(site: string): string {

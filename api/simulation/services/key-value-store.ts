@@ -69,6 +69,13 @@ function write(store: Store, call: ServiceCall, key: string, value: unknown, opt
   })
 }
 
+/** The keys that expire after `fromMs` and by `toMs`, sorted. Empty if `state` is not that of a store. */
+export function keysExpiringIn(state: unknown, fromMs: number, toMs: number): string[] {
+  if (!(state instanceof Store)) return []
+  const expiring = (state as Store).expiresAt.filter((atMs) => atMs !== null && fromMs < atMs && atMs <= toMs)
+  return [...expiring.keys()].sort()
+}
+
 /** Creates the role of a key-value store: `roles: { kv: keyValueStore() }`. */
 export function keyValueStore<Value = unknown>(): KeyValueStore<Value> {
   return defineService({

@@ -13,6 +13,7 @@ import { codePieces } from '../../../traces/report/code.js'
 import type { MissingSource, ReportSources, SourceFunction } from '../../../traces/report/sources.js'
 import { type Inspector, inspecting, type Span } from './inspector.js'
 import { FunctionOrigins } from './origins.js'
+import { programExcerptsOf } from './program-excerpts.js'
 
 export interface SourcedModel {
   /** Absolute path; null for a built-in protocol. */
@@ -30,6 +31,8 @@ const CALLS_MAX = 300
 
 /** `run` is a run of the protocol. Without one, only the handlers are collected. */
 export function sourcesOf(model: SourcedModel, config: object, run?: Run): ReportSources {
+  const { runtime } = model.protocol.definition
+  if (runtime !== undefined && run !== undefined) return programExcerptsOf(run, runtime.sourceFolder)
   return inspecting((inspector) =>
     new SourceCollector(inspector, new FunctionOrigins(model.file)).of(model, config, run),
   )

@@ -56,6 +56,8 @@ class Builder {
         return this.branch('[', shape.items, ']', depth, (item) => ['', item], 0)
       case 'message':
         return this.message(shape, depth)
+      case 'reply':
+        return this.reply(shape, depth)
       case 'list':
         return this.branch('[', shape.items, ']', depth, (item) => ['', item], 0)
       case 'set':
@@ -77,12 +79,18 @@ class Builder {
   private message({ type, fields, isPositional }: ValueShape & { kind: 'message' }, depth: number): TextPart {
     const name = neutralised(type)
     const [only] = fields
-    if (only === undefined) return { kind: 'leaf', text: name }
+    if (only === undefined) return { kind: 'leaf', text: isPositional ? `${name}()` : name }
     const needsNoName = isPositional || (fields.length === 1 && (typeof only[1] === 'string' || only[0] === type))
     return this.branch(`${name}(`, fields, ')', depth, ([field, item]) => [
       needsNoName ? '' : `${keyText(field)} `,
       item,
     ])
+  }
+
+  private reply({ method, verb, result }: ValueShape & { kind: 'reply' }, depth: number): TextPart {
+    const lead = `${neutralised(method)} ${verb} `
+    if (result === undefined) return { kind: 'leaf', text: `${lead}undefined` }
+    return this.branch(lead, [result], '', depth, (value) => ['', value])
   }
 
   private branch<T>(

@@ -14,6 +14,8 @@ export type ValueShape =
       readonly fields: readonly (readonly [string, Json])[]
       readonly isPositional?: true
     }
+  /** The reply to a call of a simulated program. `result` is absent if the method returned `undefined`. */
+  | { readonly kind: 'reply'; readonly method: string; readonly verb: 'returns' | 'throws'; readonly result?: Json }
   /** A client request from a configuration, or a micro-operation of a transaction. `found` is the result of a read. */
   | { readonly kind: 'operation'; readonly words: readonly Json[]; readonly found?: Json }
   /** `items` are the micro-operations. */
@@ -42,13 +44,13 @@ export function shapeOf(value: Json | undefined): ValueShape {
   return isOperation(record) ? { kind: 'operation', words: operationParts(record) } : { kind: 'record', fields }
 }
 
-/** A request or reply of a simulated program: `charge(o1)`, `charge returns(paid)`. The number of the call is left out. */
+/** A request or reply of a simulated program: `charge(o1)`, `charge returns paid`. The number of the call is left out. */
 function callShape(type: string, { $args, $method, value, error }: JsonRecord): ValueShape {
-  const positional = (values: readonly Json[]) => values.map((each) => ['', each] as const)
-  if (Array.isArray($args)) return { kind: 'message', type, fields: positional($args), isPositional: true }
+  if (Array.isArray($args))
+    return { kind: 'message', type, fields: $args.map((arg) => ['', arg] as const), isPositional: true }
   const result = error === undefined ? value : ((error as JsonRecord | null)?.message ?? error)
-  const name = `${String($method)} ${error === undefined ? 'returns' : 'throws'}`
-  return { kind: 'message', type: name, fields: positional(result === undefined ? [] : [result]), isPositional: true }
+  const verb = error === undefined ? 'returns' : 'throws'
+  return { kind: 'reply', method: String($method), verb, ...(result === undefined ? {} : { result }) }
 }
 
 /** Whether a value is an object or array. */

@@ -28,6 +28,7 @@ export function valueWords(value: Json | undefined, room?: Room, nothing = ABSEN
 /** Formats only the type of a message: `vote`. */
 export function messageType(body: Json, room: Room): string {
   const shape = shapeOf(body)
+  if (shape.kind === 'reply') return `${neutralised(shape.method)} reply`
   return shape.kind === 'message' ? neutralised(shape.type) : valueWords(body, room.within(8))
 }
 
@@ -37,8 +38,12 @@ const SCALAR_WIDTH_MAX = 12
 /** Formats a message's type and its most informative scalar: `report(value 1)`. A call marks the arguments that it omits. */
 export function briefMessage(body: Json, room: Room): string {
   const shape = shapeOf(body)
+  if (shape.kind === 'reply') {
+    const result = shape.result === undefined ? 'undefined' : valueWords(shape.result)
+    return `${neutralised(shape.method)} ${shape.verb} ${widthOf(result) <= SCALAR_WIDTH_MAX ? result : '…'}`
+  }
   if (shape.kind !== 'message') return messageType(body, room)
-  if (shape.isPositional && shape.fields.length > 0) return briefCall(shape.type, shape.fields)
+  if (shape.isPositional) return briefCall(shape.type, shape.fields)
   const best = mostInformative(partOf(body, ABSENT_TEXT))
   return best === undefined
     ? neutralised(shape.type)

@@ -1,6 +1,7 @@
 /** The space-time diagram with step captions. Rows are virtualised: only the visible ones are rendered. */
 import { type ReadonlySignal, useSignal } from '@preact/signals'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { SUMMARY, WORDS_PADDING } from '../../picture/geometry.js'
 import {
   captionOf,
   type Emphasis,
@@ -122,8 +123,8 @@ function Rows({ view, geometry, emphasis, scrolled: { value: scrolled }, height 
   const [first, last] = [rows[0]?.from ?? 0, rows.at(-1)?.to ?? 0]
   return (
     <div
-      class={`rows ${geometry.isStacked ? 'stacked' : ''}`}
-      style={{ height: `${geometry.height}px`, width: `${geometry.width}px` }}
+      class={`rows ${geometry.isStacked ? 'stacked' : ''} ${geometry.summaryLines > 1 ? 'wrapping' : ''}`}
+      style={{ height: `${geometry.height}px`, width: `${geometry.width}px`, '--summary-lines': geometry.summaryLines }}
     >
       {rows.map((each) =>
         each.isFolded ? (
@@ -212,11 +213,14 @@ function Row({ view, number, geometry, isStrong }: RowProps) {
         {isViolated ? '✗ ' : view.cited.includes(number) ? '▸ ' : ''}
         {number}
       </span>
-      <span class="words" style={{ left: `${geometry.wordsLeft + 6}px`, width: `${geometry.wordsWidth - 14}px` }}>
+      <span
+        class="words"
+        style={{ left: `${geometry.wordsLeft + 6}px`, width: `${geometry.wordsWidth - WORDS_PADDING}px` }}
+      >
         {step === undefined ? (
           <b>the start</b>
         ) : (
-          <Words view={view} number={number} width={geometry.wordsWidth - 14} isStrong={isStrong} />
+          <Words view={view} number={number} geometry={geometry} isStrong={isStrong} />
         )}
       </span>
     </button>
@@ -237,30 +241,24 @@ function FoldedSteps({ view, row: { from, to }, geometry }: { view: TraceView; r
       <span class="number" style={{ width: `${GUTTER}px` }}>
         ⋮
       </span>
-      <span class="words" style={{ left: `${geometry.wordsLeft + 6}px`, width: `${geometry.wordsWidth - 14}px` }}>
+      <span
+        class="words"
+        style={{ left: `${geometry.wordsLeft + 6}px`, width: `${geometry.wordsWidth - WORDS_PADDING}px` }}
+      >
         ⋮ {count} {count === 1 ? 'step' : 'steps'} folded
       </span>
     </button>
   )
 }
 
-/** Font sizes in pixels: the event, a highlighted event, and the summary. */
-const [SIZE, BOLD_SIZE, SUMMARY_SIZE] = [13, 14, 12]
+/** Font sizes in pixels: the event, and a highlighted event. */
+const [SIZE, BOLD_SIZE] = [13, 14]
 
 /** The event, with its summary below. Without a summary, the event may use both lines. */
-function Words({
-  view,
-  number,
-  width,
-  isStrong,
-}: {
-  view: TraceView
-  number: number
-  width: number
-  isStrong: boolean
-}) {
+function Words({ view, number, geometry, isStrong }: RowProps) {
+  const width = geometry.wordsWidth - WORDS_PADDING
   const words = captionOf(view.report, view.lines, number, view.violatedAt)
-  const summary = summaryIn(words, SUMMARY_SIZE, width)
+  const summary = summaryIn(words, SUMMARY.size, width * geometry.summaryLines)
   const isAlone = summary.length === 0
   const remarks = remarksOn(view).filter(({ step }) => step === number)
   const room = remarks.reduce((left, { text }) => left - proseWidth(text, BOLD_SIZE), isAlone ? 1.8 * width : width)

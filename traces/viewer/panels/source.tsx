@@ -19,7 +19,36 @@ export function SourcePanel({ view }: { view: TraceView }) {
           out.
         </p>
       )}
-      {sources && <StepSource view={view} sources={sources} />}
+      {sources?.isProgram && <ProgramLines sources={sources} step={foundStep(view)} />}
+      {sources && !sources.isProgram && <StepSource view={view} sources={sources} />}
+    </>
+  )
+}
+
+function ProgramLines({
+  sources: { functions, calls, steps },
+  step = 0,
+}: {
+  sources: ReportSources
+  step: number | undefined
+}) {
+  const excerpts = (calls[steps[step - 1] ?? -1] ?? []).map((place) => functions[place]!)
+  if (excerpts.length === 0)
+    return (
+      <p class="aside">
+        This step has no source line. Steps of the recorded run have one if they make a call or fire a timer.
+      </p>
+    )
+  return (
+    <>
+      {excerpts.map((source, i) => (
+        <div key={i}>
+          <h3>
+            <Heading called="The program" source={source} />
+          </h3>
+          <Code called={`excerpt ${i + 1}`} source={source} />
+        </div>
+      ))}
     </>
   )
 }

@@ -175,7 +175,7 @@ function NodeState({ node, before, now, mentioned, isMachine }: NodeStateProps) 
           'Variables'
         ) : (
           <>
-            {visible(node.id)} <small>{visible(node.role)}</small>
+            {visible(node.id)} {node.role !== node.id && <small>{visible(node.role)}</small>}
           </>
         )}
       </h3>
@@ -210,7 +210,7 @@ function Fields({ before, now, mentioned, declared }: FieldsProps & { declared?:
           ))}
       </dl>
       {names.every((name) => name === hidden) && <p class="idle">nothing but its role</p>}
-      {idle.length > 0 && <p class="idle">nothing in {idle.map(visible).join(', ')}</p>}
+      {idle.length > 0 && <p class="idle">empty: {idle.map(visible).join(', ')}</p>}
     </>
   )
 }
