@@ -286,7 +286,13 @@ export class Engine {
 
   /** Returns the engine to the pool. Its states must not be read afterwards. */
   release(): void {
-    if (this.wasm.bytes() < POOLED_BYTES_MAX && !this.#isParallel) idle.push(this)
+    if (this.wasm.bytes() >= POOLED_BYTES_MAX || this.#isParallel) return
+    // A pooled engine must not keep the tables of its last model alive.
+    this.#model = undefined as never
+    this.#functions = []
+    this.#watches = []
+    this.#visitor = undefined
+    idle.push(this)
   }
 
   /** Starts the workers, which join the search as they become ready. */

@@ -63,7 +63,7 @@ const TABLE_MAX = 750_000
 
 /** The table limit of a protocol. A simulated program has larger entries: the inputs and outputs of its steps. */
 export const tableMaxOf = ({ definition }: AnyProtocol): number =>
-  definition.runtime === undefined ? TABLE_MAX : TABLE_MAX / 8
+  definition.runtime === undefined ? TABLE_MAX : TABLE_MAX / 16
 
 export class Sampler {
   #system: System
