@@ -1,5 +1,6 @@
 /** Runs an exhaustive search in a worker, with progress reports, a memory limit and cancellation. */
 
+import { getHeapStatistics } from 'node:v8'
 import { type SearchReport, searchOf, symbolicSearchOf } from '../../explore/exhaust/index.js'
 import { outlineOf } from '../../explore/exhaust/outline/index.js'
 import { protocolName } from '../../kernel/index.js'
@@ -87,8 +88,9 @@ function propertiesToTrace(
 
 /** Heap and external memory of this thread, in bytes. Excludes the state set. */
 function memoryUsed(): number {
-  const { heapUsed, external } = process.memoryUsage()
-  return heapUsed + external
+  // `process.memoryUsage` also reads the resident size, which takes a system call.
+  const { used_heap_size, external_memory } = getHeapStatistics()
+  return used_heap_size + external_memory
 }
 
 export const sizeText = (bytes: number): string =>

@@ -168,8 +168,9 @@ export class SymbolicChecker implements SearchAttempt {
 
   #search(): void {
     const end = this.#space.run((context) => {
-      for (const deciding of this.#monitor.check(context)) this.#confirm(deciding)
-      return this.#isDecided()
+      const found = this.#monitor.check(context)
+      for (const deciding of found) this.#confirm(deciding)
+      return found.length > 0 && this.#isDecided()
     })
     if (end === 'failed') throw this.#failureWithSchedule()
     if (end === 'complete') this.#verifyDeclarations()

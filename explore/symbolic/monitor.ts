@@ -24,7 +24,6 @@ interface Watched {
   readonly property: AnyProperty
   /** A state decides the property if any of these finds it. */
   readonly searches: readonly PredicateSearch[]
-  isDecided: boolean
   nonVacuousStates: number
   undecided?: string
   vacuous?: string
@@ -37,10 +36,15 @@ export class SymbolicMonitor {
   quiet = 0
   readonly budgetsSpent: Record<string, number>
   readonly #watched: readonly Watched[]
+  /** The undecided properties. */
+  #open: readonly Watched[]
   readonly #quiescence: QuiescenceFilter
   readonly #vacuity: VacuityDetector
   /** By context id: the states and the quiescent states that are already counted. */
-  readonly #counted = new Map<number, readonly [states: number, quiet: number]>()
+  readonly #countedStates: number[] = []
+  readonly #countedQuiet: number[] = []
+  readonly #budgets: readonly { readonly name: string; readonly slot: number }[]
+  #mayBeVacuous = true
   /** The nodes, and the network, that have had only their initial value so far. */
   #constantParts: readonly PartSelection[]
 
@@ -51,45 +55,56 @@ export class SymbolicMonitor {
   ) {
     const { system, projector } = space
     this.#watched = properties.map((property) => {
-      return { property, searches: this.#searchesFor(property), isDecided: false, nonVacuousStates: 0 }
+      return { property, searches: this.#searchesFor(property), nonVacuousStates: 0 }
     })
+    this.#open = this.#watched
     this.#quiescence = new QuiescenceFilter(space)
     this.#vacuity = new VacuityDetector(system, properties)
     const nodes = system.cluster.nodes.map((_, node) => projector.select([node]))
     this.#constantParts = [...nodes, projector.select([], LETTER.message)]
-    this.budgetsSpent = Object.fromEntries(BUDGETS.flatMap((name) => (system.at.budgets[name] < 0 ? [] : [[name, 0]])))
+    this.#budgets = BUDGETS.map((name) => ({ name, slot: system.at.budgets[name] })).filter(({ slot }) => slot >= 0)
+    this.budgetsSpent = Object.fromEntries(this.#budgets.map(({ name }) => [name, 0]))
   }
 
   /** Checks the words of a context, which may have been checked before when they were fewer. */
   check(context: StateContext): DecidingState[] {
-    const { sets, system } = this.space
-    const open = this.#watched.filter(({ isDecided }) => !isDecided)
-    const quiet = open.some(({ property }) => property.kind === 'finally') ? this.#quiescence.of(context) : NO_WORDS
-    const [statesBefore, quietBefore] = this.#counted.get(context.id) ?? [0, 0]
-    const newStates = sets.count(context.words) - statesBefore
-    const newQuiet = Math.max(0, sets.count(quiet) - quietBefore)
+    const { sets } = this.space
+    const { id, state, words } = context
+    const needsQuiet = this.#open.some(({ property }) => property.kind === 'finally')
+    const quiet = needsQuiet ? this.#quiescence.of(context) : NO_WORDS
+    while (this.#countedStates.length <= id) {
+      this.#countedStates.push(0)
+      this.#countedQuiet.push(0)
+    }
+    const newStates = sets.count(words) - this.#countedStates[id]!
+    const newQuiet = Math.max(0, sets.count(quiet) - this.#countedQuiet[id]!)
     this.#noteChanges(context)
-    const deciding = open.flatMap((watched) => {
+    const deciding: DecidingState[] = []
+    for (const watched of this.#open) {
       const { property } = watched
-      const word = this.#decide(watched, context, property.kind === 'finally' ? quiet : context.words)
-      if (this.#couldViolate(property, context))
-        watched.nonVacuousStates += property.kind === 'finally' ? newQuiet : newStates
-      return word === undefined ? [] : [{ watched, state: this.space.stateOf(context, word) }]
-    })
-    this.#counted.set(context.id, [statesBefore + newStates, quietBefore + newQuiet])
+      const isFinally = property.kind === 'finally'
+      const result = property.kind === 'history' ? this.judge.verdict(property.checker, state) : undefined
+      const word = this.#decide(watched, result, context, isFinally ? quiet : words)
+      const couldViolate = result
+        ? result.verdict === 'valid' && result.vacuous === undefined
+        : property.kind === 'always'
+      if (isFinally || couldViolate) watched.nonVacuousStates += isFinally ? newQuiet : newStates
+      if (word !== undefined) deciding.push({ property, state: this.space.stateOf(context, word) })
+    }
+    this.#countedStates[id]! += newStates
+    this.#countedQuiet[id]! += newQuiet
     this.states += newStates
     this.quiet += newQuiet
-    for (const name of BUDGETS) if (context.state[system.at.budgets[name]] === 0) this.budgetsSpent[name]! += newStates
-    return deciding.map(({ watched, state }) => {
-      watched.isDecided = true
-      return { property: watched.property, state }
-    })
+    for (const { name, slot } of this.#budgets) if (state[slot] === 0) this.budgetsSpent[name]! += newStates
+    if (deciding.length > 0)
+      this.#open = this.#open.filter(({ property }) => !deciding.some((found) => found.property === property))
+    return deciding
   }
 
   /** The undecided properties that have read `inFlight`. */
   networkReaders(): AnyProperty[] {
-    const isReader = ({ isDecided, searches }: Watched) => !isDecided && searches.some((one) => one.hasReadNetwork)
-    return this.#watched.filter(isReader).map(({ property }) => property)
+    const isReader = ({ searches }: Watched) => searches.some((one) => one.hasReadNetwork)
+    return this.#open.filter(isReader).map(({ property }) => property)
   }
 
   findings(): StateFinding[] {
@@ -116,8 +131,13 @@ export class SymbolicMonitor {
     return predicates.map((predicate) => new PredicateSearch(this.space, predicate))
   }
 
-  #decide(watched: Watched, context: StateContext, words: WordSet): readonly number[] | undefined {
-    const result = this.#historyResult(watched.property, context)
+  /** `result` is the verdict of a history property. */
+  #decide(
+    watched: Watched,
+    result: CheckResult | undefined,
+    context: StateContext,
+    words: WordSet,
+  ): readonly number[] | undefined {
     if (result?.verdict === 'invalid') return this.space.sets.firstWord(words)
     if (result?.verdict === 'unknown') watched.undecided ??= result.reason
     if (result?.verdict === 'valid' && result.vacuous !== undefined) watched.vacuous ??= result.vacuous
@@ -128,19 +148,10 @@ export class SymbolicMonitor {
     return undefined
   }
 
-  #couldViolate(property: AnyProperty, context: StateContext): boolean {
-    const result = this.#historyResult(property, context)
-    if (result !== undefined) return result.verdict === 'valid' && result.vacuous === undefined
-    return property.kind === 'always' || property.kind === 'finally'
-  }
-
-  #historyResult(property: AnyProperty, { state }: StateContext): CheckResult | undefined {
-    return property.kind === 'history' ? this.judge.verdict(property.checker, state) : undefined
-  }
-
   /** Shows the vacuity detector one state for each part that differs from the initial state. */
   #noteChanges(context: StateContext): void {
-    if (this.#watched.every(({ property }) => this.#vacuity.reasonFor(property) === undefined)) return
+    this.#mayBeVacuous &&= this.#watched.some(({ property }) => this.#vacuity.reasonFor(property) !== undefined)
+    if (!this.#mayBeVacuous) return
     const { sets, projector, contexts, alphabet, system, options } = this.space
     const isKept = (word: number, slot: number): boolean =>
       slot < system.at.network || !options.dropsObsolete || !system.obsolete.isDeadIn(system.initial, word)
