@@ -9,7 +9,7 @@ import { createHeartbeat, STALL_MESSAGE, watchHeartbeat } from './heartbeat.js'
 import type { AnswerMessage, Job, WireError, WorkerData, WorkerSetup } from './messages.js'
 
 /** Most objects of a run die with it. A young generation above V8's 48 MB needs fewer collections and promotes less. */
-const YOUNG_GENERATION_MB = 192
+const YOUNG_GENERATION_MB = 96
 
 interface RunningJob {
   readonly resolve: (answer: JobAnswer) => void

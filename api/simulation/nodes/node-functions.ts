@@ -9,7 +9,7 @@ const HIDES_STATE = /\.#|\b(globalThis|global|self\s*[.[]|process|performance|ev
 const ARROW = /^(async\s*)?(\(|[\w$]+\s*=>)/
 
 /** The captured variables of a function, by scope. */
-export type Variables = readonly (readonly (readonly [name: string, value: unknown])[])[]
+export type CapturedVariables = readonly (readonly (readonly [name: string, value: unknown])[])[]
 
 interface KnownFunction {
   readonly number: number
@@ -17,7 +17,7 @@ interface KnownFunction {
   /** Every word of the source may name a variable. */
   readonly words: ReadonlySet<string>
   /** Set if none of them can be reassigned. */
-  constants?: Variables
+  constants?: CapturedVariables
 }
 
 const sourceOf = (closure: object): string => Function.prototype.toString.call(closure)
@@ -49,7 +49,7 @@ export class NodeFunctions {
   }
 
   /** `ownGlobals` are the globals of which the node has its own copy. Throws `Opaque` for an unknown function. */
-  describe(closure: object, ownGlobals: readonly string[]): { number: number; variables: Variables } {
+  describe(closure: object, ownGlobals: readonly string[]): { number: number; variables: CapturedVariables } {
     const known = this.known.get(closure)
     if (known === undefined) throw new Opaque()
     const { number, source, words } = known
@@ -59,7 +59,7 @@ export class NodeFunctions {
     return { number, variables: known.constants ?? this.read(closure, known) }
   }
 
-  private read(closure: object, known: KnownFunction): Variables {
+  private read(closure: object, known: KnownFunction): CapturedVariables {
     const { code, hasOpaqueCode, mutableNames } = this.bundle
     const variables = scopesOf(closure).map((scope) =>
       Object.keys(scope).flatMap((name) => (known.words.has(name) ? [[name, valueIn(scope, name)] as const] : [])),
