@@ -167,7 +167,7 @@ export class Search<State> {
       return
     }
     this.bound = node - this.n
-    if (this.isHopeless()) {
+    if (this.hasUnreachableRead()) {
       this.cursor = node
       this.triesOptional = true
       return
@@ -188,7 +188,7 @@ export class Search<State> {
    * Whether a current or later read is unreachable through the operations that can still precede it. Checks the first
    * few reads in return order, while only growing and overwriting operations precede them.
    */
-  private isHopeless(): boolean {
+  private hasUnreachableRead(): boolean {
     const { eager, calls, transitions, grows } = this.problem
     if (!transitions.knowsReach) return false
     /** Growth can start from the current state or from the result of an overwrite. */
