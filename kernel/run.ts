@@ -68,9 +68,12 @@ export class Run {
   /** Returns a new run with the first `length` steps. */
   prefix(length: number): Run {
     const run = new Run(this.system)
-    run.choices.push(...this.choices.slice(0, length))
-    run.reactions.push(...this.reactions.slice(0, length))
-    run.states.push(...this.states.slice(1, length + 1))
+    for (let i = 0; i < length && i < this.length; i++) {
+      run.choices.push(this.choices[i]!)
+      run.reactions.push(this.reactions[i]!)
+      run.states.push(this.states[i + 1]!)
+      if (i < this.#changes.length) run.#changes.push(this.#changes[i]!)
+    }
     return run
   }
 

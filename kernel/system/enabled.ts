@@ -2,7 +2,7 @@
 import * as client from './client-word.js'
 import type { ClusterClock } from './cluster.js'
 import { mayLoseInCrash } from './crash-losses.js'
-import { EVENT, eventOf } from './events.js'
+import { EVENT, eventOf, KINDS, kindOf, operandOf } from './events.js'
 import { left, type State } from './layout.js'
 import { FLAG } from './locals.js'
 import { canAffect } from './node-events.js'
@@ -14,8 +14,22 @@ import type { System } from './system.js'
  * state's content. O(nodes + clients + messages in flight).
  */
 export function enabledEvents(system: System, state: State, steps: number[], faults: number[]): void {
-  messageEvents(system, state, steps, faults)
+  for (let i = system.at.network; i < state.length; i++) messageEvents(system, state, i, steps, faults)
   otherEvents(system, state, steps, faults)
+}
+
+/** Lists only the events that are related to this one, because shrinking asks for every step of every candidate. */
+export function isEnabled(system: System, state: State, event: number): boolean {
+  const related: number[] = []
+  const { of } = KINDS[kindOf(event)]!
+  // Here listing calls handlers, and a run must not continue from a state in which one of them throws.
+  if (system.cluster.keepsIgnored) enabledEvents(system, state, related, related)
+  else if (of === 'message') {
+    const position = state.indexOf(operandOf(event), system.at.network)
+    if (position >= 0) messageEvents(system, state, position, related, related)
+  } else if (of === 'request' || of === 'client') clientEvents(system, state, related, related)
+  else otherEvents(system, state, related, related)
+  return related.includes(event)
 }
 
 /** Appends the events that do not concern an in-flight message. */
@@ -56,21 +70,17 @@ function forgeEvents({ cluster, locals }: System, state: State, faults: number[]
     if (locals.canStep(state[from]!)) faults.push(eventOf(EVENT.forge, i))
 }
 
-function messageEvents(system: System, state: State, steps: number[], faults: number[]): void {
-  const { network } = system.at
-  const mayLose = left(state, system.budget.loss) > 0
+/** Appends the events of the message at one position of the state. */
+export function messageEvents(system: System, state: State, position: number, steps: number[], faults: number[]): void {
+  if (isDuplicate(state, system.at.network, position)) return // a copy has the same events
+  const envelope = state[position]!
   const { keepsIgnored } = system.cluster
-  const mayDuplicate = left(state, system.budget.duplication) > 0
-  for (let i = network; i < state.length; i++) {
-    const envelope = state[i]!
-    if (isDuplicate(state, network, i)) continue // a copy has the same events
-    if (isDeliverable(system, state, i) && !(keepsIgnored && isIgnored(system, state, envelope)))
-      steps.push(eventOf(EVENT.deliver, envelope))
-    else if (system.losesInCrashes && !keepsIgnored && isLosableInCrash(system, state, i))
-      faults.push(eventOf(EVENT.deliver, envelope))
-    if (mayLose) faults.push(eventOf(EVENT.lose, envelope))
-    if (mayDuplicate) faults.push(eventOf(EVENT.duplicate, envelope))
-  }
+  if (isDeliverable(system, state, position) && !(keepsIgnored && isIgnored(system, state, envelope)))
+    steps.push(eventOf(EVENT.deliver, envelope))
+  else if (system.losesInCrashes && !keepsIgnored && isLosableInCrash(system, state, position))
+    faults.push(eventOf(EVENT.deliver, envelope))
+  if (left(state, system.budget.loss) > 0) faults.push(eventOf(EVENT.lose, envelope))
+  if (left(state, system.budget.duplication) > 0) faults.push(eventOf(EVENT.duplicate, envelope))
 }
 
 /** Whether an earlier copy of the message is in flight. */
@@ -141,7 +151,7 @@ function nodeEvents(system: System, state: State, steps: number[], faults: numbe
   const skipsIdleTimers = cluster.keepsIgnored && cluster.repeats
   for (let node = 0; node < cluster.nodes.length; node++) {
     const local = state[node]!
-    for (let i = 0; i < system.nodeEvents.length; i++) {
+    for (let i = 0; affordable >> i !== 0; i++) {
       const event = system.nodeEvents[i]!
       if ((affordable >> i) & 1 && canAffect(system, event, local))
         (event.kind === EVENT.proceed ? steps : faults).push(eventOf(event.kind, node))
@@ -154,10 +164,9 @@ function nodeEvents(system: System, state: State, steps: number[], faults: numbe
 }
 
 /** A bit set over `system.nodeEvents`: those whose budgets are not spent. */
-function affordableNodeEvents({ nodeEvents, budget }: System, state: State): number {
+function affordableNodeEvents({ nodeEvents, nodeEventBudgets }: System, state: State): number {
   let bits = (1 << nodeEvents.length) - 1
-  for (let i = 0; i < nodeEvents.length; i++)
-    for (const name of nodeEvents[i]!.spends) if (left(state, budget[name]) <= 0) bits &= ~(1 << i)
+  for (const { slot, events } of nodeEventBudgets) if (state[slot]! <= 0) bits &= ~events
   return bits
 }
 

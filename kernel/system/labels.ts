@@ -2,6 +2,7 @@
 import type { NodeId, ScheduledEvent } from '../event.js'
 import { canonicalText, toJson } from '../value/json.js'
 import * as client from './client-word.js'
+import { isEnabled } from './enabled.js'
 import { type EventDefinition, eventOf, KINDS, kindIn, kindOf, operandOf } from './events.js'
 import type { State } from './layout.js'
 import type { Split } from './partitions.js'
@@ -86,12 +87,6 @@ export function resolveEvent(system: System, state: State, scheduled: ScheduledE
   for (let alternative = 0; alternative < count; alternative++)
     if (system.reactions.reaction(first + alternative).choice === wanted) return { event, alternative }
   return undefined
-}
-
-export function isEnabled(system: System, state: State, event: number): boolean {
-  const enabled: number[] = []
-  system.enabled(state, enabled, enabled)
-  return enabled.includes(event)
 }
 
 function encode(system: System, scheduled: ScheduledEvent): number | undefined {

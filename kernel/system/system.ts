@@ -47,6 +47,8 @@ export class System {
   readonly initial: State
   /** The node faults and recoveries that the budgets allow. */
   readonly nodeEvents: readonly NodeEvent[]
+  /** The position of each counted budget that node events spend, with a bit set over `nodeEvents` of those that do. */
+  readonly nodeEventBudgets: readonly { readonly slot: number; readonly events: number }[]
   /** Whether the budgets allow any timeout, node fault or recovery. */
   readonly nodesMayAct: boolean
   /** Whether a crash can drop inputs, as that of a simulated program does. */
@@ -89,6 +91,10 @@ export class System {
         spends.every((name) => cluster.budgets[name] > 0) &&
         (runtime === undefined || protocol.definition.runtime !== undefined),
     )
+    this.nodeEventBudgets = BUDGETS.map((name) => ({
+      slot: this.at.budgets[name],
+      events: this.nodeEvents.reduce((bits, { spends }, i) => (spends.includes(name) ? bits | (1 << i) : bits), 0),
+    })).filter(({ slot, events }) => slot >= 0 && events !== 0)
     this.nodesMayAct = cluster.budgets.timeout > 0 || this.nodeEvents.length > 0
     this.losesInCrashes = protocol.definition.runtime !== undefined && cluster.budgets.crash > 0
     this.#successors = new Successors(this)

@@ -11,7 +11,7 @@ import {
   toJson,
 } from '../../kernel/index.js'
 import { isBegun, localJson, machineIn, START } from '../../kernel/machine/as-protocol.js'
-import { isEnabled } from '../../kernel/system/labels.js'
+import { isEnabled } from '../../kernel/system/enabled.js'
 import { actionIn, choicesLeadingTo, outcomeWords } from '../machine/index.js'
 import { Counterparts } from './counterpart.js'
 

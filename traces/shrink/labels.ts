@@ -16,6 +16,7 @@ import {
   type State,
   type System,
 } from '../../kernel/index.js'
+import { isEnabled, messageEvents } from '../../kernel/system/enabled.js'
 
 /**
  * How a label matches a message: by content or, among those of its type on its link, the oldest, the newest, or the one
@@ -79,21 +80,17 @@ function choiceOf(run: Run, { scheduled, place, origin }: LabelledEvent, encodin
 }
 
 /** Resolves an event of the same system by id, without comparing content. */
-function choiceAt(run: Run, event: number, scheduled: ScheduledEvent): ChosenEvent | undefined {
-  const enabled: number[] = []
-  run.system.enabled(run.last, enabled, enabled)
-  return enabled.includes(event) ? alternativeOf(run, event, scheduled) : undefined
-}
+const choiceAt = (run: Run, event: number, scheduled: ScheduledEvent): ChosenEvent | undefined =>
+  isEnabled(run.system, run.last, event) ? alternativeOf(run, event, scheduled) : undefined
 
 /** Picks the alternative with the recorded label, or the only one if none was recorded. */
 function alternativeOf({ system, last }: Run, event: number, scheduled: ScheduledEvent): ChosenEvent | undefined {
   const wanted = 'choice' in scheduled ? scheduled.choice : undefined
   const count = system.alternativeCount(last, event)
   if (wanted === undefined) return count === 1 ? { event, alternative: 0 } : undefined
-  for (let alternative = 0; alternative < count; alternative++) {
-    const described = describe(system, last, { event, alternative })
-    if ('choice' in described && described.choice === wanted) return { event, alternative }
-  }
+  const first = system.alternatives(last, event)
+  for (let alternative = 0; first >= 0 && alternative < count; alternative++)
+    if (system.reactions.reaction(first + alternative).choice === wanted) return { event, alternative }
   return undefined
 }
 
@@ -102,15 +99,15 @@ const indexOf = ({ cluster }: System, id: NodeId): number => cluster.nodes.findI
 /** Returns the enabled events of one kind for messages of one type on one link, oldest first. */
 function eventsAlike(system: System, state: State, kind: number, from: number, to: number, type: string): number[] {
   const { messages } = system
+  const isAlike = (envelope: number): boolean =>
+    messages.senderOf(envelope) === from && messages.receiverOf(envelope) === to && messages.typeOf(envelope) === type
   const enabled: number[] = []
-  system.enabled(state, enabled, enabled)
-  return enabled.filter((event) => {
-    if (kindOf(event) !== kind) return false
-    const envelope = operandOf(event)
-    return (
-      messages.senderOf(envelope) === from && messages.receiverOf(envelope) === to && messages.typeOf(envelope) === type
-    )
-  })
+  // As in `isEnabled`, a listing that calls handlers must be complete.
+  if (system.cluster.keepsIgnored) system.enabled(state, enabled, enabled)
+  else
+    for (let i = system.at.network; i < state.length; i++)
+      if (isAlike(state[i]!)) messageEvents(system, state, i, enabled, enabled)
+  return enabled.filter((event) => kindOf(event) === kind && isAlike(operandOf(event)))
 }
 
 function placeOf(system: System, state: State, { event }: ChosenEvent): number {

@@ -1,5 +1,14 @@
 /** Orders runs by simplicity. The order is a total preorder on content alone, so all seeds converge on the same run. */
-import { canonicalText, FAULT_KINDS, type Json, kindOf, type Run, type ScheduledEvent } from '../../kernel/index.js'
+import {
+  canonicalText,
+  describe,
+  FAULT_KINDS,
+  type Json,
+  kindOf,
+  type Run,
+  type ScheduledEvent,
+  type System,
+} from '../../kernel/index.js'
 import { partiesOf } from './labels.js'
 
 /** Compares lexicographically by steps, faults, timeouts and the number of nodes involved. */
@@ -36,15 +45,41 @@ export class Rank {
 }
 
 function detailsOf(run: Run): string {
-  const schedule = run.schedule()
-  const waits = schedule.filter(({ type }) => type === 'timeout' || type === 'tick').length
-  const parties = new Set(schedule.flatMap(partiesOf)).size
+  const steps = stepsOf(run)
+  const waits = steps.filter(({ isWait }) => isWait).length
+  const parties = new Set(steps.flatMap((step) => step.parties)).size
   const counts = [waits, parties].map((count) => String(count).padStart(6, '0'))
-  return [...counts, ...schedule.map(textOf).sort()].join('\n')
+  return [...counts, ...steps.map(({ text }) => text).sort()].join('\n')
 }
 
 /** Returns a key that identifies the run's schedule, including its order. */
-export const scheduleKey = (run: Run): string => run.schedule().map(textOf).join('\n')
+export const scheduleKey = (run: Run): string =>
+  stepsOf(run)
+    .map(({ text }) => text)
+    .join('\n')
+
+interface RankedStep {
+  readonly text: string
+  readonly parties: readonly string[]
+  readonly isWait: boolean
+}
+
+/** Candidates repeat the same steps. A reaction identifies its step; a step without one is identified by its event. */
+const knownSteps = new WeakMap<System, Map<number, RankedStep>>()
+
+function stepsOf({ system, states, choices, reactions }: Run): RankedStep[] {
+  const known = knownSteps.get(system) ?? new Map<number, RankedStep>()
+  knownSteps.set(system, known)
+  return choices.map((choice, i) => {
+    const key = reactions[i]! >= 0 ? -1 - reactions[i]! : choice.event >>> 0
+    if (!known.has(key)) {
+      const event = describe(system, states[i]!, choice)
+      const isWait = event.type === 'timeout' || event.type === 'tick'
+      known.set(key, { text: textOf(event), parties: partiesOf(event), isWait })
+    }
+    return known.get(key)!
+  })
+}
 
 /** Sort key of an event. Spontaneous events come first, so that their nodes and clients get the lowest numbers. */
 function textOf(event: ScheduledEvent): string {
