@@ -28,6 +28,7 @@ test.each([
   ['try { null.a } catch (error) { console.error(error) }', 'violation'],
   ["console.error(new TypeError('bad input')); null.a", 'violation'],
   ["throw new TypeError('x is not a function')", 'note'],
+  ["throw structuredClone(new TypeError('on purpose'))", 'note'],
   ["throw TypeError('x is not a function')", 'note'],
   ["throw new ReferenceError('x is not defined')", 'note'],
   ["throw new Invalid('no')", 'note'],

@@ -8,7 +8,7 @@ import { Sampler } from '../../explore/index.js'
 import { type AnyView, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { eventually } from '../../properties/liveness.js'
-import { always } from '../../properties/property.js'
+import { always, finallyHolds } from '../../properties/property.js'
 import { fieldIn, observedValues, reachableStates, simulateSource } from '../../test/simulation/inline-program.js'
 import { keyValueStore, nothingUncaught } from './index.js'
 
@@ -61,6 +61,26 @@ test('all searches lose the same requests and operations in a crash, with and wi
     )
     expect(counts).toEqual(Array(2).fill(reachableStates(new System(protocol)).length))
   }
+})
+
+test.each([
+  ['an idle interval', 'const beat = setInterval(() => {}, 100)', {}],
+  ['an idle interval and a clock', 'const beat = setInterval(() => {}, 1000)', { clock: { horizon: 1 } }],
+  ['an interval that writes', 'const beat = setInterval(() => { disk.n = (disk.n ?? 0) + 1 }, 100)', {}],
+  ['an idle poll', "const beat = setInterval(() => call('db', 'get'), 100)", {}],
+])('symbolic search finds the same quiescent states and hangs with %s', (_, timer, options) => {
+  const source = `export const db = () => ({ get: () => 1 })
+    export const app = ({ call, disk }) => ({ async run() { ${timer}; await call('db', 'get'); clearInterval(beat) } })`
+  const scenario = { cluster: { app: 1, db: 1 }, workload: [[{ f: 'run' }]], bounds: { timeout: 1 }, ...options }
+  const protocol = simulateSource(source, { ...scenario, faults: { crash: 1, restart: 1 } })
+  const searches = [searchOf, symbolicSearchOf]
+  const holds = finallyHolds<AnyView>('up', (view) => view.isUp('db')) as AnyProperty
+  const [explicit, symbolic] = searches.map((search) => search(protocol, [holds]).run(toTheEnd))
+  expect(explicit!.quiet).toBeGreaterThan(0)
+  expect(symbolic).toMatchObject({ distinct: explicit!.distinct, quiet: explicit!.quiet })
+  const builtIn = protocol.definition.runtime!.properties as AnyProperty[]
+  const [first, second] = searches.map((search) => search(protocol, builtIn).run(toTheEnd).end)
+  expect(second).toBe(first)
 })
 
 test('fairness does not force a client to lose its operation at a crashed node', () => {

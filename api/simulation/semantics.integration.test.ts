@@ -291,6 +291,10 @@ describe('services', () => {
       'a variable that a helper assigns',
       'let n = 0; const next = () => ++(n); export const db = () => ({ hit: () => next() === 3 })',
     ],
+    [
+      'a function of the context',
+      'export const db = ({ send }) => ({ hit: () => (send.n = (send.n ?? 0) + 1) === 3 })',
+    ],
     ['a module', 'const seen = []; export const db = () => ({ hit: () => seen.push(0) === 3 })'],
     ['a Map', 'export function db() { const m = new Map(); return { hit: () => m.set(m.size, 0).size === 3 } }'],
     ['a field', 'export const db = () => ({ n: 0, hit() { return ++this.n === 3 } })'],

@@ -153,6 +153,8 @@ export class QuiescenceFilter {
 
   #timeouts(context: State, local: number): Reaction[] {
     const { cluster, locals } = this.#system
+    // Every timer of a program changes its hidden state. `isQuiet` asks its runtime whether they are idle.
+    if (cluster.nodes[locals.nodeOf(local)]!.definition.runtime !== undefined) return []
     const timers = cluster.timers.in(locals.timersOf(local))
     return timers.flatMap((timer) => this.#reactions(context, local, STIMULUS.timeout, timer))
   }

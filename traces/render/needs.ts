@@ -29,7 +29,10 @@ export function needs(trace: Trace, isSummary = false): Phrase[] {
           found.reduce((sum, { count }) => sum + count, 0),
         )
   if (found.length === 0) {
-    const order = phrase('no fault and no timeout: the order in which messages arrive is enough')
+    const hasDelivery = trace.steps.some(({ event }) => event.type === 'deliver')
+    const order = phrase(
+      `no fault and no timeout${hasDelivery ? ': the order in which messages arrive is enough' : ''}`,
+    )
     return trace.needs === undefined ? [order] : [order, ...proof]
   }
   return [...found.map(({ what }, i) => phrase(found.length === 1 ? what : `${i + 1} ${what}`, 'fault')), ...proof]

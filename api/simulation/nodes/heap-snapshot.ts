@@ -9,6 +9,8 @@ import { Opaque } from './closure-scopes.js'
 import { isNative, type NodeFunctions } from './node-functions.js'
 
 const OBJECTS_MAX = 10_000
+/** `name` and `length`. */
+const ARROW_FUNCTION_KEYS = 2
 const PLAIN_CLASSES = /^(Object|Array|Map|Set|Date|RegExp|(Async)?Function|\w*Error)$/
 
 /** Returns `undefined` if some memory is hidden. The walk right after a start fills `functions`. */
@@ -47,6 +49,7 @@ class HeapWalk {
     if (value === null || (type !== 'object' && type !== 'function' && type !== 'symbol'))
       return `${type} ${Object.is(value, -0) ? '-0' : String(value)}`
     const constant = this.memory.constants.indexOf(value)
+    if (constant >= 0 && Reflect.ownKeys(value as object).length > ARROW_FUNCTION_KEYS) throw new Opaque()
     if (constant >= 0) return `constant ${constant}`
     if (!this.numbers.has(value)) this.numbers.set(value, this.numbers.size)
     if (this.numbers.size > OBJECTS_MAX) throw new Opaque()

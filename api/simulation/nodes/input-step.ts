@@ -13,6 +13,9 @@ export interface StepPart {
   readonly completion?: NodeOutput['completions'][number]
 }
 
+/** Whether the part sends a request that awaits a reply. */
+export const isCall = ({ message }: StepPart): boolean => message?.kind === 'request' && message.id !== undefined
+
 /** The facts about an input that its successors depend on. */
 export interface InputFacts {
   /** The disk that a start reads, as JSON text. */

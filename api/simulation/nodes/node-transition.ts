@@ -4,7 +4,7 @@ import { type ErasedEffect, Transition } from '../../../kernel/vocabulary.js'
 import { decodeValue } from '../guest/environment/codec.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { NodeInput, WireDefect, WireRequest, WireResult } from '../wire.js'
-import type { InputStep, StepPart } from './input-step.js'
+import { type InputStep, isCall, type StepPart } from './input-step.js'
 import { callMessageOf, replyMessageOf } from './messages.js'
 import { type Caller, PROGRAMMING_ERROR, ProgramState } from './node-state.js'
 import { type LoadedProgram, type NodeContext, roleOfNode } from './program.js'
@@ -19,7 +19,7 @@ export const probeTimes = new WeakMap<NodeContext, number>()
 export interface ProgramRole {
   readonly program: LoadedProgram
   readonly name: string
-  /** A service never crashes, so its steps are not divided. */
+  /** A service never crashes, so its steps are divided only before a call, which may be refused. */
   readonly isService: boolean
   /** Whether a programming error in a method counts as uncaught. */
   readonly checksProgrammingErrors: boolean
@@ -76,14 +76,25 @@ export class NodeTransition {
     if (step.defect !== undefined) this.reportDefect(step.defect)
     this.noteAssumptions(step)
     this.effects.push({ effect: step.timers.length > 0 ? 'set-timer' : 'cancel-timer', timer: PROGRAM_TIMER })
-    return this.proceed()
+    // Only an earlier fault can refuse a call, and none can precede a start.
+    const defersCall = role.isService || input.kind === 'start'
+    return this.advance(defersCall && isCall(step.parts[0]!) ? 0 : 1)
   }
 
   proceed(): Transition<ProgramState> {
+    return this.advance(1)
+  }
+
+  /** Carries out `count` parts, and in a service all further ones up to its next call. */
+  private advance(count: number): Transition<ProgramState> {
     const { fields, role } = this
-    this.carryOut(role.isService ? fields.partsLeft : 1)
-    fields.step = this.step!.representative.key
-    const [disk, show] = [fields.stored, this.step!.parts.at(-1 - fields.partsLeft)!.show].map((text) =>
+    const { parts, representative } = this.step!
+    this.carryOut(count)
+    while (role.isService && fields.partsLeft > 0 && !isCall(parts.at(-fields.partsLeft)!)) this.carryOut(1)
+    fields.step = representative.key
+    // Properties see the writes of a service at once.
+    const visible = role.isService ? parts.at(-1)! : (parts.at(-1 - fields.partsLeft) ?? parts[0]!)
+    const [disk, show] = [role.isService ? visible.disk : fields.stored, visible.show].map((text) =>
       role.program.freeze(text),
     )
     return new Transition(ProgramState({ ...fields, disk: disk!, show: show! }), this.effects)

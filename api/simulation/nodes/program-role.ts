@@ -127,9 +127,9 @@ class ProgramHandlers {
     return new Choice(this.mayRefuse(state) ? [...rejections, refusal] : rejections)
   }
 
-  /** A service is outside the fault model. */
+  /** A service pauses before each call, so it needs no state for a refusal that may never apply. */
   mayRefuse(state: ProgramState): boolean {
-    return !this.role.isService && !state.isRefused
+    return !state.isRefused && (!this.role.isService || state.partsLeft > 0)
   }
 
   failableCalls(state: ProgramState, context: NodeContext): readonly WireRequest[] {

@@ -1,4 +1,5 @@
 /** The part of the environment that the library imports. It is evaluated once, and shared by all nodes. */
+export { markConstructed } from './engine-errors.js'
 export { fillRandom, viewBytes } from './random.js'
 export { createRefusingStub, refuseOtherMembers, refuseUse } from './refusals.js'
 export { perNode, running } from './running.js'

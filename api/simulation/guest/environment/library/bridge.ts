@@ -2,7 +2,7 @@
  * Calls pure, synchronous functions of Node itself, so that they behave exactly as outside the sandbox. Their results
  * and errors become objects of this context.
  */
-import { running } from '../core.js'
+import { markConstructed, running } from '../core.js'
 
 type AnyFunction = (this: unknown, ...args: unknown[]) => unknown
 
@@ -20,6 +20,7 @@ export function adopt<T>(value: T): T {
   // A Buffer is copied, because it may be a slice of the host's pool.
   if (name === 'Buffer') return Buffer.from(new Uint8Array(value as unknown as Uint8Array).buffer) as T
   if (name !== undefined) Object.setPrototypeOf(value, (classNamed(name) ?? Object).prototype)
+  if (value instanceof Error) markConstructed(value)
   if (ArrayBuffer.isView(value)) adopt(value.buffer)
   else if (value instanceof Map || value instanceof Set) for (const entry of value.entries()) entry.map(adopt)
   else
