@@ -67,3 +67,15 @@ test('a request that is lost in a crash is shown as such, and survives the trace
   expect(text).toContain('loss of m1 in the crash @2')
   expect(captionsOf(trace)).toEqual(['db crashes', 'lost: put() from app to db', 'db restarts'])
 })
+
+test('a refused call is shown as never sent', () => {
+  const source = `export const db = () => ({ put() {} })
+    export const app = ({ call, disk }) => ({ run: () => call('db', 'put').catch(({ code }) => { disk.code = code }) })`
+  const protocol = simulateSource(source, { ...WITH_DB, services: ['app', 'db'], faults: { callFailure: 1 } })
+  const isSent = always<AnyView>('sent', (view) => fieldIn(view, 'app', 'disk').code !== 'ECONNREFUSED')
+  const trace = parseTrace(JSON.stringify(searchSimulation(protocol, [isSent]).traces.sent), 'trace.json')
+  const text = drawTrace(trace, { width: 200 })
+  expect(text).toContain('is about to call db.put()')
+  expect(text).toContain('calls db.put(), which is refused and never sent')
+  expect(drawTrace(trace, { width: 200, verbose: true })).toMatch(/put not sent: .*refused.*, reported as m1/)
+})

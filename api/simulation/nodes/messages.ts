@@ -22,6 +22,8 @@ export interface ReplyMessage {
   readonly $method: string
   readonly value?: Json
   readonly error?: Json
+  /** Set if the request was never sent. The caller then sends this reply to itself. */
+  readonly $refused?: true
   readonly $exact?: string
 }
 

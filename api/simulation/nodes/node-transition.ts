@@ -5,7 +5,7 @@ import { decodeValue } from '../guest/environment/codec.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { NodeInput, WireDefect, WireRequest, WireResult } from '../wire.js'
 import { type InputStep, isCall, type StepPart } from './input-step.js'
-import { callMessageOf, replyMessageOf } from './messages.js'
+import { callMessageOf, type ReplyMessage, replyMessageOf } from './messages.js'
 import { type Caller, PROGRAMMING_ERROR, ProgramState } from './node-state.js'
 import { type LoadedProgram, type NodeContext, roleOfNode } from './program.js'
 import { callText, encodedError, encodeKernelValue, isUndefined, shownText, shownValue } from './values.js'
@@ -130,7 +130,8 @@ export class NodeTransition {
     }
     this.fields.isRefused = false
     const error = encodedError(`connection to ${to} refused`, 'ECONNREFUSED')
-    this.effects.push({ effect: 'send', to: this.context.self, message: replyMessageOf(id, method, { error }) })
+    const refusal: ReplyMessage = { ...replyMessageOf(id, method, { error }), $refused: true }
+    this.effects.push({ effect: 'send', to: this.context.self, message: refusal })
   }
 
   private messageOf(request: WireRequest): { readonly type: string } {

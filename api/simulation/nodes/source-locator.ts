@@ -7,7 +7,7 @@ import { resolve } from 'node:path'
 import { promiseHooks } from 'node:v8'
 import { PROGRAM_FILE } from '../guest/environment/boundary.js'
 import { createLocator } from '../sandbox/source-lines.js'
-import type { Located, NodeInput, NodeOutput } from '../wire.js'
+import type { Located, NodeInput, NodeOutput, WireRequest } from '../wire.js'
 import type { InputStep } from './input-step.js'
 import type { ProgramState } from './node-state.js'
 import type { LoadedProgram, NodeContext } from './program.js'
@@ -44,15 +44,19 @@ export class SourceLocator {
       InputStep,
       InputStep,
     ]
-    const isRefused = before.isRefused && !after.isRefused
-    if (step === previous) return this.callsOf(step, before.partsLeft, after.partsLeft, isRefused)
+    // A refusal applies to the first call only.
+    const refusal = { isPending: before.isRefused && !after.isRefused }
+    if (step === previous) return this.callsOf(step, before.partsLeft, after.partsLeft, refusal)
     // The step of a service may be represented by one with another history.
     if (this.program.treeOf(context).standsForMemory(step)) return []
     const timer = step.parent && this.outputOf(step.parent).timers.find(({ id }) => id === step.facts.firedTimer)
     return [
       ...(timer?.site === undefined ? [] : [`timer set at ${this.quote(timer)}`]),
-      ...(step.parent === previous ? this.callsOf(previous, before.partsLeft, 0, isRefused) : []),
-      ...this.callsOf(step, step.parts.length, after.partsLeft, isRefused),
+      ...(step.parent === previous ? this.callsOf(previous, before.partsLeft, 0, refusal) : []),
+      ...this.callsOf(step, step.parts.length, after.partsLeft, refusal),
+      ...(after.partsLeft === step.parts.length
+        ? [`is about to call ${callText(step.parts[0]!.message as WireRequest)}`]
+        : []),
       ...(step.parent !== undefined && isSilent(before, after, step) ? [describeSilence(step)] : []),
     ]
   }
@@ -69,13 +73,15 @@ export class SourceLocator {
   }
 
   /** Describes the calls among the parts that happen while the number of remaining parts falls from `from` to `to`. */
-  private callsOf(step: InputStep, from: number, to: number, isRefused: boolean): string[] {
+  private callsOf(step: InputStep, from: number, to: number, refusal: { isPending: boolean }): string[] {
     const { length } = step.parts
     return step.parts.slice(length - from, length - to).flatMap(({ message, sendIndex }) => {
       if (message?.kind !== 'request') return []
       const located = this.outputOf(step).sends[sendIndex!] as Located | undefined
       const source = located?.site === undefined ? [] : [`at ${this.quote(located)}`]
-      return isRefused && message.id !== undefined ? [`calls ${callText(message)}`, ...source] : source
+      if (!refusal.isPending || message.id === undefined) return source
+      refusal.isPending = false
+      return [`calls ${callText(message)}, which is refused and never sent`, ...source]
     })
   }
 

@@ -2,7 +2,7 @@
 import type { SentMessage } from '../../trace.js'
 import { neutralised } from '../text.js'
 import type { Room } from './room.js'
-import { shapeOf } from './shape.js'
+import { REFUSED_VERB, shapeOf } from './shape.js'
 import { valueWords } from './value.js'
 
 /** Minimum number of consecutively numbered receivers that is written as a range. */
@@ -23,8 +23,11 @@ function oneBody(group: readonly SentMessage[], room: Room): string {
   const last = group.at(-1)
   if (first === undefined || last === undefined) return ''
   const body = valueWords(first.body, room)
-  if (group.length === 1 && shapeOf(first.body).kind === 'reply')
-    return `sends ${first.id} to ${neutralised(first.to)}: ${body}`
+  const shape = shapeOf(first.body)
+  if (group.length === 1 && shape.kind === 'reply')
+    return shape.verb === REFUSED_VERB
+      ? `${body}, reported as ${first.id}`
+      : `sends ${first.id} to ${neutralised(first.to)}: ${body}`
   if (group.length === 1) return `sends ${first.id} ${body} → ${neutralised(first.to)}`
   if (group.length >= RANGE_MIN && isRange(group.map((m) => m.id)) && isRange(group.map((m) => m.to))) {
     return `sends ${first.id}…${last.id} ${body} → ${neutralised(first.to)}…${neutralised(last.to)}`

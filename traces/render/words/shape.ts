@@ -2,6 +2,9 @@
 import { isTransaction } from '../../../checkers/history/transactions.js'
 import type { Json } from '../../../kernel/index.js'
 
+/** The verb of the reply that stands for a request which was never sent. */
+export const REFUSED_VERB = 'not sent:'
+
 export type ValueShape =
   | { readonly kind: 'simple' }
   | { readonly kind: 'list' | 'set'; readonly items: readonly Json[] }
@@ -15,7 +18,12 @@ export type ValueShape =
       readonly isPositional?: true
     }
   /** The reply to a call of a simulated program. `result` is absent if the method returned `undefined`. */
-  | { readonly kind: 'reply'; readonly method: string; readonly verb: 'returns' | 'throws'; readonly result?: Json }
+  | {
+      readonly kind: 'reply'
+      readonly method: string
+      readonly verb: 'returns' | 'throws' | typeof REFUSED_VERB
+      readonly result?: Json
+    }
   /** A client request from a configuration, or a micro-operation of a transaction. `found` is the result of a read. */
   | { readonly kind: 'operation'; readonly words: readonly Json[]; readonly found?: Json }
   /** `items` are the micro-operations. */
@@ -45,11 +53,11 @@ export function shapeOf(value: Json | undefined): ValueShape {
 }
 
 /** A request or reply of a simulated program: `charge(o1)`, `charge returns paid`. The number of the call is left out. */
-function callShape(type: string, { $args, $method, value, error }: JsonRecord): ValueShape {
+function callShape(type: string, { $args, $method, $refused, value, error }: JsonRecord): ValueShape {
   if (Array.isArray($args))
     return { kind: 'message', type, fields: $args.map((arg) => ['', arg] as const), isPositional: true }
   const result = error === undefined ? value : ((error as JsonRecord | null)?.message ?? error)
-  const verb = error === undefined ? 'returns' : 'throws'
+  const verb = $refused === true ? REFUSED_VERB : error === undefined ? 'returns' : 'throws'
   return { kind: 'reply', method: String($method), verb, ...(result === undefined ? {} : { result }) }
 }
 
