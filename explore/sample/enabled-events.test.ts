@@ -9,7 +9,7 @@ import { Sampler } from './sampler.js'
 const NETWORK_FAULTS = { loss: 1, duplication: 1, crash: 1, restart: 1 }
 
 test.each<[string, AnyProtocol, SystemOptions]>([
-  ['network and node faults', counters({ ...NETWORK_FAULTS, partition: 1, pause: 1, giveUp: 1 }), {}],
+  ['network and node faults', counters({ ...NETWORK_FAULTS, partition: 1, pause: 1 }, { giveUp: 1 }), {}],
   ['a FIFO network', stream(4, { order: 'fifo' }, NETWORK_FAULTS), {}],
   ['gray nodes', dispatcher(), { faults: { gray: 1, loss: 1, crash: 1 } }],
   ['clocks', lease(), { faults: { clock: 2, pause: 1 } }],
