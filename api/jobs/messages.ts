@@ -151,8 +151,8 @@ export interface WireError {
 export interface WorkerSetup {
   /** Shared flag: 1 makes jobs return partial results. */
   readonly wrapUp: Int32Array
-  /** A shipped suite to load before the first job. */
-  readonly target: string | undefined
+  /** What to load before the first job: a shipped suite, or the hooks that model files need. */
+  readonly preload: { readonly shipped: string } | 'loader' | undefined
 }
 
 export interface WorkerData extends WorkerSetup {

@@ -2,7 +2,7 @@
 import { currentEnvironment } from '../environment.js'
 import type { Executor, JobAnswer, ProgressListener, WorkerKind } from './executor.js'
 import { InlineExecutor } from './inline-executor.js'
-import type { Answers, Job, ProgressOf } from './messages.js'
+import type { Answers, Job, ProgressOf, WorkerSetup } from './messages.js'
 import type { Stop } from './stop.js'
 import { ThreadExecutor } from './thread-executor.js'
 
@@ -49,9 +49,9 @@ export class WorkerPool {
     this.size = this.#inProcess ? 1 : size
   }
 
-  /** Starts an executor early, so that it loads its modules and the shipped `target` while the caller plans. */
-  prepare(target?: string): void {
-    this.#idle.push(this.#start(target))
+  /** Starts an executor early, so that it loads its modules and `preload` while the caller plans. */
+  prepare(preload: WorkerSetup['preload']): void {
+    this.#idle.push(this.#start(preload))
   }
 
   /** Lets in-process jobs poll `stop`: they block the timers that would otherwise call `wrapUp`. */
@@ -113,10 +113,10 @@ export class WorkerPool {
     this.#dispatch()
   }
 
-  #start(target?: string): Executor {
+  #start(preload?: WorkerSetup['preload']): Executor {
     return this.#inProcess
       ? new InlineExecutor(this.kind.loadHandler(), (job) => this.#shouldStop(job))
-      : new ThreadExecutor(this.kind.script, { wrapUp: this.#wrapUp, target }, this.memoryLimitBytes)
+      : new ThreadExecutor(this.kind.script, { wrapUp: this.#wrapUp, preload }, this.memoryLimitBytes)
   }
 
   #shouldStop({ type }: Job): boolean {

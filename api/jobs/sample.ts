@@ -66,13 +66,17 @@ export async function sampleTarget(
   const violated = selectForShrinking(sampling, sampled)
   // Workers that have nothing to shrink help with the proofs of minimality.
   const workers = Math.max(1, Math.floor(plan.window / violated.length))
+  const startSearch = () => searchOpenProperties(sampling, runs.error === undefined ? sampled : [])
+  // The first job gets the worker that ran the last batch. The search of a simulation gains most from its cached steps.
+  const isSearchFirst = target.protocol.definition.runtime !== undefined && violated.length < plan.window
+  const earlySearch = isSearchFirst ? startSearch() : undefined
   const [shrunk, search] = await Promise.all([
     Promise.all(
       violated.map(({ name, run }) =>
         shrinkViolation(sampling, { property: name, seed: plan.seed, run: run! }, workers),
       ),
     ),
-    searchOpenProperties(sampling, runs.error === undefined ? sampled : []),
+    earlySearch ?? startSearch(),
   ])
   const traces = shrunk.flatMap(({ value }, i) => (value === undefined ? [] : [[violated[i]!.name, value] as const]))
   const error = [runs, ...shrunk, search].find((attempt) => attempt.error !== undefined)?.error

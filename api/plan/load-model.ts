@@ -28,6 +28,12 @@ async function prepareLoader(): Promise<void> {
   patchRequire()
 }
 
+/** Called early by a worker that will load a file. */
+export function startLoader(): Promise<void> {
+  ready ??= prepareLoader()
+  return ready
+}
+
 /** Node 22.15 added `registerHooks`. tsx uses it where it works, and Node 26 warns about `register`. */
 interface Hooked {
   registerHooks?: (hooks: { readonly resolve: typeof resolveSync }) => unknown
@@ -83,8 +89,7 @@ export async function importFile(file: string, what: string): Promise<Record<str
   const found = statSync(path, { throwIfNoEntry: false })
   if (!found?.isFile())
     throw new UsageError(`expected ${what}, got ${file}: ${found ? 'it is not a file' : 'there is no such file'}`)
-  ready ??= prepareLoader()
-  await ready
+  await startLoader()
   const start = performance.now()
   if (!loaded.has(path)) loaded.set(path, Date.now())
   try {

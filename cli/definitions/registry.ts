@@ -33,6 +33,6 @@ export async function withPool(
   const pool = new WorkerPool(size, memoryLimit)
   const [first = ''] = targets
   const isBuiltIn = modelFile === undefined && modelWord(first) === undefined
-  if (targets.every((target) => mayBeTarget(target, modelFile))) pool.prepare(isBuiltIn ? first : undefined)
+  if (targets.every((target) => mayBeTarget(target, modelFile))) pool.prepare(isBuiltIn ? { shipped: first } : 'loader')
   await pool.use(run)
 }
