@@ -40,7 +40,7 @@ function reportPageOf(
   return page({
     title: `${propertyTitle(report.property)} · ${report.target}`,
     scripts: [model === undefined ? script : LOADER],
-    ...(model === undefined ? {} : { allowed: [script, model.script] }),
+    ...(model === undefined ? {} : { allowed: [script, model.script], injectsStyle: true }),
     body: [
       APP,
       model === undefined ? data(JSON.stringify(report)) : compressedData('report-gzip', JSON.stringify(report)),
@@ -49,6 +49,7 @@ function reportPageOf(
       ...(model === undefined
         ? []
         : [
+            compressedScript('style-gzip', asset('page.css')),
             compressedScript('page-gzip', script),
             compressedScript('model-gzip', model.script),
             compressedData('begin-gzip', JSON.stringify(model.begin)),
@@ -110,6 +111,8 @@ interface Page {
   readonly title: string
   /** Default: the stylesheet of counterexample pages. */
   readonly style?: string
+  /** Whether `scripts` add the stylesheet, so that the head leaves it out. */
+  readonly injectsStyle?: boolean
   /** Additional HTML for the head, already escaped. */
   readonly head?: readonly string[]
   readonly scripts?: readonly string[]
@@ -128,6 +131,7 @@ export function page({
   allowed = [],
   connect,
   style = asset('page.css'),
+  injectsStyle = false,
   body,
 }: Page): string {
   const policy = [
@@ -150,7 +154,7 @@ export function page({
     `<title>${escaped(title)}</title>`,
     '<link rel="icon" href="data:,">',
     ...head,
-    `<style>${style}</style>`,
+    ...(injectsStyle ? [] : [`<style>${style}</style>`]),
     '</head>',
     '<body>',
     body,
@@ -190,22 +194,18 @@ export function asset(name: string): string {
 const digest = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
 
 /**
- * The bootstrap script of a page with an embedded model. It defines the stepper's methods, decompresses the page
- * script, and decompresses the model on first use. The policy lists the digests of both, so nothing else can run.
+ * The bootstrap script of a page with an embedded model. It defines the stepper's methods, decompresses the
+ * stylesheet and the page script, and decompresses the model on first use. The policy lists their digests, so nothing else can run.
  */
 const LOADER = `(() => {
   const unpacked = (id) => {
     const bytes = Uint8Array.from(atob(document.getElementById(id).textContent), (digit) => digit.charCodeAt(0))
     return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text()
   }
-  const run = (text) => {
-    const script = document.createElement('script')
-    script.textContent = text
-    document.head.append(script)
-  }
+  const add = (tag, textContent) => document.head.append(Object.assign(document.createElement(tag), { textContent }))
   const load = async () => {
     const [model, begin] = await Promise.all([unpacked('model-gzip'), unpacked('begin-gzip')])
-    run(model)
+    add('script', model)
     if (globalThis.faultlineModel === undefined) throw new Error('the model of this page does not run in this browser')
     return globalThis.faultlineModel(JSON.parse(begin))
   }
@@ -213,7 +213,11 @@ const LOADER = `(() => {
   const ask = (name) => async (...question) => (await (loading ??= load()))[name](...question)
   const questions = ['offer', 'tell', 'outcomes', 'run', 'compare', 'trace']
   globalThis.faultlineStepper = () => Object.fromEntries(questions.map((name) => [name, ask(name)]))
-  unpacked('page-gzip').then(run, () => {
+  const start = ([style, script]) => {
+    add('style', style)
+    add('script', script)
+  }
+  Promise.all([unpacked('style-gzip'), unpacked('page-gzip')]).then(start, () => {
     document.getElementById('app').textContent = 'This page needs a browser that can decompress gzip: any from May 2023 on.'
   })
 })()`
