@@ -1,4 +1,5 @@
 /** One input of a node with its output: a vertex of the tree of input histories. */
+import { stepsUpTo } from '../../shared/history-tree.js'
 import type { NodeOutput, WireMessage, WireRequest, WireTimer } from '../wire.js'
 import { TimerOrder } from './timer-order.js'
 
@@ -84,9 +85,7 @@ export class InputStep {
   }
 
   history(): InputStep[] {
-    const steps: InputStep[] = []
-    for (let step: InputStep | undefined = this; step !== undefined; step = step.parent) steps.push(step)
-    return steps.reverse()
+    return stepsUpTo<InputStep>(this)
   }
 }
 

@@ -2,8 +2,7 @@
  * The input histories of a program's nodes, with their outputs. A running node cannot be copied, so a new branch replays
  * its history on a fresh one. Every replay is compared with the recorded outputs, which checks determinism.
  */
-import { hash } from 'node:crypto'
-import { KernelBug } from '../../../kernel/index.js'
+import { firstDivergence, HistoryTree, historyKeyOf } from '../../shared/history-tree.js'
 import type { NodeInstance } from '../guest/environment/boundary.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
@@ -24,29 +23,13 @@ interface LiveNode {
   functions?: NodeFunctions | undefined
 }
 
-const digestOf = (text: string): string => hash('sha1', text, 'base64url').slice(0, 14)
-
-export class InputTree {
-  private readonly steps = new Map<string, InputStep>()
-  /** The snapshot behind each key that stands for a memory, to rule out collisions. */
-  private readonly snapshots = new Map<string, string>()
+export class InputTree extends HistoryTree<InputStep> {
   /** The starts of nodes whose memory cannot be compared. */
   private readonly opaqueStarts = new Set<string>()
   private readonly live = new Map<InputStep, LiveNode>()
 
-  constructor(private readonly sandbox: Sandbox) {}
-
-  get size(): number {
-    return this.steps.size
-  }
-
-  find(key: string): InputStep | undefined {
-    return this.steps.get(key)
-  }
-
-  /** Whether the step represents all histories that leave its memory. */
-  isRepresentative({ key }: InputStep): boolean {
-    return this.snapshots.has(key)
+  constructor(private readonly sandbox: Sandbox) {
+    super()
   }
 
   /**
@@ -56,10 +39,10 @@ export class InputTree {
   extend(parent: InputStep | undefined, event: NodeInput, now: number | undefined, service?: ServiceTest): InputStep {
     const timeless = JSON.stringify(event)
     const timed = now === undefined ? timeless : `${timeless.slice(0, -1)},"now":${now}}`
-    const anyTimeKey = digestOf(`${parent?.key} ${timeless}`)
+    const anyTimeKey = historyKeyOf(parent, timeless)
     const anyTime = this.known(anyTimeKey, parent, timeless)
     if (anyTime !== undefined && (now === undefined || !anyTime.readsClock)) return anyTime
-    const timedKey = now === undefined ? anyTimeKey : digestOf(`${parent?.key} ${timed}`)
+    const timedKey = now === undefined ? anyTimeKey : historyKeyOf(parent, timed)
     const atTime = this.known(timedKey, parent, timed)
     if (atTime !== undefined) return atTime
 
@@ -68,17 +51,10 @@ export class InputTree {
     const isTimed = /"readsClock":true(,"drawsRandom":true)?\}$/.test(output.slice(-40))
     const [key, input] = isTimed ? [timedKey, timed] : [anyTimeKey, timeless]
     const step = new InputStep(key, parent, input, factsOf(event), output)
-    this.steps.set(key, step)
+    this.add(step)
     if (node.functions !== undefined && service?.(step)) step.representative = this.representativeOf(step, node)
     if (this.size <= REPLAYED_FIRST) this.replay({ instance: this.sandbox.create() }, step.history(), [])
     this.keep(step.representative, node)
-    return step
-  }
-
-  private known(key: string, parent: InputStep | undefined, input: string): InputStep | undefined {
-    const step = this.steps.get(key)
-    if (step !== undefined && (step.parent !== parent || step.input !== input))
-      throw new KernelBug(`two input histories have the digest ${key}`)
     return step
   }
 
@@ -110,7 +86,7 @@ export class InputTree {
     // The changes of a node to the built-ins are part of its memory, and are known only after it has left.
     const stays = functions === undefined
     const outputs = this.sandbox.run(instance, [...steps.map(({ input }) => input), ...inputs], stays)
-    const differing = steps.findIndex(({ outputText }, i) => outputText !== outputs[i])
+    const differing = firstDivergence(steps, outputs)
     if (differing >= 0) throw new SandboxError(describeNondeterminism(steps[differing]!, outputs[differing]!))
     return outputs.at(-1)!
   }
@@ -119,13 +95,10 @@ export class InputTree {
     const memory = snapshotOf(memoryOf(node), node.functions!, false)
     if (memory === undefined) return step
     const snapshot = `${step.history()[0]!.input} ${memory}`
-    const key = digestOf(snapshot)
-    if (!this.steps.has(key)) {
-      this.steps.set(key, new InputStep(key, step.parent, step.input, step.facts, step.outputText))
-      this.snapshots.set(key, snapshot)
-    }
-    if (this.snapshots.get(key) !== snapshot) throw new KernelBug(`two memories have the digest ${key}`)
-    return this.steps.get(key)!
+    return this.representing(
+      snapshot,
+      (key) => new InputStep(key, step.parent, step.input, step.facts, step.outputText),
+    )
   }
 
   private keep(step: InputStep, node: LiveNode): void {
