@@ -6,7 +6,7 @@ const { boolean, duration, file, folder, integer, path, textAs } = optionTypes
 
 export const INIT_OPTIONS = {
   async: flagOnly(boolean, 'start from async TypeScript that runs in a simulation', { see: 'real-code/async-code.md' }),
-  from: flagOnly(textAs('protocol'), 'start from a copy of the sources of a built-in protocol, such as raft', {
+  from: flagOnly(textAs('protocol'), 'start from a copy of a built-in protocol and its suite, such as raft', {
     see: 'modelling/variants.md#copying-the-sources',
   }),
 }

@@ -46,6 +46,7 @@ export type Field<Value> =
   | (number extends Value ? IntegerField : never)
   | (Value extends object ? BudgetsField : never)
 
+/** A description of each field of a configuration. */
 export type Fields<Config> = { readonly [Name in keyof Config]-?: Field<Exclude<Config[Name], undefined>> }
 
 export type AnyField = OneOf<unknown> | IntegerField | BudgetsField | JsonField<never, unknown>

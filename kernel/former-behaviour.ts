@@ -4,7 +4,7 @@
  */
 import type { AnyProtocol } from './protocol.js'
 
-export interface FormerBehaviourRule {
+interface FormerBehaviourRule {
   /** True only while a trace of an earlier release is replayed. No search sets it. */
   formerBehaviour?: boolean
 }

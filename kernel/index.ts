@@ -14,7 +14,7 @@ export {
   settingsToFields,
   valuesText,
 } from './fields.js'
-export { type FormerBehaviourRule, formerProtocol, isFormerProtocol } from './former-behaviour.js'
+export { formerProtocol, isFormerProtocol } from './former-behaviour.js'
 export { type AnyFunction, localJson, type ModelTerms, modelKind, PROTOCOL_KIND, systemKind } from './model-kind.js'
 export type { TypedEffect, TypedTransition } from './original.js'
 export {

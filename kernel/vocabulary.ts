@@ -111,6 +111,7 @@ export type Invocation<V extends VocabularyShape, F extends string> = Extract<Op
   readonly id: OpId
   readonly client: string
 }
+/** A message of type `T`, as its handler receives it. */
 export type Received<V extends VocabularyShape, T extends string> = Extract<MessageOf<V>, { type: T }> & {
   readonly from: NodeId
 }

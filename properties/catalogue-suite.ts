@@ -38,11 +38,11 @@ const records: Readonly<Record<string, TargetRecord>> = typeof FAULTLINE_PAGE ==
 export function catalogueSuite<V extends VocabularyShape, R extends Roles<V>, O>(
   protocol: Protocol<V, R, O>,
   properties: readonly Property<ViewOf<Protocol<V, R, O>>>[],
-  { summary, ...options }: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> & { readonly summary: string },
+  options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> & { readonly summary: string },
 ): Suite {
   const made = suite(protocol, properties, options)
   markShipped(made.protocol, ...made.variants.map((bug) => bug.protocol), ...made.properties.map(predicateOf))
-  return { ...addRecords(made), variants: made.variants.map(addRecords), summary, file: fileCalling(catalogueSuite) }
+  return { ...addRecords(made), variants: made.variants.map(addRecords), file: fileCalling(catalogueSuite) }
 }
 
 /** The recorded number of states of a configuration of the catalogue, if symbolic search proves it. */

@@ -4,9 +4,11 @@
  */
 
 export { catalogue } from './catalogue.js'
-export { consistencyLattice, isolationLattice } from './lattices/index.js'
-export { eventually, eventuallyAlways, isLiveness, leadsTo } from './liveness.js'
+export type { ExhaustiveOptions } from './exhaustive.js'
+export { consistencyLattice, isolationLattice, type Pinned } from './lattices/index.js'
+export { eventually, eventuallyAlways, isLiveness, leadsTo, type RelativeView } from './liveness.js'
 export { type MachineProperty, type MachineSuite, machineSuite } from './machine-suite.js'
+export type { Past } from './past.js'
 export {
   type AnyProperty,
   always,
@@ -14,7 +16,9 @@ export {
   forEachNode,
   forEachPair,
   history,
+  none,
   type Property,
+  type PropertyOptions,
   sometimes,
 } from './property.js'
 export { propertiesOf } from './shipped.js'

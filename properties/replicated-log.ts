@@ -1,7 +1,8 @@
 /** Properties and expectations shared by stores that replicate one register through a leader's log. */
 import { is, type List } from 'immutable'
+import type { History } from '../checkers/history/index.js'
 import type { ConsistencyLevel } from '../checkers/index.js'
-import type { AnyView, NodeId } from '../kernel/index.js'
+import type { NodeId } from '../kernel/index.js'
 import { FIRST_LEADER, homeServer, type RegisterConfig } from '../models/index.js'
 import type { Server } from '../models/raft/index.js'
 import type { Pinned } from './lattices/pinned.js'
@@ -29,7 +30,7 @@ export const raftReplica = (server: Pick<Server, 'currentTerm' | 'role' | 'log' 
 interface LogView {
   readonly nodes: { readonly server: readonly unknown[] }
   readonly ids: { readonly server: readonly NodeId[] }
-  readonly history: AnyView['history']
+  readonly history: History
   stateOf(node: NodeId): unknown
 }
 type Describe<View extends LogView> = (state: View['nodes']['server'][number], id: NodeId) => LogReplica

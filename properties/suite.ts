@@ -43,13 +43,15 @@ export interface Suite {
   readonly exhaustive: readonly Exhaustive[]
   /** Path or URL of the file that defines the suite, if known. The command line loads the suite from it. */
   readonly file: string | null
-  /** One-line description of a protocol in the catalogue. */
+  /** One-line description of the protocol. */
   readonly summary?: string
   /** The suite's own arbitraries for `check --vary`. */
   readonly scenarios?: ScenarioOptions
 }
 
 export interface SuiteOptions<P, Config extends object = object, Operation = object> {
+  /** One-line description of the protocol. */
+  readonly summary?: string
   /** Planted bugs: each a variant, and the name of the property that must catch it (see `PlantedBug`). */
   readonly variants?: readonly {
     readonly variant: P
@@ -79,7 +81,7 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
 ): Suite {
   const declaration = declareSuite(suite, protocol.name, options)
   expectProperties(protocol.name, properties, declaration)
-  const { variants = [], exhaustive, scenarios } = options
+  const { variants = [], exhaustive, scenarios, summary } = options
   const erased = protocol as unknown as AnyProtocol
   const configs = Object.keys(erased.definition.configs)
   const given = properties as unknown as readonly AnyProperty[]
@@ -99,6 +101,7 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
     exhaustive: exhaustiveOf(erased, exhaustive, configs[0]!, known),
     file: fileCalling(suite),
     ...(scenarios && { scenarios }),
+    ...(summary !== undefined && { summary }),
   }
   checkNames(made, configs)
   return declaration.attachTo(made)

@@ -29,9 +29,7 @@ export async function writeDeclarations(root, outdir) {
   // The compiler is written in Go, and collecting garbage less often shortens its run.
   const env = { GOGC: '400', ...process.env }
   await promisify(execFile)(process.execPath, [tsc, ...args, '--outDir', emitted], { cwd: root, env })
-  // Projects made by `init --from` import the kernel's types by path.
-  const roots = [...listEntryPoints(root).map(({ path }) => path), 'kernel/index']
-  const reachable = new Set(roots.map((path) => join(`${path}.d.ts`)))
+  const reachable = new Set(listEntryPoints(root).map(({ path }) => join(`${path}.d.ts`)))
   const resolveReExports = createReExportResolver('.d.ts')
   for (const file of reachable) {
     const expanded = expandOptionInterfaces(root, emitted, file, readFileSync(join(emitted, file), 'utf8'))

@@ -1,9 +1,10 @@
 /** `faultline init`: creates a project with a small protocol or async program, its properties, and a test. */
-import { isAbsolute, relative } from 'node:path'
+import { existsSync } from 'node:fs'
+import { isAbsolute, join, relative } from 'node:path'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
 import { shellCommand, UsageError } from '../../runner/platform/index.js'
 import { PROJECT_TEMPLATES, type ProjectTemplate, scaffold } from '../init/scaffold.js'
-import { expectEmptyFolder, writeProjectFiles } from '../init/write-folder.js'
+import { expectEmptyFolder, filesToAdd, writeProjectFiles } from '../init/write-folder.js'
 import type { INIT_OPTIONS } from '../options.js'
 import { print, printJson } from '../print.js'
 import { styleOf } from '../text/style.js'
@@ -13,12 +14,13 @@ type InitFlags = FlagsOf<typeof INIT_OPTIONS> & OutputFlags
 export async function init(folder: string, flags: InitFlags): Promise<number> {
   const { from } = flags
   if (flags.async && from !== undefined) throw new UsageError('expected --async or --from, got both')
-  expectEmptyFolder(folder)
   const starter =
     from === undefined
       ? PROJECT_TEMPLATES[flags.async ? 'async' : 'protocol']
-      : await (await import('../init/shipped-model.js')).shippedModelTemplate(from)
-  const files = scaffold(folder, starter)
+      : (await import('../init/shipped-model.js')).shippedModelTemplate(from)
+  const sources = existsSync(join(folder, 'package.json')) ? starter.sources : undefined
+  if (sources === undefined) expectEmptyFolder(folder)
+  const files = sources === undefined ? scaffold(folder, starter) : filesToAdd(folder, sources)
   writeProjectFiles(folder, files)
   const names = [...files.keys()].sort()
   if (flags.json) printJson({ folder, files: names }, flags)
@@ -32,12 +34,14 @@ function nextSteps(folder: string, names: readonly string[], starter: ProjectTem
   if (flags.quiet) return done
   const path = isAbsolute(folder) ? folder : relative('.', folder)
   const check = `npx faultline check ${starter.checkArguments}`
+  const isNewProject = names.includes('package.json')
+  const test = isNewProject ? 'npm test' : 'npx vitest run'
   return [
     done,
     'Next:',
     ...(path === '' ? [] : [`  ${shellCommand(['cd', path])}`]),
-    '  npm install',
-    `  ${'npm test'.padEnd(check.length)}   ${colors.dim(starter.testSummary)}`,
+    isNewProject ? '  npm install' : `  npm install --save-dev ${[...starter.dependencies, 'vitest'].join(' ')}`,
+    `  ${test.padEnd(check.length)}   ${colors.dim(starter.testSummary)}`,
     `  ${check}   ${colors.dim('the same from the command line')}`,
     '',
     starter.nextStep,

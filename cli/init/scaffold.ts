@@ -18,6 +18,8 @@ const GITIGNORE = 'gitignore'
 export interface ProjectTemplate {
   /** Returns its own files by path. */
   readonly files: () => ReadonlyMap<string, string>
+  /** The files to add to an existing project. Without them, the template needs a folder of its own. */
+  readonly sources?: ReadonlyMap<string, string>
   /** What to do once its checks pass. */
   readonly nextStep: string
   /** What follows `faultline check`. */

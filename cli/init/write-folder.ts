@@ -1,5 +1,15 @@
 /** Creates a folder of files atomically. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { expectWritableFolder, makeFolder, UsageError } from '../../runner/platform/index.js'
 
@@ -21,7 +31,20 @@ export function expectEmptyFolder(folder: string): void {
   )
 }
 
-/** Writes the files to a temporary folder, then moves them into place. `folder` must be new or empty. */
+/** Omits the files that `folder` already has with the same text. Throws `UsageError` if it has one with another text. */
+export function filesToAdd(folder: string, files: ReadonlyMap<string, string>): Map<string, string> {
+  expectWritableFolder(folder)
+  const missing = [...files].filter(([name]) => !existsSync(join(folder, name)))
+  for (const [name, text] of files) {
+    const path = join(folder, name)
+    if (!existsSync(path) || (statSync(path).isFile() && readFileSync(path, 'utf8') === text)) continue
+    throw new UsageError(`${path} exists and differs from the copy: name a new folder instead (nothing was written)`)
+  }
+  if (missing.length === 0) throw new UsageError(`${folder} already has this copy (nothing was written)`)
+  return new Map(missing)
+}
+
+/** Writes the files to a temporary folder, then moves them into place. None of them may exist. */
 export function writeProjectFiles(folder: string, files: ReadonlyMap<string, string>): void {
   const target = resolve(folder)
   // Never replace an existing folder: it may be a shell's working directory, or a link.
@@ -38,7 +61,7 @@ export function writeProjectFiles(folder: string, files: ReadonlyMap<string, str
       makeFolder(dirname(join(staging, name)))
       writeFileSync(join(staging, name), text)
     }
-    if (exists) moveInto(target, staging, [...new Set([...files.keys()].map((name) => name.split('/')[0]!))])
+    if (exists) moveInto(target, staging)
     else renameSync(staging, target)
   } catch (error) {
     throw new UsageError(`cannot write to ${folder}: ${(error as Error).message} (nothing was written)`)
@@ -47,16 +70,22 @@ export function writeProjectFiles(folder: string, files: ReadonlyMap<string, str
   }
 }
 
-function moveInto(target: string, source: string, names: readonly string[]): void {
+/** Merges folders, and never replaces a file. On an error, removes what it has moved. */
+function moveInto(target: string, source: string): void {
   const moved: string[] = []
+  const isFolder = (path: string): boolean => statSync(path).isDirectory()
+  const move = (name: string): void => {
+    const [from, to] = [join(source, name), join(target, name)]
+    if (!existsSync(to)) {
+      renameSync(from, to)
+      moved.push(to)
+    } else if (isFolder(from) && isFolder(to)) for (const entry of readdirSync(from)) move(join(name, entry))
+    else throw new Error(`${name} has appeared there`)
+  }
   try {
-    for (const name of names) {
-      if (existsSync(join(target, name))) throw new Error(`${name} has appeared there`)
-      renameSync(join(source, name), join(target, name))
-      moved.push(name)
-    }
+    move('.')
   } catch (error) {
-    for (const name of moved) rmSync(join(target, name), { recursive: true, force: true })
+    for (const path of moved) rmSync(path, { recursive: true, force: true })
     throw error
   }
 }

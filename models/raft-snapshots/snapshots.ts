@@ -1,5 +1,4 @@
 /** Replication with compacted logs. Source: Raft, section 7 and figure 13. */
-import { type ErasedEffect, Transition } from '../../kernel/index.js'
 import { inRaft, raftContext } from '../raft/embedding.js'
 import { emptyLog, termAt } from '../raft/log.js'
 import type { AppendEntries, From, Message } from '../raft/messages.js'
@@ -26,14 +25,13 @@ export function onWholeLog(
 ): Step {
   const step = inRaft(state.set('log', paddedLog(state)), (server) => handle(server, raftContext(self, nodes.server)))
   const after = step.state.set('log', step.state.log.skip(state.compacted.index))
-  return new Transition(
-    after,
-    step.effects.map((effect) => snapshotIfCompacted(effect, after)),
-  )
+  return next(after, ...step.effects.map((effect) => snapshotIfCompacted(effect, after)))
 }
 
+type Effect = Step['effects'][number]
+
 /** Replaces an AppendEntries that needs discarded entries with InstallSnapshot. */
-function snapshotIfCompacted(effect: ErasedEffect, state: Replica): ErasedEffect {
+function snapshotIfCompacted(effect: Effect, state: Replica): Effect {
   if (effect.effect !== 'send') return effect
   const message = effect.message as Message
   if (message.type !== 'appendEntries' || message.prevLogIndex >= state.compacted.index) return effect

@@ -1,6 +1,6 @@
 /** Support for protocols that extend Raft and reuse its handlers: `raft-membership` and `raft-snapshots`. */
 import { List, Map, Set } from 'immutable'
-import { type Faults, type Field, type NodeId, Transition } from '../../kernel/index.js'
+import type { Faults, Field, NodeId, Transition } from '../../kernel/index.js'
 import { type Config, threeNodes } from './configs.js'
 import { NoOp } from './log.js'
 import { Committed, elected, ledger } from './observers.js'
@@ -34,7 +34,7 @@ export function withElectionTimer<S extends Extended>(
     (each) => !('timer' in each && (each.timer === 'election' || each.timer === 'heartbeat')),
   )
   const isSet = mayStand && asRaft(state).role !== 'leader'
-  return new Transition(state, [...others, isSet ? setTimer('election') : cancelTimer('election')])
+  return next(state, ...others, isSet ? setTimer('election') : cancelTimer('election'))
 }
 
 export const faultsField: Field<Faults> = {

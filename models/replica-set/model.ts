@@ -15,14 +15,7 @@
  *   unjournaled suffix of the oplog.
  */
 import { List, Map, Record, Set } from 'immutable'
-import {
-  type Context as ContextOf,
-  type FormerBehaviourRule,
-  type NodeId,
-  type OpId,
-  type Transition,
-  vocabulary,
-} from '../../kernel/index.js'
+import { type Context as ContextOf, type NodeId, type OpId, type Transition, vocabulary } from '../../kernel/index.js'
 import { withOneClientLess } from '../simpler.js'
 import { type Config, configs, conflict, fields, type Request } from './configs.js'
 import { acknowledged, primaries, rolledBack } from './observers.js'
@@ -46,7 +39,9 @@ export interface ReplicaSet {
   timer: 'election'
   operation: Request
   config: Config
-  rules: FormerBehaviourRule & {
+  rules: {
+    /** True only while a trace of an earlier release is replayed. */
+    formerBehaviour?: boolean
     majority: (members: number) => number
     /** Whether the candidate's oplog, by last term and length, is at least as up to date as the voter's. */
     isUpToDate: (oplog: Oplog, lastTerm: number, length: number) => boolean

@@ -3,14 +3,7 @@
  * Replication Protocol" for the messages, "WAL Configuration" and "Timelines" for the state.
  */
 import { List, Map, Record } from 'immutable'
-import {
-  type Context as ContextOf,
-  type FormerBehaviourRule,
-  type NodeId,
-  type OpId,
-  type Transition,
-  vocabulary,
-} from '../../kernel/index.js'
+import { type Context as ContextOf, type NodeId, type OpId, type Transition, vocabulary } from '../../kernel/index.js'
 import type { Config, Request, SynchronousStandbys } from './configs.js'
 
 /** The commit record of a transaction that wrote a value. */
@@ -49,7 +42,9 @@ export type Message =
   | { type: 'refusal'; op: OpId; reason: string }
 
 /** The decisions that determine durability and visibility. Variants override them to plant bugs. */
-export interface Rules extends FormerBehaviourRule {
+export interface Rules {
+  /** True only while a trace of an earlier release is replayed. */
+  formerBehaviour?: boolean
   /** The WAL that a primary may send to standbys: the prefix that survives a crash. */
   shippable: (state: Server) => Wal
   /** Whether the standbys that a commit has to wait for have reached its position. */

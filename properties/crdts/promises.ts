@@ -4,9 +4,9 @@
  * Baquero & Zawirski, "Conflict-free Replicated Data Types" (2011), section 2.2.
  */
 import { is, type Map } from 'immutable'
-import { type HistoryEvent, showValue } from '../../checkers/history/index.js'
+import { type HistoryEvent, sameValue, showValue } from '../../checkers/history/index.js'
 import type { HistoryChecker, Naming } from '../../checkers/index.js'
-import { canonicalText, type Json, type NodeId, type OpId } from '../../kernel/index.js'
+import type { Json, NodeId, OpId } from '../../kernel/index.js'
 import type { Accepted } from '../../models/crdts/index.js'
 import { always, finallyHolds, forEachNode, forEachPair, type Property, type PropertyOptions } from '../property.js'
 import type { CrdtConfig } from './conditions.js'
@@ -40,7 +40,6 @@ function updateText({ id, f, key, value, at, saw }: Accepted): string {
 }
 const updatesText = (updates: readonly Accepted[]): string =>
   updates.length === 0 ? 'nothing' : updates.map(updateText).join(', ')
-const isEqual = (a: Json, b: Json): boolean => canonicalText(a) === canonicalText(b)
 
 /** The first process number for the final reads, above that of any client. */
 const FIRST_READER = 1000
@@ -76,7 +75,7 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
   /** A replica's value matches the semantics of its delivered updates, in any delivery order. */
   const matchesReceivedUpdates = (options: Options = {}): Property<View> => {
     const hasExpectedValue = (replica: R, view: View, id: NodeId) =>
-      isEqual(shown(replica, view), expectedValue(view, receivedBy(id, view)))
+      sameValue(shown(replica, view), expectedValue(view, receivedBy(id, view)))
     return always<View>(
       'a replica shows what the updates that reached it mean',
       forEachNode<View, 'replica'>('replica', hasExpectedValue),
@@ -142,7 +141,7 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
   const noLostUpdates = (options: Options = {}): Property<View> =>
     finallyHolds<View>(
       'every replica shows every accepted update in the end',
-      (view) => live(view).every((id) => isEqual(shownAt(view, id), expectedValue(view, all(view)))),
+      (view) => live(view).every((id) => sameValue(shownAt(view, id), expectedValue(view, all(view)))),
       {
         title: 'every replica eventually shows every accepted update',
         explain: (view) => [

@@ -14,7 +14,8 @@ import type {
   LogRecord,
 } from '../../models/kafka-replication/index.js'
 import { hasRecord, valuesOf } from '../../models/kafka-replication/index.js'
-import { causePhrase, type Past } from '../past.js'
+import type { Past } from '../past.js'
+import { causePhrase } from '../phrases.js'
 import { always, forEachPair, none } from '../property.js'
 import { listDurabilityRemedies } from './remedies.js'
 import { committedLostBecause, hasLibrary, reads, recordLostBecause, reorderedBecause, resends } from './settings.js'

@@ -2,7 +2,8 @@
  * Predicts an order saga's outcome from its event subscriptions. Only the tutorial's listeners and their extensions
  * have a prediction.
  */
-import { canonicalText, toJson, type ViewOf } from '../../kernel/index.js'
+import { sameValue } from '../../checkers/history/index.js'
+import type { ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import { hastyListeners, type orderSaga, repairedListeners, textListeners } from '../../models/order-saga/index.js'
 
@@ -16,9 +17,7 @@ const DESIGNS: readonly (readonly [Design, OrderSagaConfig['listeners'], OrderSa
 ]
 
 function designOf({ listeners, confirmedBy, deadline, faults }: OrderSagaConfig): Design | undefined {
-  const text = canonicalText(toJson(listeners))
-  const [design] =
-    DESIGNS.find(([, each, event]) => event === confirmedBy && canonicalText(toJson(each)) === text) ?? []
+  const [design] = DESIGNS.find(([, each, event]) => event === confirmedBy && sameValue(each, listeners)) ?? []
   if (permanentCrashes(faults) > 0) return undefined
   // The first two designs assume that there are no other faults.
   const isFaultFree = Object.values(faults).every((budget) => !budget)

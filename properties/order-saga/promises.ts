@@ -6,7 +6,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { type Entry, isSettled, type orderSaga, repairedListeners } from '../../models/order-saga/index.js'
 import { leadsTo } from '../liveness.js'
-import { type Past, stepReferences } from '../past.js'
+import type { Past } from '../past.js'
+import { stepReferences } from '../phrases.js'
 import { always, finallyHolds, none } from '../property.js'
 import { holdsInAllDesigns, refutedIn } from './conditions.js'
 

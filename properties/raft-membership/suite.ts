@@ -2,7 +2,6 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { changesIn, membersIn, overlappingChanges, raftMembership } from '../../models/raft-membership/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { conditionsOf } from '../conditions.js'
 import type { Past } from '../past.js'
 import { type Property, sometimes } from '../property.js'
 import * as raft from '../raft/safety.js'
@@ -54,7 +53,7 @@ function assumingOverlap(property: Property<raft.RaftView>, refuted: typeof with
   ]
   return {
     ...own,
-    ...conditionsOf<View, { refuted: typeof withoutFix }>({ refuted }),
+    refutedBecause: (config) => refuted(config as Config),
     remedies: [{ waitsForOwnTerm: true }],
     explain,
   }

@@ -4,7 +4,8 @@
  */
 import type { NodeId, ViewOf } from '../../kernel/index.js'
 import type { Committed, Elections, Entry, IllegalTransition, Log, raft, Server } from '../../models/raft/index.js'
-import { type Past, stepReferences } from '../past.js'
+import type { Past } from '../past.js'
+import { stepReferences } from '../phrases.js'
 import { always, forEachNode, forEachPair, none, type Property } from '../property.js'
 
 export type RaftView = ViewOf<typeof raft>

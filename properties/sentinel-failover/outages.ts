@@ -5,7 +5,7 @@
 
 import type { NodeId, ViewOf } from '../../kernel/index.js'
 import { OLD_DATA, persistenceOf, replicasNeeded, type sentinelFailover } from '../../models/sentinel-failover/index.js'
-import { causePhrase } from '../past.js'
+import { causePhrase } from '../phrases.js'
 import { always, sometimes } from '../property.js'
 
 export type SentinelView = ViewOf<typeof sentinelFailover>

@@ -2,6 +2,8 @@
  * Expectations for the models of database products. A guarantee follows from the settings alone and is expected for every
  * workload. A violation also needs a workload that exposes it, so it is expected only where a named configuration does.
  */
+
+import { sameValue, type Value } from '../../checkers/history/index.js'
 import {
   type ConsistencyLevel,
   consistencyLevels,
@@ -10,14 +12,16 @@ import {
   impliesConsistency,
   isolationLevels,
 } from '../../checkers/index.js'
-import { canonicalText, type Faults, toJson } from '../../kernel/index.js'
+import type { Faults } from '../../kernel/index.js'
 import type { Pinned } from '../lattices/index.js'
 
 interface StoreConfig {
   readonly faults: Faults
 }
 
-const isEqual = (a: unknown, b: unknown): boolean => canonicalText(toJson(a)) === canonicalText(toJson(b))
+/** Drops the fields that are `undefined`. */
+const asValue = (config: object): Value => JSON.parse(JSON.stringify(config))
+const isEqual = (a: object, b: object): boolean => sameValue(asValue(a), asValue(b))
 
 /** Whether `config` has all runs of `named`: the same fields, and at least its fault budgets. */
 function includesRunsOf({ faults, ...fields }: StoreConfig, { faults: needed, ...same }: StoreConfig): boolean {

@@ -1,7 +1,6 @@
 /** Properties that the models of database products share. They apply to reads and writes, and to transactions. */
 import { type History, type Operation, pairOperations } from '../../checkers/history/index.js'
-import type { ConditionOptions } from '../conditions.js'
-import { always, none, type Property, sometimes } from '../property.js'
+import { always, none, type Property, type PropertyOptions, sometimes } from '../property.js'
 
 interface HasHistory {
   readonly history: History
@@ -46,7 +45,7 @@ export const valuesOf = (writes: Iterable<{ readonly value: number }>): number[]
  */
 export function retainsAcknowledgedWrites<View extends HasHistory>(
   retained: (view: View) => readonly number[],
-  options: Omit<ConditionOptions<View>, 'only'> = {},
+  options: Omit<PropertyOptions<View>, 'only'> = {},
 ): Property<View> {
   const lost = (view: View) => acknowledgedValues(view).find((value) => !retained(view).includes(value))
   return always<View>(NO_LOSS, none(lost), {
@@ -69,7 +68,7 @@ function findStaleRead(view: HasHistory): { key: string; value: unknown } | unde
 
 /** A transaction sees every append that was acknowledged before it began. Applies only if the workload reads such a key. */
 export function noStaleReads<View extends HasHistory>(
-  options: Omit<ConditionOptions<View>, 'only'> = {},
+  options: Omit<PropertyOptions<View>, 'only'> = {},
 ): Property<View> {
   return always<View>(NO_STALE_READS, none(findStaleRead), {
     ...options,
@@ -86,7 +85,7 @@ const returnsValue = ({ f, output }: Operation): boolean =>
     ? stepsIn(output, 'r').some(([, , list]) => (list as unknown[]).length > 0)
     : f === 'read' && output != null
 
-export const readsWrittenValue = <View extends HasHistory>(options: ConditionOptions<View>): Property<View> =>
+export const readsWrittenValue = <View extends HasHistory>(options: PropertyOptions<View>): Property<View> =>
   sometimes<View>('a read returns a written value', (view) => succeeded(view).some(returnsValue), options)
 
 /** Whether an operation has failed with this error. */

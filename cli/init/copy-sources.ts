@@ -1,0 +1,88 @@
+/** Copies a shipped suite and the sources that it imports, and redirects imports of the rest to public entry points. */
+import { readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+import { PACKAGE } from '../../runner/platform/index.js'
+
+/** The public entry point of each source that is not copied. The first match applies. */
+const ENTRY_POINTS: readonly (readonly [RegExp, string])[] = [
+  [/^kernel\//, 'faultline'],
+  [/^checkers\/history\//, 'faultline/history'],
+  [/^checkers\//, 'faultline/checkers'],
+  [/^properties\/(lattices\/.*|catalogue-suite|exhaustive|liveness|past|property|suite)\.ts$/, 'faultline/properties'],
+]
+
+/** Re-exports the helpers of all models. A copy imports them from their own files, so that it gets only those it uses. */
+const SHARED_HELPERS = 'models/index.ts'
+
+/** An import or re-export with a relative path. */
+const STATEMENT = /^(import|export) (type )?([^'=]*?) from '(\.[^']*)\.js'\n/gm
+const LINE_WIDTH = 120
+
+const readSource = (path: string): string => readFileSync(new URL(path, PACKAGE), 'utf8').replaceAll('\r\n', '\n')
+const resolveImport = (importer: string, specifier: string): string =>
+  posix.join(posix.dirname(importer), `${specifier}.ts`)
+
+/** Returns the files by their path in the project. They keep their paths, but the suite moves to `suiteCopy`. */
+export function copySources(suite: string, suiteCopy: string): Map<string, string> {
+  const copyOf = (path: string): string => (path === suite ? suiteCopy : path)
+  const paths = new Set([suite])
+  const files = new Map<string, string>()
+  for (const path of paths) {
+    const specifierOf = (imported: string): string => {
+      paths.add(imported)
+      const relative = posix.relative(posix.dirname(copyOf(path)), copyOf(imported)).replace(/\.ts$/, '.js')
+      return relative.startsWith('.') ? relative : `./${relative}`
+    }
+    // `catalogueSuite` only adds the catalogue's records, and trusts declarations that a copy must have verified.
+    files.set(
+      copyOf(path),
+      redirectImports(path, readSource(path).replaceAll(/\bcatalogueSuite\b/g, 'suite'), specifierOf),
+    )
+  }
+  return files
+}
+
+/** Imports that get a new source are merged, and take the place of the first of them. */
+function redirectImports(path: string, source: string, specifierOf: (imported: string) => string): string {
+  const merged = new Map<string, string[]>()
+  let mergedAt: number | undefined
+  let [text, end] = ['', 0]
+  for (const { 0: statement, 1: keyword, 2: type, 3: bindings, 4: specifier, index } of source.matchAll(STATEMENT)) {
+    text += source.slice(end, index)
+    end = index + statement.length
+    const imported = resolveImport(path, specifier!)
+    const entryPoint = ENTRY_POINTS.find(([pattern]) => pattern.test(imported))?.[1]
+    if (entryPoint === undefined && imported !== SHARED_HELPERS) {
+      text += statement.replace(`'${specifier}.js'`, `'${specifierOf(imported)}'`)
+      continue
+    }
+    mergedAt ??= text.length
+    for (const binding of bindingsIn(bindings!)) {
+      const key = `${keyword} ${entryPoint ?? specifierOf(sharedHelperFile(binding))}`
+      merged.set(key, [...(merged.get(key) ?? []), `${type ?? ''}${binding}`])
+    }
+  }
+  text += source.slice(end)
+  const statements = [...merged].map(([key, bindings]) => statementOf(key.split(' '), bindings)).join('')
+  return text.slice(0, mergedAt ?? 0) + statements + text.slice(mergedAt ?? 0)
+}
+
+/** The items of `{ a, type B, c as d }`. */
+const bindingsIn = (list: string): string[] => list.match(/\w[\w ]*\w|\w/g) ?? []
+const nameOf = (binding: string): string => binding.replace(/^type | as .*/g, '')
+
+function sharedHelperFile(binding: string): string {
+  const statements = [...readSource(SHARED_HELPERS).matchAll(STATEMENT)]
+  const statement = statements.find((each) => bindingsIn(each[3]!).map(nameOf).includes(nameOf(binding)))!
+  return resolveImport(SHARED_HELPERS, statement[4]!)
+}
+
+function statementOf([keyword, specifier]: readonly string[], bindings: readonly string[]): string {
+  const hasOnlyTypes = bindings.every((binding) => binding.startsWith('type '))
+  const items = bindings
+    .toSorted((a, b) => (nameOf(a).toLowerCase() < nameOf(b).toLowerCase() ? -1 : 1))
+    .map((binding) => (hasOnlyTypes ? binding.slice('type '.length) : binding))
+  const withList = (list: string): string => `${keyword}${hasOnlyTypes ? ' type' : ''} {${list}} from '${specifier}'`
+  const line = withList(` ${items.join(', ')} `)
+  return `${line.length <= LINE_WIDTH ? line : withList(`\n${items.map((item) => `  ${item},\n`).join('')}`)}\n`
+}
