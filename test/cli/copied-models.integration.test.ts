@@ -1,9 +1,10 @@
 /** `init --from`: the copy of a shipped model type-checks, behaves as the original, and is the code that gets checked. */
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../properties/index.js'
 import type { TargetOutput } from '../../runner/check/result.js'
+import { some } from '../thorough.js'
 import { REPOSITORY, tool } from './docs-project.js'
 import { expectRefused, faultline, folder, LONG, quickly } from './run.js'
 
@@ -17,6 +18,10 @@ async function copyOf(name: string): Promise<string> {
   return cwd
 }
 
+const NAMES = catalogue.map(({ protocol }) => protocol.name)
+const FLAGSHIPS = NAMES.filter((name) =>
+  /^(raft|quorum-store|multi-leader|crdt-.*|.*-saga|two-phase-commit|idempotent-sink)$/.test(name),
+)
 const BRIEFLY = '--runs 5 --states 0 --no-database --json'
 
 test.each(catalogue.map(({ protocol }) => [protocol.name, Object.keys(protocol.definition.configs)[0]]))(
@@ -34,15 +39,51 @@ test.each(catalogue.map(({ protocol }) => [protocol.name, Object.keys(protocol.d
 )
 
 test(
-  'the copy of raft type-checks',
+  'the copies of all models fit into one project, which type-checks',
   async () => {
-    expect(await tool(await copyOf('raft'), 'typescript/bin/tsc', ['--checkers', '1'])).toMatchObject({
-      code: 0,
-      stdout: '',
-    })
+    const cwd = await copyOf(NAMES[0]!)
+    for (const name of NAMES.slice(1))
+      expect(await quickly(`init --from ${name} .`, { cwd })).toMatchObject({ code: 0, stderr: '' })
+    expect(await tool(cwd, 'typescript/bin/tsc', ['--checkers', '1'])).toMatchObject({ code: 0, stdout: '' })
   },
   LONG.testMs,
 )
+
+test.each(some(FLAGSHIPS, 3))(
+  'the copy of %s has the exhaustive verdicts and a planted bug of the original',
+  async (name) => {
+    const cwd = await copyOf(name)
+    const resultOf = async (target: string) => {
+      const { code, stdout, stderr } = await quickly(`exhaust ${target} --no-database --json`, { cwd })
+      expect(stderr).toBe('')
+      return [code, JSON.parse(stdout).targets[0].properties.map(({ name, verdict }) => [name, verdict])]
+    }
+    const { variants } = catalogue[NAMES.indexOf(name)]!
+    const bug = variants.find(({ exhaustive }) => exhaustive.length > 0)!.protocol.variant
+    expect(await resultOf(`${name}.check.ts`)).toEqual(await resultOf(name))
+    expect(await resultOf(`${name}.check.ts/${bug}`)).toEqual(await resultOf(`${name}/${bug}`))
+  },
+)
+
+test(
+  'the test of a copy passes',
+  async () => {
+    const { code, stdout } = await tool(await copyOf('idempotent-sink'), 'vitest/vitest.mjs', ['run'])
+    expect(stdout).toMatch(/Tests .*[0-9]+ passed/)
+    expect(code).toBe(0)
+  },
+  LONG.testMs,
+)
+
+test('a file of an existing project is never replaced', async () => {
+  const cwd = await copyOf('two-phase-commit')
+  const suite = join(cwd, 'two-phase-commit.check.ts')
+  writeFileSync(suite, '// mine')
+  rmSync(join(cwd, 'models'), { recursive: true })
+  const { code, stderr } = await quickly('init . --from two-phase-commit', { cwd })
+  expect([code, readFileSync(suite, 'utf8'), existsSync(join(cwd, 'models'))]).toEqual([254, '// mine', false])
+  expect(stderr).toContain('two-phase-commit.check.ts exists and differs')
+})
 
 test('an edit of the copy is what gets checked', async () => {
   const cwd = await copyOf('two-phase-commit')
