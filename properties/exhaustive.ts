@@ -38,12 +38,13 @@ export interface Exhaustive extends ExhaustiveOptions {
 /** Validates and names the searches. One that has the name of a configuration must be exactly that configuration. */
 export function exhaustiveOf(
   { name: owner, definition }: AnyProtocol,
-  given: Readonly<Record<string, ExhaustiveOptions>> | undefined,
+  given: Readonly<Record<string, ExhaustiveOptions | undefined>> | undefined,
   configDefault: string,
   properties: readonly AnyProperty[],
 ): Exhaustive[] {
   const configs = Object.keys(definition.configs)
-  return Object.entries(given ?? {}).map(([name, options]) => {
+  return Object.entries(given ?? {}).flatMap(([name, options]) => {
+    if (options === undefined) return []
     const isNamed = configs.includes(name)
     const made = { config: isNamed ? name : configDefault, ...options, name }
     const { config, fields, faults, without = [] } = made

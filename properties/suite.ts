@@ -60,7 +60,8 @@ export interface SuiteOptions<P, Config extends object = object, Operation = obj
     readonly shortest?: number
     readonly about?: string
     readonly fix?: string
-    readonly exhaustive?: Readonly<Record<string, ExhaustiveOptions<Config>>>
+    // TypeScript gives each element of an inferred array the keys of all others, as `undefined`.
+    readonly exhaustive?: Readonly<Record<string, ExhaustiveOptions<Config> | undefined>>
   }[]
   /** Configurations that are small enough for exhaustive search, by name; `faultline exhaust` takes the first. */
   readonly exhaustive?: Readonly<Record<string, ExhaustiveOptions<Config>>>

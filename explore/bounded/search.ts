@@ -37,6 +37,8 @@ export interface RequestedSearch
     Pick<SearchReport, 'order' | 'declarations' | 'error' | 'diagnostics' | 'activity'> {
   /** The properties that hold, non-vacuously, in all checked states. */
   readonly holding: readonly string[]
+  /** The `sometimes` properties that no reachable state satisfies. */
+  readonly unreachable: readonly string[]
   /** Properties for which there is a state that may never make progress. */
   readonly stalled: readonly string[]
   /** By property, the message of a model error that kept the probe of its stall from going on. */
@@ -143,6 +145,9 @@ class Searcher {
         ...{ ...(diagnostics && { diagnostics }), ...(activity && { activity }), ...(error && { error }) },
         holding: verdicts.flatMap(({ name, verdict, length, probedStates }) =>
           verdict === 'valid' && length === undefined && !probedStates ? [name] : [],
+        ),
+        unreachable: verdicts.flatMap(({ name, kind, verdict, length }) =>
+          kind === 'sometimes' && verdict === 'invalid' && length === undefined ? [name] : [],
         ),
         stalled: verdicts.flatMap(({ name, cause }) => (cause === 'no-progress' ? [name] : [])),
         probeErrors: Object.fromEntries(report.findings.map(({ property, probeError }) => [property, probeError])),

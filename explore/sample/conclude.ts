@@ -103,7 +103,7 @@ export function verdictOf(
   if (isLiveness(property)) return unknown('undecided', 'liveness is judged by exhaustive search: faultline exhaust')
   if (interrupted !== undefined) return unknown('interrupted', interrupted)
   if (findings.steps === 0) return unknown('vacuous', terms.noStep)
-  if (isReachability) return unknown('limit', `not reached in ${findings.runs} runs`)
+  if (isReachability) return unknown('limit', `not reached in ${findings.runs} ${findings.runs === 1 ? 'run' : 'runs'}`)
   if (undecided !== undefined) return unknown('undecided', undecided)
   if (!findings.coverage.hasRunHandler) return unknown('vacuous', 'only faults occurred, and no handler ran')
   const wait = undecidedWaitOf(property, findings.diagnostics.toReport())

@@ -6,6 +6,15 @@ import { noRecordLost, noRecordTwice, offsetsAdvance, zombiesFenced } from './pr
 
 type ExhaustiveConfigs = Readonly<Record<string, ExhaustiveOptions<ConsumerGroupConfig>>>
 
+interface Bug {
+  readonly variant: typeof model.consumerGroup
+  readonly exhaustive: ExhaustiveConfigs
+  readonly caughtBy: string
+  readonly config?: string
+  readonly about: string
+  readonly fix: string
+}
+
 export const consumerGroupExhaustive = {
   'fenced-upsert': {},
   upsert: {},
@@ -27,7 +36,7 @@ export const consumerGroupExhaustive = {
   'read-uncommitted': {},
 } satisfies ExhaustiveConfigs
 
-export const consumerGroupBugs = [
+export const consumerGroupBugs: readonly Bug[] = [
   {
     variant: model.commitBeforeEffect,
     caughtBy: noRecordLost.name,
@@ -87,4 +96,4 @@ export const consumerGroupBugs = [
     about: 'the new owner starts from an offset that a pending transaction of the old owner is about to advance',
     fix: 'make the new owner wait until no transaction with an offset of its partition is pending (KIP-447)',
   },
-] satisfies readonly { exhaustive: ExhaustiveConfigs; [entry: string]: unknown }[]
+]

@@ -250,6 +250,8 @@ function mergeSearch(
   if (searched === undefined) return verdicts
   const { decided, requested } = searched
   return verdicts.map((property) => {
+    if (property.cause === 'limit' && requested.unreachable.includes(property.name))
+      return { ...property, reason: `${property.reason}, and no reachable state satisfies it` }
     const found = decided.find(({ name }) => name === property.name)
     if (found === undefined && !requested.stalled.includes(property.name)) return property
     const { reason: _, cause: __, run: ___, ...known } = property
