@@ -6,7 +6,7 @@ import { build } from 'esbuild'
 
 const root = new URL('../', import.meta.url)
 const file = new URL('properties/records.json', root)
-const { catalogue, declaredSearch, foundBy, protocolName, proveSymbolically } = await loadSources()
+const { catalogue, declaredSearch, recordedCountsOf, protocolName, proveSymbolically } = await loadSources()
 
 const targets = catalogue.flatMap((suite) =>
   [null, ...suite.variants].map((bug) => ({ suite, bug, name: protocolName((bug ?? suite).protocol) })),
@@ -30,7 +30,7 @@ writeFileSync(file, format(records))
 /** The package does not export these modules, so they are bundled from source. */
 async function loadSources() {
   const bundle = new URL('node_modules/.cache/records.mjs', root)
-  const contents = `export { declaredSearch, foundBy } from './explore/exhaust/declared.js'
+  const contents = `export { declaredSearch, recordedCountsOf } from './explore/exhaust/declared.js'
     export { proveSymbolically } from './explore/exhaust/symbolic-proof.js'
     export { protocolName } from './kernel/index.js'
     export { catalogue } from './properties/catalogue.js'`
@@ -51,7 +51,7 @@ function measure(suite, bug, name) {
     const search = declaredSearch(suite, bug, exhaustive)
     const report = search.run()
     if (report.end === 'stop') throw new Error(`${name}: search ${exhaustive.name} stopped: ${report.reason}`)
-    found[exhaustive.name] = foundBy(report, search.model.properties)
+    found[exhaustive.name] = recordedCountsOf(report, search.model.properties)
     search.release()
   }
   if (bug === null) return { found, symbolic: symbolicProofs(suite) }
