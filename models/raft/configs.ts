@@ -95,6 +95,9 @@ const figure8: Config = {
 /** Starts from situation (b) of the paper's figure 8: the last two leaders had terms 2 and 3. */
 const situationB: Config = { ...figure8, clients: [], timeouts: 4 }
 
+/** The base of the configurations that are small enough to check progress. Two servers depend on every message. */
+const pair: Config = { ...threeNodes, servers: 2, first: 'server1', clients: [], timeouts: 3, giveUp: 0 }
+
 export const configs = {
   'three-nodes': threeNodes,
   crashes: { ...threeNodes, faults: { crash: 2, restart: 2, loss: 1 } },
@@ -123,6 +126,33 @@ export const configs = {
     ],
     faults: { duplication: 2 },
     timeouts: 6,
+  },
+  'catch-up': {
+    ...pair,
+    logs: [
+      [1, 3, 3],
+      [1, 1],
+    ],
+    faults: { loss: 1 },
+  },
+  'lost-read': { ...pair, reads: 'read-index', clients: [at('server1', read)], faults: { loss: 1 } },
+  'lost-request': {
+    ...pair,
+    heartbeats: false,
+    access: 'clerk',
+    clients: [[write(1)]],
+    faults: { loss: 1 },
+    timeouts: 2,
+  },
+  'one-restart': { ...pair, heartbeats: false, faults: { crash: 1, restart: 1 } },
+  'one-server-down': {
+    ...pair,
+    servers: 3,
+    heartbeats: false,
+    reads: 'read-index',
+    clients: [at('server1', write(1), read)],
+    faults: { crash: 1 },
+    timeouts: 1,
   },
 } satisfies Record<string, Config>
 

@@ -20,7 +20,7 @@ import { isLate } from './late.js'
 import { appended, heartbeat } from './leadership.js'
 import { assumeLeader } from './lease.js'
 import { NoOp } from './log.js'
-import { elected, illegalTransitions, ledger } from './observers.js'
+import { elected, illegalSteps, ledger } from './observers.js'
 import { appendEntries } from './replication.js'
 import { rules } from './rules.js'
 import { type Context, next, protocol, role, Server, type Step, setTimer } from './state.js'
@@ -74,6 +74,6 @@ export const raft = protocol({
         ),
   faults: ({ faults }) => faults,
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
-  observers: { elected, ledger, misdeeds: illegalTransitions },
+  observers: { elected, ledger, misdeeds: illegalSteps },
   simpler: { configs: simplerConfigs, operations: 'independent', catalogueOnly: true },
 })

@@ -1,7 +1,8 @@
 /** Global history for the properties: elected leaders, committed entries and illegal state transitions. */
 import { List, Map, Record, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { type Entry, entryAt, NoOp } from './log.js'
+import { type Entry, NoOp } from './log.js'
+import type { Message, PreVote } from './messages.js'
 import type { Server } from './state.js'
 
 /** The fields of a server or clerk observation that these observers use. */
@@ -50,7 +51,7 @@ export const ledger = {
   observe: onServers<Ledger>((ledger, by, before, after) => {
     let seen = ledger
     for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {
-      const entry = entryAt(after.log, index) ?? null
+      const entry = after.log.get(index - 1) ?? null
       const known = seen.committed.get(index - 1)
       if (!known && entry !== null)
         seen = seen.set('committed', seen.committed.set(index - 1, Committed({ entry, term: after.currentTerm, by })))
@@ -64,7 +65,7 @@ export const ledger = {
 /** An illegal state transition, with a one-sentence description. */
 export const IllegalTransition = Record({ what: 'term' as Kind, told: '' })
 export type IllegalTransition = ReturnType<typeof IllegalTransition>
-type Kind = 'term' | 'vote' | 'commitIndex' | 'matchIndex' | 'log'
+type Kind = 'term' | 'vote' | 'commitIndex' | 'matchIndex' | 'log' | 'preVote'
 
 export const illegalTransitions = {
   init: () => Set<IllegalTransition>(),
@@ -98,6 +99,37 @@ function findIllegalTransitions(by: NodeId, before: Server, after: Server, event
       )
   }
   return found
+}
+
+type Exchange = {
+  readonly event: { readonly message?: Message }
+  readonly sent: readonly { readonly to: NodeId; readonly message: Message }[]
+}
+
+/** Also records illegal pre-votes, which leave no trace in the voter's state. */
+export const illegalSteps = {
+  ...illegalTransitions,
+  observe: (known: Set<IllegalTransition>, observation: Observation & Exchange): Set<IllegalTransition> => {
+    const { node, event, before, sent } = observation
+    const found = illegalTransitions.observe(known, observation)
+    const grant = sent.find(({ message }) => message.type === 'preVoted' && message.granted)
+    if (grant === undefined || event.message?.type !== 'preVote') return found
+    const objection = objectionToPreVote(before as Server, event.message)
+    const told = `${node} granted a pre-vote to ${grant.to}, although ${objection}.`
+    return objection === undefined ? found : found.add(IllegalTransition({ what: 'preVote', told }))
+  },
+}
+
+/** Why a server must refuse a pre-vote (thesis, section 9.6), if it must. */
+export function objectionToPreVote(
+  { role, hearsLeader, log, currentTerm }: Server,
+  request: PreVote,
+): string | undefined {
+  if (role === 'leader') return 'it is the leader'
+  if (hearsLeader) return 'it has heard from a leader since its election timer last fired'
+  if (request.nextTerm <= currentTerm) return `term ${request.nextTerm} has already begun`
+  const lead = (log.last()?.term ?? 0) - request.lastLogTerm || log.size - request.lastLogIndex
+  return lead > 0 ? 'its own log is more up to date' : undefined
 }
 
 /** A read served immediately by a leader, with that leader's term. */

@@ -1,6 +1,7 @@
 /** Raft configurations that exhaustive search completes in seconds. */
 import { at, type Config, read, write } from '../../models/raft/index.js'
 import type { ExhaustiveOptions } from '../exhaustive.js'
+import { invariants } from './invariants.js'
 
 type ExhaustiveConfigs = Readonly<Record<string, ExhaustiveOptions<Config>>>
 
@@ -11,6 +12,8 @@ const writeAndRead = [at('server1', write(1), read)]
 const twoElections = { timeout: 2, giveUp: 0 }
 const reliable = { loss: 0, duplication: 0, partition: 0, heal: 0 }
 const NO_WRITES = ['a write is acknowledged', 'a read returns a written value']
+/** Released checkpoints of the searches that omit these resume only with the same list of properties. */
+const INVARIANTS = invariants.map(({ name }) => name)
 
 export const raftExhaustive: ExhaustiveConfigs = {
   'write-and-read': {
@@ -31,6 +34,7 @@ export const raftExhaustive: ExhaustiveConfigs = {
     fields: { ...minimalMessages, first: 'server1', clients: writeAndRead },
     faults: { ...twoElections, partition: 1, heal: 0, duplication: 0 },
     symmetry: true,
+    without: INVARIANTS,
   },
   'one-read-index': {
     config: 'read-index',
@@ -72,6 +76,11 @@ export const raftExhaustive: ExhaustiveConfigs = {
     faults: { timeout: 2, duplication: 0 },
     without: ['two servers take themselves for the leader'],
   },
+  'catch-up': {},
+  'lost-read': {},
+  'lost-request': {},
+  'one-restart': {},
+  'one-server-down': {},
 }
 
 const electionsOfOneWrite = {
@@ -84,7 +93,7 @@ export const raftExhaustiveBugs = {
     'one-write': { fields: { clients: oneWrite }, faults: { ...twoElections, loss: 0, crash: 1, restart: 1 } },
   },
   'commits-earlier-terms': {
-    'figure-8-b': {},
+    'figure-8-b': { without: INVARIANTS },
     // Starts from the initial state instead of the paper's situation (b).
     'figure-8-from-start': {
       config: 'figure-8',

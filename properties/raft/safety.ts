@@ -6,7 +6,7 @@ import type { NodeId, ViewOf } from '../../kernel/index.js'
 import type { Committed, Elections, Entry, IllegalTransition, Log, raft, Server } from '../../models/raft/index.js'
 import type { Past } from '../past.js'
 import { stepReferences } from '../phrases.js'
-import { always, forEachNode, forEachPair, none, type Property } from '../property.js'
+import { always, forEachNode, forEachPair, none, type Property, type PropertyOptions } from '../property.js'
 
 export type RaftView = ViewOf<typeof raft>
 
@@ -213,9 +213,14 @@ export const stateMachineSafety = always<RaftView>(
 )
 
 /** Builds an invariant that no server performs the given action. */
-const forbidTransition = (name: string, what: IllegalTransition['what']) => {
+export const forbidTransition = (
+  name: string,
+  what: IllegalTransition['what'],
+  options: PropertyOptions<RaftView> = {},
+) => {
   const found = ({ observers }: RaftView) => observers.misdeeds.filter((transition) => transition.what === what)
   return always<RaftView>(name, (view) => found(view).isEmpty(), {
+    ...options,
     explain: (view) =>
       found(view)
         .toArray()

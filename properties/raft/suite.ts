@@ -5,10 +5,13 @@ import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { sometimes } from '../property.js'
 import { raftExhaustive, raftExhaustiveBugs } from './exhaustive.js'
+import { invariants, readIndexIsCurrent } from './invariants.js'
 import { duelling, progress } from './liveness.js'
+import { progressProperties } from './progress.js'
 import {
   commitIndexMonotonic,
   electionSafety,
+  forbidTransition,
   leaderCompleteness,
   matchIndexMonotonic,
   onMajority,
@@ -37,8 +40,14 @@ export const raftSuite = catalogueSuite(
   [
     ...safety,
     ...levels,
+    ...invariants,
+    readIndexIsCurrent,
+    forbidTransition('a pre-vote needs an up-to-date log and no active leader', 'preVote', {
+      only: ({ preVote }) => preVote,
+    }),
     duelling,
     progress,
+    ...progressProperties,
     sometimes('a leader is elected', ({ observers }) => !observers.elected.isEmpty(), {
       only: ({ timeouts }) => timeouts > 0,
     }),
