@@ -5,6 +5,7 @@ import { CLAIMS_OPTIONS, SYSTEMS_OPTIONS } from '../runner/claims/index.js'
 import { REPLAY_OPTIONS, SHRINK_OPTIONS } from '../runner/counterexamples/index.js'
 import { EXHAUST_OPTIONS } from '../runner/exhaust/index.js'
 import { CONVERT_OPTIONS, HISTORY_OPTIONS } from '../runner/history/index.js'
+import { MUTATE_OPTIONS } from '../runner/mutate/index.js'
 import { MERGE_OPTIONS } from '../runner/sharding/shards/index.js'
 import { SPARK_CHECK_OPTIONS, SPARK_HISTORY_OPTIONS } from '../runner/sharding/spark/index.js'
 import { AUDIT_OPTIONS } from '../systems/audit/command/index.js'
@@ -48,6 +49,18 @@ const MODEL_COMMANDS = [
       EXIT_BY_VERDICT,
     ],
     run: async ([target], flags) => (await import('./commands/start.js')).startExhaust(target, flags),
+  }),
+  defineCommand({
+    usage: 'mutate <target>',
+    summary: 'find changes to a protocol that its properties do not notice',
+    see: 'searching/mutation.md',
+    options: MUTATE_OPTIONS,
+    examples: { 'model.ts': 'the mutants that survive your suite, grouped by what ends differently' },
+    notes: [
+      'A target is a protocol, a file that exports one suite, or file.ts/name.',
+      'Exit code: 0 whatever survives, 1 the suite fails before mutation, 2 it is undecided or has no mutants. With --strict also 1 for a survivor or an unused acceptance, and 2 for an undecided or timed-out mutant.',
+    ],
+    run: async ([target], flags) => (await import('./commands/mutate.js')).mutateCommand(target, flags),
   }),
   defineCommand({
     usage: 'explore <target>',

@@ -27,7 +27,13 @@ const PROPERTY_OPTIONS = optionNames<PropertyOptions<never>>({
   limitation: 0,
 })
 const LIVENESS_OPTIONS = [...PROPERTY_OPTIONS, 'fairness', 'view']
-const SUITE_OPTIONS = optionNames<SuiteOptions<unknown>>({ summary: 0, variants: 0, exhaustive: 0, scenarios: 0 })
+const SUITE_OPTIONS = optionNames<SuiteOptions<unknown>>({
+  summary: 0,
+  variants: 0,
+  exhaustive: 0,
+  scenarios: 0,
+  accepted: 0,
+})
 const SCENARIO_OPTIONS = optionNames<ScenarioOptions>({ config: 0, faults: 0, workload: 0 })
 const BUG_OPTIONS = optionNames<NonNullable<SuiteOptions<unknown>['variants']>[number]>({
   variant: 0,

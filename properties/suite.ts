@@ -35,6 +35,15 @@ export interface PlantedBug {
   readonly exhaustive: readonly Exhaustive[]
 }
 
+/** Mutants that no property needs to catch, and why. See `faultline mutate`, which prints entries to copy. */
+export interface AcceptedSurvivors {
+  /** Ids, such as `consumer.receive.ack: drop cancelTimer retry`. */
+  readonly mutants: readonly string[]
+  /** The parts of the outcome that they may change, such as `sink.attempts`. Default: none. */
+  readonly differs?: readonly string[]
+  readonly because: string
+}
+
 export interface Suite {
   readonly protocol: AnyProtocol
   readonly properties: readonly AnyProperty[]
@@ -47,6 +56,8 @@ export interface Suite {
   readonly summary?: string
   /** The suite's own arbitraries for `check --vary`. */
   readonly scenarios?: ScenarioOptions
+  /** The reasons hold for `protocol` only, so a copy of the suite with another protocol does not inherit them. */
+  readonly accepted?: { readonly protocol: AnyProtocol; readonly entries: readonly AcceptedSurvivors[] }
 }
 
 export interface SuiteOptions<P, Config extends object = object, Operation = object> {
@@ -67,6 +78,8 @@ export interface SuiteOptions<P, Config extends object = object, Operation = obj
   readonly exhaustive?: Readonly<Record<string, ExhaustiveOptions<Config>>>
   /** fast-check arbitraries for `check --vary`, in place of those derived from the protocol. */
   readonly scenarios?: ScenarioOptions<Config, Operation>
+  /** Survivors of `faultline mutate` that are harmless, each with the reason. */
+  readonly accepted?: readonly AcceptedSurvivors[]
 }
 
 /**
@@ -82,7 +95,7 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
 ): Suite {
   const declaration = declareSuite(suite, protocol.name, options)
   expectProperties(protocol.name, properties, declaration)
-  const { variants = [], exhaustive, scenarios, summary } = options
+  const { variants = [], exhaustive, scenarios, summary, accepted } = options
   const erased = protocol as unknown as AnyProtocol
   const configs = Object.keys(erased.definition.configs)
   const given = properties as unknown as readonly AnyProperty[]
@@ -102,6 +115,7 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
     exhaustive: exhaustiveOf(erased, exhaustive, configs[0]!, known),
     file: fileCalling(suite),
     ...(scenarios && { scenarios }),
+    ...(accepted && { accepted: { protocol: erased, entries: accepted } }),
     ...(summary !== undefined && { summary }),
   }
   checkNames(made, configs)

@@ -14,6 +14,7 @@ export const IMAGE_PROGRAMS = [
   'cli/main',
   'runner/workers/model-worker',
   'runner/history/worker',
+  'runner/mutate/worker',
   'systems/audit/command/worker',
 ]
 /** Dependencies that most commands load, and that share no state with a user's copy. Immutable does. */

@@ -2,3 +2,4 @@
 export { describeNonBoolean, describeValue, ignoreRejection, UPGRADE_IMMUTABLE } from './describe.js'
 export { fieldsOf, type Gettable } from './digest.js'
 export { createRename, type Rename } from './rename.js'
+export { isSame } from './same.js'

@@ -1,0 +1,37 @@
+/** `faultline mutate`: checks the mutants of a protocol against its suite, and reports the survivors. */
+import { expandTargets, onlyTarget } from '../../runner/loading/index.js'
+import { type MutateFlags, type MutationProgress, runMutate } from '../../runner/mutate/index.js'
+import type { OutputFlags } from '../../runner/options/index.js'
+import { exitCodeOf } from '../../runner/platform/index.js'
+import { print, printError, printJson } from '../print.js'
+import { mutateText } from '../text/mutate-text.js'
+import { ProgressLine } from '../text/progress-line.js'
+import { styleOf } from '../text/style.js'
+
+const PHASES = {
+  original: 'configurations of the original',
+  mutants: 'mutants',
+  survivors: 'long checks of survivors',
+  neighbours: 'survivors in neighbouring configurations',
+}
+/** Without a terminal, progress is logged at this interval. */
+const LOG_INTERVAL_MS = 15_000
+
+export async function mutateCommand(target: string, flags: MutateFlags & OutputFlags): Promise<number> {
+  const { words } = await expandTargets([target], flags.modelFile)
+  const line = new ProgressLine(flags.quiet === true)
+  const begin = performance.now()
+  let loggedAt = begin
+  const onProgress = ({ phase, done, total }: MutationProgress): void => {
+    const now = performance.now()
+    const parts = [`${done}/${total} ${PHASES[phase]}`, `${((now - begin) / 1000).toFixed(0)} s`]
+    line.draw(parts)
+    if (line.isShown || flags.quiet || now - loggedAt < LOG_INTERVAL_MS) return
+    loggedAt = now
+    printError(parts.join(', '))
+  }
+  const output = await runMutate(onlyTarget(words, 'of mutate'), flags, onProgress).finally(() => line.clear())
+  if (flags.json) printJson(output, flags)
+  else print(mutateText(output, styleOf(flags), flags), flags)
+  return exitCodeOf(output.verdict)
+}

@@ -1,0 +1,168 @@
+/** The text report of `mutate`. */
+import type { MutantOutput, MutantStatus, MutateOutput, SurvivorGroup } from '../../runner/mutate/index.js'
+import { eventName } from '../../traces/index.js'
+import { count, escapeInvisible, truncateToWidth } from '../../traces/render/index.js'
+import type { Style } from './style.js'
+
+const GROUPS_MAX = 10
+/** Lines per list without `--verbose`. */
+const LINES_MAX = 8
+
+export const STATUS_LABELS: Readonly<Record<MutantStatus, string>> = {
+  violation: 'caught by a property',
+  'witness-lost': 'caught only by a lost witness',
+  crash: 'caught only by a crash',
+  accepted: 'accepted',
+  survived: 'survived',
+  undecided: 'undecided',
+  'timed-out': 'timed out',
+}
+
+const GROUP_TITLES: Readonly<Record<string, string>> = {
+  'fewer outcomes': 'some outcomes of the original become impossible',
+  'same outcomes':
+    'the outcomes are the same: the change is harmless, or needs another configuration, or shows only during a run',
+  'not compared': 'the configurations are too large to compare all outcomes',
+}
+
+const UNUSED_CAUSES = {
+  caught: 'it is caught; remove it, or it will hide a gap later',
+  'no-such-mutant': 'there is no such mutant',
+  'other-protocol': 'it was accepted for another protocol',
+}
+
+export const groupTitle = ({ name }: SurvivorGroup): string =>
+  GROUP_TITLES[name] ?? `${name} can end with a value that no property objects to`
+
+export const countPhrases = ({ counts, mutants }: MutateOutput): string[] => [
+  count(mutants.length, 'mutant'),
+  ...Object.entries(counts).flatMap(([status, n]) =>
+    n === 0 && status !== 'survived' ? [] : [`${n} ${STATUS_LABELS[status as MutantStatus]}`],
+  ),
+]
+
+/** What a reader needs to know about one mutant besides its id and group. */
+export function mutantRemarks({
+  status,
+  config,
+  property,
+  reason,
+  exceedsAcceptance,
+  neighbour,
+}: MutantOutput): string[] {
+  const change = neighbour && Object.entries({ ...neighbour.fields, ...neighbour.faults })
+  return [
+    ...(property === undefined ? [] : [`'${property}' in ${config}`]),
+    ...(reason === undefined ? [] : [`${reason.split('\n')[0]}${config === undefined ? '' : `, in ${config}`}`]),
+    ...(status === 'undecided' && reason === undefined ? ['undecided'] : []),
+    ...(exceedsAcceptance ? [`its acceptance does not cover ${exceedsAcceptance.join(', ')}`] : []),
+    ...(change
+      ? [
+          `'${neighbour.property}' catches it in ${neighbour.base} with ${change.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(', ')}`,
+        ]
+      : []),
+  ]
+}
+
+const quoted = (text: string): string => (/^[^'\\]*$/.test(text) ? `'${text}'` : JSON.stringify(text))
+
+/** An entry of `accepted` for one mutant. Its empty reason is refused until the user writes one. */
+export function acceptanceEntry({ id, differs = [] }: MutantOutput): string {
+  const fields = differs.length === 0 ? '' : ` differs: [${differs.map(quoted).join(', ')}],`
+  return `{ mutants: [${quoted(id)}],${fields} because: '' },`
+}
+
+export const unusedAcceptanceLines = ({ unusedAcceptances }: MutateOutput): string[] =>
+  unusedAcceptances.map(({ id, cause }) => `${id}: ${UNUSED_CAUSES[cause]}`)
+
+/** States what was not checked or compared. */
+export function limitSentences({ configs, mutants, counts, uncalledHandlers, partial }: MutateOutput): string[] {
+  const names = (keep: (config: MutateOutput['configs'][number]) => boolean) =>
+    configs.filter(keep).map(({ config }) => config)
+  const listed = (all: readonly string[]) =>
+    all.length === configs.length && all.length > 1 ? 'any configuration' : all.join(', ')
+  const [large, sampled] = [names(({ compared }) => !compared), names(({ originalChecked }) => !originalChecked)]
+  const accepted = mutants.filter(({ status, sampledIn }) => status === 'accepted' && sampledIn !== undefined)
+  return [
+    partial && 'Only the selected mutants and configurations were checked.',
+    large.length > 0 && `Outcomes were not compared in ${listed(large)}: too many states.`,
+    sampled.length > 0 &&
+      `The original did not get a whole default check in ${listed(sampled)}; --thorough gives it one.`,
+    counts.undecided > 0 &&
+      'An undecided mutant passed shorter checks than the default one. --only gives it a larger share of the budget, and --thorough lifts the budget.',
+    accepted.length > 0 &&
+      `${count(accepted.length, 'accepted mutant')} got only short checks in the large configurations; --thorough gives whole ones.`,
+    uncalledHandlers.length > 0 && `Never called, and so not mutated: ${uncalledHandlers.join(', ')}.`,
+  ].filter((sentence) => sentence !== false)
+}
+
+export function mutateText(
+  output: MutateOutput,
+  style: Style,
+  { quiet, verbose }: { readonly quiet?: boolean; readonly verbose?: boolean },
+): string {
+  const { target, verdict, reason, mutants, groups, strict } = output
+  const { colors, dot, mark } = style
+  if (mutants.length === 0) return `${mark(verdict)} ${target}: ${reason}\n`
+  const summary = `${strict ? `${mark(verdict)} ` : ''}${target}: ${countPhrases(output).join(` ${dot} `)}`
+  if (quiet) return `${summary}\n`
+  const byId = new Map(mutants.map((mutant) => [mutant.id, mutant]))
+  const lineOf = (mutant: MutantOutput): string => {
+    const remarks = mutantRemarks(mutant).map(escapeInvisible)
+    return `${escapeInvisible(mutant.id)}${remarks.length === 0 ? '' : colors.dim(`   ${remarks.join('; ')}`)}`
+  }
+  const section = (title: string, lines: readonly string[], max = LINES_MAX): string[] => {
+    const shown = verbose || lines.length <= max + 1 ? lines : lines.slice(0, max)
+    const rest = shown.length < lines.length ? [`and ${lines.length - shown.length} more (--verbose lists them)`] : []
+    return lines.length === 0 ? [] : [colors.bold(title), ...[...shown, ...rest].map((line) => `  ${line}`), '']
+  }
+  const withStatus = (...statuses: MutantStatus[]): string[] =>
+    mutants
+      .filter(({ status, outcomes }) => statuses.includes(status) && (status !== 'undecided' || !outcomes))
+      .map(lineOf)
+  const shown = verbose ? groups : groups.slice(0, GROUPS_MAX)
+  const hidden = groups.slice(shown.length)
+  const open = groups.flatMap((group) => group.mutants.map((id) => byId.get(id)!))
+  const lines = [
+    ...shown.flatMap((group) => [
+      ...section(
+        `${groupTitle(group)} (${group.mutants.length})`,
+        group.mutants.map((id) => lineOf(byId.get(id)!)),
+      ).slice(0, -1),
+      ...exampleLines(group, style, verbose === true),
+      '',
+    ]),
+    ...(hidden.length === 0
+      ? []
+      : [
+          `${count(hidden.length, 'more group')} (--verbose shows them): ${hidden.map(({ name }) => name).join(', ')}`,
+          '',
+        ]),
+    ...section('Caught, but no property states what broke', withStatus('witness-lost', 'crash')),
+    ...section('Not finished, and so not caught', withStatus('timed-out', 'undecided')),
+    ...(verbose ? section('Caught by a property', withStatus('violation')) : []),
+    ...(verbose ? section('Accepted', withStatus('accepted')) : []),
+    ...section('Acceptances that match no survivor', unusedAcceptanceLines(output)),
+    ...section(
+      "Add a property or a configuration for each survivor, or accept it with a reason in the suite's `accepted`:",
+      open.map(acceptanceEntry),
+      3,
+    ),
+    ...[...limitSentences(output), ...(reason === undefined ? [] : [`No pass: ${reason}.`])],
+    summary,
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+function exampleLines({ example }: SurvivorGroup, { colors, render }: Style, isVerbose: boolean): string[] {
+  if (example === undefined) return []
+  const { mutant, config, trace } = example
+  const shorten = (line: string): string => (isVerbose ? line : truncateToWidth(line, 2 * render.width))
+  return [
+    colors.dim(`  shortest run: ${count(trace.steps.length, 'step')} in ${config}, for ${escapeInvisible(mutant)}`),
+    ...trace.steps.map(
+      ({ event }, i) => `  ${String(i + 1).padStart(4)}  ${shorten(escapeInvisible(eventName(event)))}`,
+    ),
+    ...trace.why.map((sentence) => `  ${shorten(escapeInvisible(sentence))}`),
+  ]
+}

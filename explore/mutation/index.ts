@@ -1,0 +1,10 @@
+/** Mutation testing of a suite: semantic mutants of a protocol, and the comparison of their outcomes with the original's. */
+export { CallRecorder, distinctMutants } from './call-recorder.js'
+export { applyMutant, type Mutant, mutantId } from './mutant.js'
+export {
+  compareOutcomes,
+  type FieldDifference,
+  findOutcomes,
+  type Outcome,
+  type OutcomeComparison,
+} from './outcomes.js'

@@ -1,0 +1,91 @@
+/** Handles the jobs of `mutate`, in a worker thread or in the calling thread. */
+import {
+  applyMutant,
+  CallRecorder,
+  compareOutcomes,
+  findOutcomes,
+  type Mutant,
+  type Outcome,
+  type OutcomeComparison,
+} from '../../explore/mutation/index.js'
+import { catchModelError, ModelError, type SystemOptions } from '../../kernel/index.js'
+import type { Suite } from '../../properties/index.js'
+import type { ProtocolReference } from '../loading/find-protocol.js'
+import { suitesOf } from '../loading/targets.js'
+import type { JobHandler } from '../workers/executor.js'
+import { withSearchLimits } from '../workers/search-limits.js'
+import type { Stop } from '../workers/stop.js'
+import { runTrial, SEARCH_STATES, type Trial, type TrialRequest } from './trial.js'
+
+export type MutationJob =
+  | { readonly type: 'prepare' }
+  | { readonly type: 'original'; readonly request: TrialRequest }
+  | { readonly type: 'mutant'; readonly request: TrialRequest; readonly mutant: Mutant }
+  | { readonly type: 'outcomes'; readonly config: string }
+  | { readonly type: 'compare'; readonly config: string; readonly mutant: Mutant; readonly known: readonly Outcome[] }
+
+export interface RecordedTrial extends Trial {
+  /** The mutants for which this trial could end differently. */
+  readonly affected: readonly Mutant[]
+  readonly volatile: readonly Mutant[]
+  readonly uncalled: readonly string[]
+  /** Handler calls: a measure of the trial's cost that does not depend on the machine. */
+  readonly calls: number
+}
+
+export interface MutationAnswers {
+  prepare: object
+  original: RecordedTrial
+  mutant: Trial
+  /** Undefined if the configuration is too large to search completely. */
+  outcomes: { readonly outcomes: readonly Outcome[] | undefined }
+  compare: OutcomeComparison
+}
+
+export interface MutationRequest {
+  readonly reference: ProtocolReference
+  readonly job: MutationJob
+}
+
+/** A configuration within these limits is searched completely for every mutant. */
+const SMALL_CONFIG = { states: SEARCH_STATES, calls: 20_000 }
+/** A mutant that forgets to clean up has more states than its original. */
+const MUTANT_LIMITS = { states: 5 * SMALL_CONFIG.states, calls: 5 * SMALL_CONFIG.calls }
+
+export const createMutationHandler = (): JobHandler =>
+  withSearchLimits(async (message, { shouldStop }) => {
+    const { reference, job } = (message as { readonly request: MutationRequest }).request
+    const suite = (await suitesOf(reference.file, reference.suite)).get(reference.suite)!
+    return answer(suite, job, { reason: () => (shouldStop() ? 'stopped' : undefined), promise: new Promise(() => {}) })
+  })
+
+const systemOptions = (config: string): SystemOptions => ({
+  config: config.startsWith('{') ? JSON.parse(config) : config,
+})
+
+async function answer(suite: Suite, job: MutationJob, stop: Stop): Promise<MutationAnswers[MutationJob['type']]> {
+  const original = suite.protocol
+  switch (job.type) {
+    case 'prepare':
+      return {}
+    case 'original': {
+      const recorder = new CallRecorder(original)
+      const trial = await runTrial(suite, recorder.protocol, job.request, stop)
+      const { calls, uncalled } = recorder
+      const affected = recorder.mutants(trial.budgets ?? { crash: 0 })
+      return { ...trial, affected, volatile: recorder.volatileMutants(), calls, uncalled }
+    }
+    case 'mutant':
+      return runTrial(suite, applyMutant(original, job.mutant), job.request, stop)
+    case 'outcomes': {
+      // The trial that follows reports an error in the model.
+      const found = catchModelError(() => findOutcomes(original, systemOptions(job.config), SMALL_CONFIG))
+      return { outcomes: found instanceof ModelError ? undefined : found }
+    }
+    case 'compare': {
+      const pair = { original, mutant: applyMutant(original, job.mutant) }
+      const found = catchModelError(() => compareOutcomes(pair, job.known, systemOptions(job.config), MUTANT_LIMITS))
+      return found instanceof ModelError ? { kind: 'incomplete' } : found
+    }
+  }
+}

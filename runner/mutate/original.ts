@@ -1,0 +1,105 @@
+/** The trials of the unmodified suite, each run once and on demand. */
+
+import type { Verdict } from '../../checkers/index.js'
+import { distinctMutants, type Mutant, mutantId, type Outcome } from '../../explore/mutation/index.js'
+import { propertyTitle } from '../../traces/index.js'
+import type { RecordedTrial } from './jobs.js'
+import type { TimedPool } from './timed-pool.js'
+import { type Effort, findViolation, isAsExpected, type TrialSetting } from './trial.js'
+
+export interface OriginalTrial extends RecordedTrial {
+  readonly affectedIds: ReadonlySet<string>
+  readonly cpuMs: number
+}
+
+export interface ConfigBaseline {
+  readonly config: string
+  /** Undefined if the configuration is too large to search completely. */
+  readonly outcomes: readonly Outcome[] | undefined
+  readonly outcomesCpuMs: number
+  /** The effort that every mutant gets. */
+  readonly effort: 'search' | 'sample'
+  readonly trial: OriginalTrial
+}
+
+/** The suite does not pass without a mutation, so its mutants say nothing. */
+export class OriginalFailure extends Error {
+  constructor(
+    message: string,
+    readonly config: string,
+    readonly verdict: Verdict,
+  ) {
+    super(message)
+  }
+}
+
+/**
+ * Estimates the CPU seconds of a long trial from the handler calls of the original's short one. Budgets are in these
+ * units, so that results do not depend on the machine or its load.
+ */
+export function estimatedCost({ trial: { calls } }: ConfigBaseline, effort: 'deep' | 'default'): number {
+  return effort === 'deep' ? 0.5 + calls / 5_000 : 2 + calls / 600
+}
+
+export class OriginalTrials {
+  readonly #trials = new Map<string, Promise<OriginalTrial>>()
+
+  constructor(
+    private readonly pool: TimedPool,
+    private readonly seed: number,
+  ) {}
+
+  /** Does not judge the result. */
+  run(setting: TrialSetting, effort: Effort, properties?: readonly string[]): Promise<OriginalTrial> {
+    const request = { ...setting, effort, seed: this.seed, properties }
+    const key = JSON.stringify(request)
+    const start = async (): Promise<OriginalTrial> => {
+      const { answer, cpuMs } = await this.pool.run({ type: 'original', request })
+      return { ...answer, cpuMs, affectedIds: new Set(answer.affected.map(mutantId)) }
+    }
+    if (!this.#trials.has(key)) this.#trials.set(key, start())
+    return this.#trials.get(key)!
+  }
+
+  /** Throws `OriginalFailure` if the trial shows that a default check of the suite fails. */
+  async passing(config: string, effort: Effort, properties?: readonly string[]): Promise<OriginalTrial> {
+    const trial = await this.run({ config }, effort, properties)
+    if (trial.error !== undefined) throw new OriginalFailure(trial.error, config, 'invalid')
+    const failed = findViolation(trial) ?? trial.properties.find((each) => each.isFinal && !isAsExpected(each))
+    if (failed === undefined) return trial
+    const { verdict } = failed
+    const problem = { invalid: 'is violated', valid: 'holds, but should be violated', unknown: 'is undecided' }[verdict]
+    throw new OriginalFailure(
+      `'${propertyTitle(failed)}' ${problem}`,
+      config,
+      verdict === 'unknown' ? verdict : 'invalid',
+    )
+  }
+
+  async baseline(config: string): Promise<ConfigBaseline> {
+    const { answer, cpuMs } = await this.pool.run({ type: 'outcomes', config })
+    const effort = answer.outcomes === undefined ? 'sample' : 'search'
+    return {
+      config,
+      outcomes: answer.outcomes,
+      outcomesCpuMs: cpuMs,
+      effort,
+      trial: await this.passing(config, effort),
+    }
+  }
+
+  /** Gives the properties that the short trial left undecided longer ones, until they are as expected. */
+  async confirm({ config, trial }: ConfigBaseline): Promise<void> {
+    let open = trial.properties
+    for (const effort of ['deep', 'default'] as const) {
+      const names = open.filter((each) => !isAsExpected(each)).map(({ name }) => name)
+      if (names.length > 0) open = (await this.passing(config, effort, names)).properties
+    }
+  }
+}
+
+export const isFinalTrial = ({ properties }: Pick<RecordedTrial, 'properties'>): boolean =>
+  properties.every(({ isFinal }) => isFinal)
+
+export const mutantsOf = (trials: readonly OriginalTrial[]): Mutant[] =>
+  distinctMutants(trials.flatMap(({ affected, volatile }) => [...affected, ...volatile]))

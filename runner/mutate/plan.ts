@@ -1,0 +1,45 @@
+/** Resolves the target of `mutate` to one suite and its configurations. */
+import { type Mutant, mutantId } from '../../explore/mutation/index.js'
+import { propertiesFor } from '../../properties/index.js'
+import { configName, namedTarget, type Target } from '../loading/targets.js'
+import { UsageError } from '../platform/errors.js'
+import { Acceptances } from './acceptance.js'
+import type { MutateFlags } from './options.js'
+
+export interface MutationPlan {
+  readonly target: Target
+  readonly configs: readonly string[]
+  readonly acceptances: Acceptances
+}
+
+export async function mutationPlan(word: string, flags: MutateFlags): Promise<MutationPlan> {
+  const target = await namedTarget(word, 'mutate', flags)
+  const { name, suite, protocol, caughtBy } = target
+  const { machine, runtime, configs } = protocol.definition
+  if (machine !== undefined || runtime !== undefined)
+    throw new UsageError(
+      `expected a protocol of handlers, got the ${machine ? 'plain machine' : 'simulation'} ${name}: mutate its source with StrykerJS instead (docs/searching/mutation.md)`,
+    )
+  if (caughtBy !== null)
+    throw new UsageError(
+      `expected a suite that passes, got the planted bug ${name}: mutate ${suite.protocol.name} instead`,
+    )
+  const named = Object.keys(configs).filter((config) => propertiesFor(suite, config).length > 0)
+  return {
+    target,
+    configs: flags.config === undefined ? named : [configName(target)],
+    acceptances: new Acceptances(suite),
+  }
+}
+
+export const isSelected = (id: string, { only }: MutateFlags): boolean =>
+  only === undefined || only.split('|').some((part) => part.trim() !== '' && id.includes(part.trim()))
+
+/** Throws `UsageError` if `only` matches none of the mutants. */
+export function selectMutants(all: readonly Mutant[], flags: MutateFlags): Mutant[] {
+  const selected = all.filter((mutant) => isSelected(mutantId(mutant), flags))
+  if (selected.length > 0 || all.length === 0) return selected
+  throw new UsageError(
+    `expected --only to be part of a mutant's id, such as '${mutantId(all[0]!)}', got '${flags.only}'`,
+  )
+}

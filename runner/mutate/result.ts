@@ -1,0 +1,100 @@
+/** The result type of `mutate`. */
+import type { Verdict } from '../../checkers/index.js'
+import type { FieldDifference } from '../../explore/mutation/index.js'
+import type { Trace } from '../../traces/index.js'
+
+/** The result of `mutate`, and the output of `faultline mutate --json`. */
+export interface MutateOutput {
+  readonly target: string
+  /**
+   * `invalid` if the original fails; `unknown` if it is undecided or has no mutants. Otherwise `valid`, unless `strict` is
+   * set: then a survivor or an unused acceptance makes it `invalid`, and an undecided or timed-out mutant `unknown`.
+   */
+  readonly verdict: Verdict
+  /** Why no mutant was judged, or why the verdict is `unknown` whatever the mutants do. */
+  readonly reason?: string
+  readonly strict: boolean
+  /** Whether `only` or `config` left mutants or configurations out. */
+  readonly partial: boolean
+  readonly seed: number
+  readonly configs: readonly MutatedConfig[]
+  readonly counts: Readonly<Record<MutantStatus, number>>
+  /** Sorted by id. */
+  readonly mutants: readonly MutantOutput[]
+  /** The surviving and undecided mutants that are not accepted, by how their outcomes differ. */
+  readonly groups: readonly SurvivorGroup[]
+  /** Accepted ids that are not survivors. */
+  readonly unusedAcceptances: readonly UnusedAcceptance[]
+  /** Handlers that were never called. They have no mutants. */
+  readonly uncalledHandlers: readonly string[]
+}
+
+export interface MutatedConfig {
+  readonly config: string
+  /** Whether it is small enough to list all outcomes of the original. */
+  readonly compared: boolean
+  /** Whether the original passed a default check, or a complete search in its place. If not, it passed a shorter one. */
+  readonly originalChecked: boolean
+}
+
+/**
+ * - `violation`: a property that should hold is violated, or makes no progress.
+ * - `witness-lost`: a check fails, but only because a `sometimes` or an expected violation disappears, or a pass becomes vacuous.
+ * - `crash`: a check fails, but only with an error in the model.
+ * - `survived`: it passes the default check in every configuration.
+ * - `undecided`: it passed shorter checks, and the rest did not fit the budget.
+ * - `accepted`: it survived or is undecided, and the suite gives a reason.
+ * - `timed-out`: a check exceeded its time or memory limit.
+ */
+export type MutantStatus = 'violation' | 'witness-lost' | 'crash' | 'survived' | 'undecided' | 'accepted' | 'timed-out'
+
+export interface MutantOutput {
+  /** Such as `payment.receive.refund: skip wallet`. A suite accepts a survivor by this id. */
+  readonly id: string
+  readonly status: MutantStatus
+  /** The configuration in which it was caught or timed out. */
+  readonly config?: string
+  /** The name of the property that caught it. */
+  readonly property?: string
+  /** The error, the limit that was hit, or the suite's reason for accepting it. */
+  readonly reason?: string
+  /** For a mutant that was not caught: the configurations in which it passed only a shorter check. */
+  readonly sampledIn?: readonly string[]
+  /** For a mutant that was not caught: how its outcomes compare with the original's, where these are known. */
+  readonly outcomes?: 'new' | 'fewer' | 'same' | 'not-compared'
+  /** The parts of the outcome that differ. An acceptance must list them all. */
+  readonly differs?: readonly string[]
+  /** The suite accepts the mutant, but not these differences. */
+  readonly exceedsAcceptance?: readonly string[]
+  /** A configuration outside the suite in which the mutant violates a property that the original satisfies. */
+  readonly neighbour?: NeighbourOutput
+}
+
+export interface NeighbourOutput {
+  /** The named configuration, and the fields or fault budgets that differ from it. */
+  readonly base: string
+  readonly fields?: object
+  readonly faults?: Readonly<Record<string, number>>
+  readonly property: string
+}
+
+export interface SurvivorGroup {
+  /** A field such as `payment.wallet`, or `responses`, `fewer outcomes`, `same outcomes` or `not compared`. */
+  readonly name: string
+  readonly mutants: readonly string[]
+  readonly example?: SurvivorExample
+}
+
+/** The shortest run of a group. For `fewer outcomes` it is a run of the original. It cannot be replayed from a file. */
+export interface SurvivorExample {
+  readonly mutant: string
+  readonly config: string
+  readonly differences: readonly FieldDifference[]
+  readonly trace: Trace
+}
+
+export interface UnusedAcceptance {
+  readonly id: string
+  /** `other-protocol`: the suite was copied with its acceptances, and given another protocol. */
+  readonly cause: 'no-such-mutant' | 'caught' | 'other-protocol'
+}

@@ -1,0 +1,187 @@
+/** The implementation of `mutate` that the command line and the library share. */
+import type { Verdict } from '../../checkers/index.js'
+import type { RunProgress } from '../options/types.js'
+import { UsageError } from '../platform/errors.js'
+import { WorkerPool } from '../workers/pool.js'
+import { withinLimit } from '../workers/within-limit.js'
+import { MutantCheck, type MutationContext } from './mutant-check.js'
+import type { MutateFlags } from './options.js'
+import {
+  type ConfigBaseline,
+  estimatedCost,
+  isFinalTrial,
+  mutantsOf,
+  OriginalFailure,
+  OriginalTrials,
+} from './original.js'
+import { isSelected, type MutationPlan, mutationPlan, selectMutants } from './plan.js'
+import type { MutantStatus, MutateOutput } from './result.js'
+import { JobAborted, TimedPool } from './timed-pool.js'
+import { describeMutant, groupSurvivors } from './triage.js'
+import { isAsExpected } from './trial.js'
+
+export interface MutationProgress extends RunProgress {
+  readonly phase: 'original' | 'mutants' | 'survivors' | 'neighbours'
+}
+
+type ProgressListener = (progress: MutationProgress) => void
+type Findings = Pick<
+  MutateOutput,
+  'configs' | 'mutants' | 'groups' | 'unusedAcceptances' | 'uncalledHandlers' | 'reason'
+>
+
+/** Budgets of the long trials, in the units of `estimatedCost`. The mutants that need them share theirs equally. */
+const BUDGET = { original: 20, survivors: 240 }
+const TIME_LIMIT = { baseMs: 10_000, factor: 10 }
+const STATUSES: readonly MutantStatus[] = [
+  'violation',
+  'witness-lost',
+  'crash',
+  'accepted',
+  'survived',
+  'undecided',
+  'timed-out',
+]
+const NO_FINDINGS: Findings = { configs: [], mutants: [], groups: [], unusedAcceptances: [], uncalledHandlers: [] }
+
+export function runMutate(word: string, flags: MutateFlags, onProgress: ProgressListener): Promise<MutateOutput> {
+  if (flags.quick && flags.thorough) throw new UsageError('expected quick or thorough, got both')
+  const makePlan = () => mutationPlan(word, flags)
+  return new WorkerPool(1, flags.memoryLimit).use((loader) =>
+    withinLimit(loader, [word], flags, makePlan, async (plan, stop) => {
+      const pool = new TimedPool(flags.workers, flags.memoryLimit, plan.target.reference, stop)
+      try {
+        const findings = await mutateSuite(plan, flags, pool, onProgress)
+        return outputOf(plan, flags, findings, verdictOf(findings, flags, stop.reason() !== undefined))
+      } catch (error) {
+        if (error instanceof JobAborted)
+          return outputOf(
+            plan,
+            flags,
+            { ...NO_FINDINGS, reason: `the original was not checked: ${error.message}` },
+            'unknown',
+          )
+        if (!(error instanceof OriginalFailure)) throw error
+        const reason = `the suite does not pass before mutation, in config ${error.config}: ${error.message}`
+        return outputOf(plan, flags, { ...NO_FINDINGS, reason }, error.verdict)
+      } finally {
+        await pool.close()
+      }
+    }),
+  )
+}
+
+async function mutateSuite(
+  plan: MutationPlan,
+  flags: MutateFlags,
+  pool: TimedPool,
+  onProgress: ProgressListener,
+): Promise<Findings> {
+  const { seed, quick, thorough, mutantTimeLimit } = flags
+  const { acceptances } = plan
+  const each = <T, R>(phase: MutationProgress['phase'], items: readonly T[], action: (item: T) => Promise<R>) =>
+    mapInOrder(items, pool.size, action, (done) => onProgress({ phase, done, total: items.length }))
+
+  const original = new OriginalTrials(pool, seed)
+  const inOrder = await each('original', plan.configs, (config) => original.baseline(config))
+  const unfinished = inOrder.filter(({ trial }) => !isFinalTrial(trial))
+  const cost = unfinished.reduce((sum, baseline) => sum + estimatedCost(baseline, 'default'), 0)
+  const isWhollyChecked = thorough === true || (!quick && cost <= BUDGET.original)
+  if (!quick)
+    await each('original', unfinished, async (baseline) => {
+      await (isWhollyChecked ? original.passing(baseline.config, 'default') : original.confirm(baseline))
+    })
+
+  const timeLimitMs = (originalMs: number): number =>
+    mutantTimeLimit ?? TIME_LIMIT.baseMs + TIME_LIMIT.factor * originalMs
+  const context: MutationContext = { pool, original, baselines: [...inOrder].sort(byCost), seed, timeLimitMs }
+  const trials = inOrder.map(({ trial }) => trial)
+  const checks = selectMutants(mutantsOf(trials), flags).map((mutant) => new MutantCheck(mutant, context))
+  await each('mutants', checks, async (check) => {
+    await check.checkBriefly()
+    await check.compare()
+  })
+
+  // The reason of an acceptance stands in for the long trials, which on a large model take minutes per mutant.
+  const isPending = (check: MutantCheck): boolean =>
+    check.decision === undefined &&
+    check.openConfigs.length > 0 &&
+    (thorough || describeMutant(check, acceptances).status !== 'accepted')
+  const pending = quick ? [] : checks.filter(isPending)
+  const share = thorough ? Infinity : BUDGET.survivors / pending.length
+  await each('survivors', pending, (check) => check.checkDeeply(share))
+
+  const mutants = checks.map((check) => describeMutant(check, acceptances))
+  const isUnconfirmed = quick && trials.some(({ properties }) => !properties.every(isAsExpected))
+  const reason =
+    mutants.length === 0
+      ? 'there are no mutants: no handler changed a state or had an effect'
+      : isUnconfirmed && flags.strict
+        ? 'the original has properties that a quick check leaves undecided'
+        : undefined
+  return {
+    ...(reason !== undefined && { reason }),
+    configs: inOrder.map(({ config, outcomes, trial }) => ({
+      config,
+      compared: outcomes !== undefined,
+      originalChecked: isWhollyChecked || isFinalTrial(trial),
+    })),
+    mutants,
+    groups: groupSurvivors(checks, mutants),
+    unusedAcceptances: acceptances.unused(mutants, (id) => flags.config === undefined && isSelected(id, flags)),
+    uncalledHandlers: trials[0]!.uncalled.filter((name) => trials.every(({ uncalled }) => uncalled.includes(name))),
+  }
+}
+
+const byCost = (a: ConfigBaseline, b: ConfigBaseline): number =>
+  Number(a.effort === 'sample') - Number(b.effort === 'sample') || a.trial.calls - b.trial.calls
+
+/** Runs up to `width` actions at once. Throws the error of the first item that has one, whichever fails first in time. */
+async function mapInOrder<T, R>(
+  items: readonly T[],
+  width: number,
+  action: (item: T) => Promise<R>,
+  onDone: (done: number) => void,
+): Promise<R[]> {
+  const results: R[] = []
+  const errors = new Map<number, unknown>()
+  let [next, done] = [0, 0]
+  const drain = async (): Promise<void> => {
+    while (next < items.length && errors.size === 0) {
+      const i = next++
+      try {
+        results[i] = await action(items[i]!)
+        onDone(++done)
+      } catch (error) {
+        errors.set(i, error)
+      }
+    }
+  }
+  if (items.length > 0) onDone(0)
+  await Promise.all(Array.from({ length: width }, drain))
+  if (errors.size > 0) throw errors.get(Math.min(...errors.keys()))
+  return results
+}
+
+function verdictOf(
+  { reason, mutants, unusedAcceptances }: Findings,
+  { strict }: MutateFlags,
+  isStopped: boolean,
+): Verdict {
+  const has = (status: MutantStatus): boolean => mutants.some((mutant) => mutant.status === status)
+  if (strict && (has('survived') || unusedAcceptances.length > 0)) return 'invalid'
+  return reason !== undefined || (strict && (isStopped || has('undecided') || has('timed-out'))) ? 'unknown' : 'valid'
+}
+
+function outputOf({ target }: MutationPlan, flags: MutateFlags, findings: Findings, verdict: Verdict): MutateOutput {
+  const counts = STATUSES.map((status) => [status, findings.mutants.filter((each) => each.status === status).length])
+  return {
+    target: target.name,
+    verdict,
+    strict: flags.strict === true,
+    partial: flags.only !== undefined || flags.config !== undefined,
+    seed: flags.seed,
+    counts: Object.fromEntries(counts),
+    ...findings,
+  }
+}

@@ -1,0 +1,143 @@
+/** A trial: the phases of `check` on one protocol in one configuration, with reduced budgets and without shrinking. */
+import type { PropertyVerdict } from '../../explore/index.js'
+import { type AnyProtocol, type Budgets, ModelError, protocolName } from '../../kernel/index.js'
+import { isLiveness, type Suite } from '../../properties/index.js'
+import { checkTarget } from '../check/check-targets.js'
+import { CHECK_OPTIONS } from '../check/options.js'
+import { checkPlan, type SamplingPlan } from '../check/plan.js'
+import { hasWitness, type TargetOutcome } from '../check/target-outcome.js'
+import type { FaultBudgets } from '../loading/fault-budgets.js'
+import { withDefaults } from '../options/library-call.js'
+import { withEnvironment } from '../platform/environment.js'
+import { UsageError } from '../platform/errors.js'
+import type { JobAnswer } from '../workers/executor.js'
+import { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+
+/**
+ * The budgets of a trial. All use the first runs of the default check, with its seed.
+ * - `screen`: a few runs.
+ * - `search`: for a small configuration, the whole searches of the default check.
+ * - `sample` and `deep`: for a large one, growing fractions of all its phases.
+ */
+export type Effort = 'screen' | 'search' | 'sample' | 'deep' | 'default'
+
+export interface TrialSetting {
+  /** A name, or JSON fields that replace those of the first configuration. */
+  readonly config: string
+  readonly faults?: FaultBudgets
+}
+
+export interface TrialRequest extends TrialSetting {
+  readonly effort: Effort
+  readonly seed: number
+  /** Default: all that apply. */
+  readonly properties?: readonly string[] | undefined
+}
+
+export interface TrialProperty
+  extends Pick<PropertyVerdict, 'name' | 'title' | 'kind' | 'verdict' | 'expected' | 'cause' | 'run'> {
+  /** Whether a default check would certainly give the same verdict. */
+  readonly isFinal: boolean
+}
+
+export interface Trial {
+  readonly properties: readonly TrialProperty[]
+  readonly budgets: Budgets | undefined
+  /** The message of an error in the model. */
+  readonly error: string | undefined
+}
+
+/** The search limit that `search` shares with the default check. */
+export const SEARCH_STATES = 200_000
+
+function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
+  const reduced = (runs: number, states: number, guidedSteps = 0): SamplingPlan => ({
+    ...plan,
+    runs,
+    searchStates: states,
+    livenessStates: { initial: states, max: states },
+    guided: guidedSteps === 0 ? undefined : plan.guided && { ...plan.guided, steps: guidedSteps },
+  })
+  switch (effort) {
+    case 'screen':
+      return reduced(40, 0)
+    case 'search':
+      return { ...reduced(100, SEARCH_STATES), skipsRestrictions: true }
+    case 'sample':
+      return { ...reduced(400, 2_000), skipsRestrictions: true }
+    case 'deep':
+      return reduced(2_500, 10_000, 60_000)
+    case 'default':
+      return plan
+  }
+}
+
+/** Runs in the calling thread, with `protocol` in place of the suite's. */
+export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequest, stop: Stop): Promise<Trial> {
+  const { config, faults, effort, seed, properties: names } = request
+  const inMemory = { suite: { ...suite, protocol, variants: [] }, file: null }
+  return withEnvironment({ inProcess: true, inMemory }, () =>
+    new WorkerPool(1, undefined).use(async (pool) => {
+      pool.observe(stop)
+      // Shrinking changes no verdict.
+      pool.intercept((job, execute) =>
+        job.type === 'counterexample' ? Promise.resolve(undefined as unknown as JobAnswer) : execute(),
+      )
+      const flags = { config, seed, bail: true, database: false, ...(faults && { faults }) }
+      const given = { ...withDefaults(CHECK_OPTIONS, flags), expectationsOnly: true }
+      const { groups, sampling } = await checkPlan([protocolName(protocol)], given)
+      const whole = groups[0]!.targets[0]!
+      const isWanted = ({ name }: { readonly name: string }): boolean => names?.includes(name) ?? true
+      const target = {
+        ...whole,
+        properties: whole.properties.filter(isWanted),
+        notSampled: whole.notSampled!.filter(isWanted),
+      }
+      const ignore = (): void => {}
+      return trialOf(
+        await checkTarget(pool, target, undefined, withEffort(sampling, effort), stop, ignore, ignore),
+        request,
+      )
+    }),
+  )
+}
+
+function trialOf(outcome: TargetOutcome, { effort }: TrialRequest): Trial {
+  const { budgets, error } = outcome
+  // A failure of Faultline itself must not count as a crash of the mutant.
+  if (error !== undefined && !(error instanceof ModelError || error instanceof UsageError)) throw error
+  const properties = outcome.properties.map((property): TrialProperty => {
+    const { name, title, kind, verdict, expected, cause, run } = property
+    const isFinal =
+      cause !== 'interrupted' && cause !== 'bail' && (effort === 'default' || isDecided(property, outcome))
+    const optional = { ...(title && { title }), ...(cause && { cause }), ...(run !== undefined && { run }) }
+    return { name, kind, verdict, expected, isFinal, ...optional }
+  })
+  return { properties, budgets, error: error?.message }
+}
+
+/** More runs cannot undo a witness, nor find what a complete search did not. */
+function isDecided(property: PropertyVerdict, { searched, isLivenessComplete, target }: TargetOutcome): boolean {
+  if (hasWitness(property)) return true
+  if (isLiveness(property)) return isLivenessComplete === true
+  if (property.cause === 'no-progress') return true
+  const search = searched?.requested
+  if (search?.isComplete !== true || search.declarations.some(({ status }) => status === 'assumed')) return false
+  const exempt = target.suite.exhaustive?.find(({ name }) => name === target.config)?.without
+  if (exempt?.includes(property.name)) return false
+  // A property that only the runs found vacuous may be exercised by further runs.
+  return (property.verdict === 'valid') === search.holding.includes(property.name)
+}
+
+export const isAsExpected = ({ verdict, expected }: TrialProperty): boolean =>
+  expected === null ? verdict !== 'unknown' : verdict === (expected === 'holds' ? 'valid' : 'invalid')
+
+/** A violation or a stall of a property that should hold. Without an expectation, `original` must have passed it. */
+export const findViolation = ({ properties }: Trial, original?: Trial): TrialProperty | undefined =>
+  properties.find(({ name, kind, verdict, expected, cause }) => {
+    if (kind === 'sometimes' || (verdict !== 'invalid' && cause !== 'no-progress')) return false
+    if (original === undefined) return expected === 'holds'
+    const before = original.properties.find((each) => each.name === name)
+    return expected === 'holds' || (expected === null && before?.verdict === 'valid')
+  })
