@@ -94,8 +94,15 @@ const SUMMARY = { hint: 'testSuite(suite, { verbose: true }) adds more changes, 
 const NO_TIMEOUT = { timeout: 0 }
 
 /**
+ * StrykerJS runs only the tests during which a mutant's code ran, and would credit a shared check to the first of its
+ * tests. It sets this variable in the processes that run tests.
+ */
+const isUnderStryker = (): boolean => process.env.STRYKER_MUTATOR_WORKER !== undefined
+
+/**
  * Declares one test per property and configuration, and one per planted bug. A test passes if the verdict of `check` is
  * the one that the suite expects; `unknown` fails. The message of a violation is its shrunk counterexample.
+ * Under StrykerJS, each configuration is one test.
  *
  * @throws UsageError for an invalid option
  */
@@ -118,6 +125,13 @@ export function testSuite(given: Suite | MachineSuite, options: TestSuiteOptions
       for (const line of warningLines(outcomes, settings.verbose === true)) console.warn(line)
     })
     for (const config of Object.keys(suite.protocol.definition.configs)) {
+      if (isUnderStryker() && propertiesFor(suite, config).length > 0) {
+        test(`${config}: every property is as expected`, NO_TIMEOUT, async () => {
+          const outcome = await checkAndRecord(name, { ...settings, config })
+          for (const property of outcome.properties) await assertAsExpected(outcome, property.name, settings)
+        })
+        continue
+      }
       // The tests of a configuration share one check, which the first of them starts.
       let outcome: Promise<TargetOutcome> | undefined
       for (const property of propertiesFor(suite, config)) {

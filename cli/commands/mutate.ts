@@ -2,11 +2,12 @@
 import { expandTargets, onlyTarget } from '../../runner/loading/index.js'
 import { type MutateFlags, type MutationProgress, runMutate } from '../../runner/mutate/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { exitCodeOf } from '../../runner/platform/index.js'
+import { exitCodeOf, writeText } from '../../runner/platform/index.js'
 import { print, printError, printJson } from '../print.js'
 import { mutateText } from '../text/mutate-text.js'
 import { ProgressLine } from '../text/progress-line.js'
 import { styleOf } from '../text/style.js'
+import { withReportFiles } from './report-files.js'
 
 const PHASES = {
   original: 'configurations of the original',
@@ -17,7 +18,10 @@ const PHASES = {
 /** Without a terminal, progress is logged at this interval. */
 const LOG_INTERVAL_MS = 15_000
 
-export async function mutateCommand(target: string, flags: MutateFlags & OutputFlags): Promise<number> {
+export const mutateCommand = (target: string, flags: MutateFlags & OutputFlags): Promise<number> =>
+  withReportFiles(flags, () => mutateAndReport(target, flags))
+
+async function mutateAndReport(target: string, flags: MutateFlags & OutputFlags): Promise<number> {
   const { words } = await expandTargets([target], flags.modelFile)
   const line = new ProgressLine(flags.quiet === true)
   const begin = performance.now()
@@ -33,5 +37,7 @@ export async function mutateCommand(target: string, flags: MutateFlags & OutputF
   const output = await runMutate(onlyTarget(words, 'of mutate'), flags, onProgress).finally(() => line.clear())
   if (flags.json) printJson(output, flags)
   else print(mutateText(output, styleOf(flags), flags), flags)
+  if (flags.html !== undefined) writeText(flags.html, (await import('../pages/mutate-page.js')).mutatePage(output))
+  if (flags.html !== undefined && !flags.json && !flags.quiet) print(`page: ${flags.html}\n`, flags)
   return exitCodeOf(output.verdict)
 }

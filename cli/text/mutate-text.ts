@@ -19,11 +19,13 @@ export const STATUS_LABELS: Readonly<Record<MutantStatus, string>> = {
 }
 
 const GROUP_TITLES: Readonly<Record<string, string>> = {
-  'fewer outcomes': 'some outcomes of the original become impossible',
-  'same outcomes':
-    'the outcomes are the same: the change is harmless, or needs another configuration, or shows only during a run',
-  'not compared': 'the configurations are too large to compare all outcomes',
+  'fewer outcomes': 'Some outcomes of the original become impossible',
+  'same outcomes': 'Same outcomes: harmless, or visible only during a run or in another configuration',
+  'not compared': 'Too many states to compare all outcomes',
 }
+
+export const ACCEPTANCE_ADVICE =
+  "Add a property or a configuration for each survivor, or accept it with a reason in the suite's `accepted`:"
 
 const UNUSED_CAUSES = {
   caught: 'it is caught; remove it, or it will hide a gap later',
@@ -32,7 +34,7 @@ const UNUSED_CAUSES = {
 }
 
 export const groupTitle = ({ name }: SurvivorGroup): string =>
-  GROUP_TITLES[name] ?? `${name} can end with a value that no property objects to`
+  GROUP_TITLES[name] ?? `${name} ends differently, and no property notices`
 
 export const countPhrases = ({ counts, mutants }: MutateOutput): string[] => [
   count(mutants.length, 'mutant'),
@@ -143,11 +145,7 @@ export function mutateText(
     ...(verbose ? section('Caught by a property', withStatus('violation')) : []),
     ...(verbose ? section('Accepted', withStatus('accepted')) : []),
     ...section('Acceptances that match no survivor', unusedAcceptanceLines(output)),
-    ...section(
-      "Add a property or a configuration for each survivor, or accept it with a reason in the suite's `accepted`:",
-      open.map(acceptanceEntry),
-      3,
-    ),
+    ...section(ACCEPTANCE_ADVICE, open.map(acceptanceEntry), 3),
     ...[...limitSentences(output), ...(reason === undefined ? [] : [`No pass: ${reason}.`])],
     summary,
   ]

@@ -2,7 +2,7 @@
 import { is, isRecord } from 'immutable'
 import { type AnyProtocol, type Budgets, Choice, Transition } from '../../kernel/index.js'
 import { fieldsOf, isSame } from '../../kernel/value/index.js'
-import { effectName, type Mutant, mutantId, type RoleHandler, type RoleState, wrapHandlers } from './mutant.js'
+import { effectName, type Mutant, mutantId, type RoleHandler, type RoleState, wrapAllHandlers } from './mutant.js'
 
 /** Everything that the calls of one handler have done. */
 interface HandlerBehaviour {
@@ -19,13 +19,9 @@ export class CallRecorder {
   readonly #handlers: HandlerBehaviour[] = []
 
   constructor(original: AnyProtocol) {
-    const roles = Object.entries(original.definition.roles).map(([name, role]) => {
-      const definition = wrapHandlers(role.definition, (handler, call) => this.#record(name, handler, call))
-      return [name, { ...role, definition }]
-    })
+    const recorded = wrapAllHandlers(original, (role, handler, call) => this.#record(role, handler, call))
     // As a variant, it loses a false `obsolete` declaration just as its mutants do.
-    const variant = original.variant ?? 'original'
-    this.protocol = { ...original, variant, definition: { ...original.definition, roles: Object.fromEntries(roles) } }
+    this.protocol = { ...recorded, variant: original.variant ?? 'original' }
   }
 
   get calls(): number {

@@ -49,6 +49,7 @@ export type OutcomeComparison =
 
 /** Bounds the comparisons of new outcomes with the original's, of which there is one per pair. */
 const PAIRS_MAX = 200_000
+const DIFFERENCES_SHOWN = 3
 
 type OutcomeReader = (view: AnyView) => Outcome
 
@@ -57,9 +58,9 @@ export function findOutcomes(
   protocol: AnyProtocol,
   options: SystemOptions,
   limits: OutcomeLimits,
-): Outcome[] | undefined {
-  const { outcomes, isComplete } = searchOutcomes(protocol, options, limits, outcomeReader(protocol, options))
-  return isComplete ? outcomes : undefined
+): { readonly outcomes: Outcome[]; readonly states: number } | undefined {
+  const { outcomes, states, isComplete } = searchOutcomes(protocol, options, limits, outcomeReader(protocol, options))
+  return isComplete ? { outcomes, states } : undefined
 }
 
 /** `known` is the result of `findOutcomes` for the original. */
@@ -71,9 +72,12 @@ export function compareOutcomes(
 ): OutcomeComparison {
   const read = outcomeReader(original, options)
   const explainNew = (view: AnyView): string[] =>
-    differencesFromNearest(read(view), known).map(
-      ({ field, mutant, original }) => `It ends with ${field} = ${mutant}; the original ends with ${original}.`,
-    )
+    differencesFromNearest(read(view), known)
+      .slice(0, DIFFERENCES_SHOWN)
+      .map(
+        ({ field, mutant, original }) =>
+          `It ends with ${field} = ${mutant}; the original's nearest outcome has ${original}.`,
+      )
   const isKnown = amongProperty('the run ends as the original can', known, read, explainNew)
   const { outcomes, isComplete, trace } = searchOutcomes(mutant, options, limits, read, isKnown)
   if (trace !== undefined) {
@@ -89,10 +93,10 @@ export function compareOutcomes(
   const explainLost = (view: AnyView): string[] => [
     'This is a run of the original. No run of the mutant ends like it.',
     ...differencesFromNearest(read(view), outcomes)
-      .filter(() => outcomes.length > 0)
+      .slice(0, outcomes.length > 0 ? DIFFERENCES_SHOWN : 0)
       .map(
         ({ field, mutant: own, original: nearest }) =>
-          `It ends with ${field} = ${own}; the mutant ends with ${nearest}.`,
+          `It ends with ${field} = ${own}; the mutant's nearest outcome has ${nearest}.`,
       ),
   ]
   const isKept = amongProperty('the run ends as the mutant can', outcomes, read, explainLost)
@@ -118,7 +122,7 @@ function searchOutcomes(
   { states, calls }: OutcomeLimits,
   read: OutcomeReader,
   wanted?: AnyProperty,
-): { outcomes: Outcome[]; isComplete: boolean; trace: Trace | undefined } {
+): { outcomes: Outcome[]; states: number; isComplete: boolean; trace: Trace | undefined } {
   const found = new Map<string, Outcome>()
   const collect = (view: AnyView): boolean => {
     const outcome = read(view)
@@ -135,18 +139,18 @@ function searchOutcomes(
     skipsProgress: true,
   })
   try {
-    const { end, findings } = search.run(() => (recorder.calls > calls ? 'call limit' : undefined))
+    const { end, findings, distinct } = search.run(() => (recorder.calls > calls ? 'call limit' : undefined))
     const outcomes = [...found.values()]
     const trace =
       findings[1]?.length === undefined ? undefined : search.counterexample(wanted!.name, { modelFile: null })
-    return { outcomes, isComplete: end === 'complete', trace }
+    return { outcomes, states: distinct, isComplete: end === 'complete', trace }
   } finally {
     search.release()
   }
 }
 
 /** The original decides which fields count, because a mutant may have fewer durable ones. */
-export function outcomeReader(original: AnyProtocol, options: SystemOptions): OutcomeReader {
+function outcomeReader(original: AnyProtocol, options: SystemOptions): OutcomeReader {
   const { cluster, locals, initial } = new System(original, options)
   const roles = [...new Set(cluster.nodes.map(({ role }) => role))].map((role) => {
     const node = cluster.nodes.findIndex((each) => each.role === role)
@@ -171,7 +175,7 @@ export function outcomeReader(original: AnyProtocol, options: SystemOptions): Ou
   }
 }
 
-export const differencesBetween = (mutant: Outcome, original: Outcome): FieldDifference[] =>
+const differencesBetween = (mutant: Outcome, original: Outcome): FieldDifference[] =>
   Object.keys(mutant)
     .filter((field) => mutant[field] !== original[field])
     .map((field) => ({ field, mutant: mutant[field]!, original: original[field]! }))

@@ -7,15 +7,17 @@ import {
   type Mutant,
   type Outcome,
   type OutcomeComparison,
+  wrapAllHandlers,
 } from '../../explore/mutation/index.js'
 import { catchModelError, ModelError, type SystemOptions } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import type { ProtocolReference } from '../loading/find-protocol.js'
 import { suitesOf } from '../loading/targets.js'
-import type { JobHandler } from '../workers/executor.js'
+import { type JobHandler, WorkerLost } from '../workers/executor.js'
 import { withSearchLimits } from '../workers/search-limits.js'
 import type { Stop } from '../workers/stop.js'
-import { runTrial, SEARCH_STATES, type Trial, type TrialRequest } from './trial.js'
+import { runWithWatchdog } from '../workers/watchdog.js'
+import { runTrial, SEARCH_STATES, TIME_LIMIT_REASON, type Trial, type TrialRequest } from './trial.js'
 
 export type MutationJob =
   | { readonly type: 'prepare' }
@@ -38,13 +40,15 @@ export interface MutationAnswers {
   original: RecordedTrial
   mutant: Trial
   /** Undefined if the configuration is too large to search completely. */
-  outcomes: { readonly outcomes: readonly Outcome[] | undefined }
+  outcomes: { readonly outcomes: readonly Outcome[] | undefined; readonly states: number }
   compare: OutcomeComparison
 }
 
 export interface MutationRequest {
   readonly reference: ProtocolReference
   readonly job: MutationJob
+  /** Set for a job in the calling thread, which cannot be terminated: the time after which one handler call is. */
+  readonly callLimitMs?: number
 }
 
 /** A configuration within these limits is searched completely for every mutant. */
@@ -54,10 +58,28 @@ const MUTANT_LIMITS = { states: 5 * SMALL_CONFIG.states, calls: 5 * SMALL_CONFIG
 
 export const createMutationHandler = (): JobHandler =>
   withSearchLimits(async (message, { shouldStop }) => {
-    const { reference, job } = (message as { readonly request: MutationRequest }).request
+    const { reference, job, callLimitMs } = (message as { readonly request: MutationRequest }).request
     const suite = (await suitesOf(reference.file, reference.suite)).get(reference.suite)!
-    return answer(suite, job, { reason: () => (shouldStop() ? 'stopped' : undefined), promise: new Promise(() => {}) })
+    const stop: Stop = { reason: () => (shouldStop() ? 'stopped' : undefined), promise: new Promise(() => {}) }
+    return callLimitMs === undefined ? answer(suite, job, stop) : answerWithWatchdog(suite, job, stop, callLimitMs)
   })
+
+/** The kernel reports an interrupted handler as one that threw, which must not pass for a crash of the mutant. */
+async function answerWithWatchdog(suite: Suite, job: MutationJob, stop: Stop, limitMs: number): Promise<object> {
+  let timeout: unknown
+  const protocol = wrapAllHandlers(suite.protocol, (_, __, handler) => (...args) => {
+    if (timeout !== undefined) throw timeout
+    try {
+      return runWithWatchdog(() => handler(...args), Math.ceil(limitMs))
+    } catch (error) {
+      if ((error as { code?: string } | null)?.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') timeout = error
+      throw error
+    }
+  })
+  const result = await answer({ ...suite, protocol }, job, stop)
+  if (timeout !== undefined) throw new WorkerLost(TIME_LIMIT_REASON)
+  return result
+}
 
 const systemOptions = (config: string): SystemOptions => ({
   config: config.startsWith('{') ? JSON.parse(config) : config,
@@ -80,7 +102,7 @@ async function answer(suite: Suite, job: MutationJob, stop: Stop): Promise<Mutat
     case 'outcomes': {
       // The trial that follows reports an error in the model.
       const found = catchModelError(() => findOutcomes(original, systemOptions(job.config), SMALL_CONFIG))
-      return { outcomes: found instanceof ModelError ? undefined : found }
+      return found instanceof ModelError || found === undefined ? { outcomes: undefined, states: Infinity } : found
     }
     case 'compare': {
       const pair = { original, mutant: applyMutant(original, job.mutant) }

@@ -3,6 +3,7 @@ import { type Mutant, mutantId, type OutcomeComparison } from '../../explore/mut
 import {
   type ConfigBaseline,
   estimatedCost,
+  isCheap,
   isFinalTrial,
   type OriginalTrial,
   type OriginalTrials,
@@ -20,6 +21,9 @@ export interface MutationContext {
   /** The CPU limit of a mutant's job, given the time that the original's took. */
   readonly timeLimitMs: (originalMs: number) => number
 }
+
+/** Once a mutant is caught without a violation, larger configurations are only sampled for one. */
+const SEARCH_AFTER_CATCH_STATES = 20_000
 
 type Decision = Omit<MutantOutput, 'id'>
 
@@ -51,10 +55,6 @@ export class MutantCheck {
     return [...this.#open].map(({ config }) => config)
   }
 
-  get isSuspected(): boolean {
-    return this.#suspected.length > 0
-  }
-
   /** The configurations in which the mutant changes a call of the original. */
   get affected(): ConfigBaseline[] {
     return this.context.baselines.filter(({ trial }) => trial.affectedIds.has(this.id))
@@ -68,7 +68,8 @@ export class MutantCheck {
         if (!affected.includes(baseline) && isFinalTrial(baseline.trial)) this.#open.delete(baseline)
       for (const isScreen of [true, false])
         for (const baseline of affected) {
-          await this.#check(baseline, isScreen ? 'screen' : baseline.effort, baseline.trial)
+          const isSearchSaved = this.decision !== undefined && baseline.states > SEARCH_AFTER_CATCH_STATES
+          await this.#check(baseline, isScreen ? 'screen' : isSearchSaved ? 'sample' : baseline.effort, baseline.trial)
           if (this.decision?.status === 'violation') return
         }
     })
@@ -102,7 +103,8 @@ export class MutantCheck {
         for (const baseline of this.#open) {
           if (this.decision !== undefined) return
           const cost = estimatedCost(baseline, effort)
-          if (cost > left) continue
+          if (cost > left || (effort === 'deep' && isCheap(baseline) && estimatedCost(baseline, 'default') <= left))
+            continue
           const reference = await original.passing(baseline.config, effort)
           if (reference.affectedIds.has(this.id)) {
             left -= cost

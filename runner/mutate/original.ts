@@ -16,6 +16,8 @@ export interface ConfigBaseline {
   readonly config: string
   /** Undefined if the configuration is too large to search completely. */
   readonly outcomes: readonly Outcome[] | undefined
+  /** Infinite if it is too large. */
+  readonly states: number
   readonly outcomesCpuMs: number
   /** The effort that every mutant gets. */
   readonly effort: 'search' | 'sample'
@@ -33,13 +35,22 @@ export class OriginalFailure extends Error {
   }
 }
 
+const COSTS = {
+  neighbour: { base: 0.03, callsPerSecond: 40_000 },
+  deep: { base: 0.5, callsPerSecond: 5_000 },
+  default: { base: 2, callsPerSecond: 600 },
+}
+
 /**
- * Estimates the CPU seconds of a long trial from the handler calls of the original's short one. Budgets are in these
+ * Estimates the CPU seconds of a trial from the handler calls of the original's short one. Budgets are in these
  * units, so that results do not depend on the machine or its load.
  */
-export function estimatedCost({ trial: { calls } }: ConfigBaseline, effort: 'deep' | 'default'): number {
-  return effort === 'deep' ? 0.5 + calls / 5_000 : 2 + calls / 600
+export function estimatedCost({ trial: { calls } }: ConfigBaseline, effort: keyof typeof COSTS): number {
+  return COSTS[effort].base + calls / COSTS[effort].callsPerSecond
 }
+
+/** Whether a default check costs so little that a shorter one before it saves nothing. */
+export const isCheap = (baseline: ConfigBaseline): boolean => estimatedCost(baseline, 'default') < 5
 
 export class OriginalTrials {
   readonly #trials = new Map<string, Promise<OriginalTrial>>()
@@ -50,11 +61,11 @@ export class OriginalTrials {
   ) {}
 
   /** Does not judge the result. */
-  run(setting: TrialSetting, effort: Effort, properties?: readonly string[]): Promise<OriginalTrial> {
+  run(setting: TrialSetting, effort: Effort, properties?: readonly string[], limitMs?: number): Promise<OriginalTrial> {
     const request = { ...setting, effort, seed: this.seed, properties }
     const key = JSON.stringify(request)
     const start = async (): Promise<OriginalTrial> => {
-      const { answer, cpuMs } = await this.pool.run({ type: 'original', request })
+      const { answer, cpuMs } = await this.pool.run({ type: 'original', request }, limitMs)
       return { ...answer, cpuMs, affectedIds: new Set(answer.affected.map(mutantId)) }
     }
     if (!this.#trials.has(key)) this.#trials.set(key, start())
@@ -81,7 +92,7 @@ export class OriginalTrials {
     const effort = answer.outcomes === undefined ? 'sample' : 'search'
     return {
       config,
-      outcomes: answer.outcomes,
+      ...answer,
       outcomesCpuMs: cpuMs,
       effort,
       trial: await this.passing(config, effort),

@@ -16,9 +16,13 @@ export async function mutationPlan(word: string, flags: MutateFlags): Promise<Mu
   const target = await namedTarget(word, 'mutate', flags)
   const { name, suite, protocol, caughtBy } = target
   const { machine, runtime, configs } = protocol.definition
-  if (machine !== undefined || runtime !== undefined)
+  if (machine !== undefined)
     throw new UsageError(
-      `expected a protocol of handlers, got the ${machine ? 'plain machine' : 'simulation'} ${name}: mutate its source with StrykerJS instead (docs/searching/mutation.md)`,
+      `expected a protocol, got the plain machine ${name}, which has no handlers to mutate: run StrykerJS on its testSuite instead`,
+    )
+  if (runtime !== undefined)
+    throw new UsageError(
+      `expected a protocol, got the simulation ${name}, whose code has no handlers to mutate: plant bugs in it as variants instead`,
     )
   if (caughtBy !== null)
     throw new UsageError(

@@ -1,6 +1,6 @@
 /** The result type of `mutate`. */
 import type { Verdict } from '../../checkers/index.js'
-import type { FieldDifference } from '../../explore/mutation/index.js'
+import type { FieldDifference, Neighbour } from '../../explore/mutation/index.js'
 import type { Trace } from '../../traces/index.js'
 
 /** The result of `mutate`, and the output of `faultline mutate --json`. */
@@ -70,11 +70,7 @@ export interface MutantOutput {
   readonly neighbour?: NeighbourOutput
 }
 
-export interface NeighbourOutput {
-  /** The named configuration, and the fields or fault budgets that differ from it. */
-  readonly base: string
-  readonly fields?: object
-  readonly faults?: Readonly<Record<string, number>>
+export interface NeighbourOutput extends Neighbour {
   readonly property: string
 }
 

@@ -5,6 +5,7 @@ import { UsageError } from '../platform/errors.js'
 import { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
 import { MutantCheck, type MutationContext } from './mutant-check.js'
+import { findNeighbour } from './neighbour-search.js'
 import type { MutateFlags } from './options.js'
 import {
   type ConfigBaseline,
@@ -31,7 +32,7 @@ type Findings = Pick<
 >
 
 /** Budgets of the long trials, in the units of `estimatedCost`. The mutants that need them share theirs equally. */
-const BUDGET = { original: 20, survivors: 240 }
+const BUDGET = { original: 20, survivors: 240, neighbours: 10 }
 const TIME_LIMIT = { baseMs: 10_000, factor: 10 }
 const STATUSES: readonly MutantStatus[] = [
   'violation',
@@ -111,7 +112,16 @@ async function mutateSuite(
   const share = thorough ? Infinity : BUDGET.survivors / pending.length
   await each('survivors', pending, (check) => check.checkDeeply(share))
 
-  const mutants = checks.map((check) => describeMutant(check, acceptances))
+  const described = checks.map((check) => describeMutant(check, acceptances))
+  const survivors = checks.filter((_, i) => !quick && described[i]!.outcomes && described[i]!.status !== 'accepted')
+  const neighbourShare = ((thorough ? 10 : 1) * neighbourBudget(inOrder)) / survivors.length
+  const neighbours = await each('neighbours', survivors, (check) =>
+    findNeighbour(check, plan.target.protocol, context, neighbourShare),
+  )
+  const mutants = described.map((mutant, i) => {
+    const neighbour = neighbours[survivors.indexOf(checks[i]!)]
+    return neighbour === undefined ? mutant : { ...mutant, neighbour }
+  })
   const isUnconfirmed = quick && trials.some(({ properties }) => !properties.every(isAsExpected))
   const reason =
     mutants.length === 0
@@ -134,7 +144,11 @@ async function mutateSuite(
 }
 
 const byCost = (a: ConfigBaseline, b: ConfigBaseline): number =>
-  Number(a.effort === 'sample') - Number(b.effort === 'sample') || a.trial.calls - b.trial.calls
+  a.states === b.states ? a.trial.calls - b.trial.calls : a.states - b.states
+
+/** A large model gets at least five trials per configuration. */
+const neighbourBudget = (baselines: readonly ConfigBaseline[]): number =>
+  Math.max(BUDGET.neighbours, 5 * baselines.reduce((sum, each) => sum + estimatedCost(each, 'neighbour'), 0))
 
 /** Runs up to `width` actions at once. Throws the error of the first item that has one, whichever fails first in time. */
 async function mapInOrder<T, R>(

@@ -4,8 +4,9 @@ import { WORKERS_MAX } from '../platform/address-space.js'
 import { currentEnvironment } from '../platform/environment.js'
 import type { WorkerKind } from '../workers/executor.js'
 import { WorkerLost, WorkerPool } from '../workers/pool.js'
-import type { Stop } from '../workers/stop.js'
+import { type Stop, TIMER_MAX_MS } from '../workers/stop.js'
 import type { MutationAnswers, MutationJob } from './jobs.js'
+import { TIME_LIMIT_REASON } from './trial.js'
 
 const MUTATION_WORKER: WorkerKind = {
   script: 'runner/mutate/worker',
@@ -110,9 +111,14 @@ export class TimedPool {
       this.#charge()
       return running.cpuMs > limitMs ? 'timed out' : this.stop.reason()
     }
-    if (currentEnvironment().inProcess) pool.observe({ reason, promise: new Promise(() => {}) })
+    const isInline = currentEnvironment().inProcess === true
+    if (isInline) pool.observe({ reason, promise: new Promise(() => {}) })
     try {
-      const request = { reference: this.reference, job }
+      const request = {
+        reference: this.reference,
+        job,
+        ...(isInline && limitMs <= TIMER_MAX_MS && { callLimitMs: limitMs }),
+      }
       const answer = await Promise.race([aborted, pool.run({ type: 'custom', request })])
       // A job that was told to stop returns a partial result.
       this.#expectRunning()
@@ -128,7 +134,7 @@ export class TimedPool {
     const now = processCpuMs()
     for (const job of this.#running) {
       job.cpuMs += (now - this.#chargedUntil) / this.#running.size
-      if (job.cpuMs > job.limitMs) job.abort(new JobAborted('it exceeded its time limit', false))
+      if (job.cpuMs > job.limitMs) job.abort(new JobAborted(TIME_LIMIT_REASON, false))
     }
     this.#chargedUntil = now
   }

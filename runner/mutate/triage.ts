@@ -16,9 +16,12 @@ export function describeMutant(check: MutantCheck, acceptances: Acceptances): Mu
   )
   const differs = [...new Set(fields)].sort()
   const isUnaffected = check.affected.length === 0 && openConfigs.length === 0
-  const outcomes = (['new', 'fewer', 'same'] as const).find((kind) => comparisons.some((each) => each.kind === kind))
+  const found = (['new', 'fewer', 'incomplete', 'same'] as const).find((kind) =>
+    comparisons.some((each) => each.kind === kind),
+  )
+  const outcomes = found ?? (isUnaffected ? 'same' : 'incomplete')
   const common = {
-    outcomes: outcomes ?? (isUnaffected ? ('same' as const) : ('not-compared' as const)),
+    outcomes: outcomes === 'incomplete' ? ('not-compared' as const) : outcomes,
     differs,
     ...(openConfigs.length > 0 && { sampledIn: openConfigs }),
   }

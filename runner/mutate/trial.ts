@@ -17,10 +17,11 @@ import type { Stop } from '../workers/stop.js'
 /**
  * The budgets of a trial. All use the first runs of the default check, with its seed.
  * - `screen`: a few runs.
+ * - `neighbour`: a few more, and a shallow search.
  * - `search`: for a small configuration, the whole searches of the default check.
  * - `sample` and `deep`: for a large one, growing fractions of all its phases.
  */
-export type Effort = 'screen' | 'search' | 'sample' | 'deep' | 'default'
+export type Effort = 'screen' | 'neighbour' | 'search' | 'sample' | 'deep' | 'default'
 
 export interface TrialSetting {
   /** A name, or JSON fields that replace those of the first configuration. */
@@ -51,6 +52,8 @@ export interface Trial {
 /** The search limit that `search` shares with the default check. */
 export const SEARCH_STATES = 200_000
 
+export const TIME_LIMIT_REASON = 'it exceeded its time limit'
+
 function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
   const reduced = (runs: number, states: number, guidedSteps = 0): SamplingPlan => ({
     ...plan,
@@ -62,6 +65,8 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
   switch (effort) {
     case 'screen':
       return reduced(40, 0)
+    case 'neighbour':
+      return { ...reduced(100, 1_000), skipsRestrictions: true }
     case 'search':
       return { ...reduced(100, SEARCH_STATES), skipsRestrictions: true }
     case 'sample':
@@ -84,7 +89,8 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       pool.intercept((job, execute) =>
         job.type === 'counterexample' ? Promise.resolve(undefined as unknown as JobAnswer) : execute(),
       )
-      const flags = { config, seed, bail: true, database: false, ...(faults && { faults }) }
+      // In a neighbour, the original may violate some properties, and the others are still of interest.
+      const flags = { config, seed, bail: effort !== 'neighbour', database: false, ...(faults && { faults }) }
       const given = { ...withDefaults(CHECK_OPTIONS, flags), expectationsOnly: true }
       const { groups, sampling } = await checkPlan([protocolName(protocol)], given)
       const whole = groups[0]!.targets[0]!

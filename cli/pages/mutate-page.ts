@@ -1,0 +1,98 @@
+/** `faultline mutate --html`: the survivors by group, with each group's shortest run embedded as a page of the viewer. */
+import type { MutantOutput, MutantStatus, MutateOutput, SurvivorGroup } from '../../runner/mutate/index.js'
+import { count } from '../../traces/render/index.js'
+import { reportOf } from '../../traces/report/index.js'
+import {
+  ACCEPTANCE_ADVICE,
+  acceptanceEntry,
+  countPhrases,
+  groupTitle,
+  limitSentences,
+  mutantRemarks,
+  STATUS_LABELS,
+  unusedAcceptanceLines,
+} from '../text/mutate-text.js'
+import { asset, isolatedHtml, page, reportPage } from './html.js'
+import { linkTo, row, verdictLine } from './index-properties.js'
+
+const INTRO =
+  'Each mutant removes one thing that a handler does, or loses one durable field in a crash. A survivor passes the suite: either a property or a configuration is missing, or the change is harmless.'
+
+const TONES = {
+  violation: 'good',
+  accepted: 'good',
+  'witness-lost': 'open',
+  crash: 'open',
+  undecided: 'open',
+  'timed-out': 'open',
+  survived: 'bad',
+} as const
+
+const runId = (group: number): string => `-run-${group + 1}`
+const paragraph = (text: string): string => `<p>${isolatedHtml(text)}</p>`
+
+function mutantRows(mutants: readonly MutantOutput[]): string {
+  const rows = mutants.map((mutant) => {
+    const { id, status, differs = [] } = mutant
+    const remarks = mutantRemarks(mutant).filter((remark) => remark !== status)
+    const all = differs.length === 0 ? remarks : [`differs in ${differs.join(', ')}`, ...remarks]
+    return row(isolatedHtml(id), verdictLine(TONES[status], STATUS_LABELS[status], isolatedHtml(all.join('; '))))
+  })
+  return `<div class="group"><ul class="rows">\n${rows.join('\n')}\n</ul></div>`
+}
+
+function groupSection(group: SurvivorGroup, index: number, { mutants }: MutateOutput): string {
+  const { example } = group
+  const own = mutants.filter(({ id }) => group.mutants.includes(id))
+  const steps = example?.trace.steps.length ?? 0
+  return [
+    `<section><h2>${isolatedHtml(groupTitle(group))}</h2>`,
+    ...(example === undefined
+      ? []
+      : [
+          `<p>${linkTo({ file: `#${runId(index)}`, steps }, `The shortest run, of ${count(steps, 'step')}`)}, is for ${isolatedHtml(`${example.mutant} in ${example.config}`)}.</p>`,
+          ...example.trace.why.map(paragraph),
+        ]),
+    mutantRows(own),
+    `<details><summary>Entries for <code>accepted</code></summary>${paragraph(ACCEPTANCE_ADVICE)}`,
+    ...own.map((mutant) => `<p><code>${isolatedHtml(acceptanceEntry(mutant))}</code></p>`),
+    '</details></section>',
+  ].join('\n')
+}
+
+export function mutatePage(output: MutateOutput): string {
+  const { target, reason, groups, mutants } = output
+  const headline = `${target}: ${mutants.length === 0 ? 'no mutant was judged' : countPhrases(output).join(', ')}`
+  const embedded = new Map<string, string>()
+  for (const [i, { example }] of groups.entries())
+    if (example !== undefined) embedded.set(runId(i), reportPage(reportOf(example.trace)))
+  const listed = (title: string, ...statuses: MutantStatus[]): string => {
+    const grouped = groups.flatMap((group) => group.mutants)
+    const own = mutants.filter(({ id, status }) => statuses.includes(status) && !grouped.includes(id))
+    return own.length === 0 ? '' : `<section><h2>${title}</h2>\n${mutantRows(own)}</section>`
+  }
+  const unused = unusedAcceptanceLines(output)
+  return page({
+    title: `Faultline: ${headline}`,
+    embedded,
+    scripts: [asset('check.js')],
+    style: asset('check.css'),
+    body: [
+      `<header><h1>${isolatedHtml(headline)}</h1>`,
+      '<button type="button" class="theme scripted" hidden>Theme</button>',
+      `${paragraph(reason ?? INTRO)}</header>`,
+      '<main>',
+      '<p class="filter scripted" hidden><label for="-filter">Filter</label> <input type="search" id="-filter" placeholder="a role, a field, a message …"> <output for="-filter"></output></p>',
+      ...groups.map((group, i) => groupSection(group, i, output)),
+      listed('Not finished, and so not caught', 'timed-out', 'undecided'),
+      unused.length === 0
+        ? ''
+        : `<section><h2>Acceptances that match no survivor</h2>${unused.map(paragraph).join('')}</section>`,
+      listed('Caught, but no property states what broke', 'witness-lost', 'crash'),
+      listed('Accepted', 'accepted'),
+      listed('Caught by a property', 'violation'),
+      '</main>',
+      `<footer>${limitSentences(output).map(paragraph).join('\n')}</footer>`,
+    ].join('\n'),
+  })
+}
