@@ -37,6 +37,9 @@ export function excludedProperties(
   ]
 }
 
+export const propertiesNotInCheckpoint = (properties: readonly AnyProperty[]): Unexercised[] =>
+  entryFor(properties, 'warning', 'the checkpoint was written without them; a search without --resume checks them')
+
 /**
  * Whether the author of the condition also chose the configuration. A `sometimes` promises nothing, so it suffices that
  * another configuration checks it.

@@ -5,8 +5,10 @@ import {
   findUnexercised,
   isPass,
   type ObservedActivity,
+  propertiesNotInCheckpoint,
   withoutVacuousPasses,
 } from '../../explore/unexercised/index.js'
+import type { SearchPlan } from '../exhaust/plan.js'
 import type { ExhaustOutcome } from '../exhaust/search.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -25,10 +27,14 @@ export function concludeCheck(outcome: TargetOutcome, faults: FaultBudgets): Tar
   })
 }
 
-export function concludeSearch(outcome: ExhaustOutcome, faults: FaultBudgets): ExhaustOutcome {
+export function concludeSearch(outcome: ExhaustOutcome, { faults, notInCheckpoint = [] }: SearchPlan): ExhaustOutcome {
   const { report } = outcome
   if (report === undefined) return outcome
-  return withUnexercised(outcome, faults, report.activity, { isComplete: report.end === 'complete', runs: 0 })
+  const concluded = withUnexercised(outcome, faults, report.activity, {
+    isComplete: report.end === 'complete',
+    runs: 0,
+  })
+  return { ...concluded, unexercised: [...concluded.unexercised!, ...propertiesNotInCheckpoint(notInCheckpoint)] }
 }
 
 function withUnexercised<Outcome extends TargetOutcome | ExhaustOutcome>(

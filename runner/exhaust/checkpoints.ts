@@ -71,6 +71,19 @@ export function openCheckpointStore(
   return { offer, ...saved }
 }
 
+/** The names of the properties that a folder's checkpoint was searching, or `undefined` if it has no readable header. */
+export function checkpointProperties(folder: string): readonly string[] | undefined {
+  const file = join(folder, CHECKPOINT_FILE)
+  if (!existsSync(file)) return undefined
+  const descriptor = openSync(file, 'r')
+  try {
+    const header = readHeader(descriptor)?.value
+    return header?.format === FORMAT ? (JSON.parse(header.search) as { properties?: string[] }).properties : undefined
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
 /** Runs `search`, and converts a mismatch between the model and the checkpoint into a `UsageError`. */
 export function withCheckpointMismatchError<T>(search: () => T): T {
   try {

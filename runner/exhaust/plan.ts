@@ -43,6 +43,8 @@ export interface SearchPlan {
   /** Whether this is the search that the suite declares, without overriding flags. */
   readonly isDeclared: boolean
   readonly request: SearchRequest
+  /** Properties of the suite that are left out, because the resumed checkpoint was written without them. */
+  readonly notInCheckpoint?: Target['properties']
 }
 
 /** Default share of the machine's memory that a search may use. */
@@ -88,7 +90,22 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
       `expected a sometimes property with --show, got ${shown.kind} '${shown.name}', whose violation is drawn without it`,
     )
   expectApplicableFaults([target], flags.faults)
-  return planTargetSearch(target, flags, shown?.name)
+  const added = await propertiesAddedSinceCheckpoint(target, flags)
+  const properties = target.properties.filter((property) => !added.includes(property))
+  return { ...planTargetSearch({ ...target, properties }, flags, shown?.name), notInCheckpoint: added }
+}
+
+/**
+ * An upgrade may add properties to a shipped suite. The states of a checkpoint were not checked against them, so its
+ * search continues without them.
+ */
+async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlags): Promise<Target['properties']> {
+  if (!flags.resume || flags.checkpoint === undefined || target.reference.file !== null) return []
+  const { checkpointProperties } = await import('./checkpoints.js')
+  const saved = checkpointProperties(flags.checkpoint) ?? []
+  // A single property is the selection of `--property`, which has to be repeated.
+  const isSubset = saved.length > 1 && saved.every((name) => target.properties.some((each) => each.name === name))
+  return isSubset ? target.properties.filter(({ name }) => !saved.includes(name)) : []
 }
 
 function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): SearchPlan {

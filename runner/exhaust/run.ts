@@ -46,7 +46,7 @@ export function searchRunner(
 ): (plan: SearchPlan) => Promise<ExhaustRun> {
   const free = uniqueNamer()
   return async (plan) => {
-    const searched = concludeSearch(await exhaustTarget(pool, plan, stop, onProgress), plan.faults)
+    const searched = concludeSearch(await exhaustTarget(pool, plan, stop, onProgress), plan)
     const outcome = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)
     // The witness that `show` requests is not a failure.
     const database = flags.database && toModel(plan.target.protocol).savesSearchFailures && flags.show === undefined
