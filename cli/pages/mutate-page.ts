@@ -62,7 +62,8 @@ function groupSection(group: SurvivorGroup, index: number, { mutants }: MutateOu
 
 export function mutatePage(output: MutateOutput): string {
   const { target, reason, groups, mutants } = output
-  const headline = `${target}: ${mutants.length === 0 ? 'no mutant was judged' : countPhrases(output).join(', ')}`
+  const survived = `${output.counts.survived} of ${count(mutants.length, 'mutant')} survived`
+  const headline = `${target}: ${mutants.length === 0 ? 'no mutant was judged' : survived}`
   const embedded = new Map<string, string>()
   for (const [i, { example }] of groups.entries())
     if (example !== undefined) embedded.set(runId(i), reportPage(reportOf(example.trace)))
@@ -80,7 +81,7 @@ export function mutatePage(output: MutateOutput): string {
     body: [
       `<header><h1>${isolatedHtml(headline)}</h1>`,
       '<button type="button" class="theme scripted" hidden>Theme</button>',
-      `${paragraph(reason ?? INTRO)}</header>`,
+      `${paragraph(reason ?? `${countPhrases(output).join(', ')}. ${INTRO}`)}</header>`,
       '<main>',
       '<p class="filter scripted" hidden><label for="-filter">Filter</label> <input type="search" id="-filter" placeholder="a role, a field, a message …"> <output for="-filter"></output></p>',
       ...groups.map((group, i) => groupSection(group, i, output)),

@@ -66,10 +66,10 @@ export class MutantCheck {
       const { affected } = this
       for (const baseline of this.#open)
         if (!affected.includes(baseline) && isFinalTrial(baseline.trial)) this.#open.delete(baseline)
-      for (const isScreen of [true, false])
+      for (const effort of ['shallow', 'screen', undefined] as const)
         for (const baseline of affected) {
           const isSearchSaved = this.decision !== undefined && baseline.states > SEARCH_AFTER_CATCH_STATES
-          await this.#check(baseline, isScreen ? 'screen' : isSearchSaved ? 'sample' : baseline.effort, baseline.trial)
+          await this.#check(baseline, effort ?? (isSearchSaved ? 'sample' : baseline.effort), baseline.trial)
           if (this.decision?.status === 'violation') return
         }
     })
@@ -140,7 +140,7 @@ export class MutantCheck {
     const violated = findViolation(trial, reference)
     if (violated !== undefined) this.decision = { status: 'violation', config, property: violated.name }
     else if (trial.error !== undefined) this.decision ??= { status: 'crash', config, reason: trial.error }
-    else if (effort !== 'screen') {
+    else if (effort !== 'shallow' && effort !== 'screen') {
       const unexpected = trial.properties.filter((each) => !isAsExpected(each))
       const lost = unexpected.find(({ isFinal }) => isFinal)
       if (lost !== undefined) this.decision ??= { status: 'witness-lost', config, property: lost.name }

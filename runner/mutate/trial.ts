@@ -1,7 +1,7 @@
 /** A trial: the phases of `check` on one protocol in one configuration, with reduced budgets and without shrinking. */
 import type { PropertyVerdict } from '../../explore/index.js'
 import { type AnyProtocol, type Budgets, ModelError, protocolName } from '../../kernel/index.js'
-import { isLiveness, type Suite } from '../../properties/index.js'
+import { type AnyProperty, isLiveness, type Suite } from '../../properties/index.js'
 import { checkTarget } from '../check/check-targets.js'
 import { CHECK_OPTIONS } from '../check/options.js'
 import { checkPlan, type SamplingPlan } from '../check/plan.js'
@@ -15,13 +15,14 @@ import { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
 /**
- * The budgets of a trial. All use the first runs of the default check, with its seed.
+ * The budgets of a trial. All but the first use the first runs of the default check, with its seed.
+ * - `shallow`: the first steps only, and only invariants. It ends even if the states of a mutant grow with every step.
  * - `screen`: a few runs.
  * - `neighbour`: a few more, and a shallow search.
  * - `search`: for a small configuration, the whole searches of the default check.
  * - `sample` and `deep`: for a large one, growing fractions of all its phases.
  */
-export type Effort = 'screen' | 'neighbour' | 'search' | 'sample' | 'deep' | 'default'
+export type Effort = 'shallow' | 'screen' | 'neighbour' | 'search' | 'sample' | 'deep' | 'default'
 
 export interface TrialSetting {
   /** A name, or JSON fields that replace those of the first configuration. */
@@ -63,6 +64,8 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
     guided: guidedSteps === 0 ? undefined : plan.guided && { ...plan.guided, steps: guidedSteps },
   })
   switch (effort) {
+    case 'shallow':
+      return { ...reduced(10, 200), depth: 12, skipsRestrictions: true }
     case 'screen':
       return reduced(40, 0)
     case 'neighbour':
@@ -94,7 +97,8 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       const given = { ...withDefaults(CHECK_OPTIONS, flags), expectationsOnly: true }
       const { groups, sampling } = await checkPlan([protocolName(protocol)], given)
       const whole = groups[0]!.targets[0]!
-      const isWanted = ({ name }: { readonly name: string }): boolean => names?.includes(name) ?? true
+      const isWanted = ({ name, kind }: AnyProperty): boolean =>
+        effort === 'shallow' ? kind === 'always' || kind === 'history' : (names?.includes(name) ?? true)
       const target = {
         ...whole,
         properties: whole.properties.filter(isWanted),
