@@ -2,7 +2,7 @@
 import type { State } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import type { Judge } from '../judge.js'
-import { LassoFinder } from '../progress/index.js'
+import { isSameState, LassoFinder } from '../progress/index.js'
 import { type Path, type PathStep, pathToArray, replayPath } from './path.js'
 
 /** A run that violates a property, reaches a `sometimes`, or continues into a lasso (see `LassoFinder`). */
@@ -15,14 +15,16 @@ export interface GuidedFinding {
   readonly threw?: string
 }
 
-/** Steps of continuations per liveness property, for each step of the search. */
+/** Budget for continuing rollouts into lassos: steps per liveness property, for each step of the search. */
 const CONTINUATION_SHARE = 0.5
+/** The same for the repair of unfair cycles, whose steps are mostly cached. */
+const REPAIR_SHARE = 2
 
 export class Monitor {
   readonly findings: GuidedFinding[] = []
   /** By property: the reason why its checker returned `unknown` on some history. */
   readonly undecided = new Map<string, string>()
-  readonly #lassos = new Map<AnyProperty, LassoFinder>()
+  readonly #lassos = new Map<AnyProperty, { readonly finder: LassoFinder; repairSteps: number }>()
   #open: readonly AnyProperty[]
 
   constructor(properties: readonly AnyProperty[]) {
@@ -59,15 +61,25 @@ export class Monitor {
     }
   }
 
-  /** Call for the last state of a rollout. Each property has its own budget, so that its result depends on no other. */
-  checkLiveness(judge: Judge, state: State, path: Path, steps: number): void {
+  /**
+   * Call for the last state of a rollout. `visited` holds its earlier states. Each property has its own
+   * budgets, so that its result depends on no other property.
+   */
+  checkLiveness(judge: Judge, state: State, path: Path, steps: number, visited: readonly State[]): void {
     for (const property of this.#open) {
       if (!isLiveness(property)) continue
-      const finder = this.#lassos.get(property) ?? new LassoFinder(judge.system, property)
-      this.#lassos.set(property, finder)
-      if (finder.steps > CONTINUATION_SHARE * steps || judge.answer(property, state) === true) continue
-      const stem = pathToArray(path)
-      if (finder.extend(replayPath(judge.system, stem)) !== undefined) this.#decide(property, { path: stem, steps })
+      const search = this.#lassos.get(property) ?? { finder: new LassoFinder(judge.system, property), repairSteps: 0 }
+      this.#lassos.set(property, search)
+      const { finder, repairSteps } = search
+      const mayExtend = finder.steps - repairSteps <= CONTINUATION_SHARE * steps
+      const mayRepair = repairSteps <= REPAIR_SHARE * steps && visited.some((each) => isSameState(each, state))
+      if (!(mayExtend || mayRepair) || (!mayRepair && judge.answer(property, state) === true)) continue
+      const stem = replayPath(judge.system, pathToArray(path))
+      let lasso = mayExtend ? finder.extend(stem) : undefined
+      const stepsBefore = finder.steps
+      if (mayRepair) lasso ??= finder.repair(stem)
+      search.repairSteps += finder.steps - stepsBefore
+      if (lasso !== undefined) this.#decide(property, { path: pathToArray(path), steps })
     }
   }
 

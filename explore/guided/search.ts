@@ -67,7 +67,7 @@ export interface GuidedOptions {
 /** Share of steps in rollouts that run to the end: `finally` needs quiescence, and a history needs the remaining operations. */
 const LONG_ROLLOUT_SHARE = 0.1
 const PROGRESS_STEPS = 2 ** 14
-/** The judge's caches grow with steps even when the system's tables do not. */
+/** Maximum number of steps between rebuilds. The judge's caches grow even when the system's tables do not. */
 const REBUILD_STEPS = 1_000_000
 
 /** Throws `ModelError`, with its schedule, if a handler fails. */
@@ -151,6 +151,7 @@ class GuidedSearch {
     let [state, depth, end] = [start.state!, start.depth, rollout.end]
     this.#path = start.path
     this.#features.moveTo(state)
+    const visited: State[] = []
     while (depth < end) {
       const steps: number[] = []
       const faults: number[] = []
@@ -158,6 +159,7 @@ class GuidedSearch {
       const event = steps.length + faults.length === 0 ? undefined : policy.choose(state, steps, faults)
       if (event === undefined) break
       const before = state
+      visited.push(before)
       state = this.#take(state, event, positionOf(event, steps, faults))
       const isPromising = this.#record(before, event, this.#save(state, ++depth))
       this.#monitor.checkState(judge, state, this.#path, ++this.#steps)
@@ -166,7 +168,7 @@ class GuidedSearch {
     // An empty rollout counts as one step, so that the search ends even if every saved state is terminal.
     if (depth === start.depth) this.#steps++
     this.#monitor.checkHistory(judge, state, this.#path, this.#steps)
-    this.#monitor.checkLiveness(judge, state, this.#path, this.#steps)
+    this.#monitor.checkLiveness(judge, state, this.#path, this.#steps, visited)
     if (isLong) this.#longSteps += this.#steps - stepsBefore
     this.#rollouts++
   }
@@ -194,7 +196,7 @@ class GuidedSearch {
     }
   }
 
-  /** Returns true if the rollout should go on for longer. Budgets never grow, so a feature that did not change cannot gain. */
+  /** Returns true if the rollout should be extended. Unchanged features are skipped: budgets never increase, so they cannot gain. */
   #record(before: State, event: number, saved: SavedState): boolean {
     let hasGained = false
     const changed: number[] = []

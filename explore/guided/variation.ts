@@ -1,6 +1,6 @@
 /**
- * Rollouts that replay a variation of a saved state's path. A rare state is seldom reached twice, so without them it would keep
- * the accidents of its first path: a wasted timeout or request, or the wrong node in an important role.
+ * Rollouts that replay a variation of a saved state's path. A rare state is seldom reached by two paths, so without
+ * variations it would keep the defects of the first: a wasted timeout or request, or an unsuitable node in a key role.
  */
 import {
   EVENT,
@@ -16,17 +16,18 @@ import {
 } from '../../kernel/index.js'
 import { KINDS } from '../../kernel/system/index.js'
 import type { Policy, RandomSource } from '../sample/schedulers/scheduler.js'
+import { findSimilarMessageEvent } from '../similar-events.js'
 
-/** Replays events from some step of a run on. */
+/** A prefix of a run, followed by events that are replayed where possible. */
 export interface Variation {
   /** The number of steps that it shares with the run. */
   readonly from: number
   readonly events: readonly number[]
-  /** Two nodes that exchange their parts. */
+  /** Two nodes whose events are exchanged. */
   readonly swapped?: readonly [number, number]
 }
 
-/** Leaves out the trigger with this index, if the run has one. Its consequences drop out, because they are never enabled. */
+/** Omits the trigger with this index, if the run has one. The replay skips its consequences, because they are never enabled. */
 export function withoutTrigger({ choices }: Run, index: number): Variation | undefined {
   const events = choices.map(({ event }) => event)
   const from = [...events.keys()].filter((i) => isTrigger(events[i]!))[index]
@@ -46,7 +47,7 @@ export function withSwappedNodes({ system, choices }: Run, random: RandomSource)
   return { from: 0, events: choices.map(({ event }) => event), swapped: [first, second] }
 }
 
-/** Takes the enabled event that is most like each event of a variation, and then hands over to `rest`. */
+/** For each event of a variation, takes the most similar enabled event. Afterwards it delegates to `rest`. */
 export class VariationPolicy implements Policy {
   #next = 0
 
@@ -67,29 +68,14 @@ export class VariationPolicy implements Policy {
 
   #match(original: number, steps: readonly number[], faults: readonly number[]): number | undefined {
     const [kind, operand] = [kindOf(original), operandOf(original)]
-    if (kind === EVENT.deliver) return this.#matchDelivery(original, steps)
+    if (kind === EVENT.deliver)
+      return findSimilarMessageEvent(this.system, original, steps, (node) => this.#counterpart(node))
     let event = original
     if (kind === EVENT.timeout) event = timeoutEvent(this.#counterpart(nodeOf(original)), timerOf(original))
     else if (KINDS[kind]!.of === 'node') event = eventOf(kind, this.#counterpart(operand))
     else if (kind === EVENT.invoke && this.#counterpart(nodeOf(original)) !== nodeOf(original))
       return steps.find((step) => kindOf(step) === kind && nodeOf(step) === this.#counterpart(nodeOf(original)))
     return steps.includes(event) || faults.includes(event) ? event : undefined
-  }
-
-  /** The variation may have changed the message's content, so the newest message of its type on its link will do. */
-  #matchDelivery(original: number, steps: readonly number[]): number | undefined {
-    const { messages } = this.system
-    const envelope = operandOf(original)
-    const sender = this.#counterpart(messages.senderOf(envelope))
-    const receiver = this.#counterpart(messages.receiverOf(envelope))
-    const similar = steps.filter(
-      (step) =>
-        kindOf(step) === EVENT.deliver &&
-        messages.senderOf(operandOf(step)) === sender &&
-        messages.receiverOf(operandOf(step)) === receiver &&
-        messages.typeOf(operandOf(step)) === messages.typeOf(envelope),
-    )
-    return similar.includes(original) ? original : similar.at(-1)
   }
 
   #counterpart(node: number): number {

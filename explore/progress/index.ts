@@ -2,5 +2,6 @@
 export { type CandidateList, ProgressChecker, type ProgressFinding } from './checker.js'
 export { findStalls } from './finder.js'
 export { extendedLassoTrace, LassoFinder } from './lasso-finder.js'
+export { isSameState } from './lasso-repair.js'
 export { replayStall, stallTrace } from './trace.js'
 export { noProgressVerdict } from './verdict.js'

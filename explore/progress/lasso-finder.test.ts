@@ -9,8 +9,9 @@ import { tries } from '../../test/thorough.js'
 import { protocolChecker } from '../model/protocol-instance.js'
 import { walk } from '../sample/walk.js'
 import { extendedLassoTrace, LassoFinder } from './lasso-finder.js'
+import { fairEvents } from './lasso-repair.js'
 
-const { next, setTimer } = toyWords
+const { next, send, setTimer, complete } = toyWords
 const numberAt = (role: string, { nodes }: AnyView): number => (nodes[role]![0] as { n: number }).n
 
 test('finds a lasso only where the exhaustive search finds one, and mostly does there', () => {
@@ -34,7 +35,7 @@ test('finds a lasso only where the exhaustive search finds one, and mostly does 
       const system = new System(protocol, { faults })
       const finder = new LassoFinder(system, property)
       const stems = Array.from({ length: 8 }, (_, seed) => walk(system, randomSource(seed), seed))
-      const stem = stems.find((each) => finder.extend(each) !== undefined)
+      const stem = stems.find((each) => (finder.extend(each) ?? finder.repair(each)) !== undefined)
       const isViolated = report.findings[0]!.length !== undefined
       seen[!isViolated ? 'valid' : stem === undefined ? 'missed' : 'found']++
       if (stem === undefined) return
@@ -77,4 +78,41 @@ test('does not rely on a view, which it cannot verify', () => {
   const reachesFour = eventually('four', ({ nodes }: AnyView) => (nodes.node![0] as ToyState).count === 4, { view })
   const system = alternating(9)
   expect(new LassoFinder(system, reachesFour).extend(new Run(system))).toBeUndefined()
+})
+
+/**
+ * After a tick, a message circulates until a request stops it. Requests before the tick have no effect, so a cycle is fair only if
+ * the client has made all of its requests by then.
+ */
+function circulating(requestStops: (state: ToyState) => boolean): { stem: Run; finder: LassoFinder } {
+  const protocol = toy(
+    {
+      init: () => next(ToyState(), setTimer('tick')),
+      timeout: { tick: (state, { self }) => next(state.set('count', 1), send(self, { type: 'ping', n: 1 })) },
+      receive: {
+        ping: (state, _, { self }) =>
+          state.kept === 'stopped' ? next(state) : next(state, send(self, { type: 'ping', n: 1 })),
+      },
+      invoke: { go: (state, { id }) => next(requestStops(state) ? state.set('kept', 'stopped') : state, complete(id)) },
+    },
+    { workload: [[{ f: 'go' }, { f: 'go' }, { f: 'go' }]] },
+  )
+  const stem = new Run(new System(erased(protocol)))
+  for (const kind of [EVENT.timeout, EVENT.deliver])
+    stem.take({ event: fairEvents(stem).find((event) => kindOf(event) === kind)!, alternative: 0 })
+  return { stem, finder: new LassoFinder(stem.system, goesQuiet) }
+}
+const goesQuiet = eventuallyAlways('quiet', ({ inFlight }: AnyView) => inFlight.length === 0)
+
+test('repairs an unfair cycle by moving the starved events before it', () => {
+  const { stem, finder } = circulating(({ count }) => count === 1)
+  expect(finder.extend(stem)).toBeUndefined()
+  expect(finder.repair(stem)).toBeDefined()
+  const { steps } = extendedLassoTrace(stem, goesQuiet, { seed: 1, run: null, modelFile: null })
+  expect(steps.map(({ event }) => event.type)).toEqual(['invoke', 'invoke', 'invoke', 'timeout', 'deliver'])
+})
+
+test('does not report a cycle that no order of the starved events makes fair', () => {
+  const { stem, finder } = circulating(() => true)
+  expect(finder.repair(stem)).toBeUndefined()
 })

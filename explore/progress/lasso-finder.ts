@@ -8,14 +8,11 @@ import {
   canonicalText,
   catchModelError,
   EVENT,
-  eventOf,
   KernelBug,
   kindOf,
   ModelError,
-  operandOf,
   type Run,
   replayExactly,
-  type ScheduledEvent,
   type System,
   toJson,
 } from '../../kernel/index.js'
@@ -26,30 +23,31 @@ import { lassoFlaw } from '../exhaust/liveness/lasso-run.js'
 import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
 import { Judge } from '../judge.js'
 import { hasObligation } from './goal.js'
+import { fairEvents, LassoRepair } from './lasso-repair.js'
 import { StateSet } from './state-set.js'
 
 /** Maximum steps of a continuation. */
 const STEPS_MAX = 200
 /** Checking fairness visits every successor of a cycle, so a continuation that keeps repeating is checked at this interval. */
 const CHECK_INTERVAL = 8
-/** A stem that ends in a cycle, although an unfair one, gets this many more continuations, which try to leave the cycle undisturbed. */
-const RETRIES = 8
-/** Stems after which the system is replaced, to free memory. */
-const STEMS_MAX = 2_000
+/** A repair is abandoned after this many of its candidates have turned out to be unfair. */
+const CANDIDATES_MAX = 3
+/** Number of interned values above which the system is replaced, to free memory. */
+const TABLE_MAX = 250_000
 
 interface LassoTraceOptions extends Pick<Trace['origin'], 'seed' | 'run'> {
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }
 
-/** Shrinks and records the lasso that a `LassoFinder` found by extending `stem`. */
+/** Shrinks and records the lasso that a `LassoFinder` found by extending or repairing `stem`. */
 export function extendedLassoTrace(
   stem: Run,
   property: LivenessProperty<AnyView>,
   { seed, run, modelFile, shouldStop = () => false }: LassoTraceOptions,
 ): Trace {
   const finder = new LassoFinder(stem.system, property)
-  const lasso = finder.extend(stem)
+  const lasso = finder.extend(stem) ?? finder.repair(stem)
   if (lasso === undefined) throw new KernelBug(`the cycle that violates '${property.name}' was not found again`)
   const trace = lassoTrace(finder.shrink(lasso, shouldStop), property, modelFile)
   return { ...trace, origin: { seed, run, steps: lasso.run.length } }
@@ -62,7 +60,6 @@ export class LassoFinder {
   readonly #exact: LivenessProperty<AnyView>
   /** On a system of its own, because a cycle may need more timeouts and timers than the runs have. */
   #judge: Judge
-  #stems = 0
 
   constructor(
     system: System,
@@ -77,8 +74,36 @@ export class LassoFinder {
 
   /** Returns a lasso that begins with `stem`, if its continuation is one. */
   extend(stem: Run): LassoRun | undefined {
-    if (++this.#stems % STEMS_MAX === 0) this.#renew()
-    const lasso = catchModelError(() => this.#extend(stem.schedule()))
+    return this.#search(stem, (run, random) => this.#continue(run, random))
+  }
+
+  /** If `stem` ends in a cycle that violates the property but is unfair, searches for a similar lasso that is fair. */
+  repair(stem: Run): LassoRun | undefined {
+    return this.#search(stem, (run, random) => {
+      const unfair = finalCycleOf(run)
+      if (unfair === undefined) return undefined
+      const repair = new LassoRepair(unfair, this.#exact, this.#judge, random)
+      let [lasso, candidates]: [LassoRun | undefined, number] = [undefined, 0]
+      for (const candidate of repair.candidates()) {
+        lasso = this.#continue(candidate, random)
+        if (lasso !== undefined || ++candidates === CANDIDATES_MAX) break
+      }
+      this.steps += repair.steps
+      return lasso
+    })
+  }
+
+  /** Calls `find` with a copy of the stem on this finder's system. */
+  #search(stem: Run, find: (stem: Run, random: () => number) => LassoRun | undefined): LassoRun | undefined {
+    if (this.#judge.system.size > TABLE_MAX) this.#renew()
+    const lasso = catchModelError(() => {
+      const schedule = stem.schedule()
+      const { run } = replayExactly(this.#judge.system, schedule)
+      this.steps += run.length + 1
+      if (!hasObligation(run, this.property, this.#judge)) return undefined
+      // Seeded by the stem, so that another finder gives the same result.
+      return find(run, seedrandom.alea(canonicalText(toJson(schedule))))
+    })
     if (!(lasso instanceof ModelError)) return lasso
     // Not reported: the continuation may have exceeded the configuration's bounds. It may also have filled the timer table.
     this.#renew()
@@ -91,21 +116,7 @@ export class LassoFinder {
     return this.#firstLassoIn(run) ?? lasso
   }
 
-  #extend(schedule: readonly ScheduledEvent[]): LassoRun | undefined {
-    const { run: stem } = replayExactly(this.#judge.system, schedule)
-    this.steps += stem.length + 1
-    if (!hasObligation(stem, this.property, this.#judge)) return undefined
-    // Seeded by the stem, so that another finder continues it in the same way.
-    const random = seedrandom.alea(canonicalText(toJson(schedule)))
-    const cycling = nodesOfFinalCycle(stem)
-    let lasso = this.#continue(stem.prefix(stem.length), random, new Set())
-    for (let i = 0; i < RETRIES && cycling.size > 0; i++)
-      lasso ??= this.#continue(stem.prefix(stem.length), random, cycling)
-    return lasso
-  }
-
-  /** Within the budget of losses, it may lose messages that would change a node of `shielded`. */
-  #continue(run: Run, random: () => number, shielded: ReadonlySet<number>): LassoRun | undefined {
+  #continue(run: Run, random: () => number): LassoRun | undefined {
     const { property } = this
     const { system } = run
     const below = (count: number): number => Math.floor(random() * count)
@@ -114,23 +125,13 @@ export class LassoFinder {
     for (const end = run.length + STEPS_MAX; run.length <= end; this.steps++) {
       if (property.kind !== 'eventuallyAlways' && this.#judge.answer(property, run.last) === true) return undefined
       const start = visits.of(run, run.length)
-      const [steps, faults]: [number[], number[]] = [[], []]
-      system.enabled(run.last, steps, faults)
-      const events = [...steps, ...faults.filter((event) => RECOVERIES.includes(kindOf(event)))]
+      const events = fairEvents(run)
       if (events.length === 0 || (start < run.length && run.length >= checkAt)) {
         if (this.#violates({ run, start })) return { run, start }
         checkAt = run.length + CHECK_INTERVAL
       }
       if (events.length === 0) return undefined
-      let event = events[below(events.length)]!
-      const loss = eventOf(EVENT.lose, operandOf(event))
-      if (
-        kindOf(event) === EVENT.deliver &&
-        faults.includes(loss) &&
-        changesAny(run, event, shielded) &&
-        below(2) === 0
-      )
-        event = loss
+      const event = events[below(events.length)]!
       run.take({ event, alternative: below(system.alternativeCount(run.last, event)) })
     }
     return undefined
@@ -159,20 +160,12 @@ export class LassoFinder {
   }
 }
 
-const RECOVERIES: readonly number[] = [EVENT.restart, EVENT.resume, EVENT.heal]
-
-/** If the run ends in a state that it has had before, returns the nodes that received a message in between. */
-function nodesOfFinalCycle(run: Run): Set<number> {
+/** If the run ends in a state that it has had before, returns it up to the first repetition of that state. */
+function finalCycleOf(run: Run): LassoRun | undefined {
   const visits = new FirstVisits(run.system)
-  const start = run.states.map((_, position) => visits.of(run, position)).at(-1)!
-  const deliveries = run.choices.slice(start).filter(({ event }) => kindOf(event) === EVENT.deliver)
-  return new Set(deliveries.map(({ event }) => run.system.messages.receiverOf(operandOf(event))))
-}
-
-function changesAny({ system, last }: Run, delivery: number, nodes: ReadonlySet<number>): boolean {
-  if (!nodes.has(system.messages.receiverOf(operandOf(delivery)))) return false
-  const { before, after } = system.reactions.reaction(system.alternatives(last, delivery))
-  return before !== after
+  const firstVisits = run.states.map((_, position) => visits.of(run, position))
+  const start = firstVisits.at(-1)!
+  return start === run.length ? undefined : { run: run.prefix(firstVisits.indexOf(start, start + 1)), start }
 }
 
 class FirstVisits {
