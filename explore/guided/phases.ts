@@ -1,7 +1,8 @@
 /**
  * Schedules a rollout in phases. A phase has one trigger (a timeout, a request, a crash with its restart, or a delayed message),
- * a group of nodes and a number of rounds. Only the group receives the messages that the trigger causes. The others stay in
- * flight, so they need no loss or partition budget, and can trigger a later phase. So do messages that would have no effect yet.
+ * a group of nodes and a number of rounds. Of the messages that the trigger causes, only those addressed to the group are
+ * delivered. The others stay in flight, as do messages that would have no effect yet. Delaying them imitates loss and partitions
+ * without spending a fault budget, and lets them trigger a later phase.
  *
  * Related: Dragoi et al., "Testing Consensus Implementations Using Communication Closure" (2020).
  */
@@ -13,7 +14,7 @@ import { type Policy, pick, type RandomSource } from '../sample/schedulers/sched
 export type Impact = 'none' | 'reply' | 'change'
 export type LookAhead = (state: State, event: number) => Impact
 
-/** Calls the event's handler, whose result is memoised. Rejecting a request is no effect. */
+/** Classifies an event by calling its handler, whose result is memoised. A rejected request counts as having no effect. */
 export function effectOf(system: System, state: State, event: number): Impact {
   // A step of a simulated program is expensive, and always changes its state.
   if (system.cluster.protocol.definition.runtime !== undefined) return 'change'
@@ -25,7 +26,7 @@ export function effectOf(system: System, state: State, event: number): Impact {
 }
 
 const TRIGGER = { timer: 0, request: 1, message: 2, crash: 3, tick: 4, fault: 5 } as const
-/** Each rollout draws one weight per kind of trigger, so some rollouts lack a kind altogether. */
+/** Candidate weights, by kind of trigger. Each rollout draws one per kind, and a weight of 0 disables the kind (swarm testing). */
 const TRIGGER_WEIGHTS = [
   [4, 8],
   [0, 4, 8, 8],
@@ -36,10 +37,11 @@ const TRIGGER_WEIGHTS = [
 ]
 const UNTIL_QUIESCENT = 99
 const ROUNDS = [0, 1, 2, 3, UNTIL_QUIESCENT, UNTIL_QUIESCENT, UNTIL_QUIESCENT]
-/** Requests per client that are made although they will be rejected, which moves the client to its next operation. */
+/** Candidates for the number of rejected requests that a client may make. A rejection advances the client to its next operation. */
 const REJECTIONS = [0, 0, 0, 1, 1, 2]
+/** The same, for a rollout that does not start in the initial state. */
 const REJECTIONS_RESUMED = [0, 0, 0, 0, 0, 0, 0, 1]
-/** How often a delayed message or a timeout must change its node's state, rather than only send a reply or a heartbeat. */
+/** Probability that a delayed message or a timeout is required to change its node's state, rather than only send a reply or a heartbeat. */
 const STATE_CHANGE_PERCENT = 80
 const NO_NODE = -1
 
@@ -73,7 +75,7 @@ export class PhasePolicy implements Policy {
   /** The nodes of each role. */
   readonly #roles: number[][] = []
   readonly #weights: readonly number[]
-  /** How often a phase has the shape of the last one with its kind of trigger. Many bugs need the same rare shape twice. */
+  /** Probability that a phase reuses the last shape of its kind of trigger. Many bugs need the same rare shape twice. */
   readonly #repeatPercent: number
   readonly #shapes: PhaseShape[] = []
   readonly #timedOut = new Set<number>()
@@ -130,7 +132,7 @@ export class PhasePolicy implements Policy {
     this.#beginPhase(TRIGGER.message, members, all.slice(0, first))
   }
 
-  /** A simulated program mostly finishes the step that it has begun. */
+  /** Usually lets a simulated program finish its current step before any other event. */
   #nextEffect(steps: readonly number[]): number | undefined {
     const event = steps.find((step) => kindOf(step) === EVENT.proceed)
     return event !== undefined && this.#chance(80) ? event : undefined
@@ -219,10 +221,11 @@ export class PhasePolicy implements Policy {
       case TRIGGER.request:
         return this.#drawEffective(state, events, false)
       case TRIGGER.timer: {
-        const isChange = (event: number): boolean => this.lookAhead(state, event) === 'change'
-        const changing = this.#chance(STATE_CHANGE_PERCENT) ? events.filter(isChange) : []
-        const hasTimedOut = (node: number): boolean => this.#timedOut.has(node)
-        return pick(this.#preferring(changing.length > 0 ? changing : events, 25, hasTimedOut), this.random)
+        const preferred = this.#preferring(events, 25, (node) => this.#timedOut.has(node))
+        if (!this.#chance(STATE_CHANGE_PERCENT)) return pick(preferred, this.random)
+        const changing =
+          this.#drawEffective(state, [...preferred], true) ?? this.#drawEffective(state, [...events], true)
+        return changing ?? pick(preferred, this.random)
       }
       default: {
         const hasJustActed = (node: number): boolean => node === this.#lastNode
@@ -241,7 +244,7 @@ export class PhasePolicy implements Policy {
     return undefined
   }
 
-  /** In this percentage of calls, returns only the events of the preferred nodes, if they have any. */
+  /** With the given probability, narrows the events to those of the preferred nodes, unless none would remain. */
   #preferring(events: readonly number[], percent: number, isPreferred: (node: number) => boolean): readonly number[] {
     const preferred = this.#chance(percent) ? events.filter((event) => isPreferred(this.#nodeOf(event))) : []
     return preferred.length > 0 ? preferred : events
@@ -261,7 +264,7 @@ export class PhasePolicy implements Policy {
     this.#endsPartially = endsPartially
   }
 
-  /** Groups near a majority are the interesting ones. A recovery mostly runs to its end. */
+  /** Favours groups of about a majority, where quorum bugs show. After a crash, it usually lets the recovery complete. */
   #drawShape(trigger: number): PhaseShape {
     if (trigger === TRIGGER.crash && this.#chance(66)) return COMPLETE
     const { pair, minority, majority, all } = GROUP_SIZE

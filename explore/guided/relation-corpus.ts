@@ -1,13 +1,14 @@
 /**
  * The states that a guided search saves for their relations (see `Relations`).
  *
- * A rare relation within one node, such as a view below the one that the node has promised, often is the first half of a bug. Such
- * a relation is an anomaly, and while it lasts, every other relation counts as new again. The search therefore explores the whole
- * protocol once more under each anomaly.
+ * A rare relation within one node, such as a view below the one that the node has promised, is often a precondition of a bug. Such
+ * a relation is an anomaly. States in which it holds are archived separately, so that the search explores the whole protocol again
+ * under each anomaly.
  */
 import type { State, System } from '../../kernel/index.js'
 import { mixA } from '../coverage/fingerprint.js'
 import type { RandomSource } from '../sample/schedulers/index.js'
+import { Comparisons } from './comparisons.js'
 import type { SavedState } from './corpus.js'
 import { RELATION_SLOTS, RelationArchive, slotOf } from './relation-archive.js'
 import { Relations } from './relations.js'
@@ -16,18 +17,33 @@ import { TypeInference } from './type-inference.js'
 
 /** The search infers the types of the fields from its first steps, and saves states for relations only afterwards. */
 const INFERENCE_STEPS = 2_000
-/** A local relation is an anomaly if less than this share of the rollouts bring it about. */
+/** A local relation is an anomaly if it becomes true in less than this share of the rollouts. */
 const ANOMALY_SHARE = 0.015
-/** With fewer rollouts, every relation seems rare. */
+/** Added to an anomaly's frequency, which may be 0, to bound its share of the rollouts. */
+const FREQUENCY_OFFSET = 0.002
+/** One in this many rollouts under an anomaly starts at its onset: a state that reaches it with the largest remaining budget. */
+const ONSET_INTERVAL = 3
+/** Minimum number of rollouts for frequencies to be meaningful. */
 const ANOMALY_ROLLOUTS_MIN = 500
+/** Number of memoised comparisons above which they are discarded, to bound memory. */
+const COMPARISONS_MAX = 500_000
 const NO_ANOMALY = 0
-/** More arrivals than any search has rollouts. */
+/** An arrival count that is high enough to rule out an anomaly in any search. */
 const COMMON = 2 ** 30
 
+interface Anomaly {
+  readonly relation: number
+  /** Distinguishes the cells under this anomaly. */
+  readonly salt: number
+  selections: number
+}
+
 export class RelationCorpus {
-  readonly all: RelationArchive
-  readonly underAnomalies: RelationArchive
-  /** By slot of a local relation: the rollouts that brought it about, other than those that started under an anomaly. */
+  readonly #all: RelationArchive
+  readonly #underAnomalies: RelationArchive
+  /** By salt. */
+  readonly #anomalies = new Map<number, Anomaly>()
+  /** By slot of a local relation: the rollouts in which it became true, excluding those that started under an anomaly. */
   readonly #arrivals = new Int32Array(RELATION_SLOTS)
   /** By slot of a local relation: the last rollout in which it held. */
   readonly #heldIn = new Int32Array(RELATION_SLOTS).fill(-1)
@@ -43,8 +59,12 @@ export class RelationCorpus {
 
   constructor(system: System, random: RandomSource) {
     this.#relations = new Relations(system, this.#types)
-    this.all = new RelationArchive(random, 1)
-    this.underAnomalies = new RelationArchive(random, 0.3)
+    this.#all = new RelationArchive(random, { tournamentSize: 256, weightOf: (budget) => 1 + budget, startHits: 1 })
+    this.#underAnomalies = new RelationArchive(random, {
+      tournamentSize: 32,
+      weightOf: (budget) => (1 + budget) * (1 + budget),
+      startHits: 0.3,
+    })
   }
 
   beginRollout(start: SavedState, isUnderAnomaly: boolean): void {
@@ -52,6 +72,7 @@ export class RelationCorpus {
       if (this.#inferenceSteps < INFERENCE_STEPS) return
       this.#adopt(this.#inference.types())
     }
+    if (this.#relations.comparisons.size > COMPARISONS_MAX) this.#relations.comparisons = new Comparisons()
     this.#rollouts++
     this.#startedUnderAnomaly = isUnderAnomaly
     this.#listed = undefined
@@ -60,24 +81,42 @@ export class RelationCorpus {
 
   /** Call right after each step. Returns true if its state gained coverage. */
   record(before: State, event: number, saved: SavedState): boolean {
-    const { system } = this.#relations
     const state = saved.state!
     if (this.#inference !== undefined) {
       this.#inferenceSteps++
       this.#relations.observeStep(this.#inference, before, event, state)
       return false
     }
-    // Any state can be followed by a crash, so such states would double the cells. Field cells still keep some.
-    const awaitsRestart =
-      system.budgetLeft(state, 'restart') > 0 && system.cluster.nodes.some((_, node) => !system.isUp(state, node))
-    return !awaitsRestart && this.#offer(saved, false)
+    return this.#offer(saved, false)
+  }
+
+  /** Selects a state for a rare relation. */
+  select(): SavedState | undefined {
+    return this.#all.select(NO_ANOMALY)
+  }
+
+  /**
+   * Selects an anomaly, and then a state for a rare relation under it. Each anomaly's share is inversely proportional to its frequency,
+   * whatever its number of cells, so the largest shares go to anomalies that were reached only from other anomalies.
+   */
+  selectUnderAnomaly(): SavedState | undefined {
+    let [best, bestCost]: [Anomaly | undefined, number] = [undefined, Infinity]
+    for (const anomaly of this.#anomalies.values()) {
+      const frequency = this.#arrivals[slotOf(anomaly.relation)]! / this.#rollouts
+      const cost = (anomaly.selections + 1) * (frequency + FREQUENCY_OFFSET)
+      if (frequency < ANOMALY_SHARE && cost < bestCost) [best, bestCost] = [anomaly, cost]
+    }
+    if (best === undefined) return undefined
+    const { relation, salt } = best
+    const isFromOnset = best.selections++ % ONSET_INTERVAL === 0
+    return isFromOnset ? this.#underAnomalies.stateFor(relation, salt) : this.#underAnomalies.select(salt)
   }
 
   /** Call when the system is rebuilt, because states hold its interned ids. */
   moveToSystem(system: System): void {
-    this.#relations = new Relations(system, this.#types)
-    this.all.dropStates()
-    this.underAnomalies.dropStates()
+    this.#relations = new Relations(system, this.#types, this.#relations.comparisons)
+    this.#all.dropStates()
+    this.#underAnomalies.dropStates()
   }
 
   #adopt(types: FieldTypes): void {
@@ -85,44 +124,57 @@ export class RelationCorpus {
     this.#inference = undefined
     this.#types = types
     this.#relations = new Relations(system, types)
-    // The initial relations seldom arrive, but only because they hold from the start.
-    this.#relations.list(system.initial)
-    const { hashes, length } = this.#relations.local
-    for (const hash of hashes.subarray(0, length)) this.#arrivals[slotOf(hash)] = COMMON
+    // Relations of the initial state rarely become true, because they already hold. They are not anomalies.
+    for (const relation of this.#relations.localRelations(system.initial)) this.#arrivals[slotOf(relation)] = COMMON
   }
 
   #offer(saved: SavedState, isStart: boolean): boolean {
-    const relations = this.#relations
-    const { local, remote, incidental } = relations
-    relations.list(saved.state!, this.#listed)
-    let hasGained = false
-    for (const list of [local, remote, incidental])
-      if (this.all.offer(list, 0, saved, this.#rollouts, isStart)) hasGained = true
-    const anomaly = this.#findAnomaly(isStart)
-    if (anomaly !== NO_ANOMALY) {
-      if (anomaly !== this.#anomaly && !isStart) relations.list(saved.state!)
-      for (const list of [local, remote])
-        if (this.underAnomalies.offer(list, anomaly, saved, this.#rollouts, isStart)) hasGained = true
+    const [all, underAnomalies] = [this.#all, this.#underAnomalies]
+    const [relations, rollout, state] = [this.#relations, this.#rollouts, saved.state!]
+    // Any state can be followed by a crash, so such states would double the cells. Field cells still keep some.
+    if (awaitsRestart(relations.system, state)) return false
+    const local = relations.localRelations(state)
+    let comparisons = relations.compare(state, this.#listed)
+    let hasGained = all.offer(local, NO_ANOMALY, saved, rollout, isStart)
+    for (const comparison of comparisons) {
+      if (saved.budget < comparison.budgetMin) continue
+      const { remote, incidental } = comparison
+      if (all.offer(remote, NO_ANOMALY, saved, rollout, isStart)) hasGained = true
+      if (all.offer(incidental, NO_ANOMALY, saved, rollout, isStart)) hasGained = true
+      comparison.budgetMin = Math.min(all.budgetMinOf(remote), all.budgetMinOf(incidental))
     }
-    this.#listed = saved.state
+    const anomaly = this.#findAnomaly(local, isStart)
+    if (anomaly !== NO_ANOMALY) {
+      const previous = anomaly === this.#anomaly ? this.#listed : undefined
+      if (previous !== this.#listed) comparisons = relations.compare(state)
+      const lists = [local, relations.messageRelations(state, previous), ...comparisons.map(({ remote }) => remote)]
+      for (const list of lists) if (underAnomalies.offer(list, anomaly, saved, rollout, isStart)) hasGained = true
+    }
+    this.#listed = state
     this.#anomaly = anomaly
     return hasGained
   }
 
-  /** Counts the local relations of the listed state, and returns a hash of the rarest if it is an anomaly. */
-  #findAnomaly(isStart: boolean): number {
-    const { hashes, length } = this.#relations.local
+  /** Counts the local relations of a state, and returns a hash of the rarest if it is an anomaly. */
+  #findAnomaly(hashes: readonly number[], isStart: boolean): number {
     const arrivals = this.#arrivals
     let anomaly = NO_ANOMALY
+    let rarest = 0
     let fewest = this.#rollouts * ANOMALY_SHARE
-    for (let i = 0; i < length; i++) {
+    for (let i = 0; i < hashes.length; i++) {
       const slot = slotOf(hashes[i]!)
       if (this.#heldIn[slot] !== this.#rollouts && !isStart && !this.#startedUnderAnomaly) arrivals[slot]!++
       this.#heldIn[slot] = this.#rollouts
       if (arrivals[slot]! >= fewest) continue
       fewest = arrivals[slot]!
       anomaly = mixA(hashes[i]!)
+      rarest = hashes[i]!
     }
-    return this.#rollouts < ANOMALY_ROLLOUTS_MIN ? NO_ANOMALY : anomaly
+    if (this.#rollouts < ANOMALY_ROLLOUTS_MIN || anomaly === NO_ANOMALY) return NO_ANOMALY
+    if (!this.#anomalies.has(anomaly)) this.#anomalies.set(anomaly, { relation: rarest, salt: anomaly, selections: 0 })
+    return anomaly
   }
 }
+
+const awaitsRestart = (system: System, state: State): boolean =>
+  system.budgetLeft(state, 'restart') > 0 && system.cluster.nodes.some((_, node) => !system.isUp(state, node))

@@ -4,6 +4,7 @@ import { raft } from '../../models/raft/index.js'
 import { randomSource } from '../../test/runs.js'
 import { walk } from '../sample/walk.js'
 import { effectOf, PhasePolicy } from './phases.js'
+import { RelationArchive } from './relation-archive.js'
 import { Relations } from './relations.js'
 import { Summariser } from './summary.js'
 import { TypeInference } from './type-inference.js'
@@ -19,9 +20,8 @@ const inPhases = (seed: number): Run =>
 const runs = Array.from({ length: 20 }, (_, seed) => inPhases(seed))
 
 function listed(relations: Relations, state: State, previous?: State): Set<number> {
-  relations.list(state, previous)
-  const { local, remote, incidental } = relations
-  return new Set([local, remote, incidental].flatMap(({ hashes, length }) => [...hashes.subarray(0, length)]))
+  const others = relations.compare(state, previous).flatMap(({ remote, incidental }) => [...remote, ...incidental])
+  return new Set([...relations.localRelations(state), ...relations.messageRelations(state, previous), ...others])
 }
 
 function varied(run: Run, variation: Variation): Run {
@@ -83,4 +83,14 @@ test('numbers that are copied share a unit, and a string with many values is a p
   const modeOf = (role: string, value: string) => typed.summarise({ role, value }, 'node').mode
   expect(modeOf('r0', 'a')).toBe(modeOf('r0', 'b'))
   expect(modeOf('r0', 'a')).not.toBe(modeOf('r1', 'a'))
+})
+
+test('an archive selects only among the cells of a salt, and does not stay with a cell that is never reached again', () => {
+  const archive = new RelationArchive(randomSource(1), { tournamentSize: 32, weightOf: () => 1, startHits: 1 })
+  const savedAt = (depth: number) => ({ state: undefined, path: undefined, depth, budget: 1 })
+  archive.offer([10], 7, savedAt(1), 0, false)
+  for (let rollout = 1; rollout <= 3; rollout++) archive.offer([20], 7, savedAt(2), rollout, false)
+  archive.offer([10], 1_000, savedAt(3), 4, false)
+  const depths = Array.from({ length: 20 }, () => archive.select(7)!.depth)
+  expect([depths[0], new Set(depths), archive.select(8)]).toEqual([1, new Set([1, 2]), undefined])
 })

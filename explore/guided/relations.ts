@@ -1,70 +1,104 @@
-/**
- * Lists the relations that hold in a state. A relation says which of two numbers is greater, given the modes of their owners (see
- * `Summary`). It names no node and no raw value, so symmetric states and later terms have the same relations.
- */
-import { growArray } from '../../kernel/base/integers/index.js'
+/** Lists the relations that hold in a state: within each node, between nodes, and between a node and its messages or the observers. */
 import { EVENT, kindOf, operandOf, type State, type System } from '../../kernel/index.js'
+import { type Comparison, Comparisons, ORDERS } from './comparisons.js'
+import { RELATION_SLOTS, slotOf } from './relation-archive.js'
 import { combine, type FieldTypes, Summariser, type Summary } from './summary.js'
 import type { TypeInference } from './type-inference.js'
 
-/** Hashes of relations, in a buffer that the next listing overwrites. They may repeat. */
-export class RelationList {
-  hashes = new Int32Array(1024)
-  length = 0
-
-  push(hash: number): void {
-    if (this.length === this.hashes.length) this.hashes = growArray(this.hashes, 2 * this.length)
-    this.hashes[this.length++] = hash
-  }
-}
-
 export class Relations {
-  /** Between numbers of the same unit, within one node or within the observers. */
-  readonly local = new RelationList()
-  /** Between a number and 0, and between numbers of the same unit in a node and in another, a message to it or the observers. */
-  readonly remote = new RelationList()
-  /** Between numbers of different units. They mean little, but a rare one still marks an unusual state. */
-  readonly incidental = new RelationList()
   readonly #summariser: Summariser
+  /** Summaries by interned id. */
   readonly #locals: (Summary | undefined)[] = []
   readonly #envelopes: (Summary | undefined)[] = []
   readonly #observers: (Summary | undefined)[] = []
+  /** By slot of a local relation: the last call of `localRelations` that listed it. */
+  readonly #listedIn = new Int32Array(RELATION_SLOTS)
+  #listings = 0
 
   constructor(
     readonly system: System,
     types: FieldTypes,
+    public comparisons = new Comparisons(),
   ) {
     const { nodes, clients } = system.cluster
     this.#summariser = new Summariser(new Set([...nodes, ...clients.flat()].map(({ id }) => id)), types)
   }
 
-  /** Lists all `local` relations of a state. Of the others, it may omit those that held in `previous`. */
-  list(state: State, previous?: State): void {
+  /** Lists the local relations of all nodes and the observers. One that holds at several nodes also yields a second relation. */
+  localRelations(state: State): number[] {
+    const { cluster, at } = this.system
+    const [listedIn, listing] = [this.#listedIn, ++this.#listings]
+    const relations =
+      at.observers < 0 ? [] : [...this.comparisons.within(this.#observerSummary(state[at.observers]!)).local]
+    for (let node = 0; node < cluster.nodes.length; node++)
+      for (const relation of this.comparisons.within(this.#localSummary(state[node]!)).local) {
+        const slot = slotOf(relation)
+        relations.push(listedIn[slot] === listing ? (relation + ORDERS) | 0 : relation)
+        listedIn[slot] = listing
+      }
+    return relations
+  }
+
+  /** Lists the comparisons of a state, which may repeat. Omits those whose operands are the same in `previous`. */
+  compare(state: State, previous?: State): Comparison[] {
+    const { comparisons } = this
     const { cluster, at, messages } = this.system
-    this.local.length = this.remote.length = this.incidental.length = 0
-    const nodes = cluster.nodes.map((_, node) => this.#localSummary(state[node]!))
+    const listed: Comparison[] = []
+    const hasChanged = (slot: number): boolean => previous === undefined || state[slot] !== previous[slot]
     const observers = at.observers < 0 ? undefined : this.#observerSummary(state[at.observers]!)
-    const hasChanged = (slot: number): boolean => state[slot] !== previous?.[slot]
-    if (observers !== undefined) this.#compareWithin(observers, hasChanged(at.observers))
-    for (let i = 0; i < nodes.length; i++) {
-      this.#compareWithin(nodes[i]!, hasChanged(i))
+    if (observers !== undefined && hasChanged(at.observers)) listed.push(comparisons.within(observers))
+    for (let i = 0; i < cluster.nodes.length; i++) {
+      const node = this.#localSummary(state[i]!)
+      if (hasChanged(i)) listed.push(comparisons.within(node))
       if (observers !== undefined && (hasChanged(i) || hasChanged(at.observers)))
-        this.#compareAcross(observers, nodes[i]!)
-      for (let j = 0; j < nodes.length; j++)
-        if (j !== i && (hasChanged(i) || hasChanged(j))) this.#compareNodes(nodes[i]!, nodes[j]!)
+        listed.push(comparisons.across(observers, node))
+      for (let j = 0; j < i; j++)
+        if (hasChanged(i) || hasChanged(j)) listed.push(comparisons.betweenNodes(node, this.#localSummary(state[j]!)))
     }
-    // Messages keep their order, so one pass finds the new ones.
-    let old = at.network
-    for (let i = at.network; i < state.length; i++) {
-      const envelope = state[i]!
+    this.#eachMessage(state, previous, (envelope, isNew) => {
       const receiver = messages.receiverOf(envelope)
-      while (previous !== undefined && old < previous.length && previous[old] !== envelope) old++
-      if (hasChanged(receiver) || old++ >= previous!.length)
-        this.#compareAcross(this.#envelopeSummary(envelope), nodes[receiver]!)
+      if (isNew || hasChanged(receiver))
+        listed.push(comparisons.across(this.#envelopeSummary(envelope), this.#localSummary(state[receiver]!)))
+    })
+    return listed
+  }
+
+  /**
+   * Lists the relations of each message in flight to its sender and to the observers, which show what has happened since it was sent,
+   * and the conjunction of all its relations. Omits the messages for which nothing differs in `previous`.
+   */
+  messageRelations(state: State, previous?: State): number[] {
+    const { comparisons } = this
+    const { at, messages } = this.system
+    const relations: number[] = []
+    const hasChanged = (slot: number): boolean => slot >= 0 && state[slot] !== previous![slot]
+    this.#eachMessage(state, previous, (envelope, isNew) => {
+      const [sender, receiver] = [messages.senderOf(envelope), messages.receiverOf(envelope)]
+      if (!(isNew || hasChanged(sender) || hasChanged(receiver) || hasChanged(at.observers))) return
+      const message = this.#envelopeSummary(envelope)
+      const origins = [this.#localSummary(state[sender]!)]
+      if (at.observers >= 0) origins.push(this.#observerSummary(state[at.observers]!))
+      let conjunction = comparisons.across(message, this.#localSummary(state[receiver]!)).remoteHash
+      for (const origin of origins) {
+        const { remote, remoteHash } = comparisons.sameUnits(message, origin)
+        relations.push(...remote)
+        conjunction = combine(conjunction, remoteHash)
+      }
+      relations.push(conjunction)
+    })
+    return relations
+  }
+
+  /** A step preserves the order of the messages in flight, so one pass over both states tells which are new. */
+  #eachMessage(state: State, previous: State = [], visit: (envelope: number, isNew: boolean) => void): void {
+    const { network } = this.system.at
+    for (let i = network, old = network; i < state.length; i++, old++) {
+      while (old < previous.length && previous[old] !== state[i]) old++
+      visit(state[i]!, old >= previous.length)
     }
   }
 
-  /** Reports the numbers that the system's last step set. */
+  /** Passes the assignments of the system's last step to the type inference. */
   observeStep(inference: TypeInference, before: State, event: number, after: State): void {
     const { reactions, lastReaction, at } = this.system
     if (lastReaction < 0) return
@@ -80,54 +114,14 @@ export class Relations {
     inference.observe(kind, earlier, later!, inputs)
   }
 
-  #compareWithin({ mode, paths, values, units }: Summary, hasChanged: boolean): void {
-    const { local, incidental } = this
-    const earlier = local.length
-    for (let i = 0; i < paths.length; i++) {
-      const left = (mode + Math.imul(paths[i]!, 31)) | 0
-      if (hasChanged) this.remote.push(left + order(values[i]!, 0))
-      for (let j = 0; j < i; j++) {
-        const isComparable = units[i] === units[j]
-        if (!isComparable && !hasChanged) continue
-        const hash = (left + paths[j]! + order(values[i]!, values[j]!)) | 0
-        // A relation that also holds at an earlier node counts as another relation.
-        if (isComparable) local.push(contains(local.hashes, earlier, hash) ? hash + ORDERS : hash)
-        else incidental.push(hash)
-      }
-    }
-  }
-
-  /** Compares each number with the same number of another node. */
-  #compareNodes(a: Summary, b: Summary): void {
-    const modes = (Math.imul(a.mode, 17) + b.mode) | 0
-    for (let i = 0; i < a.paths.length; i++) {
-      const path = a.paths[i]!
-      const j = b.paths[i] === path ? i : b.paths.indexOf(path)
-      if (j >= 0) this.remote.push(modes + path + order(a.values[i]!, b.values[j]!))
-    }
-  }
-
-  /** Compares each number of a message or of the observers with each number of a node. */
-  #compareAcross(a: Summary, b: Summary): void {
-    const { remote, incidental } = this
-    const modes = (Math.imul(a.mode, 13) + b.mode) | 0
-    remote.push(modes)
-    for (let i = 0; i < a.paths.length; i++) {
-      const left = (modes + Math.imul(a.paths[i]!, 29)) | 0
-      for (let j = 0; j < b.paths.length; j++) {
-        const list = a.units[i] === b.units[j] ? remote : incidental
-        list.push((left + b.paths[j]! + order(a.values[i]!, b.values[j]!)) | 0)
-      }
-    }
-  }
-
   #localSummary(local: number): Summary {
     const known = this.#locals[local]
     if (known !== undefined) return known
     const { locals, cluster } = this.system
     const node = locals.nodeOf(local)
-    const summary = this.#summariser.summarise(locals.stateOf(local), cluster.nodes[node]!.role, locals.hiddenOf(node))
-    return store(this.#locals, local, { ...summary, mode: combine(summary.mode, locals.flagsOf(local)) })
+    const [state, { role }] = [locals.stateOf(local), cluster.nodes[node]!]
+    const summary = this.#summariser.summarise(state, role, locals.hiddenOf(node), locals.flagsOf(local))
+    return store(this.#locals, local, summary)
   }
 
   #envelopeSummary(envelope: number): Summary {
@@ -144,15 +138,6 @@ export class Relations {
     const values = Object.fromEntries(observers.names.map((name, i) => [name, observers.valueOf(id, i)]))
     return store(this.#observers, id, this.#summariser.summarise(values, 'observers'))
   }
-}
-
-/** Number of results of `order`. */
-const ORDERS = 3
-const order = (a: number, b: number): number => (a < b ? 0 : a > b ? 2 : 1)
-
-function contains(hashes: Int32Array, length: number, hash: number): boolean {
-  for (let i = 0; i < length; i++) if (hashes[i] === hash) return true
-  return false
 }
 
 function store(cache: (Summary | undefined)[], id: number, summary: Summary): Summary {

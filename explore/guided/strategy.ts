@@ -16,7 +16,7 @@ export type GuidedStrategyName = 'phases' | 'bursts'
 export const ROLLOUT_STEPS = 12
 
 export interface Rollout {
-  /** Its `state` is set. */
+  /** Its `state` is never `undefined`. */
   readonly start: SavedState
   readonly policy: Policy
   /** The depth at which it ends, unless it gains coverage. */
@@ -34,21 +34,21 @@ export interface StrategyContext {
 export interface GuidedStrategy {
   /** A long rollout runs to its end under the schedulers of the random runs. */
   nextRollout(isLong: boolean): Rollout
-  /** What a state has left to spend. It never grows along a path. */
+  /** The remaining fault and timeout budget of a state. It never increases along a path. */
   budgetOf(state: State): number
-  /** Called right after each step, with whether it gained field cells. Returns true if it gained enough to prolong the rollout. */
+  /** Called immediately after each step. Returns true if the step's new coverage should extend the rollout. */
   record(before: State, event: number, saved: SavedState, hasGainedFields: boolean): boolean
   /** Called when the system is rebuilt. */
   moveToSystem(system: System): void
 }
 
-/** A machine has one node and no messages of its own, so phases and relations have nothing to work with. */
+/** A machine has one node and no messages of its own, so phases and relations do not apply to it. */
 export const createStrategy = (name: GuidedStrategyName, system: System, context: StrategyContext): GuidedStrategy =>
   name === 'bursts' || !modelKind(system.cluster.protocol).hasNetwork
     ? new BurstStrategy(system, context)
     : new PhaseStrategy(system, context)
 
-/** Short rollouts that use the strategy's own scheduler. The others use the schedulers of the random runs. */
+/** Percentages of short rollouts that use the strategy's own scheduler. The others use the schedulers of the random runs. */
 const BURST_PERCENT = 75
 const PHASE_PERCENT = 92
 
@@ -80,19 +80,20 @@ class BurstStrategy implements GuidedStrategy {
   }
 }
 
-/** The first steps start from field cells and from relations, which finds most bugs. The later ones mostly explore anomalies. */
-const FIRST_STAGE_STEPS = 60_000
-/** The percentages of rollouts that start under an anomaly and from a relation. The others start from a field cell. */
-const FIRST_STAGE = { anomalies: 0, relations: 60 }
-const SECOND_STAGE = { anomalies: 70, relations: 22 }
-/** Phases spend budget on purpose, so field cells with much of it left are preferred more strongly than for bursts. */
+/** The first stage explores field cells and relations, which finds most bugs. The second stage mainly explores anomalies. */
+const FIRST_STAGE_STEPS = 25_000
+/** Percentages of rollouts that start under an anomaly and from a relation cell. The rest start from a field cell. */
+const FIRST_STAGE = { anomalies: 0, relations: 80 }
+const SECOND_STAGE = { anomalies: 60, relations: 32 }
+/** Phases consume budget faster than bursts, so the selection of field cells weights the remaining budget more heavily. */
 const BUDGET_EXPONENT = 4
-/** Enough for a few complete phases. */
+/** Initial length of a rollout, which allows a few complete phases. */
 const PHASE_ROLLOUT_STEPS = 16
-/** A state is selected this often before its path is trimmed, since most states are replaced sooner. */
+/** Number of selections of a state before its path is trimmed. Trimming earlier is wasted, since most states are soon replaced. */
 const SELECTIONS_BEFORE_TRIMMING = 4
+/** Percentage of rollouts under an anomaly that replay their path with two nodes swapped. */
 const SWAP_PERCENT = 8
-/** A variation goes on for this many steps beyond the depth of the state that it varies. */
+/** Number of steps by which a variation may exceed the depth of the original state. */
 const VARIATION_STEPS = 4
 
 class PhaseStrategy implements GuidedStrategy {
@@ -111,14 +112,12 @@ class PhaseStrategy implements GuidedStrategy {
   nextRollout(isLong: boolean): Rollout {
     const { corpus, random, depthMax, lookAhead } = this.context
     const { system } = this
-    const { all, underAnomalies } = this.#relations
     const { anomalies, relations } = this.#steps < FIRST_STAGE_STEPS ? FIRST_STAGE : SECOND_STAGE
     const drawn = random.nextInt(1, 100)
-    const isUnderAnomaly = drawn <= anomalies && !underAnomalies.isEmpty
-    const archive = isUnderAnomaly ? underAnomalies : drawn <= anomalies + relations ? all : undefined
-    const selected =
-      archive === undefined || archive.isEmpty ? corpus.select(random, BUDGET_EXPONENT) : archive.select()
-    const start = restored(selected, system)
+    const anomalous = drawn <= anomalies ? this.#relations.selectUnderAnomaly() : undefined
+    const isUnderAnomaly = anomalous !== undefined
+    const selected = anomalous ?? (drawn <= anomalies + relations ? this.#relations.select() : undefined)
+    const start = restored(selected ?? corpus.select(random, BUDGET_EXPONENT), system)
     const end = isLong
       ? depthMax
       : Math.min(depthMax, start.depth + (isUnderAnomaly ? ROLLOUT_STEPS : PHASE_ROLLOUT_STEPS))
@@ -131,7 +130,7 @@ class PhaseStrategy implements GuidedStrategy {
     return rollout
   }
 
-  /** Among states with equal budgets, those whose clients have more operations left are better. */
+  /** Adds a fraction that breaks ties in favour of states whose clients have more operations left. */
   budgetOf(state: State): number {
     const { clients, history } = this.system.at
     let begun = 0
@@ -140,7 +139,7 @@ class PhaseStrategy implements GuidedStrategy {
     return sumOfBudgets(this.system, state) + 1 / (2 + begun)
   }
 
-  /** Fields with many values gain cells forever, so in the second stage they no longer prolong a rollout. */
+  /** Fields with many values keep adding cells indefinitely, so in the second stage they no longer extend a rollout. */
   record(before: State, event: number, saved: SavedState, hasGainedFields: boolean): boolean {
     const isFirstStage = ++this.#steps < FIRST_STAGE_STEPS
     return this.#relations.record(before, event, saved) || (hasGainedFields && isFirstStage)
@@ -151,7 +150,7 @@ class PhaseStrategy implements GuidedStrategy {
     this.#relations.moveToSystem(system)
   }
 
-  /** Leaves out each trigger of a state's path in turn, and now and then swaps two nodes. */
+  /** Successive selections of a state omit successive triggers of its path. Other selections occasionally swap two nodes. */
   #vary({ path, depth }: SavedState, rest: Policy): Rollout | undefined {
     if (path === undefined) return undefined
     const { random, depthMax } = this.context
@@ -182,7 +181,7 @@ function restored(saved: SavedState, system: System): SavedState {
 
 function sumOfBudgets({ at }: System, state: State): number {
   let sum = 0
-  // The budgets follow the partition, and end at the clock or the network.
+  // In the state vector, the budgets lie between the partition and the clock, or the network if there is no clock.
   for (let slot = at.partition + 1; slot < (at.time < 0 ? at.network : at.time); slot++) sum += state[slot]!
   return sum
 }

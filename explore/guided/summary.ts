@@ -5,7 +5,7 @@ import { Fingerprints, mixA } from '../coverage/fingerprint.js'
 
 /** What is known about the fields, by the hashes of their paths. */
 export interface FieldTypes {
-  /** A number that is absent has a unit of its own. */
+  /** The unit of each number. A number without an entry is comparable only with itself. */
   readonly units: ReadonlyMap<number, number>
   /** Strings with too many values to be an enumeration. */
   readonly payloads: ReadonlySet<number>
@@ -21,6 +21,8 @@ export interface Summary {
   readonly paths: readonly number[]
   readonly values: readonly number[]
   readonly units: readonly number[]
+  /** Non-negative hash of the mode and the numbers. */
+  readonly hash: number
 }
 
 interface Numbers {
@@ -50,16 +52,20 @@ export class Summariser {
     readonly types: FieldTypes,
   ) {}
 
-  summarise(value: unknown, owner: string, hidden?: readonly string[]): Summary {
+  /** `flags`, such as whether a node is up, become part of the mode. */
+  summarise(value: unknown, owner: string, hidden?: readonly string[], flags = 0): Summary {
     const root = this.#hash(owner)
     const found: Required<Numbers> = { paths: [], values: [], strings: [] }
-    const mode = combine(root, this.#visit(value, root, found, hidden))
+    const mode = combine(root + flags, this.#visit(value, root, found, hidden))
     const paths = found.paths.slice(0, NUMBERS_MAX)
     const units = paths.map((path) => this.types.units.get(path) ?? path)
-    return { mode, strings: found.strings, paths, values: found.values, units }
+    const { strings, values } = found
+    let hash = mode
+    for (let i = 0; i < paths.length; i++) hash = combine(hash + paths[i]!, hashNumber(values[i]!))
+    return { mode, strings, paths, values, units, hash: hash & 0x7fffffff }
   }
 
-  /** Appends the value's numbers, and returns its share of the mode. */
+  /** Appends the value's numbers, and returns its contribution to the mode. */
   #visit(value: unknown, path: number, numbers: Numbers, hidden?: readonly string[]): number {
     if (typeof value === 'boolean') return value ? path : 0
     if (typeof value === 'string') {
@@ -113,6 +119,9 @@ export class Summariser {
     return this.#texts.ofText(text).a >> 1
   }
 }
+
+/** Fractions are told apart to about six digits. */
+const hashNumber = (value: number): number => (value | 0) ^ (((value % 1) * 2 ** 20) << 11)
 
 function append({ paths, values }: Numbers, path: number, value: number): void {
   paths.push(path)

@@ -16,8 +16,9 @@ interface Assignments {
   readonly matches: Map<number, number>
 }
 
-/** Below 1, because a delayed message can leave a number behind the one that it normally follows. */
+/** Share of assignments that must match a source. Below 1, because a delayed message can carry an outdated value. */
 const MATCH_SHARE = 0.9
+/** A string field with more distinct values than this is a payload. */
 const ENUMERATION_SIZE_MAX = 8
 
 export class TypeInference {
@@ -52,7 +53,7 @@ export class TypeInference {
   types(): FieldTypes {
     const units = new Map<number, number>()
     for (const { path, hasVaried, count, matches } of this.#assignments.values()) {
-      // Agreement on a single value is mostly a coincidence.
+      // If only one value was ever assigned, a match is likely to be a coincidence.
       if (!hasVaried) continue
       const linked = [path, ...[...matches.keys()].filter((source) => matches.get(source)! >= MATCH_SHARE * count)]
       const merged = linked.map((each) => units.get(each) ?? each)
