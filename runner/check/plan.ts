@@ -67,6 +67,24 @@ export function runsPlan({ seed, path, runs = RUNS_DEFAULT, thorough, depth = DE
 const countUnplanted = (targets: readonly Target[]): number =>
   targets.filter(({ caughtBy }) => caughtBy === null).length
 
+/**
+ * The number of configurations that share the default budget of guided search. A shipped protocol that is named without a
+ * configuration or fault budgets has no bug of the user's to find, so its first configuration gets only its share.
+ */
+function countSharingConfigurations(
+  { targets, isWholeSuite }: TargetGroup,
+  { config, faults = {} }: CheckFlags,
+): number {
+  const isAsShipped = ({ reference, caughtBy }: Target): boolean =>
+    !isWholeSuite &&
+    reference.file === null &&
+    caughtBy === null &&
+    config === undefined &&
+    Object.keys(faults).length === 0
+  const declared = targets.filter(isAsShipped).map(({ protocol }) => Object.keys(protocol.definition.configs).length)
+  return Math.max(1, countUnplanted(targets), ...declared)
+}
+
 /** The cost of a step of the slowest target, relative to a pure handler's. */
 const stepCostOf = (targets: readonly Target[]): number =>
   Math.max(1, ...targets.map(({ protocol }) => protocol.definition.runtime?.stepCost ?? 1))
@@ -151,7 +169,7 @@ export async function checkPlan(words: readonly string[], flags: CheckFlags): Pr
   const costs = prepared.map((group) => stepCostOf(group.targets))
   const groups = prepared.map((group, i) => ({
     ...group,
-    sampling: samplingPlan(flags, targets, isOverview, costs[i]!, Math.max(1, countUnplanted(group.targets))),
+    sampling: samplingPlan(flags, targets, isOverview, costs[i]!, countSharingConfigurations(group, flags)),
   }))
   const sampling = samplingPlan(flags, targets, isOverview, costs.length === 0 ? 1 : Math.min(...costs))
   const { merged } = flags

@@ -142,7 +142,8 @@ async function runBatches(
     (findings.steps >= stepsMax && !findings.open.some((name) => awaited.includes(name))) ||
     (untilCaught && target.caughtBy !== null && !findings.open.includes(target.caughtBy))
   const begin = (next: number, left: number) => {
-    const isEarly = untilCaught && target.caughtBy !== null && next - start < BATCH_RUNS
+    // A full report may be sharded, so its batches must not depend on the first run of the shard.
+    const isEarly = target.caughtBy !== null && next - (untilCaught ? start : 0) < BATCH_RUNS
     const usual = untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS
     const count = Math.min(isEarly ? BATCH_RUNS_UNTIL_CAUGHT : usual, left)
     const { statesBelow } = findings.coverage

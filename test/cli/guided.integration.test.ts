@@ -2,6 +2,7 @@
 import { parse } from 'shell-quote'
 import { expect, test } from 'vitest'
 import { guidedPlan, nthSearchPlan } from '../../runner/check/guided/plan.js'
+import { checkPlan } from '../../runner/check/plan.js'
 import type { CheckOutput } from '../../runner/check/result.js'
 import { faultline, folder, model, quickly } from './run.js'
 
@@ -92,6 +93,15 @@ test('the budget scales with the runs, and --fuzz follows the Luby sequence', ()
   const searches = Array.from({ length: 7 }, (_, i) => nthSearchPlan(i, 1, planOf(10_000)!))
   expect(searches.map(({ steps }) => steps / 300_000)).toEqual([1, 1, 2, 1, 1, 2, 4])
   expect(new Set(searches.map(({ seed }) => seed)).size).toBe(7)
+})
+
+test('only a shipped protocol without further choices gets a reduced budget', async () => {
+  const stepsOf = async (word: string, flags = {}) =>
+    (await checkPlan([word], { seed: 1, workers: 1, database: false, ...flags })).groups[0]!.sampling!.guided!.steps
+  expect(await stepsOf('raft')).toBe(50_000)
+  expect(await stepsOf('raft', { config: 'three-nodes' })).toBe(300_000)
+  expect(await stepsOf('raft', { faults: { loss: 1 } })).toBe(300_000)
+  expect(await stepsOf('raft/commits-earlier-terms')).toBe(300_000)
 })
 
 /** Each command and its figures were printed by the release that had only the strategy `bursts`. */
