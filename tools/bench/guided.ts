@@ -10,7 +10,7 @@ const STEPS_DEFAULT = 10_000 * STEPS_PER_RUN
 const STRATEGIES: readonly GuidedStrategyName[] = ['bursts', 'phases']
 
 /** The search is the one that `check` runs with this seed, because it depends on neither the runs nor the other properties. */
-function stepsToViolation(sampler: Sampler, strategy: GuidedStrategyName, seed: number, steps: number): number {
+export function stepsToViolation(sampler: Sampler, strategy: GuidedStrategyName, seed: number, steps: number): number {
   const open = sampler.properties.map(({ name }) => name)
   const { findings } = guidedSearch(sampler, { strategy, seed, steps, depth: DEPTH_DEFAULT, open, until: open })
   return findings[0]?.steps ?? Infinity

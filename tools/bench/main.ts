@@ -17,6 +17,7 @@ import { benchProvable, PROVABLE_USAGE } from './provable.js'
 import { benchRecord, RECORD_USAGE } from './record.js'
 import { machine } from './results.js'
 import { benchSampling } from './sampling.js'
+import { benchSeeds, SEEDS_USAGE } from './seeds.js'
 import { benchShrinking, percentile } from './shrinking.js'
 import { benchSimulation, benchSimulationMemory } from './simulation.js'
 import { benchSpark, SPARK_USAGE } from './spark.js'
@@ -121,6 +122,7 @@ else if (what === 'bugs') benchBugs(only)
 else if (what === 'detection') printDetection(only)
 else if (what === 'guided')
   benchGuided(only, pattern === undefined ? undefined : Number(pattern), runs === undefined ? undefined : Number(runs))
+else if (what === 'seeds') await benchSeeds(process.argv.slice(3))
 else if (what === 'shrinking') printShrinking(only)
 else if (what === 'simulation') benchSimulation()
 else if (what === 'simulation-memory') benchSimulationMemory(Number(only ?? 600))
@@ -137,7 +139,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|file], pages [once], peers [peer …] [small|full|long], threads, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|file], pages [once], peers [peer …] [small|full|long], threads, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }
