@@ -109,7 +109,8 @@ test('repairs an unfair cycle by moving the starved events before it', () => {
   expect(finder.extend(stem)).toBeUndefined()
   expect(finder.repair(stem)).toBeDefined()
   const { steps } = extendedLassoTrace(stem, goesQuiet, { seed: 1, run: null, modelFile: null })
-  expect(steps.map(({ event }) => event.type)).toEqual(['invoke', 'invoke', 'invoke', 'timeout', 'deliver'])
+  // The delivery changes nothing, so the shrunk lasso ends by stuttering.
+  expect(steps.map(({ event }) => event.type)).toEqual(['invoke', 'invoke', 'invoke', 'timeout'])
 })
 
 test('does not report a cycle that no order of the starved events makes fair', () => {

@@ -17,7 +17,7 @@ const METHOD =
   `Seeds from 1 to ${SEEDS} that find the bug, with the budgets that \`check\` plans for its file. The bounded search does not ` +
   'depend on the seed, so it runs once. If it finds nothing, guided search runs for each seed until the violation. The default ' +
   'search is a prefix of the thorough one, so one search answers both. Random runs and the exhaustive liveness search are left out, ' +
-  'which makes the counts lower bounds. A bug is named after the folder of its file.'
+  'which makes the counts lower bounds. A bug is named after the folder of its file. The files are not part of the repository, and the search was tuned on them, with other seeds.'
 
 export async function benchSeeds(files: readonly string[]): Promise<void> {
   if (files.length === 0) throw new Error(`expected ${SEEDS_USAGE}, got no file`)
