@@ -7,7 +7,7 @@ import { PairTable } from '../../kernel/base/integers/index.js'
 import { combine, type Summary } from './summary.js'
 
 /** The relations within one summary, or between two. Comparisons with the same outcome share one object. */
-export interface Comparison {
+export interface RelationSet {
   /** Between numbers of the same unit, within one node or within the observers. */
   readonly local: readonly number[]
   /** Between a number and 0, and between numbers of the same unit in different summaries. */
@@ -35,7 +35,7 @@ const order = (a: number, b: number): number => (a < b ? 0 : a > b ? 2 : 1)
  * on the order of the calls, so an instance must outlive rebuilds of the system, whose timing differs between workers.
  */
 export class Comparisons {
-  readonly #all: Comparison[] = []
+  readonly #all: RelationSet[] = []
   /** These tables hold indices into `#all`. */
   readonly #byOutcome = new PairTable()
   readonly #within = new PairTable()
@@ -49,26 +49,26 @@ export class Comparisons {
   }
 
   /** Compares the numbers of a summary with each other and with 0. */
-  within(summary: Summary): Comparison {
+  within(summary: Summary): RelationSet {
     return this.#memoised(this.#within, summary, summary, compareWithin)
   }
 
   /** Compares each number of a node with the same number of another node. */
-  betweenNodes(a: Summary, b: Summary): Comparison {
+  betweenNodes(a: Summary, b: Summary): RelationSet {
     return this.#memoised(this.#betweenNodes, a, b, compareNodes)
   }
 
   /** Compares each number of a message, or of the observers, with each number of a node. */
-  across(other: Summary, node: Summary): Comparison {
+  across(other: Summary, node: Summary): RelationSet {
     return this.#memoised(this.#across, other, node, compareAcross)
   }
 
   /** Like `across`, but compares only numbers of the same unit. */
-  sameUnits(message: Summary, other: Summary): Comparison {
+  sameUnits(message: Summary, other: Summary): RelationSet {
     return this.#memoised(this.#sameUnits, message, other, compareSameUnits)
   }
 
-  #memoised(memo: PairTable, a: Summary, b: Summary, compare: typeof compareAcross): Comparison {
+  #memoised(memo: PairTable, a: Summary, b: Summary, compare: typeof compareAcross): RelationSet {
     let index = memo.get(a.hash, b.hash)
     if (index < 0) {
       const outcome: Outcome = { local: [], remote: [], incidental: [] }

@@ -1,6 +1,6 @@
 /** Lists the relations that hold in a state: within each node, between nodes, and between a node and its messages or the observers. */
 import { EVENT, kindOf, operandOf, type State, type System } from '../../kernel/index.js'
-import { type Comparison, Comparisons, ORDERS } from './comparisons.js'
+import { Comparisons, ORDERS, type RelationSet } from './comparisons.js'
 import { RELATION_SLOTS, slotOf } from './relation-archive.js'
 import { combine, type FieldTypes, Summariser, type Summary } from './summary.js'
 import type { TypeInference } from './type-inference.js'
@@ -40,10 +40,10 @@ export class Relations {
   }
 
   /** Lists the comparisons of a state, which may repeat. Omits those whose operands are the same in `previous`. */
-  compare(state: State, previous?: State): Comparison[] {
+  compare(state: State, previous?: State): RelationSet[] {
     const { comparisons } = this
     const { cluster, at, messages } = this.system
-    const listed: Comparison[] = []
+    const listed: RelationSet[] = []
     const hasChanged = (slot: number): boolean => previous === undefined || state[slot] !== previous[slot]
     const observers = at.observers < 0 ? undefined : this.#observerSummary(state[at.observers]!)
     if (observers !== undefined && hasChanged(at.observers)) listed.push(comparisons.within(observers))
