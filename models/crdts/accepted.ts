@@ -1,10 +1,10 @@
 /** Global record of the updates that replicas have accepted, for observers. */
 
-import { is, Map, Record, Set } from 'immutable'
+import { Map, Record, Set } from 'immutable'
 import type { Json, NodeId, OpId } from '../../kernel/index.js'
+import { marks, showsDots } from './marks.js'
 import type { Operation } from './requests.js'
-import { holdsDotOf, knowsDotsOf } from './types/dotted.js'
-import { isIncluded, type StateBasedName, stateBased, type Update } from './types/index.js'
+import type { StateBasedName, Update } from './types/index.js'
 
 /** An update that was acknowledged to a client. */
 export const Accepted = Record({
@@ -49,7 +49,7 @@ interface Observed {
 }
 
 /**
- * Whether an update has reached a replica. With a correct merge, its delta is then included in the content. A faulty
+ * Whether an update has reached a replica. With a correct merge, its mark is then included in the content. A faulty
  * merge can bring back dots that the update removed, so two other kinds of evidence count: the replica holds the item
  * that the update added, or it made the update itself and has not lost its context.
  */
@@ -59,14 +59,13 @@ export function hasArrived(
   content: unknown,
   replica: NodeId,
 ): boolean {
-  if (isIncluded(stateBased[dataType], mark, content)) return true
-  return holdsDotOf(mark, content) || (at === replica && knowsDotsOf(mark, content))
+  return marks[dataType].isWithin(mark, content) || showsDots(dataType, mark, content, at === replica)
 }
 
 /** Observer step for state-based and delta-state replicas. */
 export function watch(seen: Seen, { node, event, before, after, completed }: Observed): Seen {
-  const type = stateBased[seen.dataType]
-  const isBehind = before.content !== after.content && !is(type.merge(before.content, after.content), after.content)
+  const { markOf, isWithin } = marks[seen.dataType]
+  const isBehind = before.content !== after.content && !isWithin(before.content, after.content)
   const known = isBehind ? seen.set('wentBack', seen.wentBack.add(node)) : seen
   const { operation } = event
   if (operation === undefined || operation.f === 'read' || completed[0]?.type !== 'ok') return known
@@ -74,6 +73,6 @@ export function watch(seen: Seen, { node, event, before, after, completed }: Obs
     .filter((update) => hasArrived(seen.dataType, update, before.content, node))
     .keySeq()
     .toSet()
-  const mark = type.delta(before.content, operation, node)
+  const mark = markOf(before.content, operation, node)
   return known.setIn(['updates', operation.id], accepted(operation, node, saw, mark))
 }

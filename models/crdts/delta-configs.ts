@@ -4,6 +4,7 @@ import { networkFaults } from '../faults.js'
 import { add, type Clients, clientsField, drop, put, read, readKey, remove, write } from './requests.js'
 import { dataTypeField } from './state-configs.js'
 import type { StateBasedName } from './types/index.js'
+import { wideConfig } from './workloads.js'
 
 export interface DeltaConfig {
   dataType: StateBasedName
@@ -26,6 +27,11 @@ const basic = {
     [add('milk'), remove('milk')],
   ],
 } as const
+/** Only the first client of the wide workload: two writers and their acknowledgements have millions of states. */
+function wide(dataType: StateBasedName): DeltaConfig {
+  const config = wideConfig(dataType)
+  return { ...config, antiEntropy: 'causal', clients: config.clients.slice(0, 1) }
+}
 
 export const deltaConfigs = {
   'add-wins-set': { ...common, dataType: 'add-wins-set', clients: cart },
@@ -54,6 +60,18 @@ export const deltaConfigs = {
     clients: [[add('milk'), add('eggs')], [add('milk')]],
     faults: { loss: 1 },
   },
+  'three-replicas': { ...common, dataType: 'g-set', clients: [[add('milk')]], faults: {} },
+  'g-counter-wide': wide('g-counter'),
+  'pn-counter-wide': wide('pn-counter'),
+  'g-set-wide': wide('g-set'),
+  '2p-set-wide': wide('2p-set'),
+  'or-set-wide': wide('or-set'),
+  'add-wins-set-wide': wide('add-wins-set'),
+  'lww-register-wide': wide('lww-register'),
+  'mv-register-wide': wide('mv-register'),
+  'lww-map-wide': wide('lww-map'),
+  'or-map-wide': wide('or-map'),
+  'list-wide': wide('list'),
 } satisfies Record<string, DeltaConfig>
 
 export const deltaFields: Fields<DeltaConfig> = {

@@ -12,9 +12,11 @@
  */
 import { is, Map, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
+import { checkResponse, responseCheck } from '../responses.js'
 import { readOf, Seen, watch } from './accepted.js'
 import { crdtCluster } from './cluster.js'
 import { type DeltaConfig, deltaConfigs, deltaFields } from './delta-configs.js'
+import { expectedCrdtResponse } from './expected-response.js'
 import type { Operation } from './requests.js'
 import { stateBased, type Update } from './types/index.js'
 
@@ -144,6 +146,13 @@ export const crdtDelta = protocol({
     accepted: {
       init: ({ dataType }: DeltaConfig) => Seen({ dataType }),
       observe: (seen, observation) => watch(seen, observation),
+    },
+    responses: {
+      init: ({ dataType }: DeltaConfig) => responseCheck(dataType),
+      observe: (check, observation) =>
+        checkResponse(check, observation, (type, operation, { content }) =>
+          expectedCrdtResponse(type, operation, stateBased[type].value(content)),
+        ),
     },
   },
 })

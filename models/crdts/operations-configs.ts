@@ -1,8 +1,9 @@
-/** Configurations of operation-based replication: one for each data type. */
+/** Configurations of operation-based replication: each data type with faults, and with a wide workload. */
 import type { Faults, Fields } from '../../kernel/index.js'
 import { networkFaults } from '../faults.js'
 import { add, type Clients, clientsField, insert, read, remove, write } from './requests.js'
 import type { OperationBasedName } from './types/index.js'
+import { wideConfig } from './workloads.js'
 
 export interface OperationsConfig {
   dataType: OperationBasedName
@@ -45,6 +46,17 @@ export const operationsConfigs = {
     dataType: 'list',
     clients: [[insert('a'), insert('b', 'a')], [insert('c'), remove('a')], [insert('d', 'a')]],
   },
+  'counter-wide': { ...wideConfig('pn-counter'), dataType: 'counter', faults: common.faults },
+  // A removal that is concurrent with the second addition would delete a reused tag.
+  'or-set-wide': {
+    ...wideConfig('or-set'),
+    clients: [
+      [add('milk'), remove('milk'), add('milk')],
+      [add('eggs'), remove('milk')],
+    ],
+  },
+  'lww-register-wide': wideConfig('lww-register'),
+  'list-wide': wideConfig('list'),
 } satisfies Record<string, OperationsConfig>
 
 export const operationsFields: Fields<OperationsConfig> = {

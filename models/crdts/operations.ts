@@ -11,8 +11,10 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
+import { checkResponse, responseCheck } from '../responses.js'
 import { type Accepted, accepted, readOf } from './accepted.js'
 import { crdtCluster } from './cluster.js'
+import { expectedCrdtResponse } from './expected-response.js'
 import { type OperationsConfig, operationsConfigs, operationsFields } from './operations-configs.js'
 import type { Operation } from './requests.js'
 import { type OperationBasedName, operationBased, type Update } from './types/index.js'
@@ -164,11 +166,18 @@ export const crdtOperations = protocol({
       init: () => AcceptedUpdates(),
       observe: (seen, { node, event, before, completed }) => {
         if (event.type !== 'invoke' || event.operation.f === 'read' || completed[0]?.type !== 'ok') return seen
-        const isPresent = ({ at, mark }: Accepted) => Number(mark) <= deliveredFrom(before.delivered, at)
+        const isPresent = ({ at, mark }: Accepted) => Number(mark) <= before.delivered.get(at, 0)
         const saw = seen.updates.filter(isPresent).keySeq().toSet()
-        const number = deliveredFrom(before.delivered, node) + 1
+        const number = before.delivered.get(node, 0) + 1
         return seen.setIn(['updates', event.operation.id], accepted(event.operation, node, saw, number))
       },
+    },
+    responses: {
+      init: ({ dataType }: OperationsConfig) => responseCheck(dataType),
+      observe: (check, observation) =>
+        checkResponse(check, observation, (type, operation, { content }) =>
+          expectedCrdtResponse(type, operation, operationBased[type].value(content)),
+        ),
     },
   },
 })

@@ -1,8 +1,9 @@
-/** Configurations of state-based replication: one for each data type. */
+/** Configurations of state-based replication: each data type with faults, and with a wide workload. */
 import type { Faults, Fields } from '../../kernel/index.js'
 import { networkFaults } from '../faults.js'
 import { add, type Clients, clientsField, drop, insert, put, read, readKey, remove, write } from './requests.js'
 import type { StateBasedName } from './types/index.js'
+import { wideConfig } from './workloads.js'
 
 export interface StateConfig {
   dataType: StateBasedName
@@ -18,6 +19,7 @@ const common = { replicas: 3, roaming: false, faults: { loss: 1, crash: 1, resta
 const pair = { ...common, replicas: 2 }
 const cart = [[add('milk'), remove('milk')], [add('milk'), read], [read]]
 const list = [[insert('a'), insert('b', 'a')], [insert('c'), remove('a')], [insert('d', 'a')]]
+const wide = (dataType: StateBasedName): StateConfig => ({ ...wideConfig(dataType), roaming: false })
 
 export const stateConfigs = {
   'g-counter': {
@@ -77,6 +79,16 @@ export const stateConfigs = {
     clients: [[put('milk', 1), drop('milk')], [put('milk', 2), drop('milk')], [readKey('milk')]],
   },
   list: { ...common, dataType: 'list', clients: list },
+  'g-counter-wide': wide('g-counter'),
+  'pn-counter-wide': wide('pn-counter'),
+  '2p-set-wide': wide('2p-set'),
+  'or-set-wide': wide('or-set'),
+  'add-wins-set-wide': wide('add-wins-set'),
+  'lww-register-wide': wide('lww-register'),
+  'mv-register-wide': wide('mv-register'),
+  'lww-map-wide': wide('lww-map'),
+  'or-map-wide': wide('or-map'),
+  'list-wide': wide('list'),
 } satisfies Record<string, StateConfig>
 
 export const dataTypeField: Fields<Pick<StateConfig, 'dataType'>>['dataType'] = {

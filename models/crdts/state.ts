@@ -11,8 +11,10 @@
  */
 import { is, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
+import { checkResponse, responseCheck } from '../responses.js'
 import { readOf, Seen, watch } from './accepted.js'
 import { crdtCluster } from './cluster.js'
+import { expectedCrdtResponse } from './expected-response.js'
 import type { Operation } from './requests.js'
 import { type StateConfig, stateConfigs, stateFields } from './state-configs.js'
 import { type StateBasedName, stateBased, type Update } from './types/index.js'
@@ -93,6 +95,13 @@ export const crdtState = protocol({
     accepted: {
       init: ({ dataType }: StateConfig) => Seen({ dataType }),
       observe: (seen, observation) => watch(seen, observation),
+    },
+    responses: {
+      init: ({ dataType }: StateConfig) => responseCheck(dataType),
+      observe: (check, observation) =>
+        checkResponse(check, observation, (type, operation, { content }) =>
+          expectedCrdtResponse(type, operation, stateBased[type].value(content)),
+        ),
     },
   },
 })

@@ -74,6 +74,11 @@ const questionAndAnswer: Config = {
   // Cuts the link between two regions while both can still reach the third.
   faults: { partition: 1 },
 }
+const threeWriters: Config = {
+  ...ring,
+  topology: 'all-to-all',
+  clients: [[write(1, 1)], [write(2, 2)], [write(3, 3)]],
+}
 
 export const configs = {
   'last-write-wins': lastWriteWins,
@@ -99,6 +104,34 @@ export const configs = {
   question: questionAndAnswer,
   'question-ring': { ...questionAndAnswer, topology: 'ring' },
   'question-dependencies': { ...questionAndAnswer, dependencies: true },
+  'siblings-three-writers': {
+    ...threeWriters,
+    conflicts: 'siblings',
+    clients: [[write(1, 1), write(2, 1)], [write(3, 2)], [write(4, 3)]],
+  },
+  'cart-dependencies': {
+    ...ring,
+    leaders: 2,
+    topology: 'all-to-all',
+    conflicts: 'union',
+    dependencies: true,
+    clients: [
+      [add('milk', 1), add('eggs', 1)],
+      [add('bread', 2), readCart(2)],
+    ],
+  },
+  'ring-four': { ...ring, leaders: 4, clients: [[write(1, 1)], [write(2, 3, 'y')]] },
+  'dependencies-four': { ...threeWriters, leaders: 4, dependencies: true },
+  restart: {
+    ...threeWriters,
+    conflicts: 'siblings',
+    dependencies: true,
+    clients: [
+      [write(0, 1), read(1), write(1, 1)],
+      [read(2), write(2, 2)],
+    ],
+    faults: { crash: 1, restart: 1 },
+  },
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

@@ -14,8 +14,10 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type Json, type NodeId, vocabulary } from '../../kernel/index.js'
+import { checkResponse, responseCheck } from '../responses.js'
 import { type Config, configs, conflict, fields, type Request } from './configs.js'
 import { isLater, type Known, Revision, resolve } from './conflicts.js'
+import { expectedLeaderResponse } from './expected-response.js'
 
 const CART = 'cart'
 
@@ -158,6 +160,10 @@ export const multiLeader = protocol({
         const { by, number } = event.message.revision
         return before.applied.get(by, 0) >= number ? repeated.add(node) : repeated
       },
+    },
+    responses: {
+      init: ({ conflicts }: Config) => responseCheck(conflicts),
+      observe: (check, observation) => checkResponse(check, observation, expectedLeaderResponse),
     },
   },
 })

@@ -42,13 +42,15 @@ const majority: Config = {
   giveUp: 0,
 }
 const lossyNetwork: Config = { ...majority, clients: [[write(1), read]], faults: { loss: 1 } }
+/** A response that counted twice would complete a quorum of three. */
+const duplicating: Config = { ...majority, clients: [[write(0), read]], faults: { duplication: 1 } }
 const abd: Config = {
   ...majority,
   reads: 'write-back',
   clients: [[write(1)], [write(2), read], [read, read]],
 }
 
-/** R + W > N in every configuration except `weak`. */
+/** R + W > N in every configuration except those named `weak`. */
 export const configs = {
   majority,
   'majority-read-repair': {
@@ -93,6 +95,16 @@ export const configs = {
     faults: { crash: 3 },
   },
   'abd-two-keys': { ...abd, clients: [[write(1), write(1, 'y')], [{ ...read, key: 'y' }, read], [read]] },
+  'write-all': { ...duplicating, readQuorum: 1, writeQuorum: 3 },
+  'read-all': { ...duplicating, readQuorum: 3, writeQuorum: 1 },
+  'lww-write-all': {
+    ...majority,
+    replicas: 2,
+    readQuorum: 1,
+    versions: 'own',
+    clients: [[write(1), read], [write(2)]],
+  },
+  'weak-read-repair': { ...lossyNetwork, readQuorum: 1, writeQuorum: 1, reads: 'repair' },
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

@@ -179,6 +179,10 @@ const replica = role({
   },
 })
 
+/** The order of versions, stated again for the observer, which must not share a fault with `isNewer`. */
+const isAtLeast = (copy: Copy | undefined, { counter, write }: Copy): boolean =>
+  copy !== undefined && (copy.counter > counter || (copy.counter === counter && copy.write >= write))
+
 export const quorumStore = protocol({
   name: 'quorum-store',
   source: 'DeCandia et al., Dynamo (2007), section 4.5; Attiya, Bar-Noy & Dolev (1995); Lynch & Shvartsman (1997)',
@@ -197,7 +201,7 @@ export const quorumStore = protocol({
     regressed: {
       init: () => Set<NodeId>(),
       observe: (regressed, { node, before, after }) =>
-        before.copies.some((copy, key) => isNewer(copy, copyOf(after, key))) ? regressed.add(node) : regressed,
+        before.copies.every((copy, key) => isAtLeast(after.copies.get(key), copy)) ? regressed : regressed.add(node),
     },
   },
 })

@@ -4,13 +4,22 @@
  */
 import { is } from 'immutable'
 import { showValue } from '../../checkers/history/index.js'
-import type { ViewOf } from '../../kernel/index.js'
-import { add, crdtDelta, deltaVariants, isIncluded, remove, stateBased } from '../../models/crdts/index.js'
+import type { NodeId, ViewOf } from '../../kernel/index.js'
+import {
+  type Accepted,
+  add,
+  crdtDelta,
+  deltaVariants,
+  isStateWithin,
+  remove,
+  stateBased,
+} from '../../models/crdts/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { crashStopBecause, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, monotonicState, twoReplicas } from '../crdts/shared.js'
-import { always, none, sometimes } from '../property.js'
+import { always, finallyHolds, forEachNode, none, sometimes } from '../property.js'
+import { answersLocally } from '../responses.js'
 
 const { sendsNewestDelta, countInMemory } = deltaVariants
 
@@ -48,8 +57,10 @@ const presumedUpToDate = ({ nodes, ids }: View) =>
   })
 const wronglyPresumedUpToDate = (view: View) => {
   const { nodes, config } = view
-  const [type, contents] = [stateBased[config.dataType], nodes.replica.map(({ content }) => content)]
-  return presumedUpToDate(view).filter(([one, other]) => !isIncluded(type, contents[one], contents[other]))
+  const contents = nodes.replica.map(({ content }) => content)
+  return presumedUpToDate(view).filter(
+    ([one, other]) => !isStateWithin(config.dataType, contents[one], contents[other]),
+  )
 }
 
 const acknowledgedDeltasApplied = always<View>(
@@ -67,6 +78,68 @@ const acknowledgedDeltasApplied = always<View>(
     },
   },
 )
+
+type Replica = View['nodes']['replica'][number]
+
+/** The sequence numbers of the deltas that some neighbour has not acknowledged. */
+function unacknowledged({ acknowledged, changes }: Replica, { ids }: View, id: NodeId): number[] {
+  const numbers = Array.from({ length: changes }, (_, number) => number)
+  return numbers.filter((number) => ids.replica.some((other) => other !== id && acknowledged.get(other, 0) <= number))
+}
+
+function buffersUnacknowledged(replica: Replica, view: View, id: NodeId): boolean {
+  const needed = unacknowledged(replica, view, id)
+  return needed.length === replica.deltas.size && needed.every((number) => replica.deltas.has(number))
+}
+
+/** A crash empties the buffer, and a replica without neighbours never collects it. */
+const keepsBuffer = (config: Config): boolean =>
+  usesAcknowledgements(config) && config.replicas > 1 && !config.faults.crash
+
+const stillSending = (view: View): NodeId[] =>
+  view.ids.replica.filter((id, i) => unacknowledged(view.nodes.replica[i]!, view, id).length > 0)
+
+const allAcknowledged = finallyHolds<View>('every delta is eventually acknowledged', none(stillSending), {
+  only: (config) => keepsBuffer(config) && hasUpdates(config),
+  explain: (view) => stillSending(view).map((id) => `${id} resends a delta forever, because no acknowledgement comes.`),
+})
+
+const bufferIsExact = always<View>(
+  'a replica buffers exactly the deltas that are not acknowledged',
+  forEachNode<View, 'replica'>('replica', buffersUnacknowledged),
+  {
+    only: keepsBuffer,
+    explain: (view) =>
+      view.ids.replica.flatMap((id, i) => {
+        const replica = view.nodes.replica[i]!
+        if (buffersUnacknowledged(replica, view, id)) return []
+        return `${id} buffers the deltas [${[...replica.deltas.keys()].join(', ')}], but [${unacknowledged(replica, view, id).join(', ')}] are not acknowledged.`
+      }),
+  },
+)
+
+/** Whether a message has an update, but not an earlier one that its sender also has. */
+const sendsPartOfState = ({ inFlight, observers, config }: View): boolean => {
+  const { updates } = observers.accepted
+  return inFlight.some(({ message }) => {
+    if (message.type !== 'delta') return false
+    const isSent = ({ mark }: Accepted) => isStateWithin(config.dataType, mark, message.delta)
+    return updates.some((update) => isSent(update) && update.saw.some((id) => !isSent(updates.get(id)!)))
+  })
+}
+
+const sendsEmptyDelta = ({ inFlight, observers, config }: View): boolean =>
+  inFlight.some(
+    ({ message }) =>
+      message.type === 'delta' &&
+      !observers.accepted.updates.some(({ mark }) => isStateWithin(config.dataType, mark, message.delta)),
+  )
+
+/** Reading the network makes a search expensive, so only the simplest data type does. */
+const addsTwoElements = ({ dataType, replicas, clients }: Config): boolean =>
+  dataType === 'g-set' &&
+  replicas > 1 &&
+  clients.some((requests) => new Set(requests.flatMap((each) => (each.f === 'add' ? String(each.value) : []))).size > 1)
 
 export const crdtDeltaSuite = catalogueSuite(
   crdtDelta,
@@ -89,6 +162,14 @@ export const crdtDeltaSuite = catalogueSuite(
     }),
     crdt.noLostUpdates({ remedies: [{ antiEntropy: 'causal' }], refuted: deltaLostBecause }),
     acknowledgedDeltasApplied,
+    bufferIsExact,
+    allAcknowledged,
+    answersLocally<View>(),
+    always<View>('every delta that is sent carries an update', (view) => !sendsEmptyDelta(view), {
+      only: addsTwoElements,
+      explain: () => 'A replica sent a delta although it had nothing to send.',
+    }),
+    sometimes('a message is smaller than the state of its sender', sendsPartOfState, { only: addsTwoElements }),
     sometimes(
       'replicas differ',
       ({ nodes }) => !nodes.replica.every(({ content }) => is(content, nodes.replica[0]!.content)),

@@ -5,6 +5,7 @@
 
 import type { ViewOf } from '../../kernel/index.js'
 import {
+  type Accepted,
   add,
   crdtOperations,
   insert,
@@ -21,7 +22,8 @@ import { NEEDS_COORDINATION } from '../crdts/limitations.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { counterLevels, twoReplicas } from '../crdts/shared.js'
 import { consistencyLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { always, forEachNode, sometimes } from '../property.js'
+import { answersLocally } from '../responses.js'
 import { canReadWritten } from '../workload.js'
 
 const { removesUnseenAdditions, deliversTwice, inOrderOfSource, lastArrivalFirst, sendsOnce } = operationsVariants
@@ -44,6 +46,37 @@ const agree = crdt.strongConvergence()
 /** Whether an update may causally depend on another replica's update. */
 const hasCausalDependency = ({ clients }: View['config']): boolean =>
   clients.filter((requests) => requests.some(({ f }) => f !== 'read')).length > 1
+/** Writes are never refused, so the second can always overtake the first. */
+const writesTwice = ({ clients }: View['config']): boolean =>
+  clients.some((requests) => requests.filter(({ f }) => f === 'write').length > 1)
+
+type Replica = View['nodes']['replica'][number]
+
+/** Buffered updates that the replica has already applied, or whose causal past it has applied. */
+const needlesslyBuffered = ({ waiting, delivered }: Replica, { observers: { accepted } }: View) => {
+  const isApplied = ({ at, mark }: Accepted) => Number(mark) <= delivered.get(at, 0)
+  return [...accepted.updates.values()].filter(
+    (update) =>
+      waiting.some(({ from, number }) => from === update.at && number === update.mark) &&
+      (isApplied(update) || update.saw.every((id) => isApplied(accepted.updates.get(id)!))),
+  )
+}
+
+const buffersOnlyEarlyUpdates = always<View>(
+  'an update is buffered only while a dependency is missing',
+  forEachNode<View, 'replica'>(
+    'replica',
+    (replica, view) => replica.waiting.isEmpty() || needlesslyBuffered(replica, view).length === 0,
+  ),
+  {
+    explain: (view) =>
+      view.nodes.replica.flatMap((replica, i) =>
+        needlesslyBuffered(replica, view).map(
+          ({ id, f }) => `${view.ids.replica[i]} buffers the ${f} ${id}, although it lacks none of its dependencies.`,
+        ),
+      ),
+  },
+)
 
 const AWAITS_DEPENDENCIES = 'an update waits for what its source had seen'
 const counters = counterLevels.map(({ name }) => name)
@@ -66,10 +99,13 @@ export const crdtOperationsSuite = catalogueSuite(
       },
       { limitation: NEEDS_COORDINATION },
     ),
-    // With two replicas, each already has all dependencies of the other's updates.
+    answersLocally<View>(),
+    buffersOnlyEarlyUpdates,
+    // With two replicas, an update can only wait for an earlier one of its own source.
     sometimes(AWAITS_DEPENDENCIES, ({ nodes }) => nodes.replica.some(({ waiting }) => !waiting.isEmpty()), {
       title: 'an update waits for its causal dependencies',
-      only: (config) => config.replicas > 2 && hasCausalDependency(config),
+      only: (config) =>
+        (config.replicas > 2 && hasCausalDependency(config)) || (config.replicas > 1 && writesTwice(config)),
     }),
   ],
   {
@@ -101,6 +137,12 @@ export const crdtOperationsSuite = catalogueSuite(
         without: [AWAITS_DEPENDENCIES],
       },
     },
+    accepted: [
+      {
+        mutants: ['add', 'insert', 'remove', 'write'].map((f) => `replica.invoke.${f}: drop send ${f}`),
+        because: 'the resend timer broadcasts every update of the replica, so the first broadcast only saves time',
+      },
+    ],
     variants: [
       {
         variant: removesUnseenAdditions,

@@ -21,6 +21,7 @@ import {
 import { catalogueSuite } from '../catalogue-suite.js'
 import {
   crashStopBecause,
+  hasReadRequests,
   hasUpdates,
   isSet,
   lostBecause,
@@ -33,6 +34,7 @@ import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, counterLevels, monotonicState, twoReplicas } from '../crdts/shared.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { history, sometimes } from '../property.js'
+import { answersLocally } from '../responses.js'
 import { canReadWritten, untestedBy } from '../workload.js'
 
 const { sharedName, mergesByMaximum, noTieBreak, lastStateWins, contentInMemory } = stateVariants
@@ -108,7 +110,7 @@ export const crdtStateSuite = catalogueSuite(
     nothingLost,
     ...counterLevels,
     history('linearizable (set)', linearizable(specifications.set()), {
-      only: isSet,
+      only: (config) => isSet(config) && hasReadRequests(config),
       limitation: NEEDS_COORDINATION,
       refuted: staleForAll,
     }),
@@ -134,6 +136,7 @@ export const crdtStateSuite = catalogueSuite(
       limitation: 'a removal only affects the additions that its replica has seen',
       refuted: reappearsBecause,
     }),
+    answersLocally<View>(),
     sometimes(
       'replicas differ',
       (view) => new Set(view.nodes.replica.map(({ content }) => valueText(view, content))).size > 1,

@@ -19,6 +19,7 @@ export interface CrdtConfig {
 export const isCounter = ({ dataType }: CrdtConfig): boolean => dataType.endsWith('counter')
 export const isSet = ({ dataType }: CrdtConfig): boolean => dataType.endsWith('set')
 export const hasUpdates = ({ clients }: CrdtConfig): boolean => clients.flat().some(({ f }) => f !== 'read')
+export const hasReadRequests = ({ clients }: CrdtConfig): boolean => clients.flat().some(({ f }) => f === 'read')
 
 /** A replica may crash permanently before it propagates an accepted update. */
 export const crashStopBecause = (config: CrdtConfig): string | undefined =>

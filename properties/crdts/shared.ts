@@ -1,9 +1,9 @@
 /** Properties and configurations that two or more of the CRDT suites have in common. */
 import { linearizable, sequential, specifications } from '../../checkers/index.js'
 import type { ViewOf } from '../../kernel/index.js'
-import { type Clients, type crdtState, hasArrived, isIncluded, stateBased } from '../../models/crdts/index.js'
+import { type Clients, type crdtState, hasArrived, isStateWithin, stateBased } from '../../models/crdts/index.js'
 import { always, history, type Property } from '../property.js'
-import { type CrdtConfig, isCounter, staleForAll, staleInAnyOrder } from './conditions.js'
+import { type CrdtConfig, hasReadRequests, isCounter, staleForAll, staleInAnyOrder } from './conditions.js'
 import { NEEDS_COORDINATION } from './limitations.js'
 import type { Replication } from './promises.js'
 
@@ -14,7 +14,7 @@ export const byMerging: Replication<{ readonly content: unknown }, CrdtConfig & 
   {
     shown: ({ content }, { config }) => stateBased[config.dataType].value(content),
     hasReached: (update, { content }, { config }, id) => hasArrived(config.dataType, update, content, id),
-    isCoveredBy: (update, cover, { config }) => isIncluded(stateBased[config.dataType], update.mark, cover.mark),
+    isCoveredBy: (update, cover, { config }) => isStateWithin(config.dataType, update.mark, cover.mark),
   }
 
 export const monotonicState = <View extends Pick<StateView, 'observers'>>(): Property<View> =>
@@ -24,7 +24,10 @@ export const monotonicState = <View extends Pick<StateView, 'observers'>>(): Pro
       `${[...observers.accepted.wentBack].sort().join(', ')} lost updates that it had already applied.`,
   })
 
-const ofCounters = { only: isCounter, limitation: NEEDS_COORDINATION }
+const ofCounters = {
+  only: (config: CrdtConfig) => isCounter(config) && hasReadRequests(config),
+  limitation: NEEDS_COORDINATION,
+}
 export const counterLevels: readonly Property<{ readonly config: CrdtConfig }>[] = [
   history('linearizable (counter)', linearizable(specifications.counter()), { ...ofCounters, refuted: staleForAll }),
   history('sequential (counter)', sequential(specifications.counter()), { ...ofCounters, refuted: staleInAnyOrder }),

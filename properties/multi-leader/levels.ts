@@ -27,7 +27,8 @@ export const clockGoesBack = ({ clock, faults }: MultiLeaderConfig): boolean =>
   (faults.clock ?? 0) > 0 && clock.jumps.some((jump) => jump < 0)
 
 const leadersOf = (requests: readonly Request[]): Set<string> => new Set(requests.map(({ at }) => at))
-const isSticky = ({ clients }: MultiLeaderConfig): boolean => clients.every((requests) => leadersOf(requests).size < 2)
+export const isSticky = ({ clients }: MultiLeaderConfig): boolean =>
+  clients.every((requests) => leadersOf(requests).size < 2)
 /** Whether every write that follows a read of its client goes to the leader that wins ties between equal clocks. */
 export const winsTies = ({ clients, leaders }: MultiLeaderConfig): boolean =>
   leadersOf(clients.flat().filter(isWrite)).size < 2 ||

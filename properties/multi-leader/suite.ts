@@ -6,10 +6,11 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/multi-leader/index.js'
-import { knows, multiLeader } from '../../models/multi-leader/index.js'
+import { multiLeader } from '../../models/multi-leader/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { operationSpans } from '../operations.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
+import { answersLocally } from '../responses.js'
 import { canReadWritten, onSomeKey } from '../workload.js'
 import {
   clientWritesByKey,
@@ -19,6 +20,14 @@ import {
   multiLeaderLevels,
   winsTies,
 } from './levels.js'
+import {
+  buffersOnlyEarlyChanges,
+  dependenciesComeFirst,
+  isCovered,
+  numbersAreUnique,
+  overwrittenValuesVanish,
+  winnersAreKept,
+} from './resolution.js'
 
 type View = ViewOf<typeof multiLeader>
 
@@ -148,7 +157,7 @@ const resurrectedValues = (view: View) =>
   liveLeaders(view).flatMap(({ id, leader }) =>
     [...leader.rows].flatMap(([key, revisions]) =>
       [...revisions].flatMap((old) =>
-        [...revisions].flatMap((other) => (knows(other.after, old) ? [{ id, key, old, other }] : [])),
+        [...revisions].flatMap((other) => (isCovered(old, other.after) ? [{ id, key, old, other }] : [])),
       ),
     ),
   )
@@ -188,6 +197,12 @@ export const multiLeaderSuite = catalogueSuite(
     converged,
     noResurrection,
     forwardedOnce,
+    winnersAreKept,
+    numbersAreUnique,
+    overwrittenValuesVanish,
+    dependenciesComeFirst,
+    buffersOnlyEarlyChanges,
+    answersLocally<View>(),
     sometimes('leaders disagree', ({ nodes }) => nodes.leader.some(({ rows }) => !rows.equals(nodes.leader[0]!.rows)), {
       only: ({ leaders, clients }) => leaders > 1 && clients.flat().some(isWrite),
     }),

@@ -2,10 +2,11 @@
  * Guarantees of a quorum store. With R + W > N, every read quorum contains every previously acknowledged write, which
  * is weaker than linearizability. Source: Attiya, Bar-Noy & Dolev (1995), section 3.
  */
+import { pairOperations } from '../../checkers/history/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/quorum-store/index.js'
-import { type Copy, isNewer, quorumStore } from '../../models/quorum-store/index.js'
+import { type Copy, quorumStore } from '../../models/quorum-store/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { countPending, explainBlocked } from '../operations.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
@@ -28,7 +29,7 @@ const versionsNeverDecrease = always<View>(
 /** Keys for which two replicas hold different values under one version. */
 const conflictingKeys = ({ nodes }: View) => {
   const clashes = (key: string, copy: Copy, other: Copy | undefined) =>
-    other && !isNewer(other, copy) && !isNewer(copy, other) && other.value !== copy.value ? [key] : []
+    other?.counter === copy.counter && other.write === copy.write && other.value !== copy.value ? [key] : []
   const copies = nodes.replica.map((replica) => replica.copies)
   return copies.flatMap((some) =>
     [...some].flatMap(([key, copy]) => copies.flatMap((c) => clashes(key, copy, c.get(key)))),
@@ -66,6 +67,51 @@ const answered = finallyHolds<View>('every operation is answered', (view) => cou
     return `operations need ${largestQuorum(config)} of ${config.replicas} replicas, but as few as ${Math.max(1, reachableReplicas(config))} may respond`
   },
   explain: (view, past) => explainBlocked(view, past, (f) => quorumOf(f, view.config)),
+})
+
+/** With one write per key, no later write can replace its copies. */
+function writesKeysOnce({ clients }: QuorumStoreConfig): boolean {
+  const keys = clients.flat().flatMap(({ f, key }) => (f === 'write' ? [key] : []))
+  return new Set(keys).size === keys.length
+}
+
+/** Acknowledged writes that fewer than W replicas hold. */
+const underReplicated = ({ history, nodes, config }: View) =>
+  history
+    .filter(({ f, type }) => f === 'write' && type === 'ok')
+    .map(({ key, value }) => {
+      const holders = nodes.replica.filter(({ copies }) => copies.get(String(key))?.value === value).length
+      return { key, value, holders }
+    })
+    .filter(({ holders }) => holders < config.writeQuorum)
+
+const onWriteQuorum = always<View>('an acknowledged write is stored on a write quorum', none(underReplicated), {
+  only: (config) => writesKeysOnce(config) && isWritten(config) && hasQuorums(config),
+  explain: (view) =>
+    underReplicated(view).map(
+      ({ key, value, holders }) =>
+        `The write of ${key}=${value} was acknowledged with ${holders} of the ${view.config.writeQuorum} copies that it needs.`,
+    ),
+})
+
+const misreportedWrites = ({ history }: View) =>
+  pairOperations(history).filter(({ f, status, input, output }) => f === 'write' && status === 'ok' && input !== output)
+
+const writesReportOwnValue = always<View>('a write is acknowledged with its own value', none(misreportedWrites), {
+  only: (config) => isWritten(config) && hasQuorums(config),
+  explain: (view) =>
+    misreportedWrites(view).map(
+      ({ input, output }) => `The write of ${input} was acknowledged as a write of ${output}.`,
+    ),
+})
+
+const openTasks = ({ nodes, ids }: View) =>
+  nodes.replica.flatMap(({ tasks }, i) => [...tasks.keys()].map((op) => ({ op, at: ids.replica[i]! })))
+
+const tasksEnd = finallyHolds<View>('a coordinator forgets an operation that has ended', none(openTasks), {
+  // Read repair waits for a report from every replica.
+  only: (config) => hasQuorums(config) && reachableReplicas(config) === config.replicas,
+  explain: (view) => openTasks(view).map(({ op, at }) => `${at} still keeps ${op}, and no message is in flight.`),
 })
 
 /** The states of the live replicas. */
@@ -131,6 +177,9 @@ export const quorumStoreSuite = catalogueSuite(
     oneValuePerVersion,
     answered,
     converged,
+    onWriteQuorum,
+    writesReportOwnValue,
+    tasksEnd,
     sometimes('a read returns a written value', (view) => reads(view).some((value) => value !== null), {
       only: canFindWrites,
     }),

@@ -43,13 +43,3 @@ export function mergeDotted<Item>(a: Dotted<Item>, b: Dotted<Item>): Dotted<Item
   const survivesMergeWith = (other: Dotted<Item>) => (_: Item, dot: Dot) => other.live.has(dot) || !other.seen.has(dot)
   return dotted(a.live.filter(survivesMergeWith(b)).merge(b.live.filter(survivesMergeWith(a))), a.seen.union(b.seen))
 }
-
-const isDotted = (value: unknown): value is Dotted<unknown> => value instanceof DottedRecord
-
-/** Whether a state holds the item that a delta adds. False for data types without dots. */
-export const holdsDotOf = (delta: unknown, state: unknown): boolean =>
-  isDotted(delta) && isDotted(state) && delta.live.some((_, dot) => state.live.has(dot))
-
-/** Whether a state's context has all dots of a delta. False for data types without dots. */
-export const knowsDotsOf = (delta: unknown, state: unknown): boolean =>
-  isDotted(delta) && isDotted(state) && delta.seen.isSubset(state.seen)

@@ -1,0 +1,55 @@
+/** Faults in the data types that only the wide workloads expose. */
+import type { Map } from 'immutable'
+import { test } from 'vitest'
+import { vocabularyOf } from '../../kernel/index.js'
+import { crdtState } from '../../models/crdts/index.js'
+import type { Rga, Vertex } from '../../models/crdts/types/list.js'
+import type { OrSet } from '../../models/crdts/types/or-set.js'
+import { isLater } from '../../models/crdts/types/timestamp.js'
+import { expectCaught } from '../../test/caught.js'
+import { crdtStateSuite } from '../crdt-state/suite.js'
+
+const { next, complete, fail, variant } = vocabularyOf(crdtState)
+const MATCHES_UPDATES = 'a replica shows what the updates that reached it mean'
+
+test('an OR-set that reuses a tag after a removal loses the addition', () => {
+  const mutant = variant(crdtState, 'reuses-tag', {
+    replica: {
+      invoke: {
+        add: (state, { id, value }, { self }) => {
+          const set = state.content as OrSet
+          const live = set.additions.removeAll(set.removed).count((_, tag) => tag.startsWith(self))
+          return next(state.set('content', set.setIn(['additions', `${self}:${live + 1}`], value)), complete(id))
+        },
+      },
+    },
+  })
+  expectCaught(crdtStateSuite, mutant, 'or-set-wide', 'every replica shows every accepted update in the end')
+})
+
+test('an LWW map that merges by arrival forgets the later write', () => {
+  const mutant = variant(crdtState, 'merges-by-arrival', {
+    rules: { merge: (_, own, received) => (own as Map<string, unknown>).merge(received as Map<string, unknown>) },
+  })
+  expectCaught(crdtStateSuite, mutant, 'lww-map-wide', 'no replica forgets what it had')
+})
+
+test('a list that skips only one later insertion has the wrong order', () => {
+  function join(list: Rga, vertex: Vertex): Rga {
+    const known = list.findIndex(({ time }) => time.equals(vertex.time))
+    if (known >= 0) return vertex.isRemoved ? list.set(known, vertex) : list
+    const at = list.findIndex(({ time }) => time.equals(vertex.follows)) + 1
+    return list.insert(at < list.size && isLater(list.get(at)!.time, vertex.time) ? at + 1 : at, vertex)
+  }
+  const mutant = variant(crdtState, 'skips-one', {
+    rules: { merge: (_, own, received) => (received as Rga).reduce(join, own as Rga) },
+  })
+  expectCaught(crdtStateSuite, mutant, 'list-wide', MATCHES_UPDATES)
+})
+
+test('a replica that refuses a possible removal gives a wrong response', () => {
+  const mutant = variant(crdtState, 'refuses-removals', {
+    replica: { invoke: { remove: (state, { id }) => next(state, fail(id)) } },
+  })
+  expectCaught(crdtStateSuite, mutant, 'or-set-wide', 'every operation is answered at once, from the local value')
+})

@@ -1,0 +1,36 @@
+/** Faults that a majority of three replicas hides, because one response completes its quorum. */
+import { test } from 'vitest'
+import { vocabularyOf } from '../../kernel/index.js'
+import { quorumStore } from '../../models/quorum-store/index.js'
+import { expectCaught } from '../../test/caught.js'
+import { quorumStoreSuite } from './suite.js'
+
+const { variant } = vocabularyOf(quorumStore)
+
+test('a duplicated acknowledgement that counts twice leaves a write short of its quorum', () => {
+  const mutant = variant(quorumStore, 'counts-acknowledgements', (original) => ({
+    replica: {
+      receive: {
+        stored: (state, message, context) => {
+          const from = `${message.from}/${state.tasks.get(message.op)?.stored.size}`
+          return original.replica.receive.stored(state, { ...message, from }, context)
+        },
+      },
+    },
+  }))
+  expectCaught(quorumStoreSuite, mutant, 'write-all', 'an acknowledged write is stored on a write quorum')
+})
+
+test('a duplicated report that counts twice gives a stale read', () => {
+  const mutant = variant(quorumStore, 'counts-reports', (original) => ({
+    replica: {
+      receive: {
+        report: (state, message, context) => {
+          const from = `${message.from}/${state.tasks.get(message.op)?.reports.size}`
+          return original.replica.receive.report(state, { ...message, from }, context)
+        },
+      },
+    },
+  }))
+  expectCaught(quorumStoreSuite, mutant, 'read-all', 'linearizable')
+})
