@@ -123,15 +123,24 @@ function searchOutcomes(
   read: OutcomeReader,
   wanted?: AnyProperty,
 ): { outcomes: Outcome[]; states: number; isComplete: boolean; trace: Trace | undefined } {
+  // A search also evaluates every property on the initial state, quiescent or not. So a second property tells whether that
+  // outcome is real.
+  const system = new System(protocol, options)
+  const initial = read(viewOf(system, system.initial))
+  const initialKey = keyOf(initial)
   const found = new Map<string, Outcome>()
   const collect = (view: AnyView): boolean => {
     const outcome = read(view)
-    found.set(keyOf(outcome), outcome)
+    const key = keyOf(outcome)
+    if (key !== initialKey) found.set(key, outcome)
     return true
   }
-  const collector: AnyProperty = { kind: 'finally', name: 'outcomes', holds: collect }
+  const collectors: AnyProperty[] = [
+    { kind: 'finally', name: 'changed', holds: (view: AnyView) => keyOf(read(view)) !== initialKey },
+    { kind: 'finally', name: 'outcomes', holds: collect },
+  ]
   const recorder = new CallRecorder(protocol)
-  const search = searchOf(recorder.protocol, [collector, ...(wanted ? [wanted] : [])], {
+  const search = searchOf(recorder.protocol, [...collectors, ...(wanted ? [wanted] : [])], {
     system: { ...options, checkPurity: false },
     reductions: { obsolete: true },
     limits: { states },
@@ -140,9 +149,9 @@ function searchOutcomes(
   })
   try {
     const { end, findings, distinct } = search.run(() => (recorder.calls > calls ? 'call limit' : undefined))
-    const outcomes = [...found.values()]
+    const outcomes = [...(findings[0]!.length === undefined ? [] : [initial]), ...found.values()]
     const trace =
-      findings[1]?.length === undefined ? undefined : search.counterexample(wanted!.name, { modelFile: null })
+      findings[2]?.length === undefined ? undefined : search.counterexample(wanted!.name, { modelFile: null })
     return { outcomes, states: distinct, isComplete: end === 'complete', trace }
   } finally {
     search.release()

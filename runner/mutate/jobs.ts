@@ -56,13 +56,16 @@ const SMALL_CONFIG = { states: SEARCH_STATES, calls: 20_000 }
 /** A mutant that forgets to clean up has more states than its original. */
 const MUTANT_LIMITS = { states: 5 * SMALL_CONFIG.states, calls: 5 * SMALL_CONFIG.calls }
 
-export const createMutationHandler = (): JobHandler =>
-  withSearchLimits(async (message, { shouldStop }) => {
+/** All jobs of a handler are for the same suite. */
+export function createMutationHandler(): JobHandler {
+  let suite: Suite | undefined
+  return withSearchLimits(async (message, { shouldStop }) => {
     const { reference, job, callLimitMs } = (message as { readonly request: MutationRequest }).request
-    const suite = (await suitesOf(reference.file, reference.suite)).get(reference.suite)!
+    suite ??= (await suitesOf(reference.file, reference.suite)).get(reference.suite)!
     const stop: Stop = { reason: () => (shouldStop() ? 'stopped' : undefined), promise: new Promise(() => {}) }
     return callLimitMs === undefined ? answer(suite, job, stop) : answerWithWatchdog(suite, job, stop, callLimitMs)
   })
+}
 
 /** The kernel reports an interrupted handler as one that threw, which must not pass for a crash of the mutant. */
 async function answerWithWatchdog(suite: Suite, job: MutationJob, stop: Stop, limitMs: number): Promise<object> {
