@@ -74,7 +74,7 @@ test('a command in a sentence is found, and a flag without a command is refused'
 })
 
 test.each([
-  ['docs/start/tutorial.md', 4],
+  ['docs/start/tutorial.md', 5],
   ['README.md', 1],
 ])(
   'every command of %s runs, and prints what the page shows',

@@ -1,0 +1,100 @@
+/** A counter behind a retrying gateway, with suites of different strength for `mutate`. */
+import { always, finallyHolds, type OpId, sometimes, suite, type ViewOf, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+
+const { role, next, send, setTimer, cancelTimer, complete, protocol, variant } = vocabulary<{
+  role: 'gateway' | 'store'
+  message: { type: 'add' | 'added' }
+  timer: 'retry'
+  operation: { f: 'add' }
+}>()
+
+const Gateway = Record({ op: null as OpId | null })
+const gateway = role({
+  reliable: true,
+  init: () => Gateway(),
+  invoke: { add: (state, { id }) => next(state.set('op', id), send('store', { type: 'add' }), setTimer('retry')) },
+  receive: {
+    added: (state) =>
+      state.op === null ? next(state) : next(state.set('op', null), complete(state.op), cancelTimer('retry')),
+  },
+  timeout: { retry: (state) => next(state, send('store', { type: 'add' }), setTimer('retry')) },
+})
+
+const Store = Record({ isAdded: false, total: 0 })
+const store = role({
+  durable: ['isAdded', 'total'],
+  init: () => Store(),
+  receive: {
+    add: (state) =>
+      next(
+        state.isAdded ? state : state.merge({ isAdded: true, total: state.total + 1 }),
+        send('gateway', { type: 'added' }),
+      ),
+  },
+})
+
+const counter = protocol({
+  name: 'counter',
+  roles: { gateway, store },
+  cluster: () => ({ gateway: 1, store: 1 }),
+  configs: { default: {} },
+  workload: () => [[{ f: 'add' }]],
+  faults: { loss: 1 },
+  bounds: { timeout: 2 },
+})
+
+type View = ViewOf<typeof counter>
+const acknowledged = ({ history }: View) => history.filter(({ type }) => type === 'ok').length
+
+const once = always<View>('added at most once', ({ nodes }) => nodes.store[0]!.total <= 1)
+const stored = always<View>('acknowledged means stored', (view) => view.nodes.store[0]!.total >= acknowledged(view))
+const answered = finallyHolds<View>('the client is answered', ({ history }) => history.length !== 1)
+const reached = sometimes<View>('an addition is acknowledged', (view) => acknowledged(view) === 1)
+const all = [once, stored, answered, reached]
+
+const accepted = [
+  { mutants: ['gateway.invoke.add: drop send add'], because: 'the retry sends it' },
+  { mutants: ['gateway.receive.added: skip op'], differs: ['gateway.op'], because: 'a second response is ignored' },
+  { mutants: ['gateway.timeout.retry: drop setTimer retry'], because: 'only one message is lost' },
+  { mutants: ['store: volatile isAdded', 'store: volatile total'], because: 'the store never crashes' },
+]
+
+export const unreviewed = suite(counter, all)
+export const reviewed = suite(counter, all, { accepted })
+export const weakened = suite(counter, [once, answered, reached], { accepted })
+export const unanswered = suite(counter, [once, stored, reached], { accepted })
+export const outgrown = suite(counter, all, { accepted: accepted.map(({ differs: _, ...entry }) => entry) })
+export const stale = suite(counter, all, {
+  accepted: [...accepted, { mutants: ['store.receive.add: skip total', 'store: volatile log'], because: 'untrue' }],
+})
+export const unexplained = suite(counter, all, { accepted: [{ mutants: ['store: volatile total'], because: '' }] })
+export const inherited = {
+  ...reviewed,
+  protocol: suite(variant(counter, 'copy', { store: { durable: ['total'] } }), all).protocol,
+}
+export const failing = suite(counter, [always<View>('nothing is added', ({ nodes }) => nodes.store[0]!.total === 0)])
+export const unreached = suite(counter, [
+  once,
+  sometimes<View>('added twice', ({ nodes }) => nodes.store[0]!.total === 2),
+])
+
+/** Its handler never returns, or throws, if `invoke.add` did not store the operation. */
+const relyingOnOperation = (name: string, onMissing: () => void) =>
+  suite(
+    variant(counter, name, {
+      gateway: {
+        receive: {
+          added: (state) => {
+            while (state.op === null) onMissing()
+            return next(state, complete(state.op), cancelTimer('retry'))
+          },
+        },
+      },
+    }),
+    all,
+  )
+export const looping = relyingOnOperation('looping', () => {})
+export const throwing = relyingOnOperation('throwing', () => {
+  throw new Error('no operation')
+})

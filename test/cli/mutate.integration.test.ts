@@ -1,0 +1,119 @@
+/** `faultline mutate` on a small model, with suites of different strength. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, test } from 'vitest'
+import { mutate } from '../../api/mutate.js'
+import type { MutateOutput } from '../../runner/mutate/index.js'
+import { looping, reviewed } from './models/mutated.js'
+import { faultline, folder } from './run.js'
+
+const FILE = fileURLToPath(new URL('./models/mutated.ts', import.meta.url))
+const run = (suite: string, ...flags: string[]) => faultline(['mutate', `${FILE}/${suite}`, ...flags])
+async function strictly(suite: string, ...flags: string[]) {
+  const { code, stdout, stderr } = await run(suite, '--strict', '--json', ...flags)
+  expect(stdout, stderr).not.toBe('')
+  const output = JSON.parse(stdout) as MutateOutput
+  const ids = (status: string) => output.mutants.filter((each) => each.status === status).map(({ id }) => id)
+  return { code, ids, ...output }
+}
+
+test('reports survivors with a run, a neighbour and an entry to copy, the same on any number of workers', async () => {
+  const page = join(folder(), 'mutants.html')
+  const [one, three] = await Promise.all([
+    run('unreviewed', '--workers', '1'),
+    run('unreviewed', '--workers', '3', '--html', page),
+  ])
+  expect(one.code).toBe(0)
+  expect(three.stdout).toBe(`${one.stdout}page: ${page}\n`)
+  for (const line of [
+    'gateway.op ends differently, and no property notices (1)',
+    'shortest run: 3 steps in default, for gateway.receive.added: skip op',
+    "drop setTimer retry   'the client is answered' catches it in default with loss: 2",
+    "volatile total   'acknowledged means stored' catches it in default with crash: 1, restart: 1",
+    'Caught, but no property states what broke\n  gateway.receive.added: drop cancelTimer retry',
+    "{ mutants: ['gateway.receive.added: skip op'], differs: ['gateway.op'], because: '' },",
+    'counter: 17 mutants · 11 caught by a property · 1 caught only by a lost witness · 5 survived',
+  ])
+    expect(one.stdout).toContain(line)
+  expect(readFileSync(page, 'utf8')).toMatch(
+    /5 of 17 mutants survived[\s\S]*href="#-run-1"[\s\S]*id="-run-1" data-page/,
+  )
+})
+
+test('--strict passes once every survivor is accepted, and the library agrees', async () => {
+  const { code, ids: _, ...output } = await strictly('reviewed')
+  expect([code, output.counts.accepted, output.groups]).toEqual([0, 5, []])
+  expect(await mutate(reviewed, { strict: true })).toEqual(output)
+})
+
+test('a deleted property leaves a survivor that no acceptance covers', async () => {
+  const { code, ids, groups } = await strictly('weakened', '--quick')
+  expect([code, ids('survived')]).toEqual([1, ['store.receive.add: skip total']])
+  expect(groups).toMatchObject([
+    { name: 'store.total', example: { differences: [{ field: 'store.total', mutant: '0', original: '1' }] } },
+  ])
+})
+
+test('an acceptance covers only the differences that it lists', async () => {
+  const { code, mutants } = await strictly('outgrown', '--only', 'added: skip op')
+  expect([code, mutants]).toMatchObject([1, [{ status: 'survived', exceedsAcceptance: ['gateway.op'] }]])
+})
+
+test('an acceptance that matches no survivor fails', async () => {
+  const { code, unusedAcceptances } = await strictly('stale', '--only', 'store')
+  expect([code, unusedAcceptances]).toEqual([
+    1,
+    [
+      { id: 'store.receive.add: skip total', cause: 'caught' },
+      { id: 'store: volatile log', cause: 'no-such-mutant' },
+    ],
+  ])
+})
+
+test('a copy of a suite with another protocol inherits no acceptance', async () => {
+  const { code, counts, unusedAcceptances } = await strictly('inherited', '--only', 'volatile', '--quick')
+  expect([code, counts.accepted, unusedAcceptances[0]!.cause]).toEqual([1, 0, 'other-protocol'])
+})
+
+test('a handler that never returns times out, is not a catch, and does not stop the other mutants', async () => {
+  const flags = { only: 'invoke.add: skip op|skip total', mutantTimeLimit: '2s' }
+  const { code, ids } = await strictly('looping', '--only', flags.only, '--mutant-time-limit', '2s', '--workers', '1')
+  expect([code, ids('timed-out'), ids('violation')]).toEqual([
+    2,
+    ['gateway.invoke.add: skip op'],
+    ['store.receive.add: skip total'],
+  ])
+  const { verdict, counts } = await mutate(looping, { ...flags, strict: true })
+  expect([verdict, counts['timed-out'], counts.crash]).toEqual(['unknown', 1, 0])
+})
+
+test('a crash is a catch of its own kind', async () => {
+  const { code, mutants } = await strictly('throwing', '--only', 'invoke.add: skip op')
+  expect([code, mutants]).toMatchObject([0, [{ status: 'crash', reason: expect.stringContaining('no operation') }]])
+})
+
+test.each([
+  ['failing', [1], "in config default: 'nothing is added' is violated"],
+  ['unreached', [1, 2], "does not pass before mutation, in config default: 'added twice'"],
+])('the suite %s is not a pass, even without --strict', async (suite, codes, message) => {
+  const { code, stdout } = await run(suite)
+  expect(codes).toContain(code)
+  expect(stdout).toContain(message)
+})
+
+test('a stop by the time limit is not a pass', async () => {
+  const { code, stdout } = await faultline('mutate raft --strict --time-limit 1s')
+  expect([code, stdout]).toEqual([2, expect.stringContaining('time limit of 1 s reached')])
+})
+
+test.each([
+  [[`${FILE}/unexplained`], 'expected a reason in `because`'],
+  [[`${FILE}/reviewed`, '--only', 'nothing'], "expected --only to be part of a mutant's id"],
+  [[FILE], 'expected one suite in'],
+  [['specs/die-hard'], 'got the plain machine'],
+  [['two-phase-commit/impatient-participant'], 'got the planted bug'],
+])('refuses %j', async (words, message) => {
+  const { code, stderr } = await faultline(['mutate', ...words])
+  expect([code, stderr]).toEqual([254, expect.stringContaining(message)])
+})
