@@ -54,7 +54,7 @@ function confirmLasso({ run, start }: LassoRun, property: LivenessProperty<AnyVi
  * Extends the run without faults, always by the event that has been enabled for the longest time. Returns whether `isDone`
  * became true.
  */
-function continueFairly(run: Run, isDone: () => boolean): boolean {
+export function continueFairly(run: Run, isDone: () => boolean): boolean {
   let waiting: number[] = []
   for (let i = 0; i < CONTINUATION_STEPS_MAX; i++) {
     if (isDone()) return true

@@ -15,6 +15,7 @@ export {
   valuesText,
 } from './fields.js'
 export { formerProtocol, isFormerProtocol } from './former-behaviour.js'
+export { type ImplementationRuntime, implementationOf } from './implementation.js'
 export { type AnyFunction, localJson, type ModelTerms, modelKind, PROTOCOL_KIND, systemKind } from './model-kind.js'
 export type { TypedEffect, TypedTransition } from './original.js'
 export {
@@ -69,12 +70,14 @@ export {
   type ErasedEffect,
   type ErasedRole,
   type Invocation,
+  type MessageOf,
   type NextOrChoose,
   type Received,
   type Role,
   type RoleOf,
   type Roles,
   type StatesOf,
+  type TimerOf,
   Transition,
   type VocabularyShape,
 } from './vocabulary.js'

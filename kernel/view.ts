@@ -4,6 +4,7 @@ import { PairTable } from './base/integers/index.js'
 import { ModelError } from './errors.js'
 import type { NodeId } from './event.js'
 import { trapUnknownReads } from './guards/unknown-fields.js'
+import { implementationOf } from './implementation.js'
 import type { Protocol } from './protocol.js'
 import type { Run } from './run.js'
 import { VIEW_CONTEXT } from './runtime.js'
@@ -107,9 +108,10 @@ function viewAt(system: System, cursor: Cursor): AnyView {
   })
   const isUp = (id: NodeId): boolean => system.isUp(cursor.state, positionOf(id))
   const stateOf = (id: NodeId): unknown => locals.stateOf(cursor.state[positionOf(id)]!)
-  if (cluster.protocol.definition.runtime !== undefined)
-    Object.defineProperty(view, VIEW_CONTEXT, { value: cluster.nodes[0]!.context })
-  return Object.assign(view, { isUp, stateOf }) as unknown as AnyView
+  const { runtime } = cluster.protocol.definition
+  if (runtime !== undefined) Object.defineProperty(view, VIEW_CONTEXT, { value: cluster.nodes[0]!.context })
+  const whole = Object.assign(view, { isUp, stateOf }) as unknown as AnyView
+  return implementationOf(cluster.protocol.definition)?.guardView(whole, system) ?? whole
 }
 
 function defineLazy(target: object, name: string, compute: () => unknown): void {

@@ -193,6 +193,8 @@ export interface ErasedRole {
   readonly receive?: Readonly<Record<string, ErasedHandler>>
   readonly timeout?: Readonly<Record<string, ErasedHandler>>
   readonly recover?: ErasedHandler
+  /** Takes the place of `receive` in a role whose message types are not known in advance. */
+  readonly receiveAny?: ErasedHandler
   /** Fields for a runtime's own bookkeeping. Traces, reports and coverage features leave them out. */
   readonly hidden?: readonly string[]
   /** Present if a program backs the role. */

@@ -1,5 +1,6 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
 
+export { fileCalling } from './caller.js'
 export { symbolicStatesOf } from './catalogue-suite.js'
 export { nameOfConfig } from './conditions.js'
 export { type Exhaustive, exhaustiveSystem, type SearchCounts } from './exhaustive.js'

@@ -21,6 +21,7 @@ const PROGRAMS = [
   'cli/explorer/worker',
   'runner/loading/compiler/hooks',
   'runner/loading/compiler/bundle-host',
+  'programs/implementation/adapters/supervisor-main',
   'systems/servers/supervisor-main',
 ]
 /** The file in dist/ that records the inputs of the build. */

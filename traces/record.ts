@@ -5,6 +5,7 @@ import {
   canonicalText,
   describe,
   EVENT,
+  implementationOf,
   type Json,
   kindOf,
   localJson,
@@ -155,7 +156,7 @@ export class StepRecorder {
       ...(isDroppedByGrayNode(system, event, this.#conditions.in('gray')) ? { swallowed: true } : {}),
       ...(losingNodeOf(system, before, choice.event) < 0 ? {} : { swallowed: 'down' }),
       ...(isSynced(system, effects) ? { synced: true } : {}),
-      ...(kind === EVENT.tick ? tickDetailsOf(system, effects.after) : detailsOf(system, effects)),
+      ...(kind === EVENT.tick ? tickDetailsOf(system, effects.after) : detailsOf(system, before, effects)),
       sent,
       lost: [...(isConsumed ? [] : left), ...vanished],
       changes: nodeChanges(system, before, effects.after),
@@ -200,11 +201,15 @@ function tickDetailsOf(system: System, after: State): Pick<TraceStep, 'details'>
     : { details: runtime.describeTick(restingNodesOf(system, after), after[system.at.time]!) }
 }
 
-function detailsOf({ cluster, locals }: System, { reaction }: StepEffects): Pick<TraceStep, 'details'> {
+function detailsOf(system: System, state: State, { reaction }: StepEffects): Pick<TraceStep, 'details'> {
+  const { cluster, locals } = system
   if (reaction === undefined || !locals.isUp(reaction.after)) return {}
   const { definition, context } = cluster.nodes[locals.nodeOf(reaction.before)]!
   const [before, after] = [locals.stateOf(reaction.before), locals.stateOf(reaction.after)]
-  const details = definition.runtime?.describe(before as never, after as never, context as never) ?? []
+  const details =
+    definition.runtime?.describe(before as never, after as never, context as never) ??
+    implementationOf(cluster.protocol.definition)?.logOf(system, state, reaction) ??
+    []
   return details.length === 0 ? {} : { details }
 }
 

@@ -18,7 +18,7 @@ export async function replayCommand(file: string, flags: ReplayFlags): Promise<n
     const { compareTrace } = await import('./compare-trace.js')
     return compareTrace(file, flags.against, flags)
   }
-  const { output, model, explained } = await runReplay({ trace, file, modelFile: flags.modelFile })
+  const { output, model, explained, current } = await runReplay({ trace, file, modelFile: flags.modelFile })
   const { verdict, lasso } = output
   if (flags.json) {
     printJson(output, flags)
@@ -27,7 +27,8 @@ export async function replayCommand(file: string, flags: ReplayFlags): Promise<n
   const style = styleOf(flags)
   const titled = { ...output, property: model.property.title ?? output.property }
   const finite = trace.verdict === 'unknown' ? summariseStall(titled) : summarise(trace, titled)
-  const summary = lasso === undefined ? finite : summariseLasso(trace, titled)
+  const exact = lasso === undefined ? finite : summariseLasso(trace, titled)
+  const summary = output.stepsFollowed === undefined ? exact : summariseFollowed(titled)
   print(`${style.mark(verdict)} ${summary}\n`, flags)
   if (output.formerModel)
     print(
@@ -35,10 +36,10 @@ export async function replayCommand(file: string, flags: ReplayFlags): Promise<n
       flags,
     )
   if (!flags.quiet && verdict === 'invalid') {
-    const { verdict: _, ...recorded } = trace
+    const { verdict: _, ...recorded } = current ?? trace
     const { explainsReplays } = toModel(model.protocol)
     const property = explainsReplays ? traceProperty(model.property) : trace.property
-    const notes = explainsReplays && lasso === undefined ? notesOnTrace(model, trace) : []
+    const notes = explainsReplays && lasso === undefined && current === undefined ? notesOnTrace(model, trace) : []
     print(`\n${renderTrace({ ...recorded, property, ...explained }, style.render, notes)}`, flags)
   }
   if (!flags.quiet && verdict === 'unknown') print(`\n${renderTrace(trace, style.render, [])}`, flags)
@@ -49,6 +50,13 @@ const summariseStall = ({ property, verdict, steps }: ReplayOutput): string =>
   verdict === 'unknown'
     ? `reproduced: no progress towards '${property}' was found after step ${steps}; every step behaved as recorded`
     : `'${property}' can make progress after step ${steps}: the model has changed, or the property has`
+
+function summariseFollowed({ property, failsAt, steps, stepsFollowed }: ReplayOutput): string {
+  const change = `the implementation has changed, and took ${stepsFollowed} of the ${steps} recorded steps`
+  return failsAt === null
+    ? `no longer fails: '${property}' holds on this schedule; ${change}. Run check to try other schedules`
+    : `still fails: '${property}' is violated after step ${failsAt}; ${change}`
+}
 
 function summariseLasso({ lasso }: Trace, { property, steps, reason }: ReplayOutput): string {
   if (reason !== undefined) return `'${property}' is not violated by this: ${reason}; the property has changed`

@@ -1,5 +1,5 @@
 /** Lists a system's handlers and message types, and maps a reaction to its handler. */
-import type { System } from '../../kernel/index.js'
+import { implementationOf, type System } from '../../kernel/index.js'
 import { FLAG, type Reaction, STIMULUS, stimulusKind, stimulusOperand } from '../../kernel/system/index.js'
 
 type Definition = System['cluster']['nodes'][number]['definition']
@@ -27,6 +27,8 @@ function entriesOf({ invoke = {}, receive = {}, timeout = {}, recover }: Definit
 export function isExpectedToRun({ cluster }: System, handler: string): boolean {
   const { roles, runtime } = cluster.protocol.definition
   if (runtime === undefined) return true
+  const implementation = implementationOf(cluster.protocol.definition)
+  if (implementation !== undefined) return !implementation.optionalHandlers.includes(handler)
   const [role = '', table, name = ''] = handler.split('.')
   const definition = roles[role]?.definition
   if (definition?.runtime === undefined) return false

@@ -1,8 +1,9 @@
 /** The `Model` of a message-passing protocol. */
-import { type AnyProtocol, isDerived, isFormerProtocol, isShipped } from '../../kernel/index.js'
+import { type AnyProtocol, implementationOf, isDerived, isFormerProtocol, isShipped } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
-import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
+import { ReplayMismatch, recordTrace, replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { explainLasso, lassoFlaw } from '../exhaust/liveness/index.js'
+import { followTrace } from '../follow-trace.js'
 import { Judge } from '../judge.js'
 import { replayStall } from '../progress/index.js'
 import { explain } from '../recorded.js'
@@ -20,11 +21,31 @@ export const protocolModel = (protocol: AnyProtocol): Model => ({
   mayInheritDeclarations: (role) => isDerived(protocol, role) || isShipped(protocol),
   instantiate: (properties, options) => new ProtocolInstance(protocol, properties, options),
   searchSymbolically: (properties, options) => new SymbolicChecker(protocol, properties, options),
-  replay: (trace, property) => replay(protocol, trace, property),
+  replay: (trace, property) =>
+    (implementationOf(protocol.definition) ? replayOnImplementation : replay)(protocol, trace, property),
   adopt: (property) => property,
   coverage: (report) => report,
   neverRanJson: () => ({}),
 })
+
+/** An implementation is expected to change, so a trace of its earlier version is followed as closely as possible. */
+function replayOnImplementation(protocol: AnyProtocol, trace: Trace, property: AnyProperty): ReplayVerdict | undefined {
+  try {
+    return replay(protocol, trace, property)
+  } catch (error) {
+    // A cycle or a stall cannot be confirmed by taking the same steps once.
+    const isFinite = trace.lasso === undefined && trace.verdict !== 'unknown' && !isLiveness(property)
+    if (!(error instanceof ReplayMismatch) || error.isEdited || !isFinite) throw error
+  }
+  const system = systemOf(trace, protocol)
+  const { run, taken: steps, failsAt } = followTrace(trace, system, property)
+  if (failsAt === undefined) return { failsAt, followed: { steps } }
+  const failing = run.prefix(failsAt)
+  const explained = explain(failing, property, new Judge(system))
+  const { modelFile, property: named, origin } = trace
+  const current = recordTrace(failing, { modelFile, property: named, origin, minimality: 'unshrunk', ...explained })
+  return { failsAt, explained, followed: { steps, trace: current } }
+}
 
 function replay(protocol: AnyProtocol, trace: Trace, property: AnyProperty): ReplayVerdict | undefined {
   const system = systemOf(trace, protocol)

@@ -1,4 +1,5 @@
 /** Finds the operations that never began, succeeded or overlapped, and the roles of a simulation that stayed idle. */
+import { implementationOf } from '../../kernel/index.js'
 import type { Cluster } from '../../kernel/system/index.js'
 import type { OperationError } from '../coverage/activity.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
@@ -7,7 +8,8 @@ const QUOTED_ERRORS_MAX = 3
 
 export function unexercisedOperations(cluster: Cluster, observations: ObservedActivity): Unexercised[] {
   const common = [...neverSucceeded(cluster, observations), ...neverInvoked(cluster, observations)]
-  if (cluster.protocol.definition.runtime === undefined) return common
+  const { runtime } = cluster.protocol.definition
+  if (runtime === undefined || implementationOf({ runtime }) !== undefined) return common
   return [...common, ...neverOverlapped(cluster, observations), ...idleRoles(cluster, observations)]
 }
 
@@ -26,6 +28,10 @@ function neverSucceeded({ clients, protocol }: Cluster, observations: ObservedAc
   if (succeeded.length === 0 && errors.length > 0) {
     const message = `no operation succeeded ${scope}: ${errorsText(errors)}`
     return [{ ...common, names, severity: isSimulation ? 'vacuous' : 'warning', message }]
+  }
+  if (succeeded.length === 0 && implementationOf(protocol.definition) !== undefined) {
+    const message = `no operation returned ${scope}; the adapter responds in the done of a reply`
+    return [{ ...common, names, severity: 'vacuous', message }]
   }
   return names.map((name) => {
     const own = errors.filter(({ operation }) => operation === name)

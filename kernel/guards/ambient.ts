@@ -25,6 +25,7 @@ function hookFunctions(owner: object | undefined, prefix: string, names: readonl
   })
   for (const name of unhooked) {
     const apply = (target: Callee, self: unknown, args: unknown[]): unknown => {
+      if (guardState.substitute !== undefined) return guardState.substitute(prefix + name, args)
       if (guardState.scope !== undefined) refuseAmbient(`${prefix}${name}()`, advice, apply)
       return Reflect.apply(target, self, args)
     }
@@ -60,7 +61,8 @@ export function hookAmbientInputs(): void {
 export function guardDate(original: DateConstructor): DateConstructor {
   const construct = (target: DateConstructor, args: unknown[], newTarget: object): object => {
     if (args.length === 0) refuseAmbient('new Date()', CLOCK, construct)
-    return Reflect.construct(target, args, newTarget as DateConstructor)
+    const isSubstituted = args.length === 0 && guardState.substitute !== undefined
+    return Reflect.construct(target, isSubstituted ? [target.now()] : args, newTarget as DateConstructor)
   }
   const apply = (target: DateConstructor): string => {
     refuseAmbient('Date()', CLOCK, apply)

@@ -4,6 +4,7 @@ import { displayPath, type SourceLocation } from './location.js'
 /** Assumptions under which the result for a simulated program holds. They are printed as notes. */
 const ASSUMPTION_CODES = [
   'absent-resource',
+  'adapter-assumptions',
   'clock-horizon',
   'fixed-randomness',
   'idle-timers',
@@ -27,6 +28,7 @@ export type WarningCode =
   | 'replaced-durable'
   | 'shared-state'
   | 'smaller-configuration'
+  | 'stopped-node'
   | 'throwing-predicate'
   | 'unknown-field'
   | 'unknown-option'

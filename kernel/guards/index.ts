@@ -9,10 +9,18 @@ export {
   makeWarning,
   resolveWarnings,
   uniqueWarnings,
+  type WarningCode,
 } from './diagnostics.js'
 export { recordKeys } from './immutable-hooks.js'
 export { findDiscardedResults, findSharedState } from './lint.js'
-export { type Callee, displayPath, findUserCaller, locationSuffix, type SourceLocation } from './location.js'
+export {
+  type Callee,
+  captureStack,
+  displayPath,
+  findUserCaller,
+  locationSuffix,
+  type SourceLocation,
+} from './location.js'
 export { ModelGuards } from './model-guards.js'
 export { installGuards, runGuarded } from './run-guarded.js'
 export { callUntracked, GuardScope, guardState } from './scope.js'

@@ -43,6 +43,8 @@ export class GuardScope {
 
 interface GuardState {
   scope: GuardScope | undefined
+  /** While real code runs in this thread, answers its calls for randomness, clocks and timers, such as `Date.now`. */
+  substitute?: ((name: string, args: readonly unknown[]) => unknown) | undefined
   /** Functions and prototypes that already carry hooks. */
   readonly hooked: WeakSet<object>
   /** Prototypes of Record classes that were defined during a call, and so differ from call to call. */

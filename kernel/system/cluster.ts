@@ -214,8 +214,9 @@ function contextOf(context: object, clock: ClusterClock | null): object {
 /** Copies the handlers into tables without a prototype, so that a message type such as `toString` finds none. */
 function withOwnHandlers(definition: ErasedRole): ErasedRole {
   const own = <T extends object>(table: T | undefined): T => Object.assign(Object.create(null), table)
-  const { invoke, receive, timeout } = definition
-  return { ...definition, invoke: own(invoke), receive: own(receive), timeout: own(timeout) }
+  const { invoke, receive, timeout, receiveAny } = definition
+  const messages = receiveAny ? new Proxy({}, { get: () => receiveAny }) : own(receive)
+  return { ...definition, invoke: own(invoke), receive: messages, timeout: own(timeout) }
 }
 
 type DeclaredOperation = { f: string; key?: Json; value?: Json; at?: string | string[] }

@@ -16,6 +16,8 @@ interface ReplayRun {
   readonly model: TracedModel
   /** The explanation of the violation on the current model; absent if the recorded one applies. */
   readonly explained: TraceExplanation | undefined
+  /** The violating run of an implementation that has changed since the trace was recorded. */
+  readonly current: Trace | undefined
 }
 
 /** Throws `UsageError` if the model does not behave as the trace records. */
@@ -26,9 +28,15 @@ export async function runReplay({ trace, file, modelFile }: ReplayRequest): Prom
   const model = await modelOf(trace, file, modelFile)
   const verdict = withMismatchAsUsageError(trace, file, () => toModel(model.protocol).replay(trace, model.property))
   if (verdict === undefined) throw kindMismatchError(model.property, trace, file)
-  const { failsAt, explained, isStalled, ...more } = verdict
+  const { failsAt, explained, isStalled, followed, ...more } = verdict
   const stall = isStalled && { verdict: 'unknown' as const, reason: noProgressVerdict(model.property).reason }
-  return { model, explained, output: replayJson(trace, failsAt, { ...more, ...stall }) }
+  const changed = followed && { stepsFollowed: followed.steps }
+  return {
+    model,
+    explained,
+    current: followed?.trace,
+    output: replayJson(trace, failsAt, { ...more, ...stall, ...changed }),
+  }
 }
 
 export function replayJson(trace: Trace, failsAt: number | undefined, more: Partial<ReplayOutput> = {}): ReplayOutput {

@@ -31,6 +31,8 @@ export interface ReplayOutput {
   readonly reason?: string
   /** Set if the trace was replayed on a shipped model as an earlier release had it, before a correction. */
   readonly formerModel?: true
+  /** Set if an implementation has changed since the trace was recorded: how many of the steps it could take. */
+  readonly stepsFollowed?: number
   /** A digest of the steps. Absent for plain machines. */
   readonly fingerprint?: string
 }

@@ -1,6 +1,6 @@
 /** The reverse of shrinking a scenario: translates a run to a system with more nodes, clients or operations. */
 import { Run, type System } from '../../kernel/index.js'
-import { continueWith, type Encoding, type LabelledEvent, labelsOf } from './labels.js'
+import { continueWith, ENCODINGS, type LabelledEvent, labelsOf } from './labels.js'
 import { renameLabel } from './naming.js'
 import { groupsOf } from './scenario.js'
 
@@ -8,7 +8,6 @@ import { groupsOf } from './scenario.js'
 type Mirrors = ReadonlyMap<string, readonly string[]>
 
 const MIRRORS_MAX = 32
-const ENCODINGS: readonly Encoding[] = ['content', 'same', 'oldest', 'newest']
 
 /**
  * Yields runs of `target` that resemble `run`. In the first ones the additional nodes are idle. In the others they

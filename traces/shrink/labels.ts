@@ -24,6 +24,8 @@ import { isEnabled, messageEvents } from '../../kernel/system/index.js'
  */
 export type Encoding = 'content' | 'oldest' | 'newest' | 'same'
 
+export const ENCODINGS: readonly Encoding[] = ['content', 'same', 'oldest', 'newest']
+
 export interface LabelledEvent {
   readonly scheduled: ScheduledEvent
   /** Position among the messages of the same type and link, oldest first; 0 for events without a message. */
@@ -57,14 +59,14 @@ export const participantsOf = (event: ScheduledEvent): string[] =>
 export function continueWith(run: Run, labels: Iterable<LabelledEvent>, encoding: Encoding): Run {
   for (const label of labels) {
     catchModelError(() => {
-      const choice = choiceOf(run, label, encoding)
+      const choice = resolveLabel(run, label, encoding)
       if (choice) run.take(choice)
     })
   }
   return run
 }
 
-function choiceOf(
+export function resolveLabel(
   run: Run,
   { scheduled, position, origin }: LabelledEvent,
   encoding: Encoding,

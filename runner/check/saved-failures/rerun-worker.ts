@@ -1,6 +1,21 @@
 /** Replays one saved failure on the current model, in a worker. */
-import { confirmViolation, isSimplerVerified, Judge, type Sampler, shrunkTrace } from '../../../explore/index.js'
-import { BUDGETS, canonicalText, catchModelError, type Json, type Run, System } from '../../../kernel/index.js'
+import {
+  confirmViolation,
+  followTrace,
+  isSimplerVerified,
+  Judge,
+  type Sampler,
+  shrunkTrace,
+} from '../../../explore/index.js'
+import {
+  BUDGETS,
+  canonicalText,
+  catchModelError,
+  implementationOf,
+  type Json,
+  type Run,
+  System,
+} from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { systemOf, type Trace, traceKind, unshrunkScenarioOf } from '../../../traces/index.js'
 import { originForRun } from '../../../traces/machine/index.js'
@@ -25,7 +40,10 @@ export function rerunFailure(
   // The steps are left out so that a saved failure cannot enable faults that the current rules forbid.
   const smaller = systemOf({ ...saved, steps: [], budgets: Object.fromEntries(given) }, protocol)
   const property = properties.find((candidate) => candidate.name === name)!
-  const replayed = traceKind(saved).replayEnabled(saved, smaller).run
+  const replayed =
+    implementationOf(protocol.definition) === undefined
+      ? traceKind(saved).replayEnabled(saved, smaller).run
+      : followTrace(saved, smaller, property).run
   if (new Judge(smaller).failsAt(replayed, property) === undefined) return { budgets }
   const run = confirmInRequestedConfig(replayed, saved, system, property)
   if (run === undefined) return { budgets, failsElsewhere: true }

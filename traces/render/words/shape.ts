@@ -29,6 +29,9 @@ export type ValueShape =
   /** `items` are the micro-operations. */
   | { readonly kind: 'transaction'; readonly items: readonly Json[] }
 
+/** The fields with `$` hold the encoded message of an implementation. */
+const UNSHOWN_FIELDS = ['type', '$wire', '$foreign', '$real']
+
 export function shapeOf(value: Json | undefined): ValueShape {
   if (typeof value !== 'object' || value === null) return { kind: 'simple' }
   if (Array.isArray(value)) {
@@ -47,7 +50,8 @@ export function shapeOf(value: Json | undefined): ValueShape {
   const fields = Object.entries(record)
   const { type } = record
   if (typeof type === 'string' && ('$args' in record || '$call' in record)) return callShape(type, record)
-  if (typeof type === 'string') return { kind: 'message', type, fields: fields.filter(([name]) => name !== 'type') }
+  if (typeof type === 'string')
+    return { kind: 'message', type, fields: fields.filter(([name]) => !UNSHOWN_FIELDS.includes(name)) }
   if (isAnsweredRead(record)) return { kind: 'operation', words: [record.f!, record.key!], found: record.value! }
   return isOperation(record) ? { kind: 'operation', words: operationParts(record) } : { kind: 'record', fields }
 }

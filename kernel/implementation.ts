@@ -1,0 +1,23 @@
+/** Hooks for protocols in which real implementations run some roles. `faultline/implementation` supplies them. */
+import type { ProtocolRuntime } from './runtime.js'
+import type { State } from './system/layout.js'
+import type { Reaction } from './system/reactions.js'
+import type { System } from './system/system.js'
+import type { AnyView } from './view.js'
+
+export interface ImplementationHooks {
+  /** Returns a view in which reading something that the mapping does not supply is an error. */
+  guardView(view: AnyView, system: System): AnyView
+  /** Returns the lines that an implementation logged in a reaction. */
+  logOf(system: System, before: State, reaction: Reaction): readonly string[]
+  /** Handlers that exist only in case an implementation needs them, such as `server.timeout.timer`. */
+  readonly optionalHandlers: readonly string[]
+}
+
+/** Unlike those of a simulation, its roles have no `RoleRuntime`. */
+export interface ImplementationRuntime extends ProtocolRuntime {
+  readonly implementation: ImplementationHooks
+}
+
+export const implementationOf = (definition: { readonly runtime?: ProtocolRuntime }): ImplementationHooks | undefined =>
+  (definition.runtime as ImplementationRuntime | undefined)?.implementation

@@ -1,0 +1,100 @@
+/** Seeded randomness, a virtual clock and a captured console for one node that runs in this process. */
+import { format } from 'node:util'
+import seedrandom from 'seedrandom'
+import { guardState } from '../../../kernel/guards/index.js'
+import type { InitEvent } from '../wire.js'
+
+const EPOCH_MS = Date.UTC(2020, 0, 1)
+const TICK_MS = 1000
+/** Without a clock in the protocol, each life of a node starts this much later than the one before. */
+const LIFE_MS = 3_600_000
+const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug'] as const
+
+export class SeededEnvironment {
+  /** The lines that the last call logged. */
+  log: string[] = []
+  /** The first function that the last call used although it has no substitute. The call may have caught the error. */
+  refused: string | undefined
+  private generator: (() => number) | undefined
+  private events = 0
+  private elapsedMs = 0
+
+  constructor(private readonly init: Pick<InitEvent, 'seed' | 'restarts'>) {}
+
+  /** Calls `action` for one event. `now` is the node's clock in ticks, if the protocol has one. */
+  run<T>(now: number | undefined, action: () => T): T {
+    this.elapsedMs = (now === undefined ? this.init.restarts * LIFE_MS : now * TICK_MS) + this.events++
+    this.log = []
+    this.refused = undefined
+    const originals = CONSOLE_METHODS.map((name) => console[name])
+    for (const name of CONSOLE_METHODS) console[name] = this.capture
+    guardState.substitute = this.substitute
+    try {
+      return action()
+    } finally {
+      guardState.substitute = undefined
+      for (const [i, name] of CONSOLE_METHODS.entries()) console[name] = originals[i]!
+    }
+  }
+
+  private readonly capture = (...args: unknown[]): void => void this.log.push(...format(...args).split('\n'))
+
+  private readonly substitute = (name: string, args: readonly unknown[]): unknown => {
+    switch (name) {
+      case 'Math.random':
+        return this.random()
+      case 'crypto.getRandomValues':
+        return this.fill(args[0] as ArrayBufferView)
+      case 'crypto.randomFillSync':
+        return this.fill(...(args as [ArrayBufferView, number?, number?]))
+      case 'crypto.randomUUID':
+        return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => this.below(16).toString(16))
+      case 'crypto.randomBytes':
+        return args.length === 1 ? this.fill(Buffer.alloc(args[0] as number)) : this.refuse(name)
+      case 'crypto.randomInt': {
+        if (typeof args.at(-1) === 'function') return this.refuse(name)
+        const [min, max] = (args.length === 1 ? [0, ...args] : args) as [number, number]
+        return min + this.below(max - min)
+      }
+      case 'Date.now':
+        return EPOCH_MS + this.elapsedMs
+      case 'performance.now':
+        return this.elapsedMs
+      case 'process.uptime':
+        return this.elapsedMs / 1000
+      case 'process.hrtime.bigint':
+        return BigInt(this.elapsedMs) * 1_000_000n
+      case 'process.hrtime': {
+        const [seconds = 0, nanoseconds = 0] = (args[0] ?? []) as number[]
+        const ms = this.elapsedMs - seconds * 1000 - nanoseconds / 1e6
+        return [Math.floor(ms / 1000), (ms % 1000) * 1e6]
+      }
+      default:
+        return this.refuse(name)
+    }
+  }
+
+  private refuse(name: string): never {
+    this.refused ??= name
+    throw new Error(`${name}() is not available in a step`)
+  }
+
+  private random(): number {
+    this.generator ??= seedrandom.alea(String(this.init.seed))
+    return this.generator()
+  }
+
+  private below(limit: number): number {
+    return Math.floor(this.random() * limit)
+  }
+
+  private fill<T extends ArrayBufferView | ArrayBuffer>(target: T, offset = 0, count?: number): T {
+    const bytes = ArrayBuffer.isView(target)
+      ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength)
+      : new Uint8Array(target as ArrayBuffer)
+    const width = (target as { BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1
+    const end = count === undefined ? bytes.length : (offset + count) * width
+    for (let i = offset * width; i < end; i++) bytes[i] = this.below(256)
+    return target
+  }
+}

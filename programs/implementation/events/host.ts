@@ -1,0 +1,182 @@
+/** Presents a stateful implementation as a pure function of a node's earlier events and one more. */
+import { hash } from 'node:crypto'
+import { guardState } from '../../../kernel/guards/index.js'
+import { KernelBug, toJson } from '../../../kernel/index.js'
+import type { Driver } from '../adapters/adapter.js'
+import { ADAPTER_PROTOCOL_VERSION, type AdapterReply } from '../wire.js'
+import { type EventStep, EventTree, type NodeLife } from './event-tree.js'
+import { FingerprintCheck } from './fingerprint-check.js'
+import { AdapterError, type PendingStep, Replayer } from './replayer.js'
+import { parseReply } from './reply.js'
+
+export interface HostContext {
+  readonly self: string
+  /** One object for each system. */
+  readonly nodes: Readonly<Record<string, readonly string[]>>
+  readonly config: object
+  readonly now: number
+}
+
+/** An event without its node and time. */
+export interface HostEvent {
+  /** The type of the event with that of its message, timer or operation. */
+  readonly kind: string
+  /** The fields of the event as JSON text, without braces. */
+  readonly fields: string
+}
+
+export interface HostedStep {
+  /** Stands for the node's memory after the event. */
+  readonly key: string
+  readonly reply: AdapterReply
+  readonly step: EventStep
+}
+
+interface HostedSystem {
+  readonly tree: EventTree
+  readonly scenario: string
+  readonly cluster: ReadonlySet<string>
+  calls: number
+}
+
+/** New systems share a tree until it has this many steps. A tree is freed with the last system that uses it. */
+const SHARED_STEPS_MAX = 20_000
+/**
+ * A history is replayed in a second process for the first calls of each system, even if their replies are cached; for the
+ * first new steps of each kind of event; and then for one new step in `VERIFIED_INTERVAL`.
+ */
+const VERIFIED_FIRST = 8
+const VERIFIED_INTERVAL = 256
+
+export class Host {
+  private readonly systems = new WeakMap<object, HostedSystem>()
+  private trees: WeakRef<EventTree>[] = []
+  private shared: EventTree | undefined
+  private readonly primary: Replayer
+  /** Another process shows what is constant within one, such as the seed of its hash tables. */
+  private readonly verifier: Replayer
+  private readonly fingerprints: FingerprintCheck
+  /** The number of new steps, by scenario and kind of event. */
+  private readonly counts = new Map<string, Map<string, number>>()
+  private readonly fatalErrors = new Map<string, AdapterError>()
+
+  constructor(
+    driver: Driver,
+    readonly hasClock: boolean,
+  ) {
+    this.primary = new Replayer(driver)
+    this.verifier = new Replayer(driver)
+    this.fingerprints = new FingerprintCheck(this.verifier)
+  }
+
+  storedSteps(context: HostContext): number {
+    return this.systems.get(context.nodes)?.tree.size ?? 0
+  }
+
+  /** Starts a node with nothing but the disk of `crashed`, which is the key of its memory before a crash. */
+  start(context: HostContext, crashed?: string): HostedStep {
+    return this.unguarded(context, (system) => {
+      const before = crashed === undefined ? undefined : this.stepOf(crashed, system)
+      const restarts = before === undefined ? 0 : before.life.restarts + 1
+      const life: NodeLife = { node: context.self, restarts, cluster: system.cluster, scenario: system.scenario }
+      const seed = Number.parseInt(hash('sha1', `${life.node} ${restarts}`).slice(0, 8), 16) >>> 1
+      const disk = before?.disk ?? 'null'
+      const fields = `"type":"init","version":${ADAPTER_PROTOCOL_VERSION},${life.scenario},"seed":${seed},"restarts":${restarts},"disk":${disk}`
+      const pending = { parent: undefined, input: this.inputOf(fields, context), life }
+      return this.extend(system, pending, restarts === 0 ? 'init' : 'restart', disk)
+    })
+  }
+
+  apply(context: HostContext, key: string, { kind, fields }: HostEvent): HostedStep {
+    return this.unguarded(context, (system) => {
+      const parent = this.stepOf(key, system)
+      return this.extend(system, { parent, input: this.inputOf(fields, context), life: parent.life }, kind, parent.disk)
+    })
+  }
+
+  /** Returns the last reply of the history with this key. */
+  replyOf(context: HostContext, key: string): AdapterReply {
+    return parseReply(this.stepOf(key, this.systemOf(context)).outputText)
+  }
+
+  /** Reports a reply that the mapping cannot use. `problem` continues a sentence whose subject is the adapter. */
+  reject(context: HostContext, { step }: HostedStep, problem: string): never {
+    return this.unguarded(context, () => {
+      throw this.primary.errorAt(step, problem)
+    })
+  }
+
+  private inputOf(fields: string, context: HostContext): string {
+    return `{"node":${JSON.stringify(context.self)},${fields}${this.hasClock ? `,"now":${context.now}` : ''}}`
+  }
+
+  private extend(system: HostedSystem, pending: PendingStep, kind: string, diskBefore: string): HostedStep {
+    const { parent, input, life } = pending
+    let fresh = undefined as AdapterReply | undefined
+    const step = system.tree.extend(parent, input, (key) => {
+      const { text, reply } = this.primary.apply(pending)
+      const isWritten = reply.disk !== undefined && reply.exception === undefined
+      fresh = reply
+      return { key, parent, input, life, outputText: text, disk: isWritten ? JSON.stringify(reply.disk) : diskBefore }
+    })
+    if (fresh !== undefined) this.primary.arrive(step)
+    const isDue = fresh !== undefined && this.countStep(life.scenario, kind)
+    if (system.calls++ < VERIFIED_FIRST || isDue) this.verifier.verify(step)
+    if (fresh !== undefined) this.merge(system.tree, step, fresh)
+    return { key: (step.representative ?? step).key, reply: fresh ?? parseReply(step.outputText), step }
+  }
+
+  private merge(tree: EventTree, step: EventStep, { fingerprint, state, exception }: AdapterReply): void {
+    if (fingerprint !== undefined && exception === undefined)
+      step.representative = tree.merge(step, JSON.stringify([fingerprint, state]))
+    if (step.representative !== undefined || step.parent?.original !== undefined) this.fingerprints.add(step)
+  }
+
+  /** Returns whether the step is to be verified. */
+  private countStep(scenario: string, kind: string): boolean {
+    if (!this.counts.has(scenario)) this.counts.set(scenario, new Map())
+    const counts = this.counts.get(scenario)!
+    const count = counts.get(kind) ?? 0
+    counts.set(kind, count + 1)
+    return count < VERIFIED_FIRST || count % VERIFIED_INTERVAL === 0
+  }
+
+  /** A look ahead copies states to another system, which may have another tree. */
+  private stepOf(key: string, { tree }: HostedSystem): EventStep {
+    const step = tree.find(key) ?? this.trees.map((other) => other.deref()?.find(key)).find((found) => found)
+    if (step === undefined) throw new KernelBug('a state of an implementation was used outside its system')
+    return step
+  }
+
+  private systemOf({ nodes, config }: HostContext): HostedSystem {
+    const known = this.systems.get(nodes)
+    if (known !== undefined) return known
+    if (this.shared === undefined || this.shared.size > SHARED_STEPS_MAX) {
+      this.shared = new EventTree()
+      this.trees = [new WeakRef(this.shared), ...this.trees.filter((tree) => tree.deref() !== undefined)]
+    }
+    const scenario = JSON.stringify({ nodes, config: toJson(config) }).slice(1, -1)
+    const system = { tree: this.shared, scenario, cluster: new Set(Object.values(nodes).flat()), calls: 0 }
+    this.systems.set(nodes, system)
+    return system
+  }
+
+  /** Replays take the place of the guards against impure handlers. An `AdapterError` is reported as it is worded. */
+  private unguarded<T>(context: HostContext, action: (system: HostedSystem) => T): T {
+    const { scope } = guardState
+    guardState.scope = undefined
+    const system = this.systemOf(context)
+    try {
+      const fatal = this.fatalErrors.get(system.scenario)
+      if (fatal !== undefined) throw fatal
+      return action(system)
+    } catch (error) {
+      if (!(error instanceof AdapterError)) throw error
+      if (error.isFatal) this.fatalErrors.set(system.scenario, error)
+      if (scope === undefined) throw error
+      return scope.refuse(error.message, undefined)
+    } finally {
+      guardState.scope = scope
+    }
+  }
+}

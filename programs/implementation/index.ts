@@ -1,0 +1,7 @@
+/** Checks real implementations, in any language, against a model: `implemented` hosts one, and `compared` follows one. */
+export type { Adapter } from './adapters/adapter.js'
+export { inProcess } from './adapters/in-process.js'
+export { type JsonLinesOptions, jsonLines } from './adapters/json-lines.js'
+export { compared, implemented } from './protocols.js'
+export type { ImplementationOptions, RoleComparison, RoleImplementation } from './types.js'
+export type { AdapterEvent, AdapterMessage, AdapterReply, InitEvent } from './wire.js'

@@ -1,0 +1,266 @@
+/** A role whose handlers are an implementation. It sends its own messages, and a mapping gives its state the model's form. */
+import { is } from 'immutable'
+import { suggestName } from '../../../kernel/base/index.js'
+import { callUntracked } from '../../../kernel/guards/index.js'
+import { canonicalText, type ErasedEffect, type ErasedRole, Transition, toJson } from '../../../kernel/index.js'
+import { describeValue, fieldsOf } from '../../../kernel/value/index.js'
+import type { HostContext, HostEvent, HostedStep } from '../events/host.js'
+import type { AdapterMessage, AdapterReply } from '../wire.js'
+import { type KernelMessage, mappedMessage, unmappedMessage, wireTextOf } from './messages.js'
+import {
+  BOOKKEEPING_FIELDS,
+  DURABLE_BOOKKEEPING_FIELDS,
+  type HostedState,
+  type HostedStateClass,
+  hostedStateClass,
+  isStopped,
+  type ModelFields,
+} from './node-state.js'
+import {
+  type ClientOperation,
+  invokeEvent,
+  type ModelTimer,
+  modelStart,
+  noteAssumptions,
+  noteForeignMessage,
+  noteReply,
+  type RoleSetting,
+  receiveEvent,
+  refuseMapping,
+  tableOf,
+  timeoutEvent,
+} from './role-support.js'
+import { LoggedTransition } from './step-log.js'
+
+/** `RoleImplementation` without its types. */
+export interface ErasedMapping {
+  readonly state?: (real: unknown, context: HostContext) => ModelFields
+  readonly timers?: (real: unknown, context: HostContext) => readonly ModelTimer[]
+  readonly label?: (message: AdapterMessage) => object
+  readonly messages?: {
+    readonly toModel?: (message: AdapterMessage) => object | undefined
+    readonly fromModel?: (message: object) => AdapterMessage
+  }
+}
+
+/** The kernel needs the names of timers in advance, so one that the model lacks is data of this timer. */
+export const OTHER_TIMER = 'timer'
+const MAPPED_STATES_MAX = 5000
+
+interface MappedState {
+  /** The state with the default values of the hidden fields. */
+  readonly record: HostedState
+  readonly timers: readonly ModelTimer[]
+}
+
+export function hostedRoleOf(role: RoleSetting, mapping: ErasedMapping): ErasedRole {
+  const { invoke = {}, timeout = {}, reliable, healthChecks } = role.model
+  const handlers = new HostedHandlers(role, mapping)
+  const onTimeout = (name: string) => (state: HostedState, second: unknown, third?: HostContext) =>
+    third === undefined
+      ? handlers.timeout(state, name, second as HostContext)
+      : handlers.timeout(state, second as ModelTimer, third)
+  return {
+    init: handlers.init.bind(handlers),
+    recover: handlers.recover.bind(handlers),
+    invoke: tableOf(Object.keys(invoke), () => handlers.invoke.bind(handlers)),
+    receiveAny: handlers.receive.bind(handlers),
+    timeout: tableOf([...Object.keys(timeout), OTHER_TIMER], onTimeout),
+    durable: handlers.durable,
+    hidden: BOOKKEEPING_FIELDS,
+    ...(reliable && { reliable }),
+    ...(healthChecks && { healthChecks }),
+  }
+}
+
+class HostedHandlers {
+  /**
+   * The fields that properties still see after a crash; the node itself restarts from its disk. The first `init` adds those
+   * that are mapped and durable in the model.
+   */
+  readonly durable = [...DURABLE_BOOKKEEPING_FIELDS]
+  /** The fields that the mapping fills; known after its first call. */
+  private fields: readonly string[] | undefined
+  private State: HostedStateClass | undefined
+  /** By context, and by the JSON text of the real state. Equal states then share their parts, which interning skips. */
+  private readonly mapped = new WeakMap<object, Map<string, MappedState>>()
+  /** By context and by the key of a history. It spares parsing the previous reply again. */
+  private readonly lastMapped = new WeakMap<object, Map<string, MappedState>>()
+
+  constructor(
+    private readonly role: RoleSetting,
+    private readonly mapping: ErasedMapping,
+  ) {}
+
+  init(context: HostContext): Transition<HostedState> {
+    noteAssumptions(this.role)
+    const step = this.role.host.start(context)
+    const { exception } = step.reply
+    if (exception !== undefined) this.role.host.reject(context, step, `could not start the node: ${exception}`)
+    return this.transition(undefined, step, context, [])
+  }
+
+  recover(state: HostedState, context: HostContext): Transition<HostedState> {
+    return this.transition(state, this.role.host.start(context, state.$memory), context, [])
+  }
+
+  invoke(state: HostedState, operation: ClientOperation, context: HostContext): Transition<HostedState> {
+    return this.apply(state, invokeEvent(operation), context)
+  }
+
+  receive(state: HostedState, message: KernelMessage, context: HostContext): Transition<HostedState> {
+    const text = wireTextOf(message) ?? this.fromModel(message)
+    return this.apply(state, receiveEvent(message.type, message.from!, text), context)
+  }
+
+  timeout(state: HostedState, timer: ModelTimer, context: HostContext): Transition<HostedState> {
+    const isOther = typeof timer !== 'string' && timer.type === OTHER_TIMER && 'name' in timer
+    return this.apply(state, timeoutEvent(isOther ? String(timer.name) : timer), context)
+  }
+
+  private apply(state: HostedState, event: HostEvent, context: HostContext): Transition<HostedState> {
+    if (isStopped(state)) return new Transition(state, [])
+    const step = this.role.host.apply(context, state.$memory, event)
+    const before = this.lastMapped.get(context)?.get(state.$memory) ?? this.recall(state, context)
+    return this.transition(state, step, context, before.timers)
+  }
+
+  private recall({ $memory }: HostedState, context: HostContext): MappedState {
+    return this.map(this.role.host.replyOf(context, $memory), context)
+  }
+
+  private transition(
+    before: HostedState | undefined,
+    step: HostedStep,
+    context: HostContext,
+    timersBefore: readonly ModelTimer[],
+  ): Transition<HostedState> {
+    const { key, reply } = step
+    noteReply(this.role, reply)
+    const cancel = (timer: ModelTimer): ErasedEffect => ({ effect: 'cancel-timer', timer })
+    if (reply.exception !== undefined) {
+      const stopped = before!.set('$exception', reply.exception || 'an exception without a message')
+      return new LoggedTransition(stopped, timersBefore.map(cancel), reply)
+    }
+    if (reply.state === undefined && (this.mapping.state ?? this.mapping.timers?.length))
+      this.role.host.reject(context, step, 'gave a reply without state; every reply needs it')
+    const mapped = this.map(reply, context)
+    cacheIn(this.lastMapped, context).set(key, mapped)
+    const { record, timers } = mapped
+    const outputs = [...this.sends(step, context), ...responsesOf(reply)]
+    const hasActed = before !== undefined && (before.$hasActed || this.isVisible(before, record, outputs))
+    return callUntracked(() => {
+      const after = record.set('$memory', key).set('$hasActed', hasActed)
+      const set = timers.map((timer): ErasedEffect => ({ effect: 'set-timer', timer }))
+      return new LoggedTransition(after, [...outputs, ...timersBefore.map(cancel), ...set], reply)
+    })
+  }
+
+  /** With a mapping, only a change of its fields counts, since constant fields satisfy almost every invariant. */
+  private isVisible(before: HostedState, after: HostedState, outputs: readonly ErasedEffect[]): boolean {
+    if (this.fields!.length === 0) return outputs.length > 0
+    return this.fields!.some((field) => !is(before.get(field as never), after.get(field as never)))
+  }
+
+  private map({ state }: AdapterReply, context: HostContext): MappedState {
+    const cache = cacheIn(this.mapped, context)
+    // The mapping may read the clock.
+    const text = `${this.role.host.hasClock ? context.now : ''}${JSON.stringify(state)}`
+    let mapped = cache.get(text)
+    if (mapped === undefined) {
+      mapped = callUntracked(() => ({ record: this.recordOf(state, context), timers: this.timersOf(state, context) }))
+      cache.set(text, mapped)
+    }
+    return mapped
+  }
+
+  private recordOf(real: unknown, context: HostContext): HostedState {
+    const { name } = this.role
+    const given = this.mapping.state === undefined ? {} : this.mapping.state(real, context)
+    if (typeof given !== 'object' || given === null || Object.getPrototypeOf(given) !== Object.prototype)
+      refuseMapping(this.role, `expected ${name}.state to return a plain object of fields, got ${describeValue(given)}`)
+    const keys = Object.keys(given)
+    this.State ??= this.createClass(keys, context)
+    const fields = this.fields!
+    const odd = fields.find((field) => given[field] === undefined) ?? keys.find((key) => !fields.includes(key))
+    if (odd === undefined) return this.State(given)
+    const problem = fields.includes(odd) ? `no value for ${odd} (use null for none)` : `${odd} only in some states`
+    return refuseMapping(
+      this.role,
+      `expected ${name}.state to fill the same fields in every state, got ${problem}. The adapter's state is ${JSON.stringify(real)}`,
+    )
+  }
+
+  private createClass(keys: readonly string[], context: HostContext): HostedStateClass {
+    const { name, model } = this.role
+    const known = fieldsOf(modelStart(model, context).state)
+    const unknown = keys.find((key) => !known.includes(key))
+    if (unknown !== undefined)
+      refuseMapping(
+        this.role,
+        `expected ${name}.state to return fields of the model, got ${unknown}; ${suggestName(unknown, known)}`,
+      )
+    this.fields = known.filter((field) => keys.includes(field))
+    this.durable.push(...this.fields.filter((field) => model.durable?.includes(field)))
+    return hostedStateClass(
+      name,
+      this.fields,
+      known.filter((field) => !keys.includes(field)),
+    )
+  }
+
+  private timersOf(real: unknown, context: HostContext): readonly ModelTimer[] {
+    const timers = this.mapping.timers === undefined ? [] : this.mapping.timers(real, context)
+    if (!Array.isArray(timers) || !timers.every((timer) => typeof (timer?.type ?? timer) === 'string'))
+      refuseMapping(
+        this.role,
+        `expected ${this.role.name}.timers to return a list of timers, got ${canonicalText(toJson(timers ?? null))}`,
+      )
+    const isKnown = (timer: ModelTimer) =>
+      typeof timer !== 'string' || Object.hasOwn(this.role.model.timeout ?? {}, timer)
+    return timers.map((timer) => (isKnown(timer) ? timer : { type: OTHER_TIMER, name: timer }))
+  }
+
+  private sends(step: HostedStep, context: HostContext): ErasedEffect[] {
+    const { name, realRoles, host } = this.role
+    return (step.reply.sent ?? []).map(({ to, message: real }): ErasedEffect => {
+      const mapped = this.mapping.messages?.toModel?.(real)
+      const isToReal = realRoles.some((role) => context.nodes[role]!.includes(to))
+      if (mapped === undefined && !isToReal)
+        host.reject(
+          context,
+          step,
+          `sent ${real.type} to ${to}, which the model runs; translate it in ${name}.messages.toModel`,
+        )
+      if (!isToReal) return { effect: 'send', to, message: mapped as KernelMessage }
+      if (mapped !== undefined) return { effect: 'send', to, message: mappedMessage(mapped, real) }
+      const isForeign = this.mapping.messages?.toModel !== undefined
+      if (isForeign) noteForeignMessage(this.role)
+      return { effect: 'send', to, message: unmappedMessage(real, this.mapping.label?.(real) ?? real, isForeign) }
+    })
+  }
+
+  private fromModel({ from, ...message }: KernelMessage): string {
+    const real = this.mapping.messages?.fromModel?.(message)
+    if (real !== undefined) return JSON.stringify(toJson(real))
+    return refuseMapping(
+      this.role,
+      `${from}, which the model runs, sent ${message.type} to an implementation; translate it in ${this.role.name}.messages.fromModel`,
+    )
+  }
+}
+
+function cacheIn(caches: WeakMap<object, Map<string, MappedState>>, context: object): Map<string, MappedState> {
+  let cache = caches.get(context)
+  if (cache === undefined || cache.size >= MAPPED_STATES_MAX) {
+    cache = new Map()
+    caches.set(context, cache)
+  }
+  return cache
+}
+
+const responsesOf = ({ done = [] }: AdapterReply): ErasedEffect[] =>
+  done.map(({ id: operation, value, error, indefinite }) => {
+    if (indefinite) return { effect: 'info', operation, error }
+    return error === undefined ? { effect: 'ok', operation, value } : { effect: 'fail', operation, error }
+  })

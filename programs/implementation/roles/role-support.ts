@@ -1,0 +1,113 @@
+/** What hosted and compared roles share: events for the adapter, the model's initial state, and notes on assumptions. */
+import type { RecordOf } from 'immutable'
+import {
+  callUntracked,
+  guardState,
+  makeWarning,
+  type SourceLocation,
+  type WarningCode,
+} from '../../../kernel/guards/index.js'
+import { type ErasedRole, type Json, ModelError, Transition, toJson } from '../../../kernel/index.js'
+import type { Host, HostContext, HostEvent } from '../events/host.js'
+import type { AdapterReply } from '../wire.js'
+import type { ModelFields } from './node-state.js'
+
+export interface RoleSetting {
+  readonly name: string
+  readonly model: ErasedRole
+  readonly host: Host
+  /** The roles that implementations run. */
+  readonly realRoles: readonly string[]
+  readonly assumes: readonly string[]
+  /** The place to which notes refer. */
+  readonly location: SourceLocation
+}
+
+export type ModelTimer = string | { readonly type: string }
+
+export interface ClientOperation {
+  readonly id: string
+  readonly f: string
+  readonly client?: string
+}
+
+export const invokeEvent = ({ client: _, ...operation }: ClientOperation): HostEvent => ({
+  kind: `invoke ${operation.f}`,
+  fields: `"type":"invoke","operation":${JSON.stringify(toJson(operation))}`,
+})
+
+export const receiveEvent = (type: string, from: string, messageText: string): HostEvent => ({
+  kind: `receive ${type}`,
+  fields: `"type":"receive","from":${JSON.stringify(from)},"message":${messageText}`,
+})
+
+export function timeoutEvent(timer: ModelTimer): HostEvent {
+  const { type, ...data } =
+    typeof timer === 'string' ? { type: timer } : (toJson(timer) as { type: string; [field: string]: Json })
+  const rest = typeof timer === 'string' ? '' : `,"data":${JSON.stringify(data)}`
+  return { kind: `timeout ${type}`, fields: `"type":"timeout","timer":${JSON.stringify(type)}${rest}` }
+}
+
+export const tableOf = <T>(names: readonly string[], entry: (name: string) => T): Record<string, T> =>
+  Object.fromEntries(names.map((name) => [name, entry(name)]))
+
+/** Runs the model's `init`, whose effects the caller may discard. */
+export function modelStart({ init }: ErasedRole, context: HostContext): Transition<RecordOf<ModelFields>> {
+  return callUntracked(() => {
+    const given = init(context as never)
+    return given instanceof Transition ? given : new Transition(given, [])
+  })
+}
+
+/** Reports a mistake in a role's options. */
+export function refuseMapping({ name }: RoleSetting, problem: string): never {
+  guardState.scope?.refuse(problem, undefined)
+  throw new ModelError(name, problem)
+}
+
+const noted = new WeakMap<object, Set<string>>()
+
+/** Adds a note or a warning to the result of the current check, once for each subject. */
+function note({ name, location }: RoleSetting, code: WarningCode, subject: string, message: () => string): void {
+  const diagnostics = guardState.scope?.diagnostics
+  if (diagnostics === undefined) return
+  if (!noted.has(diagnostics)) noted.set(diagnostics, new Set())
+  const subjects = noted.get(diagnostics)!
+  if (subjects.size < subjects.add(`${name} ${subject}`).size) diagnostics.warn(makeWarning(code, message(), location))
+}
+
+export function noteAssumptions(role: RoleSetting): void {
+  const general = [
+    'the adapter reports every message, write and exception',
+    'each event is one atomic step, with no crash inside it',
+    'random numbers come from one seed',
+  ]
+  const message = () => `the result for role ${role.name} assumes that ${[...general, ...role.assumes].join('; ')}`
+  note(role, 'adapter-assumptions', 'general', message)
+}
+
+export function noteForeignMessage(role: RoleSetting): void {
+  const message = () =>
+    `for properties and observers, the messages that ${role.name}.messages.toModel does not translate keep their real types`
+  note(role, 'adapter-assumptions', 'messages', message)
+}
+
+export function noteReply(role: RoleSetting, { fingerprint, exception }: AdapterReply): void {
+  if (fingerprint !== undefined)
+    note(
+      role,
+      'adapter-assumptions',
+      'fingerprint',
+      () =>
+        `states of role ${role.name} with equal fingerprints are merged; that they behave alike is spot-checked, not proved`,
+    )
+  // The built-in property may not be among those selected.
+  if (exception !== undefined)
+    note(
+      role,
+      'stopped-node',
+      'exception',
+      () =>
+        `a node of role ${role.name} raised an exception; other properties are not checked on what it would do afterwards`,
+    )
+}
