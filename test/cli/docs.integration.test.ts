@@ -202,6 +202,7 @@ const optionsIn = (text: string): string[] => [...new Set([...text.matchAll(/--[
 const COMMANDS = [
   'check',
   'exhaust',
+  'mutate',
   'explore',
   'history',
   'history convert',
