@@ -88,6 +88,14 @@ test('a handler that never returns times out, is not a catch, and does not stop 
   expect([verdict, counts['timed-out'], counts.crash]).toEqual(['unknown', 1, 0])
 })
 
+test('a mutant that passed only short checks is undecided, and not a survivor', async () => {
+  const { code, mutants } = await strictly('endless', '--only', 'skip isStarted', '--quick')
+  expect([code, mutants]).toMatchObject([
+    2,
+    [{ status: 'undecided', outcomes: 'not-compared', sampledIn: ['default'] }],
+  ])
+})
+
 test('a crash is a catch of its own kind', async () => {
   const { code, mutants } = await strictly('throwing', '--only', 'invoke.add: skip op')
   expect([code, mutants]).toMatchObject([0, [{ status: 'crash', reason: expect.stringContaining('no operation') }]])
@@ -95,6 +103,7 @@ test('a crash is a catch of its own kind', async () => {
 
 test.each([
   ['failing', [1], "in config default: 'nothing is added' is violated"],
+  ['inert', [2], 'there are no mutants'],
   ['unreached', [1, 2], "does not pass before mutation, in config default: 'added twice'"],
 ])('the suite %s is not a pass, even without --strict', async (suite, codes, message) => {
   const { code, stdout } = await run(suite)

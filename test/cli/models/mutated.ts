@@ -98,3 +98,30 @@ export const looping = relyingOnOperation('looping', () => {})
 export const throwing = relyingOnOperation('throwing', () => {
   throw new Error('no operation')
 })
+
+const Ticker = Record({ ticks: 0, isStarted: false })
+const ticking = vocabulary<{ role: 'ticker'; timer: 'tick' }>()
+const tickerWith = (name: string, ticker: Parameters<typeof ticking.role<ReturnType<typeof Ticker>>>[0]) =>
+  ticking.protocol({
+    name,
+    roles: { ticker: ticking.role(ticker) },
+    cluster: () => ({ ticker: 1 }),
+    configs: { default: {} },
+    workload: () => [],
+    faults: { crash: 1, restart: 1 },
+  })
+
+/** It has infinitely many states, so no search decides a mutant. */
+export const endless = suite(
+  tickerWith('endless', {
+    init: () => ticking.next(Ticker(), ticking.setTimer('tick')),
+    timeout: {
+      tick: (state) => ticking.next(state.merge({ ticks: state.ticks + 1, isStarted: true }), ticking.setTimer('tick')),
+    },
+  }),
+  [always('the count is not negative', ({ nodes }) => nodes.ticker[0]!.ticks >= 0)],
+)
+
+export const inert = suite(tickerWith('inert', { init: () => Ticker(), recover: (state) => ticking.next(state) }), [
+  sometimes('the node is down', (view) => !view.isUp(view.ids.ticker[0]!)),
+])
