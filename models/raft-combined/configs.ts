@@ -1,0 +1,280 @@
+/** Configuration type and named configurations. Fields switch features on; so do the operations of the clients. */
+import type { Faults, Fields, NodeId } from '../../kernel/index.js'
+import { electedField, type Start } from '../raft/embedding.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
+
+type ServerOperation = 'add' | 'addLearner' | 'remove' | 'rejoin' | 'transfer'
+
+/**
+ * `add` adds a voter, or promotes a learner. `reconfigure` replaces all voters. `reset` erases the server that receives
+ * it, and `rejoin` adds an erased server again, as a learner. `transfer` hands over the leadership.
+ */
+export type Request =
+  | { f: 'read'; at?: NodeId }
+  | { f: 'write'; value: number; at?: NodeId }
+  | { [F in ServerOperation]: { f: F; value: NodeId; at?: NodeId } }[ServerOperation]
+  | { f: 'reconfigure'; value: readonly NodeId[]; at?: NodeId }
+  | { f: 'reset'; at?: NodeId }
+
+export interface Config extends Start {
+  servers: number
+  /** The number of initial voters, which are the first servers. The others can be added later. */
+  members: number
+  /** How the set of voters changes: by one server at a time, or through a joint membership. */
+  changes: 'single-server' | 'joint'
+  /** A server may compact its log once it holds this many applied entries; 0: never. */
+  snapshotCount: number
+  preVote: boolean
+  /** A leader steps down unless a quorum replies, and a server that hears a leader ignores candidates. */
+  checkQuorum: boolean
+  /** Whether a leader retransmits, and announces its commit index. */
+  heartbeats: boolean
+  /**
+   * `before-sending`: every write is synced at once. `leader-in-parallel`: a leader replicates its entries while it
+   * syncs them (thesis, section 10.2.1). `background`: nothing waits for a sync, which is unsafe if power fails.
+   */
+  sync: 'before-sending' | 'leader-in-parallel' | 'background'
+  /** The servers that campaign when their election timers fire; `null`: all. */
+  candidates: readonly NodeId[] | null
+  clients: readonly (readonly Request[])[]
+  faults: Faults
+  /** The last term in which a server may campaign. */
+  terms: number
+  /** Timeout budget, shared by all timers. */
+  timeouts: number
+}
+
+const at = (server: NodeId, ...requests: readonly Request[]): Request[] =>
+  requests.map((request) => ({ ...request, at: server }))
+const read: Request = { f: 'read' }
+const write = (value: number): Request => ({ f: 'write', value })
+const add = (value: NodeId): Request => ({ f: 'add', value })
+const addLearner = (value: NodeId): Request => ({ f: 'addLearner', value })
+const remove = (value: NodeId): Request => ({ f: 'remove', value })
+const transfer = (value: NodeId): Request => ({ f: 'transfer', value })
+const reconfigure = (...value: NodeId[]): Request => ({ f: 'reconfigure', value })
+/** Removes a server, erases it and adds it again as a learner. */
+const replaceDisk = (server: NodeId): Request[] => [
+  ...at('server1', remove(server)),
+  ...at(server, { f: 'reset' }),
+  ...at('server1', { f: 'rejoin', value: server }),
+]
+
+/** One leader, and no feature. */
+const plain: Config = {
+  servers: 3,
+  members: 3,
+  elected: true,
+  changes: 'single-server',
+  snapshotCount: 0,
+  preVote: false,
+  checkQuorum: false,
+  heartbeats: false,
+  sync: 'before-sending',
+  candidates: [],
+  clients: [at('server1', write(1))],
+  faults: {},
+  terms: 1,
+  timeouts: 0,
+}
+const pair: Config = { ...plain, servers: 2, members: 2 }
+const successor = { candidates: ['server2'], terms: 2 }
+const restart = { crash: 1, restart: 1 }
+const powerLoss = { ...restart, unsynced: 1 }
+
+export const configs = {
+  /** The first leader's change may be overwritten by a snapshot of the second. */
+  'snapshot-and-change': {
+    ...plain,
+    ...successor,
+    snapshotCount: 2,
+    clients: [at('server1', remove('server3')), at('server2', write(1))],
+    timeouts: 2,
+  },
+  snapshots: {
+    ...plain,
+    snapshotCount: 2,
+    clients: [at('server1', write(1), read)],
+    faults: restart,
+    timeouts: 2,
+  },
+  learner: {
+    ...plain,
+    members: 2,
+    candidates: null,
+    clients: [at('server1', addLearner('server3'), add('server3'))],
+    terms: 2,
+    timeouts: 1,
+  },
+  /** Two leaders each want a change, and the first wants two. */
+  'rival-changes': {
+    ...plain,
+    ...successor,
+    clients: [at('server1', remove('server3')), at('server1', remove('server1')), at('server2', remove('server1'))],
+    timeouts: 1,
+  },
+  joint: {
+    ...plain,
+    ...successor,
+    servers: 4,
+    changes: 'joint',
+    clients: [at('server1', reconfigure('server1', 'server4'))],
+    timeouts: 1,
+  },
+  'leader-leaves': {
+    ...plain,
+    members: 2,
+    changes: 'joint',
+    candidates: null,
+    clients: [at('server1', reconfigure('server2', 'server3'))],
+    faults: restart,
+    terms: 2,
+    timeouts: 1,
+  },
+  transfer: {
+    ...plain,
+    clients: [at('server1', transfer('server2')), at('server1', write(1))],
+    terms: 2,
+    timeouts: 1,
+  },
+  'check-quorum': { ...pair, ...successor, checkQuorum: true, clients: [], faults: { crash: 1 }, timeouts: 4 },
+  'pre-vote': { ...plain, ...successor, preVote: true, clients: [], timeouts: 4 },
+  'parallel-sync': { ...plain, ...successor, sync: 'leader-in-parallel', faults: powerLoss, timeouts: 2 },
+  'background-sync': { ...plain, sync: 'background', faults: powerLoss, timeouts: 2 },
+  'wiped-disk': { ...plain, faults: { ...restart, wipe: 1 } },
+  rejoin: {
+    ...plain,
+    clients: [[...replaceDisk('server3'), ...at('server1', add('server3'))], at('server1', write(1))],
+  },
+  'lost-messages': { ...pair, heartbeats: true, faults: { loss: 2 }, timeouts: 3 },
+  /** A cluster grows from one server, whose log is compacted before the second joins. */
+  bootstrap: {
+    ...pair,
+    members: 1,
+    elected: false,
+    snapshotCount: 2,
+    candidates: ['server1'],
+    clients: [at('server1', write(1), addLearner('server2'), add('server2'))],
+    faults: restart,
+    terms: 2,
+    timeouts: 3,
+  },
+  'transfer-with-check-quorum': {
+    ...pair,
+    preVote: true,
+    checkQuorum: true,
+    clients: [at('server1', transfer('server2'))],
+    terms: 2,
+    timeouts: 4,
+  },
+  /** Too large to prove: a target for random and guided search. */
+  everything: {
+    servers: 4,
+    members: 3,
+    elected: true,
+    changes: 'joint',
+    snapshotCount: 2,
+    preVote: true,
+    checkQuorum: true,
+    heartbeats: true,
+    sync: 'leader-in-parallel',
+    candidates: null,
+    clients: [
+      [...replaceDisk('server3'), ...at('server1', reconfigure('server2', 'server3', 'server4'))],
+      at('server1', write(1), read, transfer('server2')),
+      at('server2', write(2), read),
+    ],
+    faults: { ...powerLoss, loss: 1, duplication: 1 },
+    terms: 3,
+    timeouts: 10,
+  },
+} satisfies Record<string, Config>
+
+const yesOrNo = [false, true] as const
+const named = { value: 'server3' }
+
+export const fields: Fields<Config> = {
+  servers: { about: 'number of servers, including non-members', least: 2, tried: 5 },
+  members: { about: 'number of initial voters', least: 1, tried: 4 },
+  elected: electedField,
+  changes: {
+    about: 'whether voters change one at a time, or by joint consensus',
+    values: ['single-server', 'joint'],
+  },
+  snapshotCount: { about: 'compact the log once it holds this many applied entries; 0: never', least: 0, tried: 3 },
+  preVote: { about: 'run a pre-vote round before starting an election', values: yesOrNo },
+  checkQuorum: {
+    about: 'a leader steps down unless a quorum replies, and a server that hears a leader ignores candidates',
+    values: yesOrNo,
+  },
+  heartbeats: { about: 'retransmit entries and announce the commit index', values: yesOrNo },
+  sync: {
+    about: "when writes reach the disk: before any message, a leader's entries in parallel, or all in the background",
+    values: ['before-sending', 'leader-in-parallel', 'background'],
+  },
+  candidates: {
+    about: 'the servers that campaign when their election timers fire; null: all',
+    flaw: (ids) => (ids === null || Array.isArray(ids) ? undefined : `a list or null, got ${JSON.stringify(ids)}`),
+  },
+  clients: {
+    about:
+      'the operations of each client: read, write, add (or promote), addLearner, remove, reconfigure, transfer, reset ' +
+      'and rejoin; all but reset wait at the server named by at until it is the leader',
+    flaw: requestsValidator({
+      read: {},
+      write: { value: 1 },
+      add: named,
+      addLearner: named,
+      remove: named,
+      reconfigure: { value: ['server2', 'server3'] },
+      transfer: named,
+      reset: {},
+      rejoin: named,
+    }),
+  },
+  faults: {
+    about: 'fault budgets',
+    budgets: {
+      crash: 2,
+      restart: 2,
+      unsynced: 1,
+      wipe: 1,
+      loss: 2,
+      duplication: 2,
+      partition: 1,
+      heal: 1,
+      pause: 1,
+      resume: 1,
+    },
+  },
+  terms: { about: 'the last term in which a server may campaign', least: 1, tried: 4 },
+  timeouts: { about: 'timeout budget, shared by all timers', least: 0, tried: 8 },
+}
+
+export const hasOperation = ({ clients }: Config, ...names: readonly Request['f'][]): boolean =>
+  clients.flat().some(({ f }) => names.includes(f))
+
+/** Whether a server can lose its term, after which old messages have an effect again. */
+export const mayForget = (config: Config): boolean =>
+  hasOperation(config, 'reset') || config.sync === 'background' || Boolean(config.faults.wipe)
+
+export function conflict(config: Config): string | undefined {
+  const { servers, members, changes, candidates, clients, terms } = config
+  if (members > servers) return `expected at most ${servers} members, the number of servers, got ${members}`
+  const requests = clients.flat()
+  const ids = idsOf('server', servers)
+  const targets = requests.flatMap((request) => ('value' in request && request.f !== 'write' ? request.value : []))
+  const odd = [...(candidates ?? []), ...targets].find((id) => !ids.includes(id))
+  if (odd !== undefined) return `expected names of servers (${ids.join(', ')}), got ${JSON.stringify(odd)}`
+  if (hasOperation(config, 'reconfigure') && changes !== 'joint')
+    return 'expected changes to be joint for a reconfigure operation, got single-server, which allows only add and remove'
+  if (hasOperation(config, 'transfer') && terms < 2)
+    return `expected at least 2 terms for a transfer operation, whose target starts a new one, got ${terms}`
+  const isReset = (id: NodeId) => requests.some(({ f, at }) => f === 'reset' && [at ?? id].flat().includes(id))
+  const [intact] = requests.flatMap((each) => (each.f === 'rejoin' && !isReset(each.value) ? [each.value] : []))
+  if (intact !== undefined)
+    return `expected a reset operation at ${intact}, which rejoins as an erased server, got none`
+  if (!config.elected && candidates?.every((id) => ids.indexOf(id) >= members))
+    return 'expected an initial voter among the candidates, or elected to be true, got neither: there would be no leader'
+  return findUnknownNode(clients, ids)
+}

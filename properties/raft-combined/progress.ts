@@ -1,0 +1,146 @@
+/** What must have happened once a run is quiescent. Terms are bounded, so a run may end without a leader. */
+import type { NodeId } from '../../kernel/index.js'
+import type { Peer, Roster } from '../../models/raft-combined/index.js'
+import { finallyHolds, type Property } from '../property.js'
+import { isAtLeastAsRecent } from '../raft/invariants.js'
+import {
+  type Config,
+  findAtServers,
+  fullLog,
+  hasQuorum,
+  isSameIncarnation,
+  membershipIn,
+  type View,
+  votersOf,
+} from './oracle.js'
+import { asks, losesData } from './safety.js'
+
+type Find = (server: Peer, view: View, id: NodeId) => string | undefined
+
+const ofEachRunningServer = (name: string, find: Find, only: (config: Config) => boolean): Property<View> => {
+  const describe = (view: View) =>
+    findAtServers(view, (server, _, id) => (view.isUp(id) ? find(server, view, id) : undefined))
+  return finallyHolds<View>(name, (view) => describe(view) === undefined, {
+    only: (config) => !losesData(config) && only(config),
+    explain: (view) => describe(view) ?? [],
+  })
+}
+
+const membershipOf = (server: Peer, view: View): Roster => membershipIn(fullLog(server, view), view)
+const isAvailable = (id: NodeId, membership: Roster, view: View): boolean =>
+  view.isUp(id) && isSameIncarnation(id, membership, view)
+const hasLatestTerm = (server: Peer, { nodes }: View): boolean =>
+  nodes.server.every(({ currentTerm }) => currentTerm <= server.currentTerm)
+
+/** Whether the server leads the latest term, and can reach a quorum. */
+function isStableLeader(server: Peer, view: View): boolean {
+  if (server.role !== 'leader' || !hasLatestTerm(server, view)) return false
+  const membership = membershipOf(server, view)
+  return hasQuorum(membership, (id) => isAvailable(id, membership, view))
+}
+
+const findUnfinishedReplication: Find = (leader, view, id) => {
+  if (!isStableLeader(leader, view)) return undefined
+  const log = fullLog(leader, view)
+  const membership = membershipOf(leader, view)
+  const members = votersOf(membership)
+    .union(membership.learners)
+    .filter((each) => isAvailable(each, membership, view))
+  const behind = members.find((each) => !fullLog(view.stateOf(each), view).equals(log))
+  if (behind !== undefined) return `${behind} never gets the whole log of ${id}, the leader.`
+  if (leader.commitIndex < log.size) return `${id} never commits entry ${log.size}, although a quorum has it.`
+  if (!membership.outgoing.isEmpty()) return `${id} never leaves joint consensus.`
+  // The commit index is announced once, and only by heartbeats.
+  const { heartbeats, faults } = view.config
+  if (!heartbeats || faults.loss || faults.crash || asks(view.config, 'reset')) return undefined
+  const uninformed = members.find((each) => view.stateOf(each).lastApplied < log.size)
+  return uninformed && `${uninformed} never applies entry ${log.size}.`
+}
+
+/** An entry of an earlier leadership may have been overwritten, and an unavailable learner cannot be promoted. */
+const findUnanswered: Find = (server, view, id) => {
+  const lastEvents = new Map(view.history.map((event) => [event.process, event]))
+  const pending = [...lastEvents.values()].filter(({ type, node }) => type === 'invoke' && node === id)
+  const leadsFirstTime = view.observers.elected.count((leaders) => leaders.has(id)) === 1
+  const membership = membershipOf(server, view)
+  const isBlocked = (value: unknown) =>
+    membership.learners.some((each) => [value].flat().includes(each) && !isAvailable(each, membership, view))
+  const isServed = leadsFirstTime && isStableLeader(server, view)
+  const due = pending.find(
+    ({ f, value }) => f === 'reset' || (isServed && !((f === 'add' || f === 'reconfigure') && isBlocked(value))),
+  )
+  return due && `${id} never responds to a ${due.f} operation.`
+}
+
+const findStuckCandidate: Find = (server, view, id) => {
+  if (server.role !== 'candidate' || !hasLatestTerm(server, view)) return undefined
+  const membership = membershipOf(server, view)
+  const isWilling = (voter: NodeId) => {
+    const other = view.stateOf(voter)
+    return (
+      isAvailable(voter, membership, view) &&
+      (other.currentTerm < server.currentTerm || (other.votedFor ?? id) === id) &&
+      isAtLeastAsRecent(fullLog(server, view), fullLog(other, view))
+    )
+  }
+  return hasQuorum(membership, isWilling) ? `${id} stays a candidate, although a quorum would vote for it.` : undefined
+}
+
+/** A voter with a term left must campaign, because its election timer fires unless a leader keeps resetting it. */
+const findIdleVoter: Find = (server, view, id) => {
+  const { candidates, terms } = view.config
+  const membership = membershipOf(server, view)
+  if (server.role === 'leader') return undefined
+  if (server.hearsLeader) return `${id} waits for its leader forever.`
+  const isVoter = votersOf(membership).has(id) && isSameIncarnation(id, membership, view)
+  const mayCampaign = isVoter && (candidates?.includes(id) ?? true) && server.currentTerm < terms
+  // A pre-candidate whose peers are all down sends nothing that could arrive.
+  return mayCampaign && server.role !== 'pre-candidate' ? `${id} never starts another election.` : undefined
+}
+
+const findIsolatedLeader: Find = (server, view, id) => {
+  const membership = membershipOf(server, view)
+  return server.role === 'leader' && !hasQuorum(membership, (each) => isAvailable(each, membership, view))
+    ? `${id} stays leader, although it cannot reach a quorum.`
+    : undefined
+}
+
+const findUncompacted: Find = ({ lastApplied, compacted }, { config }, id) =>
+  lastApplied - compacted.index >= config.snapshotCount
+    ? `${id} never compacts the ${lastApplied - compacted.index} applied entries in its log.`
+    : undefined
+
+/** Only heartbeats retransmit. With CheckQuorum, no state with a leader is quiescent. */
+const keepsReplicating = ({ heartbeats, faults, checkQuorum }: Config): boolean =>
+  (heartbeats || !faults.loss) && !checkQuorum
+
+/** Vote requests are sent once. With CheckQuorum, only those of a transfer are never ignored. */
+const winsElections = (config: Config): boolean =>
+  !config.faults.loss && !asks(config, 'reset') && (!config.checkQuorum || config.candidates?.length === 0)
+const holdsElections = (config: Config): boolean =>
+  asks(config, 'transfer') || (config.candidates?.length !== 0 && config.terms > (config.elected ? 1 : 0))
+
+export const progressProperties = [
+  ofEachRunningServer(
+    "a stable leader's entries commit and reach every member",
+    findUnfinishedReplication,
+    keepsReplicating,
+  ),
+  ofEachRunningServer(
+    'every client gets the response that is due',
+    findUnanswered,
+    (config) => keepsReplicating(config) && config.clients.flat().length > 0,
+  ),
+  ofEachRunningServer(
+    'an unopposed candidate is elected',
+    findStuckCandidate,
+    (config) => winsElections(config) && holdsElections(config),
+  ),
+  ofEachRunningServer('a voter without a leader campaigns', findIdleVoter, holdsElections),
+  ofEachRunningServer(
+    'a leader without a quorum steps down',
+    findIsolatedLeader,
+    ({ checkQuorum, faults }) => checkQuorum && Boolean(faults.crash) && !faults.restart,
+  ),
+  ofEachRunningServer('applied entries are compacted', findUncompacted, ({ snapshotCount }) => snapshotCount > 0),
+]

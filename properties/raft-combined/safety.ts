@@ -1,0 +1,272 @@
+/** Safety of Raft under membership changes, snapshots and lost writes. Source: Ongaro's thesis (2014), chapters 3 to 5. */
+import { Set } from 'immutable'
+import { linearizable, register } from '../../checkers/index.js'
+import type { NodeId } from '../../kernel/index.js'
+import type { Peer, Roster } from '../../models/raft-combined/index.js'
+import type { Past } from '../past.js'
+import { always, forEachNode, history, type Property, type PropertyOptions } from '../property.js'
+import {
+  isAtLeastAsRecent,
+  logTermsAreOrdered,
+  matchIndexIsTrue,
+  mayHaveVoted,
+  votesWereGranted,
+} from '../raft/invariants.js'
+import * as raft from '../raft/safety.js'
+import {
+  type Config,
+  committedMemberships,
+  findAtServers,
+  fullLog,
+  hasQuorum,
+  isSameIncarnation,
+  membershipIn,
+  membershipText,
+  onFullLogs,
+  type View,
+  votersOf,
+} from './oracle.js'
+
+export const asks = ({ clients }: Config, ...names: readonly string[]): boolean =>
+  clients.flat().some(({ f }) => names.includes(f))
+export const changesMembership = (config: Config): boolean =>
+  asks(config, 'add', 'addLearner', 'remove', 'reconfigure', 'rejoin')
+
+const losesUnsynced = ({ sync, faults }: Config): boolean => sync === 'background' && Boolean(faults.unsynced)
+/** Whether a server can forget what it has acknowledged and keep its identity. Raft then guarantees nothing. */
+export const losesData = (config: Config): boolean => Boolean(config.faults.wipe) || losesUnsynced(config)
+const ifDataIsKept = { refuted: (config: Config) => (losesData(config) ? null : undefined) }
+
+/** Builds an invariant of each server from a function that describes its violation. */
+function ofEachServer(
+  name: string,
+  find: (server: Peer, view: View, id: NodeId) => string | undefined,
+  options: PropertyOptions<View> = {},
+  explainMore: (view: View, past: Past<View>) => readonly string[] = () => [],
+): Property<View> {
+  const holds = forEachNode<View, 'server'>('server', (server, view, id) => find(server, view, id) === undefined)
+  return always<View>(name, holds, {
+    ...ifDataIsKept,
+    ...options,
+    explain: (view, past) => [findAtServers(view, find)!, ...explainMore(view, past)],
+  })
+}
+
+/** Tests every server as if it campaigned now, so that a loss shows before the election that would make it final. */
+function findElectableWithout(server: Peer, view: View, id: NodeId): string | undefined {
+  const log = fullLog(server, view)
+  const { committed } = view.observers.ledger
+  const position = committed.findIndex(({ entry }, i) => !entry.equals(log.get(i)))
+  if (position < 0) return undefined
+  const membership = membershipIn(log, view)
+  const wouldVote = (voter: NodeId) =>
+    isSameIncarnation(voter, membership, view) && isAtLeastAsRecent(log, fullLog(view.stateOf(voter), view))
+  if (!hasQuorum(membership, wouldVote)) return undefined
+  const { entry, by } = committed.get(position)!
+  return (
+    `${by} committed ${raft.indexedEntryText(position + 1, entry)}. ${id} lacks it, and could still be elected by ` +
+    `${raft.nodeList(votersOf(membership).filter(wouldVote))}, a quorum of its ${membershipText(membership)}.`
+  )
+}
+
+/** A loss is certain to be possible if the first leader commits a write on two of three servers, and one forgets it. */
+function whyEntriesAreLost(config: Config): string | null | undefined {
+  const { elected, members, clients, faults } = config
+  if (!losesData(config)) return undefined
+  const writes = clients.some(([first]) => first?.f === 'write' && first.at === 'server1')
+  if (!(elected && members === 3 && writes && faults.crash && faults.restart)) return null
+  if (losesUnsynced(config)) return 'a server acknowledges an entry before syncing it, and then loses power'
+  return config.sync === 'before-sending' ? 'a server loses its disk, and votes under its old identity' : null
+}
+
+const ifEntriesAreKept: PropertyOptions<View> = {
+  refuted: whyEntriesAreLost,
+  remedies: (config) => (losesUnsynced(config) ? [{ sync: 'leader-in-parallel' }] : []),
+  limitation: 'a server that has lost its disk must not return under its old identity: remove it, reset it and rejoin',
+}
+
+function findUnelectedLeader(server: Peer, view: View, id: NodeId): string | undefined {
+  const { role, currentTerm: term } = server
+  if (role !== 'leader' || !view.isUp(id)) return undefined
+  const membership = membershipIn(
+    fullLog(server, view).filter((entry) => entry.term < term),
+    view,
+  )
+  const mayCount = (voter: NodeId) =>
+    view.stateOf(voter).incarnation > membership.incarnations.get(voter, 0) ||
+    mayHaveVoted(view.stateOf(voter), id, term)
+  return hasQuorum(membership, mayCount)
+    ? undefined
+    : `${id} leads term ${term} without the votes of a quorum of its ${membershipText(membership)}.`
+}
+
+/** A voter that is being removed may campaign until it knows that the removal is committed. */
+function findCampaigningOutsider(server: Peer, view: View, id: NodeId): string | undefined {
+  if (server.role === 'follower' || !view.isUp(id)) return undefined
+  const log = fullLog(server, view)
+  const latest = membershipIn(log, view)
+  const relevant = [latest, membershipIn(log.take(Math.max(server.commitIndex, latest.index - 1)), view)]
+  return relevant.some((each) => votersOf(each).has(id) && isSameIncarnation(id, each, view))
+    ? undefined
+    : `${id} is ${server.role} in term ${server.currentTerm}, but not a voter in its own log (${membershipText(latest)}).`
+}
+
+function findWrongMembership(server: Peer, view: View, id: NodeId): string | undefined {
+  const latest = membershipIn(fullLog(server, view), view)
+  if (!view.isUp(id) || server.membership.equals(latest)) return undefined
+  return `${id} acts on ${membershipText(server.membership)}, but its snapshot and log say ${membershipText(latest)}.`
+}
+
+function explainStaleMembership(view: View, past: Past<View>): string[] {
+  const id = view.ids.server.find((each) => findWrongMembership(view.stateOf(each), view, each) !== undefined)!
+  const { membership, compacted } = view.stateOf(id)
+  const winner = view.observers.ledger.committed.get(membership.index - 1)?.entry
+  if (membership.index === 0 || membership.index > compacted.index || winner?.equals(membership) !== false) return []
+  const adopted = past.since((then) => then.stateOf(id).membership.equals(membership))
+  const installed = past.since((then) => then.stateOf(id).compacted.equals(compacted))
+  return [
+    `It took that membership from entry ${membership.index} of term ${membership.term} ${past.at(adopted)}, which was never committed.`,
+    `The snapshot that it installed ${past.at(installed)} has ${raft.indexedEntryText(membership.index, winner)} instead.`,
+    `${id} now counts quorums that need not overlap with those of the other servers.`,
+  ]
+}
+
+export const membershipIsLatest = ofEachServer(
+  'a server uses the latest membership in its snapshot and log',
+  findWrongMembership,
+  {},
+  explainStaleMembership,
+)
+
+/** Consecutive memberships have overlapping quorums if they share a set of voters or differ by one. */
+function findUnsafeChange(server: Peer, view: View, id: NodeId): string | undefined {
+  if (server.role !== 'leader' || !view.isUp(id)) return undefined
+  const log = fullLog(server, view)
+  const latest = membershipIn(log, view)
+  if (latest.term !== server.currentTerm) return undefined
+  const previous = membershipIn(log.take(latest.index - 1), view)
+  const change = `${id} changed from ${membershipText(previous)} to ${membershipText(latest)}`
+  if (previous.index > server.commitIndex) return `${change} before the former was committed.`
+  if (log.get(server.commitIndex - 1)?.term !== server.currentTerm || server.commitIndex === 0)
+    return `${change} before it had committed an entry of its own term.`
+  const [before, after] = [previous.members, latest.outgoing.isEmpty() ? latest.members : latest.outgoing]
+  const allowed = view.config.changes === 'joint' ? 0 : 1
+  if (before.subtract(after).size + after.subtract(before).size > allowed) return `${change} in one step.`
+  const unready = latest.members
+    .intersect(previous.learners)
+    .find((each) => isSameIncarnation(each, latest, view) && fullLog(view.stateOf(each), view).size < previous.index)
+  return unready && `${change}, although ${unready} had not caught up.`
+}
+
+function findWrongDatabase(server: Peer, view: View, id: NodeId): string | undefined {
+  const { compacted, saved, snapshotMembership, database, lastApplied, commitIndex } = server
+  const upTo = (index: number) => view.observers.ledger.committed.take(index).map(({ entry }) => entry)
+  const written = (index: number) => upTo(index).flatMap((entry) => (entry.type === 'write' ? [entry.value] : []))
+  const covered = upTo(compacted.index)
+  const isSnapshotRight =
+    covered.size === compacted.index &&
+    saved.consistentIndex === compacted.index &&
+    compacted.term === (covered.last()?.term ?? 0) &&
+    saved.values.equals(written(compacted.index)) &&
+    snapshotMembership.equals(membershipIn(covered, view))
+  if (!isSnapshotRight)
+    return `The snapshot of ${id} (values [${saved.values.join(', ')}], ${membershipText(snapshotMembership)}, last term ${compacted.term}) does not match the first ${compacted.index} committed entries.`
+  if (!view.isUp(id) || (lastApplied === commitIndex && database.values.equals(written(commitIndex)))) return undefined
+  return `The entries up to ${commitIndex} wrote [${written(commitIndex).join(', ')}]. ${id} has applied ${lastApplied}, and has [${database.values.join(', ')}].`
+}
+
+/** Whether a membership is a result of the operation. */
+function fulfils({ members, outgoing, learners, index }: Roster, f: string, value: unknown): boolean {
+  const named = Set([value].flat().map(String))
+  if (!outgoing.isEmpty() || index === 0) return false
+  if (f === 'add') return members.isSuperset(named) && learners.intersect(named).isEmpty()
+  if (f === 'reconfigure') return members.equals(named) && learners.intersect(named).isEmpty()
+  if (f === 'remove') return members.union(learners).intersect(named).isEmpty()
+  return learners.isSuperset(named) && members.intersect(named).isEmpty()
+}
+
+const findUnfulfilledChange = (view: View) =>
+  view.history.find(
+    ({ type, f, value }) =>
+      type === 'ok' &&
+      !['read', 'write', 'transfer', 'reset'].includes(f) &&
+      !committedMemberships(view).some((each) => fulfils(each, f, value)),
+  )
+
+const changesAreCommitted = always<View>(
+  'an acknowledged membership change is committed',
+  (view) => findUnfulfilledChange(view) === undefined,
+  {
+    ...ifDataIsKept,
+    only: changesMembership,
+    explain: (view) => {
+      const { f, value } = findUnfulfilledChange(view)!
+      return `The operation ${f} ${value} succeeded, but no committed membership reflects it.`
+    },
+  },
+)
+
+function forbidLapse(name: string, what: string, only: (config: Config) => boolean): Property<View> {
+  const found = ({ observers }: View) => observers.lapses.found.filter((lapse) => lapse.what === what)
+  return always<View>(name, (view) => found(view).isEmpty(), {
+    ...ifDataIsKept,
+    only,
+    explain: (view) => [...found(view)].map(({ told }) => told),
+  })
+}
+
+/** A register on which the operator's requests have no effect. */
+function registerWithOperators() {
+  const specification = register()
+  const noEffect = { kind: 'write', step: (state: unknown) => state } as const
+  const names = ['add', 'addLearner', 'remove', 'reconfigure', 'rejoin', 'transfer', 'reset']
+  const operations = { ...Object.fromEntries(names.map((name) => [name, noEffect])), ...specification.operations }
+  return { ...specification, operations }
+}
+
+/** Describes a reply that the leader credited to the wrong incarnation of a server. */
+function explainErasure(view: View, past: Past<View>): string[] {
+  return view.ids.server.flatMap((id) => {
+    const { incarnation, currentTerm } = view.stateOf(id)
+    if (incarnation === 0 || !view.nodes.server.some(({ matchIndex }) => matchIndex.get(id, 0) > 0)) return []
+    const erased = past.since((then) => then.stateOf(id).incarnation === incarnation)
+    if (currentTerm > 0) return `${id} was erased ${past.at(erased)}.`
+    return [
+      `${id} was erased ${past.at(erased)} and has received nothing since, so the reply that was counted is from before that.`,
+      'A leader never sends entries up to matchIndex again, so the server would reject its requests forever.',
+    ]
+  })
+}
+
+export const matchIndexIsOfThisIncarnation = onFullLogs(matchIndexIsTrue, ifEntriesAreKept, explainErasure)
+
+export const safetyProperties = [
+  ofEachServer('committed entries survive any election', findElectableWithout, ifEntriesAreKept),
+  ...[
+    raft.electionSafety,
+    raft.appendOnly,
+    raft.logMatching,
+    raft.leaderCompleteness,
+    raft.stateMachineSafety,
+    raft.oneVote,
+    raft.termMonotonic,
+    raft.commitIndexMonotonic,
+    raft.matchIndexMonotonic,
+    votesWereGranted,
+    logTermsAreOrdered,
+  ].map((property) => onFullLogs(property, ifDataIsKept)),
+  matchIndexIsOfThisIncarnation,
+  ofEachServer('a leader has the votes of a quorum', findUnelectedLeader),
+  ofEachServer('only voters campaign', findCampaigningOutsider),
+  membershipIsLatest,
+  ofEachServer('membership changes in safe steps', findUnsafeChange, { only: changesMembership }),
+  changesAreCommitted,
+  ofEachServer('databases and snapshots match the committed entries', findWrongDatabase),
+  forbidLapse('an active leader is not disrupted', 'disruption', ({ preVote, checkQuorum }) => preVote || checkQuorum),
+  forbidLapse('a leader passes a check exactly if a quorum replied', 'checkQuorum', ({ checkQuorum }) => checkQuorum),
+  forbidLapse('leadership is handed to an up-to-date voter', 'transfer', (config) => asks(config, 'transfer')),
+  history<View>('linearizable', linearizable(registerWithOperators()), {
+    ...ifDataIsKept,
+    only: (config) => asks(config, 'read'),
+  }),
+]
