@@ -37,6 +37,7 @@ import { polledSourceSuite } from './polled-source/suite.js'
 import { quorumStoreSuite } from './quorum-store/suite.js'
 import { raftSuite } from './raft/suite.js'
 import { raftByzantineSuite } from './raft-byzantine/suite.js'
+import { raftCombinedSuite } from './raft-combined/suite.js'
 import { raftLeaseSuite } from './raft-lease/suite.js'
 import { raftMembershipSuite } from './raft-membership/suite.js'
 import { raftSnapshotsSuite } from './raft-snapshots/suite.js'
@@ -85,6 +86,7 @@ export const catalogue: readonly Suite[] = [
   raftLeaseSuite,
   raftMembershipSuite,
   raftSnapshotsSuite,
+  raftCombinedSuite,
   etcdSuite,
   kraftSuite,
   zookeeperSuite,

@@ -34,7 +34,10 @@ export function asReplica(
   const effects = step.effects
     .filter((effect) => !('timer' in effect))
     .map(withFields('installSnapshot', { membership: state.snapshotMembership }))
-  return next(state.merge(step.state.toObject()), ...effects)
+  const changed = Object.entries(step.state.toObject()).filter(
+    ([field, value]) => value !== state.get(field, undefined),
+  )
+  return next(state.merge(changed), ...effects)
 }
 
 /**

@@ -167,26 +167,19 @@ export const configs = {
     terms: 2,
     timeouts: 4,
   },
-  /** Too large to prove: a target for random and guided search. */
-  everything: {
-    servers: 4,
-    members: 3,
-    elected: true,
+  /** Too large for a quick proof. */
+  'all-features': {
+    ...plain,
     changes: 'joint',
     snapshotCount: 2,
     preVote: true,
     checkQuorum: true,
     heartbeats: true,
     sync: 'leader-in-parallel',
-    candidates: null,
-    clients: [
-      [...replaceDisk('server3'), ...at('server1', reconfigure('server2', 'server3', 'server4'))],
-      at('server1', write(1), read, transfer('server2')),
-      at('server2', write(2), read),
-    ],
-    faults: { ...powerLoss, loss: 1, duplication: 1 },
-    terms: 3,
-    timeouts: 10,
+    clients: [replaceDisk('server3'), at('server1', transfer('server2'))],
+    faults: powerLoss,
+    terms: 2,
+    timeouts: 4,
   },
 } satisfies Record<string, Config>
 

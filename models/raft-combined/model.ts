@@ -19,10 +19,9 @@
  */
 import { Set } from 'immutable'
 import { preVote, preVoted, vote } from '../raft/election.js'
-import { electedSince, initialServer, raftContext } from '../raft/embedding.js'
+import { asRaft, electedSince, initialServer, raftContext } from '../raft/embedding.js'
 import { isLate } from '../raft/late.js'
 import type { From } from '../raft/messages.js'
-import { Server } from '../raft/state.js'
 import { load } from '../raft-snapshots/database.js'
 import { sequence } from '../sequence.js'
 import { asServer, protectsLeader, replicaOf, withFields } from './adapters.js'
@@ -110,7 +109,7 @@ function isObsolete(state: Peer, message: From<Message>, { self, nodes, config }
   if (message.type === 'timeoutNow') return message.term < state.currentTerm
   if (message.type === 'installSnapshot') return !refusals && message.term < state.currentTerm
   const raft = raftContext(self, nodes.server)
-  return isLate(Server(state.toObject()), message, { ...raft, config: { ...raft.config, refusals } })
+  return isLate(asRaft(state), message, { ...raft, config: { ...raft.config, refusals } })
 }
 
 const request = onEvent(enqueue)

@@ -1,7 +1,7 @@
 /** Global history for the properties. Nothing here calls the logic that it observes. */
 import { Map, Record, Repeat, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { ledgerSince } from '../raft/embedding.js'
+import { asRaft, ledgerSince } from '../raft/embedding.js'
 import { NoOp } from '../raft/log.js'
 import type { From } from '../raft/messages.js'
 import { type IllegalTransition, illegalTransitions, type Ledger, objectionToPreVote } from '../raft/observers.js'
@@ -21,9 +21,10 @@ type Observation = {
 
 /** The state as a Raft server, with placeholders for the entries up to `compacted`. */
 function padded(state: Peer, compacted = state.compacted): Server {
+  if (compacted.index === 0) return asRaft(state)
   const placeholders = Repeat(NoOp({ term: compacted.term }), compacted.index).toList()
   const log = placeholders.concat(state.log.skip(compacted.index - state.compacted.index))
-  return Server({ ...state.toObject(), log })
+  return asRaft(state).set('log', log)
 }
 
 /** The volatile fields of a server that is down are those of the initial state, and mean nothing. */
@@ -82,7 +83,7 @@ export const lapses = {
       ['transfer', findEarlyTransfer(observation)],
     ]
     const found = descriptions.flatMap(([what, told]) => (told === undefined ? [] : [Lapse({ what, told })]))
-    const updated = known.set('found', known.found.union(found))
+    const updated = found.length === 0 ? known : known.set('found', known.found.union(found))
     return known.checkQuorum ? updated.set('replied', repliesAfter(known.replied, observation)) : updated
   },
 }

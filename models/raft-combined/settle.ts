@@ -1,5 +1,4 @@
 /** The work that follows every event: decisions by quorum, applying, waiting requests, the disk and the timers. */
-import { Set } from 'immutable'
 import { sequence } from '../sequence.js'
 import { withFields } from './adapters.js'
 import { continueChange } from './changes.js'
@@ -11,16 +10,16 @@ import { persist } from './storage.js'
 import { type Timer, timerChanges, timersOf } from './timers.js'
 
 const clearLeaderFields = (state: Peer): Step =>
-  next(state.role === 'leader' ? state : state.merge({ announcedCommit: 0, active: Set(), transferee: null }))
+  next(state.role === 'leader' ? state : state.delete('announcedCommit').delete('active').delete('transferee'))
 
 /** In order of priority: a server applies what is committed before it acts on it. */
 const STAGES = [tally, advanceCommit, applyNext, continueChange, startNext, clearLeaderFields]
 
-/** Runs the stages until none changes the state. */
+/** Runs the stages until none changes the state. A stage with nothing to do returns the same record. */
 function settle(state: Peer, context: Context): Step {
   for (const stage of STAGES) {
     const step = stage(state, context)
-    if (!step.state.equals(state)) return sequence(step, (changed) => settle(changed, context))
+    if (step.state !== state) return sequence(step, (changed) => settle(changed, context))
   }
   return next(state)
 }

@@ -80,9 +80,9 @@ export const lastIndexOf = ({ compacted, log }: Peer): number => compacted.index
 /** The latest membership up to `index`, which must not precede the snapshot. */
 export const membershipAt = ({ log, compacted, snapshotMembership }: Peer, index: number): Roster =>
   log
-    .take(index - compacted.index)
-    .filter(isRoster)
-    .last() ?? snapshotMembership
+    .toArray()
+    .slice(0, index - compacted.index)
+    .findLast(isRoster) ?? snapshotMembership
 
 export const latestMembership = (state: Peer): Roster => membershipAt(state, lastIndexOf(state))
 

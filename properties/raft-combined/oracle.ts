@@ -1,7 +1,7 @@
 /** What the properties know about a cluster, computed from logs and history and never by the model's own functions. */
 import { Set } from 'immutable'
 import type { NodeId, ViewOf } from '../../kernel/index.js'
-import { type Entry, type Log, Server, threeNodes } from '../../models/raft/index.js'
+import { asRaft, type Entry, type Log, type Server, threeNodes } from '../../models/raft/index.js'
 import { type Peer, Roster, type raftCombined } from '../../models/raft-combined/index.js'
 import type { Past } from '../past.js'
 import { always, type Property, type PropertyOptions } from '../property.js'
@@ -23,7 +23,7 @@ export const fullLog = ({ compacted, log }: Peer, view: View): Log =>
 
 /** The latest membership in a whole log. */
 export const membershipIn = (log: Log, { ids, config }: View): Roster =>
-  log.filter(isMembership).last() ?? Roster({ members: Set(ids.server.slice(0, config.members)) })
+  log.toArray().findLast(isMembership) ?? Roster({ members: Set(ids.server.slice(0, config.members)) })
 
 export const votersOf = ({ members, outgoing }: Roster): Set<NodeId> => members.union(outgoing)
 
@@ -55,12 +55,12 @@ export function findAtServers(
 /** The server as one of plain Raft: with its whole log, and without beliefs about servers that were erased since. */
 function asRaftServer(id: NodeId, view: View): Server {
   const state = view.stateOf(id)
-  const { currentTerm, votedFor, membership } = state
-  const log = fullLog(state, view)
-  if (!view.isUp(id)) return Server({ currentTerm, votedFor, log })
-  const isIntact = (other: NodeId) => !hasResets(view.config) || isSameIncarnation(other, membership, view)
+  const server = asRaft(state).set('log', fullLog(state, view))
+  if (!view.isUp(id)) return server.set('role', 'follower')
+  if (state.role === 'follower' || !hasResets(view.config)) return server
+  const isIntact = (other: NodeId) => isSameIncarnation(other, state.membership, view)
   const matchIndex = state.matchIndex.filter((_, other) => isIntact(other))
-  return Server({ ...state.toObject(), log, matchIndex, votes: state.votes.filter(isIntact) })
+  return server.merge({ matchIndex, votes: state.votes.filter(isIntact) })
 }
 
 const hasResets = ({ clients }: Config): boolean => clients.some((each) => each.some(({ f }) => f === 'reset'))

@@ -5,7 +5,7 @@ import { progressProperties } from './progress.js'
 import { matchIndexIsOfThisIncarnation, membershipIsLatest, safetyProperties } from './safety.js'
 import { witnesses } from './witnesses.js'
 
-const provable = Object.keys(model.configs).filter((name) => name !== 'everything')
+const provable = Object.keys(model.configs).filter((name) => name !== 'all-features')
 
 export const raftCombinedSuite = catalogueSuite(
   model.raftCombined,
