@@ -81,6 +81,20 @@ const pair: Config = { ...plain, servers: 2, members: 2 }
 const successor = { candidates: ['server2'], terms: 2 }
 const restart = { crash: 1, restart: 1 }
 const powerLoss = { ...restart, unsynced: 1 }
+const lastPowerLoss = { crash: 1, unsynced: 1 }
+
+/** One operator who makes every kind of request that is logged. */
+const everyRequest: Config = {
+  ...pair,
+  changes: 'joint',
+  clients: [
+    [
+      ...at('server1', write(1), read),
+      ...replaceDisk('server2'),
+      ...at('server1', add('server2'), reconfigure('server1'), addLearner('server2')),
+    ],
+  ],
+}
 
 export const configs = {
   /** The first leader's change may be overwritten by a snapshot of the second. */
@@ -134,11 +148,12 @@ export const configs = {
   transfer: {
     ...plain,
     clients: [at('server1', transfer('server2')), at('server1', write(1))],
+    faults: lastPowerLoss,
     terms: 2,
     timeouts: 1,
   },
-  'check-quorum': { ...pair, ...successor, checkQuorum: true, clients: [], faults: { crash: 1 }, timeouts: 4 },
-  'pre-vote': { ...plain, ...successor, preVote: true, clients: [], timeouts: 4 },
+  'check-quorum': { ...pair, ...successor, checkQuorum: true, clients: [], faults: lastPowerLoss, timeouts: 4 },
+  'pre-vote': { ...plain, ...successor, preVote: true, clients: [], faults: lastPowerLoss, timeouts: 4 },
   'parallel-sync': { ...plain, ...successor, sync: 'leader-in-parallel', faults: powerLoss, timeouts: 2 },
   'background-sync': { ...plain, sync: 'background', faults: powerLoss, timeouts: 2 },
   'wiped-disk': { ...plain, faults: { ...restart, wipe: 1 } },
@@ -155,7 +170,7 @@ export const configs = {
     snapshotCount: 2,
     candidates: ['server1'],
     clients: [at('server1', write(1), addLearner('server2'), add('server2'))],
-    faults: restart,
+    faults: powerLoss,
     terms: 2,
     timeouts: 3,
   },
@@ -167,6 +182,9 @@ export const configs = {
     terms: 2,
     timeouts: 4,
   },
+  'every-request': { ...everyRequest, snapshotCount: 2, faults: lastPowerLoss, timeouts: 1 },
+  'every-request-in-parallel': { ...everyRequest, sync: 'leader-in-parallel', timeouts: 12 },
+  'every-request-with-loss': { ...everyRequest, heartbeats: true, faults: { loss: 1 }, timeouts: 1 },
   /** Too large for a quick proof. */
   'all-features': {
     ...plain,

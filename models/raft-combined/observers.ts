@@ -1,6 +1,6 @@
 /** Global history for the properties. Nothing here calls the logic that it observes. */
-import { Map, Record, Repeat, Set } from 'immutable'
-import type { NodeId } from '../../kernel/index.js'
+import { is, Map, Record, Repeat, Set } from 'immutable'
+import type { NodeId, OpId } from '../../kernel/index.js'
 import { asRaft, ledgerSince } from '../raft/embedding.js'
 import { NoOp } from '../raft/log.js'
 import type { From } from '../raft/messages.js'
@@ -13,9 +13,15 @@ import type { Message, Peer, RaftCombined } from './state.js'
 type Observation = {
   readonly node: NodeId
   readonly role: 'server'
-  readonly event: { readonly type: string; readonly message?: From<Message>; readonly timer?: RaftCombined['timer'] }
+  readonly event: {
+    readonly type: string
+    readonly message?: From<Message>
+    readonly timer?: RaftCombined['timer']
+    readonly operation?: { readonly id: OpId }
+  }
   readonly before: Peer
   readonly after: Peer
+  readonly completed: readonly { readonly operation: OpId }[]
   readonly sent: readonly { readonly to: NodeId; readonly message: Message }[]
 }
 
@@ -59,12 +65,16 @@ export const misdeeds = {
 }
 
 /** A step that defeats the purpose of a feature, with a one-sentence description. */
-export const Lapse = Record({ what: 'disruption' as 'disruption' | 'checkQuorum' | 'transfer', told: '' })
+export const Lapse = Record({
+  what: 'disruption' as 'disruption' | 'checkQuorum' | 'transfer' | 'durability' | 'request',
+  told: '',
+})
 export type Lapse = ReturnType<typeof Lapse>
 
 const Lapses = Record({
   preVote: false,
   checkQuorum: false,
+  sync: 'before-sending' as Config['sync'],
   /** CheckQuorum only: for each leader, the servers that have replied since its last check. */
   replied: Map<NodeId, Set<NodeId>>(),
   found: Set<Lapse>(),
@@ -72,15 +82,17 @@ const Lapses = Record({
 type Lapses = ReturnType<typeof Lapses>
 
 export const lapses = {
-  init: ({ preVote, checkQuorum, elected, members }: Config): Lapses => {
+  init: ({ preVote, checkQuorum, sync, elected, members }: Config): Lapses => {
     const followers = Set(Array.from({ length: members - 1 }, (_, i) => `server${i + 2}`))
-    return Lapses({ preVote, checkQuorum, replied: Map(checkQuorum && elected ? [['server1', followers]] : []) })
+    return Lapses({ preVote, checkQuorum, sync, replied: Map(checkQuorum && elected ? [['server1', followers]] : []) })
   },
   observe: (known: Lapses, observation: Observation): Lapses => {
     const descriptions: [Lapse['what'], string | undefined][] = [
       ['disruption', findDisruption(known, observation)],
       ['checkQuorum', findWrongCheck(known, observation)],
       ['transfer', findEarlyTransfer(observation)],
+      ['durability', findLostWrite(known, observation)],
+      ['request', findDroppedRequest(observation)],
     ]
     const found = descriptions.flatMap(([what, told]) => (told === undefined ? [] : [Lapse({ what, told })]))
     const updated = found.length === 0 ? known : known.set('found', known.found.union(found))
@@ -146,4 +158,25 @@ function findEarlyTransfer({ node, before, after, sent }: Observation): string |
   return isTransferring && after.requested.size >= before.requested.size && after.log.size > before.log.size
     ? `${node} appended entry ${last} while it was handing over to ${after.transferee}.`
     : undefined
+}
+
+const PROMISED = ['currentTerm', 'votedFor', 'compacted', 'saved', 'snapshotMembership', 'incarnation'] as const
+
+/** Only a leader that syncs in parallel may lose anything: the entries whose own copies it has not counted. */
+function findLostWrite({ sync }: Lapses, { node, event, before, after }: Observation): string | undefined {
+  if (event.type !== 'crash' || sync === 'background') return undefined
+  const kept = before.log.size - (sync === 'leader-in-parallel' ? before.unsyncedEntries : 0)
+  const isLogKept = after.log.size >= kept && after.log.equals(before.log.take(after.log.size))
+  const lost = isLogKept ? PROMISED.find((field) => !is(before[field], after[field])) : 'log'
+  return lost && `${node} crashed and lost a change of ${lost} on which it had already acted.`
+}
+
+function findDroppedRequest({ node, event, after, completed }: Observation): string | undefined {
+  const id = event.operation?.id
+  const isKept =
+    id === undefined ||
+    completed.some(({ operation }) => operation === id) ||
+    after.requested.some(({ op }) => op === id) ||
+    after.log.some((entry) => entry.type !== 'no-op' && entry.op === id)
+  return isKept ? undefined : `${node} neither answered, started nor queued ${id}.`
 }

@@ -98,6 +98,9 @@ const situationB: Config = { ...figure8, clients: [], timeouts: 4 }
 /** The base of the configurations that are small enough to check progress. Two servers depend on every message. */
 const pair: Config = { ...threeNodes, servers: 2, first: 'server1', clients: [], timeouts: 3, giveUp: 0 }
 
+/** Only elections, among three servers, of which one may stop. */
+const deposed: Config = { ...pair, servers: 3, noOp: false, heartbeats: false, faults: { crash: 1 }, timeouts: 2 }
+
 export const configs = {
   'three-nodes': threeNodes,
   crashes: { ...threeNodes, faults: { crash: 2, restart: 2, loss: 1 } },
@@ -154,6 +157,12 @@ export const configs = {
     faults: { crash: 1 },
     timeouts: 1,
   },
+  'clerk-reads': { ...pair, heartbeats: false, access: 'clerk', clients: [[read]], timeouts: 2 },
+  'logged-read': { ...pair, heartbeats: false, clients: [at('server1', read)], timeouts: 1 },
+  'deposed-leader': deposed,
+  'deposed-reader': { ...deposed, refusals: false, reads: 'read-index', clients: [at('server1', read)], faults: {} },
+  'deposed-by-pre-vote': { ...deposed, refusals: false, preVote: true, faults: {} },
+  'four-pre-votes': { ...pair, servers: 4, heartbeats: false, preVote: true, timeouts: 1 },
 } satisfies Record<string, Config>
 
 const yesOrNo = [false, true] as const

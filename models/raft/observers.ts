@@ -65,7 +65,7 @@ export const ledger = {
 /** An illegal state transition, with a one-sentence description. */
 export const IllegalTransition = Record({ what: 'term' as Kind, told: '' })
 export type IllegalTransition = ReturnType<typeof IllegalTransition>
-type Kind = 'term' | 'vote' | 'commitIndex' | 'matchIndex' | 'log' | 'preVote'
+type Kind = 'term' | 'vote' | 'commitIndex' | 'matchIndex' | 'log' | 'preVote' | 'sender'
 
 export const illegalTransitions = {
   init: () => Set<IllegalTransition>(),
@@ -106,12 +106,17 @@ type Exchange = {
   readonly sent: readonly { readonly to: NodeId; readonly message: Message }[]
 }
 
-/** Also records illegal pre-votes, which leave no trace in the voter's state. */
+/** Also records illegal messages, which leave no trace in the sender's state. */
 export const illegalSteps = {
   ...illegalTransitions,
   observe: (known: Set<IllegalTransition>, observation: Observation & Exchange): Set<IllegalTransition> => {
-    const { node, event, before, sent } = observation
+    const { node, event, before, after, sent } = observation
     const found = illegalTransitions.observe(known, observation)
+    const append = sent.find(({ message }) => message.type === 'appendEntries')
+    if (append !== undefined && [before, after].every((server) => (server as Server).role !== 'leader')) {
+      const told = `${node} sent AppendEntries to ${append.to}, although it is not the leader.`
+      return found.add(IllegalTransition({ what: 'sender', told }))
+    }
     const grant = sent.find(({ message }) => message.type === 'preVoted' && message.granted)
     if (grant === undefined || event.message?.type !== 'preVote') return found
     const objection = objectionToPreVote(before as Server, event.message)

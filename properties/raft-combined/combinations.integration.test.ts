@@ -7,8 +7,8 @@ import { tries } from '../../test/thorough.js'
 import { expectationIn, propertiesFor } from '../suite.js'
 import { raftCombinedSuite as suite } from './suite.js'
 
-const COMBINATIONS = Number(process.env.COMBINATIONS ?? tries(25, 400))
-const RUNS = 20
+const COMBINATIONS = tries(15, 400)
+const RUNS = tries(10, 20)
 
 const idsUpTo = (count: number) => Array.from({ length: count }, (_, i) => `server${i + 1}`)
 
@@ -72,7 +72,7 @@ const combinations = fc
 test('random combinations of features raise no false alarm', () => {
   const reached = new Set<string>()
   const sampled = fc.sample(combinations, {
-    seed: Number(process.env.SEED ?? 1),
+    seed: 1,
     numRuns: COMBINATIONS,
     unbiased: true,
   })

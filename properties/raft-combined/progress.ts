@@ -3,6 +3,7 @@ import type { NodeId } from '../../kernel/index.js'
 import type { Peer, Roster } from '../../models/raft-combined/index.js'
 import { finallyHolds, type Property } from '../property.js'
 import { isAtLeastAsRecent } from '../raft/invariants.js'
+import { pendingOperations } from '../raft/progress.js'
 import {
   type Config,
   findAtServers,
@@ -59,8 +60,9 @@ const findUnfinishedReplication: Find = (leader, view, id) => {
 
 /** An entry of an earlier leadership may have been overwritten, and an unavailable learner cannot be promoted. */
 const findUnanswered: Find = (server, view, id) => {
-  const lastEvents = new Map(view.history.map((event) => [event.process, event]))
-  const pending = [...lastEvents.values()].filter(({ type, node }) => type === 'invoke' && node === id)
+  const pending = pendingOperations(view.history, view.config.clients, view.ids.server).filter(({ servers }) =>
+    servers.every((each) => each === id),
+  )
   const leadsFirstTime = view.observers.elected.count((leaders) => leaders.has(id)) === 1
   const membership = membershipOf(server, view)
   const isBlocked = (value: unknown) =>

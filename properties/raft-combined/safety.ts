@@ -117,6 +117,16 @@ function findWrongMembership(server: Peer, view: View, id: NodeId): string | und
   return `${id} acts on ${membershipText(server.membership)}, but its snapshot and log say ${membershipText(latest)}.`
 }
 
+function findUntrackedMember(server: Peer, view: View, id: NodeId): string | undefined {
+  if (server.role !== 'leader' || !view.isUp(id)) return undefined
+  const peers = votersOf(server.membership).union(server.membership.learners).delete(id)
+  const wrong = [server.matchIndex, server.nextIndex].find((progress) => !peers.equals(Set(progress.keys())))
+  return (
+    wrong &&
+    `${id} tracks ${raft.nodeList(wrong.keys()) || 'nobody'}, but its members are ${membershipText(server.membership)}.`
+  )
+}
+
 function explainStaleMembership(view: View, past: Past<View>): string[] {
   const id = view.ids.server.find((each) => findWrongMembership(view.stateOf(each), view, each) !== undefined)!
   const { membership, compacted } = view.stateOf(id)
@@ -259,12 +269,19 @@ export const safetyProperties = [
   ofEachServer('a leader has the votes of a quorum', findUnelectedLeader),
   ofEachServer('only voters campaign', findCampaigningOutsider),
   membershipIsLatest,
+  ofEachServer('a leader tracks the progress of its members', findUntrackedMember),
   ofEachServer('membership changes in safe steps', findUnsafeChange, { only: changesMembership }),
   changesAreCommitted,
   ofEachServer('databases and snapshots match the committed entries', findWrongDatabase),
   forbidLapse('an active leader is not disrupted', 'disruption', ({ preVote, checkQuorum }) => preVote || checkQuorum),
   forbidLapse('a leader passes a check exactly if a quorum replied', 'checkQuorum', ({ checkQuorum }) => checkQuorum),
   forbidLapse('leadership is handed to an up-to-date voter', 'transfer', (config) => asks(config, 'transfer')),
+  forbidLapse(
+    'a crash loses nothing that was acted on',
+    'durability',
+    ({ faults, sync }) => Boolean(faults.crash) && sync !== 'background',
+  ),
+  forbidLapse('a request is never dropped', 'request', ({ clients }) => clients.flat().length > 0),
   history<View>('linearizable', linearizable(registerWithOperators()), {
     ...ifDataIsKept,
     only: (config) => asks(config, 'read'),

@@ -4,9 +4,10 @@
  *
  * Election timers may fire but need not, so no property here is satisfied merely because a new election starts.
  */
+import type { NodeId } from '../../kernel/index.js'
 import type { Server } from '../../models/raft/index.js'
 import { leadsTo } from '../liveness.js'
-import type { Property } from '../property.js'
+import { always, none, type Property } from '../property.js'
 import { isAtLeastAsRecent } from './invariants.js'
 import type { RaftView } from './safety.js'
 
@@ -14,7 +15,13 @@ type Config = RaftView['config']
 
 /** Liveness needs a search without reductions, which ends only with one initial candidate and few timeouts. */
 export const isSmall = ({ first, timeouts, servers, faults: { partition, pause } }: Config): boolean =>
-  first !== null && timeouts > 0 && timeouts <= 3 && servers >= 2 && servers <= 3 && !partition && !pause
+  first !== null &&
+  timeouts > 0 &&
+  servers >= 2 &&
+  servers <= 4 &&
+  timeouts <= (servers < 4 ? 3 : 1) &&
+  !partition &&
+  !pause
 
 /** Whether the first candidate can win: no log is ahead of its own. */
 const canElect = (config: Config): boolean =>
@@ -65,14 +72,18 @@ const findNoLeader = (view: RaftView): string | undefined =>
 function findUnopposedCandidate(view: RaftView): string | undefined {
   const up = running(view)
   const candidate = up.find(({ id, server }) => {
-    if (server.role !== 'candidate' || !hasLatestTerm(server, view)) return false
+    // In later terms a pre-vote may be refused for the sake of a leader.
+    const campaigns = server.role === 'candidate' || (server.role === 'pre-candidate' && server.currentTerm === 0)
+    if (!campaigns || !hasLatestTerm(server, view)) return false
     const supporters = up.filter(
       ({ server: { currentTerm, votedFor, log } }) =>
         (currentTerm < server.currentTerm || (votedFor ?? id) === id) && isAtLeastAsRecent(server.log, log),
     )
     return isMajority(supporters, view)
   })
-  return candidate && `${candidate.id} stays a candidate, although a majority is up and free to vote for it.`
+  return (
+    candidate && `${candidate.id} stays a ${candidate.server.role}, although a majority is up and free to vote for it.`
+  )
 }
 
 function findLaggingServer(view: RaftView): string | undefined {
@@ -84,22 +95,68 @@ function findLaggingServer(view: RaftView): string | undefined {
   if (behind !== undefined) return `${behind.id} never gets the whole log of ${leader.id}, the leader.`
   if (log.last()?.term === currentTerm && commitIndex < log.size)
     return `${leader.id} never commits entry ${log.size}, although a majority has it.`
+  const unconfirmed = up.find(({ id }) => id !== leader.id && leader.server.matchIndex.get(id, 0) < log.size)
+  if (unconfirmed !== undefined) return `${leader.id} never learns that ${unconfirmed.id} has its whole log.`
   // Followers learn the commit index from the next AppendEntries.
   const uninformed = view.config.heartbeats ? up.find(({ server }) => server.commitIndex < commitIndex) : undefined
   return uninformed && `${uninformed.id} never applies entry ${commitIndex}, which ${leader.id} has committed.`
 }
 
+type Workload = readonly (readonly { readonly f: string; readonly value?: unknown; readonly at?: NodeId }[])[]
+
+/** The operations in progress. A history does not name their servers, so each lists those of all equal requests. */
+export function pendingOperations(history: RaftView['history'], clients: Workload, servers: readonly NodeId[]) {
+  const lastEvents = new Map(history.map((event) => [event.process, event]))
+  return [...lastEvents.values()]
+    .filter(({ type }) => type === 'invoke')
+    .map(({ f, value }) => {
+      const equal = clients.flat().filter((each) => each.f === f && `${each.value ?? ''}` === `${value ?? ''}`)
+      return { f, value, servers: equal.length === 0 ? servers : equal.flatMap(({ at }) => at ?? servers) }
+    })
+}
+
 /** A command that was logged by a leader that was then deposed may be overwritten, so no response is due. */
 function findUnanswered(view: RaftView): string | undefined {
   const { config, history, observers } = view
-  const lastEvents = new Map(history.map((event) => [event.process, event]))
-  const pending = [...lastEvents.values()].find(({ type, f }) => {
-    if (type !== 'invoke') return false
-    if (stableLeader(view) !== undefined) return config.access === 'clerk' || observers.elected.size === 1
-    const isLogged = !observers.elected.isEmpty() && (f === 'write' || config.reads === 'log')
-    return config.access === 'direct' && !hasLeader(view) && !isLogged
+  const leader = stableLeader(view)
+  const pending = pendingOperations(history, config.clients, view.ids.server).find(({ f, servers }) => {
+    const isLogged = f === 'write' || config.reads === 'log'
+    // Without a no-op, ReadIndex waits for a write.
+    const isServed = leader !== undefined && (isLogged || config.noOp)
+    if (config.access === 'clerk') return isServed
+    // Unless it is lost, a vote request tells a deposed leader of the later term.
+    const mayLead = (server: Server) => server.role === 'leader' && (config.faults.loss || hasLatestTerm(server, view))
+    if (running(view).some(({ id, server }) => servers.includes(id) && mayLead(server)))
+      return isServed && observers.elected.size === 1
+    return !isLogged || observers.elected.isEmpty()
   })
   return pending && `A ${pending.f} never gets a response.`
+}
+
+/** A retry would hide a missing response, and would make the log grow, so that no state repeats. */
+function findCommittedUnanswered({ history, observers }: RaftView): string | undefined {
+  const commands = observers.ledger.committed.flatMap(({ entry }) => (entry.type === 'no-op' ? [] : [entry.op]))
+  const responses = history.filter(({ type }) => type === 'ok')
+  return observers.elected.size === 1 && commands.toSet().size > responses.length
+    ? 'The only leader has committed a command, and its client never gets the response.'
+    : undefined
+}
+
+/** Timers have no duration, so even a follower with a leader must be able to time out. */
+function findPassiveFollower(view: RaftView): string | undefined {
+  const first = running(view).find(({ id, server }) => id === view.config.first && server.role === 'follower')
+  return first && `${first.id} has no election timer, so it would wait for a failed leader forever.`
+}
+
+/** A server refuses pre-votes from the leader's first message until its own timer fires. */
+function findWrongMemory(view: RaftView): string | undefined {
+  for (const { id, server } of running(view)) {
+    const { role, hearsLeader, log, currentTerm } = server
+    if (role === 'pre-candidate' && hearsLeader) return `${id} has timed out, and still protects its leader.`
+    if (role === 'follower' && log.last()?.term === currentTerm && !hearsLeader)
+      return `${id} has heard from the leader of term ${currentTerm}, and would not protect it.`
+  }
+  return undefined
 }
 
 function findDeposedLeader(view: RaftView): string | undefined {
@@ -123,11 +180,28 @@ export const progressProperties = [
     findUnanswered,
     (config) =>
       config.clients.flat().length > 0 &&
-      config.noOp &&
+      (config.noOp || config.reads === 'read-index') &&
       // A clerk's retry also retransmits entries.
       (config.access === 'clerk' && config.reads === 'log' ? canElect(config) : canReplicate(config)),
     ['heartbeat', 'retry'],
   ),
+  ends(
+    'a committed command is answered without a retry',
+    findCommittedUnanswered,
+    (config) =>
+      canElect(config) &&
+      config.access === 'clerk' &&
+      config.reads === 'log' &&
+      config.giveUp === 0 &&
+      !config.faults.loss &&
+      !config.faults.crash,
+    [],
+  ),
+  ends('a follower keeps an election timer', findPassiveFollower, canElect, ['election']),
+  always<RaftView>('a follower protects its leader until it times out', none(findWrongMemory), {
+    only: (config) => isSmall(config) && config.preVote && config.logs.length === 0 && !config.faults.restart,
+    explain: (view) => findWrongMemory(view)!,
+  }),
   ends(
     'a deposed leader steps down',
     findDeposedLeader,

@@ -4,6 +4,7 @@ import { raft } from '../../models/raft/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { sometimes } from '../property.js'
+import { acceptedSurvivors } from './accepted.js'
 import { raftExhaustive, raftExhaustiveBugs } from './exhaustive.js'
 import { invariants, readIndexIsCurrent } from './invariants.js'
 import { duelling, progress } from './liveness.js'
@@ -29,8 +30,13 @@ const canWrite = (config: Config): boolean => hasOperation(config, 'write') && m
 /** A leader serves no local read until it has committed an entry of its own term. */
 const canRead = (config: Config): boolean => hasOperation(config, 'read') && (config.reads === 'log' || config.noOp)
 
+/** Whether a leader has something to append. */
+const logsCommands = (config: Config): boolean => hasOperation(config, 'write') || canRead(config)
+
 const levels = consistencyLattice<RaftView>((config) =>
-  hasOperation(config, 'read') ? { strongest: ['linearizable'] } : undefined,
+  canRead(config) || (hasOperation(config, 'read') && hasOperation(config, 'write'))
+    ? { strongest: ['linearizable'] }
+    : undefined,
 )
 
 const answers = ({ history }: RaftView, f: 'read' | 'write') => history.filter((e) => e.f === f && e.type === 'ok')
@@ -42,6 +48,7 @@ export const raftSuite = catalogueSuite(
     ...levels,
     ...invariants,
     readIndexIsCurrent,
+    forbidTransition('only a leader sends AppendEntries', 'sender'),
     forbidTransition('a pre-vote needs an up-to-date log and no active leader', 'preVote', {
       only: ({ preVote }) => preVote,
     }),
@@ -63,7 +70,7 @@ export const raftSuite = catalogueSuite(
     sometimes(
       'an entry of term 2 or later is committed',
       ({ observers }) => observers.ledger.committed.some(({ entry }) => entry.term > 1),
-      { only: (config) => hasOperation(config, 'read', 'write') && mayElectSuccessor(config) },
+      { only: (config) => logsCommands(config) && mayElectSuccessor(config) },
     ),
     sometimes('a write is acknowledged', (view) => answers(view, 'write').length > 0, { only: canWrite }),
     sometimes('a read returns a written value', (view) => answers(view, 'read').some(({ value }) => value !== null), {
@@ -92,7 +99,15 @@ export const raftSuite = catalogueSuite(
   {
     summary:
       'elections, replication, commitment, sessions, pre-vote, ReadIndex; planted bugs include figure 8 of the paper',
-    exhaustive: raftExhaustive,
+    exhaustive: {
+      ...raftExhaustive,
+      'clerk-reads': {},
+      'logged-read': {},
+      'deposed-leader': {},
+      'deposed-reader': {},
+      'four-pre-votes': {},
+    },
+    accepted: acceptedSurvivors,
     variants: [
       {
         variant: model.forgottenVote,

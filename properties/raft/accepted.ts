@@ -1,0 +1,38 @@
+/** The survivors of `faultline mutate raft` that are harmless. */
+
+const on = (messages: readonly string[], ...changes: readonly string[]): string[] =>
+  messages.flatMap((message) => changes.map((change) => `server.receive.${message}: ${change}`))
+
+export const acceptedSurvivors = [
+  {
+    mutants: [
+      ...on(['appendEntries', 'requestVote', 'preVoted'], 'skip matchIndex', 'skip nextIndex'),
+      ...on(['appendEntries', 'requestVote', 'appended'], 'skip votes'),
+    ],
+    because: 'a follower does not read these fields, and its next candidacy or leadership initializes them',
+  },
+  {
+    mutants: on(['appendEntries', 'appended', 'vote'], 'skip votedFor'),
+    because: 'a vote that is carried into a new term only withholds the vote of that term from the other candidates',
+  },
+  {
+    mutants: on(['appended', 'vote'], 'skip nextIndex'),
+    because: 'nextIndex is a hint: the leader sends more entries than needed, and each rejection says where to retry',
+  },
+  {
+    mutants: on(['appendEntries'], 'drop complete', 'drop send response'),
+    because: 'a deposed leader owes no response, since its entries may be overwritten; the client retries or gives up',
+  },
+  {
+    mutants: [...on(['appendEntries', 'appended'], 'skip waiting'), ...on(['vote'], 'skip reads')],
+    because: 'the operation has already been answered, and a second response is ignored',
+  },
+  {
+    mutants: ['clerk.invoke.read: drop send request', 'clerk.invoke.write: drop send request'],
+    because: 'the retry timer sends the request',
+  },
+  {
+    mutants: ['clerk.receive.response: skip pending'],
+    because: 'the clerk resends its finished command until the next one begins, and servers do not apply it twice',
+  },
+]
