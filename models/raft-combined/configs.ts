@@ -91,7 +91,7 @@ const everyRequest: Config = {
     [
       ...at('server1', write(1), read),
       ...replaceDisk('server2'),
-      ...at('server1', add('server2'), reconfigure('server1'), addLearner('server2')),
+      ...at('server1', add('server2'), reconfigure('server1'), addLearner('server2'), remove('server2')),
     ],
   ],
 }
@@ -183,7 +183,7 @@ export const configs = {
     timeouts: 4,
   },
   'every-request': { ...everyRequest, snapshotCount: 2, faults: lastPowerLoss, timeouts: 1 },
-  'every-request-in-parallel': { ...everyRequest, sync: 'leader-in-parallel', timeouts: 12 },
+  'every-request-in-parallel': { ...everyRequest, sync: 'leader-in-parallel', faults: lastPowerLoss, timeouts: 13 },
   'every-request-with-loss': { ...everyRequest, heartbeats: true, faults: { loss: 1 }, timeouts: 1 },
   /** Too large for a quick proof. */
   'all-features': {

@@ -181,7 +181,13 @@ function findWrongDatabase(server: Peer, view: View, id: NodeId): string | undef
     snapshotMembership.equals(membershipIn(covered, view))
   if (!isSnapshotRight)
     return `The snapshot of ${id} (values [${saved.values.join(', ')}], ${membershipText(snapshotMembership)}, last term ${compacted.term}) does not match the first ${compacted.index} committed entries.`
-  if (!view.isUp(id) || (lastApplied === commitIndex && database.values.equals(written(commitIndex)))) return undefined
+  if (
+    !view.isUp(id) ||
+    (lastApplied === commitIndex &&
+      database.consistentIndex === commitIndex &&
+      database.values.equals(written(commitIndex)))
+  )
+    return undefined
   return `The entries up to ${commitIndex} wrote [${written(commitIndex).join(', ')}]. ${id} has applied ${lastApplied}, and has [${database.values.join(', ')}].`
 }
 

@@ -15,8 +15,11 @@ export const isAtLeastAsRecent = (log: Log, other: Log): boolean =>
   ((log.last()?.term ?? 0) - (other.last()?.term ?? 0) || log.size - other.size) >= 0
 
 /** Whether `voter` has voted for `candidate` in `term`, as far as its state can tell: a later term erases the vote. */
-export const mayHaveVoted = (voter: Server, candidate: NodeId, term: number): boolean =>
-  voter.currentTerm > term || (voter.currentTerm === term && voter.votedFor === candidate)
+export const mayHaveVoted = (
+  voter: Pick<Server, 'currentTerm' | 'votedFor'>,
+  candidate: NodeId,
+  term: number,
+): boolean => voter.currentTerm > term || (voter.currentTerm === term && voter.votedFor === candidate)
 
 /** Describes what is false in the state of `server` about `other`, if anything. */
 type FindFalseBelief = (server: Server, other: Server, id: NodeId, otherId: NodeId) => string | undefined
