@@ -14,6 +14,7 @@ import {
 } from '../kernel/index.js'
 import { fileCalling } from './caller.js'
 import type { Exhaustive, SearchCounts } from './exhaustive.js'
+import { isLiveness } from './liveness.js'
 import type { Property } from './property.js'
 // biome-ignore lint/correctness/useImportExtensions: the rule would rewrite .json to .js
 import recorded from './records.json' with { type: 'json' }
@@ -24,7 +25,8 @@ interface TargetRecord {
   readonly shortest?: number
   /** Search counts, by name of the exhaustive configuration. */
   readonly found: Readonly<Record<string, SearchCounts>>
-  /** Numbers of states, by name of a configuration that symbolic search proves. */
+  /** Numbers of states, by name of a configuration that this search proves and no declared one does. */
+  readonly explicit?: Readonly<Record<string, number>>
   readonly symbolic?: Readonly<Record<string, number>>
 }
 
@@ -45,9 +47,24 @@ export function catalogueSuite<V extends VocabularyShape, R extends Roles<V>, O>
   return { ...addRecords(made), variants: made.variants.map(addRecords), file: fileCalling(catalogueSuite) }
 }
 
-/** The recorded number of states of a configuration of the catalogue, if symbolic search proves it. */
-export const symbolicStatesOf = ({ protocol }: Suite, config: string): number | undefined =>
-  records[protocolName(protocol)]?.symbolic?.[config]
+/** Whether the declared search of this name found no violation, and left out no safety property. */
+export function isProvedByDeclaredSearch({ exhaustive, properties }: Suite, name: string): boolean {
+  const { found, without = [] } = exhaustive.find((each) => each.name === name) ?? {}
+  const skipsSafety = properties.some(
+    (each) => without.includes(each.name) && each.kind !== 'sometimes' && !isLiveness(each),
+  )
+  return found !== undefined && found.length === undefined && !skipsSafety
+}
+
+/** The recorded proof of a configuration of the catalogue that no declared search proves. */
+export function recordedProofOf(
+  { protocol }: Suite,
+  config: string,
+): { readonly search: 'explicit' | 'symbolic'; readonly states: number } | undefined {
+  const record = records[protocolName(protocol)]
+  const search = (['explicit', 'symbolic'] as const).find((each) => record?.[each]?.[config] !== undefined)
+  return search && { search, states: record![search]![config]! }
+}
 
 /** A missing record is not an error: a new suite must load before its records can be generated. */
 function addRecords<T extends { readonly protocol: AnyProtocol; readonly exhaustive: readonly Exhaustive[] }>(

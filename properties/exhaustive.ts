@@ -16,6 +16,8 @@ export interface ExhaustiveOptions<Config extends object = object> {
   readonly symmetry?: boolean
   /** Names of properties to skip, such as `sometimes` properties that are unreachable in the reduced configuration. */
   readonly without?: readonly string[]
+  /** Too large for the searches that `check` makes by itself: it runs only when `exhaust` names it. Default: false. */
+  readonly large?: boolean
   readonly found?: SearchCounts
 }
 

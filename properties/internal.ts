@@ -1,7 +1,7 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
 
 export { fileCalling } from './caller.js'
-export { symbolicStatesOf } from './catalogue-suite.js'
+export { isProvedByDeclaredSearch, recordedProofOf } from './catalogue-suite.js'
 export { nameOfConfig } from './conditions.js'
 export { type Exhaustive, exhaustiveSystem, type SearchCounts } from './exhaustive.js'
 export type { Fairness, LivenessKind, LivenessProperty, RelativeView } from './liveness.js'

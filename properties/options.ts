@@ -50,6 +50,7 @@ const EXHAUSTIVE_OPTIONS = optionNames<ExhaustiveOptions>({
   faults: 0,
   symmetry: 0,
   without: 0,
+  large: 0,
   found: 0,
 })
 

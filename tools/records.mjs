@@ -1,17 +1,20 @@
 // Regenerates properties/records.json by running the exhaustive searches that the catalogue declares.
 // Arguments select protocols or planted bugs, and all other records are kept: `npm run records -- wallet raft/leader-votes`.
+// `--long` also repeats the searches that are marked `large`, and spends up to a minute on each proof.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 
 const root = new URL('../', import.meta.url)
 const file = new URL('properties/records.json', root)
-const { catalogue, declaredSearch, recordedCountsOf, protocolName, proveSymbolically } = await loadSources()
+const { catalogue, declaredSearch, isProvedByDeclaredSearch, proveConfiguration, protocolName, recordedCountsOf } =
+  await loadSources()
 
 const targets = catalogue.flatMap((suite) =>
   [null, ...suite.variants].map((bug) => ({ suite, bug, name: protocolName((bug ?? suite).protocol) })),
 )
-const selected = process.argv.slice(2)
+const isLong = process.argv.includes('--long')
+const selected = process.argv.slice(2).filter((word) => word !== '--long')
 const unknown = selected.filter((word) => !targets.some(({ name }) => name === word))
 if (unknown.length > 0) {
   console.error(`expected protocols or planted bugs of the catalogue, got ${unknown.join(', ')}`)
@@ -31,7 +34,8 @@ writeFileSync(file, format(records))
 async function loadSources() {
   const bundle = new URL('node_modules/.cache/records.mjs', root)
   const contents = `export { declaredSearch, recordedCountsOf } from './explore/exhaust/declared.js'
-    export { proveSymbolically } from './explore/exhaust/symbolic-proof.js'
+    export { proveConfiguration } from './explore/exhaust/configuration-proof.js'
+    export { isProvedByDeclaredSearch } from './properties/catalogue-suite.js'
     export { protocolName } from './kernel/index.js'
     export { catalogue } from './properties/catalogue.js'`
   await build({
@@ -48,13 +52,17 @@ async function loadSources() {
 function measure(suite, bug, name) {
   const found = {}
   for (const exhaustive of (bug ?? suite).exhaustive) {
+    if (exhaustive.large && exhaustive.found !== undefined && !isLong) {
+      found[exhaustive.name] = exhaustive.found
+      continue
+    }
     const search = declaredSearch(suite, bug, exhaustive)
     const report = search.run()
     if (report.end === 'stop') throw new Error(`${name}: search ${exhaustive.name} stopped: ${report.reason}`)
     found[exhaustive.name] = recordedCountsOf(report, search.model.properties)
     search.release()
   }
-  if (bug === null) return { found, symbolic: symbolicProofs(suite) }
+  if (bug === null) return { found, ...otherProofs(suite, found, previous[name]) }
   // The largest search derived from the bug's configuration is the closest approximation of that configuration.
   const derived = bug.exhaustive.filter(({ config }) => config === bug.config)
   const counts = (derived.length > 0 ? derived : bug.exhaustive).map((search) => found[search.name])
@@ -63,13 +71,18 @@ function measure(suite, bug, name) {
   return { shortest, found }
 }
 
-/** The states of each configuration that declares no explicit search, if symbolic search proves it. */
-function symbolicProofs(suite) {
-  const proofs = Object.keys(suite.protocol.definition.configs)
-    .filter((config) => !suite.exhaustive.some(({ name }) => name === config))
-    .map((config) => [config, proveSymbolically(suite, config)])
-    .filter(([, states]) => states !== undefined)
-  return proofs.length === 0 ? undefined : Object.fromEntries(proofs)
+/** The states of each configuration that no declared search proves, by the search that does. */
+function otherProofs(suite, found, before) {
+  const measured = { ...suite, exhaustive: suite.exhaustive.map((each) => ({ ...each, found: found[each.name] })) }
+  const proofs = { explicit: {}, symbolic: {} }
+  for (const config of Object.keys(suite.protocol.definition.configs)) {
+    if (isProvedByDeclaredSearch(measured, config)) continue
+    // A proof on record may have needed a long attempt.
+    const wasProved = (before?.explicit?.[config] ?? before?.symbolic?.[config]) !== undefined
+    const proof = proveConfiguration(suite, config, isLong || wasProved)
+    if (proof !== undefined) proofs[proof.search][config] = proof.states
+  }
+  return Object.fromEntries(Object.entries(proofs).filter(([, states]) => Object.keys(states).length > 0))
 }
 
 /** Writes one line per search, which keeps diffs readable. */

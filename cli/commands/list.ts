@@ -153,13 +153,14 @@ const exhaustiveJson = (given: readonly Exhaustive[] = []): object =>
   given.length === 0
     ? {}
     : {
-        exhaustive: given.map(({ name, config, fields, faults, symmetry, without, found }) => ({
+        exhaustive: given.map(({ name, config, fields, faults, symmetry, without, large, found }) => ({
           name,
           config,
           ...(fields === undefined ? {} : { fields }),
           ...(faults === undefined ? {} : { faults }),
           ...(symmetry === true ? { symmetry } : {}),
           ...(without === undefined ? {} : { without }),
+          ...(large === true ? { large } : {}),
           ...(found === undefined ? {} : { found }),
         })),
       }

@@ -1,7 +1,12 @@
 /** `faultline list --markdown`: the catalogue as Markdown, with the recorded results of exhaustive searches. */
 import { BUDGETS, type Budgets, System } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import { type Exhaustive, exhaustiveSystem, symbolicStatesOf } from '../../properties/internal.js'
+import {
+  type Exhaustive,
+  exhaustiveSystem,
+  isProvedByDeclaredSearch,
+  recordedProofOf,
+} from '../../properties/internal.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { withCommas } from '../../traces/render/index.js'
 import { partitionLevels, strongestText, summariseExpectations } from './expectations.js'
@@ -12,7 +17,8 @@ export function listMarkdown(suites: readonly Suite[]): string {
     'This page is printed by `npx faultline list --markdown`, from the suites in `properties/`; a test holds it to that.\n' +
       'Bounds are the budgets of a configuration: how often each fault may happen, timers fire, and clients give up. States are\n' +
       'those that `npx faultline exhaust <protocol> --config <name>` visits: all of them, or all up to the first violation.\n' +
-      'Proved means that every safety property that is expected to hold does so in all states; add `--search symbolic` where it says so.\n' +
+      'Proved means that every safety property that is expected to hold does so in all states; add `--all` to continue after an expected violation,\n' +
+      'and `--search symbolic` where it says so. Sampled means that no proof is on record.\n' +
       'Levels are those of `docs/real-systems/isolation.md`; the strongest ones that hold are pinned, and all others refuted.',
     overview(suites),
     ...suites.map(section),
@@ -51,11 +57,11 @@ function section(suite: Suite): string {
       [
         ...Object.keys(definition.configs).map((config) => configRow(suite, config)),
         ...smaller.map((one) => [
-          `${code(one.name)}: ${code(one.config)}, smaller`,
+          `${code(one.name)}: ${code(one.config)}, ${one.large ? 'a [long proof](../docs/searching/proofs.md)' : 'smaller'}`,
           boundsOf(suite, one),
           '',
           '',
-          statesOf(one),
+          evidenceOf(suite, one.name),
         ]),
       ],
     ),
@@ -79,14 +85,11 @@ function configRow(suite: Suite, config: string): string[] {
 
 function evidenceOf(suite: Suite, config: string): string {
   const exhaustive = suite.exhaustive.find(({ name }) => name === config)
-  if (exhaustive === undefined) {
-    const states = symbolicStatesOf(suite, config)
-    return states === undefined ? 'sampled' : `${withCommas(states)}, proved symbolically`
-  }
-  const { found, without = [] } = exhaustive
-  const skipsInvariant = suite.properties.some(({ name, kind }) => without.includes(name) && kind !== 'sometimes')
-  const isProved = found !== undefined && found.length === undefined && !skipsInvariant
-  return `${statesOf(exhaustive)}${isProved ? ', proved' : ''}`
+  if (exhaustive !== undefined && isProvedByDeclaredSearch(suite, config)) return `${statesOf(exhaustive)}, proved`
+  const proof = recordedProofOf(suite, config)
+  if (proof === undefined) return exhaustive === undefined ? 'sampled' : statesOf(exhaustive)
+  const proved = `${withCommas(proof.states)}, proved${proof.search === 'symbolic' ? ' symbolically' : ''}`
+  return exhaustive?.found?.length === undefined ? proved : `${statesOf(exhaustive)}; all ${proved}`
 }
 
 function boundsOf({ protocol }: Suite, exhaustive: Exhaustive): string {

@@ -10,9 +10,11 @@ import { holdsAtEveryLevel, partitionLevels, strongestText, summariseExpectation
 import { styleOf } from './style.js'
 
 /** Example: `write-and-read  three-nodes, smaller: 23,011 states`. */
-function exhaustiveText({ name, config, fields, faults, found }: Exhaustive): string {
+function exhaustiveText({ name, config, fields, faults, large, found }: Exhaustive): string {
   const parts = [
-    ...(name === config ? [] : [fields === undefined && faults === undefined ? config : `${config}, smaller`]),
+    ...(name === config
+      ? []
+      : [fields === undefined && faults === undefined ? config : `${config}, ${large ? 'changed' : 'smaller'}`]),
     ...(found === undefined ? [] : [`${withCommas(found.distinct)} states`]),
     ...(found?.length === undefined ? [] : [`violated in ${count(found.length, 'step')}`]),
   ]

@@ -35,7 +35,9 @@ const declared: readonly Declared[] = catalogue.flatMap((suite) =>
     })),
   ),
 )
-const withinLimit = declared.filter(({ exhaustive }) => exhaustive.found!.distinct <= LIMIT.limits.states)
+const withinLimit = declared.filter(
+  ({ exhaustive }) => !exhaustive.large && exhaustive.found!.distinct <= LIMIT.limits.states,
+)
 const sizeOf = ({ exhaustive }: Declared): number => exhaustive.found!.distinct
 /** By default the smallest configuration of each protocol and planted bug; all of them in thorough mode. */
 const tried = isThorough
@@ -64,7 +66,7 @@ test('every protocol and planted bug declares an exhaustive configuration with r
       expect(exhaustive.length).toBeGreaterThan(0)
       for (const { found } of exhaustive) expect(found).toBeDefined()
     }
-  const largest = declared.filter(({ exhaustive }) => exhaustive.found!.distinct > LARGEST)
+  const largest = declared.filter(({ exhaustive }) => exhaustive.found!.distinct > LARGEST && !exhaustive.large)
   expect(largest.map(({ name }) => name)).toEqual(LONGEST)
 })
 

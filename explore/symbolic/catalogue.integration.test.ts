@@ -15,10 +15,12 @@ const ONE_IN = 16
 
 const searches = catalogue.flatMap((suite) =>
   [null, ...suite.variants].flatMap((bug) =>
-    (bug ?? suite).exhaustive.map((exhaustive) => ({
-      name: `${suite.protocol.name}${bug === null ? '' : `/${bug.protocol.variant}`} ${exhaustive.name}`,
-      ...{ suite, bug, exhaustive },
-    })),
+    (bug ?? suite).exhaustive
+      .filter(({ large }) => !large)
+      .map((exhaustive) => ({
+        name: `${suite.protocol.name}${bug === null ? '' : `/${bug.protocol.variant}`} ${exhaustive.name}`,
+        ...{ suite, bug, exhaustive },
+      })),
   ),
 )
 

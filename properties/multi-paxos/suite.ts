@@ -1,6 +1,6 @@
 /** Guarantees of Multi-Paxos: one command per slot, and a linearizable register. */
 import type { ViewOf } from '../../kernel/index.js'
-import { FIRST_LEADER, type RegisterConfig } from '../../models/index.js'
+import { FIRST_LEADER, type RegisterConfig, readAt, writeAt } from '../../models/index.js'
 import { ignoresReportedVotes, multiPaxos, promiseInMemory } from '../../models/multi-paxos/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
@@ -29,7 +29,23 @@ export const multiPaxosSuite = catalogueSuite(
   {
     summary:
       'a log of Paxos instances with a stable leader: ballots, recovery of open slots, and reads through the log',
-    exhaustive: { restart: {}, failover: {} },
+    exhaustive: {
+      restart: {},
+      failover: {},
+      'proof-two-writers': {
+        config: 'restart',
+        fields: {
+          clients: [[writeAt('server1', 1)], [writeAt('server2', 2), readAt('server2')]],
+          faults: { crash: 1, restart: 1, duplication: 1 },
+        },
+        large: true,
+      },
+      'proof-two-elections': {
+        config: 'restart',
+        fields: { clients: [[writeAt('server1', 1), readAt('server2')]], timeouts: 2 },
+        large: true,
+      },
+    },
     variants: [
       {
         variant: ignoresReportedVotes,

@@ -168,6 +168,7 @@ const overlaps = ({ clients, replicas, reads, versions, readQuorum, writeQuorum 
 
 const write = { f: 'write', key: 'x', value: 1 } as const
 const read = { f: 'read', key: 'x' } as const
+const longProof = { symmetry: true, large: true }
 
 export const quorumStoreSuite = catalogueSuite(
   quorumStore,
@@ -219,6 +220,17 @@ export const quorumStoreSuite = catalogueSuite(
       lww: {},
       'lost-store': {},
       'lost-store-read-repair': {},
+      'proof-two-reads': {
+        config: 'abd',
+        fields: { clients: [[write], [read, read]], faults: { duplication: 1 } },
+        ...longProof,
+      },
+      'proof-two-writers': {
+        config: 'abd',
+        fields: { clients: [[write], [{ ...write, value: 2 }, read]], faults: { crash: 2, restart: 2 } },
+        ...longProof,
+      },
+      'proof-five-replicas': { config: 'abd-five', fields: { clients: [[write, read]] }, ...longProof },
     },
     variants: [
       {

@@ -11,6 +11,7 @@ const oneWrite = [at('server1', write(1))]
 const writeAndRead = [at('server1', write(1), read)]
 const twoElections = { timeout: 2, giveUp: 0 }
 const reliable = { loss: 0, duplication: 0, partition: 0, heal: 0 }
+const longProof = { symmetry: true, large: true }
 const NO_WRITES = ['a write is acknowledged', 'a read returns a written value']
 /** Released checkpoints of the searches that omit these resume only with the same list of properties. */
 const INVARIANTS = invariants.map(({ name }) => name)
@@ -75,6 +76,24 @@ export const raftExhaustive: ExhaustiveConfigs = {
     fields: { servers: 2, refusals: false, first: 'server1', noOp: false, clients: [[write(1), read]] },
     faults: { timeout: 2, duplication: 0 },
     without: ['two servers take themselves for the leader'],
+  },
+  // Any server may stand for election, and any may get a request.
+  'proof-two-elections': { fields: { clients: [[write(1), read]], timeouts: 2, giveUp: 0 }, ...longProof },
+  'proof-three-elections': {
+    config: 'without-no-op',
+    fields: { ...minimalMessages, clients: [[write(1)], [read]], timeouts: 3, giveUp: 0 },
+    ...longProof,
+  },
+  'proof-crash': {
+    config: 'crashes',
+    fields: {
+      ...minimalMessages,
+      clients: [[write(1), read]],
+      faults: { crash: 1, restart: 1, loss: 1 },
+      timeouts: 2,
+      giveUp: 0,
+    },
+    ...longProof,
   },
   'catch-up': {},
   'lost-read': {},

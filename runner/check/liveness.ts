@@ -131,7 +131,7 @@ class LivenessSearch {
     const { suite, protocol, config } = this.target
     const bug = suite.variants.find((variant) => variant.protocol === protocol)
     for (const exhaustive of [...(bug?.exhaustive ?? []), ...(suite.exhaustive ?? [])]) {
-      if (exhaustive.config !== config || exhaustive.name === config) continue
+      if (exhaustive.config !== config || exhaustive.name === config || exhaustive.large) continue
       const smaller = { ...this.target, exhaustive, config: exhaustiveSystem(protocol, exhaustive).config }
       const properties = exhaustiveProperties(suite, exhaustive).filter(
         (property) =>
