@@ -25,6 +25,9 @@ export interface MutationContext {
 /** Once a mutant is caught without a violation, larger configurations are only sampled for one. */
 const SEARCH_AFTER_CATCH_STATES = 20_000
 
+/** Bounds the sampling of large configurations for a mutant that is accepted or already caught. See `estimatedCost`. */
+const OPTIONAL_SAMPLING_BUDGET = 1.5
+
 type Decision = Omit<MutantOutput, 'id'>
 
 /** A property that the original has as expected and the mutant does not, though a longer trial might change that. */
@@ -60,14 +63,22 @@ export class MutantCheck {
     return this.context.baselines.filter(({ trial }) => trial.affectedIds.has(this.id))
   }
 
-  /** The trials that every mutant gets. A lost witness or a crash does not end them, because a violation says more. */
-  checkBriefly(): Promise<void> {
+  /**
+   * The short trials. A lost witness or a crash does not end them, because a violation says more. `isListed` tells whether
+   * the suite has an acceptance for the mutant.
+   */
+  checkBriefly(isListed: boolean): Promise<void> {
     return this.#guarded(async () => {
       const { affected } = this
       for (const baseline of this.#open)
         if (!affected.includes(baseline) && isFinalTrial(baseline.trial)) this.#open.delete(baseline)
+      let left = OPTIONAL_SAMPLING_BUDGET
       for (const effort of ['shallow', 'screen', undefined] as const)
         for (const baseline of affected) {
+          if (effort === undefined && baseline.effort === 'sample' && (isListed || this.decision !== undefined)) {
+            if (left <= 0) continue
+            left -= estimatedCost(baseline, 'sample')
+          }
           const isSearchSaved = this.decision !== undefined && baseline.states > SEARCH_AFTER_CATCH_STATES
           await this.#check(baseline, effort ?? (isSearchSaved ? 'sample' : baseline.effort), baseline.trial)
           if (this.decision?.status === 'violation') return

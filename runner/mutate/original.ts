@@ -37,6 +37,7 @@ export class OriginalFailure extends Error {
 
 const COSTS = {
   neighbour: { base: 0.03, callsPerSecond: 40_000 },
+  sample: { base: 0.05, callsPerSecond: 15_000 },
   deep: { base: 0.5, callsPerSecond: 5_000 },
   default: { base: 2, callsPerSecond: 600 },
 }

@@ -99,7 +99,7 @@ async function mutateSuite(
   const trials = inOrder.map(({ trial }) => trial)
   const checks = selectMutants(mutantsOf(trials), flags).map((mutant) => new MutantCheck(mutant, context))
   await each('mutants', checks, async (check) => {
-    await check.checkBriefly()
+    await check.checkBriefly(acceptances.match(check.id, []) !== undefined)
     await check.compare()
   })
 

@@ -77,7 +77,7 @@ test('a copy of a suite with another protocol inherits no acceptance', async () 
 })
 
 test('a handler that never returns times out, is not a catch, and does not stop the other mutants', async () => {
-  const flags = { only: 'invoke.add: skip op|skip total', mutantTimeLimit: '2s' }
+  const flags = { only: 'invoke.add: skip op|skip total', mutantTimeLimit: 2000 }
   const { code, ids } = await strictly('looping', '--only', flags.only, '--mutant-time-limit', '2s', '--workers', '1')
   expect([code, ids('timed-out'), ids('violation')]).toEqual([
     2,
