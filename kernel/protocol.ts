@@ -4,6 +4,7 @@ import type { NodeId, OpId } from './event.js'
 import type { AnyField, Fields } from './fields.js'
 import { Declaration } from './guards/declaration.js'
 import { installGuards } from './guards/run-guarded.js'
+import type { RunningMachine } from './machine/as-protocol.js'
 import type { AnyMachine } from './machine/machine.js'
 import type { ModelKind } from './model-kind.js'
 import { exposeProtocol, type OriginalProtocol, type ReuseWords, reuseWords } from './original.js'
@@ -246,6 +247,8 @@ export interface ErasedProtocol {
   readonly machine?: AnyMachine
   /** Set by the adapter of a plain machine. */
   readonly modelKind?: ModelKind
+  /** Set by the adapter. Callers reach the machine's runtime through it, so that pages of protocols can omit that code. */
+  readonly runningMachine?: (config: object) => RunningMachine
   /** Present if programs back some of its roles. */
   readonly runtime?: ProtocolRuntime
 }

@@ -60,6 +60,7 @@ export function protocolOf(machine: AnyMachine): AnyProtocol {
       ...(source === null ? {} : { source }),
       machine,
       modelKind: MACHINE_KIND,
+      runningMachine: (config) => runningMachineFor(machine, config),
       roles: { [MACHINE_NODE]: { definition: role } },
       configs: definition.configs,
       cluster: () => ({ [MACHINE_NODE]: 1 }),
@@ -248,7 +249,7 @@ export const MACHINE_KIND: ModelKind = {
 
 /** Returns the machine that a system runs. Expects the system of an adapter. */
 export const machineOf = ({ cluster: { protocol, config } }: System): RunningMachine =>
-  runningMachineFor(protocol.definition.machine!, config)
+  protocol.definition.runningMachine!(config)
 
 /** Unwraps the error of an action from that of the adapter's node. Other errors are returned unchanged. */
 export const unwrapActionError = (error: unknown): unknown =>
