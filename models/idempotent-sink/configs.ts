@@ -12,6 +12,11 @@ export interface Config {
   faults: Faults
   /** Total number of request retries. */
   retries: number
+  /**
+   * How often a cleanup job deletes the idempotency keys. If above 0, the consumer's writes are deduplicated by an inbox
+   * of keys instead of by the output table. Default: 0.
+   */
+  expiries?: number
 }
 
 const crash: Faults = { crash: 1, restart: 1 }
@@ -30,6 +35,12 @@ export const configs = {
   /** The second run includes a late order. */
   'two-runs': { ...run, runs: [1, 2], faults: {}, retries: 1 },
   'two-runs-lossy': { ...run, runs: [1, 2] },
+  /** A retry can be lost too. */
+  'three-orders': { ...daily, orders: ['A', 'B', 'C'], faults: { loss: 2 }, retries: 2 },
+  /** The second run sees fewer orders, because some were cancelled. */
+  'lower-recount': { ...run, runs: [5, 3], faults: { ...crash, loss: 2 } },
+  'expiring-keys': { ...daily, expiries: 1, faults: { duplication: 1 }, retries: 1 },
+  'expiring-keys-replayed': { ...orders, expiries: 2 },
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {
@@ -55,6 +66,7 @@ export const fields: Fields<Config> = {
   },
   faults: { about: 'fault budgets', budgets: networkFaults },
   retries: { about: 'number of request retries', least: 0, tried: 3 },
+  expiries: { about: "how often the idempotency keys of the consumer's writes expire", least: 0, tried: 2 },
 }
 
 /** Drops the last order or the last run. */

@@ -4,41 +4,21 @@
  * Source: Apache Kafka documentation, "Message Delivery Semantics", for the consumer; Helland, "Idempotence Is Not a
  * Medical Condition" (2012), for the sink. The three tables represent the three usual idempotency keys: the event id
  * (one row per order), the sequence number (a count stored with the offset that it covers), and the pipeline run number
- * (a report that only a later run may replace).
+ * (a report that only a later run may replace). With `expiries`, a separate table of keys guards the consumer's writes
+ * instead, as an inbox does. Expired keys are replaced by a high-water mark, as in ClickHouse's ClickPipes for Kafka.
  * Faithful: the consumer commits an offset after the effect is acknowledged, and resumes from the group's committed
  * offset after a crash; commits overwrite each other; batch runs retry until they are acknowledged.
  * Left out: record batches, rebalancing and multiple partitions, how a run computes its result; connections (a response
- * can reach a consumer that has restarted since the request).
+ * can reach a consumer that has restarted since the request); durations (a key may expire at any moment).
  * Assumes: broker and sink do not crash, and each handles a request in one transaction. Faults are those of the
  * configuration.
  */
-import { List, Map, Record } from 'immutable'
+import { Map, Record } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
 import { nodeAt } from '../requests.js'
-import { type Config, configs, fields, withOneLess } from './configs.js'
-
-type Message =
-  /** A `null` offset fetches from the group's committed offset. */
-  | { type: 'fetch'; offset: number | null }
-  | { type: 'record'; offset: number; order: string }
-  | { type: 'end' }
-  | { type: 'insert' | 'count'; order: string; offset: number }
-  | { type: 'written'; offset: number }
-  /** The next offset to read. */
-  | { type: 'commit' | 'committed'; offset: number }
-  | { type: 'upsert'; run: number; orderCount: number }
-  | { type: 'upserted'; run: number }
-
-export interface IdempotentSink {
-  role: 'broker' | 'consumer' | 'run' | 'sink'
-  message: Message
-  timer: 'retry'
-  /** `value` is the run number. */
-  operation: { f: 'report'; value: number }
-  config: Config
-  /** The consumer's processing steps for each record, in order. */
-  rules: { steps: readonly ('write' | 'commit')[] }
-}
+import { configs, fields, withOneLess } from './configs.js'
+import type { IdempotentSink } from './messages.js'
+import { sink } from './sink.js'
 
 const { role, next, send, setTimer, complete, protocol } = vocabulary<IdempotentSink>()
 
@@ -133,44 +113,8 @@ const run = role({
   recover: (state, context) => (state.op === null || state.isDone ? next(state) : report(state, context)),
 })
 
-const Sink = Record({
-  role: 'sink' as const,
-  /** A table with a row per order. */
-  orders: List<string>(),
-  /** The daily order count, and the next offset to count. */
-  dailyCount: 0,
-  dailyOffset: 0,
-  /** The daily report: its order count and the run that wrote it. */
-  orderCount: 0,
-  writtenByRun: 0,
-})
-
-const sink = role({
-  reliable: true,
-  init: () => Sink(),
-  receive: {
-    // INSERT … ON CONFLICT (order_id) DO NOTHING
-    insert: (state, { from, order, offset }) =>
-      next(
-        state.orders.includes(order) ? state : state.set('orders', state.orders.push(order)),
-        send(from, { type: 'written', offset }),
-      ),
-    // UPDATE … SET order_count = order_count + 1, next_offset = … WHERE next_offset = …
-    count: (state, { from, offset }) =>
-      next(
-        offset === state.dailyOffset
-          ? state.merge({ dailyCount: state.dailyCount + 1, dailyOffset: offset + 1 })
-          : state,
-        send(from, { type: 'written', offset }),
-      ),
-    // INSERT … ON CONFLICT (date) DO UPDATE … WHERE run < EXCLUDED.run
-    upsert: (state, { from, run, orderCount }) =>
-      next(
-        state.writtenByRun < run ? state.merge({ orderCount, writtenByRun: run }) : state,
-        send(from, { type: 'upserted', run }),
-      ),
-  },
-})
+/** Counting stops here, so that an endless redelivery repeats a state and can be proved to make no progress. */
+const ATTEMPTS_MAX = 8
 
 /** Delivery attempts and effects at the sink, for one order or run. */
 const Entry = Record({ attempts: 0, effects: 0 })
@@ -187,9 +131,12 @@ export const idempotentSink = protocol({
   },
   configs,
   fields,
-  // The scheduler starts a run after the previous one completes or is abandoned.
-  workload: ({ runs }) =>
-    runs.length === 0 ? [] : [runs.map((_, i) => ({ f: 'report', value: i + 1, at: nodeAt('run', i, runs.length) }))],
+  // The scheduler starts a run after the previous one completes or is abandoned. The cleanup job is another client.
+  workload: ({ runs, expiries = 0 }) =>
+    [
+      runs.map((_, i) => ({ f: 'report' as const, value: i + 1, at: nodeAt('run', i, runs.length) })),
+      Array.from({ length: expiries }, (_, i) => ({ f: 'expire' as const, value: i + 1 })),
+    ].filter((operations) => operations.length > 0),
   faults: ({ faults }) => faults,
   bounds: ({ retries }) => ({ timeout: retries }),
   simpler: { configs: withOneLess, catalogueOnly: true },
@@ -202,7 +149,10 @@ export const idempotentSink = protocol({
         const { message } = event
         const name = 'order' in message ? message.order : 'run' in message ? `run ${message.run}` : 'nothing'
         const { attempts, effects } = ledger.get(name, Entry())
-        return ledger.set(name, Entry({ attempts: attempts + 1, effects: effects + (before.equals(after) ? 0 : 1) }))
+        return ledger.set(
+          name,
+          Entry({ attempts: Math.min(attempts + 1, ATTEMPTS_MAX), effects: effects + (before.equals(after) ? 0 : 1) }),
+        )
       },
     },
   },

@@ -1,8 +1,9 @@
 /** Idempotent sink variants, each with one planted bug. */
+import { Map } from 'immutable'
 import { vocabularyOf } from '../../kernel/index.js'
 import { idempotentSink } from './model.js'
 
-const { next, send, variant } = vocabularyOf(idempotentSink)
+const { next, send, complete, variant } = vocabularyOf(idempotentSink)
 
 /** `UPDATE daily SET order_count = order_count + 1`: a replayed order is counted again. */
 export const incrementOnReplay = variant(idempotentSink, 'increment-on-replay', {
@@ -40,4 +41,12 @@ export const guardedByRunId = variant(idempotentSink, 'guarded-by-run-id', {
         ),
     },
   },
+})
+
+/**
+ * Expiry only deletes the keys, so a write that is repeated later counts as new. Reported for JetStream's duplicate
+ * window, which ends while the sender still repeats a message: github.com/nats-io/nats-server/issues/7302.
+ */
+export const expiryForgetsOrders = variant(idempotentSink, 'expiry-forgets-orders', {
+  sink: { invoke: { expire: (state, { id }) => next(state.set('inbox', Map()), complete(id)) } },
 })

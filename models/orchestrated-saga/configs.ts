@@ -18,6 +18,12 @@ export interface Config {
   faults: Faults
   /** Timeout budget. */
   timeouts: number
+  /** Number of concurrent sagas. Each has its own orchestrator and order, and all share the wallet. Default: 1. */
+  sagas?: number
+  /** Number of items in stock; each order takes one. Default: no limit. */
+  stock?: number
+  /** Number of attempts of each compensation that may fail before one succeeds. Default: 0. */
+  compensationFailures?: number
 }
 
 const noFaults: Config = {
@@ -30,6 +36,7 @@ const noFaults: Config = {
   timeouts: 0,
 }
 const crash: Faults = { crash: 1, restart: 1 }
+const twoSagas: Config = { ...noFaults, sagas: 2, price: 300, wallet: 600, mayRefuse: ['assign'] }
 
 export const configs = {
   calm: noFaults,
@@ -46,6 +53,20 @@ export const configs = {
     faults: { ...crash, loss: 1, duplication: 1 },
     timeouts: 3,
   },
+  /** A retry can be lost too. */
+  'two-losses': { ...noFaults, mayRefuse: ['assign'], faults: { loss: 2 }, timeouts: 2 },
+  'failing-compensation': {
+    ...noFaults,
+    mayRefuse: ['assign'],
+    compensationFailures: 2,
+    faults: { loss: 1, duplication: 1 },
+    timeouts: 1,
+  },
+  /** The wallet and the stock cover both orders exactly. */
+  'two-sagas': { ...twoSagas, stock: 2 },
+  'last-item': { ...twoSagas, stock: 1 },
+  /** The wallet is one rupee short of the second order. */
+  'short-wallet': { ...twoSagas, wallet: 599, mayRefuse: ['reserve'] },
 } satisfies Record<string, Config>
 
 /** Excludes `cook`, which cannot fail once the items are reserved. */
@@ -69,6 +90,9 @@ export const fields: Fields<Config> = {
   deadline: { about: 'let the orchestrator abort the saga on a deadline', values: [true, false] },
   faults: { about: 'fault budgets', budgets: networkFaults },
   timeouts: { about: 'timeout budget', least: 0, tried: 3 },
+  sagas: { about: 'number of concurrent sagas, which share the wallet and the stock', least: 1, tried: 2 },
+  stock: { about: 'number of items in stock; each order takes one', least: 0, tried: 2 },
+  compensationFailures: { about: 'number of attempts of each compensation that may fail', least: 0, tried: 2 },
 }
 
 /** Removes one step from `mayRefuse`. */

@@ -7,4 +7,4 @@ export { isEnded, isPastPivot, type LogEntry, type Orchestrator, orchestrator, p
 export { type Assignment, type Charge, chargeWallet, /** @deprecated Use `chargeWallet`. */ chargeWallet as take,
   type Logistics, logistics, type Payment, payment, type Restaurant, refundWallet,
   /** @deprecated Use `refundWallet`. */ refundWallet as giveBack, restaurant, type Ticket } from './participants.js'
-export { backFromThePivot, chargeTwice, lateCharge, logInMemory, refundTwice, undoesInOrder } from './variants.js'
+export { backFromThePivot, chargeTwice, failedCompensationSkipped, lateCharge, logInMemory, refundRestoresBalance, refundTwice, undoesInOrder } from './variants.js'

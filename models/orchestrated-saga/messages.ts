@@ -16,11 +16,15 @@ export type Task = Step | Compensation
 /** Commands carry the order id, which participants use as the idempotency key. */
 type Command =
   | { type: 'charge'; order: string; amount: number }
-  | { [T in Exclude<Task, 'charge'>]: { type: T; order: string } }[Exclude<Task, 'charge'>]
+  | { [T in Exclude<Step, 'charge'>]: { type: T; order: string } }[Exclude<Step, 'charge'>]
+  /** `failures` counts the earlier attempts that failed, if there are any. */
+  | { [T in Compensation]: { type: T; order: string; failures?: number } }[Compensation]
 
 type Reply =
   | { type: 'done'; task: Task; order: string }
   | { type: 'refused'; task: Step; order: string; reason: string }
+  /** A transient failure, without any effect. `failures` is that of the command. */
+  | { type: 'failed'; task: Compensation; order: string; failures: number }
 
 export interface OrchestratedSaga {
   role: 'orchestrator' | 'payment' | 'restaurant' | 'logistics'

@@ -8,18 +8,30 @@
  * Faithful: a step is logged before its command is sent; commands and compensations are retried until they get a reply;
  * an in-doubt step is also compensated, so a compensation may find nothing to undo, or arrive before its step (TCC's
  * empty rollback and suspension); after the pivot, recovery is forward only.
- * Left out: parallel sagas; save-points other than after each step; a service that refuses to compensate.
+ * A compensation that fails is repeated before the next one begins, as in Apache Seata. Concurrent sagas share the
+ * participants, and are not isolated from each other.
+ * Left out: several sagas in one orchestrator process (each has its own node and log); save-points other than after each
+ * step; backoff between attempts; a compensation that fails permanently.
  * Assumes: the network may delay, reorder, lose and duplicate requests, as the configuration allows; services and the
  * orchestrator crash and restart from their databases. Each service decides whether its step fails.
  */
 import { List, type Map, Record } from 'immutable'
+import { nodeAt } from '../requests.js'
 import { configs, fields, withOneLess } from './configs.js'
 import { words } from './messages.js'
 import { orchestrator } from './orchestrator.js'
 import { logistics, payment, restaurant } from './participants.js'
 
+type EntryFields = {
+  what: 'charge' | 'refund' | 'reserve' | 'release'
+  amount: number
+  /** Only with concurrent sagas. */
+  order?: string
+}
+
 /** A ledger entry: a charge or refund of money, or a reservation or release of items. */
-const Entry = Record({ what: 'charge' as 'charge' | 'refund' | 'reserve' | 'release', amount: 0 })
+const Entry = Record<EntryFields>({ what: 'charge', amount: 0 })
+const EntryWithOrder = Record<EntryFields>({ what: 'charge', amount: 0, order: '' })
 export type Entry = ReturnType<typeof Entry>
 
 const itemsIn = (tickets: Map<string, string>): number =>
@@ -32,15 +44,18 @@ export const orchestratedSaga = words.protocol({
   source: 'Garcia-Molina & Salem, "Sagas" (1987); Richardson, "Microservices Patterns" (2018), chapter 4',
   roles: { orchestrator, payment, restaurant, logistics },
   rules: { firstOf: (compensations) => compensations.at(-1) ?? null },
-  cluster: () => ({ orchestrator: 1, payment: 1, restaurant: 1, logistics: 1 }),
+  cluster: ({ sagas = 1 }) => ({ orchestrator: sagas, payment: 1, restaurant: 1, logistics: 1 }),
   configs,
   fields,
-  workload: () => [[{ f: 'order', value: 'ORD-1' }]],
+  workload: ({ sagas = 1 }) =>
+    Array.from({ length: sagas }, (_, i) => [
+      { f: 'order', value: `ORD-${i + 1}`, ...(sagas > 1 && { at: nodeAt('orchestrator', i, sagas) }) },
+    ]),
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   simpler: { configs: withOneLess, catalogueOnly: true },
   observers: {
-    /** All charges, refunds, reservations and releases, in execution order. */
+    /** All charges, refunds, reservations and releases. Those of one order are in execution order. */
     ledger: {
       init: () => List<Entry>(),
       observe: (ledger, observation) => {
@@ -56,7 +71,12 @@ export const orchestratedSaga = words.protocol({
                   'release',
                 )
               : null
-        return entry === null ? ledger : ledger.push(entry)
+        if (entry === null) return ledger
+        const { from, order } = event.message
+        // Only a sole orchestrator has no number in its name.
+        if (from === 'orchestrator') return ledger.push(entry)
+        // Sorting keeps interleavings of different sagas from multiplying the states.
+        return ledger.push(EntryWithOrder({ ...entry.toObject(), order })).sortBy((each) => each.order)
       },
     },
   },

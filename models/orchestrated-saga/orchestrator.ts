@@ -1,12 +1,28 @@
 /** The saga execution coordinator: logs each step before commanding it, and decides from the log alone. */
 import { List, Record } from 'immutable'
 import type { OpId } from '../../kernel/index.js'
-import { type Context, compensationOf, PIVOT, participantOf, STEPS, type Task, words } from './messages.js'
+import {
+  type Compensation,
+  type Context,
+  compensationOf,
+  PIVOT,
+  participantOf,
+  STEPS,
+  type Task,
+  words,
+} from './messages.js'
 
 const { role, next, send, setTimer, complete } = words
 
 /** `abort` starts compensation, and `end saga` marks completion. */
-export type LogEntry = 'begin saga' | `begin ${Task}` | `end ${Task}` | `refused ${Task}` | 'abort' | 'end saga'
+export type LogEntry =
+  | 'begin saga'
+  | `begin ${Task}`
+  | `end ${Task}`
+  | `refused ${Task}`
+  | `failed ${Compensation}`
+  | 'abort'
+  | 'end saga'
 type Log = List<LogEntry>
 
 const Orchestrator = Record({
@@ -35,9 +51,14 @@ function nextTask(log: Log, { rules }: Context): Task | null {
   return rules.firstOf(compensations.filter((task) => !log.includes(`end ${task}`)))
 }
 
-function command(state: Orchestrator, task: Task, context: Context) {
-  const { order } = state
-  const message = task === 'charge' ? { type: task, order, amount: context.config.price } : { type: task, order }
+const countFailures = (log: Log, task: Task): number => log.count((entry) => entry === `failed ${task}`)
+
+function command({ order, log }: Orchestrator, task: Task, context: Context) {
+  const failures = countFailures(log, task)
+  const message =
+    task === 'charge'
+      ? { type: task, order, amount: context.config.price }
+      : { type: task, order, ...(failures > 0 && { failures }) }
   return [send(participantOf(task, context), message), setTimer('retry')]
 }
 
@@ -63,7 +84,7 @@ const resume = (state: Orchestrator, context: Context) => {
 export const orchestrator = role({
   init: () => Orchestrator(),
   durable: ['op', 'order', 'log'],
-  // No task begins twice, so a reply for another task is obsolete.
+  // A task is never current again once another has begun, so a reply for another task is obsolete.
   obsolete: ({ log }, message) => 'task' in message && message.task !== currentTask(log),
   invoke: {
     order: (state, { id, value }, context) => {
@@ -77,6 +98,11 @@ export const orchestrator = role({
       task === currentTask(state.log) ? proceed(state, [`end ${task}`], context) : next(state),
     refused: (state, { task }, context) =>
       task === currentTask(state.log) ? proceed(state, [`refused ${task}`, 'abort'], context) : next(state),
+    // A compensation is repeated until it succeeds, and the next one waits for it.
+    failed: (state, { task, failures }, context) =>
+      task === currentTask(state.log) && failures === countFailures(state.log, task)
+        ? proceed(state, [`failed ${task}`], context)
+        : next(state),
   },
   timeout: {
     retry: resume,

@@ -4,7 +4,7 @@
  */
 import { Map, Record } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { type Step, type Task, words } from './messages.js'
+import { type Compensation, type Context, type Step, type Task, words } from './messages.js'
 
 const { role, next, choose, send } = words
 
@@ -20,6 +20,15 @@ interface Command {
 const done = ({ from, order }: Command, task: Task) => send(from, { type: 'done', task, order })
 const refused = ({ from, order }: Command, task: Step, reason: string) =>
   send(from, { type: 'refused', task, order, reason })
+
+/** The reply to a compensation that fails, or `null` if the configuration lets this attempt only succeed. */
+function failure(
+  { from, order, failures = 0 }: Command & { failures?: number },
+  task: Compensation,
+  { config }: Context,
+) {
+  return failures < (config.compensationFailures ?? 0) ? send(from, { type: 'failed', task, order, failures }) : null
+}
 
 const Payment = Record({ role: 'payment' as const, wallet: 0, charges: Map<string, Charge>() })
 export type Payment = ReturnType<typeof Payment>
@@ -46,10 +55,13 @@ export const payment = role({
       const charged = chargeWallet(state, command, command.amount)
       return config.mayRefuse.includes('charge') ? choose({ charged, 'wallet blocked': blocked }) : charged
     },
-    refund: (state, command, { config }) => {
+    refund: (state, command, context) => {
       const known = state.charges.get(command.order)
-      if (known === 'charged') return refundWallet(state, command, config.price)
-      return next(known === undefined ? withCharge(state, command.order, 'never') : state, done(command, 'refund'))
+      if (known !== 'charged')
+        return next(known === undefined ? withCharge(state, command.order, 'never') : state, done(command, 'refund'))
+      const refunded = refundWallet(state, command, context.config.price)
+      const failed = failure(command, 'refund', context)
+      return failed === null ? refunded : choose({ refunded, 'refund fails': next(state, failed) })
     },
   },
 })
@@ -59,6 +71,9 @@ export type Restaurant = ReturnType<typeof Restaurant>
 
 const withTicket = (state: Restaurant, order: string, ticket: Ticket): Restaurant =>
   state.setIn(['tickets', order], ticket)
+
+const countTaken = ({ tickets }: Restaurant): number =>
+  tickets.count((ticket) => ticket === 'reserved' || ticket === 'cooking')
 
 export const restaurant = role({
   init: () => Restaurant(),
@@ -70,12 +85,15 @@ export const restaurant = role({
       if (known !== undefined) return next(state, refused(command, 'reserve', `order is ${known} already`))
       const reserved = next(withTicket(state, command.order, 'reserved'), done(command, 'reserve'))
       const soldOut = next(withTicket(state, command.order, 'refused'), refused(command, 'reserve', 'sold out'))
+      if (countTaken(state) >= (config.stock ?? Infinity)) return soldOut
       return config.mayRefuse.includes('reserve') ? choose({ reserved, 'sold out': soldOut }) : reserved
     },
-    release: (state, command) => {
+    release: (state, command, context) => {
       const known = state.tickets.get(command.order)
       const after = known === 'reserved' ? 'released' : known === undefined ? 'never' : known
-      return next(withTicket(state, command.order, after), done(command, 'release'))
+      const released = next(withTicket(state, command.order, after), done(command, 'release'))
+      const failed = known === 'reserved' ? failure(command, 'release', context) : null
+      return failed === null ? released : choose({ released, 'release fails': next(state, failed) })
     },
     /** Cannot fail, because the items are reserved. */
     cook: (state, command) => next(withTicket(state, command.order, 'cooking'), done(command, 'cook')),

@@ -52,3 +52,32 @@ export const backFromThePivot = variant(orchestratedSaga, 'back-from-the-pivot',
       state.log.isEmpty() || isEnded(state.log) ? next(state) : proceed(state, ['abort'], context),
   },
 })
+
+/**
+ * A compensation that fails is only logged, and the saga goes on as if it had succeeded. Reported in
+ * github.com/Kaoruha/GinkGO/issues/5480.
+ */
+export const failedCompensationSkipped = variant(orchestratedSaga, 'failed-compensation-skipped', {
+  orchestrator: {
+    receive: {
+      failed: (state, { task }, context) =>
+        state.log.last() === `begin ${task}` ? proceed(state, [`failed ${task}`, `end ${task}`], context) : next(state),
+    },
+  },
+})
+
+/**
+ * The refund writes back the opening balance instead of adding the price, which is right only while no other saga uses
+ * the wallet. A compensation that overwrites a concurrent saga's update is reported in
+ * github.com/apache/servicecomb-pack/issues/401.
+ */
+export const refundRestoresBalance = variant(orchestratedSaga, 'refund-restores-balance', ({ payment }) => ({
+  payment: {
+    receive: {
+      refund: (state, command, context) =>
+        state.charges.get(command.order) === 'charged'
+          ? refundWallet(state, command, context.config.wallet - state.wallet)
+          : payment.receive.refund(state, command, context),
+    },
+  },
+}))

@@ -74,6 +74,15 @@ const confirmedLast: Config = {
   confirmedBy: 'delivery.assigned',
   deadline: true,
 }
+const twoInStock: Config = {
+  ...confirmedLast,
+  orders: ['ORD-1', 'ORD-2'],
+  price: 300,
+  wallet: 600,
+  stock: 2,
+  mayFail: [],
+  deadline: false,
+}
 
 export const configs = {
   'as-written': asWritten,
@@ -90,6 +99,10 @@ export const configs = {
     deadline: false,
     faults: { duplication: 1 },
   },
+  /** The wallet and the stock cover both orders exactly. */
+  'two-in-stock': { ...twoInStock, mayFail: ['logistics'] },
+  /** The wallet is one rupee short of the second order. */
+  'short-wallet': { ...twoInStock, wallet: 599 },
 } satisfies Record<string, Config>
 
 /** The events that each service has a handler for. */

@@ -18,7 +18,7 @@ import { configs, fields, withOneLess } from './configs.js'
 import { kafka, logistics, notification } from './delivery.js'
 import { words } from './events.js'
 import { inventory } from './inventory.js'
-import { isBehind, order, type Status } from './order.js'
+import { order, type Status } from './order.js'
 import { payment } from './payment.js'
 
 /** A ledger entry: a step or compensation for an order. `amount` is in rupees or items. */
@@ -31,6 +31,18 @@ const StatusRegression = Record({
   from: null as Status | null,
   to: null as Status | null,
 })
+
+/** The observer ranks statuses itself, so that it notices a mistake in the order service's ranking. */
+const PROGRESS: Readonly<{ [S in Status]: number }> = {
+  PENDING: 0,
+  PAID: 1,
+  RESERVED: 2,
+  CANCEL_PENDING: 3,
+  CONFIRMED: 4,
+  CANCELLED: 5,
+}
+const isRegression = (from: Status, to: Status | undefined): boolean =>
+  to === undefined || PROGRESS[to] < PROGRESS[from]
 
 /** Converts a change in the wallet or the stock to a ledger entry. */
 const moneyEntry = (taken: number) =>
@@ -82,10 +94,10 @@ export const orderSaga = words.protocol({
       observe: (setBack, observation) => {
         if (observation.role !== 'order' || setBack.order !== null) return setBack
         const { before, after } = observation
-        const order = [...before.orders.keys()].find((id) => isBehind(after.orders.get(id)!, before.orders.get(id)!))
+        const order = [...before.orders.keys()].find((id) => isRegression(before.orders.get(id)!, after.orders.get(id)))
         return order === undefined
           ? setBack
-          : StatusRegression({ order, from: before.orders.get(order)!, to: after.orders.get(order)! })
+          : StatusRegression({ order, from: before.orders.get(order)!, to: after.orders.get(order) ?? null })
       },
     },
   },

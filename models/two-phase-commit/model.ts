@@ -126,6 +126,7 @@ export const twoPhaseCommit = protocol({
     'one-unwilling': { participants: 2, unwilling: ['participant2'], crash: 'recovers' },
     'three-willing': { participants: 3, unwilling: [], crash: 'recovers' },
     'coordinator-lost': { participants: 2, unwilling: [], crash: 'is final' },
+    'two-unwilling': { participants: 3, unwilling: ['participant1', 'participant3'], crash: 'is final' },
   },
   fields,
   conflict: ({ participants, unwilling }) => {

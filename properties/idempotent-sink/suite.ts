@@ -4,15 +4,27 @@ import * as model from '../../models/idempotent-sink/index.js'
 import { idempotentSink } from '../../models/idempotent-sink/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
+import { everyClientGetsResponse } from '../client-responses.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
+import {
+  consumerFinishes,
+  hasExpiringKeys,
+  hasOrders,
+  hasRuns,
+  lastRunIsReported,
+  reportMatchesRun,
+  runsFinish,
+  tablesMatchInput,
+} from './results.js'
 
 type View = ViewOf<typeof idempotentSink>
 
 type Config = View['config']
 
-const hasOrders = ({ orders }: Config): boolean => orders.length > 0
-const hasRuns = ({ runs }: Config): boolean => runs.length > 0
 const recovers = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
+const mayRedeliver = (config: Config): boolean =>
+  (hasOrders(config) || hasRuns(config)) &&
+  (config.retries > 0 || (config.faults.duplication ?? 0) > 0 || (hasOrders(config) && recovers(config)))
 
 /** Selects orders and runs by the number of times that they changed the sink's tables. */
 const withEffects = ({ observers }: View, predicate: (effects: number) => boolean) =>
@@ -36,20 +48,24 @@ const lostOrders = (view: View) => {
 
 /** The last run whose report write was acknowledged. */
 const lastAcknowledged = ({ history }: View) =>
-  Math.max(0, ...history.filter(({ type }) => type === 'ok').map(({ value }) => Number(value)))
+  Math.max(0, ...history.filter(({ type, f }) => type === 'ok' && f === 'report').map(({ value }) => Number(value)))
 
 const atMostOnce = always<View>(
   'nothing takes effect twice',
   (view) => withEffects(view, (effects) => effects > 1).length === 0,
   {
     title: 'no order or run is applied to the sink twice',
-    explain: (view) => {
+    explain: (view, past) => {
       const { orders, dailyCount } = view.nodes.sink[0]!
       const descriptions = withEffects(view, (effects) => effects > 1).map((name) => {
         const { attempts, effects } = view.observers.ledger.get(name)!
         return `${name} was delivered to the sink ${attempts} times and took effect ${effects} times.`
       })
       if (view.config.orders.length === 0) return descriptions
+      if (hasExpiringKeys(view.config)) {
+        const expiry = past.since(({ nodes }) => nodes.sink[0]!.inbox?.isEmpty() === true)
+        if (expiry > 0) descriptions.push(`The sink's idempotency keys were deleted ${past.at(expiry)}.`)
+      }
       return view.config.table === 'orders'
         ? [...descriptions, `The table has a row for each of ${orders.join(', ')}.`]
         : [
@@ -95,6 +111,12 @@ export const idempotentSinkSuite = catalogueSuite(
     nothingLost,
     atLeastOnce,
     reportNeverRegresses,
+    reportMatchesRun,
+    tablesMatchInput,
+    lastRunIsReported,
+    consumerFinishes,
+    runsFinish,
+    everyClientGetsResponse<View>({ only: (config) => hasRuns(config) || hasExpiringKeys(config) }),
     sometimes('every offset is committed', ({ nodes, config }) => nodes.broker[0]!.committed === config.orders.length, {
       only: hasOrders,
     }),
@@ -103,9 +125,7 @@ export const idempotentSinkSuite = catalogueSuite(
       ({ observers }) => observers.ledger.some(({ attempts }) => attempts > 1),
       {
         title: 'the sink receives a duplicate delivery',
-        only: (config) =>
-          (hasOrders(config) || hasRuns(config)) &&
-          (config.retries > 0 || (config.faults.duplication ?? 0) > 0 || (hasOrders(config) && recovers(config))),
+        only: mayRedeliver,
       },
     ),
     sometimes(
@@ -125,10 +145,31 @@ export const idempotentSinkSuite = catalogueSuite(
         only: ({ runs, retries }) => runs.length > 1 && retries > 0,
       },
     ),
+    sometimes(
+      'a write is in flight after its key has expired',
+      ({ nodes, observers, inFlight }) =>
+        inFlight.some(
+          ({ message }) =>
+            (message.type === 'insert' || message.type === 'count') &&
+            observers.ledger.has(message.order) &&
+            !nodes.sink[0]!.inbox?.has(message.order),
+        ),
+      { only: (config) => hasExpiringKeys(config) && mayRedeliver(config) },
+    ),
   ],
   {
-    summary: 'a consumer that replays its input after a crash: exactly-once effects, and four ways to lose them',
-    exhaustive: { orders: {}, 'daily-count': {}, 'one-run': {}, 'two-runs': {}, 'two-runs-lossy': {} },
+    summary: 'a consumer that replays its input after a crash: exactly-once effects, and five ways to lose them',
+    exhaustive: {
+      orders: {},
+      'daily-count': {},
+      'one-run': {},
+      'two-runs': {},
+      'two-runs-lossy': {},
+      'three-orders': {},
+      'lower-recount': {},
+      'expiring-keys': {},
+      'expiring-keys-replayed': {},
+    },
     variants: [
       {
         variant: model.incrementOnReplay,
@@ -161,6 +202,38 @@ export const idempotentSinkSuite = catalogueSuite(
         about: 'the upsert only checks that the run id differs, so a late retry of an older run overwrites a newer one',
         fix: 'order the runs, and refuse a write from an older one',
         exhaustive: { 'two-runs': {} },
+      },
+      {
+        variant: model.expiryForgetsOrders,
+        caughtBy: atMostOnce.name,
+        config: 'expiring-keys',
+        about:
+          'an idempotency key expires while its order can still be retried or replayed, so the order is counted again',
+        fix: 'when keys expire, keep the highest offset that they covered, and skip every write up to it',
+        exhaustive: { 'expiring-keys': {} },
+      },
+    ],
+    accepted: [
+      {
+        mutants: ['consumer.receive.committed: skip step'],
+        differs: ['consumer.step'],
+        because: 'the step is not read while the consumer fetches, and the next record resets it',
+      },
+      {
+        mutants: [
+          'consumer.receive.committed: drop setTimer retry',
+          'consumer.receive.record: drop setTimer retry',
+          'consumer.receive.written: drop setTimer retry',
+        ],
+        because: 'the timer of the previous request is still set',
+      },
+      {
+        mutants: ['run.recover: drop send upsert'],
+        because: 'the retry timer sends the report',
+      },
+      {
+        mutants: ['run: volatile isDone'],
+        because: 'the run repeats its write after a restart, and the sink acknowledges it without an effect',
       },
     ],
   },

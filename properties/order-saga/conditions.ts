@@ -31,6 +31,10 @@ export const reaches = (
   service: 'payment' | 'inventory' | 'logistics',
 ): boolean => service === 'payment' || (wallet >= price && (service === 'inventory' || stock > 0))
 
+/** A deadline cancels nothing unless a service handles the request. */
+export const mayCancel = ({ deadline, listeners }: OrderSagaConfig): boolean =>
+  deadline && (listeners['order.cancellation.requested']?.length ?? 0) > 0
+
 export const mayFail = (config: OrderSagaConfig, service: 'payment' | 'inventory' | 'logistics'): boolean => {
   const { orders, price, wallet, stock } = config
   if (!reaches(config, service)) return false

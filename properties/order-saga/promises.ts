@@ -4,7 +4,7 @@
  */
 
 import type { ViewOf } from '../../kernel/index.js'
-import { type Entry, isSettled, type orderSaga, repairedListeners } from '../../models/order-saga/index.js'
+import { type Entry, type orderSaga, repairedListeners } from '../../models/order-saga/index.js'
 import { leadsTo } from '../liveness.js'
 import type { Past } from '../past.js'
 import { stepReferences } from '../phrases.js'
@@ -87,7 +87,8 @@ export const noChargeWithoutDelivery = finallyHolds<OrderSagaView>(
   },
 )
 
-const unsettled = (view: OrderSagaView) => placedOrders(view).filter((id) => !isSettled(outcome(view, id).status))
+const isFinal = ({ status }: OrderOutcome): boolean => status === 'CONFIRMED' || status === 'CANCELLED'
+const unsettled = (view: OrderSagaView) => placedOrders(view).filter((id) => !isFinal(outcome(view, id)))
 
 export const noOrderStuck = finallyHolds<OrderSagaView>('no order is stuck', none(unsettled), {
   remedies,
@@ -189,6 +190,7 @@ export const statusNeverRegresses = always<OrderSagaView>(
     refuted: holdsInAllDesigns,
     explain: ({ observers }) => {
       const { order, from, to } = observers.setBack
+      if (to === null) return `Order ${order} was already ${from}, and the order service has lost it.`
       return `Order ${order} was already ${from}, and a late event set it back to ${to}.`
     },
   },
@@ -208,11 +210,17 @@ export const notDeliveredAndRefunded = always<OrderSagaView>(
   },
 )
 
+/** The notifications about an order, without its id. One id may be a prefix of another. */
+export const notificationsOf = ({ nodes }: OrderSagaView, id: string): string[] =>
+  [...nodes.notification[0]!.told]
+    .filter((text) => text.startsWith(`${id} `) || text.startsWith(`${id}:`))
+    .map((text) => text.slice(id.length))
+
 /** Orders for which the customer was notified of both outcomes. */
-const confirmedAndCancelled = ({ nodes, config }: OrderSagaView) => {
-  const { told } = nodes.notification[0]!
-  return config.orders.filter((id) => told.filter((text) => text.startsWith(id)).size > 1)
-}
+const confirmedAndCancelled = (view: OrderSagaView) =>
+  view.nodes.notification[0]!.told.size < 2
+    ? []
+    : placedOrders(view).filter((id) => new Set(notificationsOf(view, id)).size > 1)
 
 export const confirmationIsFinal = always<OrderSagaView>(
   'an order once confirmed is not cancelled',
@@ -230,7 +238,7 @@ export const confirmationIsFinal = always<OrderSagaView>(
 
 export const customerIsNotified = finallyHolds<OrderSagaView>(
   'the customer hears what becomes of the order',
-  (view) => placedOrders(view).every((id) => view.nodes.notification[0]!.told.some((text) => text.startsWith(id))),
+  (view) => placedOrders(view).every((id) => notificationsOf(view, id).length > 0),
   {
     title: 'the customer is eventually notified about every order',
     remedies,

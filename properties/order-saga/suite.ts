@@ -2,8 +2,9 @@
 import * as model from '../../models/order-saga/index.js'
 import { orderSaga } from '../../models/order-saga/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
+import { everyClientGetsResponse } from '../client-responses.js'
 import { sometimes } from '../property.js'
-import { mayFail, reaches } from './conditions.js'
+import { mayCancel, mayFail, reaches } from './conditions.js'
 import {
   atomic,
   chargedOnce,
@@ -20,6 +21,8 @@ import {
   statusNeverRegresses,
   terminates,
 } from './promises.js'
+import { notificationsAreTrue, outboxesDrain, statusIsFounded } from './records.js'
+import { eventsStatePrice, failuresHaveCause, moneyIsConserved, stockIsConserved } from './resources.js'
 
 /** Whether any placed order satisfies `holds`. */
 const someOrder =
@@ -35,11 +38,37 @@ export const orderSagaSuite = catalogueSuite(
     statusNeverRegresses,
     notDeliveredAndRefunded,
     confirmationIsFinal,
+    moneyIsConserved,
+    stockIsConserved,
+    failuresHaveCause,
+    eventsStatePrice,
+    statusIsFounded,
     atomic,
     noChargeWithoutDelivery,
     noOrderStuck,
     customerIsNotified,
+    notificationsAreTrue,
+    everyClientGetsResponse<OrderSagaView>(),
+    outboxesDrain,
     terminates,
+    sometimes(
+      'an order is recorded as paid',
+      someOrder(({ status }) => status === 'PAID'),
+      {
+        only: (config) =>
+          reaches(config, 'inventory') && config.listeners['payment.completed']?.includes('order') === true,
+      },
+    ),
+    sometimes(
+      'an order is recorded as reserved',
+      someOrder(({ status }) => status === 'RESERVED'),
+      {
+        only: (config) =>
+          reaches(config, 'logistics') &&
+          config.confirmedBy === 'delivery.assigned' &&
+          config.listeners['inventory.reserved']?.includes('order') === true,
+      },
+    ),
     sometimes(
       'an order is confirmed',
       someOrder(({ status }) => status === 'CONFIRMED'),
@@ -50,7 +79,7 @@ export const orderSagaSuite = catalogueSuite(
       someOrder(({ status }) => status === 'CANCELLED'),
       {
         only: (config) =>
-          (config.deadline && reaches(config, 'inventory')) ||
+          (mayCancel(config) && reaches(config, 'inventory')) ||
           mayFail(config, 'inventory') ||
           mayFail(config, 'logistics'),
       },
@@ -72,7 +101,7 @@ export const orderSagaSuite = catalogueSuite(
       someOrder(({ status, isAssigned }) => status === 'CANCEL_PENDING' && isAssigned),
       {
         title: 'a cancellation is pending after the delivery was assigned',
-        only: (config) => config.deadline && reaches(config, 'logistics'),
+        only: (config) => mayCancel(config) && reaches(config, 'logistics'),
       },
     ),
     sometimes(
@@ -80,7 +109,7 @@ export const orderSagaSuite = catalogueSuite(
       ({ nodes }) => nodes.inventory[0]!.reservations.some((reservation) => reservation === 'refused'),
       {
         title: 'an order is cancelled before its reservation is requested',
-        only: (config) => config.deadline && reaches(config, 'inventory'),
+        only: (config) => mayCancel(config) && reaches(config, 'inventory'),
       },
     ),
     sometimes(
@@ -111,6 +140,8 @@ export const orderSagaSuite = catalogueSuite(
       outbox: {},
       'outbox-deadline-once': { config: 'outbox-deadline', faults: { duplication: 0 } },
       'two-orders': {},
+      'two-in-stock': {},
+      'short-wallet': {},
     },
     variants: [
       {
@@ -152,6 +183,37 @@ export const orderSagaSuite = catalogueSuite(
         about: 'a late or duplicated payment.completed sets the order back to PAID',
         fix: 'ignore an event that would move the order to an earlier status',
         exhaustive: { 'at-least-once': {} },
+      },
+    ],
+    accepted: [
+      {
+        mutants: [
+          'kafka.receive.delivery.assigned: skip unread',
+          'kafka.receive.delivery.failed: skip unread',
+          'kafka.receive.payment.failed: skip unread',
+          'kafka.receive.payment.refund.requested: skip unread',
+        ],
+        differs: ['kafka.unread'],
+        because: 'no service reads these events; they are listed only to explain counterexamples',
+      },
+      {
+        mutants: ['logistics.receive.order.confirmed: drop send delivery.assigned'],
+        differs: ['kafka.unread'],
+        because: 'where logistics acts on a confirmed order, no service subscribes to delivery.assigned',
+      },
+      {
+        mutants: ['inventory.receive.payment.completed: drop send payment.refund.requested'],
+        differs: ['kafka.unread'],
+        because: 'inventory.failed is published with it, and triggers the same refund',
+      },
+      {
+        mutants: ['inventory.timeout.relay: drop send inventory.failed'],
+        because: 'payment.refund.requested is published with it, and triggers the same refund',
+      },
+      {
+        mutants: ['order.recover: drop setTimer deadline', 'order.timeout.deadline: drop setTimer relay'],
+        because:
+          'only a request to cancel is omitted or delayed; no event is lost and services restart, so every order is settled without it',
       },
     ],
   },

@@ -3,6 +3,7 @@ import type { ViewOf } from '../../kernel/index.js'
 import * as model from '../../models/two-phase-commit/index.js'
 import { type Decision, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
+import { everyClientGetsResponse } from '../client-responses.js'
 import { leadsTo } from '../liveness.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
 
@@ -23,6 +24,8 @@ const participantsThatDecided = ({ nodes, ids }: View, decision: Decision) =>
 
 /** The outcome reported to the client, if any. */
 const reportedOutcome = ({ history }: View) => history.find(({ type }) => type === 'ok')?.value
+
+const isDecision = (value: unknown): boolean => value === 'commit' || value === 'abort'
 
 /** Live participants that voted yes and have not learned the decision. */
 const blockedParticipants = ({ nodes, ids, isUp }: View) =>
@@ -53,15 +56,38 @@ const valid = always<View>(
   },
 )
 
+const invalidVoters = ({ nodes, ids, config }: View) =>
+  ids.participant.filter((id, i) => config.unwilling.includes(id) && nodes.participant[i]!.vote === 'yes')
+
+const votesAreValid = always<View>('an unwilling participant never votes yes', none(invalidVoters), {
+  only: (config) => !allVoteYes(config),
+  explain: (view) =>
+    `${invalidVoters(view).join(' and ')} cannot commit the transaction, but voted yes, which allows the coordinator to commit it.`,
+})
+
+const undecidedNoVoters = ({ nodes, ids, isUp }: View) =>
+  ids.participant.filter((id, i) => {
+    const { vote, decision } = nodes.participant[i]!
+    return vote === 'no' && decision !== 'abort' && isUp(id)
+  })
+
+const noVotersAbort = finallyHolds<View>('every participant that voted no aborts', none(undecidedNoVoters), {
+  explain: (view) => `${undecidedNoVoters(view).join(' and ')} voted no, but ends without an abort on record.`,
+})
+
 const responseMatchesDecision = always<View>(
   'the client is told what the participants do',
   (view) => {
+    if (!view.history.some(({ type }) => type === 'ok')) return true
     const answer = reportedOutcome(view)
-    return answer === undefined || participantsThatDecided(view, answer === 'commit' ? 'abort' : 'commit').length === 0
+    return isDecision(answer) && participantsThatDecided(view, answer === 'commit' ? 'abort' : 'commit').length === 0
   },
   {
     title: 'the response matches the decision of the participants',
-    explain: (view) => `The client was told ${reportedOutcome(view)}, and a participant did the opposite.`,
+    explain: (view) =>
+      isDecision(reportedOutcome(view))
+        ? `The client was told ${reportedOutcome(view)}, and a participant did the opposite.`
+        : 'The response to the client says neither commit nor abort.',
   },
 )
 
@@ -111,8 +137,11 @@ export const twoPhaseCommitSuite = catalogueSuite(
   [
     atomic,
     valid,
+    votesAreValid,
     responseMatchesDecision,
     unblocked,
+    noVotersAbort,
+    everyClientGetsResponse<View>(),
     terminates,
     sometimes('every participant commits', ({ nodes }) => nodes.participant.every((p) => p.decision === 'commit'), {
       only: allVoteYes,
@@ -134,6 +163,7 @@ export const twoPhaseCommitSuite = catalogueSuite(
       willing: {},
       'one-unwilling': {},
       'coordinator-lost': {},
+      'two-unwilling': {},
       'three-willing-reliable': { config: 'three-willing', faults: { loss: 0, duplication: 0 }, symmetry: true },
     },
     variants: [
@@ -158,6 +188,22 @@ export const twoPhaseCommitSuite = catalogueSuite(
         about: 'the coordinator treats a vote that times out as yes',
         fix: 'abort when a vote is missing',
         exhaustive: { 'one-unwilling': {} },
+      },
+    ],
+    accepted: [
+      {
+        mutants: [
+          'coordinator.receive.vote: drop send decide',
+          'coordinator.recover: drop send decide',
+          'coordinator.timeout.votes: drop send decide',
+        ],
+        differs: ['participant.decision'],
+        because:
+          'a prepared participant asks for the decision, one that voted no has aborted, and one that has not voted holds nothing',
+      },
+      {
+        mutants: ['coordinator.recover: drop complete'],
+        because: "the crash has already ended the client's operation as indeterminate",
       },
     ],
   },

@@ -25,6 +25,16 @@ test.each([
   expect(existsSync(join(cwd, 'previous.checkpoint'))).toBe(true)
 })
 
+test('resumes a checkpoint of a shipped suite that has gained properties, and names those', async () => {
+  const result = JSON.parse((await resume('versioned', 'two-phase-commit')).stdout)
+  const added = 'every client gets a response'
+  expect(result).toMatchObject({ verdict: 'valid', distinct: 91_201, resumed: { states: 34_236 } })
+  expect(result.properties.map(({ name }: { name: string }) => name)).not.toContain(added)
+  expect(result.unexercised).toContainEqual(
+    expect.objectContaining({ kind: 'property', severity: 'warning', names: expect.arrayContaining([added]) }),
+  )
+})
+
 test('refuses a checkpoint of another configuration, and leaves it in place', async () => {
   const { stderr, cwd } = await resume('machine', 'specs/two-phase-commit --config six')
   expect(stderr).toContain('expected a checkpoint of this search')

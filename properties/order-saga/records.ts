@@ -1,0 +1,60 @@
+/** What the services record and tell the customer is true, and nothing that they record is left unpublished. */
+import { always, finallyHolds, none } from '../property.js'
+import { holdsInAllDesigns, mayFail, reaches } from './conditions.js'
+import { notificationsOf, type OrderSagaView, outcome, placedOrders } from './promises.js'
+
+function unfoundedStatuses(view: OrderSagaView): string[] {
+  const { payment, inventory } = view.nodes
+  return placedOrders(view).flatMap((id) => {
+    const { status } = outcome(view, id)
+    const paid = payment[0]!.payments.get(id)?.status
+    const reservation = inventory[0]!.reservations.get(id)
+    if (status === 'PAID' && paid !== 'charged' && paid !== 'refunded')
+      return [`Order ${id} is PAID, but the customer was never charged.`]
+    if (status === 'RESERVED' && reservation !== 'reserved' && reservation !== 'released')
+      return [`Order ${id} is RESERVED, but no item was ever reserved for it.`]
+    return []
+  })
+}
+
+export const statusIsFounded = always<OrderSagaView>(
+  "an order's status is never ahead of its steps",
+  none(unfoundedStatuses),
+  { refuted: holdsInAllDesigns, explain: unfoundedStatuses },
+)
+
+function wrongNotifications(view: OrderSagaView): string[] {
+  return placedOrders(view).flatMap((id) => {
+    const { status } = outcome(view, id)
+    const texts = notificationsOf(view, id)
+    if (new Set(texts).size < texts.length) return [`The customer got the same notification about ${id} twice.`]
+    // Other properties require the order to be settled, and the customer to be notified at all.
+    if (texts.length === 0 || texts.some((text) => text.includes(String(status).toLowerCase()))) return []
+    return [`Order ${id} ends as ${status}, but the customer was told "${id}${texts.at(-1)}".`]
+  })
+}
+
+export const notificationsAreTrue = finallyHolds<OrderSagaView>(
+  'the customer is told the true outcome, once',
+  none(wrongNotifications),
+  {
+    only: (config) => reaches(config, 'logistics') || mayFail(config, 'inventory'),
+    refuted: holdsInAllDesigns,
+    explain: wrongNotifications,
+  },
+)
+
+const PUBLISHERS = ['order', 'payment', 'inventory', 'logistics'] as const
+
+const unsentEvents = (view: OrderSagaView): string[] =>
+  PUBLISHERS.flatMap((service) => {
+    const events = [...view.nodes[service][0]!.outbox].map(({ type }) => type)
+    if (events.length === 0 || !view.isUp(view.ids[service][0]!)) return []
+    return [`${events.join(' and ')} stays in the outbox of ${service} forever.`]
+  })
+
+export const outboxesDrain = finallyHolds<OrderSagaView>('every outbox is emptied', none(unsentEvents), {
+  only: ({ publishing }) => publishing === 'outbox',
+  refuted: holdsInAllDesigns,
+  explain: unsentEvents,
+})
