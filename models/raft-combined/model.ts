@@ -56,10 +56,13 @@ const onEvent =
   (state, event, context) =>
     afterEvent(state, timersOf(state, context), handle(state, event, context), context)
 
+/** A timer that has no work is ignored, so a variant need not cancel any. */
 const onTimer =
   (timer: Timer, handle: (state: Peer, context: Context) => Step) =>
   (state: Peer, context: Context): Step => {
-    const others = timersOf(state, context).filter((each) => each !== timer)
+    const timers = timersOf(state, context)
+    if (!timers.includes(timer)) return next(state)
+    const others = timers.filter((each) => each !== timer)
     return afterEvent(state, others, handle(state, context), context)
   }
 

@@ -17,11 +17,11 @@ type Observation = {
     readonly type: string
     readonly message?: From<Message>
     readonly timer?: RaftCombined['timer']
-    readonly operation?: { readonly id: OpId }
+    readonly operation?: { readonly id: OpId; readonly f: string; readonly value?: unknown }
   }
   readonly before: Peer
   readonly after: Peer
-  readonly completed: readonly { readonly operation: OpId }[]
+  readonly completed: readonly { readonly operation: OpId; readonly type: string }[]
   readonly sent: readonly { readonly to: NodeId; readonly message: Message }[]
 }
 
@@ -90,7 +90,7 @@ export const lapses = {
     const descriptions: [Lapse['what'], string | undefined][] = [
       ['disruption', findDisruption(known, observation)],
       ['checkQuorum', findWrongCheck(known, observation)],
-      ['transfer', findEarlyTransfer(observation)],
+      ['transfer', findWrongTransfer(observation)],
       ['durability', findLostWrite(known, observation)],
       ['request', findDroppedRequest(observation)],
     ]
@@ -146,7 +146,11 @@ function findWrongCheck({ replied }: Lapses, { node, event, before, after }: Obs
     : `${node} stayed leader, although no quorum had replied since its last check.`
 }
 
-function findEarlyTransfer({ node, before, after, sent }: Observation): string | undefined {
+function findWrongTransfer({ node, event, before, after, sent, completed }: Observation): string | undefined {
+  const { id, f, value } = event.operation ?? {}
+  const isAccepted = f === 'transfer' && completed.some(({ operation, type }) => operation === id && type === 'ok')
+  if (isAccepted && value !== node && after.transferee !== value)
+    return `${node} accepted a transfer to ${value}, and did not begin it.`
   const last = after.compacted.index + after.log.size
   const target = sent.find(({ message }) => message.type === 'timeoutNow')?.to
   if (target !== undefined && !after.membership.members.has(target))

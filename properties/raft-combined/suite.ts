@@ -1,6 +1,7 @@
 /** The suite of Raft with its extensions combined, and three bugs that were reported in libraries. */
 import * as model from '../../models/raft-combined/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
+import { acceptedSurvivors } from './accepted.js'
 import { progressProperties } from './progress.js'
 import { matchIndexIsOfThisIncarnation, membershipIsLatest, safetyProperties } from './safety.js'
 import { witnesses } from './witnesses.js'
@@ -14,6 +15,7 @@ export const raftCombinedSuite = catalogueSuite(
     summary:
       'snapshots, joint consensus, learners, leadership transfer, CheckQuorum, pre-vote, unsynced writes and erased servers, in any combination',
     exhaustive: Object.fromEntries(provable.map((name) => [name, {}])),
+    accepted: acceptedSurvivors,
     variants: [
       {
         variant: model.keepsPurgedMembership,
