@@ -6,6 +6,6 @@ export {
   compareOutcomes,
   type FieldDifference,
   findOutcomes,
-  type Outcome,
   type OutcomeComparison,
+  type QuiescentOutcome,
 } from './outcomes.js'

@@ -20,7 +20,7 @@ import { CallRecorder } from './call-recorder.js'
 import type { RoleState } from './mutant.js'
 
 /** Canonical JSON text by part: `responses`, or `role.field` with one value per node of the role. */
-export type Outcome = Readonly<Record<string, string>>
+export type QuiescentOutcome = Readonly<Record<string, string>>
 
 export interface OutcomeLimits {
   readonly states: number
@@ -51,14 +51,14 @@ export type OutcomeComparison =
 const PAIRS_MAX = 200_000
 const DIFFERENCES_SHOWN = 3
 
-type OutcomeReader = (view: AnyView) => Outcome
+type OutcomeReader = (view: AnyView) => QuiescentOutcome
 
 /** Returns all outcomes of the protocol, or undefined if its search hits a limit. */
 export function findOutcomes(
   protocol: AnyProtocol,
   options: SystemOptions,
   limits: OutcomeLimits,
-): { readonly outcomes: Outcome[]; readonly states: number } | undefined {
+): { readonly outcomes: QuiescentOutcome[]; readonly states: number } | undefined {
   const { outcomes, states, isComplete } = searchOutcomes(protocol, options, limits, outcomeReader(protocol, options))
   return isComplete ? { outcomes, states } : undefined
 }
@@ -66,7 +66,7 @@ export function findOutcomes(
 /** `known` is the result of `findOutcomes` for the original. */
 export function compareOutcomes(
   { original, mutant }: { readonly original: AnyProtocol; readonly mutant: AnyProtocol },
-  known: readonly Outcome[],
+  known: readonly QuiescentOutcome[],
   options: SystemOptions,
   limits: OutcomeLimits,
 ): OutcomeComparison {
@@ -103,11 +103,11 @@ export function compareOutcomes(
   return { kind: 'fewer', trace: searchOutcomes(original, options, limits, read, isKept).trace! }
 }
 
-const keyOf = (outcome: Outcome): string => Object.values(outcome).join('\n')
+const keyOf = (outcome: QuiescentOutcome): string => Object.values(outcome).join('\n')
 
 function amongProperty(
   name: string,
-  outcomes: readonly Outcome[],
+  outcomes: readonly QuiescentOutcome[],
   read: OutcomeReader,
   explain: (view: AnyView) => string[],
 ): AnyProperty {
@@ -122,13 +122,13 @@ function searchOutcomes(
   { states, calls }: OutcomeLimits,
   read: OutcomeReader,
   wanted?: AnyProperty,
-): { outcomes: Outcome[]; states: number; isComplete: boolean; trace: Trace | undefined } {
+): { outcomes: QuiescentOutcome[]; states: number; isComplete: boolean; trace: Trace | undefined } {
   // A search also evaluates every property on the initial state, quiescent or not. So a second property tells whether that
   // outcome is real.
   const system = new System(protocol, options)
   const initial = read(viewOf(system, system.initial))
   const initialKey = keyOf(initial)
-  const found = new Map<string, Outcome>()
+  const found = new Map<string, QuiescentOutcome>()
   const collect = (view: AnyView): boolean => {
     const outcome = read(view)
     const key = keyOf(outcome)
@@ -184,13 +184,13 @@ function outcomeReader(original: AnyProtocol, options: SystemOptions): OutcomeRe
   }
 }
 
-const differencesBetween = (mutant: Outcome, original: Outcome): FieldDifference[] =>
+const differencesBetween = (mutant: QuiescentOutcome, original: QuiescentOutcome): FieldDifference[] =>
   Object.keys(mutant)
     .filter((field) => mutant[field] !== original[field])
     .map((field) => ({ field, mutant: mutant[field]!, original: original[field]! }))
 
 /** The nearest outcome differs in the fewest fields. Among those, one with the same responses is preferred. */
-function differencesFromNearest(outcome: Outcome, known: readonly Outcome[]): FieldDifference[] {
+function differencesFromNearest(outcome: QuiescentOutcome, known: readonly QuiescentOutcome[]): FieldDifference[] {
   if (known.length === 0) return [{ field: 'responses', mutant: outcome.responses!, original: 'no quiescent state' }]
   const fields = Object.keys(outcome)
   let [nearest, least] = [known[0]!, Infinity]

@@ -5,8 +5,8 @@ import {
   compareOutcomes,
   findOutcomes,
   type Mutant,
-  type Outcome,
   type OutcomeComparison,
+  type QuiescentOutcome,
   wrapAllHandlers,
 } from '../../explore/mutation/index.js'
 import { catchModelError, ModelError, type SystemOptions } from '../../kernel/index.js'
@@ -17,16 +17,21 @@ import { type JobHandler, WorkerLost } from '../workers/executor.js'
 import { withSearchLimits } from '../workers/search-limits.js'
 import type { Stop } from '../workers/stop.js'
 import { runWithWatchdog } from '../workers/watchdog.js'
-import { runTrial, SEARCH_STATES, TIME_LIMIT_REASON, type Trial, type TrialRequest } from './trial.js'
+import { runTrial, SEARCH_STATES, TIME_LIMIT_REASON, type TrialRequest, type TrialResult } from './trial.js'
 
 export type MutationJob =
   | { readonly type: 'prepare' }
   | { readonly type: 'original'; readonly request: TrialRequest }
   | { readonly type: 'mutant'; readonly request: TrialRequest; readonly mutant: Mutant }
   | { readonly type: 'outcomes'; readonly config: string }
-  | { readonly type: 'compare'; readonly config: string; readonly mutant: Mutant; readonly known: readonly Outcome[] }
+  | {
+      readonly type: 'compare'
+      readonly config: string
+      readonly mutant: Mutant
+      readonly known: readonly QuiescentOutcome[]
+    }
 
-export interface RecordedTrial extends Trial {
+export interface RecordedTrial extends TrialResult {
   /** The mutants for which this trial could end differently. */
   readonly affected: readonly Mutant[]
   readonly volatile: readonly Mutant[]
@@ -38,9 +43,9 @@ export interface RecordedTrial extends Trial {
 export interface MutationAnswers {
   prepare: object
   original: RecordedTrial
-  mutant: Trial
+  mutant: TrialResult
   /** Undefined if the configuration is too large to search completely. */
-  outcomes: { readonly outcomes: readonly Outcome[] | undefined; readonly states: number }
+  outcomes: { readonly outcomes: readonly QuiescentOutcome[] | undefined; readonly states: number }
   compare: OutcomeComparison
 }
 

@@ -10,7 +10,14 @@ import {
 } from './original.js'
 import type { MutantOutput } from './result.js'
 import { JobAborted, type TimedPool } from './timed-pool.js'
-import { type Effort, findViolation, isAsExpected, type Trial, type TrialProperty, type TrialSetting } from './trial.js'
+import {
+  type Effort,
+  findViolation,
+  isAsExpected,
+  type TrialProperty,
+  type TrialResult,
+  type TrialSetting,
+} from './trial.js'
 
 export interface MutationContext {
   readonly pool: TimedPool
@@ -131,7 +138,7 @@ export class MutantCheck {
     effort: Effort,
     originalMs: number,
     properties?: readonly string[],
-  ): Promise<Trial> {
+  ): Promise<TrialResult> {
     const { pool, seed, timeLimitMs } = this.context
     const request = { ...setting, effort, seed, properties }
     return (await pool.run({ type: 'mutant', mutant: this.mutant, request }, timeLimitMs(originalMs))).answer

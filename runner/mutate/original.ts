@@ -1,7 +1,7 @@
 /** The trials of the unmodified suite, each run once and on demand. */
 
 import type { Verdict } from '../../checkers/index.js'
-import { distinctMutants, type Mutant, mutantId, type Outcome } from '../../explore/mutation/index.js'
+import { distinctMutants, type Mutant, mutantId, type QuiescentOutcome } from '../../explore/mutation/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import type { RecordedTrial } from './jobs.js'
 import type { TimedPool } from './timed-pool.js'
@@ -15,7 +15,7 @@ export interface OriginalTrial extends RecordedTrial {
 export interface ConfigBaseline {
   readonly config: string
   /** Undefined if the configuration is too large to search completely. */
-  readonly outcomes: readonly Outcome[] | undefined
+  readonly outcomes: readonly QuiescentOutcome[] | undefined
   /** Infinite if it is too large. */
   readonly states: number
   readonly outcomesCpuMs: number

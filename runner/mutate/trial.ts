@@ -43,7 +43,7 @@ export interface TrialProperty
   readonly isFinal: boolean
 }
 
-export interface Trial {
+export interface TrialResult {
   readonly properties: readonly TrialProperty[]
   readonly budgets: Budgets | undefined
   /** The message of an error in the model. */
@@ -82,7 +82,7 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
 }
 
 /** Runs in the calling thread, with `protocol` in place of the suite's. */
-export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequest, stop: Stop): Promise<Trial> {
+export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequest, stop: Stop): Promise<TrialResult> {
   const { config, faults, effort, seed, properties: names } = request
   const inMemory = { suite: { ...suite, protocol, variants: [] }, file: null }
   return withEnvironment({ inProcess: true, inMemory }, () =>
@@ -113,7 +113,7 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
   )
 }
 
-function trialOf(outcome: TargetOutcome, { effort }: TrialRequest): Trial {
+function trialOf(outcome: TargetOutcome, { effort }: TrialRequest): TrialResult {
   const { budgets, error } = outcome
   // A failure of Faultline itself must not count as a crash of the mutant.
   if (error !== undefined && !(error instanceof ModelError || error instanceof UsageError)) throw error
@@ -144,7 +144,7 @@ export const isAsExpected = ({ verdict, expected }: TrialProperty): boolean =>
   expected === null ? verdict !== 'unknown' : verdict === (expected === 'holds' ? 'valid' : 'invalid')
 
 /** A violation or a stall of a property that should hold. Without an expectation, `original` must have passed it. */
-export const findViolation = ({ properties }: Trial, original?: Trial): TrialProperty | undefined =>
+export const findViolation = ({ properties }: TrialResult, original?: TrialResult): TrialProperty | undefined =>
   properties.find(({ name, kind, verdict, expected, cause }) => {
     if (kind === 'sometimes' || (verdict !== 'invalid' && cause !== 'no-progress')) return false
     if (original === undefined) return expected === 'holds'
