@@ -66,8 +66,7 @@ const adapter = inProcess<Json, Message, { dataType: StateBasedName }>(({ node, 
     const sent = event.type === 'timeout' ? broadcast(event.timer) : []
     if (event.type === 'receive') receive(event.message)
     if (!('antiEntropy' in config)) unsent = []
-    const fingerprint = `${unsent} ${[...received].sort()}`
-    return { state: shown(), sent, done, disk: encode(crdt.state()), fingerprint }
+    return { state: shown(), sent, done, disk: encode(crdt.state()) }
   }
 })
 
@@ -77,6 +76,8 @@ const replica = {
     stateBased[config.dataType].value(content),
 }
 
+// The models repeat a message until it has no effect, but the library's state grows with each repetition of a removal.
+const finite = { network: {}, bounds: { timeout: 3 }, faults: { duplication: 1, crash: 1, restart: 1 } }
 const cart = [[add('milk'), remove('milk')], [add('milk')]]
 const { configs } = crdtState.definition
 const { basic } = crdtDelta.definition.configs
@@ -86,6 +87,7 @@ export const states = suite(
     crdtState,
     { replica },
     {
+      ...finite,
       name: 'delta-crdts-states',
       configs: {
         'g-counter': configs['g-counter']!,
@@ -103,7 +105,7 @@ export const deltas = suite(
   compared(
     crdtDelta,
     { replica },
-    { name: 'delta-crdts-deltas', configs: { cart: { ...basic!, replicas: 2, clients: cart } } },
+    { ...finite, name: 'delta-crdts-deltas', configs: { cart: { ...basic!, replicas: 2, clients: cart } } },
   ),
   [],
 )

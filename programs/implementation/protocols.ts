@@ -141,6 +141,7 @@ function derive(
   const unknown = realRoles.length === 0 ? 'none' : realRoles.find((role) => !known.includes(role))
   if (unknown !== undefined) throw unknownNameError(name, `a role of ${model.name}`, unknown, known)
 
+  const { delivery, ignored } = network ?? base.network ?? {}
   const location = declaration.location ?? { file: '', line: 0, column: 0 }
   const settings = realRoles.map((role) => {
     declaration.checkOptions(`${name}: ${role}`, entries[role], mode.optionNames)
@@ -151,7 +152,7 @@ function derive(
         name,
         `expected ${role}.adapter to be made by jsonLines or inProcess, got ${describeValue(adapter)}`,
       )
-    const host = new Host(driver, base.clock !== undefined)
+    const host = new Host(driver, base.clock !== undefined, delivery === 'repeated' && ignored === 'kept')
     const model = base.roles[role]!.definition
     return { name: role, model, host, realRoles, assumes: [assumes].flat(), location, digest: driver.digest }
   })

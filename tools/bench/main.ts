@@ -8,6 +8,7 @@ import { benchBugs } from './bugs.js'
 import { benchDetection, type Detection } from './detection.js'
 import { benchGuided } from './guided.js'
 import { benchHistories } from './history-report.js'
+import { benchImplementation, IMPLEMENTATION_USAGE } from './implementation.js'
 import { isolation } from './isolation-report.js'
 import { watchLoad } from './load.js'
 import { benchLong } from './long.js'
@@ -126,6 +127,7 @@ else if (what === 'seeds') await benchSeeds(process.argv.slice(3))
 else if (what === 'shrinking') printShrinking(only)
 else if (what === 'simulation') benchSimulation()
 else if (what === 'simulation-memory') benchSimulationMemory(Number(only ?? 600))
+else if (what === 'implementation') await benchImplementation(process.argv.slice(3))
 else if (what === 'audit') benchAudit()
 else if (what === 'symbolic') benchSymbolic(only)
 else if (what === 'histories') benchHistories()
@@ -139,7 +141,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|file], pages [once], peers [peer …] [small|full|long], threads, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|file], pages [once], peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto'
 import { guardState } from '../../../kernel/guards/index.js'
 import { KernelBug, toJson } from '../../../kernel/index.js'
+import { stepsUpTo } from '../../shared/history-tree.js'
 import type { Driver } from '../adapters/adapter.js'
 import { ADAPTER_PROTOCOL_VERSION, type AdapterReply } from '../wire.js'
 import { type EventStep, EventTree, type NodeLife } from './event-tree.js'
@@ -48,6 +49,12 @@ const SHARED_STEPS_MAX = 20_000
 const VERIFIED_FIRST = 8
 const VERIFIED_INTERVAL = 256
 
+/** Such a network tries every message in flight at every step, each with a replay, so long histories take hours. */
+const REDELIVERY_HISTORY_MAX = 48
+const ENDLESS_REDELIVERY =
+  'keeps reaching new states, on a network that repeats each message until it has no effect. Report a fingerprint that ' +
+  'repetition leaves unchanged, or pass the options network: {} and bounds: { timeout: 3 }'
+
 export class Host {
   private readonly systems = new WeakMap<object, HostedSystem>()
   private trees: WeakRef<EventTree>[] = []
@@ -63,6 +70,8 @@ export class Host {
   constructor(
     driver: Driver,
     readonly hasClock: boolean,
+    /** Whether the network delivers a message for as long as that changes the node. */
+    private readonly redelivers: boolean,
   ) {
     this.primary = new Replayer(driver)
     this.verifier = new Replayer(driver)
@@ -114,6 +123,8 @@ export class Host {
     const { parent, input, life } = pending
     let fresh = undefined as AdapterReply | undefined
     const step = system.tree.extend(parent, input, (key) => {
+      if (this.redelivers && stepsUpTo(parent).length >= REDELIVERY_HISTORY_MAX)
+        throw this.primary.errorAt(pending, ENDLESS_REDELIVERY, true)
       const { text, reply } = this.primary.apply(pending)
       const isWritten = reply.disk !== undefined && reply.exception === undefined
       fresh = reply

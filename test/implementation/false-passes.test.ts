@@ -1,0 +1,140 @@
+/** The ways in which a check of an implementation could pass without meaning anything. */
+import { describe, expect, test } from 'vitest'
+import { check, exhaust } from '../../api/index.js'
+import type { ViewOf } from '../../kernel/index.js'
+import { type AdapterEvent, compared, implemented, inProcess } from '../../programs/implementation/index.js'
+import { always, type Property, suite } from '../../properties/index.js'
+import { gossip } from './gossip.js'
+
+type View = ViewOf<typeof gossip>
+type Event = AdapterEvent<{ type: 'gossip'; value: number }>
+
+/** A correct implementation, whose replies `change` may alter. `count` is the number of the node's earlier events. */
+const adapterWith = (change: (event: Event, count: number, value: number) => object = () => ({})) =>
+  inProcess<{ value: number }, { type: 'gossip'; value: number }>(({ node, nodes, disk }) => {
+    let [value, count] = [Number(disk), 0]
+    const to = nodes.replica!.find((id) => id !== node)!
+    return (event) => {
+      if (event.type === 'invoke') value = Math.max(value, Number(event.operation.value))
+      if (event.type === 'receive') value = Math.max(value, event.message.value)
+      const sent = event.type === 'timeout' ? [{ to, message: { type: 'gossip' as const, value } }] : []
+      const done = event.type === 'invoke' ? [{ id: event.operation.id }] : []
+      return { state: { value }, sent, done, disk: value, ...change(event, count++, value) }
+    }
+  })
+
+const monotonic = always<View>('monotonic', ({ observers }) => !observers.hasDecreased)
+
+function suiteOf(adapter = adapterWith(), property: Property<View> = monotonic, mapping = {}) {
+  const replica = { adapter, state: (real: { value: number }) => real, timers: () => ['gossip'], ...mapping }
+  return suite(implemented(gossip, { replica }), [property])
+}
+
+/** The verdict or the error, with everything else that the result says. */
+const outcomeOf = (result: Promise<{ verdict: string; traces: unknown }>) =>
+  result.then(
+    (output) => `${output.verdict} ${JSON.stringify([output, output.traces])}`,
+    (error) => `error ${error.message}`,
+  )
+const search = (...args: Parameters<typeof suiteOf>) => outcomeOf(exhaust(suiteOf(...args)))
+
+describe('a hosted role', () => {
+  test('is proved with its assumptions, although an observer that no property reads needs an unmapped field', async () => {
+    expect(await search(undefined, undefined, { assumes: ['values are small'] })).toMatch(
+      /^valid .*assumes that.*values are small/,
+    )
+  })
+
+  test('restarts with nothing but its disk', async () => {
+    expect(await search(adapterWith(() => ({ disk: null })))).toMatch(/^invalid /)
+  })
+
+  test.each<[string, (view: View) => boolean, RegExp]>([
+    ['a field', ({ nodes }) => nodes.replica[0]!.writes < 9, /reads replica.writes, which the mapping does not fill/],
+    ['a field by get', ({ nodes }) => nodes.replica[0]!.get('writes') < 9, /reads replica.writes/],
+    ['a field of a copy', ({ nodes }) => !nodes.replica[0]!.toObject().writes, /reads replica.writes/],
+    ['an observer', ({ observers }) => observers.writes < 9, /reads replica.writes/],
+    ['a message', ({ inFlight }) => inFlight.every(({ message }) => message.value < 9), /the real message gossip/],
+  ])('refuses to read %s that is not mapped', async (_, holds, message) => {
+    const outcome = await search(undefined, always('reads', holds))
+    expect(outcome).toMatch(message)
+    expect(outcome).not.toMatch(/^(in)?valid/)
+  })
+
+  test('shows translated messages to properties', async () => {
+    const small = always<View>('small', ({ inFlight }) => inFlight.every(({ message }) => message.value < 2))
+    expect(await search(undefined, small, { messages: { toModel: (message: object) => message } })).toMatch(/^invalid /)
+  })
+
+  test('refuses a mapping that returns undefined', async () => {
+    expect(await search(undefined, undefined, { state: () => ({ value: undefined }) })).toMatch(/no value for value/)
+  })
+
+  test('needs timers if the model has some', () => {
+    expect(() => suiteOf(undefined, undefined, { timers: undefined })).toThrow(/expected timers/)
+  })
+
+  test.each([
+    ['does nothing', { state: { value: 0 }, sent: [] }],
+    ['never responds', { done: [] }],
+  ])('does not pass if it %s', async (_, reply) => {
+    expect(await search(adapterWith(() => reply))).toMatch(/^(invalid|unknown) /)
+  })
+
+  test('reports an exception as a violation, with the log lines', async () => {
+    const adapter = adapterWith(({ type }) => {
+      console.log(`handling ${type}`)
+      if (type === 'receive') throw new TypeError('no such key')
+      return {}
+    })
+    expect(await search(adapter)).toMatch(/^invalid (?=.*raised TypeError: no such key)(?=.*handling receive)/)
+  })
+
+  test('reports the first event that differs in a replay', async () => {
+    let calls = 0
+    const adapter = adapterWith(({ type }) => (type === 'receive' ? { disk: calls++ } : {}))
+    expect(await search(adapter)).toMatch(
+      /\(receive gossip from replica\d\): the inProcess adapter is not deterministic/,
+    )
+  })
+
+  test('gets seeded randomness and time, but no timers', async () => {
+    const ambient = () => ({
+      disk: 2,
+      fingerprint: [Math.random(), Date.now(), new Date(), crypto.randomUUID()].join(),
+    })
+    expect(await search(adapterWith((_, __, value) => ({ ...ambient(), disk: value })))).toMatch(/^valid /)
+    expect(await search(adapterWith(() => ({ log: [String(setTimeout(() => {}))] })))).toMatch(/calls setTimeout\(\)/)
+  })
+
+  test('merges states by fingerprint, and notices one that hides a counter', async () => {
+    const states = async (adapter: ReturnType<typeof adapterWith>) =>
+      Number(/"distinct":(\d+)/.exec(await search(adapter))![1])
+    expect(await states(adapterWith(() => ({ fingerprint: '' })))).toBeLessThan(await states(adapterWith()))
+    const hiding = adapterWith((_, count) => ({ fingerprint: '', ...(count === 4 && { disk: 0 }) }))
+    expect(await search(hiding)).toMatch(/has the same fingerprint in two states that differ/)
+  })
+})
+
+test('an implementation whose states never merge is refused on a network that repeats messages', async () => {
+  const network = { delivery: 'repeated', ignored: 'kept' } as const
+  const protocol = implemented(gossip, { replica: { adapter: adapterWith(), timers: () => ['gossip'] } }, { network })
+  expect(await outcomeOf(check(suite(protocol, []), { runs: 5 }))).toMatch(/keeps reaching new states/)
+})
+
+describe('a compared role', () => {
+  const compare = (adapter: ReturnType<typeof adapterWith>) =>
+    outcomeOf(
+      check(suite(compared(gossip, { replica: { adapter, value: ({ value }) => ({ value }) } }), []), { runs: 50 }),
+    )
+
+  test('passes if it agrees', async () => expect(await compare(adapterWith())).toMatch(/^valid /))
+
+  test.each<[string, (event: Event) => object, RegExp]>([
+    ['value', ({ type }) => (type === 'receive' ? { state: { value: 7 } } : {}), /7}, but the model shows/],
+    ['response', () => ({ done: [] }), /with nothing, but the model with ok/],
+    ['message', () => ({ sent: [] }), /sends no gossip to replica\d, but the model does/],
+  ])('is violated by another %s', async (_, change, message) => {
+    expect(await compare(adapterWith(change))).toMatch(new RegExp(`^invalid .*${message.source}`))
+  })
+})
