@@ -158,7 +158,16 @@ export const configs = {
     timeouts: 1,
   },
   'clerk-reads': { ...pair, heartbeats: false, access: 'clerk', clients: [[read]], timeouts: 2 },
-  'logged-read': { ...pair, heartbeats: false, clients: [at('server1', read)], timeouts: 1 },
+  'logged-read': { ...pair, heartbeats: false, clients: [at('server1', read), at('server1', write(1))], timeouts: 1 },
+  'divergent-logs': {
+    ...pair,
+    heartbeats: false,
+    logs: [
+      [1, 3],
+      [1, 2, 2],
+    ],
+    timeouts: 1,
+  },
   'deposed-leader': deposed,
   'deposed-reader': { ...deposed, refusals: false, reads: 'read-index', clients: [at('server1', read)], faults: {} },
   'deposed-by-pre-vote': { ...deposed, refusals: false, preVote: true, faults: {} },

@@ -1,7 +1,6 @@
 /** Raft configurations that exhaustive search completes in seconds. */
 import { at, type Config, read, write } from '../../models/raft/index.js'
 import type { ExhaustiveOptions } from '../exhaustive.js'
-import { invariants } from './invariants.js'
 
 type ExhaustiveConfigs = Readonly<Record<string, ExhaustiveOptions<Config>>>
 
@@ -13,8 +12,6 @@ const twoElections = { timeout: 2, giveUp: 0 }
 const reliable = { loss: 0, duplication: 0, partition: 0, heal: 0 }
 const longProof = { symmetry: true, large: true }
 const NO_WRITES = ['a write is acknowledged', 'a read returns a written value']
-/** Released checkpoints of the searches that omit these resume only with the same list of properties. */
-const INVARIANTS = invariants.map(({ name }) => name)
 
 export const raftExhaustive: ExhaustiveConfigs = {
   'write-and-read': {
@@ -35,7 +32,6 @@ export const raftExhaustive: ExhaustiveConfigs = {
     fields: { ...minimalMessages, first: 'server1', clients: writeAndRead },
     faults: { ...twoElections, partition: 1, heal: 0, duplication: 0 },
     symmetry: true,
-    without: INVARIANTS,
   },
   'one-read-index': {
     config: 'read-index',
@@ -100,6 +96,12 @@ export const raftExhaustive: ExhaustiveConfigs = {
   'lost-request': {},
   'one-restart': {},
   'one-server-down': {},
+  'clerk-reads': {},
+  'logged-read': {},
+  'divergent-logs': {},
+  'deposed-leader': {},
+  'deposed-reader': {},
+  'four-pre-votes': {},
 }
 
 const electionsOfOneWrite = {
@@ -112,7 +114,7 @@ export const raftExhaustiveBugs = {
     'one-write': { fields: { clients: oneWrite }, faults: { ...twoElections, loss: 0, crash: 1, restart: 1 } },
   },
   'commits-earlier-terms': {
-    'figure-8-b': { without: INVARIANTS },
+    'figure-8-b': {},
     // Starts from the initial state instead of the paper's situation (b).
     'figure-8-from-start': {
       config: 'figure-8',

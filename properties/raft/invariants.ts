@@ -22,19 +22,26 @@ export const mayHaveVoted = (
 ): boolean => voter.currentTerm > term || (voter.currentTerm === term && voter.votedFor === candidate)
 
 /** Describes what is false in the state of `server` about `other`, if anything. */
-type FindFalseBelief = (server: Server, other: Server, id: NodeId, otherId: NodeId) => string | undefined
+type FindFalseBelief = (
+  server: Server,
+  other: Server,
+  id: NodeId,
+  otherId: NodeId,
+  view: RaftView,
+) => string | undefined
 
 /** Builds an invariant over ordered pairs of servers. */
 function aboutOthers(name: string, find: FindFalseBelief): Property<RaftView> {
   const holds = forEachPair<RaftView, 'server'>(
     'server',
-    (a, b, _, [first, second]) => find(a, b, first, second) === undefined && find(b, a, second, first) === undefined,
+    (a, b, view, [first, second]) =>
+      find(a, b, first, second, view) === undefined && find(b, a, second, first, view) === undefined,
   )
   return always<RaftView>(name, holds, {
-    explain: ({ nodes, ids }) =>
-      nodes.server.flatMap((server, i) =>
-        nodes.server.flatMap((other, j) =>
-          i === j ? [] : (find(server, other, ids.server[i]!, ids.server[j]!) ?? []),
+    explain: (view) =>
+      view.nodes.server.flatMap((server, i) =>
+        view.nodes.server.flatMap((other, j) =>
+          i === j ? [] : (find(server, other, view.ids.server[i]!, view.ids.server[j]!, view) ?? []),
         ),
       ),
   })
@@ -63,6 +70,17 @@ export const votesWereGranted = aboutOthers('a counted vote was granted in that 
   if (role !== 'candidate' || !votes.has(voterId) || mayHaveVoted(voter, id, term)) return undefined
   return `${id}, candidate in term ${term}, counts a vote from ${voterId}, which is in term ${voter.currentTerm} and has voted for ${voter.votedFor ?? 'nobody'}.`
 })
+
+/** Until the term has a leader, both logs are as they were when the vote was cast. */
+const votesGoToRecentLogs = aboutOthers(
+  'a vote goes to a log that is up to date',
+  (server, voter, id, voterId, view) => {
+    const { role, log, currentTerm: term } = server
+    const hasVote = role === 'candidate' && voter.currentTerm === term && voter.votedFor === id
+    if (!hasVote || isAtLeastAsRecent(log, voter.log) || view.observers.elected.has(term)) return undefined
+    return `${voterId} voted for ${id} in term ${term}, although its own log is more up to date.`
+  },
+)
 
 /** The leader's own vote is not checked here: `one vote per term` covers it. */
 function findUnelectedLeader({ nodes, ids }: RaftView): string | undefined {
@@ -119,4 +137,10 @@ export const readIndexIsCurrent = always<RaftView>(
 )
 
 /** The invariants that hold in every configuration. */
-export const invariants = [matchIndexIsTrue, votesWereGranted, leaderWasElected, logTermsAreOrdered]
+export const invariants = [
+  matchIndexIsTrue,
+  votesWereGranted,
+  votesGoToRecentLogs,
+  leaderWasElected,
+  logTermsAreOrdered,
+]

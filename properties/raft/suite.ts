@@ -99,14 +99,7 @@ export const raftSuite = catalogueSuite(
   {
     summary:
       'elections, replication, commitment, sessions, pre-vote, ReadIndex; planted bugs include figure 8 of the paper',
-    exhaustive: {
-      ...raftExhaustive,
-      'clerk-reads': {},
-      'logged-read': {},
-      'deposed-leader': {},
-      'deposed-reader': {},
-      'four-pre-votes': {},
-    },
+    exhaustive: raftExhaustive,
     accepted: acceptedSurvivors,
     variants: [
       {
