@@ -1,7 +1,9 @@
-// A participant of two-phase commit, written in Python, among the model's coordinator and the model's faults.
-//
-//   npx faultline check commit.check.ts --config buggy
-//   npx faultline exhaust commit.check.ts --config fixed
+/**
+ * A participant of two-phase commit, written in Python, among the model's coordinator and the model's faults.
+ *
+ *   npx faultline check commit.check.ts --config buggy
+ *   npx faultline exhaust commit.check.ts --config fixed
+ */
 import { suite } from 'faultline'
 import { implemented, jsonLines } from 'faultline/implementation'
 import { type Decision, type TwoPhaseCommit, twoPhaseCommit } from 'faultline/models/two-phase-commit'

@@ -1,21 +1,25 @@
-// The npm package delta-crdts, compared step by step with the shipped models of CRDTs. Merging whole states agrees with
-// the model. Sending deltas does not: the removal of an element of an `aworset` has no effect at other replicas.
-//
-//   npm install --save-dev delta-crdts@0.10.3 delta-crdts-msgpack-codec@0.2.0
-//   npx faultline check crdts.check.ts
-import { createRequire } from 'node:module'
+/**
+ * The npm package delta-crdts, compared step by step with the shipped models of CRDTs. Merging whole states agrees with
+ * the model. Sending deltas does not: the removal of an element of an `aworset` has no effect at other replicas.
+ *
+ *   npm install --save-dev delta-crdts@0.10.3 delta-crdts-msgpack-codec@0.2.0
+ *   npx faultline check crdts.check.ts
+ */
+// @ts-expect-error: the package has no types
+import library from 'delta-crdts'
+// @ts-expect-error: the package has no types
+import libraryCodec from 'delta-crdts-msgpack-codec'
 import { type Json, suite } from 'faultline'
 import { compared, inProcess } from 'faultline/implementation'
 import { add, crdtDelta, crdtState, remove, type StateBasedName, stateBased } from 'faultline/models/crdts'
 
-/** The parts of the library that are used here. It has no types of its own. */
+/** The parts of the library that are used here. */
 type Crdt = Record<'add' | 'remove' | 'write' | 'inc' | 'dec' | 'apply', (argument?: unknown) => unknown> & {
   state(): unknown
   value(): number | Set<string>
 }
-const require = createRequire(import.meta.url)
-const crdtType: (name: string) => (replica: string) => Crdt = require('delta-crdts')
-const codec: { encode(value: unknown): Buffer; decode(bytes: Buffer): unknown } = require('delta-crdts-msgpack-codec')
+const crdtType: (name: string) => (replica: string) => Crdt = library
+const codec: { encode(value: unknown): Buffer; decode(bytes: Buffer): unknown } = libraryCodec
 
 const encode = (value: unknown) => codec.encode(value).toString('base64')
 const decode = (text: string) => codec.decode(Buffer.from(text, 'base64'))

@@ -1,8 +1,10 @@
-// etcd's raft package (Go), judged by the properties of the shipped Raft. Build the adapter first:
-//
-//   go build -C etcd -o adapter                # version 3.6.0
-//   go build -C etcd -o adapter -tags v3_1     # version 3.1.0, whose ReadIndex may return a stale value
-//   npx faultline check etcd.check.ts --config read-index
+/**
+ * etcd's raft package (Go), judged by the properties of the shipped Raft. Build the adapter first:
+ *
+ *   go build -C etcd -o adapter                # version 3.6.0
+ *   go build -C etcd -o adapter -tags v3_1     # version 3.1.0, whose ReadIndex may return a stale value
+ *   npx faultline check etcd.check.ts --config read-index
+ */
 import { suite } from 'faultline'
 import { implemented, jsonLines } from 'faultline/implementation'
 import { at, NoOp, Read, raft, read, type Server, threeNodes, Write, write } from 'faultline/models/raft'

@@ -4,6 +4,7 @@ import { check, exhaust } from '../../api/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { type AdapterEvent, compared, implemented, inProcess } from '../../programs/implementation/index.js'
 import { always, type Property, suite } from '../../properties/index.js'
+import { readAmbientInputs, startTimer } from './fixtures/ambient.js'
 import { gossip } from './gossip.js'
 
 type View = ViewOf<typeof gossip>
@@ -99,12 +100,8 @@ describe('a hosted role', () => {
   })
 
   test('gets seeded randomness and time, but no timers', async () => {
-    const ambient = () => ({
-      disk: 2,
-      fingerprint: [Math.random(), Date.now(), new Date(), crypto.randomUUID()].join(),
-    })
-    expect(await search(adapterWith((_, __, value) => ({ ...ambient(), disk: value })))).toMatch(/^valid /)
-    expect(await search(adapterWith(() => ({ log: [String(setTimeout(() => {}))] })))).toMatch(/calls setTimeout\(\)/)
+    expect(await search(adapterWith(() => ({ fingerprint: readAmbientInputs() })))).toMatch(/^valid /)
+    expect(await search(adapterWith(() => ({ log: [startTimer()] })))).toMatch(/calls setTimeout/)
   })
 
   test('merges states by fingerprint, and notices one that hides a counter', async () => {

@@ -1,4 +1,4 @@
-// An adapter in TypeScript. Replace the replicated register with your own code.
+/** An adapter in TypeScript. Replace the replicated register with your own code. */
 import { inProcess } from 'faultline/implementation'
 
 export const adapter = inProcess<{ value: number }, { type: 'gossip'; value: number }>(({ node, nodes, disk }) => {

@@ -1,4 +1,4 @@
-// raftos 0.2.6 (Python), judged by the properties of the shipped Raft. RAFTOS_PYTHON is an interpreter that has it.
+/** raftos 0.2.6 (Python), judged by the properties of the shipped Raft. RAFTOS_PYTHON is an interpreter that has it. */
 import { suite } from 'faultline'
 import { implemented, jsonLines } from 'faultline/implementation'
 import { at, raft, type Server, threeNodes, Write, write } from 'faultline/models/raft'
