@@ -13,7 +13,7 @@ import { ETCD_CLIENT_FILE, etcdReport, readEtcdReport } from './formats/etcd-rep
 import { fastlin, fptlin } from './formats/intervals.js'
 import { jepsenEdn } from './formats/jepsen.js'
 import { jepsenLog } from './formats/jepsen-log.js'
-import { json, jsonLines } from './formats/json-lines.js'
+import { json, jsonLinesFormat } from './formats/json-lines.js'
 import { jsonOperations, readJsonOperations } from './formats/json-operations.js'
 import { polysi } from './formats/polysi.js'
 import { porcupineKv } from './formats/porcupine-kv.js'
@@ -31,7 +31,7 @@ export const historyFormats: readonly HistoryFormat[] = [
   jepsenEdn,
   etcdReport,
   jsonOperations,
-  jsonLines,
+  jsonLinesFormat,
   json,
   fastlin,
   fptlin,

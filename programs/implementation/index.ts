@@ -1,5 +1,5 @@
 /** Checks real implementations, in any language, against a model: `implemented` hosts one, and `compared` follows one. */
-export type { Adapter } from './adapters/adapter.js'
+export type { ImplementationAdapter } from './adapters/adapter.js'
 export { inProcess } from './adapters/in-process.js'
 export { type JsonLinesOptions, jsonLines } from './adapters/json-lines.js'
 export { compared, implemented } from './protocols.js'

@@ -20,7 +20,7 @@ import { describeValue } from '../../kernel/value/index.js'
 import type { Property } from '../../properties/index.js'
 import { driverOf } from './adapters/adapter.js'
 import { agreesWithModel, raisesNoException, takesPart } from './checks.js'
-import { Host, type HostContext } from './events/host.js'
+import { type HostContext, ImplementationHost } from './events/host.js'
 import { comparedRoleOf, type ExpectedValue } from './roles/compared-role.js'
 import { type ErasedMapping, hostedRoleOf, OTHER_TIMER } from './roles/hosted-role.js'
 import type { RoleSetting } from './roles/role-support.js'
@@ -152,7 +152,7 @@ function derive(
         name,
         `expected ${role}.adapter to be made by jsonLines or inProcess, got ${describeValue(adapter)}`,
       )
-    const host = new Host(driver, base.clock !== undefined, delivery === 'repeated' && ignored === 'kept')
+    const host = new ImplementationHost(driver, base.clock !== undefined, delivery === 'repeated' && ignored === 'kept')
     const model = base.roles[role]!.definition
     return { name: role, model, host, realRoles, assumes: [assumes].flat(), location, digest: driver.digest }
   })

@@ -10,15 +10,15 @@ import type {
   TimerOf,
   VocabularyShape,
 } from '../../kernel/index.js'
-import type { Adapter } from './adapters/adapter.js'
+import type { ImplementationAdapter } from './adapters/adapter.js'
 
-type RealState<A> = A extends Adapter<infer State, unknown> ? State : never
-type RealMessage<A> = A extends Adapter<unknown, infer Message> ? Message : never
+type RealState<A> = A extends ImplementationAdapter<infer State, unknown> ? State : never
+type RealMessage<A> = A extends ImplementationAdapter<unknown, infer Message> ? Message : never
 type FieldsOfState<S> = S extends { toObject(): infer Fields } ? Fields : never
 
 /** Ties an implementation to a role of the model. `S` is the role's state, and `A` the adapter. */
 export interface RoleImplementation<V extends VocabularyShape, S, A> {
-  readonly adapter: A & Adapter<unknown, unknown>
+  readonly adapter: A & ImplementationAdapter<unknown, unknown>
   /**
    * Translates the `state` of a reply to fields of the model's state. It must fill the same fields every time. A property
    * that reads any other field is an error.
@@ -40,7 +40,7 @@ export interface RoleImplementation<V extends VocabularyShape, S, A> {
 
 /** Ties an implementation of a data type to a role of the model, whose state is `S`. */
 export interface RoleComparison<V extends VocabularyShape, S> {
-  readonly adapter: Adapter<unknown, unknown>
+  readonly adapter: ImplementationAdapter<unknown, unknown>
   /** The `state` that the implementation must report when the model is in this state. Lists are compared in order. */
   readonly value: (state: S, context: Context<V>) => Json
   /** What the adapter replaces or leaves out, each as a clause. Results state it. */

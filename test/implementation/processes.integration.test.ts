@@ -10,7 +10,7 @@ import { afterAll, expect, test, vi } from 'vitest'
 import { adapter as typeScriptTemplate } from '../../examples/implementation/templates/adapter.js'
 import { System } from '../../kernel/index.js'
 import { driverOf } from '../../programs/implementation/adapters/adapter.js'
-import { type Adapter, compared, implemented, jsonLines } from '../../programs/implementation/index.js'
+import { compared, type ImplementationAdapter, implemented, jsonLines } from '../../programs/implementation/index.js'
 import { suite } from '../../properties/index.js'
 import { sample } from '../sampling.js'
 import { gossip } from './gossip.js'
@@ -21,10 +21,10 @@ const FAULTY = fromRoot('test/implementation/fixtures/faulty.py')
 const folder = mkdtempSync(join(tmpdir(), 'faultline-adapters-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-const comparedWith = (adapter: Adapter<unknown, unknown>) =>
+const comparedWith = (adapter: ImplementationAdapter<unknown, unknown>) =>
   compared(gossip, { replica: { adapter, value: ({ value }) => ({ value }) } })
 
-const templates: Record<string, () => Adapter<unknown, unknown>> = {
+const templates: Record<string, () => ImplementationAdapter<unknown, unknown>> = {
   TypeScript: () => typeScriptTemplate,
   Python: () => jsonLines('python3', ['adapter.py'], { cwd: TEMPLATES }),
   Go() {
@@ -63,7 +63,8 @@ test('events and replies match the schema', () => {
   expect(validate({ sent: [{ to: 'replica1' }] })).toBe(false)
 })
 
-const hosting = (adapter: Adapter) => implemented(gossip, { replica: { adapter, timers: () => ['gossip'] } })
+const hosting = (adapter: ImplementationAdapter) =>
+  implemented(gossip, { replica: { adapter, timers: () => ['gossip'] } })
 
 test('a missing executable is named', () => {
   expect(() => new System(hosting(jsonLines('./absent')) as never, {})).toThrow(

@@ -14,7 +14,7 @@ import type { HistoryFormat } from '../recorded.js'
 import { readJson } from './json-reader.js'
 import { jsonShapeOf } from './json-shape.js'
 
-export const jsonLines: HistoryFormat = {
+export const jsonLinesFormat: HistoryFormat = {
   name: 'jsonl',
   description: 'JSON Lines, one event a line: {"process":0,"type":"invoke","f":"write","value":3}',
   recognise: (head) => jsonShapeOf(head) === 'lines',

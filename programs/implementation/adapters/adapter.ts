@@ -24,15 +24,17 @@ export interface Driver {
 declare const adapterTypes: unique symbol
 
 /** Runs an implementation. Made by `jsonLines` and `inProcess`. `State` and `Message` are those of its replies. */
-export interface Adapter<State = Json, Message = AdapterMessage> {
+export interface ImplementationAdapter<State = Json, Message = AdapterMessage> {
   readonly [adapterTypes]?: { readonly state: State; readonly message: Message }
   readonly kind: 'jsonLines' | 'inProcess'
 }
 
 const DRIVER = Symbol.for('faultline.adapter')
 
-export const adapterOf = <State, Message>(kind: Adapter['kind'], driver: Driver): Adapter<State, Message> =>
-  Object.freeze({ kind, [DRIVER]: driver })
+export const adapterOf = <State, Message>(
+  kind: ImplementationAdapter['kind'],
+  driver: Driver,
+): ImplementationAdapter<State, Message> => Object.freeze({ kind, [DRIVER]: driver })
 
 export const driverOf = (adapter: unknown): Driver | undefined => (adapter as { [DRIVER]?: Driver } | null)?.[DRIVER]
 

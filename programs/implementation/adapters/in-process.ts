@@ -3,7 +3,7 @@ import { installGuards } from '../../../kernel/guards/index.js'
 import { type Json, ModelError } from '../../../kernel/index.js'
 import { describeValue, ignoreRejection } from '../../../kernel/value/index.js'
 import type { AdapterEvent, AdapterMessage, AdapterReply, InitEvent } from '../wire.js'
-import { type Adapter, AdapterFailure, adapterOf, type Connection } from './adapter.js'
+import { AdapterFailure, adapterOf, type Connection, type ImplementationAdapter } from './adapter.js'
 import { SeededEnvironment } from './seeded-environment.js'
 
 type Step = (event: AdapterEvent) => AdapterReply
@@ -28,7 +28,7 @@ export function inProcess<
   Config = InitEvent['config'],
 >(
   create: (init: InitEvent<Config>) => (event: AdapterEvent<Message>) => AdapterReply<State, NoInfer<Message>>,
-): Adapter<State, Message> {
+): ImplementationAdapter<State, Message> {
   if (typeof create !== 'function')
     throw new ModelError('inProcess', `expected a function that starts a node, got ${describeValue(create)}`)
   const connect = () => new LocalConnection(create as unknown as Create)

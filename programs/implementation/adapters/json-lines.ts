@@ -8,7 +8,7 @@ import { type Json, ModelError } from '../../../kernel/index.js'
 import { describeValue } from '../../../kernel/value/index.js'
 import { fileCalling } from '../../../properties/internal.js'
 import type { AdapterMessage } from '../wire.js'
-import { type Adapter, adapterOf } from './adapter.js'
+import { adapterOf, type ImplementationAdapter } from './adapter.js'
 import type { Command } from './adapter-process.js'
 import { ProcessConnection } from './process-connection.js'
 
@@ -34,7 +34,7 @@ export function jsonLines<State = Json, Message extends { readonly type: string 
   executable: string | URL,
   args: readonly (string | URL)[] = [],
   options: JsonLinesOptions = {},
-): Adapter<State, Message> {
+): ImplementationAdapter<State, Message> {
   new Declaration(jsonLines).checkOptions('jsonLines', options, OPTIONS)
   if (!Array.isArray(args))
     throw new ModelError('jsonLines', `expected a list of arguments after the executable, got ${describeValue(args)}`)

@@ -1,5 +1,5 @@
 /** The event histories of an implementation's nodes, with their replies. */
-import { HistoryTree, historyKeyOf, type RecordedInput, stepsUpTo } from '../../shared/history-tree.js'
+import { HistoryTree, historyKeyOf, type RecordedInput, stepsUpTo } from '../../shared/index.js'
 import type { AdapterEvent } from '../wire.js'
 
 /** The facts that hold from one `init` of a node to its crash. */
@@ -55,7 +55,7 @@ export function eventText(input: string, { restarts }: NodeLife): string {
   }
 }
 
-export const historyText = (last: EventStep): string =>
+export const eventListText = (last: EventStep): string =>
   stepsUpTo(last)
     .map(({ input, life }) => eventText(input, life))
     .join(', ')

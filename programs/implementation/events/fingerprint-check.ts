@@ -2,8 +2,8 @@
  * Spot-checks fingerprints. Two histories with the same fingerprint must reply alike to every event, so the events that
  * follow the first are tried on the others too. The results are merged histories again, so the check also goes deeper.
  */
-import { historyKeyOf } from '../../shared/history-tree.js'
-import { type EventStep, eventText, historyText } from './event-tree.js'
+import { historyKeyOf } from '../../shared/index.js'
+import { type EventStep, eventListText, eventText } from './event-tree.js'
 import { AdapterError, type Replayer } from './replayer.js'
 import { differenceOf } from './reply.js'
 
@@ -73,7 +73,7 @@ export class FingerprintCheck {
     const { field, first, second } = difference
     throw new AdapterError(
       `${life.node} has the same fingerprint in two states that differ. At ${eventText(input, life)}, its ${field} is\n` +
-        `  ${first} after ${historyText(successor.parent!)}\n  ${second} after ${historyText(alias)}\n` +
+        `  ${first} after ${eventListText(successor.parent!)}\n  ${second} after ${eventListText(alias)}\n` +
         'Include everything that can affect a later reply in the fingerprint, or leave the fingerprint out',
       true,
     )

@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto'
 import { guardState } from '../../../kernel/guards/index.js'
 import { KernelBug, toJson } from '../../../kernel/index.js'
-import { stepsUpTo } from '../../shared/history-tree.js'
+import { stepsUpTo } from '../../shared/index.js'
 import type { Driver } from '../adapters/adapter.js'
 import { ADAPTER_PROTOCOL_VERSION, type AdapterReply } from '../wire.js'
 import { type EventStep, EventTree, type NodeLife } from './event-tree.js'
@@ -55,7 +55,7 @@ const ENDLESS_REDELIVERY =
   'keeps reaching new states, on a network that repeats each message until it has no effect. Report a fingerprint that ' +
   'repetition leaves unchanged, or pass the options network: {} and bounds: { timeout: 3 }'
 
-export class Host {
+export class ImplementationHost {
   private readonly systems = new WeakMap<object, HostedSystem>()
   private trees: WeakRef<EventTree>[] = []
   private shared: EventTree | undefined

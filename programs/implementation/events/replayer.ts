@@ -1,5 +1,5 @@
 /** Brings a node of one connection to the end of a history, and compares every replayed reply with the recorded one. */
-import { stepsUpTo } from '../../shared/history-tree.js'
+import { stepsUpTo } from '../../shared/index.js'
 import { AdapterFailure, type Connection, type Driver } from '../adapters/adapter.js'
 import type { AdapterReply } from '../wire.js'
 import { type EventStep, eventText, type NodeLife } from './event-tree.js'

@@ -13,7 +13,7 @@ const DONE_FIELDS = ['id', 'value', 'error', 'indefinite']
 const EXCERPT_MAX = 200
 const LONG_INTEGER = /[:,[]\s*-?\d{16,}\s*[,}\]]/
 
-export const excerptOf = (text: string): string => (text.length > EXCERPT_MAX ? `${text.slice(0, EXCERPT_MAX)}…` : text)
+export const shortened = (text: string): string => (text.length > EXCERPT_MAX ? `${text.slice(0, EXCERPT_MAX)}…` : text)
 
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -22,13 +22,13 @@ const isObject = (value: unknown): value is Fields =>
 export function parseReply(text: string): AdapterReply {
   const reply = parseObject(text)
   const expect = (isValid: boolean, expected: string): void => {
-    if (!isValid) throw new InvalidReply(`gave an invalid reply: expected ${expected}, got ${excerptOf(text)}`)
+    if (!isValid) throw new InvalidReply(`gave an invalid reply: expected ${expected}, got ${shortened(text)}`)
   }
   const expectFields = (value: Fields, known: readonly string[], owner: string): void => {
     for (const field in value) {
       if (!known.includes(field))
         throw new InvalidReply(
-          `wrote ${owner} with the unknown field '${field}' (${suggestName(field, known)}): ${excerptOf(text)}`,
+          `wrote ${owner} with the unknown field '${field}' (${suggestName(field, known)}): ${shortened(text)}`,
         )
       if (value[field] === null && field !== 'state' && field !== 'value') value[field] = undefined
     }
@@ -67,7 +67,7 @@ function parseObject(text: string): Fields {
     if (isObject(value)) return value
   } catch {} // Reported below.
   throw new InvalidReply(
-    `wrote something other than a reply on standard output: ${excerptOf(text)}\nA reply is a JSON object on one line. Write all else to standard error, or to the reply's log`,
+    `wrote something other than a reply on standard output: ${shortened(text)}\nA reply is a JSON object on one line. Write all else to standard error, or to the reply's log`,
   )
 }
 
@@ -92,7 +92,7 @@ export function differenceOf(firstText: string, secondText: string): ReplyDiffer
     let common = 0
     while (first[common] === second[common]) common++
     const start = Math.max(0, common - EXCERPT_MAX / 2)
-    const shown = (text: string) => `${start > 0 ? '…' : ''}${excerptOf(text.slice(start))}`
+    const shown = (text: string) => `${start > 0 ? '…' : ''}${shortened(text.slice(start))}`
     return { field, first: shown(first), second: shown(second) }
   }
   return undefined

@@ -24,16 +24,16 @@ import {
 } from './node-state.js'
 import {
   type ClientOperation,
-  invokeEvent,
+  invokeInput,
   type ModelTimer,
   modelStart,
   noteAssumptions,
   noteReply,
   type RoleSetting,
-  receiveEvent,
+  receiveInput,
   refuseMapping,
   tableOf,
-  timeoutEvent,
+  timeoutInput,
 } from './role-support.js'
 import { LoggedTransition } from './step-log.js'
 
@@ -45,7 +45,7 @@ export function comparedRoleOf(role: RoleSetting, expectedValue: ExpectedValue):
   const { invoke = {}, receive = {}, timeout = {}, recover, durable = [], reliable, healthChecks } = role.model
   const lockstep = new Lockstep(role, expectedValue)
   const onInvoke = (f: string) => (state: HostedState, operation: ClientOperation, context: HostContext) =>
-    lockstep.step(state, invoke[f] as ModelHandler, [operation], context, invokeEvent(operation))
+    lockstep.step(state, invoke[f] as ModelHandler, [operation], context, invokeInput(operation))
   const onReceive =
     (type: string) =>
     (state: HostedState, { $wire, ...message }: KernelMessage, context: HostContext) => {
@@ -55,13 +55,13 @@ export function comparedRoleOf(role: RoleSetting, expectedValue: ExpectedValue):
         receive[type] as ModelHandler,
         [message],
         context,
-        receiveEvent(type, message.from!, text),
+        receiveInput(type, message.from!, text),
       )
     }
   const onTimeout =
     (name: string) =>
     (state: HostedState, ...args: unknown[]) => {
-      const event = timeoutEvent(args.length === 1 ? name : (args[0] as ModelTimer))
+      const event = timeoutInput(args.length === 1 ? name : (args[0] as ModelTimer))
       return lockstep.step(state, timeout[name] as ModelHandler, args.slice(0, -1), args.at(-1) as HostContext, event)
     }
   const onRestart = (recover ?? ((state) => new Transition(state, []))) as ModelHandler

@@ -18,17 +18,17 @@ import {
 } from './node-state.js'
 import {
   type ClientOperation,
-  invokeEvent,
+  invokeInput,
   type ModelTimer,
   modelStart,
   noteAssumptions,
   noteForeignMessage,
   noteReply,
   type RoleSetting,
-  receiveEvent,
+  receiveInput,
   refuseMapping,
   tableOf,
-  timeoutEvent,
+  timeoutInput,
 } from './role-support.js'
 import { LoggedTransition } from './step-log.js'
 
@@ -105,17 +105,17 @@ class HostedHandlers {
   }
 
   invoke(state: HostedState, operation: ClientOperation, context: HostContext): Transition<HostedState> {
-    return this.apply(state, invokeEvent(operation), context)
+    return this.apply(state, invokeInput(operation), context)
   }
 
   receive(state: HostedState, message: KernelMessage, context: HostContext): Transition<HostedState> {
     const text = wireTextOf(message) ?? this.fromModel(message)
-    return this.apply(state, receiveEvent(message.type, message.from!, text), context)
+    return this.apply(state, receiveInput(message.type, message.from!, text), context)
   }
 
   timeout(state: HostedState, timer: ModelTimer, context: HostContext): Transition<HostedState> {
     const isOther = typeof timer !== 'string' && timer.type === OTHER_TIMER && 'name' in timer
-    return this.apply(state, timeoutEvent(isOther ? String(timer.name) : timer), context)
+    return this.apply(state, timeoutInput(isOther ? String(timer.name) : timer), context)
   }
 
   private apply(state: HostedState, event: HostEvent, context: HostContext): Transition<HostedState> {

@@ -8,14 +8,14 @@ import {
   type WarningCode,
 } from '../../../kernel/guards/index.js'
 import { type ErasedRole, type Json, ModelError, Transition, toJson } from '../../../kernel/index.js'
-import type { Host, HostContext, HostEvent } from '../events/host.js'
+import type { HostContext, HostEvent, ImplementationHost } from '../events/host.js'
 import type { AdapterReply } from '../wire.js'
 import type { ModelFields } from './node-state.js'
 
 export interface RoleSetting {
   readonly name: string
   readonly model: ErasedRole
-  readonly host: Host
+  readonly host: ImplementationHost
   /** The roles that implementations run. */
   readonly realRoles: readonly string[]
   readonly assumes: readonly string[]
@@ -31,17 +31,17 @@ export interface ClientOperation {
   readonly client?: string
 }
 
-export const invokeEvent = ({ client: _, ...operation }: ClientOperation): HostEvent => ({
+export const invokeInput = ({ client: _, ...operation }: ClientOperation): HostEvent => ({
   kind: `invoke ${operation.f}`,
   fields: `"type":"invoke","operation":${JSON.stringify(toJson(operation))}`,
 })
 
-export const receiveEvent = (type: string, from: string, messageText: string): HostEvent => ({
+export const receiveInput = (type: string, from: string, messageText: string): HostEvent => ({
   kind: `receive ${type}`,
   fields: `"type":"receive","from":${JSON.stringify(from)},"message":${messageText}`,
 })
 
-export function timeoutEvent(timer: ModelTimer): HostEvent {
+export function timeoutInput(timer: ModelTimer): HostEvent {
   const { type, ...data } =
     typeof timer === 'string' ? { type: timer } : (toJson(timer) as { type: string; [field: string]: Json })
   const rest = typeof timer === 'string' ? '' : `,"data":${JSON.stringify(data)}`

@@ -1,5 +1,5 @@
 /** One input of a node with its output: a vertex of the tree of input histories. */
-import { stepsUpTo } from '../../shared/history-tree.js'
+import { stepsUpTo } from '../../shared/index.js'
 import type { NodeOutput, WireMessage, WireRequest, WireTimer } from '../wire.js'
 import { TimerOrder } from './timer-order.js'
 

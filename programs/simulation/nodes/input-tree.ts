@@ -2,7 +2,7 @@
  * The input histories of a program's nodes, with their outputs. A running node cannot be copied, so a new branch replays
  * its history on a fresh one. Every replay is compared with the recorded outputs, which checks determinism.
  */
-import { firstDivergence, HistoryTree, historyKeyOf } from '../../shared/history-tree.js'
+import { firstDivergence, HistoryTree, historyKeyOf } from '../../shared/index.js'
 import type { NodeInstance } from '../guest/environment/boundary.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
