@@ -6,7 +6,7 @@ const cancels = (...timers: readonly string[]): string[] => timers.map((timer) =
 
 const APPEND = ['receive.appendEntries']
 
-export const acceptedSurvivors = [
+export const harmlessSurvivors = [
   {
     mutants: [
       ...on(['invoke.reset'], ...cancels('election', 'snapshot')),

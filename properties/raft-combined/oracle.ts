@@ -7,13 +7,13 @@ import type { Past } from '../past.js'
 import { always, type Property, type PropertyOptions } from '../property.js'
 import { nodeList, type RaftView } from '../raft/safety.js'
 
-export type View = ViewOf<typeof raftCombined>
-export type Config = View['config']
+export type CombinedView = ViewOf<typeof raftCombined>
+export type Config = CombinedView['config']
 
 export const isMembership = (entry: Entry): entry is Entry & Roster => entry.type === 'membership'
 
 /** The whole log, with the committed entries in place of the snapshot. Another property checks the snapshot. */
-export const fullLog = ({ compacted, log }: Peer, view: View): Log =>
+export const fullLog = ({ compacted, log }: Peer, view: CombinedView): Log =>
   compacted.index === 0
     ? log
     : view.observers.ledger.committed
@@ -22,7 +22,7 @@ export const fullLog = ({ compacted, log }: Peer, view: View): Log =>
         .concat(log)
 
 /** The latest membership in a whole log. */
-export const membershipIn = (log: Log, { ids, config }: View): Roster =>
+export const membershipIn = (log: Log, { ids, config }: CombinedView): Roster =>
   log.toArray().findLast(isMembership) ?? Roster({ members: Set(ids.server.slice(0, config.members)) })
 
 export const votersOf = ({ members, outgoing }: Roster): Set<NodeId> => members.union(outgoing)
@@ -31,7 +31,7 @@ export const hasQuorum = ({ members, outgoing }: Roster, counts: (id: NodeId) =>
   [members, outgoing].every((voters) => voters.isEmpty() || voters.count(counts) > voters.size / 2)
 
 /** Whether the server is the incarnation that a membership names. */
-export const isSameIncarnation = (id: NodeId, { incarnations }: Roster, view: View): boolean =>
+export const isSameIncarnation = (id: NodeId, { incarnations }: Roster, view: CombinedView): boolean =>
   view.stateOf(id).incarnation === incarnations.get(id, 0)
 
 /** `voters server1 and server2, learners server3`. */
@@ -42,8 +42,8 @@ export function membershipText({ members, outgoing, learners }: Roster): string 
 
 /** The first result of `find` over the servers. */
 export function findAtServers(
-  view: View,
-  find: (server: Peer, view: View, id: NodeId) => string | undefined,
+  view: CombinedView,
+  find: (server: Peer, view: CombinedView, id: NodeId) => string | undefined,
 ): string | undefined {
   for (const id of view.ids.server) {
     const found = find(view.stateOf(id), view, id)
@@ -53,7 +53,7 @@ export function findAtServers(
 }
 
 /** The server as one of plain Raft: with its whole log, and without beliefs about servers that were erased since. */
-function asRaftServer(id: NodeId, view: View): Server {
+function asRaftServer(id: NodeId, view: CombinedView): Server {
   const state = view.stateOf(id)
   const server = asRaft(state).set('log', fullLog(state, view))
   if (!view.isUp(id)) return server.set('role', 'follower')
@@ -66,7 +66,7 @@ function asRaftServer(id: NodeId, view: View): Server {
 const hasResets = ({ clients }: Config): boolean => clients.some((each) => each.some(({ f }) => f === 'reset'))
 
 /** Getters keep the reads lazy, so that a result is cached on only what the property read. */
-const asRaftView = (view: View): RaftView => ({
+const asRaftView = (view: CombinedView): RaftView => ({
   get nodes() {
     return { server: view.ids.server.map((id) => asRaftServer(id, view)), clerk: [] }
   },
@@ -85,17 +85,17 @@ const asRaftView = (view: View): RaftView => ({
 /** Checks an invariant of plain Raft on the whole logs. `explainMore` adds to its explanation. */
 export function onFullLogs(
   property: Property<RaftView>,
-  options: PropertyOptions<View>,
-  explainMore: (view: View, past: Past<View>) => readonly string[] = () => [],
-): Property<View> {
+  options: PropertyOptions<CombinedView>,
+  explainMore: (view: CombinedView, past: Past<CombinedView>) => readonly string[] = () => [],
+): Property<CombinedView> {
   if (property.kind !== 'always') throw new Error(`expected an invariant, got ${property.kind} '${property.name}'`)
   const { name, holds, explain } = property
-  const adapt = (part: (view: RaftView) => boolean) => (view: View) => part(asRaftView(view))
+  const adapt = (part: (view: RaftView) => boolean) => (view: CombinedView) => part(asRaftView(view))
   const { parts = () => [holds] } = holds
   const adapted = Object.assign(adapt(holds), {
     parts: (ids: Readonly<Record<string, readonly NodeId[]>>) => parts(ids).map(adapt),
   })
-  return always<View>(name, adapted, {
+  return always<CombinedView>(name, adapted, {
     ...options,
     explain: (view, past) => {
       const raftPast: Past<RaftView> = {
@@ -109,5 +109,5 @@ export function onFullLogs(
   })
 }
 
-export const committedMemberships = ({ observers }: View): Roster[] =>
+export const committedMemberships = ({ observers }: CombinedView): Roster[] =>
   observers.ledger.committed.toArray().flatMap(({ entry }) => (isMembership(entry) ? [entry] : []))

@@ -5,36 +5,36 @@ import { finallyHolds, type Property } from '../property.js'
 import { isAtLeastAsRecent } from '../raft/invariants.js'
 import { pendingOperations } from '../raft/progress.js'
 import {
+  type CombinedView,
   type Config,
   findAtServers,
   fullLog,
   hasQuorum,
   isSameIncarnation,
   membershipIn,
-  type View,
   votersOf,
 } from './oracle.js'
 import { asks, losesData } from './safety.js'
 
-type Find = (server: Peer, view: View, id: NodeId) => string | undefined
+type Find = (server: Peer, view: CombinedView, id: NodeId) => string | undefined
 
-const ofEachRunningServer = (name: string, find: Find, only: (config: Config) => boolean): Property<View> => {
-  const describe = (view: View) =>
+const ofEachRunningServer = (name: string, find: Find, only: (config: Config) => boolean): Property<CombinedView> => {
+  const describe = (view: CombinedView) =>
     findAtServers(view, (server, _, id) => (view.isUp(id) ? find(server, view, id) : undefined))
-  return finallyHolds<View>(name, (view) => describe(view) === undefined, {
+  return finallyHolds<CombinedView>(name, (view) => describe(view) === undefined, {
     only: (config) => !losesData(config) && only(config),
     explain: (view) => describe(view) ?? [],
   })
 }
 
-const membershipOf = (server: Peer, view: View): Roster => membershipIn(fullLog(server, view), view)
-const isAvailable = (id: NodeId, membership: Roster, view: View): boolean =>
+const membershipOf = (server: Peer, view: CombinedView): Roster => membershipIn(fullLog(server, view), view)
+const isAvailable = (id: NodeId, membership: Roster, view: CombinedView): boolean =>
   view.isUp(id) && isSameIncarnation(id, membership, view)
-const hasLatestTerm = (server: Peer, { nodes }: View): boolean =>
+const hasLatestTerm = (server: Peer, { nodes }: CombinedView): boolean =>
   nodes.server.every(({ currentTerm }) => currentTerm <= server.currentTerm)
 
 /** Whether the server leads the latest term, and can reach a quorum. */
-function isStableLeader(server: Peer, view: View): boolean {
+function isStableLeader(server: Peer, view: CombinedView): boolean {
   if (server.role !== 'leader' || !hasLatestTerm(server, view)) return false
   const membership = membershipOf(server, view)
   return hasQuorum(membership, (id) => isAvailable(id, membership, view))
@@ -122,7 +122,7 @@ const winsElections = (config: Config): boolean =>
 const holdsElections = (config: Config): boolean =>
   asks(config, 'transfer') || (config.candidates?.length !== 0 && config.terms > (config.elected ? 1 : 0))
 
-export const progressProperties = [
+export const finalProperties = [
   ofEachRunningServer(
     "a stable leader's entries commit and reach every member",
     findUnfinishedReplication,

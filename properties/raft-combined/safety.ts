@@ -14,6 +14,7 @@ import {
 } from '../raft/invariants.js'
 import * as raft from '../raft/safety.js'
 import {
+  type CombinedView,
   type Config,
   committedMemberships,
   findAtServers,
@@ -23,7 +24,6 @@ import {
   membershipIn,
   membershipText,
   onFullLogs,
-  type View,
   votersOf,
 } from './oracle.js'
 
@@ -40,12 +40,15 @@ const ifDataIsKept = { refuted: (config: Config) => (losesData(config) ? null : 
 /** Builds an invariant of each server from a function that describes its violation. */
 function ofEachServer(
   name: string,
-  find: (server: Peer, view: View, id: NodeId) => string | undefined,
-  options: PropertyOptions<View> = {},
-  explainMore: (view: View, past: Past<View>) => readonly string[] = () => [],
-): Property<View> {
-  const holds = forEachNode<View, 'server'>('server', (server, view, id) => find(server, view, id) === undefined)
-  return always<View>(name, holds, {
+  find: (server: Peer, view: CombinedView, id: NodeId) => string | undefined,
+  options: PropertyOptions<CombinedView> = {},
+  explainMore: (view: CombinedView, past: Past<CombinedView>) => readonly string[] = () => [],
+): Property<CombinedView> {
+  const holds = forEachNode<CombinedView, 'server'>(
+    'server',
+    (server, view, id) => find(server, view, id) === undefined,
+  )
+  return always<CombinedView>(name, holds, {
     ...ifDataIsKept,
     ...options,
     explain: (view, past) => [findAtServers(view, find)!, ...explainMore(view, past)],
@@ -53,7 +56,7 @@ function ofEachServer(
 }
 
 /** Tests every server as if it campaigned now, so that a loss shows before the election that would make it final. */
-function findElectableWithout(server: Peer, view: View, id: NodeId): string | undefined {
+function findElectableWithout(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const log = fullLog(server, view)
   const { committed } = view.observers.ledger
   const position = committed.findIndex(({ entry }, i) => !entry.equals(log.get(i)))
@@ -79,13 +82,13 @@ function whyEntriesAreLost(config: Config): string | null | undefined {
   return config.sync === 'before-sending' ? 'a server loses its disk, and votes under its old identity' : null
 }
 
-const ifEntriesAreKept: PropertyOptions<View> = {
+const ifEntriesAreKept: PropertyOptions<CombinedView> = {
   refuted: whyEntriesAreLost,
   remedies: (config) => (losesUnsynced(config) ? [{ sync: 'leader-in-parallel' }] : []),
   limitation: 'a server that has lost its disk must not return under its old identity: remove it, reset it and rejoin',
 }
 
-function findUnelectedLeader(server: Peer, view: View, id: NodeId): string | undefined {
+function findUnelectedLeader(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const { role, currentTerm: term } = server
   if (role !== 'leader' || !view.isUp(id)) return undefined
   const membership = membershipIn(
@@ -101,7 +104,7 @@ function findUnelectedLeader(server: Peer, view: View, id: NodeId): string | und
 }
 
 /** A voter that is being removed may campaign until it knows that the removal is committed. */
-function findCampaigningOutsider(server: Peer, view: View, id: NodeId): string | undefined {
+function findCampaigningOutsider(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   if (server.role === 'follower' || !view.isUp(id)) return undefined
   const log = fullLog(server, view)
   const latest = membershipIn(log, view)
@@ -111,13 +114,13 @@ function findCampaigningOutsider(server: Peer, view: View, id: NodeId): string |
     : `${id} is ${server.role} in term ${server.currentTerm}, but not a voter in its own log (${membershipText(latest)}).`
 }
 
-function findWrongMembership(server: Peer, view: View, id: NodeId): string | undefined {
+function findWrongMembership(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const latest = membershipIn(fullLog(server, view), view)
   if (!view.isUp(id) || server.membership.equals(latest)) return undefined
   return `${id} acts on ${membershipText(server.membership)}, but its snapshot and log say ${membershipText(latest)}.`
 }
 
-function findUntrackedMember(server: Peer, view: View, id: NodeId): string | undefined {
+function findUntrackedMember(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   if (server.role !== 'leader' || !view.isUp(id)) return undefined
   const peers = votersOf(server.membership).union(server.membership.learners).delete(id)
   const wrong = [server.matchIndex, server.nextIndex].find((progress) => !peers.equals(Set(progress.keys())))
@@ -127,7 +130,7 @@ function findUntrackedMember(server: Peer, view: View, id: NodeId): string | und
   )
 }
 
-function explainStaleMembership(view: View, past: Past<View>): string[] {
+function explainStaleMembership(view: CombinedView, past: Past<CombinedView>): string[] {
   const id = view.ids.server.find((each) => findWrongMembership(view.stateOf(each), view, each) !== undefined)!
   const { membership, compacted } = view.stateOf(id)
   const winner = view.observers.ledger.committed.get(membership.index - 1)?.entry
@@ -149,7 +152,7 @@ export const membershipIsLatest = ofEachServer(
 )
 
 /** Consecutive memberships have overlapping quorums if they share a set of voters or differ by one. */
-function findUnsafeChange(server: Peer, view: View, id: NodeId): string | undefined {
+function findUnsafeChange(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   if (server.role !== 'leader' || !view.isUp(id)) return undefined
   const log = fullLog(server, view)
   const latest = membershipIn(log, view)
@@ -168,7 +171,7 @@ function findUnsafeChange(server: Peer, view: View, id: NodeId): string | undefi
   return unready && `${change}, although ${unready} had not caught up.`
 }
 
-function findWrongDatabase(server: Peer, view: View, id: NodeId): string | undefined {
+function findWrongDatabase(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const { compacted, saved, snapshotMembership, database, lastApplied, commitIndex } = server
   const upTo = (index: number) => view.observers.ledger.committed.take(index).map(({ entry }) => entry)
   const written = (index: number) => upTo(index).flatMap((entry) => (entry.type === 'write' ? [entry.value] : []))
@@ -201,7 +204,7 @@ function fulfils({ members, outgoing, learners, index }: Roster, f: string, valu
   return learners.isSuperset(named) && members.intersect(named).isEmpty()
 }
 
-const findUnfulfilledChange = (view: View) =>
+const findUnfulfilledChange = (view: CombinedView) =>
   view.history.find(
     ({ type, f, value }) =>
       type === 'ok' &&
@@ -209,7 +212,7 @@ const findUnfulfilledChange = (view: View) =>
       !committedMemberships(view).some((each) => fulfils(each, f, value)),
   )
 
-const changesAreCommitted = always<View>(
+const changesAreCommitted = always<CombinedView>(
   'an acknowledged membership change is committed',
   (view) => findUnfulfilledChange(view) === undefined,
   {
@@ -222,9 +225,9 @@ const changesAreCommitted = always<View>(
   },
 )
 
-function forbidLapse(name: string, what: string, only: (config: Config) => boolean): Property<View> {
-  const found = ({ observers }: View) => observers.lapses.found.filter((lapse) => lapse.what === what)
-  return always<View>(name, (view) => found(view).isEmpty(), {
+function forbidLapse(name: string, what: string, only: (config: Config) => boolean): Property<CombinedView> {
+  const found = ({ observers }: CombinedView) => observers.lapses.found.filter((lapse) => lapse.what === what)
+  return always<CombinedView>(name, (view) => found(view).isEmpty(), {
     ...ifDataIsKept,
     only,
     explain: (view) => [...found(view)].map(({ told }) => told),
@@ -241,7 +244,7 @@ function registerWithOperators() {
 }
 
 /** Describes a reply that the leader credited to the wrong incarnation of a server. */
-function explainErasure(view: View, past: Past<View>): string[] {
+function explainErasure(view: CombinedView, past: Past<CombinedView>): string[] {
   return view.ids.server.flatMap((id) => {
     const { incarnation, currentTerm } = view.stateOf(id)
     if (incarnation === 0 || !view.nodes.server.some(({ matchIndex }) => matchIndex.get(id, 0) > 0)) return []
@@ -288,7 +291,7 @@ export const safetyProperties = [
     ({ faults, sync }) => Boolean(faults.crash) && sync !== 'background',
   ),
   forbidLapse('a request is never dropped', 'request', ({ clients }) => clients.flat().length > 0),
-  history<View>('linearizable', linearizable(registerWithOperators()), {
+  history<CombinedView>('linearizable', linearizable(registerWithOperators()), {
     ...ifDataIsKept,
     only: (config) => asks(config, 'read'),
   }),

@@ -1,8 +1,8 @@
 /** The suite of Raft with its extensions combined, and three bugs that were reported in libraries. */
 import * as model from '../../models/raft-combined/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { acceptedSurvivors } from './accepted.js'
-import { progressProperties } from './progress.js'
+import { harmlessSurvivors } from './accepted.js'
+import { finalProperties } from './progress.js'
 import { matchIndexIsOfThisIncarnation, membershipIsLatest, safetyProperties } from './safety.js'
 import { witnesses } from './witnesses.js'
 
@@ -10,12 +10,12 @@ const provable = Object.keys(model.configs).filter((name) => name !== 'all-featu
 
 export const raftCombinedSuite = catalogueSuite(
   model.raftCombined,
-  [...safetyProperties, ...progressProperties, ...witnesses],
+  [...safetyProperties, ...finalProperties, ...witnesses],
   {
     summary:
       'snapshots, joint consensus, learners, leadership transfer, CheckQuorum, pre-vote, unsynced writes and erased servers, in any combination',
     exhaustive: Object.fromEntries(provable.map((name) => [name, {}])),
-    accepted: acceptedSurvivors,
+    accepted: harmlessSurvivors,
     variants: [
       {
         variant: model.keepsPurgedMembership,

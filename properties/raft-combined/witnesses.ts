@@ -1,6 +1,6 @@
 /** Evidence that each feature really occurs. Each applies only where the configuration is certain to allow it. */
 import { type Property, sometimes } from '../property.js'
-import { type Config, committedMemberships, type View } from './oracle.js'
+import { type CombinedView, type Config, committedMemberships } from './oracle.js'
 
 const firstLeads = ({ elected, candidates, timeouts }: Config): boolean =>
   elected || (timeouts > 0 && (candidates?.includes('server1') ?? true))
@@ -42,8 +42,11 @@ const rejoins = (config: Config): boolean =>
       rejoin.value === remove.value,
   )
 
-const witness = (name: string, holds: (view: View) => boolean, only: (config: Config) => boolean): Property<View> =>
-  sometimes<View>(name, holds, { only })
+const witness = (
+  name: string,
+  holds: (view: CombinedView) => boolean,
+  only: (config: Config) => boolean,
+): Property<CombinedView> => sometimes<CombinedView>(name, holds, { only })
 
 export const witnesses = [
   witness(
