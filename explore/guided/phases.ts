@@ -6,8 +6,20 @@
  *
  * Related: Dragoi et al., "Testing Consensus Implementations Using Communication Closure" (2020).
  */
-import { clientOf, EVENT, eventOf, kindOf, nodeOf, operandOf, type State, type System } from '../../kernel/index.js'
-import { KINDS } from '../../kernel/system/index.js'
+import { is } from 'immutable'
+import {
+  clientOf,
+  EVENT,
+  eventOf,
+  implementationOf,
+  kindOf,
+  nodeOf,
+  operandOf,
+  type State,
+  type System,
+} from '../../kernel/index.js'
+import { KINDS, type Reaction } from '../../kernel/system/index.js'
+import { fieldsOf, type Gettable } from '../../kernel/value/index.js'
 import { type Policy, pick, type RandomSource } from '../sample/schedulers/scheduler.js'
 
 /** What an enabled event would do. `reply` changes no state, but sends a message or answers a client. */
@@ -17,12 +29,23 @@ export type LookAhead = (state: State, event: number) => Impact
 /** Classifies an event by calling its handler, whose result is memoised. A rejected request counts as having no effect. */
 export function effectOf(system: System, state: State, event: number): Impact {
   // A step of a simulated program is expensive, and always changes its state.
-  if (system.cluster.protocol.definition.runtime !== undefined) return 'change'
-  const { before, after, sends, completions, alternatives } = system.reactions.reaction(
-    system.alternatives(state, event),
-  )
-  if (alternatives > 1 || after !== before) return 'change'
-  return sends.length === 0 && completions.every(({ type }) => type === 'fail') ? 'none' : 'reply'
+  const { definition } = system.cluster.protocol
+  if (definition.runtime !== undefined && implementationOf(definition) === undefined) return 'change'
+  const reaction = system.reactions.reaction(system.alternatives(state, event))
+  const { before, after, sends, completions, alternatives } = reaction
+  if (alternatives > 1 || (after !== before && !changesOnlyHiddenFields(system, reaction))) return 'change'
+  if (sends.length > 0 || completions.some(({ type }) => type !== 'fail')) return 'reply'
+  // An implementation may have changed what its mapping does not show, such as a count of votes.
+  return after === before || completions.length > 0 ? 'none' : 'reply'
+}
+
+/** The hidden history of an implementation changes at every event. Without mapped fields, nothing else can be judged. */
+function changesOnlyHiddenFields({ locals }: System, { before, after }: Reaction): boolean {
+  const hidden = locals.hiddenOf(locals.nodeOf(before))
+  if (hidden.length === 0 || locals.timersOf(before) !== locals.timersOf(after)) return false
+  const [earlier, later] = [locals.stateOf(before), locals.stateOf(after)] as [Gettable, Gettable]
+  const shown = fieldsOf(earlier).filter((field) => !hidden.includes(field))
+  return shown.length > 0 && shown.every((field) => is(earlier.get(field), later.get(field)))
 }
 
 const TRIGGER = { timer: 0, request: 1, message: 2, crash: 3, tick: 4, fault: 5 } as const

@@ -5,6 +5,7 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -243,11 +244,16 @@ func check(err error) {
 	}
 }
 
+var (
+	stdin  io.Reader = os.Stdin
+	stdout io.Writer = os.Stdout
+)
+
 func main() {
 	// The work is sequential and its garbage short-lived, so further threads and collections only cost time.
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(400)
-	nodes, in, out := map[string]*node{}, bufio.NewReader(os.Stdin), bufio.NewWriter(os.Stdout)
+	nodes, in, out := map[string]*node{}, bufio.NewReader(stdin), bufio.NewWriter(stdout)
 	encoder := json.NewEncoder(out)
 	for {
 		line, err := in.ReadBytes('\n')

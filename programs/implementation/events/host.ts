@@ -8,7 +8,6 @@ import { ADAPTER_PROTOCOL_VERSION, type AdapterReply } from '../wire.js'
 import { type EventStep, EventTree, type NodeLife } from './event-tree.js'
 import { FingerprintCheck } from './fingerprint-check.js'
 import { AdapterError, type PendingStep, Replayer } from './replayer.js'
-import { parseReply } from './reply.js'
 
 export interface HostContext {
   readonly self: string
@@ -29,6 +28,7 @@ export interface HostEvent {
 export interface HostedStep {
   /** Stands for the node's memory after the event. */
   readonly key: string
+  /** Shared between steps, so user code must not get hold of it. */
   readonly reply: AdapterReply
   readonly step: EventStep
 }
@@ -103,9 +103,10 @@ export class ImplementationHost {
     })
   }
 
-  /** Returns the last reply of the history with this key. */
-  replyOf(context: HostContext, key: string): AdapterReply {
-    return parseReply(this.stepOf(key, this.systemOf(context)).outputText)
+  /** Returns the last step of the history with this key. */
+  lastStepOf(context: HostContext, key: string): HostedStep {
+    const step = this.stepOf(key, this.systemOf(context))
+    return { key, reply: this.primary.responseOf(step.outputText).reply, step }
   }
 
   /** Reports a reply that the mapping cannot use. `problem` continues a sentence whose subject is the adapter. */
@@ -125,16 +126,16 @@ export class ImplementationHost {
     const step = system.tree.extend(parent, input, (key) => {
       if (this.redelivers && stepsUpTo(parent).length >= REDELIVERY_HISTORY_MAX)
         throw this.primary.errorAt(pending, ENDLESS_REDELIVERY, true)
-      const { text, reply } = this.primary.apply(pending)
-      const isWritten = reply.disk !== undefined && reply.exception === undefined
+      const { text, reply, disk = diskBefore } = this.primary.apply(pending)
       fresh = reply
-      return { key, parent, input, life, outputText: text, disk: isWritten ? JSON.stringify(reply.disk) : diskBefore }
+      return { key, parent, input, life, outputText: text, disk }
     })
     if (fresh !== undefined) this.primary.arrive(step)
     const isDue = fresh !== undefined && this.countStep(life.scenario, kind)
     if (system.calls++ < VERIFIED_FIRST || isDue) this.verifier.verify(step)
     if (fresh !== undefined) this.merge(system.tree, step, fresh)
-    return { key: (step.representative ?? step).key, reply: fresh ?? parseReply(step.outputText), step }
+    const reply = fresh ?? this.primary.responseOf(step.outputText).reply
+    return { key: (step.representative ?? step).key, reply, step }
   }
 
   private merge(tree: EventTree, step: EventStep, { fingerprint, state, exception }: AdapterReply): void {

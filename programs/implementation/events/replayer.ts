@@ -4,6 +4,7 @@ import { AdapterFailure, type Connection, type Driver } from '../adapters/adapte
 import type { AdapterReply } from '../wire.js'
 import { type EventStep, eventText, type NodeLife } from './event-tree.js'
 import { differenceOf, InvalidReply, parseReply } from './reply.js'
+import { TextCache } from './text-cache.js'
 
 /** A fault of an adapter, worded for the user. */
 export class AdapterError extends Error {
@@ -19,9 +20,12 @@ export class AdapterError extends Error {
 /** An event that is about to be applied, or has been. */
 export type PendingStep = Pick<EventStep, 'parent' | 'input' | 'life'>
 
+/** Shared between all steps with the same text, so user code must not get hold of it. */
 export interface Response {
   readonly text: string
   readonly reply: AdapterReply
+  /** The JSON text of the disk, if the step wrote it. */
+  readonly disk: string | undefined
 }
 
 /** Every reply is kept, and a message that grows exponentially would stall the check. */
@@ -35,6 +39,8 @@ export class Replayer {
   private generation = 0
   /** The last step that each node of the connection has taken. */
   private readonly positions = new Map<string, EventStep>()
+  /** Most new histories end in a reply that others have given. */
+  private readonly responses = new TextCache<Response>()
 
   constructor(private readonly driver: Driver) {}
 
@@ -47,15 +53,24 @@ export class Replayer {
         'gave a reply of over 1 MB; look for a state or a message that grows without bound',
         true,
       )
-    const reply = this.checked(step, () => parseReply(text))
+    const response = this.checked(step, () => this.responseOf(text))
     const { cluster } = step.life
-    const stray = reply.sent?.find(({ to }) => !cluster.has(to))
+    const stray = response.reply.sent?.find(({ to }) => !cluster.has(to))
     if (stray !== undefined)
       throw this.errorAt(
         step,
         `sent ${stray.message.type} to the unknown node '${stray.to}'; the nodes are ${[...cluster].join(', ')}`,
       )
-    return { text, reply }
+    return response
+  }
+
+  /** Throws `InvalidReply`. */
+  responseOf(text: string): Response {
+    const known = this.responses.get(text)
+    if (known !== undefined) return known
+    const reply = parseReply(text)
+    const isWritten = reply.disk !== undefined && reply.exception === undefined
+    return this.responses.set(text, { text, reply, disk: isWritten ? JSON.stringify(reply.disk) : undefined })
   }
 
   arrive(step: EventStep): void {

@@ -5,6 +5,7 @@ import { callUntracked } from '../../../kernel/guards/index.js'
 import { canonicalText, type ErasedEffect, type ErasedRole, Transition, toJson } from '../../../kernel/index.js'
 import { describeValue, fieldsOf } from '../../../kernel/value/index.js'
 import type { HostContext, HostEvent, HostedStep } from '../events/host.js'
+import { TextCache } from '../events/text-cache.js'
 import type { AdapterMessage, AdapterReply } from '../wire.js'
 import { type KernelMessage, mappedMessage, unmappedMessage, wireTextOf } from './messages.js'
 import {
@@ -45,12 +46,28 @@ export interface ErasedMapping {
 
 /** The kernel needs the names of timers in advance, so one that the model lacks is data of this timer. */
 export const OTHER_TIMER = 'timer'
-const MAPPED_STATES_MAX = 5000
+
+type SentMessage = NonNullable<AdapterReply['sent']>[number]
 
 interface MappedState {
-  /** The state with the default values of the hidden fields. */
+  /** The state of a node that has acted, without its memory. */
   readonly record: HostedState
   readonly timers: readonly ModelTimer[]
+}
+
+interface MappedReply extends MappedState {
+  /** The messages and the responses. */
+  readonly outputs: readonly ErasedEffect[]
+}
+
+/** What the mapping has returned for one node of one system. Equal results share their parts, which interning skips. */
+class MappingCaches {
+  /** By the JSON text of each. */
+  readonly replies = new TextCache<MappedReply>()
+  readonly states = new TextCache<MappedState>()
+  readonly sends = new TextCache<ErasedEffect>()
+  /** By the key of a history. */
+  readonly timers = new TextCache<readonly ModelTimer[]>()
 }
 
 export function hostedRoleOf(role: RoleSetting, mapping: ErasedMapping): ErasedRole {
@@ -82,10 +99,7 @@ class HostedHandlers {
   /** The fields that the mapping fills; known after its first call. */
   private fields: readonly string[] | undefined
   private State: HostedStateClass | undefined
-  /** By context, and by the JSON text of the real state. Equal states then share their parts, which interning skips. */
-  private readonly mapped = new WeakMap<object, Map<string, MappedState>>()
-  /** By context and by the key of a history. It spares parsing the previous reply again. */
-  private readonly lastMapped = new WeakMap<object, Map<string, MappedState>>()
+  private readonly caches = new WeakMap<HostContext, MappingCaches>()
 
   constructor(
     private readonly role: RoleSetting,
@@ -121,12 +135,14 @@ class HostedHandlers {
   private apply(state: HostedState, event: HostEvent, context: HostContext): Transition<HostedState> {
     if (isStopped(state)) return new Transition(state, [])
     const step = this.role.host.apply(context, state.$memory, event)
-    const before = this.lastMapped.get(context)?.get(state.$memory) ?? this.recall(state, context)
-    return this.transition(state, step, context, before.timers)
+    const timers =
+      this.cachesOf(context).timers.get(state.$memory) ??
+      this.mapState(this.role.host.lastStepOf(context, state.$memory).reply, context).timers
+    return this.transition(state, step, context, timers)
   }
 
-  private recall({ $memory }: HostedState, context: HostContext): MappedState {
-    return this.map(this.role.host.replyOf(context, $memory), context)
+  private cachesOf(context: HostContext): MappingCaches {
+    return this.caches.get(context) ?? this.caches.set(context, new MappingCaches()).get(context)!
   }
 
   private transition(
@@ -144,13 +160,11 @@ class HostedHandlers {
     }
     if (reply.state === undefined && (this.mapping.state ?? this.mapping.timers?.length))
       this.role.host.reject(context, step, 'gave a reply without state; every reply needs it')
-    const mapped = this.map(reply, context)
-    cacheIn(this.lastMapped, context).set(key, mapped)
-    const { record, timers } = mapped
-    const outputs = [...this.sends(step, context), ...responsesOf(reply)]
+    const { record, timers, outputs } = this.mapReply(step, context)
+    this.cachesOf(context).timers.set(key, timers)
     const hasActed = before !== undefined && (before.$hasActed || this.isVisible(before, record, outputs))
     return callUntracked(() => {
-      const after = record.set('$memory', key).set('$hasActed', hasActed)
+      const after = (hasActed ? record : record.set('$hasActed', false)).set('$memory', key)
       const set = timers.map((timer): ErasedEffect => ({ effect: 'set-timer', timer }))
       return new LoggedTransition(after, [...outputs, ...timersBefore.map(cancel), ...set], reply)
     })
@@ -162,16 +176,31 @@ class HostedHandlers {
     return this.fields!.some((field) => !is(before.get(field as never), after.get(field as never)))
   }
 
-  private map({ state }: AdapterReply, context: HostContext): MappedState {
-    const cache = cacheIn(this.mapped, context)
-    // The mapping may read the clock.
-    const text = `${this.role.host.hasClock ? context.now : ''}${JSON.stringify(state)}`
-    let mapped = cache.get(text)
-    if (mapped === undefined) {
-      mapped = callUntracked(() => ({ record: this.recordOf(state, context), timers: this.timersOf(state, context) }))
-      cache.set(text, mapped)
-    }
-    return mapped
+  private mapReply(step: HostedStep, context: HostContext): MappedReply {
+    const { replies } = this.cachesOf(context)
+    const text = this.withTime(step.step.outputText, context)
+    const known = replies.get(text)
+    if (known !== undefined) return known
+    const { record, timers } = this.mapState(step.reply, context)
+    const outputs = [...this.sends(step, context), ...responsesOf(step.reply)]
+    return replies.set(text, { record, timers, outputs })
+  }
+
+  private mapState({ state }: AdapterReply, context: HostContext): MappedState {
+    const { states } = this.cachesOf(context)
+    const stateText: string | undefined = JSON.stringify(state)
+    const text = this.withTime(stateText ?? '', context)
+    const known = states.get(text)
+    if (known !== undefined) return known
+    // A copy, since the mapping may sort or reverse a list in place.
+    const real: unknown = stateText && JSON.parse(stateText)
+    const map = () => ({ record: this.recordOf(real, context), timers: this.timersOf(real, context) })
+    return states.set(text, callUntracked(map))
+  }
+
+  /** The mapping may read the clock. */
+  private withTime(text: string, context: HostContext): string {
+    return this.role.host.hasClock ? `${context.now} ${text}` : text
   }
 
   private recordOf(real: unknown, context: HostContext): HostedState {
@@ -183,7 +212,7 @@ class HostedHandlers {
     this.State ??= this.createClass(keys, context)
     const fields = this.fields!
     const odd = fields.find((field) => given[field] === undefined) ?? keys.find((key) => !fields.includes(key))
-    if (odd === undefined) return this.State(given)
+    if (odd === undefined) return this.State({ ...given, $hasActed: true })
     const problem = fields.includes(odd) ? `no value for ${odd} (use null for none)` : `${odd} only in some states`
     return refuseMapping(
       this.role,
@@ -222,22 +251,28 @@ class HostedHandlers {
   }
 
   private sends(step: HostedStep, context: HostContext): ErasedEffect[] {
-    const { name, realRoles, host } = this.role
-    return (step.reply.sent ?? []).map(({ to, message: real }): ErasedEffect => {
-      const mapped = this.mapping.messages?.toModel?.(real)
-      const isToReal = realRoles.some((role) => context.nodes[role]!.includes(to))
-      if (mapped === undefined && !isToReal)
-        host.reject(
-          context,
-          step,
-          `sent ${real.type} to ${to}, which the model runs; translate it in ${name}.messages.toModel`,
-        )
-      if (!isToReal) return { effect: 'send', to, message: mapped as KernelMessage }
-      if (mapped !== undefined) return { effect: 'send', to, message: mappedMessage(mapped, real) }
-      const isForeign = this.mapping.messages?.toModel !== undefined
-      if (isForeign) noteForeignMessage(this.role)
-      return { effect: 'send', to, message: unmappedMessage(real, this.mapping.label?.(real) ?? real, isForeign) }
+    const { sends } = this.cachesOf(context)
+    return (step.reply.sent ?? []).map((sent) => {
+      const text = JSON.stringify(sent)
+      return sends.get(text) ?? sends.set(text, this.send(JSON.parse(text), step, context))
     })
+  }
+
+  private send({ to, message: real }: SentMessage, step: HostedStep, context: HostContext): ErasedEffect {
+    const { name, realRoles, host } = this.role
+    const mapped = this.mapping.messages?.toModel?.(real)
+    const isToReal = realRoles.some((role) => context.nodes[role]!.includes(to))
+    if (mapped === undefined && !isToReal)
+      host.reject(
+        context,
+        step,
+        `sent ${real.type} to ${to}, which the model runs; translate it in ${name}.messages.toModel`,
+      )
+    if (!isToReal) return { effect: 'send', to, message: mapped as KernelMessage }
+    if (mapped !== undefined) return { effect: 'send', to, message: mappedMessage(mapped, real) }
+    const isForeign = this.mapping.messages?.toModel !== undefined
+    if (isForeign) noteForeignMessage(this.role)
+    return { effect: 'send', to, message: unmappedMessage(real, this.mapping.label?.(real) ?? real, isForeign) }
   }
 
   private fromModel({ from, ...message }: KernelMessage): string {
@@ -248,15 +283,6 @@ class HostedHandlers {
       `${from}, which the model runs, sent ${message.type} to an implementation; translate it in ${this.role.name}.messages.fromModel`,
     )
   }
-}
-
-function cacheIn(caches: WeakMap<object, Map<string, MappedState>>, context: object): Map<string, MappedState> {
-  let cache = caches.get(context)
-  if (cache === undefined || cache.size >= MAPPED_STATES_MAX) {
-    cache = new Map()
-    caches.set(context, cache)
-  }
-  return cache
 }
 
 const responsesOf = ({ done = [] }: AdapterReply): ErasedEffect[] =>
