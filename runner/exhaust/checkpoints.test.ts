@@ -12,6 +12,10 @@ test('a checkpoint includes the states that were spilled to disk', () => {
   const { search } = smallSearches(1).find(({ name }) => name.startsWith('two-phase-commit'))!
   const undisturbed = search({})
   undisturbed.run()
+  // The next search gets a reused engine, whose memory has been cleared.
+  const earlier = search({})
+  earlier.run()
+  earlier.release()
   const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
   const disk = diskInMemory()
   const checkpoints = openCheckpointStore({ folder, isResumed: false }, {}, disk, true)

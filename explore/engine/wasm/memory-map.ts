@@ -2,6 +2,9 @@
  * The memory map: shared fields at fixed addresses, thread-local storage, the heap from `BLOCKS`, hash slots, then
  * state keys. Untouched pages cost nothing.
  *
+ * The map leaves no room for static data, which each thread would write again when it instantiates the module. So the
+ * sources must have no function values, strings or array literals.
+ *
  * Checkpoints contain this memory. Increment `IMAGE_VERSION` in `engine.ts`
  * when a record, or an address below `HEAP_END`, changes.
  */

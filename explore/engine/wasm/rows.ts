@@ -22,7 +22,7 @@ import {
 } from './memory-map'
 import { drainPending } from './search'
 import { held } from './slots'
-import { forEachSpilled } from './spill'
+import { passOverSpilled, SPILLED_PASS_FOLD, SPILLED_PASS_MAXIMA, SPILLED_PASS_PACK } from './spill'
 import { clearRecent } from './states'
 import { threadBase } from './thread-local'
 import { has, NARROW } from './traits'
@@ -151,11 +151,11 @@ function layOut(row: usize): void {
     // Maxima never decrease, since candidates may not be in the state set yet.
     store<u32>(MAXIMA + at, max(load<u32>(MAXIMA + at), load<u32>(row + at)))
   }
-  forEachSpilled(updateMaxima, false)
+  passOverSpilled(SPILLED_PASS_MAXIMA)
   updateMaxima(STATES, endOfStates())
   while (neededBits() > KEY_BITS) foldTwo(row)
   distributeBits()
-  forEachSpilled(packFrom, true)
+  passOverSpilled(SPILLED_PASS_PACK)
   runPartitioned(PACK)
   rehash()
 }
@@ -164,7 +164,7 @@ function endOfStates(): usize {
   return STATES + ((<usize>held()) << 3)
 }
 
-function updateMaxima(from: usize, to: usize): void {
+export function updateMaxima(from: usize, to: usize): void {
   const roots = load<usize>(BEFORE)
   for (let i: usize = 0; i < roots; i++) {
     const root = ROOTS_BEFORE + i * ROOT
@@ -182,7 +182,7 @@ export function packPart(part: u32, parts: u32): void {
   packFrom(STATES + ((<usize>((size * part) / parts)) << 3), STATES + ((<usize>((size * (part + 1)) / parts)) << 3))
 }
 
-function packFrom(from: usize, to: usize): void {
+export function packFrom(from: usize, to: usize): void {
   const scratch = threadBase + SCRATCH
   const roots = load<usize>(BEFORE)
   const foldsBefore = load<usize>(BEFORE, 4)
@@ -214,7 +214,7 @@ function foldTwo(row: usize): void {
   store<usize>(FOLDS, number + 1)
   const at = (load<usize>(WORDS) + number) << 2
   foldAll(row, 0, number, number + 1)
-  forEachSpilled(foldFrom, false)
+  passOverSpilled(SPILLED_PASS_FOLD)
   foldFrom(STATES, endOfStates())
   store<u32>(MAXIMA + at, load<u32>(fold, COUNT) - 1)
   const roots = load<usize>(ROOTS)
@@ -222,7 +222,7 @@ function foldTwo(row: usize): void {
   store<usize>(ROOTS, roots + 1)
 }
 
-function foldFrom(from: usize, to: usize): void {
+export function foldFrom(from: usize, to: usize): void {
   const scratch = threadBase + SCRATCH
   const foldsBefore = load<usize>(BEFORE, 4)
   for (let state = from; state < to; state += 8) {

@@ -16,6 +16,7 @@ import {
   WINDOW_TO,
 } from './memory-map'
 import { isSet, removeParents, setBitAtomic } from './parents'
+import { foldFrom, packFrom, updateMaxima } from './rows'
 import { firstSlot, hashOf, held, heldKey, indexMask, PREFETCH_COUNT, reserveSlots, resetSlots } from './slots'
 import { slotOf } from './states'
 import { threadBase } from './thread-local'
@@ -44,15 +45,24 @@ export function keyOf(state: u32): u64 {
   return load<u64>(load<usize>(WINDOW) + ((<usize>(state - load<u32>(WINDOW_FROM))) << 3))
 }
 
-/** Calls `visit` with the address range of each window of spilled keys, and writes it back if `isChanged`. */
-export function forEachSpilled(visit: (from: usize, to: usize) => void, isChanged: bool): void {
+export const SPILLED_PASS_MAXIMA: u32 = 0
+export const SPILLED_PASS_FOLD: u32 = 1
+export const SPILLED_PASS_PACK: u32 = 2
+
+/** Runs a pass of `rows.ts` on each window of spilled keys. Packing changes the keys, so they are written back. */
+export function passOverSpilled(pass: u32): void {
   const stored = load<u32>(STORED)
   for (let first: u32 = 0; first < stored; first += WINDOW_KEYS) {
     loadWindow(first, first + WINDOW_KEYS)
-    const keys = load<usize>(WINDOW)
     const count = min(WINDOW_KEYS, stored - first)
-    visit(keys, keys + ((<usize>count) << 3))
-    if (isChanged) writeSpilled(first, count, keys)
+    const from = load<usize>(WINDOW)
+    const to = from + ((<usize>count) << 3)
+    if (pass === SPILLED_PASS_MAXIMA) updateMaxima(from, to)
+    else if (pass === SPILLED_PASS_FOLD) foldFrom(from, to)
+    else {
+      packFrom(from, to)
+      writeSpilled(first, count, from)
+    }
   }
 }
 
