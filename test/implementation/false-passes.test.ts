@@ -4,7 +4,7 @@ import { check, exhaust } from '../../api/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { type AdapterEvent, compared, implemented, inProcess } from '../../programs/implementation/index.js'
 import { always, type Property, suite } from '../../properties/index.js'
-import { readAmbientInputs, startTimer } from './fixtures/ambient.js'
+import { deferrals, readAmbientInputs, startTimer } from './fixtures/ambient.js'
 import { gossip } from './gossip.js'
 
 type View = ViewOf<typeof gossip>
@@ -102,6 +102,19 @@ describe('a hosted role', () => {
   test('gets seeded randomness and time, but no timers', async () => {
     expect(await search(adapterWith(() => ({ fingerprint: readAmbientInputs() })))).toMatch(/^valid /)
     expect(await search(adapterWith(() => ({ log: [startTimer()] })))).toMatch(/calls setTimeout/)
+  })
+
+  test.each(Object.entries(deferrals))('refuses work that is left to %s', async (_, defer) => {
+    const adapter = adapterWith(({ type }) => {
+      if (type === 'receive') defer()
+      return {}
+    })
+    expect(await search(adapter)).toMatch(/^error .*receive gossip.*with jsonLines/)
+  })
+
+  test('may create promises that nothing waits for', async () => {
+    const adapter = adapterWith(() => ({ log: [String([new Promise(() => {}), Promise.resolve('<rejected> ')])] }))
+    expect(await search(adapter)).toMatch(/^valid /)
   })
 
   test('merges states by fingerprint, and notices one that hides a counter', async () => {

@@ -4,6 +4,7 @@ import { type Json, ModelError } from '../../../kernel/index.js'
 import { describeValue, ignoreRejection } from '../../../kernel/value/index.js'
 import type { AdapterEvent, AdapterMessage, AdapterReply, InitEvent } from '../wire.js'
 import { AdapterFailure, adapterOf, type Connection, type ImplementationAdapter } from './adapter.js'
+import { watchPromises } from './promise-watch.js'
 import { SeededEnvironment } from './seeded-environment.js'
 
 type Step = (event: AdapterEvent) => AdapterReply
@@ -69,11 +70,12 @@ class LocalConnection implements Connection {
       this.instances.set(event.node, { environment: new SeededEnvironment(event as InitEvent) })
     const instance = this.instances.get(event.node)!
     const { environment } = instance
-    const reply = environment.run(event.now, () => this.call(instance, event))
+    const { result: reply, problem } = watchPromises(() => environment.run(event.now, () => this.call(instance, event)))
     if (environment.refused !== undefined)
       throw new ContractError(
         `calls ${environment.refused}(), whose effect would come after the step. Give the library timers and a network that the adapter controls, or run it with jsonLines`,
       )
+    if (problem !== undefined) throw new ContractError(`${problem}. Run async code with jsonLines`)
     const { log } = environment
     return textOf(log.length === 0 ? reply : { ...reply, log: [...log, ...(reply.log ?? [])] })
   }

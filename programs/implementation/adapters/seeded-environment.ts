@@ -9,6 +9,8 @@ const TICK_MS = 1000
 /** Without a clock in the protocol, each life of a node starts this much later than the one before. */
 const LIFE_MS = 3_600_000
 const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug'] as const
+/** Node.js defers these for warnings and for writes to standard error, neither of which affects a node. */
+const HARMLESS_TICKS = new Set(['doEmitWarning', 'afterWriteTick', 'afterWrite'])
 
 export class SeededEnvironment {
   /** The lines that the last call logged. */
@@ -28,11 +30,16 @@ export class SeededEnvironment {
     this.refused = undefined
     const originals = CONSOLE_METHODS.map((name) => console[name])
     for (const name of CONSOLE_METHODS) console[name] = this.capture
+    // The guards leave it alone, because Node.js itself depends on it.
+    const { nextTick } = process
+    process.nextTick = (callback, ...args) =>
+      HARMLESS_TICKS.has(callback.name) ? nextTick(callback, ...args) : this.refuse('process.nextTick')
     guardState.substitute = this.substitute
     try {
       return action()
     } finally {
       guardState.substitute = undefined
+      process.nextTick = nextTick
       for (const [i, name] of CONSOLE_METHODS.entries()) console[name] = originals[i]!
     }
   }

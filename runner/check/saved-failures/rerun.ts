@@ -116,10 +116,10 @@ export function withSavedViolations<Found extends ViolationsSoFar>(
   reruns: readonly Rerun[],
 ): Found {
   const properties = target.properties.flatMap(
-    ({ name, kind }) =>
+    ({ name, title, kind }) =>
       found.properties.find((sampled) => sampled.name === name) ??
       (firstReproducedFailure(reruns, name)
-        ? { name, kind, verdict: 'invalid' as const, expected: 'holds' as const }
+        ? { name, ...(title !== undefined && { title }), kind, verdict: 'invalid' as const, expected: 'holds' as const }
         : []),
   )
   const traces = properties.flatMap(({ name }) => {
