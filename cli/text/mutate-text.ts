@@ -19,6 +19,7 @@ export const STATUS_LABELS: Readonly<Record<MutantStatus, string>> = {
 }
 
 const GROUP_TITLES: Readonly<Record<string, string>> = {
+  responses: 'The responses differ, and no property notices',
   'fewer outcomes': 'Some outcomes of the original become impossible',
   'same outcomes': 'Same outcomes: harmless, or visible only during a run or in another configuration',
   'not compared': 'Too many states to compare all outcomes',
@@ -36,11 +37,13 @@ const UNUSED_CAUSES = {
 export const groupTitle = ({ name }: SurvivorGroup): string =>
   GROUP_TITLES[name] ?? `${name} ends differently, and no property notices`
 
-export const countPhrases = ({ counts, mutants }: MutateOutput): string[] => [
+export const countPhrases = ({ counts, mutants, unusedAcceptances, uncalledHandlers }: MutateOutput): string[] => [
   count(mutants.length, 'mutant'),
   ...Object.entries(counts).flatMap(([status, n]) =>
     n === 0 && status !== 'survived' ? [] : [`${n} ${STATUS_LABELS[status as MutantStatus]}`],
   ),
+  ...(unusedAcceptances.length === 0 ? [] : [count(unusedAcceptances.length, 'unused acceptance')]),
+  ...(uncalledHandlers.length === 0 ? [] : [`${count(uncalledHandlers.length, 'handler')} never called`]),
 ]
 
 /** What a reader needs to know about one mutant besides its id and group. */
@@ -54,8 +57,10 @@ export function mutantRemarks({
 }: MutantOutput): string[] {
   const change = neighbour && Object.entries({ ...neighbour.fields, ...neighbour.faults })
   return [
-    ...(property === undefined ? [] : [`'${property}' in ${config}`]),
-    ...(reason === undefined ? [] : [`${reason.split('\n')[0]}${config === undefined ? '' : `, in ${config}`}`]),
+    ...(property === undefined ? [] : [`'${property}'${reason === undefined ? '' : ` ${reason}`} in ${config}`]),
+    ...(reason === undefined || property !== undefined
+      ? []
+      : [`${reason.split('\n')[0]}${config === undefined ? '' : `, in ${config}`}`]),
     ...(status === 'undecided' && reason === undefined ? ['undecided'] : []),
     ...(exceedsAcceptance ? [`its acceptance does not cover ${exceedsAcceptance.join(', ')}`] : []),
     ...(change
@@ -89,7 +94,7 @@ export function limitSentences({ configs, mutants, counts, uncalledHandlers, par
     partial && 'Only the selected mutants and configurations were checked.',
     large.length > 0 && `Outcomes were not compared in ${listed(large)}: too many states.`,
     sampled.length > 0 &&
-      `The original did not get a whole default check in ${listed(sampled)}; --thorough gives it one.`,
+      `The original did not get a whole default check in ${listed(sampled)}, so a rare branch may have no mutants; --thorough gives it one.`,
     counts.undecided > 0 &&
       'An undecided mutant passed shorter checks than the default one. --only gives it a larger share of the budget, and --thorough lifts the budget.',
     accepted.length > 0 &&

@@ -15,6 +15,7 @@ import {
 import { fieldsOf } from '../../kernel/value/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { replayTrace, type Trace } from '../../traces/index.js'
+import { valueWords } from '../../traces/render/index.js'
 import { searchOf } from '../exhaust/sound-search.js'
 import { CallRecorder } from './call-recorder.js'
 import type { RoleState } from './mutant.js'
@@ -50,6 +51,7 @@ export type OutcomeComparison =
 /** Bounds the comparisons of new outcomes with the original's, of which there is one per pair. */
 const PAIRS_MAX = 200_000
 const DIFFERENCES_SHOWN = 3
+const NO_OUTCOME = 'no quiescent state'
 
 type OutcomeReader = (view: AnyView) => QuiescentOutcome
 
@@ -76,7 +78,7 @@ export function compareOutcomes(
       .slice(0, DIFFERENCES_SHOWN)
       .map(
         ({ field, mutant, original }) =>
-          `It ends with ${field} = ${mutant}; the original's nearest outcome has ${original}.`,
+          `It ends with ${field} = ${readable(mutant)}; the original's nearest outcome has ${readable(original)}.`,
       )
   const isKnown = amongProperty('the run ends as the original can', known, read, explainNew)
   const { outcomes, isComplete, trace } = searchOutcomes(mutant, options, limits, read, isKnown)
@@ -96,12 +98,15 @@ export function compareOutcomes(
       .slice(0, outcomes.length > 0 ? DIFFERENCES_SHOWN : 0)
       .map(
         ({ field, mutant: own, original: nearest }) =>
-          `It ends with ${field} = ${own}; the mutant's nearest outcome has ${nearest}.`,
+          `It ends with ${field} = ${readable(own)}; the mutant's nearest outcome has ${readable(nearest)}.`,
       ),
   ]
   const isKept = amongProperty('the run ends as the mutant can', outcomes, read, explainLost)
   return { kind: 'fewer', trace: searchOutcomes(original, options, limits, read, isKept).trace! }
 }
+
+/** Writes a part of an outcome as traces write values. */
+const readable = (part: string): string => (part === NO_OUTCOME ? part : valueWords(JSON.parse(part)))
 
 const keyOf = (outcome: QuiescentOutcome): string => Object.values(outcome).join('\n')
 
@@ -191,7 +196,7 @@ const differencesBetween = (mutant: QuiescentOutcome, original: QuiescentOutcome
 
 /** The nearest outcome differs in the fewest fields. Among those, one with the same responses is preferred. */
 function differencesFromNearest(outcome: QuiescentOutcome, known: readonly QuiescentOutcome[]): FieldDifference[] {
-  if (known.length === 0) return [{ field: 'responses', mutant: outcome.responses!, original: 'no quiescent state' }]
+  if (known.length === 0) return [{ field: 'responses', mutant: outcome.responses!, original: NO_OUTCOME }]
   const fields = Object.keys(outcome)
   let [nearest, least] = [known[0]!, Infinity]
   for (const other of known) {

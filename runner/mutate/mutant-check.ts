@@ -43,6 +43,12 @@ interface SuspectedLoss {
   readonly property: TrialProperty
 }
 
+function describeLoss({ kind, expected }: TrialProperty): string {
+  const isRefuted = expected !== null && expected !== 'holds'
+  if (kind === 'sometimes') return isRefuted ? 'is no longer unreachable' : 'is no longer reached'
+  return isRefuted ? 'is no longer violated' : 'becomes vacuous or undecided'
+}
+
 export class MutantCheck {
   readonly id: string
   /** Set once the mutant is caught, timed out or was stopped. */
@@ -161,7 +167,8 @@ export class MutantCheck {
     else if (effort !== 'shallow' && effort !== 'screen') {
       const unexpected = trial.properties.filter((each) => !isAsExpected(each))
       const lost = unexpected.find(({ isFinal }) => isFinal)
-      if (lost !== undefined) this.decision ??= { status: 'witness-lost', config, property: lost.name }
+      if (lost !== undefined)
+        this.decision ??= { status: 'witness-lost', config, property: lost.name, reason: describeLoss(lost) }
       else if (properties === undefined && isFinalTrial(trial)) this.#open.delete(baseline)
       const isRechecked = (each: SuspectedLoss): boolean =>
         each.baseline === baseline && trial.properties.some(({ name }) => name === each.property.name)

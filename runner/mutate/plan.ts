@@ -36,14 +36,17 @@ export async function mutationPlan(word: string, flags: MutateFlags): Promise<Mu
   }
 }
 
-export const isSelected = (id: string, { only }: MutateFlags): boolean =>
-  only === undefined || only.split('|').some((part) => part.trim() !== '' && id.includes(part.trim()))
+const alternativesOf = (only: string): string[] => only.split('|').flatMap((part) => part.trim() || [])
 
-/** Throws `UsageError` if `only` matches none of the mutants. */
+export const isSelected = (id: string, { only }: MutateFlags): boolean =>
+  only === undefined || alternativesOf(only).some((part) => id.includes(part))
+
+/** Throws `UsageError` if an alternative of `only` matches no mutant: a misspelt one must not pass unchecked. */
 export function selectMutants(all: readonly Mutant[], flags: MutateFlags): Mutant[] {
   const selected = all.filter((mutant) => isSelected(mutantId(mutant), flags))
-  if (selected.length > 0 || all.length === 0) return selected
+  const unmatched = alternativesOf(flags.only ?? '').find((part) => !all.some((each) => mutantId(each).includes(part)))
+  if (all.length === 0 || (selected.length > 0 && unmatched === undefined)) return selected
   throw new UsageError(
-    `expected --only to be part of a mutant's id, such as '${mutantId(all[0]!)}', got '${flags.only}'`,
+    `expected --only to be part of a mutant's id, such as '${mutantId(all[0]!)}', got '${unmatched ?? flags.only}'`,
   )
 }

@@ -56,7 +56,7 @@ export interface MutantOutput {
   readonly config?: string
   /** The name of the property that caught it. */
   readonly property?: string
-  /** The error, the limit that was hit, or the suite's reason for accepting it. */
+  /** What happened to the property of a lost witness, the error, the limit that was hit, or the suite's reason for accepting it. */
   readonly reason?: string
   /** For a mutant that was not caught: the configurations in which it passed only a shorter check. */
   readonly sampledIn?: readonly string[]

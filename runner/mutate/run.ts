@@ -88,15 +88,16 @@ async function mutateSuite(
   const unfinished = inOrder.filter(({ trial }) => !isFinalTrial(trial))
   const cost = unfinished.reduce((sum, baseline) => sum + estimatedCost(baseline, 'default'), 0)
   const isWhollyChecked = thorough === true || (!quick && cost <= BUDGET.original)
-  if (!quick)
-    await each('original', unfinished, async (baseline) => {
-      await (isWhollyChecked ? original.passing(baseline.config, 'default') : original.confirm(baseline))
-    })
+  const wholeTrials = isWhollyChecked
+    ? await each('original', unfinished, ({ config }) => original.passing(config, 'default'))
+    : []
+  if (!quick && !isWhollyChecked) await each('original', unfinished, (baseline) => original.confirm(baseline))
 
   const timeLimitMs = (originalMs: number): number =>
     mutantTimeLimit ?? TIME_LIMIT.baseMs + TIME_LIMIT.factor * originalMs
   const context: MutationContext = { pool, original, baselines: [...inOrder].sort(byCost), seed, timeLimitMs }
-  const trials = inOrder.map(({ trial }) => trial)
+  // A default check may reach handlers and branches that the short trials did not.
+  const trials = [...inOrder.map(({ trial }) => trial), ...wholeTrials]
   const checks = selectMutants(mutantsOf(trials), flags).map((mutant) => new MutantCheck(mutant, context))
   await each('mutants', checks, async (check) => {
     await check.checkBriefly(acceptances.match(check.id, []) !== undefined)

@@ -96,6 +96,18 @@ test('a mutant that passed only short checks is undecided, and not a survivor', 
   ])
 })
 
+test('a handler that only the default check reaches has mutants', async () => {
+  const { code, ids, uncalledHandlers } = await strictly('rare', '--only', 'skip hasRung', '--thorough')
+  expect([code, ids('survived'), uncalledHandlers]).toEqual([1, ['clock.timeout.alarm: skip hasRung'], []])
+})
+
+test('the report writes values as traces do, says how a witness was lost, and sums up what was left out', async () => {
+  const { stdout } = await run('collecting', '--quick')
+  expect(stdout).toContain("It ends with ticker.seen = {}; the original's nearest outcome has {a}.")
+  expect(stdout).toContain("skip isDone   'it is done' is no longer reached in default\n")
+  expect(stdout).toContain('1 survived · 1 unused acceptance · 1 handler never called')
+})
+
 test('a crash is a catch of its own kind', async () => {
   const { code, mutants } = await strictly('throwing', '--only', 'invoke.add: skip op')
   expect([code, mutants]).toMatchObject([0, [{ status: 'crash', reason: expect.stringContaining('no operation') }]])
@@ -119,6 +131,7 @@ test('a stop by the time limit is not a pass', async () => {
 test.each([
   [[`${FILE}/unexplained`], 'expected a reason in `because`'],
   [[`${FILE}/reviewed`, '--only', 'nothing'], "expected --only to be part of a mutant's id"],
+  [[`${FILE}/reviewed`, '--only', 'skip total | skip totl'], "got 'skip totl'"],
   [[FILE], 'expected one suite in'],
   [['specs/die-hard'], 'got the plain machine'],
   [['two-phase-commit/impatient-participant'], 'got the planted bug'],

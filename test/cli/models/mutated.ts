@@ -1,6 +1,6 @@
 /** A counter behind a retrying gateway, with suites of different strength for `mutate`. */
 import { always, finallyHolds, type OpId, sometimes, suite, type ViewOf, vocabulary } from 'faultline'
-import { Record } from 'immutable'
+import { Record, Set } from 'immutable'
 
 const { role, next, send, setTimer, cancelTimer, complete, protocol, variant } = vocabulary<{
   role: 'gateway' | 'store'
@@ -120,6 +120,52 @@ export const endless = suite(
     },
   }),
   [always('the count is not negative', ({ nodes }) => nodes.ticker[0]!.ticks >= 0)],
+)
+
+/** Only the long search of a default check reaches its alarm. */
+export const rare = (() => {
+  const { role, next, setTimer, protocol } = vocabulary<{ role: 'clock'; timer: 'tick' | 'alarm' }>()
+  const Clock = Record({ ticks: 0, hasRung: false })
+  const clock = role({
+    init: () => next(Clock(), setTimer('tick')),
+    timeout: {
+      tick: (state) =>
+        state.ticks > 21_000
+          ? next(state)
+          : next(state.set('ticks', state.ticks + 1), setTimer(state.ticks === 3000 ? 'alarm' : 'tick')),
+      alarm: (state) => next(state.set('hasRung', true), setTimer('tick')),
+    },
+  })
+  return suite(
+    protocol({
+      name: 'rare',
+      roles: { clock },
+      cluster: () => ({ clock: 1 }),
+      configs: { default: {} },
+      workload: () => [],
+    }),
+    [always('the count is not negative', ({ nodes }) => nodes.clock[0]!.ticks >= 0)],
+  )
+})()
+
+const Collector = Record({ isDone: false, seen: Set<string>() })
+/** No property reads its Set, and without a crash `recover` never runs. */
+export const collecting = suite(
+  ticking.protocol({
+    name: 'collecting',
+    roles: {
+      ticker: ticking.role({
+        init: () => ticking.next(Collector(), ticking.setTimer('tick')),
+        timeout: { tick: (state) => ticking.next(state.merge({ isDone: true, seen: state.seen.add('a') })) },
+        recover: (state) => ticking.next(state),
+      }),
+    },
+    cluster: () => ({ ticker: 1 }),
+    configs: { default: {} },
+    workload: () => [],
+  }),
+  [sometimes('it is done', ({ nodes }) => nodes.ticker[0]!.isDone)],
+  { accepted: [{ mutants: ['ticker.timeout.tick: skip gone'], because: 'outdated' }] },
 )
 
 export const inert = suite(tickerWith('inert', { init: () => Ticker(), recover: (state) => ticking.next(state) }), [
