@@ -23,6 +23,7 @@ import { agreesWithModel, raisesNoException, takesPart } from './checks.js'
 import { type HostContext, ImplementationHost } from './events/host.js'
 import { comparedRoleOf, type ExpectedValue } from './roles/compared-role.js'
 import { type ErasedMapping, hostedRoleOf, OTHER_TIMER } from './roles/hosted-role.js'
+import { ModelWords } from './roles/model-words.js'
 import type { RoleSetting } from './roles/role-support.js'
 import { logOf } from './roles/step-log.js'
 import { guardObserver, guardView } from './roles/unmapped.js'
@@ -143,6 +144,7 @@ function derive(
 
   const { delivery, ignored } = network ?? base.network ?? {}
   const location = declaration.location ?? { file: '', line: 0, column: 0 }
+  const words = new ModelWords([Object.values(base.roles).map(({ definition }) => definition), base.observers])
   const settings = realRoles.map((role) => {
     declaration.checkOptions(`${name}: ${role}`, entries[role], mode.optionNames)
     const { adapter, assumes = [] } = entries[role] ?? {}
@@ -154,7 +156,7 @@ function derive(
       )
     const host = new ImplementationHost(driver, base.clock !== undefined, delivery === 'repeated' && ignored === 'kept')
     const model = base.roles[role]!.definition
-    return { name: role, model, host, realRoles, assumes: [assumes].flat(), location, digest: driver.digest }
+    return { name: role, model, host, realRoles, words, assumes: [assumes].flat(), location, digest: driver.digest }
   })
   const roles = known.map((role) => {
     const setting = settings.find(({ name }) => name === role)

@@ -2,9 +2,10 @@
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import type { ViewOf } from '../../kernel/index.js'
+import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { type AdapterEvent, compared, implemented, inProcess } from '../../programs/implementation/index.js'
 import { always, type Property, suite } from '../../properties/index.js'
-import { deferrals, readAmbientInputs, startTimer } from './fixtures/ambient.js'
+import { deferrals, drawRandom, readAmbientInputs, startTimer } from './fixtures/ambient.js'
 import { gossip } from './gossip.js'
 
 type View = ViewOf<typeof gossip>
@@ -115,6 +116,35 @@ describe('a hosted role', () => {
   test('may create promises that nothing waits for', async () => {
     const adapter = adapterWith(() => ({ log: [String([new Promise(() => {}), Promise.resolve('<rejected> ')])] }))
     expect(await search(adapter)).toMatch(/^valid /)
+  })
+
+  test('gets other random numbers for another seed in the configuration', async () => {
+    const drawn = async (seed: number) => {
+      const numbers = new Set<number>()
+      const adapter = adapterWith(({ type }) => (type === 'init' ? { log: [String(numbers.add(drawRandom()))] } : {}))
+      const configs = { seeded: { ...Object.values(gossip.definition.configs)[0]!, seed } }
+      await check(suite(implemented(gossip, { replica: { adapter, timers: () => [] } }, { configs }), []), { runs: 1 })
+      return [...numbers][0]
+    }
+    expect(await drawn(1)).toBe(await drawn(1))
+    expect(await drawn(1)).not.toBe(await drawn(2))
+  })
+
+  test('refuses a mapped field of another type than in the model', async () => {
+    const state = ({ value }: { value: number }) => ({ value: String(value) })
+    expect(await search(undefined, undefined, { state })).toMatch(/^error .*as value, but the model starts with/)
+  })
+
+  test.each([
+    ['state', { state: { decision: 'ABORT' } }, /'ABORT' as decision, but the model writes 'abort'/],
+    ['message', { sent: [{ to: 'coordinator', message: { type: 'vote', vote: 'Yes' } }] }, /'Yes' as vote/],
+  ])('refuses a %s with a word that the model spells differently', async (_, reply, message) => {
+    const same = (value: unknown) => value as never
+    const adapter = inProcess<object>(() => () => ({ state: { decision: null }, ...reply }))
+    const participant = { adapter, state: same, timers: () => [], messages: { toModel: same, fromModel: same } }
+    const configs = { two: { participants: 2, unwilling: [], crash: 'recovers' } } as const
+    const protocol = implemented(twoPhaseCommit, { participant }, { configs })
+    expect(await outcomeOf(check(suite(protocol, []), { runs: 1 }))).toMatch(message)
   })
 
   test('merges states by fingerprint, and notices one that hides a counter', async () => {

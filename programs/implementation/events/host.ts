@@ -55,6 +55,12 @@ const ENDLESS_REDELIVERY =
   'keeps reaching new states, on a network that repeats each message until it has no effect. Report a fingerprint that ' +
   'repetition leaves unchanged, or pass the options network: {} and bounds: { timeout: 3 }'
 
+/** The seed of a check cannot be used: all its runs share one tree of histories, and a trace must replay without it. */
+function seedOf({ node, restarts }: NodeLife, { seed }: { readonly seed?: unknown }): number {
+  const suffix = seed === undefined ? '' : ` ${JSON.stringify(toJson(seed))}`
+  return Number.parseInt(hash('sha1', `${node} ${restarts}${suffix}`).slice(0, 8), 16) >>> 1
+}
+
 export class ImplementationHost {
   private readonly systems = new WeakMap<object, HostedSystem>()
   private trees: WeakRef<EventTree>[] = []
@@ -88,7 +94,7 @@ export class ImplementationHost {
       const before = crashed === undefined ? undefined : this.stepOf(crashed, system)
       const restarts = before === undefined ? 0 : before.life.restarts + 1
       const life: NodeLife = { node: context.self, restarts, cluster: system.cluster, scenario: system.scenario }
-      const seed = Number.parseInt(hash('sha1', `${life.node} ${restarts}`).slice(0, 8), 16) >>> 1
+      const seed = seedOf(life, context.config)
       const disk = before?.disk ?? 'null'
       const fields = `"type":"init","version":${ADAPTER_PROTOCOL_VERSION},${life.scenario},"seed":${seed},"restarts":${restarts},"disk":${disk}`
       const pending = { parent: undefined, input: this.inputOf(fields, context), life }

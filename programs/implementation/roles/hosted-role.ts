@@ -8,6 +8,7 @@ import type { HostContext, HostEvent, HostedStep } from '../events/host.js'
 import { TextCache } from '../events/text-cache.js'
 import type { AdapterMessage, AdapterReply } from '../wire.js'
 import { type KernelMessage, mappedMessage, unmappedMessage, wireTextOf } from './messages.js'
+import { initialMismatch } from './model-words.js'
 import {
   BOOKKEEPING_FIELDS,
   DURABLE_BOOKKEEPING_FIELDS,
@@ -209,7 +210,8 @@ class HostedHandlers {
     if (typeof given !== 'object' || given === null || Object.getPrototypeOf(given) !== Object.prototype)
       refuseMapping(this.role, `expected ${name}.state to return a plain object of fields, got ${describeValue(given)}`)
     const keys = Object.keys(given)
-    this.State ??= this.createClass(keys, context)
+    this.State ??= this.createClass(given, context)
+    this.refuseForeign('state', this.role.words.misspeltField(given, context.config))
     const fields = this.fields!
     const odd = fields.find((field) => given[field] === undefined) ?? keys.find((key) => !fields.includes(key))
     if (odd === undefined) return this.State({ ...given, $hasActed: true })
@@ -220,15 +222,23 @@ class HostedHandlers {
     )
   }
 
-  private createClass(keys: readonly string[], context: HostContext): HostedStateClass {
+  private refuseForeign(option: string, mismatch: string | undefined): void {
+    if (mismatch !== undefined)
+      refuseMapping(this.role, `expected ${this.role.name}.${option} to return values of the model, got ${mismatch}`)
+  }
+
+  private createClass(given: ModelFields, context: HostContext): HostedStateClass {
     const { name, model } = this.role
-    const known = fieldsOf(modelStart(model, context).state)
+    const keys = Object.keys(given)
+    const initial = modelStart(model, context).state
+    const known = fieldsOf(initial)
     const unknown = keys.find((key) => !known.includes(key))
     if (unknown !== undefined)
       refuseMapping(
         this.role,
         `expected ${name}.state to return fields of the model, got ${unknown}; ${suggestName(unknown, known)}`,
       )
+    for (const key of keys) this.refuseForeign('state', initialMismatch(key, given[key], initial.get(key)))
     this.fields = known.filter((field) => keys.includes(field))
     this.durable.push(...this.fields.filter((field) => model.durable?.includes(field)))
     return hostedStateClass(
@@ -261,6 +271,7 @@ class HostedHandlers {
   private send({ to, message: real }: SentMessage, step: HostedStep, context: HostContext): ErasedEffect {
     const { name, realRoles, host } = this.role
     const mapped = this.mapping.messages?.toModel?.(real)
+    if (mapped) this.refuseForeign('messages.toModel', this.role.words.misspeltField(mapped, context.config))
     const isToReal = realRoles.some((role) => context.nodes[role]!.includes(to))
     if (mapped === undefined && !isToReal)
       host.reject(

@@ -10,6 +10,7 @@ import {
 import { type ErasedRole, type Json, ModelError, Transition, toJson } from '../../../kernel/index.js'
 import type { HostContext, HostEvent, ImplementationHost } from '../events/host.js'
 import type { AdapterReply } from '../wire.js'
+import type { ModelWords } from './model-words.js'
 import type { ModelFields } from './node-state.js'
 
 export interface RoleSetting {
@@ -19,6 +20,7 @@ export interface RoleSetting {
   /** The roles that implementations run. */
   readonly realRoles: readonly string[]
   readonly assumes: readonly string[]
+  readonly words: ModelWords
   /** The place to which notes refer. */
   readonly location: SourceLocation
 }
@@ -80,7 +82,7 @@ export function noteAssumptions(role: RoleSetting): void {
   const general = [
     'the adapter reports every message, write and exception',
     'each event is one atomic step, with no crash inside it',
-    'random numbers come from one seed',
+    'its random numbers are the same in every run (the field seed of a configuration selects others)',
   ]
   const message = () => `the result for role ${role.name} assumes that ${[...general, ...role.assumes].join('; ')}`
   note(role, 'adapter-assumptions', 'general', message)
