@@ -32,7 +32,7 @@ import {
 } from '../raft/embedding.js'
 import { isLate } from '../raft/late.js'
 import { appended } from '../raft/leadership.js'
-import { isUpToDate, type Log, Read, Write } from '../raft/log.js'
+import { isUpToDate, type Log, NoOp, Read, Write } from '../raft/log.js'
 import type { From, RequestVote } from '../raft/messages.js'
 import { Committed } from '../raft/observers.js'
 import { replicate } from '../raft/replication.js'
@@ -110,7 +110,13 @@ const committed = {
   init: (start: Start): List<Committed> => ledgerSince.init(start).committed,
   observe: (known: List<Committed>, { node, after }: { node: NodeId; after: Replica }): List<Committed> => {
     if (after.commitIndex <= known.size) return known
-    const entries = paddedLog(after).slice(known.size, after.commitIndex)
+    const { compacted, log, commitIndex } = after
+    // If an entry was discarded before it was seen committed, a placeholder keeps the others at their indices.
+    const unseen = Array.from({ length: compacted.index - known.size }, () => NoOp({ term: compacted.term }))
+    const entries = [...unseen, ...log.skip(Math.max(0, known.size - compacted.index))].slice(
+      0,
+      commitIndex - known.size,
+    )
     return known.concat(entries.map((entry) => Committed({ entry, term: after.currentTerm, by: node })))
   },
 }

@@ -158,7 +158,22 @@ export const configs = {
     timeouts: 1,
   },
   'clerk-reads': { ...pair, heartbeats: false, access: 'clerk', clients: [[read]], timeouts: 2 },
+  'late-response': {
+    ...pair,
+    noOp: false,
+    heartbeats: false,
+    access: 'clerk',
+    clients: [[read, write(1)]],
+    timeouts: 2,
+  },
   'logged-read': { ...pair, heartbeats: false, clients: [at('server1', read), at('server1', write(1))], timeouts: 1 },
+  'read-during-write': {
+    ...pair,
+    heartbeats: false,
+    reads: 'read-index',
+    clients: [at('server1', read), at('server1', write(1))],
+    timeouts: 1,
+  },
   'divergent-logs': {
     ...pair,
     heartbeats: false,
@@ -171,6 +186,7 @@ export const configs = {
   'deposed-leader': deposed,
   'deposed-reader': { ...deposed, refusals: false, reads: 'read-index', clients: [at('server1', read)], faults: {} },
   'deposed-by-pre-vote': { ...deposed, refusals: false, preVote: true, faults: {} },
+  'stale-pre-candidate': { ...pair, first: null, heartbeats: false, preVote: true, logs: [[], [1]], timeouts: 1 },
   'four-pre-votes': { ...pair, servers: 4, heartbeats: false, preVote: true, timeouts: 1 },
 } satisfies Record<string, Config>
 

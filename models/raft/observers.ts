@@ -1,8 +1,8 @@
 /** Global history for the properties: elected leaders, committed entries and illegal state transitions. */
 import { List, Map, Record, Set } from 'immutable'
-import type { NodeId } from '../../kernel/index.js'
+import type { NodeId, OpId } from '../../kernel/index.js'
 import { type Entry, NoOp } from './log.js'
-import type { Message, PreVote } from './messages.js'
+import type { From, Message, PreVote } from './messages.js'
 import type { Server } from './state.js'
 
 /** The fields of a server or clerk observation that these observers use. */
@@ -65,7 +65,7 @@ export const ledger = {
 /** An illegal state transition, with a one-sentence description. */
 export const IllegalTransition = Record({ what: 'term' as Kind, told: '' })
 export type IllegalTransition = ReturnType<typeof IllegalTransition>
-type Kind = 'term' | 'vote' | 'commitIndex' | 'matchIndex' | 'log' | 'preVote' | 'sender'
+type Kind = 'term' | 'vote' | 'commitIndex' | 'matchIndex' | 'log' | 'preVote' | 'sender' | 'tally' | 'read'
 
 export const illegalTransitions = {
   init: () => Set<IllegalTransition>(),
@@ -102,26 +102,68 @@ function findIllegalTransitions(by: NodeId, before: Server, after: Server, event
 }
 
 type Exchange = {
-  readonly event: { readonly message?: Message }
+  readonly event: { readonly message?: From<Message> }
   readonly sent: readonly { readonly to: NodeId; readonly message: Message }[]
+  readonly completed: readonly { readonly operation: OpId; readonly type: 'ok' | 'fail' }[]
+}
+type ServerStep = Observation & Exchange & { readonly before: Server; readonly after: Server }
+
+function findIllegalSender({ node, before, after, sent }: ServerStep): string | undefined {
+  if (before.role === 'leader' || after.role === 'leader') return undefined
+  const append = sent.find(({ message }) => message.type === 'appendEntries')
+  return append && `${node} sent AppendEntries to ${append.to}, although it is not the leader.`
 }
 
-/** Also records illegal messages, which leave no trace in the sender's state. */
+function findIllegalPreVote({ node, event, before, sent }: ServerStep): string | undefined {
+  if (event.message?.type !== 'preVote') return undefined
+  const grant = sent.find(({ message }) => message.type === 'preVoted' && message.granted)
+  const objection = grant && objectionToPreVote(before, event.message)
+  return objection && `${node} granted a pre-vote to ${grant.to}, although ${objection}.`
+}
+
+function findIllegalTally({ node, event: { message }, before, after }: ServerStep): string | undefined {
+  if (message?.type !== 'vote' || before.role === 'candidate') return undefined
+  const isCounted = after.votes.size > before.votes.size || (after.role === 'leader' && before.role !== 'leader')
+  return isCounted ? `${node} counted a vote from ${message.from}, although it is a ${before.role}.` : undefined
+}
+
+/** Only a response that echoes a read was provably sent after the read arrived (thesis, section 6.4). */
+function findUnconfirmedRead({ node, event: { message }, before, after, sent, completed }: ServerStep) {
+  if (before.reads.isEmpty()) return undefined
+  const reply = message?.type === 'appended' && message.term === before.currentTerm ? message : undefined
+  for (const [op, { confirmedBy }] of before.reads) {
+    const confirmed = confirmedBy.union([node], reply?.confirms?.includes(op) ? [reply.from] : [])
+    const unproven = after.reads.get(op)?.confirmedBy.find((id) => !confirmed.has(id))
+    if (unproven !== undefined)
+      return `${node} counts ${unproven} as confirming a read, without a response to a heartbeat sent after the read arrived.`
+    const isAnswered =
+      completed.some(({ operation, type }) => operation === op && type === 'ok') ||
+      sent.some((each) => each.message.type === 'response' && each.message.op === op)
+    const servers = before.matchIndex.size + 1
+    if (isAnswered && confirmed.size * 2 <= servers)
+      return `${node} answered a read, although only ${confirmed.size} of ${servers} servers have confirmed its leadership since the read arrived.`
+  }
+  return undefined
+}
+
+const STEP_CHECKS = [
+  ['sender', findIllegalSender],
+  ['preVote', findIllegalPreVote],
+  ['tally', findIllegalTally],
+  ['read', findUnconfirmedRead],
+] as const
+
+/** Also records illegal steps that only the messages and responses reveal. */
 export const illegalSteps = {
   ...illegalTransitions,
   observe: (known: Set<IllegalTransition>, observation: Observation & Exchange): Set<IllegalTransition> => {
-    const { node, event, before, after, sent } = observation
-    const found = illegalTransitions.observe(known, observation)
-    const append = sent.find(({ message }) => message.type === 'appendEntries')
-    if (append !== undefined && [before, after].every((server) => (server as Server).role !== 'leader')) {
-      const told = `${node} sent AppendEntries to ${append.to}, although it is not the leader.`
-      return found.add(IllegalTransition({ what: 'sender', told }))
+    if (observation.role !== 'server') return known
+    let found = illegalTransitions.observe(known, observation)
+    for (const [what, find] of STEP_CHECKS) {
+      const told = find(observation as ServerStep)
+      if (told !== undefined) found = found.add(IllegalTransition({ what, told }))
     }
-    const grant = sent.find(({ message }) => message.type === 'preVoted' && message.granted)
-    if (grant === undefined || event.message?.type !== 'preVote') return found
-    const objection = objectionToPreVote(before as Server, event.message)
-    const told = `${node} granted a pre-vote to ${grant.to}, although ${objection}.`
-    return objection === undefined ? found : found.add(IllegalTransition({ what: 'preVote', told }))
+    return found
   },
 }
 

@@ -24,7 +24,7 @@ export const acceptedSurvivors = [
     because: 'a deposed leader owes no response, since its entries may be overwritten; the client retries or gives up',
   },
   {
-    mutants: [...on(['appendEntries', 'appended'], 'skip waiting'), ...on(['vote'], 'skip reads')],
+    mutants: on(['appendEntries', 'appended'], 'skip waiting'),
     because: 'the operation has already been answered, and a second response is ignored',
   },
   {

@@ -97,10 +97,13 @@ export const raftExhaustive: ExhaustiveConfigs = {
   'one-restart': {},
   'one-server-down': {},
   'clerk-reads': {},
+  'late-response': {},
   'logged-read': {},
+  'read-during-write': {},
   'divergent-logs': {},
   'deposed-leader': {},
   'deposed-reader': {},
+  'stale-pre-candidate': {},
   'four-pre-votes': {},
 }
 

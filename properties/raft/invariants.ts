@@ -136,6 +136,60 @@ export const readIndexIsCurrent = always<RaftView>(
   },
 )
 
+const keepsOldRead = ({ role, reads }: Server): boolean =>
+  role !== 'leader' && reads.some(({ readIndex }) => readIndex !== null)
+
+/** If the server led again, it could answer such a read before learning what its successor has committed. */
+export const readIndexEndsWithLeadership = always<RaftView>(
+  'a read index does not outlast its leadership',
+  forEachNode<RaftView, 'server'>('server', (server) => !keepsOldRead(server)),
+  {
+    only: ({ reads }) => reads === 'read-index',
+    explain: ({ nodes, ids }) =>
+      `${ids.server[nodes.server.findIndex(keepsOldRead)]} is no longer the leader, and keeps the index of a pending read.`,
+  },
+)
+
+/** Logs do not change before the first election, so they are still those that the pre-vote compared. */
+function findHopelessCandidate({ nodes: { server: servers }, ids, observers }: RaftView): string | undefined {
+  if (!observers.elected.isEmpty()) return undefined
+  const canWin = ({ log }: Server): boolean =>
+    servers.filter((other) => isAtLeastAsRecent(log, other.log)).length * 2 > servers.length
+  const i = servers.findIndex((server) => server.role === 'candidate' && !canWin(server))
+  return i < 0
+    ? undefined
+    : `${ids.server[i]} has begun term ${servers[i]!.currentTerm}, although its log is too old for a majority to grant it a pre-vote.`
+}
+
+export const preVoteStopsStaleLogs = always<RaftView>(
+  'with pre-vote, a server that cannot win begins no term',
+  none(findHopelessCandidate),
+  { only: ({ preVote, logs }) => preVote && logs.length > 0, explain: (view) => findHopelessCandidate(view)! },
+)
+
+function findUncommittedResult({ history, observers }: RaftView): string | undefined {
+  const isCommitted = (value: unknown): boolean =>
+    observers.ledger.committed.some(({ entry }) => entry.type === 'write' && entry.value === value)
+  const response = history.find(
+    ({ type, f, value }) => type === 'ok' && (f === 'write' || value !== null) && !isCommitted(value),
+  )
+  return response && `A ${response.f} returned ${response.value}, but no write of that value is committed.`
+}
+
+/**
+ * Linearizability notices an uncommitted result only if the entry is later overwritten, which takes another election.
+ * This invariant takes its place in the configurations that are too small for that.
+ */
+export const resultsAreCommitted = always<RaftView>(
+  'a client sees only committed writes',
+  none(findUncommittedResult),
+  {
+    only: ({ servers, timeouts, clients }) =>
+      servers === 2 && timeouts <= 2 && clients.flat().some(({ f }) => f === 'write'),
+    explain: (view) => findUncommittedResult(view)!,
+  },
+)
+
 /** The invariants that hold in every configuration. */
 export const invariants = [
   matchIndexIsTrue,

@@ -6,7 +6,13 @@ import { consistencyLattice } from '../lattices/index.js'
 import { sometimes } from '../property.js'
 import { acceptedSurvivors } from './accepted.js'
 import { raftExhaustive, raftExhaustiveBugs } from './exhaustive.js'
-import { invariants, readIndexIsCurrent } from './invariants.js'
+import {
+  invariants,
+  preVoteStopsStaleLogs,
+  readIndexEndsWithLeadership,
+  readIndexIsCurrent,
+  resultsAreCommitted,
+} from './invariants.js'
 import { duelling, progress } from './liveness.js'
 import { progressProperties } from './progress.js'
 import {
@@ -29,6 +35,11 @@ const mayElectSuccessor = ({ servers, timeouts }: Config): boolean => servers > 
 const canWrite = (config: Config): boolean => hasOperation(config, 'write') && mayElectSuccessor(config)
 /** A leader serves no local read until it has committed an entry of its own term. */
 const canRead = (config: Config): boolean => hasOperation(config, 'read') && (config.reads === 'log' || config.noOp)
+const mayReadAfterWrite = ({ clients }: Config): boolean =>
+  clients.length > 1 ||
+  clients.some(
+    (requests) => requests.findIndex(({ f }) => f === 'write') < requests.findLastIndex(({ f }) => f === 'read'),
+  )
 
 /** Whether a leader has something to append. */
 const logsCommands = (config: Config): boolean => hasOperation(config, 'write') || canRead(config)
@@ -48,6 +59,13 @@ export const raftSuite = catalogueSuite(
     ...levels,
     ...invariants,
     readIndexIsCurrent,
+    readIndexEndsWithLeadership,
+    forbidTransition('a read waits until a majority confirms the leader', 'read', {
+      only: ({ reads }) => reads === 'read-index',
+    }),
+    resultsAreCommitted,
+    preVoteStopsStaleLogs,
+    forbidTransition('only a candidate counts votes', 'tally'),
     forbidTransition('only a leader sends AppendEntries', 'sender'),
     forbidTransition('a pre-vote needs an up-to-date log and no active leader', 'preVote', {
       only: ({ preVote }) => preVote,
@@ -74,7 +92,7 @@ export const raftSuite = catalogueSuite(
     ),
     sometimes('a write is acknowledged', (view) => answers(view, 'write').length > 0, { only: canWrite }),
     sometimes('a read returns a written value', (view) => answers(view, 'read').some(({ value }) => value !== null), {
-      only: (config) => canRead(config) && canWrite(config),
+      only: (config) => canRead(config) && canWrite(config) && mayReadAfterWrite(config),
     }),
     sometimes(
       'a command is in the log twice',
