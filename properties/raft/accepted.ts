@@ -13,7 +13,8 @@ export const acceptedSurvivors = [
   },
   {
     mutants: on(['appendEntries', 'appended', 'vote'], 'skip votedFor'),
-    because: 'a vote that is carried into a new term only withholds the vote of that term from the other candidates',
+    because:
+      'a vote that is carried into a new term only withholds the vote of that term from the other candidates; the next RequestVote of a later term clears it',
   },
   {
     mutants: on(['appended', 'vote'], 'skip nextIndex'),
@@ -21,7 +22,8 @@ export const acceptedSurvivors = [
   },
   {
     mutants: on(['appendEntries'], 'drop complete', 'drop send response'),
-    because: 'a deposed leader owes no response, since its entries may be overwritten; the client retries or gives up',
+    because:
+      'Raft requires a response only from the leader; the client of a deposed one retries or gives up, as it must when its entry is overwritten',
   },
   {
     mutants: on(['appendEntries', 'appended'], 'skip waiting'),
