@@ -1,22 +1,43 @@
 /** Measures etcd's raft behind its adapter, against the shipped model. Needs Go, and Linux for the figures of other processes. */
-import { execFileSync, spawn } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { Sampler } from '../../explore/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import { raft } from '../../models/raft/index.js'
 import type { Suite } from '../../properties/index.js'
 import { importFile } from '../../runner/loading/index.js'
+import { sampleLoad } from './load.js'
 import { cpuSeconds, median } from './measure.js'
 import { COMMAND, fromRoot } from './paths.js'
+import { markdown, type Section, writeSection } from './results.js'
 import { formatCount, table } from './text.js'
 
 export const IMPLEMENTATION_USAGE = 'implementation [speed [runs]|memory [seconds]|stale-read [seeds]]'
 
 const EXAMPLE = fromRoot('examples/implementation/etcd.check.ts')
 const ROUNDS = 3
+/** With other sizes, a benchmark prints its result and leaves RESULTS.md alone. */
+const RECORDED = { runs: 500, seconds: 600, seeds: 10 }
+
+interface Result extends Omit<Section, 'command' | 'body'> {
+  readonly about: string
+  readonly header: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+}
+
+function report({ name, about, header, rows, ...section }: Result, isRecorded: boolean): void {
+  table(about, header, rows)
+  if (!isRecorded) return
+  const [command, body] = [`npm run bench -- implementation ${name}`, `${about}\n\n${markdown(header, rows)}`]
+  writeSection({ ...section, name: `implementation-${name}`, command, body })
+}
 
 const buildAdapter = (...flags: string[]) =>
-  execFileSync('go', ['build', '-o', 'adapter', ...flags], { cwd: fromRoot('examples/implementation/etcd') })
+  execFileSync('go', ['build', '-buildvcs=false', '-o', 'adapter', ...flags], {
+    cwd: fromRoot('examples/implementation/etcd'),
+  })
 
 /** Sums a figure over the threads or processes that are still there when they are read. */
 function sumOver(items: () => readonly string[], figure: (item: string) => number): number {
@@ -69,16 +90,22 @@ function printSpeed(runs: number): void {
     const args = [process.argv[1]!, 'implementation', 'trial', subject, String(seed), String(runs)]
     const output = execFileSync(process.execPath, args, { encoding: 'utf8' })
     const [steps, own, others] = JSON.parse(output.split('\n').at(-1)!) as [number, number, number]
+    sampleLoad()
     return { rate: steps / (own + others), share: others / (own + others) }
   }
   const rounds = Array.from({ length: ROUNDS }, (_, i) => [trial('model', i + 1), trial('etcd', i + 1)] as const)
   const model = median(rounds.map(([{ rate }]) => rate))
   const hosted = median(rounds.map(([, { rate }]) => rate))
   const share = median(rounds.map(([, { share }]) => share))
-  table(
-    `Raft with crashes, ${formatCount(runs)} random runs from a cold start, steps per CPU second, median of ${ROUNDS} seeds`,
-    ['model', 'etcd raft 3.6.0', 'ratio', "adapter's share of the time"],
-    [[formatCount(model), formatCount(hosted), (hosted / model).toFixed(2), `${(share * 100).toFixed(0)}%`]],
+  report(
+    {
+      name: 'speed',
+      title: 'Implementations: speed',
+      about: `Steps per CPU second in ${formatCount(runs)} random runs of Raft with crashes, from a cold start. Median of ${ROUNDS} seeds.`,
+      header: ['model', 'etcd raft 3.6.0', 'ratio', "adapter's share of the time"],
+      rows: [[formatCount(model), formatCount(hosted), (hosted / model).toFixed(2), `${(share * 100).toFixed(0)}%`]],
+    },
+    runs === RECORDED.runs,
   )
 }
 
@@ -87,36 +114,82 @@ async function printMemory(seconds: number): Promise<void> {
   const args = ['check', EXAMPLE, '--config', 'crashes', '--fuzz', `${seconds}s`, '--workers', '1', '--no-database']
   const child = spawn(process.execPath, [COMMAND, ...args], { stdio: 'ignore' })
   const pid = String(child.pid)
-  let peak = 0
+  const samples: number[] = []
   const timer = setInterval(() => {
-    peak = Math.max(peak, sumOver(() => [pid], residentMegabytesOf) + overDescendants(pid, residentMegabytesOf))
+    samples.push(sumOver(() => [pid], residentMegabytesOf) + overDescendants(pid, residentMegabytesOf))
   }, 500)
   const code = await new Promise((resolve) => child.on('exit', resolve))
   clearInterval(timer)
-  const header = ['seconds', 'exit code', 'peak resident memory of all processes, MiB']
-  table('check --fuzz of etcd raft 3.6.0, one worker', header, [[String(seconds), String(code), formatCount(peak)]])
+  if (code !== 0) throw new Error(`the check ended with exit code ${code}`)
+  const quarters = [1, 2, 3, 4]
+  const peakOf = (quarter: number) =>
+    Math.max(...samples.slice(((quarter - 1) * samples.length) >> 2, (quarter * samples.length) >> 2))
+  report(
+    {
+      name: 'memory',
+      title: 'Implementations: memory',
+      about: `Peak resident memory of all processes, in MiB, during \`check --fuzz ${seconds}s\` of etcd raft 3.6.0 with crashes on one worker.`,
+      header: quarters.map((quarter) => `quarter ${quarter}`),
+      rows: [quarters.map((quarter) => formatCount(peakOf(quarter)))],
+    },
+    seconds === RECORDED.seconds,
+  )
 }
 
-async function printStaleReads(seeds: number): Promise<void> {
+/** The flags only save time: they skip the exhaustive searches, and whatever follows the first violation. */
+const STALE_READ_FLAGS = '--config read-index --bail --states 0 --workers 1'
+
+/** Returns the stage of `check` that violated linearizability, if any did. */
+function findStaleRead(seed: number, out: string): 'random runs' | 'guided search' | undefined {
+  const args = [
+    'check',
+    EXAMPLE,
+    ...STALE_READ_FLAGS.split(' '),
+    '--seed',
+    String(seed),
+    '--json',
+    '--no-database',
+    '--out',
+    out,
+  ]
+  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...args], { encoding: 'utf8' })
+  if (status !== 0 && status !== 1) throw new Error(`seed ${seed} ended with exit code ${status}: ${stderr}`)
+  const properties: { name: string; verdict: string; run?: number }[] = JSON.parse(stdout).targets[0].properties
+  const { verdict, run } = properties.find(({ name }) => name === 'linearizable')!
+  const stage = verdict !== 'invalid' ? undefined : typeof run === 'number' ? 'random runs' : 'guided search'
+  process.stdout.write(`seed ${seed}: ${stage ?? 'not found'}\n`)
+  return stage
+}
+
+function printStaleReads(seeds: number): void {
+  const out = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
   buildAdapter('-tags', 'v3_1')
-  let found = 0
-  for (let seed = 1; seed <= seeds; seed++) {
-    const args = ['check', EXAMPLE, '--config', 'read-index', '--seed', String(seed), '--json', '--no-database']
-    const child = spawn(process.execPath, [COMMAND, ...args], { stdio: 'ignore' })
-    if ((await new Promise((resolve) => child.on('exit', resolve))) === 1) found++
+  try {
+    const stages = Array.from({ length: seeds }, (_, i) => findStaleRead(i + 1, out))
+    const [random, guided] = ['random runs', 'guided search'].map(
+      (stage) => stages.filter((each) => each === stage).length,
+    ) as [number, number]
+    report(
+      {
+        name: 'stale-read',
+        title: 'Implementations: seeds that find the stale read of etcd raft 3.1.0',
+        isDeterministic: true,
+        about: `Three servers, with the default budgets of random runs and guided search (\`check ${STALE_READ_FLAGS}\`).`,
+        header: ['seeds', 'found', 'by random runs', 'by guided search'],
+        rows: [[seeds, random + guided, random, guided].map(String)],
+      },
+      seeds === RECORDED.seeds,
+    )
+  } finally {
+    rmSync(out, { recursive: true, force: true })
+    buildAdapter()
   }
-  buildAdapter()
-  table(
-    'Default check of etcd raft 3.1.0, three servers',
-    ['seeds', 'with a violation'],
-    [[String(seeds), String(found)]],
-  )
 }
 
 export async function benchImplementation([part = 'speed', first, second, third]: readonly string[]): Promise<void> {
   if (part === 'trial') await printTrial(first!, Number(second), Number(third))
-  else if (part === 'speed') printSpeed(Number(first ?? 500))
-  else if (part === 'memory') await printMemory(Number(first ?? 600))
-  else if (part === 'stale-read') await printStaleReads(Number(first ?? 10))
+  else if (part === 'speed') printSpeed(Number(first ?? RECORDED.runs))
+  else if (part === 'memory') await printMemory(Number(first ?? RECORDED.seconds))
+  else if (part === 'stale-read') printStaleReads(Number(first ?? RECORDED.seeds))
   else throw new Error(`expected ${IMPLEMENTATION_USAGE}, got ${part}`)
 }
