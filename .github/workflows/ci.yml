@@ -19,6 +19,10 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: examples/implementation/etcd/go.mod
+          cache-dependency-path: examples/implementation/etcd/go.sum
       - run: bash .ci/run
   platforms:
     name: Installed package (${{ matrix.os }}, Node ${{ matrix.node }})

@@ -2,6 +2,7 @@
 import { createContext, Script } from 'node:vm'
 import { gzipSync } from 'node:zlib'
 import { settingOfTrace } from '../../explore/stepper/index.js'
+import { implementationOf } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import type { ProtocolReference } from '../../runner/loading/index.js'
 import type { Trace } from '../../traces/index.js'
@@ -19,6 +20,7 @@ export async function embedModel(
   suite: Suite,
   reference: Pick<ProtocolReference, 'file' | 'suite'>,
 ): Promise<PageModel | { readonly lacking: string }> {
+  if (implementationOf(suite.protocol.definition)) return { lacking: 'an implementation cannot run in a page' }
   if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
   const { script, lacking } = await bundleModel(reference)
   if (script === undefined) return { lacking }

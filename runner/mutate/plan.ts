@@ -1,5 +1,6 @@
 /** Resolves the target of `mutate` to one suite and its configurations. */
 import { type Mutant, mutantId } from '../../explore/mutation/index.js'
+import { implementationOf } from '../../kernel/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { configName, namedTarget, type Target } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
@@ -19,6 +20,10 @@ export async function mutationPlan(word: string, flags: MutateFlags): Promise<Mu
   if (machine !== undefined)
     throw new UsageError(
       `expected a protocol, got the plain machine ${name}, which has no handlers to mutate: run StrykerJS on its testSuite instead`,
+    )
+  if (implementationOf(protocol.definition) !== undefined)
+    throw new UsageError(
+      `expected a model, got ${name}, which runs an implementation whose code Faultline cannot change: mutate the model's suite instead`,
     )
   if (runtime !== undefined)
     throw new UsageError(
