@@ -10,6 +10,7 @@ import {
   type ImplementationRuntime,
   ModelError,
   markExtended,
+  modelKind,
   type Protocol,
   type Roles,
   type StatesOf,
@@ -130,7 +131,7 @@ function derive(
 ): AnyProtocol {
   installGuards()
   const base = model?.definition
-  if (base?.roles === undefined || base.machine !== undefined || base.runtime !== undefined)
+  if (base?.roles === undefined || !modelKind(model).hasVariants || base.runtime !== undefined)
     throw new ModelError(
       'implementation',
       'expected a protocol whose roles are all modelled, as made by protocol({ … })',

@@ -1,6 +1,6 @@
 /** Resolves the target of `mutate` to one suite and its configurations. */
 import { type Mutant, mutantId } from '../../explore/mutation/index.js'
-import { implementationOf } from '../../kernel/index.js'
+import { implementationOf, modelKind } from '../../kernel/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { configName, namedTarget, type Target } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
@@ -16,8 +16,8 @@ export interface MutationPlan {
 export async function mutationPlan(word: string, flags: MutateFlags): Promise<MutationPlan> {
   const target = await namedTarget(word, 'mutate', flags)
   const { name, suite, protocol, caughtBy } = target
-  const { machine, runtime, configs } = protocol.definition
-  if (machine !== undefined)
+  const { runtime, configs } = protocol.definition
+  if (!modelKind(protocol).hasVariants)
     throw new UsageError(
       `expected a protocol, got the plain machine ${name}, which has no handlers to mutate: run StrykerJS on its testSuite instead`,
     )
