@@ -12,11 +12,11 @@ test.each(Object.keys(suite.protocol.definition.configs))('%s: violates no prope
   expect(steps).toBeGreaterThan(RUNS)
 })
 
-test.each(suite.variants.map(({ protocol, shortest }) => [protocol.variant, shortest]))(
+test.each(suite.variants.map(({ protocol, shortest }) => [protocol.variant!, shortest!] as const))(
   '%s is caught by its property, in a short run',
   (variant, shortest) => {
     const caught = catchVariant(suite, variant)
     expect(caught, 'not caught').toBeDefined()
-    expect(caught.after).toBeLessThanOrEqual(shortest + 2)
+    expect(caught!.after).toBeLessThanOrEqual(shortest + 2)
   },
 )

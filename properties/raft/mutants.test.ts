@@ -8,15 +8,21 @@ import { raftSuite } from './suite.js'
 
 const { next, complete, variant } = vocabularyOf(model.raft)
 
-const onServer = (receive) => ({ server: { receive } })
+type Changes = Exclude<
+  Parameters<typeof variant<typeof model.raft.definition.roles, unknown>>[2],
+  (...args: never[]) => unknown
+>
+
+const mutant = (changes: Changes) => variant(model.raft, 'mutant', changes)
+const onServer = (receive: NonNullable<NonNullable<Changes['server']>['receive']>): Changes => ({ server: { receive } })
 
 /** Answers reads with the last value in the log, committed or not. */
 const readsTail = onServer({
   appended: (state, reply, context) => {
     const { state: after, effects } = model.appended(state, reply, context)
-    const value = after.log.findLast(({ type }) => type === 'write')?.value ?? null
-    const reads = [...state.reads.keys(), ...state.log.filter(({ type }) => type === 'read').map(({ op }) => op)]
-    const isAnswered = (op) => !after.reads.has(op) && !after.waiting.has(op)
+    const value = after.log.toArray().findLast((entry) => entry.type === 'write')?.value ?? null
+    const reads = [...state.reads.keys(), ...state.log.flatMap((entry) => (entry.type === 'read' ? [entry.op] : []))]
+    const isAnswered = (op: string) => !after.reads.has(op) && !after.waiting.has(op)
     const early = reads.filter((op) => isAnswered(op) && (state.reads.has(op) || state.waiting.has(op)))
     return early.length === 0 ? next(after, ...effects) : next(after, ...early.map((op) => complete(op, value)))
   },
@@ -25,7 +31,7 @@ const readsTail = onServer({
 const CONFIRMED = 'a read waits until a majority confirms the leader'
 const COMMITTED = 'a client sees only committed writes'
 
-test.each([
+test.each<[string, string, string, Changes]>([
   [
     'any reply confirms a read',
     'read-during-write',
@@ -83,8 +89,8 @@ test.each([
     },
   ],
 ])('%s: caught in %s', (_, config, name, change) => {
-  const property = propertiesFor(raftSuite, config).find((each) => each.name === name)
-  const search = searchOf(variant(model.raft, 'mutant', change), [property], { system: { config } })
+  const property = propertiesFor(raftSuite, config).find((each) => each.name === name)!
+  const search = searchOf(mutant(change), [property], { system: { config } })
   const report = search.run()
   expect(exhaustVerdictOf(property, report, 'holds', undefined).verdict).toBe('invalid')
   search.release()

@@ -56,7 +56,10 @@ test.each(some(FLAGSHIPS, 3))(
     const resultOf = async (target: string) => {
       const { code, stdout, stderr } = await quickly(`exhaust ${target} --no-database --json`, { cwd })
       expect(stderr).toBe('')
-      return [code, JSON.parse(stdout).properties.map(({ name, verdict }) => [name, verdict])]
+      return [
+        code,
+        JSON.parse(stdout).properties.map(({ name, verdict }: { name: string; verdict: string }) => [name, verdict]),
+      ]
     }
     const { variants } = catalogue[NAMES.indexOf(name)]!
     const bug = variants.find(({ exhaustive }) => exhaustive.length > 0)!.protocol.variant
