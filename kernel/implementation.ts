@@ -12,6 +12,8 @@ export interface ImplementationHooks {
   logOf(system: System, before: State, reaction: Reaction): readonly string[]
   /** Handlers that exist only in case an implementation needs them, such as `server.timeout.timer`. */
   readonly optionalHandlers: readonly string[]
+  /** The roles that send their own messages. Empty if the model has no messages. */
+  readonly sendingRoles: readonly string[]
 }
 
 /** Unlike those of a simulation, its roles have no `RoleRuntime`. */

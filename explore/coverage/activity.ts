@@ -24,6 +24,8 @@ export interface Activity {
   readonly hasMessages: boolean
   /** Roles with a node that sent a message, or handled a message, a timer or an operation. */
   readonly roles: readonly string[]
+  /** Roles with a node that sent a message. */
+  readonly senders: readonly string[]
   readonly invoked: readonly string[]
   /** The `f` of the operations that ended with `ok`. */
   readonly succeeded: readonly string[]
@@ -39,6 +41,7 @@ const INPUTS: readonly number[] = [STIMULUS.receive, STIMULUS.timeout, STIMULUS.
 export function activityOf(system: System, taken: Iterable<number>, budgets: readonly BudgetName[]): Activity {
   const { cluster, locals, reactions } = system
   const [roles, invoked, succeeded] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  const senders = new Set<string>()
   const errors: OperationError[] = []
   let hasMessages = false
   let hasWaited = false
@@ -47,8 +50,9 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
     if (!locals.isUp(before) && stimulusKind(stimulus) !== STIMULUS.restart) return
     hasMessages ||= sends.length > 0
     hasWaited ||= leavesOperationWaiting(system, reaction)
-    if (sends.length > 0 || INPUTS.includes(stimulusKind(stimulus)))
-      roles.add(cluster.nodes[locals.nodeOf(before)]!.role)
+    const { role } = cluster.nodes[locals.nodeOf(before)]!
+    if (sends.length > 0) senders.add(role)
+    if (sends.length > 0 || INPUTS.includes(stimulusKind(stimulus))) roles.add(role)
     if (stimulusKind(stimulus) === STIMULUS.invoke) invoked.add(reactions.operations[stimulusOperand(stimulus)]!.id)
     for (const { operation, type, error } of completions) {
       const { f } = reactions.operations[operation]!
@@ -58,7 +62,7 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
   }
   for (const node of cluster.nodes.keys()) add(reactions.start(node))
   for (const id of taken) add(reactions.reaction(id))
-  const lists = { roles: [...roles], invoked: [...invoked], succeeded: [...succeeded] }
+  const lists = { roles: [...roles], senders: [...senders], invoked: [...invoked], succeeded: [...succeeded] }
   return mergeActivities([{ budgets, hasMessages, hasWaited, errors, ...lists }])!
 }
 
@@ -114,6 +118,7 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
     budgets: union((each) => each.budgets),
     hasMessages: all.some((each) => each.hasMessages),
     roles: union((each) => each.roles),
+    senders: union((each) => each.senders),
     invoked: union((each) => each.invoked),
     succeeded,
     errors: [...errors.keys()].sort().map((key) => errors.get(key)!),

@@ -1,4 +1,4 @@
-/** Finds the operations that never began, succeeded or overlapped, and the roles of a simulation that stayed idle. */
+/** Finds the operations that never began, succeeded or overlapped, and the roles of real code that stayed idle. */
 import { implementationOf } from '../../kernel/index.js'
 import type { Cluster } from '../../kernel/system/index.js'
 import type { OperationError } from '../coverage/activity.js'
@@ -9,7 +9,10 @@ const QUOTED_ERRORS_MAX = 3
 export function unexercisedOperations(cluster: Cluster, observations: ObservedActivity): Unexercised[] {
   const common = [...neverSucceeded(cluster, observations), ...neverInvoked(cluster, observations)]
   const { runtime } = cluster.protocol.definition
-  if (runtime === undefined || implementationOf({ runtime }) !== undefined) return common
+  if (runtime === undefined) return common
+  const implementation = implementationOf({ runtime })
+  if (implementation !== undefined)
+    return [...common, ...silentRoles(cluster, implementation.sendingRoles, observations)]
   return [...common, ...neverOverlapped(cluster, observations), ...idleRoles(cluster, observations)]
 }
 
@@ -97,6 +100,16 @@ function neverOverlapped({ clients }: Cluster, observations: ObservedActivity): 
   }
   const message = `no two operations overlapped ${scopeText(observations)}, so races are not tested: each ran in one step, without waiting for a call or a timer; put shared data, such as an in-memory repository, behind call()`
   return [{ ...common, status: observedStatus(observations), severity: 'warning', message }]
+}
+
+/** Nodes that never communicate satisfy most invariants. If other roles do send, a silent one may be a pure receiver. */
+function silentRoles({ nodes }: Cluster, roles: readonly string[], observations: ObservedActivity): Unexercised[] {
+  const { senders, hasMessages } = observations.activity
+  const names = roles.filter((name) => !senders.includes(name) && nodes.some(({ role }) => role === name))
+  if (names.length === 0 || nodes.length === 1) return []
+  const message = `the implementation of ${namesText('role', 'roles', names)} sent no message ${scopeText(observations)}; the adapter reports messages in the sent of a reply, and a timer fires only if the mapping's timers lists it`
+  const severity = hasMessages ? 'warning' : 'vacuous'
+  return [{ kind: 'role', names, status: observedStatus(observations), severity, message }]
 }
 
 function idleRoles({ nodes }: Cluster, observations: ObservedActivity): Unexercised[] {

@@ -168,6 +168,9 @@ function derive(
       markExtended({ definition: setting ? mode.createRole(setting, entries[role]!, declaration) : modelled }),
     ]
   })
+  const hasMessages = Object.values(base.roles).some(
+    ({ definition }) => Object.keys(definition.receive ?? {}).length > 0,
+  )
   const runtime: ImplementationRuntime = {
     stepCost: STEP_COST,
     sourceDigest: settings.map(({ digest }) => digest).join(),
@@ -176,7 +179,12 @@ function derive(
     storedSteps: (context: HostContext) => settings.reduce((sum, { host }) => sum + host.storedSteps(context), 0),
     describeTick: () => [],
     areTimersIdle: () => true,
-    implementation: { guardView, logOf, optionalHandlers: realRoles.map((role) => `${role}.timeout.${OTHER_TIMER}`) },
+    implementation: {
+      guardView,
+      logOf,
+      optionalHandlers: realRoles.map((role) => `${role}.timeout.${OTHER_TIMER}`),
+      sendingRoles: mode === HOSTED && hasMessages ? realRoles : [],
+    },
   }
   const observers = Object.entries(base.observers ?? {}).map(([key, observer]) => [key, guardObserver(key, observer)])
   const definition: ErasedProtocol = {

@@ -50,7 +50,7 @@ export interface AdapterReply<State = Json, Message = AdapterMessage> {
     readonly error?: string
     readonly indefinite?: boolean
   }[]
-  /** All that is now on stable storage. Leave it out if it has not changed. */
+  /** All that is now on stable storage. Leave it out if it has not changed. After a write, null is an error. */
   readonly disk?: Json
   /** Lines to show at this step of a counterexample. */
   readonly log?: readonly string[]

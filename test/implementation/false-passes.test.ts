@@ -79,8 +79,29 @@ describe('a hosted role', () => {
   test.each([
     ['does nothing', { state: { value: 0 }, sent: [] }],
     ['never responds', { done: [] }],
+    ['never sends', { sent: [] }],
   ])('does not pass if it %s', async (_, reply) => {
     expect(await search(adapterWith(() => reply))).toMatch(/^(invalid|unknown) /)
+  })
+
+  test('does not pass if the timer that sends is never offered', async () => {
+    expect(await search(undefined, undefined, { timers: () => [] })).toMatch(/^unknown .*role replica sent no message/)
+  })
+
+  test('gets a warning if only modelled roles send', async () => {
+    const adapter = inProcess<{ vote: 'yes' | null }>(() => ({ type }) => ({
+      state: { vote: type === 'receive' ? 'yes' : null },
+    }))
+    const same = (value: unknown) => value as never
+    const participant = { adapter, state: same, timers: () => [], messages: { toModel: same, fromModel: same } }
+    const configs = { two: { participants: 2, unwilling: [], crash: 'recovers' } } as const
+    const protocol = implemented(twoPhaseCommit, { participant }, { configs })
+    expect(await outcomeOf(check(suite(protocol, []), { runs: 20 }))).toMatch(/role participant sent no message/)
+  })
+
+  test('refuses a null disk after a write', async () => {
+    const adapter = adapterWith(({ type }) => (type === 'timeout' ? { disk: null } : {}))
+    expect(await search(adapter)).toMatch(/^error .*null as disk after an earlier write/)
   })
 
   test('reports an exception as a violation, with the log lines', async () => {
@@ -167,6 +188,14 @@ describe('a compared role', () => {
     outcomeOf(
       check(suite(compared(gossip, { replica: { adapter, value: ({ value }) => ({ value }) } }), []), { runs: 50 }),
     )
+
+  test('states that further messages are not checked', async () => {
+    const extra = adapterWith(({ type }) =>
+      type === 'invoke' ? { sent: [{ to: 'replica1', message: { type: 'gossip', value: 9 } }] } : {},
+    )
+    expect(await compare(extra)).toMatch(/^valid .*they count as lost/)
+    expect(await compare(adapterWith())).not.toMatch(/they count as lost/)
+  })
 
   test('passes if it agrees', async () => expect(await compare(adapterWith())).toMatch(/^valid /))
 

@@ -55,6 +55,10 @@ const ENDLESS_REDELIVERY =
   'keeps reaching new states, on a network that repeats each message until it has no effect. Report a fingerprint that ' +
   'repetition leaves unchanged, or pass the options network: {} and bounds: { timeout: 3 }'
 
+/** Some languages write null for an absent field. Keeping a disk that the code has erased would hide a loss of data. */
+const AMBIGUOUS_DISK =
+  'gave null as disk after an earlier write, which is ambiguous. Leave disk out if it has not changed, or give an empty value such as {} if it was erased'
+
 /** The seed of a check cannot be used: all its runs share one tree of histories, and a trace must replay without it. */
 function seedOf({ node, restarts }: NodeLife, { seed }: { readonly seed?: unknown }): number {
   const suffix = seed === undefined ? '' : ` ${JSON.stringify(toJson(seed))}`
@@ -133,6 +137,7 @@ export class ImplementationHost {
       if (this.redelivers && stepsUpTo(parent).length >= REDELIVERY_HISTORY_MAX)
         throw this.primary.errorAt(pending, ENDLESS_REDELIVERY, true)
       const { text, reply, disk = diskBefore } = this.primary.apply(pending)
+      if (disk === 'null' && diskBefore !== 'null') throw this.primary.errorAt(pending, AMBIGUOUS_DISK)
       fresh = reply
       return { key, parent, input, life, outputText: text, disk }
     })

@@ -10,6 +10,7 @@ type Fields = Record<string, unknown>
 const REPLY_FIELDS = ['state', 'sent', 'done', 'disk', 'log', 'fingerprint', 'exception']
 const SENT_FIELDS = ['to', 'message']
 const DONE_FIELDS = ['id', 'value', 'error', 'indefinite']
+const NULLABLE_FIELDS = ['state', 'value', 'disk']
 const EXCERPT_MAX = 200
 const LONG_INTEGER = /[:,[]\s*-?\d{16,}\s*[,}\]]/
 
@@ -18,7 +19,7 @@ export const shortened = (text: string): string => (text.length > EXCERPT_MAX ? 
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Fields that are null are removed, since many languages write an empty list that way. Throws `InvalidReply`. */
+/** Fields that are null, except `state`, `value` and `disk`, are removed, since many languages write an empty list that way. Throws `InvalidReply`. */
 export function parseReply(text: string): AdapterReply {
   const reply = parseObject(text)
   const expect = (isValid: boolean, expected: string): void => {
@@ -30,7 +31,7 @@ export function parseReply(text: string): AdapterReply {
         throw new InvalidReply(
           `wrote ${owner} with the unknown field '${field}' (${suggestName(field, known)}): ${shortened(text)}`,
         )
-      if (value[field] === null && field !== 'state' && field !== 'value') value[field] = undefined
+      if (value[field] === null && !NULLABLE_FIELDS.includes(field)) value[field] = undefined
     }
   }
   expectFields(reply, REPLY_FIELDS, 'a reply')
@@ -87,7 +88,9 @@ export function differenceOf(firstText: string, secondText: string): ReplyDiffer
   if (firstText === secondText) return undefined
   const replies = [firstText, secondText].map(parseReply) as Fields[]
   for (const field of REPLY_FIELDS) {
-    const [first, second] = replies.map((reply) => JSON.stringify(reply[field]) ?? 'absent') as [string, string]
+    const [first, second] = replies.map(
+      (reply) => JSON.stringify(field === 'disk' ? (reply.disk ?? undefined) : reply[field]) ?? 'absent',
+    ) as [string, string]
     if (field === 'log' || first === second) continue
     let common = 0
     while (first[common] === second[common]) common++

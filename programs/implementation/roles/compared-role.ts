@@ -29,6 +29,7 @@ import {
   modelStart,
   noteAssumptions,
   noteReply,
+  noteUnpairedMessage,
   type RoleSetting,
   receiveInput,
   refuseMapping,
@@ -138,6 +139,7 @@ class Lockstep {
       refuseMapping(this.role, `expected ${this.role.name}.value to return a value, got undefined`)
     const [value, actual] = [textOf(expected), textOf(reply.state)]
     const paired = pairMessages(effects, reply)
+    if (paired.hasUnpaired) noteUnpairedMessage(this.role)
     const mismatch =
       (value === actual ? undefined : `shows ${actual}, but the model shows ${value}`) ??
       responseMismatch(effects, reply) ??
@@ -158,7 +160,7 @@ function pairMessages(effects: readonly ErasedEffect[], { sent = [] }: AdapterRe
     mismatch ??= `sends no ${effect.message.type} to ${effect.to}, but the model does`
     return effect
   })
-  return { effects: paired, mismatch }
+  return { effects: paired, mismatch, hasUnpaired: unpaired.length > 0 }
 }
 
 /** Error texts are not compared, and neither is a value that the model leaves out. */

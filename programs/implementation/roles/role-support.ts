@@ -94,6 +94,12 @@ export function noteForeignMessage(role: RoleSetting): void {
   note(role, 'adapter-assumptions', 'messages', message)
 }
 
+export function noteUnpairedMessage(role: RoleSetting): void {
+  const message = () =>
+    `role ${role.name} sends messages that the model does not send; they count as lost, so their effect is not checked`
+  note(role, 'adapter-assumptions', 'unpaired', message)
+}
+
 export function noteReply(role: RoleSetting, { fingerprint, exception }: AdapterReply): void {
   if (fingerprint !== undefined)
     note(
