@@ -1,2 +1,4 @@
 /** What simulations and implementations share. */
+
+export { limitHeapGrowth } from './heap-growth.js'
 export { firstDivergence, HistoryTree, historyKeyOf, type RecordedInput, stepsUpTo } from './history-tree.js'

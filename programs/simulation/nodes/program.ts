@@ -7,9 +7,9 @@ import {
   type SourceLocation,
 } from '../../../kernel/guards/index.js'
 import { type ErasedRole, KernelBug } from '../../../kernel/index.js'
+import { limitHeapGrowth } from '../../shared/index.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
-import { limitHeapGrowth } from './heap-growth.js'
 import type { InputStep } from './input-step.js'
 import { InputTree } from './input-tree.js'
 import { freezeValue } from './values.js'
