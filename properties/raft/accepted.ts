@@ -30,7 +30,8 @@ export const acceptedSurvivors = [
     because: 'the operation has already been answered, and a second response is ignored',
   },
   {
-    mutants: ['clerk.invoke.read: drop send request', 'clerk.invoke.write: drop send request'],
+    // The same mutant of a read is harmless too, but loses a witness in `late-response`, where the retry costs a timeout.
+    mutants: ['clerk.invoke.write: drop send request'],
     because: 'the retry timer sends the request',
   },
   {
