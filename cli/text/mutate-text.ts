@@ -22,7 +22,7 @@ const GROUP_TITLES: Readonly<Record<string, string>> = {
   responses: 'The responses differ, and no property notices',
   'fewer outcomes': 'Some outcomes of the original become impossible',
   'same outcomes': 'Same outcomes: harmless, or visible only during a run or in another configuration',
-  'not compared': 'Too many states to compare all outcomes',
+  'not compared': 'Outcomes not compared: too many states, or no quiescent one',
 }
 
 export const ACCEPTANCE_ADVICE =
@@ -92,7 +92,7 @@ export function limitSentences({ configs, mutants, counts, uncalledHandlers, par
   const accepted = mutants.filter(({ status, sampledIn }) => status === 'accepted' && sampledIn !== undefined)
   return [
     partial && 'Only the selected mutants and configurations were checked.',
-    large.length > 0 && `Outcomes were not compared in ${listed(large)}: too many states.`,
+    large.length > 0 && `Outcomes were not compared in ${listed(large)}: too many states, or no quiescent one.`,
     sampled.length > 0 &&
       `The original did not get a whole default check in ${listed(sampled)}, so a rare branch may have no mutants; --thorough gives it one.`,
     counts.undecided > 0 &&

@@ -107,7 +107,10 @@ export class MutantCheck {
         if (known === undefined) continue
         this.#config = config
         const job = { type: 'compare', config, mutant: this.mutant, known } as const
-        this.comparisons.push({ config, comparison: (await pool.run(job, timeLimitMs(5 * outcomesCpuMs))).answer })
+        const { answer } = await pool.run(job, timeLimitMs(5 * outcomesCpuMs))
+        // Two empty sets of outcomes are equal whatever the mutant does.
+        const isVacuous = answer.kind === 'same' && known.length === 0
+        this.comparisons.push({ config, comparison: isVacuous ? { kind: 'incomplete' } : answer })
       }
     })
   }

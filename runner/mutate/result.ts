@@ -31,7 +31,7 @@ export interface MutateOutput {
 
 export interface MutatedConfig {
   readonly config: string
-  /** Whether it is small enough to list all outcomes of the original. */
+  /** Whether the original has a quiescent state, and few enough states to list all its outcomes. */
   readonly compared: boolean
   /** Whether the original passed a default check, or a complete search in its place. If not, it passed a shorter one. */
   readonly originalChecked: boolean

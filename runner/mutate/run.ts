@@ -134,7 +134,7 @@ async function mutateSuite(
     ...(reason !== undefined && { reason }),
     configs: inOrder.map(({ config, outcomes, trial }) => ({
       config,
-      compared: outcomes !== undefined,
+      compared: outcomes !== undefined && outcomes.length > 0,
       originalChecked: isWhollyChecked || isFinalTrial(trial),
     })),
     mutants,

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { mutate } from '../../api/mutate.js'
 import type { MutateOutput } from '../../runner/mutate/index.js'
-import { looping, reviewed } from './models/mutated.js'
+import { beating, looping, reviewed } from './models/mutated.js'
 import { faultline, folder } from './run.js'
 
 const FILE = fileURLToPath(new URL('./models/mutated.ts', import.meta.url))
@@ -53,6 +53,12 @@ test('a deleted property leaves a survivor that no acceptance covers', async () 
   expect(groups).toMatchObject([
     { name: 'store.total', example: { differences: [{ field: 'store.total', mutant: '0', original: '1' }] } },
   ])
+})
+
+test('outcomes are not called the same if there are none', async () => {
+  const { configs, mutants } = await mutate(beating, { only: 'skip isNoted', quick: true })
+  expect(configs).toMatchObject([{ compared: false }])
+  expect(mutants).toMatchObject([{ status: 'survived', outcomes: 'not-compared' }])
 })
 
 test('an acceptance covers only the differences that it lists', async () => {

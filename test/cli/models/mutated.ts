@@ -1,5 +1,6 @@
 /** A counter behind a retrying gateway, with suites of different strength for `mutate`. */
 import { always, finallyHolds, type OpId, sometimes, suite, type ViewOf, vocabulary } from 'faultline'
+import { eventually } from 'faultline/properties'
 import { Record, Set } from 'immutable'
 
 const { role, next, send, setTimer, cancelTimer, complete, protocol, variant } = vocabulary<{
@@ -170,4 +171,28 @@ export const collecting = suite(
 
 export const inert = suite(tickerWith('inert', { init: () => Ticker(), recover: (state) => ticking.next(state) }), [
   sometimes('the node is down', (view) => !view.isUp(view.ids.ticker[0]!)),
+])
+
+const Listener = Record({ isHeard: false, isNoted: false })
+const heartbeat = protocol({
+  name: 'heartbeat',
+  roles: {
+    gateway: role({
+      init: () => next(Gateway(), setTimer('retry')),
+      timeout: { retry: (state) => next(state, send('store', { type: 'add' }), setTimer('retry')) },
+    }),
+    store: role({
+      init: () => Listener(),
+      receive: { add: (state) => next(state.merge({ isHeard: true, isNoted: true })) },
+    }),
+  },
+  cluster: () => ({ gateway: 1, store: 1 }),
+  configs: { default: {} },
+  workload: () => [],
+  bounds: { timeout: 2 },
+})
+
+/** Never quiescent, so it has no outcomes. */
+export const beating = suite(heartbeat, [
+  eventually<ViewOf<typeof heartbeat>>('it is heard', ({ nodes }) => nodes.store[0]!.isHeard),
 ])
