@@ -43,7 +43,7 @@ const search = (...args: Parameters<typeof suiteOf>) => outcomeOf(exhaust(suiteO
 describe('a hosted role', () => {
   test('is proved with its assumptions, although an observer that no property reads needs an unmapped field', async () => {
     expect(await search(undefined, undefined, { assumes: ['values are small'] })).toMatch(
-      /^valid .*assumes that.*values are small/,
+      /^valid .*assumes that.*elapsed time.*values are small/,
     )
   })
 

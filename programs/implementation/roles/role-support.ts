@@ -83,6 +83,9 @@ export function noteAssumptions(role: RoleSetting): void {
     'the adapter reports every message, write and exception',
     'each event is one atomic step, with no crash inside it',
     'its random numbers are the same in every run (the field seed of a configuration selects others)',
+    ...(role.host.hasClock
+      ? []
+      : ['it does not depend on elapsed time, except through timers (the protocol has no clock)']),
   ]
   const message = () => `the result for role ${role.name} assumes that ${[...general, ...role.assumes].join('; ')}`
   note(role, 'adapter-assumptions', 'general', message)
