@@ -1,7 +1,7 @@
 /** Protocol definitions, their variants, and the `vocabulary` that constructs both. */
 
 import type { NodeId, OpId } from './event.js'
-import type { AnyField, Fields } from './fields.js'
+import type { AnyField, Fields, GivenFields } from './fields.js'
 import { Declaration } from './guards/declaration.js'
 import { installGuards } from './guards/run-guarded.js'
 import type { RunningMachine } from './machine/as-protocol.js'
@@ -171,7 +171,7 @@ export interface Simpler<Config> {
   readonly catalogueOnly?: true
 }
 
-export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V>, O> {
+export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V>, O, Described = Fields<ConfigOf<V>>> {
   readonly name: string
   /** Paper and section, or system and version, that the model follows. */
   readonly source?: string
@@ -184,7 +184,7 @@ export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V
   /** Named configurations; the first is the default. */
   readonly configs: Readonly<Record<string, ConfigOf<V>>>
   /** The meaning and allowed values of each configuration field. Default: any value. */
-  readonly fields?: Fields<ConfigOf<V>>
+  readonly fields?: Described
   /** Validates the combination of fields. Returns a problem in the form `expected …, got …`, if any. */
   readonly conflict?: (config: ConfigOf<V>) => string | undefined
   /**
@@ -297,7 +297,9 @@ export interface Words<V extends VocabularyShape> extends EffectWords<V>, ReuseW
    * Assembles a protocol from roles, node counts, configurations, clients and faults.
    * @throws ModelError if the name is not lower-case words joined by hyphens, or there is no configuration
    */
-  protocol: <R extends Roles<V>, O = Record<never, never>>(definition: ProtocolDefinition<V, R, O>) => Protocol<V, R, O>
+  protocol: <R extends Roles<V>, O = Record<never, never>>(
+    definition: ProtocolDefinition<V, R, O, GivenFields<ConfigOf<V>>>,
+  ) => Protocol<V, R, O>
   /**
    * The protocol with exactly one entry replaced: a handler, `init`, `durable`, `buffered` or `recover` of a role, or one of
    * the rules.
@@ -349,7 +351,7 @@ export function vocabulary<V extends VocabularyShape>(): Words<V> {
       const declaration = new Declaration(words.protocol)
       checkProtocol(definition as unknown as ErasedProtocol, declaration)
       registerRoles(definition as unknown as ErasedProtocol)
-      return declaration.attachTo({ name: definition.name, variant: null, definition })
+      return declaration.attachTo({ name: definition.name, variant: null, definition: definition as never })
     },
     variant: (base, name, given) => {
       const patch = typeof given === 'function' ? given(exposeProtocol(base.definition) as never) : given

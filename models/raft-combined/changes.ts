@@ -3,13 +3,15 @@ import { Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
 import { termAt } from '../raft/log.js'
 import { paddedLog } from '../raft-snapshots/state.js'
+import { replicaOf } from './adapters.js'
 import { propose, stepDown } from './leadership.js'
 import { isJoint, isMember, type Roster } from './roster.js'
 import { type Command, type Context, fail, lastIndexOf, next, type Peer, type Step } from './state.js'
 
 /** One change at a time, and only after a commit in this term, which rules out a rival change in another log. */
 export const mayChangeMembership = (leader: Peer): boolean =>
-  leader.membership.index <= leader.commitIndex && termAt(paddedLog(leader), leader.commitIndex) === leader.currentTerm
+  leader.membership.index <= leader.commitIndex &&
+  termAt(paddedLog(replicaOf(leader)), leader.commitIndex) === leader.currentTerm
 
 /** A learner becomes a voter only once it has every committed entry, so that it does not hold up commits. */
 export function isReadyFor({ f, servers }: Command, leader: Peer, { rules }: Context): boolean {

@@ -54,7 +54,7 @@ export type Replica = ReturnType<typeof Replica>
 export type Step = Transition<Replica>
 
 /** The log with placeholders for discarded entries, so that every entry is at its absolute index. */
-export const paddedLog = ({ compacted, log }: Pick<Replica, 'compacted' | 'log'>): Log =>
+export const paddedLog = ({ compacted, log }: Replica): Log =>
   Repeat(NoOp({ term: compacted.term }), compacted.index)
     .toList()
     .concat(log)

@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto'
 import { guardState } from '../../../kernel/guards/index.js'
 import { KernelBug, toJson } from '../../../kernel/index.js'
-import { stepsUpTo } from '../../shared/index.js'
+import { limitHeapGrowth, stepsUpTo } from '../../shared/index.js'
 import type { Driver } from '../adapters/adapter.js'
 import { ADAPTER_PROTOCOL_VERSION, type AdapterReply } from '../wire.js'
 import { type EventStep, EventTree, type NodeLife } from './event-tree.js'
@@ -175,6 +175,7 @@ export class ImplementationHost {
     const known = this.systems.get(nodes)
     if (known !== undefined) return known
     if (this.shared === undefined || this.shared.size > SHARED_STEPS_MAX) {
+      if (this.shared !== undefined) limitHeapGrowth()
       this.shared = new EventTree()
       this.trees = [new WeakRef(this.shared), ...this.trees.filter((tree) => tree.deref() !== undefined)]
     }
