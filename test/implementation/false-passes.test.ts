@@ -1,7 +1,7 @@
 /** The ways in which a check of an implementation could pass without meaning anything. */
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
-import type { ViewOf } from '../../kernel/index.js'
+import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { type AdapterEvent, compared, implemented, inProcess } from '../../programs/implementation/index.js'
 import { always, type Property, suite } from '../../properties/index.js'
@@ -25,6 +25,9 @@ const adapterWith = (change: (event: Event, count: number, value: number) => obj
     }
   })
 
+const respondTwice = (event: Event) =>
+  event.type === 'invoke' ? { done: [{ id: event.operation.id }, { id: event.operation.id, error: 'refused' }] } : {}
+
 const monotonic = always<View>('monotonic', ({ observers }) => !observers.hasDecreased)
 
 function suiteOf(adapter = adapterWith(), property: Property<View> = monotonic, mapping = {}) {
@@ -45,6 +48,25 @@ describe('a hosted role', () => {
     expect(await search(undefined, undefined, { assumes: ['values are small'] })).toMatch(
       /^valid .*assumes that.*elapsed time.*values are small/,
     )
+  })
+
+  test('states that only the first response counts', async () => {
+    expect(await search(adapterWith(respondTwice))).toMatch(/^valid .*ignores all but the first response/)
+  })
+
+  test('states that translated messages are taken to be complete', async () => {
+    const messages = { toModel: ({ type }: { type: string }) => ({ type }) }
+    expect(await search(undefined, undefined, { messages })).toMatch(/^valid .*with all their fields/)
+    expect(await search()).not.toMatch(/with all their fields/)
+  })
+
+  test('states that the model exempts it from crashes', async () => {
+    const { role, protocol } = vocabulary<{ role: 'replica' }>()
+    const roles = { replica: role({ ...gossip.definition.roles.replica!.definition, reliable: true } as never) }
+    const model = protocol({ ...gossip.definition, roles, faults: {} } as never) as never as typeof gossip
+    const replica = { adapter: adapterWith(), timers: () => ['gossip'] }
+    expect(await outcomeOf(exhaust(suite(implemented(model, { replica }), [])))).toMatch(/^valid .*nodes never crash/)
+    expect(await search()).not.toMatch(/nodes never crash/)
   })
 
   test('restarts with nothing but its disk', async () => {
@@ -202,6 +224,7 @@ describe('a compared role', () => {
   test.each<[string, (event: Event) => object, RegExp]>([
     ['value', ({ type }) => (type === 'receive' ? { state: { value: 7 } } : {}), /7}, but the model shows/],
     ['response', () => ({ done: [] }), /with nothing, but the model with ok/],
+    ['second response', respondTwice, /again with fail, but the model with ok/],
     ['message', () => ({ sent: [] }), /sends no gossip to replica\d, but the model does/],
   ])('is violated by another %s', async (_, change, message) => {
     expect(await compare(adapterWith(change))).toMatch(new RegExp(`^invalid .*${message.source}`))

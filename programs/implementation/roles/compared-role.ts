@@ -163,17 +163,22 @@ function pairMessages(effects: readonly ErasedEffect[], { sent = [] }: AdapterRe
   return { effects: paired, mismatch, hasUnpaired: unpaired.length > 0 }
 }
 
-/** Error texts are not compared, and neither is a value that the model leaves out. */
+/** Compares the responses to each operation in order. Further ones of the implementation must repeat the first. */
 function responseMismatch(effects: readonly ErasedEffect[], { done = [] }: AdapterReply): string | undefined {
   const expected = effects.filter((effect) => 'operation' in effect)
   for (const id of new Set([...expected.map(({ operation }) => operation), ...done.map(({ id }) => id)])) {
-    const model = expected.find(({ operation }) => operation === id)
-    const real = done.find((each) => each.id === id)
-    const hasValue = model?.effect === 'ok' && model.value !== undefined
-    const wanted = hasValue ? `ok ${textOf(model.value)}` : (model?.effect ?? 'nothing')
-    const ok = hasValue ? `ok ${textOf(real?.value)}` : 'ok'
-    const given = real === undefined ? 'nothing' : real.indefinite ? 'info' : real.error === undefined ? ok : 'fail'
-    if (given !== wanted) return `responds to ${id} with ${given}, but the model with ${wanted}`
+    const models = expected.filter(({ operation }) => operation === id)
+    const reals = done.filter((each) => each.id === id)
+    for (let i = 0; i < Math.max(1, reals.length); i++) {
+      const [model, real] = [models[i] ?? models[0], reals[i]]
+      // Error texts are not compared, and neither is a value that the model leaves out.
+      const hasValue = model?.effect === 'ok' && model.value !== undefined
+      const wanted = hasValue ? `ok ${textOf(model.value)}` : (model?.effect ?? 'nothing')
+      const ok = hasValue ? `ok ${textOf(real?.value)}` : 'ok'
+      const given = real === undefined ? 'nothing' : real.indefinite ? 'info' : real.error === undefined ? ok : 'fail'
+      if (given !== wanted)
+        return `responds to ${id} ${i > 0 ? 'again ' : ''}with ${given}, but the model with ${wanted}`
+    }
   }
   return undefined
 }

@@ -108,7 +108,10 @@ class HostedHandlers {
   ) {}
 
   init(context: HostContext): Transition<HostedState> {
-    noteAssumptions(this.role)
+    noteAssumptions(this.role, [
+      'a client ignores all but the first response to an operation',
+      ...(this.mapping.messages?.toModel ? ["toModel returns only the model's messages, with all their fields"] : []),
+    ])
     const step = this.role.host.start(context)
     const { exception } = step.reply
     if (exception !== undefined) this.role.host.reject(context, step, `could not start the node: ${exception}`)

@@ -78,7 +78,8 @@ function note({ name, location }: RoleSetting, code: WarningCode, subject: strin
   if (subjects.size < subjects.add(`${name} ${subject}`).size) diagnostics.warn(makeWarning(code, message(), location))
 }
 
-export function noteAssumptions(role: RoleSetting): void {
+/** `specific` has the clauses that apply only to this kind of role. */
+export function noteAssumptions(role: RoleSetting, specific: readonly string[] = []): void {
   const general = [
     'the adapter reports every message, write and exception',
     'each event is one atomic step, with no crash inside it',
@@ -86,6 +87,8 @@ export function noteAssumptions(role: RoleSetting): void {
     ...(role.host.hasClock
       ? []
       : ['it does not depend on elapsed time, except through timers (the protocol has no clock)']),
+    ...(role.model.reliable ? ['its nodes never crash, pause or degrade (the role is reliable in the model)'] : []),
+    ...specific,
   ]
   const message = () => `the result for role ${role.name} assumes that ${[...general, ...role.assumes].join('; ')}`
   note(role, 'adapter-assumptions', 'general', message)
