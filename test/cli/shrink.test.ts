@@ -136,14 +136,14 @@ test('without --json the result is drawn, and with --quiet it is one line', asyn
 
 test('Ctrl-C keeps the best trace so far, and does not claim minimality', async () => {
   const at = copied()
-  // The property is fast at first, then too slow to try all candidates. One candidate of eight states still fits in the
-  // grace period.
+  // The property is fast at first, then too slow to try all candidates. The first slow call gives the signal time
+  // to arrive, and one candidate of eight states stays well within the grace period of a second.
   const slow = WANDERING.replace(
     "any at all', ({ nodes }) => nodes.b[0]!.pings < LIMIT",
     `any at all', ({ nodes, inFlight, history }) => {
       asked += 1 + 0 * (inFlight.length + history.length)
       if (asked === 9) console.error('slow from here on')
-      if (asked > 8) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150)
+      if (asked > 8) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, asked === 9 ? 300 : 40)
       return nodes.b[0]!.pings < 3
     }`,
   )
