@@ -1,4 +1,5 @@
 /** The ways in which a check of an implementation could pass without meaning anything. */
+import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
@@ -203,6 +204,52 @@ test('an implementation whose states never merge is refused on a network that re
   const network = { delivery: 'repeated', ignored: 'kept' } as const
   const protocol = implemented(gossip, { replica: { adapter: adapterWith(), timers: () => ['gossip'] } }, { network })
   expect(await outcomeOf(check(suite(protocol, []), { runs: 5 }))).toMatch(/keeps reaching new states/)
+})
+
+describe('an observer that compares whole states', () => {
+  const { role, protocol, next } = vocabulary<{ role: 'sink'; timer: 'write' }>()
+  const Sink = Record({ role: 'sink', rows: 0, total: 0 })
+  const sink = role({ init: () => Sink(), timeout: { write: (state) => next(state) } })
+  type Sink = ReturnType<typeof Sink>
+  type IsSame = (before: Sink, after: Sink) => boolean
+  const atMostOnce = always<{ observers: { changes: number } }>('once', ({ observers }) => observers.changes <= 1)
+
+  /** The implementation has no fingerprint, and applies up to `limit` of two writes to `total`. */
+  function searchSink(isSame: IsSame, limit: number, state = (real: { rows: number }) => real) {
+    const observe = (count: number, { before, after }: { before: Sink; after: Sink }) =>
+      count + (isSame(before, after) ? 0 : 1)
+    const model = protocol({
+      name: 'sink',
+      roles: { sink },
+      cluster: () => ({ sink: 1 }),
+      configs: { only: {} },
+      workload: () => [],
+      bounds: { timeout: 2 },
+      observers: { changes: { init: () => 0, observe } },
+    } as never) as never as typeof gossip
+    const adapter = inProcess(() => {
+      let writes = 0
+      return ({ type }) => {
+        if (type === 'timeout') writes++
+        return { state: { rows: Math.min(writes, 1), total: Math.min(writes, limit) } }
+      }
+    })
+    const real = implemented(model, { sink: { adapter, state, timers: () => ['write'] } } as never)
+    return outcomeOf(exhaust(suite(real, [atMostOnce as never])))
+  }
+  const byValue: IsSame = (before, after) => before.equals(after)
+
+  test.each<[string, IsSame]>([
+    ['value', byValue],
+    ['identity', (before, after) => before === after],
+  ])('by %s sees only changes of the mapped fields', async (_, isSame) => {
+    expect(await searchSink(isSame, 1)).toMatch(/^valid /)
+    expect(await searchSink(isSame, 2)).toMatch(/^invalid /)
+  })
+
+  test('is an error if the answer depends on an unmapped field', async () => {
+    expect(await searchSink(byValue, 2, ({ rows }) => ({ rows }))).toMatch(/^error .*reads sink\.total/)
+  })
 })
 
 describe('a compared role', () => {

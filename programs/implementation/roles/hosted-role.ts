@@ -244,11 +244,10 @@ class HostedHandlers {
     for (const key of keys) this.refuseForeign('state', initialMismatch(key, given[key], initial.get(key)))
     this.fields = known.filter((field) => keys.includes(field))
     this.durable.push(...this.fields.filter((field) => model.durable?.includes(field)))
-    return hostedStateClass(
-      name,
-      this.fields,
-      known.filter((field) => !keys.includes(field)),
-    )
+    const unmapped = known.filter((field) => !keys.includes(field))
+    const isRoleTag = (field: string): boolean => field === 'role' && initial.get(field) === name
+    const variable = unmapped.filter((field) => !isRoleTag(field))
+    return hostedStateClass(name, this.fields, unmapped, variable)
   }
 
   private timersOf(real: unknown, context: HostContext): readonly ModelTimer[] {

@@ -6,6 +6,11 @@ import { isUnmappedMessage, type KernelMessage as Message } from './messages.js'
 /** While an observer runs, the first problem that it meets. */
 let observation: { problem?: string } | undefined
 
+export const isObserverRunning = (): boolean => observation !== undefined
+
+/** A method of an implementation's state: whether all fields of the model are known to equal those of another state. */
+export const IS_SAME_IN_MODEL = Symbol('is same in model')
+
 export function refuseUnmapped(problem: string): never {
   if (observation !== undefined) {
     observation.problem ??= problem
@@ -38,6 +43,8 @@ const guardEnvelope = <T extends { readonly message: Message }>(envelope: T): T 
   isUnmappedMessage(envelope.message) ? { ...envelope, message: guardMessage(envelope.message) } : envelope
 
 interface Observation {
+  readonly before?: { [IS_SAME_IN_MODEL]?(other: unknown): boolean }
+  readonly after?: unknown
   readonly event: { readonly message?: Message }
   readonly sent: readonly { readonly message: Message }[]
 }
@@ -65,8 +72,14 @@ function statusOf(diagnostics: object): ObserverStatus {
 function guardObservation(seen: Observation): Observation {
   let guarded = guardedObservations.get(seen)
   if (guarded === undefined) {
-    const { event, sent } = seen
-    guarded = { ...seen, event: event.message ? guardEnvelope(event as never) : event, sent: sent.map(guardEnvelope) }
+    const { event, sent, before, after } = seen
+    guarded = {
+      ...seen,
+      event: event.message ? guardEnvelope(event as never) : event,
+      sent: sent.map(guardEnvelope),
+      // Observers test `before === after`, for which a longer history of the node is no change.
+      after: before?.[IS_SAME_IN_MODEL]?.(after) ? before : after,
+    }
     guardedObservations.set(seen, guarded)
   }
   return guarded
