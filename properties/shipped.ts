@@ -22,7 +22,7 @@ export function propertiesOf<P extends { readonly name: string }>(
   }
   const known = shipped.properties.map(({ name }) => name)
   return (names.length === 0 ? known : names).map((name) => {
-    const property = shipped.properties[known.indexOf(name)]
+    const property = shipped.properties[known.indexOf(name)] ?? shipped.properties.find(({ title }) => title === name)
     if (property === undefined) throw unknownNameError('propertiesOf', `a property of ${protocol.name}`, name, known)
     return detachConfigNames(property, shipped.protocol) as unknown as Property<ViewOf<P>>
   })
