@@ -129,8 +129,9 @@ function findIllegalTally({ node, event: { message }, before, after }: ServerSte
 
 /** Only a response that echoes a read was provably sent after the read arrived (thesis, section 6.4). */
 function findUnconfirmedRead({ node, event: { message }, before, after, sent, completed }: ServerStep) {
-  if (before.reads.isEmpty()) return undefined
-  const reply = message?.type === 'appended' && message.term === before.currentTerm ? message : undefined
+  // The type is tested first, so that an implementation with its own messages need not map `reads`.
+  if (message?.type !== 'appended' || before.reads.isEmpty()) return undefined
+  const reply = message.term === before.currentTerm ? message : undefined
   for (const [op, { confirmedBy }] of before.reads) {
     const confirmed = confirmedBy.union([node], reply?.confirms?.includes(op) ? [reply.from] : [])
     const unproven = after.reads.get(op)?.confirmedBy.find((id) => !confirmed.has(id))

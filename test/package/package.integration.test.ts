@@ -148,7 +148,9 @@ test('every relative link in the packaged docs resolves', () => {
   const home = join(empty, 'node_modules/faultline')
   const pages = Object.entries(filesIn(home)).filter(([file]) => file.endsWith('.md'))
   const links = pages.flatMap(([file, text]) =>
-    [...text.matchAll(/\]\((?!https?:|#)([^)#\s]+)/g)].map(([, target]) => join(dirname(file), target!)),
+    [...text.replaceAll(/^```[\s\S]*?^```/gm, '').matchAll(/\]\((?!https?:|#)([^)#\s]+)/g)].map(([, target]) =>
+      join(dirname(file), target!),
+    ),
   )
   expect(links.length).toBeGreaterThan(100)
   // The template's links resolve in a generated project. Screenshots are omitted to keep the package small.
