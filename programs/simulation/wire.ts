@@ -10,6 +10,14 @@ export type NodeInput = InputEvent & {
    * milliseconds. It has no effect on a step whose output lacks `readsClock`.
    */
   readonly now?: number
+  /** Whether the first connection that the step opens is refused. */
+  readonly refusesConnection?: true
+}
+
+/** A role of the simulation that is a real server. */
+export interface ServerEndpoint {
+  readonly protocol: 'postgres' | 'redis'
+  readonly version: string
 }
 
 type InputEvent =
@@ -30,6 +38,10 @@ type InputEvent =
       readonly resumeMs?: number
       /** Whether to capture the source lines of calls and timers, which is slow. Default: true. */
       readonly locates?: boolean
+      /** By role. Absent if there are none. */
+      readonly servers?: Readonly<Record<string, ServerEndpoint>>
+      /** Whether the search fires the timers of drivers like any others. */
+      readonly driverTimers?: true
     }
   | { readonly kind: 'invoke'; readonly id: number; readonly method: string; readonly args: readonly Encoded[] }
   | {
@@ -42,6 +54,17 @@ type InputEvent =
     }
   | { readonly kind: 'reply'; readonly id: string; readonly result: WireResult }
   | { readonly kind: 'timer'; readonly id: number }
+  | {
+      readonly kind: 'data'
+      readonly connection: string
+      readonly bytes: string
+      /** The number of requests that the bytes complete. */
+      readonly answers: number
+      readonly isLast?: true | undefined
+    }
+  | { readonly kind: 'reset'; readonly connection: string }
+  /** An error in reply to the oldest unanswered request. Only used to find its source line. */
+  | { readonly kind: 'rejection'; readonly connection: string }
 
 /** Where the program did something. Present only if the node locates. */
 export interface Located {
@@ -60,7 +83,29 @@ export interface WireRequest extends Located {
   readonly args: readonly Encoded[]
 }
 
+/** Requests that the program wrote to a server with no other effect between them. Bytes are Latin-1 text. */
+export interface WireSegment extends Located {
+  readonly kind: 'segment'
+  readonly to: string
+  readonly connection: string
+  readonly sequence: number
+  /** In the first segment: the handshake, which the socket has answered itself. */
+  readonly opening?: string
+  readonly requests: string[]
+  isLast?: true
+}
+
+export interface WireConnection {
+  readonly id: string
+  readonly to: string
+  /** The number of requests without a reply. */
+  readonly unanswered: number
+  /** Whether it has sent a segment. */
+  readonly isUsed: boolean
+}
+
 export type WireMessage =
+  | WireSegment
   | WireRequest
   | { readonly kind: 'reply'; readonly to?: string | undefined; readonly id: string; readonly result: WireResult }
 
@@ -101,6 +146,11 @@ export interface NodeOutput {
   readonly effects: readonly WireEffect[]
   /** The pending timers, earliest deadline first. */
   readonly timers: readonly WireTimer[]
+  /** The packages with pending timers that are left out of `timers`. Absent if there are none. */
+  readonly dormantOwners?: readonly string[] | undefined
+  /** The open connections. Absent if there are none. */
+  readonly connections?: readonly WireConnection[] | undefined
+  readonly opensConnection?: true | undefined
   readonly disk: Encoded
   readonly show: Encoded
   /** The methods of the node, after `start` only. */

@@ -58,7 +58,7 @@ describe('published bugs are found, and absent from a fixed version', () => {
   test('the real ioredis loads, and is refused when it connects', async () => {
     const config = { server: await listenOnLoopback() }
     expect(() => search('redis-semaphore', { ...redisScenario, config })).toThrow(
-      /net.createConnection is not simulated[\s\S]*redis-semaphore.mjs > ioredis[\s\S]*alias: \{ 'ioredis': /,
+      /is not a server of the simulation[\s\S]*redis-semaphore.mjs > ioredis[\s\S]*alias: \{ 'ioredis': /,
     )
   })
 })

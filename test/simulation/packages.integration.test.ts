@@ -158,21 +158,30 @@ describe('a check for a file', () => {
     ["fs.readFileSync(path.join(__dirname, 'limits.json'))", 'limits.json'],
     ["fs.statSync(new URL('../settings.json', import.meta.url))", 'settings.json'],
     ["await fs.promises.access(path.resolve(process.cwd(), 'vitest.config.ts'))", 'vitest.config.ts'],
-    ["require('reader').read()", 'table.bin'],
   ])('that exists is refused: %s', (look, name) => {
     const files = {
       'src/main.js': mainWith(`try { ${look} } catch {}`, "import fs from 'fs'; import path from 'path'"),
       'src/limits.json': '',
       'settings.json': '',
-      'node_modules/reader/index.js': "exports.read = () => require('fs').readFileSync(__dirname + '/table.bin')",
-      'node_modules/reader/table.bin': '',
     }
     expect(() => run(files)).toThrow(new RegExp(`is not simulated, and \\S*${name} exists`))
   })
 })
 
+test('a package reads its own files, and cannot change them', () => {
+  const filesWith = (body: string) => ({
+    'main.mjs': mainWith("return (await import('reader')).read()"),
+    'node_modules/reader/index.js': `const fs = require('fs'), sql = __dirname + '/sql'; exports.read = async () => ${body}`,
+    'node_modules/reader/sql/1.sql': 'select é',
+  })
+  const reads = `[__dirname, fs.readdirSync(sql), fs.statSync(sql).isDirectory(), fs.existsSync(sql + '/2.sql'),
+    await fs.promises.readFile(sql + '/1.sql', 'utf8')]`
+  expect(run(filesWith(reads)).value).toEqual(['/node_modules/reader', ['1.sql'], true, false, 'select é'])
+  expect(() => run(filesWith("fs.writeFileSync(sql + '/1.sql', '')"))).toThrow('fs.writeFileSync is not simulated')
+})
+
 test.each([
-  ["require('net').connect()", 'net.connect', ' > net'],
+  ["require('net').createServer()", 'net.createServer', ' > net'],
   ['process.memoryUsage()', 'process.memoryUsage', ''],
 ])('the advice for %s names the last package', (use, api, end) => {
   const files = {

@@ -26,7 +26,13 @@ describe('a refusal cannot be caught', () => {
     ["require('node:fs').readFileSync('main.js')", 'fs.readFileSync is not simulated'],
     ["(await import('node:fs')).promises.readFile('main.js')", 'fs.promises.readFile is not simulated'],
     ["await require('util').promisify(require('fs').stat)('.')", 'fs.stat is not simulated'],
-    ["new (class extends require('net').Socket {})()", 'net.Socket is not simulated'],
+    [
+      "new (class extends require('net').Socket {})().connect(1, 'db.invalid')",
+      'connects to db.invalid:1, which is not a server',
+    ],
+    ["require('dns').lookup('db.invalid', () => {})", 'connects to db.invalid, which is not a server'],
+    ["require('tls').connect()", 'TLS (tls.connect) is not simulated'],
+    ["require('net').createServer()", 'net.createServer is not simulated'],
     ["require('node:http').createServer()", 'http.createServer is not simulated'],
     ["require('child_process').spawn('true')", 'child_process.spawn is not simulated'],
     ["new (require('worker_threads').Worker)('./worker.js')", 'worker_threads.Worker is not simulated'],
@@ -85,7 +91,7 @@ describe('a package that uses a socket', () => {
 
   test('is refused with its import chain', () => {
     expect(messageOf(() => runMethod(sandbox, 'go')).split('\n')).toEqual([
-      'net.connect is not simulated (at main.ts:2)',
+      "the program connects to localhost, which is not a server of the simulation; real hosts are never reached. For PostgreSQL or Redis, add roles: { db: postgres(), cache: redis() }, and use the role's name as the host (at main.ts:2)",
       'Import chain: main.ts > store.ts > @acme/driver/index.js > @acme/driver/socket.js > net',
       "Replace it with a fake in the options of the simulation: alias: { '@acme/driver': './fake.ts' }",
     ])

@@ -64,6 +64,7 @@ export function runMethod(sandbox: Sandbox, method: string, roles = ['main'], li
     timers.set(self, output.timers)
     for (const message of output.sends) {
       if (message.kind === 'request') outcome.requests.push(message)
+      if (message.kind === 'segment') throw new Error('this driver has no servers')
       queue.push([message.to!, message.kind === 'request' ? { ...message, from: self } : message])
     }
     for (const { result } of output.completions)

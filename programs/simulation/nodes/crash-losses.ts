@@ -3,6 +3,7 @@ import { Transition } from '../../../kernel/index.js'
 import { CRASHED } from '../../../kernel/system/index.js'
 import { isReplyMessage } from './messages.js'
 import { type ProgramState, pendingOperationsOf } from './node-state.js'
+import { isResponseSegment } from './segments.js'
 
 const clientOf = (operation: string): string => operation.replace(/#.*/, '')
 const interruptedOperations = ({ interrupted }: ProgramState): string[] =>
@@ -18,7 +19,7 @@ export const crashLosses = {
       pendingOperationsOf(before).map(([, { id }]) => id),
     ),
   /** The restarted node ignores a reply anyway. */
-  mayLoseMessage: (message: object) => !isReplyMessage(message),
+  mayLoseMessage: (message: object) => !isReplyMessage(message) && !isResponseSegment(message),
   mayLoseOperation: (state: ProgramState, operation: string) =>
     !interruptedOperations(state).includes(clientOf(operation)),
   loseOperation: (state: ProgramState, { id }: { readonly id: string }) =>

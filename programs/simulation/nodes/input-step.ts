@@ -1,5 +1,5 @@
 /** One input of a node with its output: a vertex of the tree of input histories. */
-import type { NodeOutput, WireMessage, WireRequest, WireTimer } from '../wire.js'
+import type { NodeOutput, WireConnection, WireMessage, WireRequest, WireTimer } from '../wire.js'
 import { TimerOrder } from './timer-order.js'
 
 /** The part of a step that no crash can divide: one message, one completion, or the disk writes between two of them. */
@@ -33,6 +33,10 @@ export class InputStep {
   readonly timers: readonly WireTimer[]
   /** The calls that await a reply. */
   readonly calls: readonly WireRequest[]
+  readonly connections: readonly WireConnection[]
+  readonly opensConnection: boolean
+  /** The packages whose pending timers do not fire. */
+  readonly dormantOwners: readonly string[]
   readonly methods: readonly string[] | undefined
   /** The first uncaught error of this step, with its source line. */
   readonly uncaught: string | undefined
@@ -62,6 +66,9 @@ export class InputStep {
       ...sends.filter((message): message is WireRequest => message.kind === 'request' && message.id !== undefined),
     ]
     this.calls = calls.length === 0 ? NONE : calls
+    this.connections = output.connections ?? NONE
+    this.opensConnection = output.opensConnection === true
+    this.dormantOwners = output.dormantOwners ?? NONE
     this.methods = output.methods
     this.uncaught = uncaught && `${uncaught.message}${uncaught.site === undefined ? '' : ` (${uncaught.site})`}`
     this.defect = output.defect

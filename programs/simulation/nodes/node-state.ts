@@ -25,13 +25,21 @@ export const PROGRAMMING_ERROR = 'a programming error'
 
 export const HIDDEN_FIELDS = Object.keys(HIDDEN)
 
-export const ProgramState = Record({
+const FIELDS = {
   disk: ImmutableMap<unknown, unknown>(),
   show: ImmutableMap<unknown, unknown>(),
   uncaught: null as string | null,
   ...HIDDEN,
-})
+}
+
+export const ProgramState = Record(FIELDS)
 export type ProgramState = ReturnType<typeof ProgramState>
+
+/**
+ * The state of a node in a simulation with servers. `inboxes` has the `Inbox` of each open connection. It is a record of
+ * its own, because stored checkpoints of other simulations depend on the fields of theirs.
+ */
+export const ClientState = Record({ ...FIELDS, inboxes: ImmutableMap<string, string>() })
 
 export const isProgramState = (state: unknown): state is ProgramState =>
   Record.isRecord(state) && state.has('partsLeft' as never) && state.has('uncaught' as never)

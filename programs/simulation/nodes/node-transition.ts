@@ -1,14 +1,23 @@
 /** Builds one kernel transition of a node that runs a program. */
+import { Map as ImmutableMap } from 'immutable'
 import { suggestName } from '../../../kernel/base/index.js'
 import { type ErasedEffect, Transition } from '../../../kernel/index.js'
 import type { Encoded } from '../guest/environment/codec.js'
 import { decodeValue } from '../guest/environment/codec.js'
 import { SandboxError } from '../sandbox/errors.js'
-import type { NodeInput, WireDefect, WireRequest, WireResult } from '../wire.js'
+import type { NodeInput, WireConnection, WireDefect, WireRequest, WireResult } from '../wire.js'
 import { type InputStep, isCall, type StepPart } from './input-step.js'
 import { callMessageOf, type ReplyMessage, replyMessageOf } from './messages.js'
-import { type Caller, PROGRAMMING_ERROR, ProgramState } from './node-state.js'
+import { type Caller, ClientState, PROGRAMMING_ERROR, ProgramState } from './node-state.js'
 import { type LoadedProgram, type NodeContext, roleOfNode } from './program.js'
+import {
+  EMPTY_INBOX,
+  type Inbox,
+  type ResetMessage,
+  type ResponseSegment,
+  requestSegmentOf,
+  resequence,
+} from './segments.js'
 import { callText, encodedError, encodeKernelValue, isPrimitive, isUndefined, shownText, shownValue } from './values.js'
 
 /** The one kernel timer of a node. It is set while the program has any. */
@@ -26,7 +35,7 @@ export interface ProgramRole {
 }
 
 export class NodeTransition {
-  private readonly fields: ReturnType<ProgramState['toObject']>
+  private readonly fields: ReturnType<ProgramState['toObject']> & { inboxes?: ImmutableMap<string, Inbox> }
   private readonly effects: ErasedEffect[] = []
   private step: InputStep | undefined
 
@@ -44,10 +53,36 @@ export class NodeTransition {
     const { name: role, program } = this.role
     // After a crash, the volatile fields are those of the first start.
     this.step = undefined
-    Object.assign(this.fields, { life, partsLeft: 0, interrupted: '' })
+    Object.assign(this.fields, { life, partsLeft: 0, interrupted: '', inboxes: undefined })
     const [disk, tickMs] = [JSON.parse(this.fields.stored), program.clockOf?.(config).tickMs]
     const start = { role, self, nodes, life, config: encodeKernelValue(config), disk, tickMs, locates: false }
-    return this.apply({ kind: 'start', ...start, resumeMs: this.fields.resumeMs })
+    const servers = program.servers.size > 0 && {
+      servers: Object.fromEntries(program.servers),
+      ...(program.firesDriverTimers && { driverTimers: true as const }),
+    }
+    return this.apply({ kind: 'start', ...start, resumeMs: this.fields.resumeMs, ...servers })
+  }
+
+  /** Passes a server's bytes to the program, in their order. Those for a closed connection are dropped. */
+  receiveSegment(segment: ResponseSegment): Transition<ProgramState> {
+    const { $connection: connection, $sequence, $bytes, $answers, $end } = segment
+    const { fields } = this
+    const isOpen = () => this.step!.connections.some(({ id }) => id === connection)
+    if (!isOpen()) return this.advance(0)
+    const content = { $connection: connection, $sequence, $bytes, $answers, ...($end && { $end }) }
+    const { ready, inbox } = resequence(fields.inboxes?.get(connection) ?? EMPTY_INBOX, content)
+    fields.inboxes = (fields.inboxes ?? ImmutableMap()).set(connection, inbox)
+    let transition: Transition<ProgramState> | undefined
+    for (const { $bytes: bytes, $answers: answers, $end: isLast } of ready)
+      if (isOpen()) transition = this.apply({ kind: 'data', connection, bytes, answers, isLast })
+    return transition ?? this.advance(0)
+  }
+
+  /** The requests in flight may still be run, if they arrive before the reset. */
+  breakConnection({ id, to, isUsed }: WireConnection): Transition<ProgramState> {
+    const message: ResetMessage = { type: 'reset', $connection: id }
+    if (isUsed) this.effects.push({ effect: 'send', to, message })
+    return this.apply({ kind: 'reset', connection: id })
   }
 
   /** Passes an operation or a call to the program. `inputOf` receives the id under which it will answer. */
@@ -65,9 +100,16 @@ export class NodeTransition {
     const { role, context, fields } = this
     this.applyEffects(fields.partsLeft)
     const now = role.program.clockOf === undefined ? probeTimes.get(context) : context.now
-    const isAtRest = ({ timers, calls, parts }: InputStep) =>
-      timers.length + calls.length === 0 && parts.filter(isAnswer).length === fields.serving.size
-    const step = role.program.treeOf(context).extend(this.step, input, now, role.isService ? isAtRest : undefined)
+    const isAtRest = ({ timers, calls, connections, dormantOwners, parts }: InputStep) =>
+      timers.length + calls.length + connections.length + dormantOwners.length === 0 &&
+      parts.filter(isAnswer).length === fields.serving.size
+    const extend = (next: NodeInput) =>
+      role.program.treeOf(context).extend(this.step, next, now, role.isService ? isAtRest : undefined)
+    let step = extend(input)
+    if (fields.isRefused && step.opensConnection && !step.parts.some(isCall)) {
+      fields.isRefused = false
+      step = extend({ ...input, refusesConnection: true })
+    }
     this.step = step
     fields.partsLeft = step.parts.length
     fields.uncaught ??= step.uncaught ?? null
@@ -87,7 +129,7 @@ export class NodeTransition {
   /** Carries out `count` parts, and in a service all further ones up to its next call. */
   private advance(count: number): Transition<ProgramState> {
     const { fields, role } = this
-    const { parts, representative } = this.step!
+    const { parts, representative, connections } = this.step!
     this.applyEffects(count)
     while (role.isService && fields.partsLeft > 0 && !isCall(parts.at(-fields.partsLeft)!)) this.applyEffects(1)
     fields.step = representative.key
@@ -96,7 +138,10 @@ export class NodeTransition {
     const [disk, show] = [role.isService ? visible.disk : fields.stored, visible.show].map((text) =>
       role.program.freeze(text),
     )
-    return new Transition(ProgramState({ ...fields, disk: disk!, show: show! }), this.effects)
+    const values = { ...fields, disk: disk!, show: show! }
+    if (role.program.servers.size === 0) return new Transition(ProgramState(values), this.effects)
+    const inboxes = (fields.inboxes ?? ImmutableMap()).filter((_, key) => connections.some(({ id }) => id === key))
+    return new Transition(ClientState({ ...values, inboxes }) as unknown as ProgramState, this.effects)
   }
 
   private applyEffects(count: number): void {
@@ -106,6 +151,8 @@ export class NodeTransition {
       fields.stored = disk
       if (completion !== undefined) this.answer(completion.id, completion.result)
       else if (message?.kind === 'reply') this.answer(Number(message.id), message.result)
+      else if (message?.kind === 'segment')
+        this.effects.push({ effect: 'send', to: message.to, message: requestSegmentOf(message) })
       else if (message !== undefined) this.request(message)
     }
   }
@@ -147,6 +194,8 @@ export class NodeTransition {
         : suggestName(String(to), Object.values(nodes).flat())
       throw refuse(`no node is named ${to}; ${hint}`)
     }
+    if (program.servers.has(role))
+      throw refuse(`${to} is a real server; connect to it with a driver, using the host ${to}`)
     const { receive = {}, invoke = {} } = program.roles.get(role) ?? { receive: { [method]: true } }
     const isModel = program.modelRoles.has(role)
     const methods = Object.keys(isModel && id !== undefined ? invoke : receive)
@@ -178,9 +227,22 @@ export class NodeTransition {
     )
   }
 
-  private noteAssumptions({ drawsRandom, readsClock }: InputStep): void {
+  private noteAssumptions({ drawsRandom, readsClock, opensConnection, dormantOwners }: InputStep): void {
     const { program, name } = this.role
     for (const absence of program.sandbox.absences) program.note('absent-resource', absence, () => absence)
+    if (opensConnection)
+      program.note(
+        'idle-timers',
+        'handshake',
+        () => 'a connection opens within one step; races with its handshake are not explored',
+      )
+    for (const owner of dormantOwners)
+      program.note(
+        'idle-timers',
+        owner,
+        () =>
+          `timers of 1 s or more in ${owner}, such as idle and query timeouts, fire only when nothing else can end an operation; to explore them, set the option driverTimers`,
+      )
     if (drawsRandom)
       program.note(
         'fixed-randomness',

@@ -14,6 +14,10 @@ function inputText({ input, parent }: InputStep): string {
       return `the reply to ${callText(parent!.calls.find(({ id }) => id === event.id)!)}`
     case 'timer':
       return `its timer of ${parent!.timers.find(({ id }) => id === event.id)!.delayMs} ms`
+    case 'data':
+    case 'reset':
+    case 'rejection':
+      return `an event of its connection to ${parent!.connections.find(({ id }) => id === event.connection)!.to}`
     default:
       return callText(event)
   }
@@ -25,6 +29,9 @@ function partsOf(text: string): Record<string, string> {
   const results = [...sends.flatMap((sent) => (sent.kind === 'reply' ? [sent] : [])), ...completions]
   return {
     calls: sends.flatMap((sent) => (sent.kind === 'request' ? callText(sent) : [])).join(', '),
+    'requests to servers': sends
+      .flatMap((sent) => (sent.kind === 'segment' ? JSON.stringify(sent.requests) : []))
+      .join(', '),
     results: results.map(({ result }) => shownText('error' in result ? result.error : result.value)).join(', '),
     'disk contents': shownText(disk),
     'contents of show': shownText(show),

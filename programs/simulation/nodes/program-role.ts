@@ -1,11 +1,12 @@
 /** Presents one export of a program to the kernel as a role. */
 import { Choice, type ErasedRole, type Json, type RoleRuntime, Transition } from '../../../kernel/index.js'
-import type { WireRequest } from '../wire.js'
+import type { WireConnection, WireRequest } from '../wire.js'
 import { crashLosses } from './crash-losses.js'
 import { argumentsOf, isCallMessage, isReplyMessage, resultOf } from './messages.js'
 import { HIDDEN_FIELDS, ProgramState, pendingOperationsOf } from './node-state.js'
 import { NodeTransition, PROGRAM_TIMER, type ProgramRole } from './node-transition.js'
 import type { NodeContext } from './program.js'
+import { isResponseSegment } from './segments.js'
 import type { SourceLocator } from './source-locator.js'
 import { callText, encodedError, encodeKernelValue } from './values.js'
 
@@ -42,20 +43,22 @@ export function programRoleOf(
     allows: (event, state: ProgramState, context: NodeContext) =>
       event === 'proceed'
         ? state.partsLeft > 0
-        : handlers.mayRefuse(state) || handlers.failableCalls(state, context).length > 0,
+        : handlers.mayRefuse(state) ||
+          handlers.failableCalls(state, context).length + handlers.breakableConnections(state, context).length > 0,
     proceed: unguarded(handlers.proceed),
     callFailure: unguarded(handlers.callFailure),
     describe: (before: ProgramState, after: ProgramState, context: NodeContext) =>
       locator.describe(before, after, context),
   }
+  const hasServers = program.servers.size > 0
   return {
     reliable: role.isService,
-    hidden: HIDDEN_FIELDS,
+    hidden: hasServers ? [...HIDDEN_FIELDS, 'inboxes'] : HIDDEN_FIELDS,
     durable: ['disk', 'stored', 'life', 'resumeMs'],
     init: unguarded(handlers.init),
     ...(!role.isService && { recover: unguarded(handlers.recover) }),
     invoke: tableOf(operations, unguarded(handlers.invoke)),
-    receive: tableOf([...methods, 'reply'], unguarded(handlers.receive)),
+    receive: tableOf([...methods, 'reply', ...(hasServers ? ['response'] : [])], unguarded(handlers.receive)),
     timeout: { [PROGRAM_TIMER]: unguarded(handlers.timeout) },
     runtime,
   }
@@ -89,6 +92,7 @@ class ProgramHandlers {
   ): Outcome {
     const transition = new NodeTransition(this.role, state, context)
     const { type: method, ...fields } = message
+    if (isResponseSegment(message)) return transition.receiveSegment(message)
     if (isReplyMessage(message)) {
       const isAwaited = this.role.program.stepOf(state.step, context).calls.some(({ id }) => id === message.$call)
       return isAwaited
@@ -122,13 +126,22 @@ class ProgramHandlers {
       const transition = new NodeTransition(this.role, state, context).apply({ kind: 'reply', id: call.id!, result })
       return [`its ${repeats === 0 ? '' : `${repeats + 1}. `}call ${text} fails`, transition] as const
     })
-    const refusal = ['its next call will be refused', new Transition(state.set('isRefused', true), [])] as const
-    return new Choice(this.mayRefuse(state) ? [...rejections, refusal] : rejections)
+    const breaks = this.breakableConnections(state, context).map((connection) => {
+      const transition = new NodeTransition(this.role, state, context).breakConnection(connection)
+      return [`its connection ${connection.id.split('.')[1]} to ${connection.to} breaks`, transition] as const
+    })
+    const next = this.role.program.servers.size > 0 ? 'call or connection' : 'call'
+    const refusal = [`its next ${next} will be refused`, new Transition(state.set('isRefused', true), [])] as const
+    return new Choice([...rejections, ...breaks, ...(this.mayRefuse(state) ? [refusal] : [])])
   }
 
   /** A service pauses before each call, so it needs no state for a refusal that may never apply. */
   mayRefuse(state: ProgramState): boolean {
     return !state.isRefused && (!this.role.isService || state.partsLeft > 0)
+  }
+
+  breakableConnections(state: ProgramState, context: NodeContext): readonly WireConnection[] {
+    return state.partsLeft > 0 ? [] : this.role.program.stepOf(state.step, context).connections
   }
 
   failableCalls(state: ProgramState, context: NodeContext): readonly WireRequest[] {

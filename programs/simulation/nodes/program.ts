@@ -9,6 +9,7 @@ import {
 import { type ErasedRole, KernelBug } from '../../../kernel/index.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
+import type { ServerEndpoint } from '../wire.js'
 import { limitHeapGrowth } from './heap-growth.js'
 import type { InputStep } from './input-step.js'
 import { InputTree } from './input-tree.js'
@@ -35,6 +36,10 @@ export class LoadedProgram {
   readonly roles = new Map<string, ErasedRole>()
   /** The pure roles that take messages in their own format. */
   readonly modelRoles = new Set<string>()
+  /** The roles that are real servers. */
+  readonly servers = new Map<string, ServerEndpoint>()
+  /** Whether the search fires the timers of drivers like any others. */
+  firesDriverTimers = false
   private readonly treeOfSystem = new WeakMap<object, InputTree>()
   private shared: InputTree | undefined
   private readonly frozen = new Map<string, unknown>()

@@ -7,14 +7,17 @@ import { resolve } from 'node:path'
 import v8 from 'node:v8'
 import { PROGRAM_FILE } from '../guest/environment/boundary.js'
 import { createLocator } from '../sandbox/source-lines.js'
-import type { Located, NodeInput, NodeOutput, WireRequest } from '../wire.js'
+import type { Located, NodeInput, NodeOutput, WireRequest, WireSegment } from '../wire.js'
 import type { InputStep } from './input-step.js'
 import type { ProgramState } from './node-state.js'
 import type { LoadedProgram, NodeContext } from './program.js'
+import { locateRequests } from './request-sites.js'
 import { callText } from './values.js'
 
 const LINE_WIDTH_MAX = 160
 const WAITS_MAX = 3
+/** Deep enough to reach the user's code through an ORM, a pool and a driver. */
+const STACK_DEPTH = 60
 
 /** A promise that is neither settled nor being reacted to. */
 interface OpenPromise {
@@ -27,6 +30,7 @@ interface OpenPromise {
 
 export class SourceLocator {
   private readonly outputs = new WeakMap<InputStep, NodeOutput>()
+  private readonly requestSites = new WeakMap<InputStep, ReturnType<typeof locateRequests>>()
   private readonly files = new Map<string, readonly string[]>()
   private readonly locate: ReturnType<typeof createLocator>
 
@@ -49,10 +53,19 @@ export class SourceLocator {
     if (step === previous) return this.callsOf(step, before.partsLeft, after.partsLeft, refusal)
     // The step of a service may be represented by one with another history.
     if (this.program.treeOf(context).isRepresentative(step)) return []
-    const timer = step.parent && this.outputOf(step.parent).timers.find(({ id }) => id === step.facts.firedTimer)
+    // Segments that came early are passed on together with the one that they waited for.
+    const history = step.history()
+    const earlier = history.includes(previous) ? history.slice(history.indexOf(previous), -1) : []
+    const timer =
+      step.facts.firedTimer !== undefined &&
+      step.parent &&
+      this.outputOf(step.parent).timers.find(({ id }) => id === step.facts.firedTimer)
     return [
-      ...(timer?.site === undefined ? [] : [`timer set at ${this.quote(timer)}`]),
-      ...(step.parent === previous ? this.callsOf(previous, before.partsLeft, 0, refusal) : []),
+      ...(!timer || timer.site === undefined ? [] : [`timer set at ${this.quote(timer)}`]),
+      ...earlier.flatMap((each) =>
+        this.callsOf(each, each === previous ? before.partsLeft : each.parts.length, 0, refusal),
+      ),
+      ...(step.input.includes('"refusesConnection":true') ? ['opens a connection, which is refused'] : []),
       ...this.callsOf(step, step.parts.length, after.partsLeft, refusal),
       ...(after.partsLeft === step.parts.length
         ? [`is about to call ${callText(step.parts[0]!.message as WireRequest)}`]
@@ -76,6 +89,7 @@ export class SourceLocator {
   private callsOf(step: InputStep, from: number, to: number, refusal: { isPending: boolean }): string[] {
     const { length } = step.parts
     return step.parts.slice(length - from, length - to).flatMap(({ message, sendIndex }) => {
+      if (message?.kind === 'segment') return this.requestsOf(step, message, sendIndex!)
       if (message?.kind !== 'request') return []
       const located = this.outputOf(step).sends[sendIndex!] as Located | undefined
       const source = located?.site === undefined ? [] : [`at ${this.quote(located)}`]
@@ -83,6 +97,30 @@ export class SourceLocator {
       refusal.isPending = false
       return [`calls ${callText(message)}, which is refused and never sent`, ...source]
     })
+  }
+
+  /** One line for each request that has a source. */
+  private requestsOf(step: InputStep, segment: WireSegment, sendIndex: number): string[] {
+    return this.framesOfRequests(step, segment, sendIndex).flatMap((frames) =>
+      frames.length === 0 ? [] : `at ${this.quote({ frames: frames.slice(0, 1) })}`,
+    )
+  }
+
+  private framesOfRequests(step: InputStep, segment: WireSegment, sendIndex: number): (readonly string[])[] {
+    const { connection, requests } = segment
+    if (requests.length === 0) return []
+    if (!this.requestSites.has(step))
+      this.requestSites.set(
+        step,
+        locateRequests(this.program.sandbox, step, () => this.userFrames()),
+      )
+    const fromHere = step.parts.flatMap(({ message, sendIndex: index }) =>
+      message?.kind === 'segment' && message.connection === connection && index! >= sendIndex ? message.requests : [],
+    )
+    const sites = this.requestSites.get(step)!.get(connection)?.slice(-fromHere.length) ?? []
+    // A request with a callback has no promise, but is often written while its caller is on the stack.
+    const ofWrite = () => (this.outputOf(step).sends[sendIndex] as Located).frames ?? []
+    return requests.map((_, i) => (sites[i]?.length ? sites[i] : i === 0 ? ofWrite() : []))
   }
 
   /** Prefers the line with the `await` to that of a helper which only passes the call on. */
@@ -144,16 +182,28 @@ export class SourceLocator {
 
   /** The program's innermost frame on the stack, unless it is in a package. */
   private currentSite(): string | undefined {
-    const { prepareStackTrace, stackTraceLimit } = Error
-    Error.prepareStackTrace = (_, sites) => sites
-    Error.stackTraceLimit = 20
-    const sites = new Error().stack as unknown as NodeJS.CallSite[] | string
-    Object.assign(Error, { prepareStackTrace, stackTraceLimit })
-    const frame =
-      typeof sites === 'object' && sites.find((site) => site.getFileName() === PROGRAM_FILE && !site.isAsync())
-    const source = frame ? this.locate(frame.getLineNumber()!, frame.getColumnNumber()!) : undefined
+    const frame = programCallSites().find((site) => !site.isAsync())
+    return frame && this.userLineOf(frame)
+  }
+
+  /** The lines outside packages on the stack, innermost first, including the callers that await it. */
+  private userFrames(): string[] {
+    return programCallSites().flatMap((site) => this.userLineOf(site) ?? [])
+  }
+
+  private userLineOf(site: NodeJS.CallSite): string | undefined {
+    const source = this.locate(site.getLineNumber()!, site.getColumnNumber()!)
     return source === undefined || source.file.includes('node_modules/') ? undefined : `${source.file}:${source.line}`
   }
+}
+
+function programCallSites(): NodeJS.CallSite[] {
+  const { prepareStackTrace, stackTraceLimit } = Error
+  Error.prepareStackTrace = (_, sites) => sites
+  Error.stackTraceLimit = STACK_DEPTH
+  const sites = new Error().stack as unknown as NodeJS.CallSite[] | string
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit })
+  return typeof sites === 'object' ? sites.filter((site) => site.getFileName() === PROGRAM_FILE) : []
 }
 
 const isSilent = (before: ProgramState, after: ProgramState, { parts }: InputStep): boolean =>

@@ -8,6 +8,7 @@ import { recordProgram } from '../../../runner/loading/index.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
+import { LOCATION_MARKERS, locateModules } from './package-files.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
 
 export interface ProgramBundle extends InstrumentedCode {
@@ -22,15 +23,6 @@ export interface ProgramBundle extends InstrumentedCode {
   readonly files: readonly string[]
   /** The SHA-256 digest of `code`, in hexadecimal. */
   readonly digest: string
-}
-
-/** Every module has the same location, so that nothing depends on the paths of this machine. */
-const LOCATION = {
-  'import.meta.url': '"file:///program.js"',
-  'import.meta.filename': '"/program.js"',
-  'import.meta.dirname': '"/"',
-  __filename: '"/program.js"',
-  __dirname: '"/"',
 }
 
 const RESOLUTION = {
@@ -91,7 +83,7 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
         target: 'node20.19',
         // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
         supported: { 'for-await': false, 'dynamic-import': false },
-        define: LOCATION,
+        define: LOCATION_MARKERS,
         // ES modules are strict, and the bundle cannot mix the two modes.
         banner: { js: "'use strict';" },
         sourcemap: 'external',
@@ -99,7 +91,8 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
       }),
     )
     const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
-    const instrumented = instrument(completeGlobLookup(textOf('.js')), textOf('.js.map'))
+    const code = locateModules(completeGlobLookup(textOf('.js')), Object.keys(metafile.inputs))
+    const instrumented = instrument(code, textOf('.js.map'))
     expectInitialisedImports(textOf('.js'), textOf('.js.map'), metafile.inputs, folder)
     const files = Object.keys(metafile.inputs).flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
     recordProgram({ entry: resolve(file), files, aliases: Object.values(alias) })

@@ -3,6 +3,7 @@
  * is not a security boundary.
  */
 import { createRequire } from 'node:module'
+import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 // Not a named import, which Deno would reject before `simulation` can say that it needs Node.
 import v8 from 'node:v8'
@@ -23,6 +24,8 @@ import { loadGuestCode } from './guest-code.js'
 import { ImportClassifier } from './import-classifier.js'
 import { COUNTDOWN_DECLARATION } from './instrument.js'
 import { OBSERVER_DECLARATION, observeValues } from './observe-values.js'
+import { PackageFiles } from './package-files.js'
+import { isPoolPackage } from './pool-packages.js'
 import { createLocator } from './source-lines.js'
 import { describeEndlessStep, POLL_INTERVAL, runWithHardTimeout, StepWatchdog } from './watchdog.js'
 
@@ -78,6 +81,7 @@ export class Sandbox {
     this.bundle = typeof source === 'string' ? bundleProgram(source, alias) : source
     const fileProbes = new FileProbes(this.bundle, alias, this.absences)
     const imports = new ImportClassifier(this.bundle, alias, this.absences)
+    const packageFiles = new PackageFiles(this.bundle.folder, Object.keys(this.bundle.modules))
     this.timeoutMs = timeoutMs
     this.watchdog = new StepWatchdog(timeoutMs)
     runInContext(COUNTDOWN_DECLARATION, this.context)(() => this.poll())
@@ -93,6 +97,8 @@ export class Sandbox {
       structuredClone: (value, options) => structuredClone(value, options as undefined),
       classifyImport: (id, callers) => imports.classify(id, callers),
       probeFile: (path, frames) => fileProbes.probe(path, frames),
+      readPackageFile: (path) => packageFiles.read(path),
+      isPool: memoized((folder) => isPoolPackage(resolve(this.bundle.folder, folder))),
       noteUnsetVariable: (name) => void this.absences.add(describeUnsetVariable(name)),
       locate: createLocator(this.bundle.sourceMap),
       refuse: (refusal) => {

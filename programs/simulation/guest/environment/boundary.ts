@@ -29,6 +29,12 @@ export type ModuleFactory = (module: { exports: unknown }, require: (id: string)
  */
 export type ImportKind = 'builtin' | 'native' | 'missing' | 'missing-esm' | 'ambiguous' | 'computed'
 
+/** `bytes` is Latin-1 text. */
+export type PackageEntry =
+  | { readonly kind: 'file'; readonly bytes: string }
+  | { readonly kind: 'folder'; readonly names: readonly string[] }
+  | { readonly kind: 'missing' }
+
 export interface Host {
   readonly program: ModuleFactory
   readonly sharedModules: boolean
@@ -43,6 +49,10 @@ export interface Host {
   classifyImport(id: string, callers: () => readonly ProgramLine[]): ImportKind
   /** Returns why `path` cannot be reported as absent, if so. `frames` are those of the caller. */
   probeFile(path: string, frames: readonly ProgramLine[]): string | undefined
+  /** Returns `undefined` for a path outside the bundled packages. */
+  readPackageFile(path: string): PackageEntry | undefined
+  /** Whether the package in this folder keeps a pool of connections. */
+  isPool(folder: string): boolean
   /** Records that the program read an environment variable that is not set, or without a name, that it listed them. */
   noteUnsetVariable(name: string | undefined): void
   /** Maps a one-based position in the bundled program to its source. */

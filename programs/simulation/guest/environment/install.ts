@@ -13,7 +13,7 @@ import { randomFraction } from './random.js'
 import { refuseUse } from './refusals.js'
 import { type ModuleScope, running } from './running.js'
 import { installStackTraces } from './stack.js'
-import { enqueueMicrotask, runTask, runTicks } from './tasks.js'
+import { enqueueMicrotask, runLateTask, runTask, runTicks } from './tasks.js'
 import { TIMER_FUNCTIONS, Timeout } from './timers.js'
 
 interface Instance extends NodeInstance {
@@ -65,7 +65,7 @@ export function installEnvironment(host: Host, createNode: () => SteppedNode): G
     resume() {
       if (runTicks()) return true
       for (const reason of takeUnhandledRejections()) node.reportUncaught(reason)
-      return false
+      return runLateTask()
     },
     end: () => node.end(),
     leave() {

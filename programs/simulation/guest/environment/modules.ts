@@ -53,6 +53,7 @@ const MODULES: Readonly<Record<string, readonly [part: string, name: string]>> =
   buffer: ['buffer', 'bufferModule'],
   crypto: ['crypto', 'cryptoModule'],
   diagnostics_channel: ['diagnostics-channel', 'diagnosticsChannelModule'],
+  'dns/promises': ['dns', 'dnsPromisesModule'],
   events: ['events', 'eventsModule'],
   fs: ['fs', 'fsModule'],
   'fs/promises': ['fs', 'fsPromisesModule'],

@@ -18,6 +18,7 @@ function createLoadingPort(node: NodePort): NodePort {
     randomUint32: createRandomStream('shared modules'),
     setTimer: refuse('set a timer'),
     call: refuse('call a node'),
+    connect: refuse('open a connection'),
   })
 }
 

@@ -1,4 +1,5 @@
 /** The interface through which the environment reaches the running node. */
+import type { ServerEndpoint } from '../../wire.js'
 
 export interface TimerRequest {
   readonly callback: () => void
@@ -7,6 +8,29 @@ export interface TimerRequest {
   readonly repeats: boolean
   /** Work of the thread pool, which takes any time. Its delay is 0. */
   readonly isPooled?: true | undefined
+}
+
+export interface ServerAddress extends ServerEndpoint {
+  readonly node: string
+  readonly ip: string
+}
+
+/** The events of a connection. Bytes are Latin-1 text. */
+export interface ConnectionListener {
+  receive(bytes: string): void
+  /** Acts as if the server had answered the request with an error. */
+  reject(request: string): void
+  end(): void
+  reset(): void
+}
+
+export interface ClientConnection {
+  /** Delivers `reply` within the step. `bytes` reach the server with the first request. */
+  handshake(bytes: string, reply: string): void
+  request(bytes: string): void
+  /** Sends no more, but still receives the replies to earlier requests. */
+  end(): void
+  close(): void
 }
 
 export interface NodePort {
@@ -20,6 +44,9 @@ export interface NodePort {
   randomUint32(): number
   addresses(): readonly string[]
   call(to: string, method: string, args: readonly unknown[]): Promise<unknown>
+  servers(): readonly ServerAddress[]
+  /** Returns `undefined` if a fault refuses the connection. */
+  connect(to: string, listener: ConnectionListener): ClientConnection | undefined
   reportUncaught(error: unknown): void
   /** Receives each argument of `console.error`, to which frameworks pass the errors that they catch. */
   reportLogged(value: unknown, isErrorLevel: boolean): void

@@ -6,6 +6,8 @@ import { running } from './running.js'
 const CALL_SITE_DEPTH = 40
 /** Deep enough to pass the engine's own frames, as from `exec` through `replace`. */
 const BUILT_IN_DEPTH = 8
+/** Deep enough to pass the frames of the environment, as from a write through a stream to its timer. */
+const CALLER_DEPTH = 16
 // The program may replace this.
 const { captureStackTrace } = Error
 
@@ -48,6 +50,13 @@ export const captureFrames = (): ProgramLine[] => sourceLinesOf(captureSites(CAL
 export function isCalledByProgram(callee: (...args: never[]) => unknown): boolean {
   const files = captureSites(BUILT_IN_DEPTH, callee).map((site) => site.getFileName())
   return files.find((file) => file?.startsWith('faultline:')) === PROGRAM_FILE
+}
+
+/** The folder of the package that has called the environment; `undefined` if the caller is the user's code. */
+export function callingPackage(): string | undefined {
+  const site = captureSites(CALLER_DEPTH, callingPackage).find((each) => each.getFileName() === PROGRAM_FILE)
+  const source = site === undefined || site.isAsync() ? undefined : sourceLinesOf([site])[0]
+  return source && /.*node_modules\/(@[^/]+\/)?[^/]+/.exec(source.file)?.[0]
 }
 
 const isUserFile = (file: string): boolean => !file.includes('node_modules/')

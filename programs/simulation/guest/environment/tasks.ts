@@ -3,6 +3,7 @@ import { type AsyncContext, running } from './running.js'
 
 const resolved = Promise.resolve()
 let ticks: (() => void)[] = []
+const lateTasks: (() => void)[] = []
 
 export function expectFunction(callback: unknown): void {
   if (typeof callback === 'function') return
@@ -21,9 +22,9 @@ export function runInContext<T>(context: AsyncContext, action: () => T): T {
   }
 }
 
-export function bindContext(callback: () => void): () => void {
+export function bindContext<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void {
   const { context } = running
-  return () => runInContext(context, callback)
+  return (...args) => runInContext(context, () => callback(...args))
 }
 
 /** Runs a callback that has no caller to throw to. */
@@ -48,6 +49,20 @@ export function runTicks(): boolean {
     ticks = []
     for (const tick of batch) runTask(tick)
   }
+  return true
+}
+
+/** Runs a callback as Node runs those of I/O, with no tick or microtask pending, but still within the step. */
+export function afterMicrotasks(callback: () => void): void {
+  lateTasks.push(bindContext(callback))
+}
+
+/** Runs the oldest callback of `afterMicrotasks`, and its ticks. Returns whether there was one. */
+export function runLateTask(): boolean {
+  const task = lateTasks.shift()
+  if (task === undefined) return false
+  runTask(task)
+  runTicks()
   return true
 }
 

@@ -1,14 +1,31 @@
 /** The runtime of one node: applies an input to the program and collects the output of the step. */
-import type { Located, NodeInput, NodeMemory, NodeOutput, WireEffect, WireMessage, WireResult } from '../../wire.js'
+import type {
+  Located,
+  NodeInput,
+  NodeMemory,
+  NodeOutput,
+  WireEffect,
+  WireMessage,
+  WireResult,
+  WireSegment,
+} from '../../wire.js'
 import { decodeValue, type Encoded } from '../environment/codec.js'
 import { isProgrammingError } from '../environment/engine-errors.js'
 import { callMethod, encodeOrRefuse, loadProgram, methodNamesOf } from '../environment/node-support.js'
-import type { SteppedNode, TimerRequest } from '../environment/port.js'
+import type {
+  ClientConnection,
+  ConnectionListener,
+  ServerAddress,
+  SteppedNode,
+  TimerRequest,
+} from '../environment/port.js'
 import { createRandomStream } from '../environment/random.js'
 import { refuseUse } from '../environment/refusals.js'
 import { type ModuleScope, running } from '../environment/running.js'
 import { captureFrames, siteOfError } from '../environment/stack.js'
 import { NodeClock } from './clock.js'
+import { Connection } from './connections.js'
+import { DriverTimers } from './driver-timers.js'
 import { collectErrors, describeProgramError, isFailedAssertion, isLikelyDefect } from './thrown.js'
 import { TimerQueue } from './timer-queue.js'
 
@@ -22,6 +39,8 @@ class StepLog {
   uncaught: NodeOutput['uncaught']
   defect: NodeOutput['defect']
   drawsRandom: true | undefined
+  opensConnection: true | undefined
+  refusesConnection: true | undefined
 }
 
 export class NodeRuntime implements SteppedNode {
@@ -37,6 +56,11 @@ export class NodeRuntime implements SteppedNode {
   private readonly calls = new Map<string, { resolve(value: unknown): void; reject(error: unknown): void }>()
   private callCount = 0
   private drawCount = 0
+  private readonly connections = new Map<string, Connection>()
+  private connectionCount = 0
+  private drivers: DriverTimers | undefined
+  /** The operations and calls that the node has not answered. */
+  private servingCount = 0
   private log = new StepLog()
   private readonly network = {
     call: (to: string, method: string, ...args: unknown[]) => this.call(to, method, args),
@@ -49,6 +73,8 @@ export class NodeRuntime implements SteppedNode {
     if (input.kind === 'start') this.prepare(input)
     this.clock.beginStep(input.now)
     this.timers.areTimersNext = input.kind === 'start'
+    this.log.refusesConnection = input.refusesConnection
+    if (this.drivers !== undefined) this.drivers.isRecovering = input.kind === 'reset' || 'isLast' in input
     this.apply(input)
   }
 
@@ -56,6 +82,8 @@ export class NodeRuntime implements SteppedNode {
     const { sends, completions, effects, methods, uncaught, defect, drawsRandom } = this.log
     const { disk, show } = this.snapshot()
     const differs = (a: Encoded, b: Encoded) => JSON.stringify(a) !== JSON.stringify(b)
+    const connections = Array.from(this.connections.values(), (connection) => connection.describe())
+    const awaitsReply = this.calls.size > 0 || connections.some(({ unanswered }) => unanswered > 0)
     const output: NodeOutput = {
       sends,
       completions,
@@ -64,7 +92,9 @@ export class NodeRuntime implements SteppedNode {
         ...(differs(effect.disk, disk) && { disk: effect.disk }),
         ...(differs(effect.show, show) && { show: effect.show }),
       })),
-      timers: this.timers.list(),
+      ...this.timers.list(this.servingCount > 0 && !awaitsReply),
+      connections: connections.length === 0 ? undefined : connections,
+      opensConnection: this.log.opensConnection,
       disk,
       show,
       methods,
@@ -81,7 +111,7 @@ export class NodeRuntime implements SteppedNode {
     return {
       roots: [this.methods, this.disk, this.show],
       constants: Object.values(this.network),
-      counters: `${this.callCount} ${this.drawCount} ${this.timers.lastId} ${this.clock}`,
+      counters: `${this.callCount} ${this.drawCount} ${this.timers.lastId} ${this.clock}${this.connectionCount === 0 ? '' : ` ${this.connectionCount}`}`,
       changesBuiltIns: this.scope.changes.length > 0,
       ownGlobals: [...this.scope.modules.keys()].flatMap((key) => /^globalThis\.(.*)/.exec(key)?.[1] ?? []),
     }
@@ -118,6 +148,29 @@ export class NodeRuntime implements SteppedNode {
     const id = `${this.started.life}.${++this.callCount}`
     this.post(to, method, args, { id })
     return new Promise((resolve, reject) => this.calls.set(id, { resolve, reject }))
+  }
+
+  servers(): ServerAddress[] {
+    const { servers = {}, nodes } = this.started
+    return Object.entries(servers)
+      .flatMap(([role, endpoint]) => nodes[role]!.map((node) => ({ node, ...endpoint })))
+      .map((server, i) => ({ ...server, ip: `10.0.0.${i + 1}` }))
+  }
+
+  connect(to: string, listener: ConnectionListener): ClientConnection | undefined {
+    const { log, drivers, connections } = this
+    const isRefused = log.refusesConnection && !log.opensConnection
+    log.opensConnection = true
+    drivers?.noteConnection()
+    if (isRefused && drivers !== undefined) drivers.isRecovering = true
+    if (isRefused) return undefined
+    const id = `${this.started.life}.${++this.connectionCount}`
+    const outlet = {
+      emit: (segment: WireSegment) => this.emit(Object.assign(segment, this.locate())),
+      isLatest: (segment: WireSegment) => this.isLatestEffect(segment),
+    }
+    connections.set(id, new Connection(id, to, listener, outlet, () => connections.delete(id)))
+    return connections.get(id)
   }
 
   reportUncaught(error: unknown): void {
@@ -170,6 +223,9 @@ export class NodeRuntime implements SteppedNode {
       }
       case 'timer':
         this.timers.fire(input.id)
+        break
+      default:
+        this.connections.get(input.connection)?.apply(input)
     }
   }
 
@@ -177,7 +233,8 @@ export class NodeRuntime implements SteppedNode {
     this.started = input
     this.scope = running.scope
     this.clock = new NodeClock(input.tickMs, input.resumeMs)
-    this.timers = new TimerQueue(this.clock)
+    if (input.servers !== undefined && !input.driverTimers) this.drivers = new DriverTimers()
+    this.timers = new TimerQueue(this.clock, this.drivers)
     // The seed includes the life, or a restarted node would draw the same UUIDs again.
     this.random = createRandomStream(`${input.self}/${input.life}`)
     this.disk = decodeValue(input.disk)
@@ -207,6 +264,12 @@ export class NodeRuntime implements SteppedNode {
     this.log.sends.push(message)
   }
 
+  private isLatestEffect(message: WireMessage): boolean {
+    const effect = this.log.effects.at(-1)
+    if (effect?.list !== 'sends' || this.log.sends.at(-1) !== message) return false
+    return JSON.stringify(effect.disk) === JSON.stringify(this.snapshot().disk)
+  }
+
   /** Records the disk as a crash right after the effect would leave it. */
   private noteEffect(list: WireEffect['list']): void {
     this.log.effects.push({ list, ...this.snapshot() })
@@ -228,12 +291,15 @@ export class NodeRuntime implements SteppedNode {
   }
 
   private serve({ method, args }: { method: string; args: readonly Encoded[] }, answer: (result: WireResult) => void) {
+    this.servingCount++
     new Promise((resolve) => resolve(callMethod(this.methods, method, args.map(decodeValue)))).then(
       (value) => {
+        this.servingCount--
         this.inspectContents(value, method)
         answer({ value: encodeOrRefuse(value, `${method}.result`) })
       },
       (error) => {
+        this.servingCount--
         this.inspectError(error, method)
         this.inspectContents(error, method)
         answer({ error: encodeOrRefuse(error, `${method}.error`) })

@@ -1,10 +1,12 @@
 /**
- * `node:fs` without files. A look for a file that does not exist fails with `ENOENT`, as in Node. A look for one that
- * exists is refused, and so is any change.
+ * `node:fs` with only the files of packages. A look for another file fails with `ENOENT` if it does not exist, as in
+ * Node, and is refused if it does. So is any change.
  */
-import { addStandIns, captureFrames, refuseApi, refuseUse, running } from '../core.js'
+import type { PackageEntry } from '../boundary.js'
+import { addStandIns, captureFrames, finishInPool, refuseApi, refuseUse, running } from '../core.js'
 import { hostModule } from './bridge.js'
-import { settleLater, withCallback } from './thread-pool.js'
+import type * as PackageReads from './package-reads.js'
+import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
 type Options = string | number | { flag?: string | number; throwIfNoEntry?: boolean } | undefined
 
@@ -22,31 +24,46 @@ const SYSCALLS = {
 }
 const READ_FLAGS: readonly unknown[] = [undefined, null, 0, 'r', 'rs', 'sr', 'r+']
 
-/** Returns the path as text. */
-function expectAbsent(api: string, path: unknown): string {
-  const isUrl = typeof path === 'object' && path instanceof URL
-  if (!isUrl && typeof path !== 'string' && !(path instanceof Uint8Array)) refuseApi(api, 'fs')
-  const text: string = isUrl ? require('./url.js').urlModule.fileURLToPath(path) : String(path)
-  const obstacle = running.host.probeFile(text, captureFrames())
-  if (obstacle !== undefined) refuseUse(`${api} is not simulated, and ${obstacle}`, 'fs')
-  return text
+function textOf(path: unknown): string | undefined {
+  if (typeof path === 'object' && path instanceof URL) return require('./url.js').urlModule.fileURLToPath(path)
+  return typeof path === 'string' || path instanceof Uint8Array ? String(path) : undefined
 }
 
-function failing(name: string, syscall: string, api: string): (path: unknown, options?: Options) => undefined {
+const isInPackage = (path: unknown): boolean => running.host.readPackageFile(textOf(path) ?? '') !== undefined
+
+/** Refuses a file of the user's that exists. */
+function lookUp(api: string, path: unknown): { text: string; entry: PackageEntry } {
+  const text = textOf(path) ?? refuseApi(api, 'fs')
+  const entry = running.host.readPackageFile(text)
+  const obstacle = entry === undefined ? running.host.probeFile(text, captureFrames()) : undefined
+  if (obstacle !== undefined) refuseUse(`${api} is not simulated, and ${obstacle}`, 'fs')
+  return { text, entry: entry ?? { kind: 'missing' } }
+}
+
+function reading(name: string, syscall: string, api: string): (path: unknown, options?: Options) => unknown {
   return (path, options) => {
     const fields = typeof options === 'object' ? options : undefined
     if (!READ_FLAGS.includes(name === 'open' ? options : fields?.flag)) refuseApi(api, 'fs')
-    const text = expectAbsent(api, path)
+    const { text, entry } = lookUp(api, path)
+    if (entry.kind !== 'missing') {
+      const read = (require('./package-reads.js') as typeof PackageReads).PACKAGE_READS[name] ?? refuseApi(api, 'fs')
+      return read(
+        entry,
+        text,
+        typeof options === 'string' ? { encoding: options as BufferEncoding } : { ...(fields as object) },
+      )
+    }
     if (fields?.throwIfNoEntry === false && api.endsWith('statSync')) return undefined
     const error = new Error(`ENOENT: no such file or directory, ${syscall} '${text}'`)
     throw Object.assign(error, { errno: -2, code: 'ENOENT', syscall, path: text })
   }
 }
 
-function exists(api: string, path: unknown): false {
-  if (path !== undefined && path !== null && path !== '') expectAbsent(api, path)
-  return false
-}
+const exists = (api: string, path: unknown): boolean =>
+  path !== undefined && path !== null && path !== '' && lookUp(api, path).entry.kind !== 'missing'
+
+/** Packages read their own files while they start. A step for each read would only multiply the states. */
+const finisherFor = (path: unknown) => (isInPackage(path) ? finishInStep : finishInPool)
 
 /** Loggers write to the standard streams by their descriptors. The output is discarded. */
 function writeOutput(api: string, fd: unknown, data: string | Uint8Array, offset?: unknown, length?: unknown): number {
@@ -62,10 +79,11 @@ const members: Record<string, unknown> = {
   write: withCallback(writeOutput.bind(undefined, 'fs.write')),
 }
 for (const [name, syscall] of Object.entries(SYSCALLS)) {
-  members[`${name}Sync`] = failing(name, syscall, `fs.${name}Sync`)
-  members[name] = withCallback(failing(name, syscall, `fs.${name}`))
-  const fail = failing(name, syscall, `fs.promises.${name}`)
-  promises[name] = (path: unknown, options: Options) => settleLater(() => fail(path, options))
+  members[`${name}Sync`] = reading(name, syscall, `fs.${name}Sync`)
+  members[name] = (...args: unknown[]) =>
+    withCallback(reading(name, syscall, `fs.${name}`), finisherFor(args[0]))(...args)
+  const read = reading(name, syscall, `fs.promises.${name}`)
+  promises[name] = (path: unknown, options: Options) => settleLater(() => read(path, options), finisherFor(path))
 }
 for (const name of ['realpath', 'realpathSync']) Object.assign(members[name]!, { native: members[name] })
 

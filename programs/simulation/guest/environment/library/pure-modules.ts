@@ -1,7 +1,8 @@
-/** The modules that are not simulated, but have members that need no machine. */
-import { copyData } from '../core.js'
+/** The modules that are not simulated as a whole: their members that need no machine, and the clients of `net`. */
+import { copyData, lazyMember, refuseUse } from '../core.js'
 import { bridgeFunctions, completeClass, hostModule } from './bridge.js'
 import { bridgeClass } from './bridged-class.js'
+import type * as Sockets from './socket.js'
 
 type Exports = Record<string, unknown>
 
@@ -25,6 +26,27 @@ function httpAgent(module: string): Exports {
   return { Agent: completeClass(Agent, HostAgent, `${module}.Agent`, module) }
 }
 
+/** Sockets load on first use, because they need streams. */
+function netMembers(): Exports {
+  const sockets = (): typeof Sockets => require('./socket.js')
+  const connect = (...args: unknown[]) => sockets().connectSocket(...args)
+  const HostBlockList = hostModule('net').BlockList as typeof Object
+  const [BlockList] = bridgeClass('net', HostBlockList, 'addAddress addRange addSubnet check', 'rules')
+  const members = { ...pure('net', 'isIP isIPv4 isIPv6'), BlockList, connect, createConnection: connect }
+  for (const key of ['Socket', 'Stream'])
+    Object.defineProperty(
+      members,
+      key,
+      lazyMember(key, `net.${key}`, true, () => sockets().Socket),
+    )
+  return members
+}
+
+const refuseTls = (): never =>
+  refuseUse(
+    'TLS (tls.connect) is not simulated. Turn off ssl or tls in the connection settings, and use redis:// for rediss://',
+  )
+
 const MEMBERS: Readonly<Record<string, () => Exports>> = {
   cluster: () => ({
     isPrimary: true,
@@ -36,7 +58,7 @@ const MEMBERS: Readonly<Record<string, () => Exports>> = {
     schedulingPolicy: 2,
   }),
   console: () => ({ ...console }),
-  dns: () => ({ promises: simulatedModule('dns/promises') }),
+  dns: () => ({ ...require('./dns.js').dnsMembers, promises: simulatedModule('dns/promises') }),
   http: () => ({
     ...pure('http', 'validateHeaderName validateHeaderValue'),
     ...httpAgent('http'),
@@ -49,21 +71,13 @@ const MEMBERS: Readonly<Record<string, () => Exports>> = {
     globalPaths: [],
     builtinModules: copyData(hostModule('module').builtinModules),
   }),
-  net: () => ({
-    ...pure('net', 'isIP isIPv4 isIPv6'),
-    BlockList: bridgeClass(
-      'net',
-      hostModule('net').BlockList as typeof Object,
-      'addAddress addRange addSubnet check',
-      'rules',
-    )[0],
-  }),
+  net: netMembers,
   punycode: () => ({
     ...pure('punycode', 'decode encode toASCII toUnicode'),
     ucs2: bridgeFunctions(hostModule('punycode').ucs2 as Exports, ['decode', 'encode']),
     version: hostModule('punycode').version,
   }),
-  tls: () => pure('tls', 'getCiphers'),
+  tls: () => ({ ...pure('tls', 'getCiphers'), connect: refuseTls }),
   tty: () => ({ isatty: () => false }),
   v8: () => pure('v8', 'deserialize serialize'),
   worker_threads: () => ({ isMainThread: true, threadId: 0, parentPort: null, workerData: null, resourceLimits: {} }),

@@ -1,0 +1,79 @@
+/**
+ * Gives packages read-only access to their own files, such as Lua scripts and migrations. In the sandbox a package lies
+ * under `/node_modules`, so that nothing depends on the paths of this machine.
+ */
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, posix, resolve } from 'node:path'
+import type { PackageEntry } from '../guest/environment/boundary.js'
+
+/** The bundler writes these in place of a module's location, and `locateModules` replaces them. */
+export const LOCATION_MARKERS = {
+  'import.meta.url': '"faultline:url"',
+  'import.meta.filename': '"faultline:filename"',
+  'import.meta.dirname': '"faultline:dirname"',
+  __filename: '"faultline:filename"',
+  __dirname: '"faultline:dirname"',
+}
+
+/** All of the user's modules have this path. */
+const OWN_PATH = '/program.js'
+
+const packageFolderOf = (file: string): string | undefined => /.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0]
+
+/** The path in the sandbox of each package among `files`, by its folder. */
+function mountPointsOf(files: readonly string[]): Map<string, string> {
+  const mounts = new Map<string, string>()
+  const taken = new Set<string>()
+  for (const folder of new Set(files.flatMap((file) => packageFolderOf(file) ?? []))) {
+    const usual = `/${folder.slice(folder.indexOf('node_modules/'))}`
+    mounts.set(folder, taken.has(usual) ? `/${mounts.size}${usual}` : usual)
+    taken.add(usual)
+  }
+  return mounts
+}
+
+/** The bundler starts each module with a comment that names its file. Line numbers do not change. */
+export function locateModules(code: string, files: readonly string[]): string {
+  const [mounts, known] = [mountPointsOf(files), new Set(files)]
+  let path = OWN_PATH
+  return code.replace(/^\/\/ (.+)$|"faultline:(url|filename|dirname)"/gm, (text, file?: string, kind?: string) => {
+    if (kind !== undefined)
+      return JSON.stringify(kind === 'url' ? `file://${path}` : kind === 'dirname' ? posix.dirname(path) : path)
+    const folder = packageFolderOf(file!)
+    if (known.has(file!)) path = folder === undefined ? OWN_PATH : mounts.get(folder) + file!.slice(folder.length)
+    return text
+  })
+}
+
+function readEntry(path: string): PackageEntry {
+  try {
+    if (!statSync(path).isDirectory()) return { kind: 'file', bytes: readFileSync(path, 'latin1') }
+    return { kind: 'folder', names: readdirSync(path).sort() }
+  } catch {
+    return { kind: 'missing' }
+  }
+}
+
+export class PackageFiles {
+  private readonly mounts: Map<string, string>
+  /** Every replay gets the first answer. */
+  private readonly entries = new Map<string, PackageEntry | undefined>()
+
+  /** `files` are the bundled modules, relative to `folder`. */
+  constructor(
+    private readonly folder: string,
+    files: readonly string[],
+  ) {
+    this.mounts = mountPointsOf(files)
+  }
+
+  /** Returns `undefined` for a path outside the bundled packages. */
+  read(given: string): PackageEntry | undefined {
+    if (!this.entries.has(given)) {
+      const path = posix.normalize(given)
+      const mount = [...this.mounts].find(([, point]) => `${path}/`.startsWith(`${point}/`))
+      this.entries.set(given, mount && readEntry(join(resolve(this.folder, mount[0]), path.slice(mount[1].length))))
+    }
+    return this.entries.get(given)
+  }
+}

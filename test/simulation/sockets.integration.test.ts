@@ -1,0 +1,101 @@
+/** The simulated socket with real drivers. The tests play the server's part by hand. */
+import { fileURLToPath } from 'node:url'
+import { describe, expect, test } from 'vitest'
+import { EMPTY_INBOX, resequence } from '../../programs/simulation/nodes/segments.js'
+import { Sandbox } from '../../programs/simulation/sandbox/sandbox.js'
+import type { NodeOutput, WireSegment } from '../../programs/simulation/wire.js'
+
+const sandbox = new Sandbox(fileURLToPath(new URL('programs/sockets.mjs', import.meta.url)))
+const servers = { db: { protocol: 'postgres', version: '15.8' }, cache: { protocol: 'redis', version: '7.0.15' } }
+
+function startNode(role: string, config = {}, fields = {}) {
+  const instance = sandbox.create()
+  const step = (input: object): NodeOutput => JSON.parse(sandbox.run(instance, [JSON.stringify(input)])[0]!)
+  const nodes = { [role]: [role], db: ['db'], cache: ['cache'] }
+  const started = step({ kind: 'start', role, self: role, nodes, life: 0, config, disk: {}, servers, ...fields })
+  return {
+    started,
+    step,
+    invoke: (method: string, more = {}) => step({ kind: 'invoke', id: 0, method, args: [], ...more }),
+    reply: (bytes: string, more = {}) => step({ kind: 'data', connection: '0.1', bytes, answers: 1, ...more }),
+  }
+}
+
+const segmentsOf = ({ sends }: NodeOutput) => sends as WireSegment[]
+const EMPTY_RESULT = 'C\0\0\0\x0dSELECT 0\0Z\0\0\0\x05I'
+
+describe('pg', () => {
+  test('connects and sends its first statement in one step, and its idle timer is dormant', () => {
+    const node = startNode('pool')
+    expect(segmentsOf(node.invoke('run'))).toMatchObject([
+      { to: 'db', sequence: 0, opening: expect.stringContaining('user\0ann'), requests: ['Q\0\0\0\x0dselect 1\0'] },
+    ])
+    expect(node.reply(EMPTY_RESULT)).toMatchObject({
+      completions: [{ result: { value: 0 } }],
+      timers: [],
+      dormantOwners: ['pg-pool'],
+    })
+  })
+
+  test('driverTimers lets the idle timer close the connection', () => {
+    const node = startNode('pool', {}, { driverTimers: true })
+    node.invoke('run')
+    const [timer] = node.reply(EMPTY_RESULT).timers
+    const closed = node.step({ kind: 'timer', id: timer!.id })
+    expect(segmentsOf(closed)).toMatchObject([{ sequence: 1, requests: [], isLast: true }])
+    expect(closed.connections).toBeUndefined()
+  })
+
+  test('a timeout wakes when nothing else can end the operation', () => {
+    const node = startNode('pool', { max: 1, connectionTimeoutMillis: 5000 })
+    expect(node.invoke('exhaust').timers).toMatchObject([{ delayMs: 5000 }])
+  })
+
+  test('a broken or refused connection rejects the statement', () => {
+    const codeOf = ({ completions }: NodeOutput) => JSON.stringify(completions[0]!.result)
+    const node = startNode('pool')
+    node.invoke('run')
+    expect(codeOf(node.step({ kind: 'reset', connection: '0.1' }))).toContain('ECONNRESET')
+    expect(codeOf(node.invoke('run', { refusesConnection: true }))).toContain('ECONNREFUSED')
+  })
+
+  test.each([
+    [{ host: 'localhost' }, /connects to localhost:5432, which is not a server.*settings to db or cache/],
+    [{ host: 'cache' }, /cache is a Redis server/],
+    [{ ssl: true }, /TLS is not simulated/],
+  ])('%j is refused', (config, message) => {
+    expect(() => startNode('pool', config).invoke('run')).toThrow(message)
+  })
+})
+
+describe.each(['ioredis', 'nodeRedis'])('%s', (role) => {
+  test('connects without a step, sends a transaction as one request, and receives pushes', () => {
+    const node = startNode(role)
+    expect(node.started).toMatchObject({ sends: [], timers: [], connections: [{ to: 'cache', isUsed: false }] })
+    expect(segmentsOf(node.invoke('transact')).map(({ requests }) => requests.length)).toEqual([1])
+    const done = node.reply('+OK\r\n+QUEUED\r\n*1\r\n:1\r\n')
+    expect(done).toMatchObject({ completions: [{}], timers: [] })
+    node.invoke('subscribe')
+    const type = role === 'ioredis' ? '*' : '>'
+    expect(node.reply(`${type}3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n`).completions).toHaveLength(1)
+    const pushed = node.reply(`${type}3\r\n$7\r\nmessage\r\n$1\r\nc\r\n$2\r\nhi\r\n`, { answers: 0 })
+    expect(pushed.show).toEqual({ heard: 'hi' })
+  })
+
+  test('reconnects after a timer', () => {
+    const node = startNode(role)
+    const broken = node.step({ kind: 'reset', connection: '0.1' })
+    const after = broken.connections ? broken : node.step({ kind: 'timer', id: broken.timers[0]!.id })
+    expect(after.connections).toMatchObject([{ id: '0.2' }])
+  })
+})
+
+test('segments are processed in order, and once', () => {
+  let inbox = EMPTY_INBOX
+  const processed = [2, 0, 2, 0, 1, 3].map(($sequence) => {
+    const result = resequence(inbox, { $connection: '0.1', $sequence })
+    inbox = result.inbox
+    return result.ready.map((segment) => segment.$sequence)
+  })
+  expect(processed).toEqual([[], [0], [], [], [1, 2], [3]])
+})
