@@ -53,6 +53,6 @@ export const PACKAGE_READS: Readonly<Record<string, Read>> = {
   lstat: stat,
   readdir,
   readFile,
-  realpath: (_, path) => require('node:path').resolve(path),
+  realpath: (_, path) => require('./path.js').pathModule.resolve(path),
   stat,
 }
