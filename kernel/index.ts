@@ -37,7 +37,14 @@ export {
 export { checkProtocol } from './protocol-options.js'
 export { isDerived, isShipped, markExtended, markShipped, predicateOf } from './provenance.js'
 export { Run, replayEnabled, replayExactly } from './run.js'
-export { type ProtocolRuntime, type RestingNode, type RoleRuntime, VIEW_CONTEXT } from './runtime.js'
+export {
+  type ProtocolRuntime,
+  type RestingNode,
+  type RoleRuntime,
+  type RoleStimulus,
+  type ServerTraffic,
+  VIEW_CONTEXT,
+} from './runtime.js'
 export { type StepEffects, stepEffects } from './step.js'
 export type { Budgets } from './system/budgets.js'
 export { protocolName } from './system/cluster.js'

@@ -6,7 +6,41 @@ import type { NodeId } from './event.js'
 
 type Handler = (...args: never[]) => unknown
 
+interface CrashMessage {
+  readonly effect: 'send'
+  readonly to: string
+  readonly message: { readonly type: string }
+}
+
+/** The input of a transition: a message, or else the label of the choice that was taken. */
+export interface RoleStimulus {
+  readonly message: object | undefined
+  readonly choice: string | null
+  /** The reading of the node's clock, in ticks. */
+  readonly now: number
+}
+
+/** What a step does on the connections to real servers. A connection is named `<node>/<life>.<number>`. */
+export interface ServerTraffic {
+  /** At a client: the requests that it sends, each with the line of the program that made it. */
+  readonly requests?: readonly { readonly server: NodeId; readonly connection: string; readonly source?: string }[]
+  /** At a server: the connection whose next request starts. */
+  readonly starts?: string
+  /** At a server: the statements that it runs, and its other actions. */
+  readonly statements?: readonly { readonly connection: string; readonly text: string; readonly outcome?: string }[]
+  /** At a server: the changes of its committed rows. */
+  readonly rows?: readonly string[]
+}
+
 export interface RoleRuntime {
+  /** Set if the node is a real server. It has no methods, and never crashes. */
+  readonly isServer?: true
+  /** The messages that others receive when the node crashes in this state. */
+  crashNotices?(before: never, context: never): readonly CrashMessage[]
+  /** For traces; `undefined` if the step uses no connection. */
+  traffic?(before: never, after: never, stimulus: RoleStimulus, context: never): ServerTraffic | undefined
+  /** The name and version of a real server. */
+  version?(context: never): string
   /** Completes the state after a crash. `reset` is the initial state with the durable fields of `before`. */
   crashed(before: never, reset: never): unknown
   /** Whether a crash may drop a message that waits for the node. */

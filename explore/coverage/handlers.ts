@@ -29,7 +29,7 @@ export function isExpectedToRun({ cluster }: System, handler: string): boolean {
   if (runtime === undefined) return true
   const [role = '', table, name = ''] = handler.split('.')
   const definition = roles[role]?.definition
-  if (definition?.runtime === undefined) return false
+  if (definition?.runtime === undefined || definition.runtime.isServer) return false
   return table === 'invoke' || (table === 'receive' && name !== 'reply' && definition.invoke?.[name] === undefined)
 }
 

@@ -5,9 +5,11 @@ import { displayPath, type SourceLocation } from './location.js'
 const ASSUMPTION_CODES = [
   'absent-resource',
   'clock-horizon',
+  'driver-timing',
   'fixed-randomness',
   'idle-timers',
   'method-error',
+  'real-server',
   'undecided-wait',
   'untimed-clock',
 ] as const

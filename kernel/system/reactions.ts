@@ -235,7 +235,9 @@ export class Reactions {
         return this.#outcome(location, definition.runtime?.proceed, [state, context], local)
       default: {
         const reset = this.#reset(local, state, definition.durable)
-        return withoutEffects(definition.runtime?.crashed(state as never, reset as never) ?? reset)
+        const { runtime } = definition
+        const notices = runtime?.crashNotices?.(state as never, context as never) ?? []
+        return [[null, new Transition(runtime?.crashed(state as never, reset as never) ?? reset, notices)]]
       }
     }
   }

@@ -1,6 +1,8 @@
 /** Checks async TypeScript as it is written: `simulation` turns the exports of a module into the roles of a protocol. */
 export { nothingUncaught } from './checks.js'
 export type { SimulatedProtocol, SimulationClock, SimulationOptions } from './options.js'
+export { type PostgresOptions, postgres } from './servers/postgres/postgres.js'
+export type { ServerRole } from './servers/role.js'
 export { type KeyValueStore, keyValueStore } from './services/key-value-store.js'
 export { type MessageQueue, messageQueue } from './services/message-queue.js'
 export {

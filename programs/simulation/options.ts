@@ -88,6 +88,8 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   readonly idleRounds?: number
   /** The default budgets of `check` are those of a pure protocol divided by this number. Default: 20. */
   readonly stepCost?: number
+  /** Whether the idle and connection timeouts of database drivers may fire. They multiply the states. Default: false. */
+  readonly driverTimers?: boolean
   /** The rules that pure roles read from their context. */
   readonly rules?: object
   readonly observers?: {

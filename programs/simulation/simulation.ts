@@ -1,4 +1,5 @@
 /** Builds a protocol whose roles are the exports of an async program. */
+import { hash } from 'node:crypto'
 import { realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -26,17 +27,20 @@ import type { SimulatedProtocol, SimulationOptions } from './options.js'
 import { SandboxError } from './sandbox/errors.js'
 import { Sandbox } from './sandbox/sandbox.js'
 import { type ErasedOptions, SimulationScenario } from './scenario.js'
+import { type DeclaredServer, declaredServers, serverRoleOf } from './servers/role.js'
 import { keysExpiringIn } from './services/key-value-store.js'
 import { serviceClocks } from './services/service.js'
 import type { UntypedRoles } from './types.js'
 
 const STEP_COST_DEFAULT = 20
+/** A new step of a real server needs a reset and a replay, and its clients load a driver. */
+const SERVER_STEP_COST_DEFAULT = 100
 const IDLE_ROUNDS_DEFAULT = 10
 
 // biome-ignore format: a list of names
 const OPTIONS = optionNames<ErasedOptions>({
   name: 0, file: 0, config: 0, configs: 0, cluster: 0, services: 0, roles: 0, workload: 0, faults: 0, bounds: 0, clock: 0,
-  network: 0, alias: 0, sharedModules: 0, checks: 0, idleRounds: 0, stepCost: 0, rules: 0, observers: 0, fields: 0,
+  network: 0, alias: 0, sharedModules: 0, checks: 0, idleRounds: 0, stepCost: 0, driverTimers: 0, rules: 0, observers: 0, fields: 0,
   conflict: 0, simpler: 0, source: 0,
 })
 
@@ -96,7 +100,14 @@ function pathOf({ name, file }: ErasedOptions, { location }: Declaration): strin
 
 function defineProtocol(options: ErasedOptions, declaration: Declaration): ErasedProtocol {
   const { name, alias, sharedModules, services = [], roles: pure = {}, checks = {} } = options
-  const { stepCost = STEP_COST_DEFAULT, idleRounds = IDLE_ROUNDS_DEFAULT } = options
+  const servers = new Map(
+    Object.entries(pure).flatMap(([role, given]) => {
+      const server = declaredServers.get(given?.definition)
+      return server === undefined ? [] : [[role, server] as const]
+    }),
+  )
+  const { stepCost = servers.size > 0 ? SERVER_STEP_COST_DEFAULT : STEP_COST_DEFAULT } = options
+  const { idleRounds = IDLE_ROUNDS_DEFAULT } = options
   for (const [option, value] of Object.entries({ stepCost, idleRounds }))
     if (!Number.isInteger(value) || value < 1)
       throw new ModelError(name, `expected ${option} to be a whole number of at least 1, got ${value}`)
@@ -111,6 +122,9 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
     scenario.clockOf,
     declaration.location ?? { file: path, line: 1, column: 1 },
   )
+  for (const [role, { spec, version }] of servers)
+    program.servers.set(role, { protocol: spec.kind, version: version() })
+  program.firesDriverTimers = options.driverTimers === true
   const sourceFolder = dirname(realpathSync(path))
   const locator = new SourceLocator(program, sourceFolder)
   const checksProgrammingErrors = checks.uncaught !== false && checks.programmingErrors !== false
@@ -136,6 +150,11 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
   for (const [role, given] of Object.entries(pure)) {
     if (given?.definition === undefined)
       throw new ModelError(name, `expected roles.${role} to be a role, such as keyValueStore() or role({ … })`)
+    const server = servers.get(role)
+    if (server !== undefined) {
+      definitions.set(role, serverRoleOf(program, server.spec))
+      continue
+    }
     const withClock = serviceClocks.get(given.definition)
     if (withClock === undefined) program.modelRoles.add(role)
     definitions.set(role, withClock?.(scenario.clockOf) ?? callableRoleOf(given.definition))
@@ -148,12 +167,12 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
   const runtime: ProtocolRuntime = {
     stepCost,
     sourceFolder,
-    sourceDigest: sandbox.bundle.digest,
+    sourceDigest: digestWithServers(sandbox.bundle.digest, program, servers),
     properties: [
       ...(checks.uncaught === false ? [] : [nothingUncaught]),
       ...(checksHangs ? [nothingHangs(program, locator)] : []),
     ],
-    storedSteps: (context: NodeContext) => program.treeOf(context).size,
+    storedSteps: (context: NodeContext) => program.sizeOf(program.treeOf(context)),
     describeTick: (nodes, time) => describeTick(nodes, time, scenario.clockOf!),
     areTimersIdle: (nodes) => program.unguarded(() => areTimersIdle(program, programRoles, nodes, idleRounds)),
   }
@@ -164,6 +183,10 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
   ])
   return { ...scenario.definitionFor(definitions), roles: Object.fromEntries(roles), runtime }
 }
+
+/** Saved results and checkpoints are valid only for the same setup and the same versions. */
+const digestWithServers = (digest: string, program: LoadedProgram, servers: Map<string, DeclaredServer>): string =>
+  servers.size === 0 ? digest : hash('sha256', JSON.stringify([digest, [...servers], [...program.servers]]))
 
 /** `time` is the true time after the tick, which is also that of the services. */
 function describeTick(

@@ -36,13 +36,23 @@ export class PostgresqlProcess extends LocalServer {
   protected override readonly stopSignal = 'SIGINT'
 
   /** Creates an empty database. Without a password, every local user is trusted. */
-  async initialize(config: string): Promise<void> {
+  async initialize(config: string, initdbArgs: readonly string[] = []): Promise<void> {
     const { password, supervisor } = this.options
     // initdb requires its own folder to be empty.
     const passwordFile = join(supervisor.folder, `password-${this.port}`)
     if (password !== undefined) this.writePrivateFile(passwordFile, password)
     const login = password === undefined ? ['-A', 'trust'] : ['-A', 'scram-sha-256', `--pwfile=${passwordFile}`]
-    await this.#run('initdb', ['-D', this.folder, '-U', POSTGRESQL_USER, '-E', 'UTF8', ...login, '--no-sync'])
+    await this.#run('initdb', [
+      '-D',
+      this.folder,
+      '-U',
+      POSTGRESQL_USER,
+      '-E',
+      'UTF8',
+      ...login,
+      '--no-sync',
+      ...initdbArgs,
+    ])
     rmSync(passwordFile, { force: true })
     // With `mmap`, dynamic shared memory lives in the folder, so a crash leaves none behind.
     this.writePrivateFile(this.configFile, `shared_buffers = 16MB\ndynamic_shared_memory_type = mmap\n${config}`)

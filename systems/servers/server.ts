@@ -2,7 +2,7 @@
 import { chownSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BusyPortError, ClusterError, withLogTail } from './errors.js'
-import { isPortFree, pollUntil } from './host.js'
+import { allocatePort, isPortFree, pollUntil } from './host.js'
 import { LOOPBACK } from './proxy.js'
 import type { SupervisedProgram, Supervisor } from './supervisor.js'
 import type { ProcessOwner, ProgramSpec } from './supervisor-protocol.js'
@@ -15,6 +15,8 @@ export interface ServerOptions {
   readonly owner?: ProcessOwner
   /** Required of every client. It is removed from logs. */
   readonly password?: string
+  /** Added to the environment of the server's process. */
+  readonly env?: ProgramSpec['env'] | undefined
   /** Called if the server exits, after a successful start, without having been told to. */
   readonly onDeath?: (error: ClusterError) => void
 }
@@ -113,9 +115,9 @@ export abstract class LocalServer {
   }
 
   #spawn(): Incarnation {
-    const { supervisor, owner, onDeath } = this.options
+    const { supervisor, owner, onDeath, env = {} } = this.options
     const { folder: cwd, crashSignal } = this
-    const program = supervisor.spawn({ command: this.commandLine(), ...owner, cwd, crashSignal })
+    const program = supervisor.spawn({ command: this.commandLine(), ...owner, cwd, crashSignal, env })
     const ended = program.exited
       .then(
         ({ code, signal, log }) => {
@@ -153,5 +155,22 @@ export abstract class LocalServer {
   #withLog(message: string, log: string): string {
     const { password } = this.options
     return withLogTail(message, password === undefined ? log : log.replaceAll(password, '***'))
+  }
+}
+
+const START_ATTEMPTS = 3
+
+/** Starts a single server. Another process may take the port between its allocation and the start. */
+export async function startOnFreePort<Server extends LocalServer>(
+  create: (port: number) => Server | Promise<Server>,
+): Promise<Server> {
+  for (let attempt = 1; ; attempt++) {
+    const server = await create(await allocatePort())
+    try {
+      await server.start()
+      return server
+    } catch (error) {
+      if (!(error instanceof BusyPortError) || attempt === START_ATTEMPTS) throw error
+    }
   }
 }

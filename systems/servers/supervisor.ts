@@ -32,11 +32,11 @@ export class Supervisor {
   #isDisposed = false
   #endReason: string | undefined
 
-  constructor() {
+  constructor(parentFolder = tmpdir()) {
     if (process.platform === 'win32')
       throw new ClusterError('local clusters need POSIX signals, which Windows lacks: run Faultline in WSL')
     try {
-      this.folder = mkdtempSync(join(resolve(tmpdir()), 'faultline-cluster-'))
+      this.folder = mkdtempSync(join(resolve(parentFolder), 'faultline-cluster-'))
     } catch (error) {
       throw new ClusterError(
         `cannot create the cluster's folder: ${(error as Error).message}. Set TMPDIR to a writable folder`,

@@ -6,6 +6,7 @@
  */
 import { is } from 'immutable'
 import { Choice, type ErasedEffect, type RestingNode, type Transition } from '../../../kernel/index.js'
+import { isServerState, SERVER_TIMER } from '../servers/server-transition.js'
 import type { WireTimer } from '../wire.js'
 import { hasRepeatingReads } from './cycle-detector.js'
 import { isProgramState, type ProgramState, pendingOperationsOf } from './node-state.js'
@@ -35,9 +36,10 @@ export function areTimersIdle(
   const probe = new IdleProbe(program, roles, nodes)
   for (let round = 0; round < total; round++) {
     const timers = probe.pendingTimers()
-    if (timers.length === 0) return true
+    if (timers.length === 0 && !probe.hasServerTimeout()) return true
     probe.advanceBy(round === 0 ? 0 : Math.min(4 ** round, TICKS_MAX / 64))
     if (!timers.every(([node, timer]) => probe.fire(node, timer))) return false
+    if (!probe.fireServerTimeouts()) return false
   }
   if (awaited !== undefined && !probe.isInCycle()) {
     program.note(
@@ -94,9 +96,41 @@ class IdleProbe {
       this.contextOf(node),
     )
     this.take(node, transition.apply({ kind: 'timer', id }))
-    for (let count = 0; this.network.length > 0; count++) {
+    return this.settle()
+  }
+
+  hasServerTimeout(): boolean {
+    return this.servers().some((node) => this.isTimeoutDue(node, Infinity))
+  }
+
+  /** Fires one due timeout of each real server. Returns whether nothing visible changed. */
+  fireServerTimeouts(): boolean {
+    return this.servers().every((node) => {
+      if (!this.isTimeoutDue(node, node.now + this.advance)) return true
+      this.run(node, this.program.roles.get(node.role)!.timeout![SERVER_TIMER] as Handler)
+      return this.settle()
+    })
+  }
+
+  private servers(): RestingNode[] {
+    return this.nodes.filter(({ state }) => isServerState(state))
+  }
+
+  private isTimeoutDue({ id, role, context }: RestingNode, now: number): boolean {
+    return this.program.roles.get(role)!.runtime!.isDue(this.states.get(id) as never, now, context as never)
+  }
+
+  /** Delivers all messages, and lets the servers finish their requests. Returns whether nothing visible changed. */
+  private settle(): boolean {
+    const runtimeOf = ({ role }: RestingNode) => this.program.roles.get(role)!.runtime!
+    const isBusy = (node: RestingNode) =>
+      runtimeOf(node).allows('proceed', this.states.get(node.id) as never, node.context as never)
+    for (let count = 0; ; count++) {
+      const busy = this.servers().find(isBusy)
+      if (busy === undefined && this.network.length === 0) break
       if (count === DELIVERIES_MAX) return false
-      this.deliver(this.network.shift()!)
+      if (busy === undefined) this.deliver(this.network.shift()!)
+      else this.run(busy, runtimeOf(busy).proceed as Handler)
     }
     return !this.hasCompleted && this.nodes.every(({ id: name, state }) => looksSame(state, this.states.get(name)))
   }
@@ -121,7 +155,11 @@ class IdleProbe {
     // A node that is down in a resting state never restarts.
     if (!node?.isUp) return
     const handler = this.program.roles.get(node.role)!.receive![message.type] as Handler
-    const outcome = handler(this.states.get(to), { ...message, from }, this.contextOf(node))
+    this.run(node, handler, { ...message, from })
+  }
+
+  private run(node: RestingNode, handler: Handler, ...args: unknown[]): void {
+    const outcome = handler(this.states.get(node.id), ...args, this.contextOf(node))
     this.take(node, outcome instanceof Choice ? outcome.options[0]![1] : outcome)
   }
 
@@ -144,6 +182,7 @@ class IdleProbe {
 }
 
 function looksSame(before: unknown, after: unknown): boolean {
+  if (isServerState(before) && isServerState(after)) return is(before.data, after.data)
   if (!isProgramState(before) || !isProgramState(after)) return is(before, after)
   return is(before.disk, after.disk) && is(before.show, after.show) && before.uncaught === after.uncaught
 }

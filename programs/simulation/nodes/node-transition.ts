@@ -232,13 +232,13 @@ export class NodeTransition {
     for (const absence of program.sandbox.absences) program.note('absent-resource', absence, () => absence)
     if (opensConnection)
       program.note(
-        'idle-timers',
+        'driver-timing',
         'handshake',
         () => 'a connection opens within one step; races with its handshake are not explored',
       )
     for (const owner of dormantOwners)
       program.note(
-        'idle-timers',
+        'driver-timing',
         owner,
         () =>
           `timers of 1 s or more in ${owner}, such as idle and query timeouts, fire only when nothing else can end an operation; to explore them, set the option driverTimers`,

@@ -1,7 +1,7 @@
 /** Presents one export of a program to the kernel as a role. */
 import { Choice, type ErasedRole, type Json, type RoleRuntime, Transition } from '../../../kernel/index.js'
 import type { WireConnection, WireRequest } from '../wire.js'
-import { crashLosses } from './crash-losses.js'
+import { crashLosses, crashNoticesOf } from './crash-losses.js'
 import { argumentsOf, isCallMessage, isReplyMessage, resultOf } from './messages.js'
 import { HIDDEN_FIELDS, ProgramState, pendingOperationsOf } from './node-state.js'
 import { NodeTransition, PROGRAM_TIMER, type ProgramRole } from './node-transition.js'
@@ -36,6 +36,7 @@ export function programRoleOf(
   const stepOf = (state: ProgramState, context: NodeContext) => program.stepOf(state.step, context)
   const runtime: RoleRuntime = {
     ...crashLosses,
+    crashNotices: (state: ProgramState, context: NodeContext) => crashNoticesOf(program, state, context),
     wiped: (state: ProgramState) => state.remove('disk').remove('stored'),
     isDue: (state: ProgramState, now, context: NodeContext) =>
       (stepOf(state, context).timers[0]?.dueTick ?? Infinity) <= now,

@@ -9,6 +9,8 @@ import {
 import { type ErasedRole, KernelBug } from '../../../kernel/index.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
+import type { ServerSpec } from '../servers/driver.js'
+import { ServerGraph } from '../servers/state-graph.js'
 import type { ServerEndpoint } from '../wire.js'
 import { limitHeapGrowth } from './heap-growth.js'
 import type { InputStep } from './input-step.js'
@@ -41,6 +43,7 @@ export class LoadedProgram {
   /** Whether the search fires the timers of drivers like any others. */
   firesDriverTimers = false
   private readonly treeOfSystem = new WeakMap<object, InputTree>()
+  private readonly serverGraphs = new WeakMap<InputTree, Map<string, ServerGraph>>()
   private shared: InputTree | undefined
   private readonly frozen = new Map<string, unknown>()
   private readonly noted = new WeakMap<Diagnostics, Set<string>>()
@@ -57,13 +60,27 @@ export class LoadedProgram {
   treeOf({ nodes }: NodeContext): InputTree {
     const known = this.treeOfSystem.get(nodes)
     if (known !== undefined) return known
-    if (this.shared !== undefined && this.shared.size > SHARED_STEPS_MAX) {
+    if (this.shared !== undefined && this.sizeOf(this.shared) > SHARED_STEPS_MAX) {
       this.shared = undefined
       limitHeapGrowth()
     }
     this.shared ??= new InputTree(this.sandbox)
     this.treeOfSystem.set(nodes, this.shared)
     return this.shared
+  }
+
+  /** The states of the server at this node. They are freed with the tree of the programs that use it. */
+  serverGraphOf(context: NodeContext, spec: ServerSpec): ServerGraph {
+    const tree = this.treeOf(context)
+    if (!this.serverGraphs.has(tree)) this.serverGraphs.set(tree, new Map())
+    const graphs = this.serverGraphs.get(tree)!
+    if (!graphs.has(context.self)) graphs.set(context.self, new ServerGraph(spec, context.self))
+    return graphs.get(context.self)!
+  }
+
+  /** The number of steps in a tree, with those of its servers. */
+  sizeOf(tree: InputTree): number {
+    return [...(this.serverGraphs.get(tree)?.values() ?? [])].reduce((sum, { size }) => sum + size, tree.size)
   }
 
   stepOf(key: string, context: NodeContext): InputStep {

@@ -1,0 +1,100 @@
+/** The interface between the role of a real server and the driver that operates it. Drivers run in a thread of their own. */
+import type { Json } from '../../../kernel/index.js'
+
+/** The date at which every simulation starts. */
+export const SERVER_EPOCH_MS = Date.UTC(2024, 0, 1)
+
+export type ServerEvent =
+  /** Bytes of a client, as latin1 text. The first request of a connection has the handshake that the socket answered. */
+  | { readonly kind: 'request'; readonly connection: string; readonly bytes: string; readonly opening?: string }
+  /** The client has closed these connections, or has crashed. Some may be unknown to the driver. */
+  | { readonly kind: 'close'; readonly connections: readonly string[] }
+  /** One of the `actions` of the previous step. */
+  | { readonly kind: 'action'; readonly id: string }
+
+/** `nowMs` is the simulated time since the start. */
+export type ServerInput = ServerEvent & { readonly nowMs: number }
+
+/** Something that the server may do next without a request. The search chooses whether it comes first. */
+export interface ServerAction {
+  readonly id: string
+  /** Distinguishes the actions of one state in traces. */
+  readonly label: string
+  /** Makes it a timeout. With a clock it is enabled from this time on; without one, at any time. */
+  readonly dueMs?: number
+}
+
+export interface ServerOutput {
+  readonly connection: string
+  /** As latin1 text. */
+  readonly bytes: string
+  /** Whether it ends the connection's request; the next one is held back until then. Otherwise it is a push, such as a notification. */
+  readonly isReply: boolean
+  /** Whether the server then closes the connection. */
+  readonly closes?: boolean
+}
+
+/** One line of a trace. */
+export interface ServerActivity {
+  readonly connection: string
+  /** The statement with its parameters, or what the server did. */
+  readonly text: string
+  /** Its result, or what it waits for. */
+  readonly outcome?: string
+}
+
+/** What a step does. It must be equal at every replay. */
+export interface ServerEffects {
+  readonly outputs: readonly ServerOutput[]
+  /** All actions that are possible after the step. */
+  readonly actions: readonly ServerAction[]
+  readonly activity: readonly ServerActivity[]
+}
+
+export interface ServerStep extends ServerEffects {
+  /** The results of `watch`. Those that are absent keep their value. */
+  readonly data?: { readonly [name: string]: Json } | undefined
+  /**
+   * Everything that later steps can depend on, apart from `nowMs`. States with equal fingerprints merge. Absent if
+   * that is not known, as inside a transaction; the state is then identified by its inputs.
+   */
+  readonly fingerprint?: string | undefined
+  /** Whether `nowMs` may have affected the step, or the state after it. */
+  readonly readsClock: boolean
+  /** Set if a request affects only its own connection, and commutes with every input of the others. */
+  readonly isLocal?: boolean
+  /** What a result that includes this step takes for granted, as clauses that follow the server's name. */
+  readonly assumptions?: readonly string[]
+  /** Private to the driver, which gets it back when the step is replayed. */
+  readonly memo?: Json
+}
+
+/** Committed rows by table, and then by the text of their key. A row has one line for each other field. */
+export type ServerContents = Readonly<Record<string, Readonly<Record<string, string>>>>
+
+export interface ServerDriver {
+  /** Such as `PostgreSQL 15.8`. */
+  readonly version: string
+  /** Describes the state after `setup`. */
+  readonly initial: ServerStep
+  /**
+   * Runs until every connection has been answered or is blocked. Throws `ServerRefusal` for an unsupported request.
+   * @param origin identifies the state and the input, for a fingerprint that cannot describe what the step changed
+   */
+  apply(input: ServerInput, origin: string): Promise<ServerStep>
+  /** Repeats a step. `recorded` only saves the work of observing the server; the effects must be the real ones. */
+  replay(input: ServerInput, recorded: ServerStep): Promise<ServerEffects>
+  /** Closes all connections, and returns to the state after `setup`. It is also called after an error. */
+  reset(): Promise<void>
+  /** For the changed rows in traces. */
+  contents(): Promise<ServerContents>
+}
+
+/** Which server a role needs. */
+export interface ServerSpec {
+  readonly kind: 'postgres' | 'redis'
+  readonly options: Json
+}
+
+/** The simulation cannot give a verdict. The message has the cause and the fix. */
+export class ServerRefusal extends Error {}

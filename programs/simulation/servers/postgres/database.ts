@@ -1,0 +1,156 @@
+/** The database of a simulation: its copies, Faultline's own connections to it, and the idle connections for sessions. */
+import { Backend, type PostgresAddress } from './backend.js'
+import { Baseline } from './baseline.js'
+import { unsupported } from './features.js'
+import { SCHEMA_CHANGES } from './instrumentation.js'
+import { type DatabaseSchema, quoteLiteral, readSchema } from './schema.js'
+import { parseDuration, type TimeoutSettings } from './session-state.js'
+
+export const DATABASE_NAME = 'faultline'
+export const SUPERUSER = 'postgres'
+const TEMPLATE = 'faultline_template'
+/** Each truncation leaves dead rows in the catalogs, which a new copy does not have. */
+const RESTORES_PER_COPY = 500
+const TIMEOUTS = ['lock', 'statement', 'idle_in_transaction_session']
+
+/** Overrides what `setup` may have set for the database or the role. */
+const OWN_SETTINGS = {
+  user: SUPERUSER,
+  default_transaction_isolation: 'read committed',
+  default_transaction_read_only: 'off',
+  statement_timeout: '0',
+  lock_timeout: '0',
+}
+
+export interface PooledBackend {
+  readonly backend: Backend
+  /** The startup parameters, as text. */
+  readonly key: string
+  readonly timeouts: TimeoutSettings
+}
+
+export class Database {
+  /** Runs what never waits for a session's lock. */
+  monitor!: Backend
+  /** Reads the users' tables while transactions are open. */
+  reader!: Backend
+  /** As of the last time that no transaction was open. */
+  schema: DatabaseSchema
+  /** The value of the counter of schema changes to which `schema` belongs. */
+  private schemaChanges: string
+  private spare: PooledBackend[] = []
+  private restoreCount = 0
+
+  private constructor(
+    private readonly address: PostgresAddress,
+    private readonly admin: Backend,
+    private readonly initialSchema: DatabaseSchema,
+    readonly baseline: Baseline,
+    private readonly roles: readonly string[],
+    /** The greatest id of a type that `setup` created. */
+    readonly lastTypeOid: number,
+  ) {
+    this.schema = initialSchema
+    this.schemaChanges = baseline.schemaChanges
+  }
+
+  /** Turns the database in which `setup` ran into the template. `admin` is connected to another one. */
+  static async adopt(address: PostgresAddress, admin: Backend): Promise<Database> {
+    await disconnectAll(admin)
+    const backend = await openMonitor(address)
+    const schema = await readSchema(backend)
+    const baseline = await Baseline.capture(backend, schema)
+    const lastTypeOid = Number((await backend.run('select max(oid) from pg_type'))[0]![0])
+    const roles = await backend.run(`select rolname, quote_ident(rolname) from pg_roles where rolname !~ '^pg_'`)
+    for (const [, role] of roles)
+      await backend.run(`alter role ${role} login password ${quoteLiteral(address.password)}`)
+    backend.close()
+    await admin.run(`alter database ${DATABASE_NAME} rename to ${TEMPLATE}`)
+    const database = new Database(
+      address,
+      admin,
+      schema,
+      baseline,
+      roles.map(([name]) => name!),
+      lastTypeOid,
+    )
+    await database.copyTemplate()
+    return database
+  }
+
+  /** A user that `setup` created keeps its privileges and policies. Any other name connects as the superuser. */
+  async acquire({ user = '', database: _, ...settings }: Readonly<Record<string, string>>): Promise<PooledBackend> {
+    if ('replication' in settings) throw unsupported('a replication connection', 'replication is not simulated')
+    const parameters = { ...settings, user: this.roles.includes(user) ? user : SUPERUSER, database: DATABASE_NAME }
+    const key = JSON.stringify(parameters)
+    const index = this.spare.findIndex((each) => each.key === key)
+    if (index >= 0) return this.spare.splice(index, 1)[0]!
+    const backend = await Backend.open(this.address, parameters)
+    const [values] = await backend.run(`select ${TIMEOUTS.map((name) => `current_setting('${name}_timeout')`)}`)
+    return {
+      backend,
+      key,
+      timeouts: Object.fromEntries(TIMEOUTS.map((name, i) => [name, parseDuration(values![i]!)!])),
+    }
+  }
+
+  /** The connection must be as new, unless it is not reusable. */
+  release(pooled: PooledBackend, isReusable: boolean): void {
+    if (isReusable && !this.schema.features.hasCustomSettings) this.spare.push(pooled)
+    else pooled.backend.close()
+  }
+
+  async noteSchemaChange(): Promise<void> {
+    await this.monitor.query(`select setval('${SCHEMA_CHANGES}', last_value + 1) from ${SCHEMA_CHANGES}`)
+  }
+
+  /** Reads the schema again if it has changed, and resolves with the counter. No transaction may be open. */
+  async refreshSchema(): Promise<string> {
+    const count = (await this.monitor.query(`select last_value from ${SCHEMA_CHANGES}`))[0]![0]!
+    if (count !== this.schemaChanges) this.schema = await readSchema(this.monitor)
+    this.schemaChanges = count
+    return count
+  }
+
+  /** No session may be left. `isDamaged` if a connection may be in an unknown state. */
+  async reset(isDamaged: boolean): Promise<void> {
+    if (!isDamaged && ++this.restoreCount < RESTORES_PER_COPY && (await this.baseline.restore(this.monitor))) return
+    for (const backend of [this.monitor, this.reader, ...this.spare.map((each) => each.backend)]) backend.close()
+    this.spare = []
+    await disconnectAll(this.admin)
+    await this.admin.run(`drop database ${DATABASE_NAME}`)
+    await this.copyTemplate()
+  }
+
+  private async copyTemplate(): Promise<void> {
+    const oidOf = (name: string) => `(select oid from pg_database where datname = '${name}')`
+    await this.admin.run(`create database ${DATABASE_NAME} template ${TEMPLATE}`)
+    // A copy lacks the settings of ALTER DATABASE.
+    await this.admin.run(`insert into pg_db_role_setting
+      select ${oidOf(DATABASE_NAME)}, setrole, setconfig from pg_db_role_setting where setdatabase = ${oidOf(TEMPLATE)}`)
+    this.monitor = await openMonitor(this.address)
+    this.reader = await Backend.open(this.address, {
+      ...OWN_SETTINGS,
+      database: DATABASE_NAME,
+      default_transaction_read_only: 'on',
+    })
+    this.schema = this.initialSchema
+    this.schemaChanges = this.baseline.schemaChanges
+    this.restoreCount = 0
+  }
+}
+
+/** As a replica, it fires no triggers and checks no foreign keys while it restores rows. */
+const openMonitor = (address: PostgresAddress): Promise<Backend> =>
+  Backend.open(address, {
+    ...OWN_SETTINGS,
+    database: DATABASE_NAME,
+    session_replication_role: 'replica',
+    search_path: 'pg_catalog,public',
+  })
+
+/** The server itself would wait for them in steps of 100 ms. */
+async function disconnectAll(admin: Backend): Promise<void> {
+  const terminate = `select pg_terminate_backend(pid) from pg_stat_activity where datname = '${DATABASE_NAME}'`
+  while ((await admin.run(terminate)).length > 0) await new Promise((done) => setTimeout(done, 1))
+}

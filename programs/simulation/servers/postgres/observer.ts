@@ -1,0 +1,119 @@
+/** Reads the committed state of the database: the results of `watch`, the rows for traces, and all contents. */
+import type { Json } from '../../../../kernel/index.js'
+import { type ServerContents, ServerRefusal } from '../driver.js'
+import { afterReady, rowsOf, SqlError, type TextRow } from './backend.js'
+import type { Database } from './database.js'
+import { replyUnlessBlocked } from './locks.js'
+import { showSqlValue } from './replies.js'
+import { TABLES_QUERY } from './schema.js'
+import { splitStatements } from './statements.js'
+import { encodeQuery } from './wire.js'
+
+const UNDEFINED_TABLE = '42P01'
+
+export interface DatabaseDump {
+  /** The rows of each table that differs from the start, in their physical order. */
+  readonly rows: string
+  /** The value of each sequence that differs from the start. */
+  readonly sequences: Readonly<Record<string, string>>
+  /** The advisory locks, by the process that holds them. */
+  readonly locks: ReadonlyMap<number, string>
+}
+
+/** An integer that a double cannot hold stays exact as text. */
+const parseJson = (text: string): Json =>
+  JSON.parse(
+    text.replace(/"(?:[^"\\]|\\.)*"|-?[\d.]+(?:e[+-]?\d+)?/gi, (token) =>
+      /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token,
+    ),
+  )
+
+export class DatabaseObserver {
+  private readonly queries: readonly (readonly [name: string, sql: string])[]
+  private initial: ReadonlyMap<string, string | null> | undefined
+
+  constructor(
+    private readonly database: Database,
+    watch: Readonly<Record<string, string>>,
+  ) {
+    this.queries = Object.entries(watch).map(([name, text]) => {
+      const statements = splitStatements(text)
+      if (statements.length !== 1)
+        throw new ServerRefusal(`expected watch.${name} to be one query, got ${statements.length}`)
+      database.schema.features.expectSupported(statements[0]!)
+      return [name, `select coalesce(json_agg(watched.*), '[]') from (${statements[0]!.sql}\n) as watched;`]
+    })
+  }
+
+  get queryCount(): number {
+    return this.queries.length
+  }
+
+  /** Resolves with the queries that no exclusive lock keeps from running. */
+  async watch(mayBlock: boolean): Promise<Record<string, Json>> {
+    const results: Record<string, Json> = {}
+    for (const [name, sql] of this.queries) {
+      const rows = await this.read(sql, mayBlock).catch((error) => {
+        if (!(error instanceof SqlError)) throw error
+        const advice =
+          error.fields.C === UNDEFINED_TABLE ? '. A watched table must exist from the start, so create it in setup' : ''
+        throw new ServerRefusal(`the query watch.${name} fails: ${error.message}${advice}`)
+      })
+      if (rows !== undefined) results[name] = parseJson(rows[0]![0]!)
+    }
+    return results
+  }
+
+  /** No transaction may be open. The first call defines the start. */
+  async dump(): Promise<DatabaseDump> {
+    const { monitor, schema } = this.database
+    const names = [...schema.tables.map(({ name }) => name), ...schema.sequences]
+    const values = [
+      ...schema.tables.map(({ name }) => `(select string_agg(row(t.*)::text, '') from only ${name} as t)`),
+      ...schema.sequences.map((name) => `(select last_value || ' ' || is_called from ${name})`),
+    ]
+    const rows = await monitor.query(`select null, unnest(array[${values}]) union all
+      select pid, string_agg(lock, ',' order by lock) from pg_lock_status(), concat_ws(' ', classid, objid, objsubid, mode) as lock
+      where locktype = 'advisory' group by pid`)
+    const entries = rows.filter(([pid]) => pid === null).map(([, value], i) => [names[i]!, value ?? null] as const)
+    this.initial ??= new Map(entries)
+    const isChanged = ([name, value]: readonly [string, string | null]) => this.initial!.get(name) !== value
+    return {
+      rows: JSON.stringify(entries.slice(0, schema.tables.length).filter(isChanged)),
+      sequences: Object.fromEntries(entries.slice(schema.tables.length).filter(isChanged)) as Record<string, string>,
+      locks: new Map(rows.flatMap(([pid, locks]) => (pid === null ? [] : [[Number(pid), locks!] as const]))),
+    }
+  }
+
+  /** Leaves out the tables that are locked exclusively. */
+  async contents(): Promise<ServerContents> {
+    const contents: Record<string, Record<string, string>> = {}
+    for (const [, name, , primaryKey] of await this.database.monitor.run(TABLES_QUERY)) {
+      const columns = `(select json_agg(array[key, value]) from json_each_text(row_to_json(t.*)))`
+      const rows = await this.read(`select ${columns} from only ${name} as t`, true)
+      if (rows === undefined) continue
+      const table: Record<string, string> = {}
+      for (const [json] of rows) {
+        const fields = JSON.parse(json ?? '[]') as [string, string | null][]
+        const identifying = fields.filter(([column]) => primaryKey?.split(',').includes(column) ?? true)
+        let key = identifying.map(([column, value]) => `${column}: ${showSqlValue(value)}`).join(', ')
+        // Equal rows, and keys that are abbreviated alike.
+        while (key in table) key += ' '
+        const others = fields.filter((field) => !identifying.includes(field))
+        table[key] = others.map(([column, value]) => `${column}: ${showSqlValue(value)}`).join('\n')
+      }
+      contents[name!.replace(/^public\./, '')] = table
+    }
+    return contents
+  }
+
+  private async read(sql: string, mayBlock: boolean): Promise<TextRow[] | undefined> {
+    const { monitor, reader } = this.database
+    reader.write(encodeQuery(sql))
+    const frames = await replyUnlessBlocked(monitor, reader, afterReady(), mayBlock)
+    if (frames !== undefined) return rowsOf(frames)
+    reader.signal('SIGINT')
+    await reader.receive(afterReady())
+    return undefined
+  }
+}

@@ -1,0 +1,323 @@
+/** Applies one input at a time to a real PostgreSQL. In each step at most one session runs. */
+import { hash } from 'node:crypto'
+import type { Json } from '../../../../kernel/index.js'
+import { missingClock, type ServerClock } from '../clock.js'
+import type {
+  ServerActivity,
+  ServerContents,
+  ServerDriver,
+  ServerEffects,
+  ServerInput,
+  ServerOutput,
+  ServerStep,
+} from '../driver.js'
+import { afterReady } from './backend.js'
+import { type Pause, statementsIn } from './conversation.js'
+import type { Database } from './database.js'
+import { changesStorage } from './features.js'
+import { fingerprintSessions } from './fingerprint.js'
+import type { DatabaseObserver } from './observer.js'
+import { OWN_SCHEMA } from './schema.js'
+import { Session } from './session.js'
+import { beginsTransaction } from './statements.js'
+import { findWaits, WAIT_FAILURES } from './waits.js'
+import {
+  decodeFrames,
+  decodeStartup,
+  encodeFrame,
+  type Frame,
+  joinFrames,
+  readBind,
+  readErrorFields,
+  readStrings,
+  SYNC,
+} from './wire.js'
+
+const ASSUMPTIONS = {
+  always:
+    'runs each statement without interruption until it ends or waits for a lock, so races inside one statement were not explored; a query without ORDER BY returns one order',
+  clock:
+    'has a clock that shows the simulated time (option clock) plus 1 ms for each transaction; later times were not reached',
+  tie: 'gave the same now() to the transactions that were open when a statement first read its clock',
+  random: 'draws random values; the result covers one fixed stream of them',
+  timeout: 'ends a statement at its timeout only while it waits for a lock, and never ends an idle session',
+  locked: 'could not run a query of watch while its table was locked exclusively, so properties saw its earlier result',
+}
+
+/** The state of the driver that is not in its sessions. A replay takes it from the recording. */
+interface Progress {
+  /** Whether the schema or a statement so far reads the clock. Until then, the order of BEGINs is irrelevant. */
+  isTimed: boolean
+  /** The milliseconds that transactions have added to the clock. */
+  offsetMs: number
+  schemaChanges: string
+  /** Identifies the inputs up to the last change of the schema, which a fingerprint does not read. */
+  schemaOrigin: string
+  /** A digest of the rows and sequences; empty while a transaction is open. */
+  contents: string
+}
+
+interface Memo {
+  readonly progress: Progress
+  readonly clockMs: number
+  readonly isDivisible: boolean
+  readonly pause: Pause | undefined
+  readonly blocks: boolean
+  /** The sessions that were found to hold no advisory lock. */
+  readonly unlocked: readonly string[]
+}
+
+class StepLog {
+  readonly outputs: ServerOutput[] = []
+  readonly activity: ServerActivity[] = []
+  readonly assumptions = new Set<string>()
+  session: Session | undefined
+  clockMs = 0
+  isDivisible = true
+  isLocal = false
+  /** Whether a session that was outside a transaction ran. */
+  begins = false
+
+  constructor(readonly recorded?: Memo) {}
+}
+
+export class PostgresDriver implements ServerDriver {
+  initial!: ServerStep
+  private readonly sessions = new Map<string, Session>()
+  private start!: Progress
+  private progress: Progress
+  /** Set during a step, so that it remains after an error. */
+  private isDamaged = false
+
+  private constructor(
+    readonly version: string,
+    private readonly database: Database,
+    private readonly observer: DatabaseObserver,
+    private readonly clock: ServerClock | undefined,
+    watchReadsClock: boolean,
+  ) {
+    const isTimed = clock !== undefined && (watchReadsClock || database.schema.features.readsClock)
+    const { schemaChanges } = database.baseline
+    this.progress = { isTimed, offsetMs: 0, schemaChanges, schemaOrigin: '', contents: '' }
+  }
+
+  static async create(
+    ...args: [string, Database, DatabaseObserver, ServerClock | undefined, boolean]
+  ): Promise<PostgresDriver> {
+    const driver = new PostgresDriver(...args)
+    const log = new StepLog()
+    log.assumptions.add(ASSUMPTIONS.always)
+    driver.initial = await driver.observe(log, { outputs: [], actions: [], activity: [] }, '')
+    driver.start = { ...driver.progress }
+    return driver
+  }
+
+  async apply(input: ServerInput, origin: string): Promise<ServerStep> {
+    const log = new StepLog()
+    this.isDamaged = true
+    const step = await this.observe(log, await this.perform(input, log), origin)
+    this.isDamaged = false
+    return step
+  }
+
+  async replay(input: ServerInput, recorded: ServerStep): Promise<ServerEffects> {
+    const memo = recorded.memo as unknown as Memo
+    this.isDamaged = true
+    const effects = await this.perform(input, new StepLog(memo))
+    if (memo.progress.schemaChanges !== this.progress.schemaChanges) await this.database.refreshSchema()
+    this.progress = { ...memo.progress }
+    for (const name of memo.unlocked) this.sessions.get(name)?.state.forgetLockCalls()
+    this.isDamaged = false
+    return effects
+  }
+
+  async reset(): Promise<void> {
+    const sessions = [...this.sessions.values()]
+    const { isDamaged } = this
+    this.sessions.clear()
+    this.isDamaged = true
+    if (!isDamaged) await Promise.all(sessions.map((session) => session.end()))
+    else
+      for (const { backend } of sessions) {
+        backend.signal('SIGCONT')
+        backend.close()
+      }
+    this.clock?.set(0)
+    await this.database.reset(isDamaged)
+    this.progress = { ...this.start }
+    this.isDamaged = false
+  }
+
+  contents(): Promise<ServerContents> {
+    return this.observer.contents()
+  }
+
+  private sorted(): Session[] {
+    return [...this.sessions.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+  }
+
+  private async perform(input: ServerInput, log: StepLog): Promise<ServerEffects> {
+    if (input.kind === 'close') for (const name of input.connections) await this.close(name, log)
+    else if (input.kind === 'request') await this.run(await this.accept(input, log), input.nowMs, log)
+    else {
+      const [, kind, name] = /^(\S+) (.*)$/s.exec(input.id)!
+      await this.run(this.sessions.get(name!)!, input.nowMs, log, kind)
+    }
+    const sessions = this.sorted()
+    if (!log.isLocal) for (const session of sessions) await this.notify(session, log)
+    const { actions, blockers } = await findWaits(this.database.monitor, sessions)
+    const { session, outputs, activity } = log
+    if (session?.blocked !== undefined) {
+      const text = session.blocked.shown ?? (session.blocked.isAutocommit ? 'autocommit' : 'prepares a statement')
+      activity.push({ connection: session.name, text, outcome: `waits for ${blockers.get(session)!.join(' and ')}` })
+    }
+    if (session?.pause === 'before-commit' && activity.length > 0) {
+      const { outcome, ...last } = activity.pop()!
+      activity.push({ ...last, outcome: `${outcome ?? 'done'}, not yet committed` })
+    }
+    return { outputs, actions, activity }
+  }
+
+  private async accept(input: Extract<ServerInput, { kind: 'request' }>, log: StepLog): Promise<Session> {
+    const { connection, opening = '' } = input
+    const { database } = this
+    const frames = decodeFrames(Buffer.from(input.bytes, 'latin1'))
+    const statements = statementsIn(frames)
+    if (log.recorded === undefined) this.inspect(frames, log)
+    if (statements.some(changesStorage)) await database.noteSchemaChange()
+    if (!this.sessions.has(connection)) {
+      const pooled = await database.acquire(decodeStartup(Buffer.from(opening, 'latin1')))
+      this.sessions.set(connection, new Session(connection, opening, pooled, database))
+    }
+    const session = this.sessions.get(connection)!
+    const query = frames.find(({ type }) => type === 'Q')
+    log.isDivisible = log.recorded?.isDivisible ?? (!query || statements.length < 2 || (await this.parses(query)))
+    // A statement that was prepared earlier is not among `statements`.
+    const executions = frames.filter(({ type }) => type === 'Q' || type === 'B').length
+    const isBegin = statements.length === 1 && executions <= 1 && statements.every(beginsTransaction)
+    log.isLocal = isBegin && !session.isOpen && !this.progress.isTimed
+    log.begins = !session.isOpen
+    session.accept(frames, log.isDivisible)
+    return session
+  }
+
+  /** Refuses what is not supported, and notices the first use of the clock. */
+  private inspect(frames: readonly Frame[], log: StepLog): void {
+    const { features } = this.database.schema
+    const statements = statementsIn(frames)
+    for (const statement of statements) features.expectSupported(statement)
+    if (this.progress.isTimed) return
+    const values = frames.flatMap((frame) => (frame.type === 'B' ? readBind(frame).values : []))
+    const use =
+      statements.map((statement) => features.clockUseOf(statement)).find(Boolean) ??
+      (values.some((value) => /^now(\(\))?$/i.test(String(value))) ? "the parameter 'now'" : undefined)
+    if (use === undefined) return
+    if (this.clock === undefined) throw missingClock(use)
+    this.progress.isTimed = true
+    if (this.sorted().filter(({ isOpen }) => isOpen).length > 1) log.assumptions.add(ASSUMPTIONS.tie)
+  }
+
+  /** The server parses a whole query before it runs any statement. Parse does the same, and then refuses several. */
+  private async parses({ body }: Frame): Promise<boolean> {
+    const { reader } = this.database
+    reader.write(Buffer.concat([encodeFrame('P', `\0${readStrings(body, 1).strings[0]}\0\0\0`), SYNC]))
+    const error = (await reader.receive(afterReady())).find(({ type }) => type === 'E')
+    return error !== undefined && readErrorFields(error).R === 'exec_parse_message'
+  }
+
+  private async run(session: Session, nowMs: number, log: StepLog, kind = 'run'): Promise<void> {
+    const { name: connection, state } = session
+    const { recorded } = log
+    if (log.begins && this.progress.isTimed) this.progress.offsetMs++
+    const hasTimeout = () => Object.values(state.timeouts).some(Boolean)
+    // The server's own timers compare with the clock, and must not find that they have expired.
+    const clockMs = session.blocked && hasTimeout() ? session.blockedAt.clockMs : nowMs + this.progress.offsetMs
+    log.clockMs = recorded?.clockMs ?? clockMs
+    log.session = session
+    this.clock?.set(log.clockMs)
+    const report = (text: string, outcome: string | undefined): void => {
+      log.activity.push({ connection, text, ...(outcome !== undefined && { outcome }) })
+      if (hasTimeout()) log.assumptions.add(ASSUMPTIONS.timeout)
+    }
+    const mayBlock = recorded?.blocks ?? this.sessions.size > 1
+    const reply = await session.advance({ mayBlock, recorded, report }, WAIT_FAILURES[kind])
+    if (session.blocked !== undefined) {
+      session.blockedAt = { nowMs, clockMs: log.clockMs }
+      const { lock, statement } = state.timeouts
+      if ((lock || statement) && this.clock === undefined) throw missingClock(`${lock ? 'lock' : 'statement'}_timeout`)
+    }
+    if (reply === undefined) return
+    log.outputs.push({ connection, bytes: joinFrames(reply).toString('latin1'), isReply: true })
+    if (session.isAbandoned) await this.close(connection, log)
+  }
+
+  private async close(name: string, log: StepLog): Promise<void> {
+    const session = this.sessions.get(name)
+    if (session === undefined) return
+    session.isAbandoned = true
+    if (session.isBusy) return
+    log.activity.push({ connection: name, text: 'is disconnected', ...(session.isOpen && { outcome: 'rolled back' }) })
+    await session.end()
+    this.sessions.delete(name)
+  }
+
+  private async notify(session: Session, log: StepLog): Promise<void> {
+    if (session.isOpen || !(session.state.mayListen || this.database.schema.features.hidesSessionState)) return
+    const frames = await session.takeNotifications()
+    if (frames.length === 0) return
+    log.outputs.push({ connection: session.name, bytes: joinFrames(frames).toString('latin1'), isReply: false })
+    for (const { body } of frames) {
+      const [channel, payload] = readStrings(body, 2, 4).strings
+      log.activity.push({ connection: session.name, text: `is notified on ${channel}${payload && `: ${payload}`}` })
+    }
+  }
+
+  private async observe(log: StepLog, effects: ServerEffects, origin: string): Promise<ServerStep> {
+    const { progress } = this
+    const { session, assumptions } = log
+    const sessions = this.sorted()
+    const isOpen = sessions.some((each) => each.isOpen)
+    const data = log.isLocal ? undefined : await this.observer.watch(isOpen)
+    if (data !== undefined && Object.keys(data).length < this.observer.queryCount) assumptions.add(ASSUMPTIONS.locked)
+    const settled = isOpen ? undefined : await this.settle(log, sessions, origin)
+    if (isOpen) progress.contents = ''
+    if (progress.isTimed && session !== undefined) assumptions.add(ASSUMPTIONS.clock)
+    const memo: Memo = {
+      progress: { ...progress },
+      clockMs: log.clockMs,
+      isDivisible: log.isDivisible,
+      pause: session?.pause,
+      blocks: session?.blocked !== undefined,
+      unlocked: settled?.unlocked ?? [],
+    }
+    return {
+      ...effects,
+      data,
+      fingerprint: settled?.fingerprint,
+      // A transaction keeps the time at which it began, and a wait its deadline.
+      readsClock: progress.isTimed || (session?.isOpen === true && (log.begins || memo.blocks)),
+      isLocal: log.isLocal,
+      assumptions: [...assumptions],
+      memo: memo as unknown as Json,
+    }
+  }
+
+  /** Reads the whole state, while no transaction is open. */
+  private async settle(log: StepLog, sessions: readonly Session[], origin: string) {
+    const { progress, database } = this
+    const schemaChanges = await database.refreshSchema()
+    if (schemaChanges !== progress.schemaChanges) Object.assign(progress, { schemaChanges, schemaOrigin: origin })
+    const dump = await this.observer.dump()
+    if (`${OWN_SCHEMA}.draws` in dump.sequences) log.assumptions.add(ASSUMPTIONS.random)
+    const contents = JSON.stringify([dump.rows, dump.sequences, progress.schemaOrigin])
+    const digest = hash('sha256', contents, 'base64')
+    // A lone read returns its millisecond, so that a poll leads back to the same state.
+    if (log.begins && progress.isTimed && digest === progress.contents) progress.offsetMs--
+    progress.contents = digest
+    const own = await fingerprintSessions(sessions, database.schema, dump)
+    return {
+      fingerprint: own === undefined ? undefined : `${contents} ${progress.isTimed} ${progress.offsetMs} ${own}`,
+      unlocked: sessions.filter(({ backend }) => !dump.locks.has(backend.pid)).map(({ name }) => name),
+    }
+  }
+}

@@ -1,0 +1,82 @@
+/** Removes from replies what differs between replays, and describes statements and replies for traces. */
+import { abbreviate } from './features.js'
+import { type Frame, makeErrorFrame, makeFrame, readColumns, readErrorFields, readValues } from './wire.js'
+
+const TEXT_TYPE = 25
+const STATEMENT_WIDTH_MAX = 200
+const VALUE_WIDTH_MAX = 40
+const OUTCOME_WIDTH_MAX = 160
+const ROWS_SHOWN_MAX = 3
+
+/** Masks the ids of processes, transactions and tables. Types that the program created, above `lastOid`, appear as text. */
+export function maskFrame(frame: Frame, lastOid: number): Frame {
+  const { type, body } = frame
+  const maskType = (at: number): void => {
+    if (body.readUInt32BE(at) > lastOid) body.writeUInt32BE(TEXT_TYPE, at)
+  }
+  if (type === 'A') body.writeInt32BE(0)
+  if (type === 't') for (let at = 2; at < body.length; at += 4) maskType(at)
+  if (type === 'T')
+    for (const { at } of readColumns(frame)) {
+      body.writeInt32BE(0, at)
+      maskType(at + 6)
+    }
+  if (type !== 'E' && type !== 'N') return frame
+  const fields = readErrorFields(frame)
+  const masked = Object.entries(fields).map(([code, text]) => {
+    const hasIds = code === 'D' && (fields.C!.startsWith('40') || fields.s === 'pg_catalog')
+    return [code, (hasIds ? text.replace(/\d+/g, '0') : text).replace(/\bpg_temp_\d+/g, 'pg_temp')]
+  })
+  return makeFrame(type, makeErrorFrame(Object.fromEntries(masked)).body)
+}
+
+/** As an SQL constant. A value in a binary format is shown in hexadecimal. */
+export function showSqlValue(value: Buffer | string | null): string {
+  if (value === null) return 'null'
+  const text = value.toString()
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: they mark a binary value
+  if (/[\0-\x08\x0e-\x1f\x7f\ufffd]/.test(text))
+    return abbreviate(`0x${Buffer.from(value).toString('hex')}`, VALUE_WIDTH_MAX)
+  return /^-?\d+(\.\d+)?$/.test(text) ? text : `'${abbreviate(text, VALUE_WIDTH_MAX).replaceAll("'", "''")}'`
+}
+
+/** With the parameters in place, or after the text if that has to be cut. */
+export function showStatement(sql: string, values: readonly (Buffer | null)[] = []): string {
+  const plain = sql.replace(/^\s*--.*$/gm, '').replace(/"([a-z_][a-z\d_]*)"/g, '$1')
+  const shown = values.map(showSqlValue)
+  const filled = abbreviate(
+    plain.replace(/\$(\d+)/g, (mark, number) => shown[number - 1] ?? mark),
+    Infinity,
+  )
+  if (filled.length <= STATEMENT_WIDTH_MAX) return filled
+  const start = abbreviate(plain, STATEMENT_WIDTH_MAX / 2)
+  return shown.length === 0 ? start : `${start} with ${abbreviate(shown.join(', '), STATEMENT_WIDTH_MAX / 2)}`
+}
+
+/** The error, the rows or the command tag of one statement; `undefined` if it only repeats the statement. */
+export function showOutcome(frames: readonly Frame[]): string | undefined {
+  const error = frames.find(({ type }) => type === 'E')
+  if (error !== undefined) {
+    const { C, M } = readErrorFields(error)
+    return abbreviate(`error ${C}: ${M}`, OUTCOME_WIDTH_MAX)
+  }
+  const description = frames.findLast(({ type }) => type === 'T')
+  const names = description === undefined ? [] : readColumns(description).map(({ name }) => `${name}: `)
+  const rows = frames.filter(({ type }) => type === 'D')
+  const shown = rows.slice(0, ROWS_SHOWN_MAX).map(
+    ({ body }) =>
+      `(${readValues(body)
+        .map((value, i) => `${names[i] ?? ''}${showSqlValue(value)}`)
+        .join(', ')})`,
+  )
+  if (rows.length > 0)
+    return abbreviate(`${rows.length > 1 ? `${rows.length} rows: ` : ''}${shown.join(', ')}`, OUTCOME_WIDTH_MAX)
+  const tag =
+    frames
+      .findLast(({ type }) => type === 'C')
+      ?.body.toString()
+      .slice(0, -1) ?? ''
+  const count = / (\d+)$/.exec(tag)?.[1]
+  if (count !== undefined) return count === '0' ? 'no rows' : `${count} ${count === '1' ? 'row' : 'rows'}`
+  return tag === 'ROLLBACK' ? 'rolled back' : undefined
+}

@@ -1,0 +1,79 @@
+/** Reads the tables, sequences and definitions of the database. */
+import type { Backend } from './backend.js'
+import { SchemaFeatures } from './features.js'
+
+/** Holds Faultline's own objects in the database. */
+export const OWN_SCHEMA = 'faultline_internal'
+
+export interface SchemaTable {
+  readonly oid: number
+  /** Qualified and quoted. */
+  readonly name: string
+  /** The columns that `INSERT` can set, quoted. */
+  readonly columns: string
+}
+
+export interface DatabaseSchema {
+  /** The relations that store rows: ordinary tables and leaf partitions. */
+  readonly tables: readonly SchemaTable[]
+  readonly sequences: readonly string[]
+  /** Whether sessions hold state that others cannot read: temporary objects, or cached values of sequences. */
+  readonly isOpaque: boolean
+  readonly features: SchemaFeatures
+}
+
+const NAME = `format('%I.%I', n.nspname, c.relname)`
+const RELATIONS = 'pg_class c join pg_namespace n on n.oid = c.relnamespace'
+const IS_USERS = `n.nspname !~ '^(pg_|information_schema$|${OWN_SCHEMA}$)'`
+
+export const TABLES_QUERY = `select c.oid, ${NAME},
+    (select string_agg(quote_ident(attname), ',' order by attnum) from pg_attribute
+     where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''),
+    (select string_agg(attname, ',' order by attnum) from pg_attribute join pg_index on indrelid = attrelid
+     where attrelid = c.oid and indisprimary and attnum = any(indkey))
+  from ${RELATIONS} where c.relkind = 'r' and ${IS_USERS} order by 2`
+
+/** The objects that `initdb` creates have lower ids. */
+const FIRST_USER_OID = 16_384
+
+const DEFINITIONS_QUERY = `
+  select proname, coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)) || ' ' || coalesce(pg_get_expr(proargdefaults, 0), ''), 't'
+    from pg_proc p join pg_namespace n on n.oid = pronamespace join pg_language l on l.oid = prolang
+    where p.oid >= ${FIRST_USER_OID} and ${IS_USERS} and lanname not in ('c', 'internal')
+  union all select relname, text, 'f' from ${RELATIONS} join (
+    select adrelid, pg_get_expr(adbin, adrelid) from pg_attrdef
+    union all select conrelid, pg_get_constraintdef(oid) from pg_constraint where contype = 'c'
+    union all select tgrelid, pg_get_triggerdef(oid) from pg_trigger where not tgisinternal
+    union all select ev_class, pg_get_ruledef(oid) from pg_rewrite where oid >= ${FIRST_USER_OID}
+    union all select polrelid, concat(pg_get_expr(polqual, polrelid), ' ', pg_get_expr(polwithcheck, polrelid)) from pg_policy
+    union all select attrelid, typdefault from pg_attribute join pg_type t on t.oid = atttypid
+      where typdefault is not null and attrelid >= ${FIRST_USER_OID}
+    union all select inhparent, inhrelid::regclass::text from pg_inherits
+    union all select confrelid, conrelid::regclass::text from pg_constraint
+      where contype = 'f' and (confdeltype not in ('a', 'r') or confupdtype not in ('a', 'r'))
+    union all select ftrelid, 'create foreign table' from pg_foreign_table
+  ) as definitions (owner, text) on owner = c.oid where ${IS_USERS}
+  order by 1, 2`
+
+const OPAQUE_QUERY = `select exists (select from pg_sequence where seqcache > 1)
+  or exists (select from pg_depend d join pg_namespace n on n.oid = refobjid
+             where refclassid = 'pg_namespace'::regclass and nspname ~ '^pg_temp_')`
+
+/** Must not be called while a transaction may hold exclusive locks. */
+export async function readSchema(monitor: Backend): Promise<DatabaseSchema> {
+  const tables = await monitor.run(TABLES_QUERY)
+  const sequences = await monitor.run(
+    `select ${NAME} from ${RELATIONS} where c.relkind = 'S' and ${IS_USERS} order by 1`,
+  )
+  const definitions = await monitor.run(DEFINITIONS_QUERY)
+  return {
+    tables: tables.map(([oid, name, columns]) => ({ oid: Number(oid), name: name!, columns: columns ?? '' })),
+    sequences: [`${OWN_SCHEMA}.draws`, ...sequences.map(([name]) => name!)],
+    isOpaque: (await monitor.run(OPAQUE_QUERY))[0]![0] === 't',
+    features: new SchemaFeatures(
+      definitions.map(([name, text, kind]) => ({ name: name!, text: text!, isFunction: kind === 't' })),
+    ),
+  }
+}
+
+export const quoteLiteral = (text: string): string => `E'${text.replace(/['\\]/g, '$&$&')}'`

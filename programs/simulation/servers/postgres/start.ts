@@ -1,0 +1,98 @@
+/** Starts a private PostgreSQL, and runs `setup` in it. */
+import { randomBytes } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { PostgresqlProcess, startOnFreePort, UNPRIVILEGED } from '../../../../systems/servers/index.js'
+import { missingClock } from '../clock.js'
+import type { ServerDriver } from '../driver.js'
+import type { ServerHost } from '../host.js'
+import { Backend } from './backend.js'
+import { DATABASE_NAME, Database, SUPERUSER } from './database.js'
+import { BEFORE_SETUP } from './instrumentation.js'
+import { DatabaseObserver } from './observer.js'
+import { PostgresDriver } from './postgres-driver.js'
+import { runSetup } from './run-setup.js'
+import type { SetupStep } from './setup.js'
+import { splitStatements } from './statements.js'
+
+export interface PostgresSpec {
+  readonly setup: readonly SetupStep[]
+  readonly watch: Readonly<Record<string, string>>
+}
+
+/** Nothing runs in the background or in parallel, nothing is durable, and Faultline finds deadlocks itself. */
+const SETTINGS = `
+  autovacuum = off
+  jit = off
+  max_parallel_workers_per_gather = 0
+  max_parallel_maintenance_workers = 0
+  max_logical_replication_workers = 0
+  synchronize_seqscans = off
+  deadlock_timeout = 24d
+  fsync = off
+  full_page_writes = off
+  wal_level = minimal
+  max_wal_senders = 0
+  min_wal_size = 4MB
+  max_wal_size = 16MB
+  checkpoint_completion_target = 0
+  checkpoint_warning = 0
+  track_counts = off
+  update_process_title = off
+  log_min_messages = fatal
+  log_min_error_statement = panic
+  password_encryption = md5
+  timezone = UTC
+  datestyle = 'iso, mdy'
+  default_text_search_config = 'pg_catalog.english'
+`
+
+class SimulationServer extends PostgresqlProcess {
+  /** A reset may open connections, and SCRAM would cost more than the rest of it. */
+  async prepare(): Promise<void> {
+    await this.initialize(SETTINGS, ['-A', 'md5', '--wal-segsize=1'])
+    this.writePrivateFile(join(this.folder, 'pg_hba.conf'), 'host all all 127.0.0.1/32 password\n')
+  }
+
+  protected override async ping(): Promise<void> {
+    const backend = await Backend.open({ port: this.port, password: this.options.password! }, { user: SUPERUSER })
+    backend.close()
+  }
+}
+
+export async function startPostgres(
+  { setup, watch }: PostgresSpec,
+  { supervisor, clock }: ServerHost,
+): Promise<ServerDriver> {
+  const password = randomBytes(16).toString('hex')
+  const { port, folder } = await startOnFreePort(async (free) => {
+    const server = new SimulationServer({
+      supervisor,
+      name: 'postgres',
+      port: free,
+      owner: UNPRIVILEGED,
+      password,
+      env: clock?.env,
+    })
+    await server.prepare()
+    return server
+  })
+  clock?.unlinkSharedMemory(Number.parseInt(readFileSync(join(folder, 'postmaster.pid'), 'utf8'), 10))
+  const address = { port, password }
+  const admin = await Backend.open(address, { user: SUPERUSER, database: 'template1' })
+  const version = (await admin.run('show server_version'))[0]![0]!.split(' ')[0]
+  await admin.run(`alter database postgres rename to ${DATABASE_NAME}`)
+  const backend = await Backend.open(address, { user: SUPERUSER, database: DATABASE_NAME })
+  await backend.run(BEFORE_SETUP)
+  await runSetup(setup, address, backend, supervisor, clock !== undefined)
+  backend.close()
+
+  const database = await Database.adopt(address, admin)
+  const observer = new DatabaseObserver(database, watch)
+  const clockUse = Object.values(watch)
+    .flatMap(splitStatements)
+    .map((statement) => database.schema.features.clockUseOf(statement))
+    .find(Boolean)
+  if (clockUse !== undefined && clock === undefined) throw missingClock(clockUse)
+  return PostgresDriver.create(`PostgreSQL ${version}`, database, observer, clock, clockUse !== undefined)
+}

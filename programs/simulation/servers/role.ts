@@ -1,0 +1,151 @@
+/** Presents a real server to the kernel as a role. */
+import { fromJS, type RecordOf } from 'immutable'
+import { Choice, type ErasedRole, type RoleRuntime, type RoleStimulus, type Transition } from '../../../kernel/index.js'
+import { probeTimes } from '../nodes/node-transition.js'
+import type { LoadedProgram, NodeContext } from '../nodes/program.js'
+import type { FrozenValue, ServiceRole } from '../types.js'
+import { ConnectionTable } from './connections.js'
+import type { ServerSpec } from './driver.js'
+import { describeRowChanges } from './row-changes.js'
+import { SERVER_TIMER, type ServerMessage, ServerState, ServerTransition } from './server-transition.js'
+import type { ServerGraph } from './state-graph.js'
+
+/** The state of a real server as properties read it. `data` has the committed results of `watch`. */
+export type ServerNodeState<Data> = RecordOf<{ data: FrozenValue<Data> }>
+
+/** A real server. Programs reach it through their driver, with the name of its node as the host. */
+export type ServerRole<Data> = ServiceRole<Record<never, never>, ServerNodeState<Data>>
+
+export interface DeclaredServer {
+  readonly spec: ServerSpec
+  /** The version of the installed program. Throws if there is none. */
+  version(): string
+}
+
+export const declaredServers = new WeakMap<ErasedRole, DeclaredServer>()
+
+/** Nothing starts until a simulation needs a state of the server. */
+export function serverRole<Data>(spec: ServerSpec, version: () => string): ServerRole<Data> {
+  const definition: ErasedRole = { reliable: true, init: () => ServerState() }
+  declaredServers.set(definition, { spec, version })
+  return { definition } as never
+}
+
+/** A step that the server can take without a message, by its label. */
+type Option = readonly [label: string, take: () => ServerTransition]
+
+export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRole {
+  const handlers = new ServerHandlers(program, spec)
+  const unguarded =
+    <Args extends unknown[], Result>(handle: (...args: Args) => Result) =>
+    (...args: Args) =>
+      program.unguarded(() => handle(...args))
+  const receive = unguarded((state: ServerState, message: ServerMessage, context: NodeContext) =>
+    handlers.finish(handlers.begin(state, context).receive(message), context),
+  )
+  const choose = (options: readonly Option[], context: NodeContext) =>
+    new Choice(options.map(([label, take]) => [label, handlers.finish(take(), context)]))
+  // The node is reliable, so the hooks for crashes are never called.
+  const runtime: Partial<RoleRuntime> = {
+    isServer: true,
+    isDue: (state: ServerState, now, context: NodeContext) => handlers.timeouts(state, context, now).length > 0,
+    isWaiting: () => false,
+    allows: (event, state: ServerState, context: NodeContext) =>
+      event === 'proceed' && handlers.freeSteps(state, context).length > 0,
+    proceed: unguarded((state: ServerState, context: NodeContext) =>
+      choose(handlers.freeSteps(state, context), context),
+    ),
+    describe: () => [],
+    traffic: (before: ServerState, _, stimulus, context: NodeContext) => handlers.traffic(before, stimulus, context),
+    version: (context: NodeContext) => handlers.graphOf(context).version,
+  }
+  return {
+    reliable: true,
+    hidden: ['vertex', 'connections'],
+    init: unguarded((context: NodeContext) => handlers.init(context)),
+    receive: { request: receive, reset: receive, disconnect: receive },
+    timeout: {
+      [SERVER_TIMER]: unguarded((state: ServerState, context: NodeContext) =>
+        choose(handlers.timeouts(state, context), context),
+      ),
+    },
+    runtime: runtime as RoleRuntime,
+  }
+}
+
+class ServerHandlers {
+  constructor(
+    private readonly program: LoadedProgram,
+    private readonly spec: ServerSpec,
+  ) {}
+
+  graphOf(context: NodeContext): ServerGraph {
+    return this.program.serverGraphOf(context, this.spec)
+  }
+
+  init(context: NodeContext): ServerState {
+    const { initial, assumptions } = this.graphOf(context)
+    this.note(assumptions, context)
+    return ServerState({ data: fromJS(JSON.parse(initial.data)) as never, vertex: initial.key })
+  }
+
+  begin(state: ServerState, context: NodeContext): ServerTransition {
+    const clock = this.program.clockOf?.(context.config)
+    const nowMs = () => (clock === undefined ? (probeTimes.get(context) ?? 0) : context.now * clock.tickMs)
+    return new ServerTransition(this.graphOf(context), state, nowMs)
+  }
+
+  finish(transition: ServerTransition, context: NodeContext): Transition<ServerState> {
+    this.note(transition.edge?.step.assumptions ?? [], context)
+    return transition.finish()
+  }
+
+  freeSteps(state: ServerState, context: NodeContext): Option[] {
+    const actions = this.graphOf(context)
+      .vertexOf(state.vertex)
+      .actions.filter(({ dueMs }) => dueMs === undefined)
+    const ready = new ConnectionTable(state.connections).readyNames()
+    return [
+      ...actions.map(({ id, label }): Option => [label, () => this.begin(state, context).act(id)]),
+      ...ready.map((name): Option => [`the next request of ${name}`, () => this.begin(state, context).serve(name)]),
+    ]
+  }
+
+  timeouts(state: ServerState, context: NodeContext, now?: number): Option[] {
+    const clock = this.program.clockOf?.(context.config)
+    const limitMs = clock === undefined ? Infinity : (now ?? context.now) * clock.tickMs
+    return this.graphOf(context)
+      .vertexOf(state.vertex)
+      .actions.filter(({ dueMs }) => dueMs !== undefined && dueMs <= limitMs)
+      .map(({ id, label }) => [label, () => this.begin(state, context).act(id)])
+  }
+
+  /** Takes the step again. It is cached, but its states alone do not identify it. */
+  traffic(
+    before: ServerState,
+    { message, choice, now }: RoleStimulus,
+    given: NodeContext,
+  ): ReturnType<NonNullable<RoleRuntime['traffic']>> {
+    const context: NodeContext = Object.create(given, { now: { value: now } })
+    const options = [...this.freeSteps(before, context), ...this.timeouts(before, context)]
+    const { edge } =
+      message === undefined
+        ? options.find(([label]) => label === choice)![1]()
+        : this.begin(before, context).receive(message as ServerMessage)
+    if (edge === undefined) return { statements: [] }
+    const graph = this.graphOf(context)
+    const rows = describeRowChanges(graph.contentsAt(edge.from), graph.contentsAt(edge.to))
+    return {
+      ...(edge.input.kind === 'request' && { starts: edge.input.connection }),
+      statements: edge.step.activity,
+      ...(rows.length > 0 && { rows }),
+    }
+  }
+
+  private note(assumptions: readonly string[], context: NodeContext): void {
+    for (const assumption of assumptions) {
+      const text = `${context.self} (${this.graphOf(context).version}) ${assumption}`
+      this.program.note('real-server', text, () => text)
+    }
+  }
+}

@@ -1,0 +1,67 @@
+/** The synchronous bridge to the thread that owns a server. Handlers cannot await, so they block until it answers. */
+import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
+import { KernelBug } from '../../../kernel/index.js'
+import { programUrl } from '../../../runner/platform/index.js'
+import { SandboxError } from '../sandbox/errors.js'
+import type { ServerSpec } from './driver.js'
+import type { ServerAnswer, ServerJob, ServerThreadData } from './thread-protocol.js'
+
+/** A test file may declare many servers. The least recently used are stopped, and start again on demand. */
+const RUNNING_MAX = 6
+const ANSWER_TIMEOUT_MS = 600_000
+
+const running = new Map<string, ServerThread>()
+
+export class ServerThread {
+  /** The key of the state that the server is in; `undefined` if it needs a reset. */
+  position: string | undefined
+  /** The number of inputs that it has applied, without replays. */
+  appliedCount = 0
+  private readonly worker: Worker
+  private readonly port: MessagePort
+  private readonly signal = new Int32Array(new SharedArrayBuffer(4))
+
+  private constructor(
+    spec: ServerSpec,
+    private readonly id: string,
+  ) {
+    const { port1, port2 } = new MessageChannel()
+    const workerData: ServerThreadData = { spec, port: port2, signal: this.signal }
+    this.port = port1
+    this.worker = new Worker(programUrl('programs/simulation/servers/thread-main'), {
+      workerData,
+      transferList: [port2],
+      execArgv: [],
+    })
+    this.worker.unref()
+  }
+
+  /** Returns the thread for this id, which must determine `spec`. */
+  static of(spec: ServerSpec, id: string): ServerThread {
+    const thread = running.get(id) ?? new ServerThread(spec, id)
+    running.delete(id)
+    running.set(id, thread)
+    if (running.size > RUNNING_MAX) running.values().next().value!.stop()
+    return thread
+  }
+
+  /** `node` names the server in errors. */
+  perform<Result>(job: ServerJob, node: string): Result {
+    Atomics.store(this.signal, 0, 0)
+    this.port.postMessage(job)
+    if (Atomics.wait(this.signal, 0, 0, ANSWER_TIMEOUT_MS) === 'timed-out') {
+      this.stop()
+      throw new SandboxError(`${node}: the server did not answer within ${ANSWER_TIMEOUT_MS / 1000} s`)
+    }
+    const answer = receiveMessageOnPort(this.port)!.message as ServerAnswer
+    if ('result' in answer) return answer.result as Result
+    if (answer.isExpected) throw new SandboxError(`${node}: ${answer.error}`)
+    this.stop()
+    throw new KernelBug(`the driver of ${node} failed: ${answer.error}`)
+  }
+
+  private stop(): void {
+    running.delete(this.id)
+    void this.worker.terminate()
+  }
+}

@@ -1,0 +1,142 @@
+/**
+ * The known states of a real server, and the steps between them. A server cannot be copied, so to take a new step from
+ * a state, it is reset and the inputs that first led there are replayed. Every replay is compared with the recording.
+ */
+import { hash } from 'node:crypto'
+import { KernelBug } from '../../../kernel/index.js'
+import type { ServerContents, ServerEvent, ServerInput, ServerSpec, ServerStep } from './driver.js'
+import { ServerThread } from './server-thread.js'
+import type { RecordedStep, ServerJob, ServerStart } from './thread-protocol.js'
+
+/** The first steps of a server are all replayed, so that a simulation without branches is checked too. */
+const REPLAYED_FIRST = 20
+
+export interface ServerEdge extends RecordedStep {
+  readonly from: ServerVertex
+  readonly to: ServerVertex
+}
+
+export interface ServerVertex {
+  /** Depends only on the fingerprint or the inputs, so it is the same in every thread. */
+  readonly key: string
+  /** Identifies the state without the local requests in `locals`. */
+  readonly shared: string
+  /** For each connection, the local requests since its last other input. Their order among connections is irrelevant. */
+  readonly locals: Readonly<Record<string, string>>
+  /** The results of `watch`, as JSON text. */
+  readonly data: string
+  readonly actions: ServerStep['actions']
+  /** The step that first led here. Absent in the initial state. */
+  via?: ServerEdge
+}
+
+export class ServerGraph {
+  readonly initial: ServerVertex
+  readonly version: string
+  readonly assumptions: readonly string[]
+  private readonly vertices = new Map<string, ServerVertex>()
+  private readonly edges = new Map<string, ServerEdge>()
+  /** The text behind each key, to rule out collisions. */
+  private readonly texts = new Map<string, string>()
+  private readonly threadId: string
+
+  constructor(
+    private readonly spec: ServerSpec,
+    private readonly node: string,
+  ) {
+    this.threadId = `${node} ${hash('sha256', JSON.stringify(spec))}`
+    const { version, initial } = this.thread().perform<ServerStart>({ resets: false, replays: [], task: 'start' }, node)
+    const key = this.keyOf(`=${initial.fingerprint ?? ''}`)
+    this.initial = { key, shared: key, locals: {}, data: JSON.stringify(initial.data ?? {}), actions: initial.actions }
+    this.vertices.set(key, this.initial)
+    this.version = version
+    this.assumptions = initial.assumptions ?? []
+  }
+
+  get size(): number {
+    return this.edges.size
+  }
+
+  vertexOf(key: string): ServerVertex {
+    const vertex = this.vertices.get(key)
+    if (vertex === undefined) throw new KernelBug('a state of a server was used outside its system')
+    return vertex
+  }
+
+  /** Returns the step for an event. The time distinguishes steps only if they read the clock. */
+  follow(from: ServerVertex, event: ServerEvent, readClock: () => number): ServerEdge {
+    const timeless = JSON.stringify(event)
+    const anyTime = this.edges.get(from.key + timeless)
+    if (anyTime !== undefined) return anyTime
+    const nowMs = readClock()
+    const timed = `${timeless}${nowMs}`
+    const known = this.edges.get(from.key + timed)
+    if (known !== undefined) return known
+    const input: ServerInput = { ...event, nowMs }
+    const thread = this.thread()
+    const full = this.performAt<ServerStep>(thread, from, { input, origin: from.key + timed })
+    const inputText = full.readsClock ? timed : timeless
+    const to = this.successorOf(from, event, inputText, full)
+    const { data: _, fingerprint: __, ...step } = full
+    const edge: ServerEdge = { from, to, input, step }
+    if (to !== this.initial) to.via ??= edge
+    this.edges.set(from.key + inputText, edge)
+    if (++thread.appliedCount > REPLAYED_FIRST) thread.position = to.key
+    return edge
+  }
+
+  contentsAt(vertex: ServerVertex): ServerContents {
+    const thread = this.thread()
+    const contents = this.performAt<ServerContents>(thread, vertex, 'contents')
+    thread.position = vertex.key
+    return contents
+  }
+
+  private thread(): ServerThread {
+    return ServerThread.of(this.spec, this.threadId)
+  }
+
+  private performAt<Result>(thread: ServerThread, vertex: ServerVertex, task: ServerJob['task']): Result {
+    const replays: RecordedStep[] = []
+    let start = vertex
+    for (; start.key !== thread.position && start.via !== undefined; start = start.via.from)
+      replays.push({ input: start.via.input, step: start.via.step })
+    const resets = start.key !== thread.position
+    thread.position = undefined
+    return thread.perform<Result>({ resets, replays: replays.reverse(), task }, this.node)
+  }
+
+  private successorOf(from: ServerVertex, event: ServerEvent, inputText: string, step: ServerStep): ServerVertex {
+    const { shared, locals } = this.identityAfter(from, event, inputText, step)
+    const entries = Object.entries(locals).sort(([a], [b]) => (a < b ? -1 : 1))
+    const key = entries.length === 0 ? shared : this.keyOf(`+${shared}${JSON.stringify(entries)}`)
+    const data = step.data === undefined ? from.data : JSON.stringify({ ...JSON.parse(from.data), ...step.data })
+    if (!this.vertices.has(key)) this.vertices.set(key, { key, shared, locals, data, actions: step.actions })
+    return this.vertices.get(key)!
+  }
+
+  private identityAfter(
+    { shared, locals }: ServerVertex,
+    event: ServerEvent,
+    inputText: string,
+    { fingerprint, isLocal }: ServerStep,
+  ): Pick<ServerVertex, 'shared' | 'locals'> {
+    if (fingerprint !== undefined) return { shared: this.keyOf(`=${fingerprint}`), locals: {} }
+    if (isLocal && event.kind === 'request') {
+      const own = this.keyOf(`.${locals[event.connection] ?? ''} ${inputText}`)
+      return { shared, locals: { ...locals, [event.connection]: own } }
+    }
+    const involved = event.kind === 'request' ? [event.connection] : event.kind === 'close' ? event.connections : []
+    return {
+      shared: this.keyOf(`>${shared} ${involved.map((name) => locals[name] ?? '')} ${inputText}`),
+      locals: Object.fromEntries(Object.entries(locals).filter(([name]) => !involved.includes(name))),
+    }
+  }
+
+  private keyOf(text: string): string {
+    const key = hash('sha256', text, 'base64url').slice(0, 20)
+    if (!this.texts.has(key)) this.texts.set(key, text)
+    else if (this.texts.get(key) !== text) throw new KernelBug(`two states of a server have the digest ${key}`)
+    return key
+  }
+}

@@ -1,0 +1,32 @@
+/** Messages between a simulation and the thread that owns its server. */
+import type { MessagePort } from 'node:worker_threads'
+import type { ServerContents, ServerInput, ServerSpec, ServerStep } from './driver.js'
+
+export interface ServerThreadData {
+  readonly spec: ServerSpec
+  readonly port: MessagePort
+  /** Set to 1 once the answer is in the port. */
+  readonly signal: Int32Array
+}
+
+export interface RecordedStep {
+  readonly input: ServerInput
+  readonly step: ServerStep
+}
+
+/** Brings the server to a state, and then applies an input or reads the rows. */
+export interface ServerJob {
+  readonly resets: boolean
+  readonly replays: readonly RecordedStep[]
+  readonly task: { readonly input: ServerInput; readonly origin: string } | 'start' | 'contents'
+}
+
+export interface ServerStart {
+  readonly version: string
+  readonly initial: ServerStep
+}
+
+export type ServerAnswer =
+  | { readonly result: ServerStep | ServerStart | ServerContents }
+  /** `isExpected` if the message is for the user; otherwise it is a stack trace. */
+  | { readonly error: string; readonly isExpected: boolean }
