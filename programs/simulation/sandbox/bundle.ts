@@ -8,7 +8,7 @@ import { recordProgram } from '../../../runner/loading/index.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
-import { LOCATION_MARKERS, locateModules } from './package-files.js'
+import { LOCATION_MARKERS, locateModules, moduleStartsOf } from './package-files.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
 
 export interface ProgramBundle extends InstrumentedCode {
@@ -92,7 +92,8 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
     )
     const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
     const code = locateModules(completeGlobLookup(textOf('.js')), Object.keys(metafile.inputs))
-    const instrumented = instrument(code, textOf('.js.map'))
+    const moduleStarts = moduleStartsOf(code, Object.keys(metafile.inputs))
+    const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(textOf('.js.map')), moduleStarts }))
     expectInitialisedImports(textOf('.js'), textOf('.js.map'), metafile.inputs, folder)
     const files = Object.keys(metafile.inputs).flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
     recordProgram({ entry: resolve(file), files, aliases: Object.values(alias) })

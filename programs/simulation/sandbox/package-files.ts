@@ -2,8 +2,8 @@
  * Gives packages read-only access to their own files, such as Lua scripts and migrations. In the sandbox a package lies
  * under `/node_modules`, so that nothing depends on the paths of this machine.
  */
-import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { join, posix, resolve } from 'node:path'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { dirname, join, posix, resolve } from 'node:path'
 import type { PackageEntry } from '../guest/environment/boundary.js'
 
 /** The bundler writes these in place of a module's location, and `locateModules` replaces them. */
@@ -18,7 +18,7 @@ export const LOCATION_MARKERS = {
 /** All of the user's modules have this path. */
 const OWN_PATH = '/program.js'
 
-const packageFolderOf = (file: string): string | undefined => /.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0]
+export const packageFolderOf = (file: string): string | undefined => /.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0]
 
 /** The path in the sandbox of each package among `files`, by its folder. */
 function mountPointsOf(files: readonly string[]): Map<string, string> {
@@ -45,6 +45,17 @@ export function locateModules(code: string, files: readonly string[]): string {
   })
 }
 
+/** The first line of each module in the bundle, one-based, with its file. */
+export function moduleStartsOf(code: string, files: readonly string[]): [line: number, file: string][] {
+  const known = new Set(files)
+  return code.split('\n').flatMap((text, i) => (text.startsWith('// ') && known.has(text.slice(3)) ? [[i + 1, text.slice(3)]] : []))
+}
+
+function nearestManifest(folder: string): string {
+  const path = join(folder, 'package.json')
+  return existsSync(path) || dirname(folder) === folder ? path : nearestManifest(dirname(folder))
+}
+
 function readEntry(path: string): PackageEntry {
   try {
     if (!statSync(path).isDirectory()) return { kind: 'file', bytes: readFileSync(path, 'latin1') }
@@ -67,13 +78,23 @@ export class PackageFiles {
     this.mounts = mountPointsOf(files)
   }
 
-  /** Returns `undefined` for a path outside the bundled packages. */
-  read(given: string): PackageEntry | undefined {
-    if (!this.entries.has(given)) {
-      const path = posix.normalize(given)
-      const mount = [...this.mounts].find(([, point]) => `${path}/`.startsWith(`${point}/`))
-      this.entries.set(given, mount && readEntry(join(resolve(this.folder, mount[0]), path.slice(mount[1].length))))
+  /**
+   * Returns `undefined` for a path outside the bundled packages. Packages look for their settings in the project's
+   * manifest, so for them the working directory exists and holds that file.
+   */
+  read(given: string, isForPackage: () => boolean): PackageEntry | undefined {
+    const path = posix.resolve('/', given)
+    if (path === '/') return given !== '' && isForPackage() ? { kind: 'folder' } : undefined
+    if (path === '/package.json' && !isForPackage()) return undefined
+    if (!this.entries.has(path)) {
+      const real = path === '/package.json' ? nearestManifest(this.folder) : this.realPathOf(path)
+      this.entries.set(path, real === undefined ? undefined : readEntry(real))
     }
-    return this.entries.get(given)
+    return this.entries.get(path)
+  }
+
+  private realPathOf(path: string): string | undefined {
+    const mount = [...this.mounts].find(([, point]) => `${path}/`.startsWith(`${point}/`))
+    return mount && join(resolve(this.folder, mount[0]), path.slice(mount[1].length))
   }
 }

@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path'
 import type { BuildFailure, Message, Metafile } from 'esbuild'
 import type { ImportKind } from '../guest/environment/boundary.js'
 import { type Aliases, expandAliases, isFilePath } from './aliases.js'
+import { packageFolderOf } from './package-files.js'
 
 type Modules = Metafile['inputs']
 type Build<Result> = (resolution: { alias: Record<string, string>; external: string[] }) => Result
@@ -27,8 +28,6 @@ function resolveFrom(importer: string, id: string): string | undefined {
     return undefined
   }
 }
-
-const packageFolderOf = (file: string): string | undefined => /.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0]
 
 const hasNativeCode = (folder: string, packageFolder: string | undefined): boolean =>
   packageFolder !== undefined && existsSync(resolve(folder, packageFolder, 'binding.gyp'))

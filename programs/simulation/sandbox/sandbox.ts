@@ -97,7 +97,7 @@ export class Sandbox {
       structuredClone: (value, options) => structuredClone(value, options as undefined),
       classifyImport: (id, callers) => imports.classify(id, callers),
       probeFile: (path, frames) => fileProbes.probe(path, frames),
-      readPackageFile: (path) => packageFiles.read(path),
+      readPackageFile: (path, isForPackage) => packageFiles.read(path, isForPackage),
       isPool: memoized((folder) => isPoolPackage(resolve(this.bundle.folder, folder))),
       noteUnsetVariable: (name) => void this.absences.add(describeUnsetVariable(name)),
       locate: createLocator(this.bundle.sourceMap),

@@ -32,7 +32,8 @@ export type ImportKind = 'builtin' | 'native' | 'missing' | 'missing-esm' | 'amb
 /** `bytes` is Latin-1 text. */
 export type PackageEntry =
   | { readonly kind: 'file'; readonly bytes: string }
-  | { readonly kind: 'folder'; readonly names: readonly string[] }
+  /** The working directory has no `names`, since it cannot be listed. */
+  | { readonly kind: 'folder'; readonly names?: readonly string[] }
   | { readonly kind: 'missing' }
 
 export interface Host {
@@ -50,7 +51,7 @@ export interface Host {
   /** Returns why `path` cannot be reported as absent, if so. `frames` are those of the caller. */
   probeFile(path: string, frames: readonly ProgramLine[]): string | undefined
   /** Returns `undefined` for a path outside the bundled packages. */
-  readPackageFile(path: string): PackageEntry | undefined
+  readPackageFile(path: string, isForPackage: () => boolean): PackageEntry | undefined
   /** Whether the package in this folder keeps a pool of connections. */
   isPool(folder: string): boolean
   /** Records that the program read an environment variable that is not set, or without a name, that it listed them. */

@@ -140,6 +140,9 @@ export function requireModule(id: string): unknown {
 requireModule.resolve = (id: string) => {
   const kind = running.host.classifyImport(id, captureFrames)
   if (kind === 'builtin') return id
+  // Packages test whether an optional one is installed in this way.
+  if (kind !== 'missing' && running.host.readPackageFile(`/node_modules/${id}`, () => false)?.kind === 'folder')
+    return `/node_modules/${id}`
   return kind === 'missing' ? requireModule(id) : refuseUse('require.resolve is not simulated', id)
 }
 Object.freeze(requireModule)

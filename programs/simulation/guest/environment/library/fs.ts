@@ -5,7 +5,7 @@
 import type { PackageEntry } from '../boundary.js'
 import { addStandIns, captureFrames, finishInPool, refuseApi, refuseUse, running } from '../core.js'
 import { hostModule } from './bridge.js'
-import type * as PackageReads from './package-reads.js'
+import { PACKAGE_READS, packageEntryAt } from './package-reads.js'
 import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
 type Options = string | number | { flag?: string | number; throwIfNoEntry?: boolean } | undefined
@@ -29,12 +29,12 @@ function textOf(path: unknown): string | undefined {
   return typeof path === 'string' || path instanceof Uint8Array ? String(path) : undefined
 }
 
-const isInPackage = (path: unknown): boolean => running.host.readPackageFile(textOf(path) ?? '') !== undefined
+const isInPackage = (path: unknown): boolean => packageEntryAt(textOf(path) ?? '') !== undefined
 
 /** Refuses a file of the user's that exists. */
 function lookUp(api: string, path: unknown): { text: string; entry: PackageEntry } {
   const text = textOf(path) ?? refuseApi(api, 'fs')
-  const entry = running.host.readPackageFile(text)
+  const entry = packageEntryAt(text)
   const obstacle = entry === undefined ? running.host.probeFile(text, captureFrames()) : undefined
   if (obstacle !== undefined) refuseUse(`${api} is not simulated, and ${obstacle}`, 'fs')
   return { text, entry: entry ?? { kind: 'missing' } }
@@ -46,7 +46,7 @@ function reading(name: string, syscall: string, api: string): (path: unknown, op
     if (!READ_FLAGS.includes(name === 'open' ? options : fields?.flag)) refuseApi(api, 'fs')
     const { text, entry } = lookUp(api, path)
     if (entry.kind !== 'missing') {
-      const read = (require('./package-reads.js') as typeof PackageReads).PACKAGE_READS[name] ?? refuseApi(api, 'fs')
+      const read = PACKAGE_READS[name] ?? refuseApi(api, 'fs')
       return read(
         entry,
         text,

@@ -1,13 +1,17 @@
 /** The reads of `node:fs` for the files of packages. */
 
 import type { PackageEntry } from '../boundary.js'
-import { running } from '../core.js'
+import { captureFrames, refuseUse, running } from '../core.js'
 
 type Existing = Exclude<PackageEntry, { kind: 'missing' }>
 type Options = { encoding?: BufferEncoding | null; withFileTypes?: boolean; recursive?: boolean }
 type Read = (entry: Existing, path: string, options: Options) => unknown
 
 const EPOCH_MS = Date.UTC(2024, 0, 1)
+
+const isCalledByPackage = (): boolean => captureFrames()[0]?.file.includes('node_modules/') === true
+
+export const packageEntryAt = (path: string): PackageEntry | undefined => running.host.readPackageFile(path, isCalledByPackage)
 
 function fail(code: string, description: string, path: string): never {
   throw Object.assign(new Error(`${code}: ${description} '${path}'`), { code, path })
@@ -39,8 +43,9 @@ const readFile: Read = (entry, path, { encoding }) => {
 
 const readdir: Read = (entry, path, options) => {
   if (entry.kind !== 'folder') return fail('ENOTDIR', 'not a directory, scandir', path)
+  if (entry.names === undefined) return refuseUse('listing the working directory is not simulated', 'fs')
   return [...entry.names].flatMap((name) => {
-    const child = running.host.readPackageFile(`${path}/${name}`)!
+    const child = packageEntryAt(`${path}/${name}`)!
     const own = options.withFileTypes ? { name, path, parentPath: path, ...typeTests(child.kind) } : name
     const below = options.recursive && child.kind === 'folder' ? (readdir(child, `${path}/${name}`, options) as []) : []
     return [own, ...below.map((each) => (options.withFileTypes ? each : `${name}/${each}`))]
