@@ -2,6 +2,7 @@
 export { nothingUncaught } from './checks.js'
 export type { SimulatedProtocol, SimulationClock, SimulationOptions } from './options.js'
 export { type PostgresOptions, postgres } from './servers/postgres/postgres.js'
+export { type RedisOptions, redis } from './servers/redis/redis.js'
 export type { ServerRole } from './servers/role.js'
 export { type KeyValueStore, keyValueStore } from './services/key-value-store.js'
 export { type MessageQueue, messageQueue } from './services/message-queue.js'

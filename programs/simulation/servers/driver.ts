@@ -22,6 +22,8 @@ export interface ServerAction {
   readonly label: string
   /** Makes it a timeout. With a clock it is enabled from this time on; without one, at any time. */
   readonly dueMs?: number
+  /** Set if the driver takes it by itself before any input from `dueMs` on. With a clock it then needs no step. */
+  readonly isImplied?: boolean
 }
 
 export interface ServerOutput {

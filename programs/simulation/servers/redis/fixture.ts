@@ -1,0 +1,76 @@
+/** Runs the commands of the options `setup` and `watch`. */
+import type { Json } from '../../../../kernel/index.js'
+import { parseResp, type RespValue } from '../../guest/environment/resp.js'
+import { ServerRefusal } from '../driver.js'
+import { isErrorReply } from './resp-link.js'
+import type { RedisSession } from './session.js'
+import type { SessionPool } from './session-pool.js'
+import { describeCommand, fromLatin1, toLatin1 } from './text.js'
+import type { Translation, TranslationContext } from './translation.js'
+
+/** The options of `redis`, with each command as a list of words. */
+export type RedisSpec = {
+  readonly database: number
+  readonly setup: readonly (readonly string[])[]
+  readonly watch: { readonly [name: string]: readonly string[] }
+}
+
+type Run = (session: RedisSession, command: Translation) => Promise<string | undefined>
+
+function jsonOf({ type, text, items }: RespValue): Json {
+  if (items === undefined) {
+    if (text === null) return null
+    return (type === ':' || type === ',') && Number.isFinite(Number(text)) ? Number(text) : fromLatin1(text)
+  }
+  const values = items.map(jsonOf)
+  return type === '%'
+    ? Object.fromEntries(values.flatMap((key, i) => (i % 2 === 0 ? [[key, values[i + 1]]] : [])))
+    : values
+}
+
+function expectSuccess(option: string, { original }: Translation, reply: string | undefined): RespValue {
+  const value = reply === undefined ? undefined : parseResp(reply)
+  if (value !== undefined && !isErrorReply(value)) return value
+  throw new ServerRefusal(`${option} failed at ${describeCommand(original)}: ${value?.text ?? 'the command blocks'}`)
+}
+
+export class Fixture {
+  private reader: RedisSession | undefined
+
+  constructor(
+    private readonly spec: RedisSpec,
+    private readonly pool: SessionPool,
+    private readonly context: TranslationContext,
+  ) {}
+
+  async setUp(run: Run): Promise<void> {
+    if (this.spec.setup.length === 0) return
+    const session = await this.open()
+    for (const words of this.spec.setup) {
+      const command = session.translate(words.map(toLatin1))
+      expectSuccess('setup', command, await run(session, command))
+    }
+    await this.pool.release(session)
+  }
+
+  async watch(): Promise<Record<string, Json>> {
+    const data: [string, Json][] = []
+    for (const [name, words] of Object.entries(this.spec.watch)) {
+      this.reader ??= await this.open()
+      const command = this.reader.translate(words.map(toLatin1))
+      if (!this.context.commands.get(command.name)?.isReadOnly || command.name.startsWith('EVAL'))
+        throw new ServerRefusal(`expected watch.${name} to be a command that only reads keys, got ${command.name}`)
+      data.push([name, jsonOf(expectSuccess(`watch.${name}`, command, await this.reader.run(command)))])
+    }
+    return Object.fromEntries(data)
+  }
+
+  /** RESP3 tells maps and scores from lists and strings. */
+  private async open(): Promise<RedisSession> {
+    const session = await this.pool.create()
+    await session.run(session.translate(['HELLO', '3']))
+    const select = session.translate(['SELECT', String(this.spec.database)])
+    expectSuccess('the option database', select, await session.run(select))
+    return session
+  }
+}

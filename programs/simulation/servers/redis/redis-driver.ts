@@ -1,0 +1,282 @@
+/**
+ * Operates a private Redis server, one input at a time. The server does nothing by itself: timeouts of blocking commands
+ * and expiries happen when the simulation says so.
+ */
+import type { Json } from '../../../../kernel/index.js'
+import { parseResp, parseRespValues, wordsOfCommand } from '../../guest/environment/resp.js'
+import { missingClock, type ServerClock } from '../clock.js'
+import type {
+  ServerAction,
+  ServerActivity,
+  ServerContents,
+  ServerDriver,
+  ServerEffects,
+  ServerInput,
+  ServerOutput,
+  ServerStep,
+} from '../driver.js'
+import { assumptionOf, dependsOnClock, expectSupported, refusedCommand } from './command-rules.js'
+import type { Fixture } from './fixture.js'
+import { contentsOfKeyspace, keyspaceText, readKeyspace } from './keyspace.js'
+import { digestOfScript } from './scripts.js'
+import type { RedisSession } from './session.js'
+import type { SessionPool } from './session-pool.js'
+import { describeCommand, describeReply, describeWord } from './text.js'
+import { NOTIFICATION_SETTING, type Translation, type TranslationContext } from './translation.js'
+
+type Expiry = readonly [database: string, key: string, atMs: number]
+
+interface Wait {
+  readonly dueMs: number
+  /** The last entries of the streams for which `$` stood when the command arrived. */
+  readonly positions: readonly string[]
+}
+
+class StepRecord {
+  readonly outputs: ServerOutput[] = []
+  readonly activity: ServerActivity[] = []
+  readonly assumptions = new Set<string>()
+  readsClock = false
+
+  constructor(readonly isReplay: boolean) {}
+}
+
+const LAST_ID = `redis.call('select', ARGV[1]) local info = redis.pcall('xinfo', 'stream', ARGV[2])
+for i, field in ipairs(info) do if field == 'last-generated-id' then return info[i + 1] end end return ''`
+
+/** The last value is the one that matters: the result of `EXEC`, or the last subscription. */
+const outcomeOf = (reply: string): string => describeReply(parseRespValues(reply).at(-1) ?? parseResp(reply)!)
+
+export class RedisDriver implements ServerDriver {
+  readonly version: string
+  initial!: ServerStep
+  private nowMs = 0
+  private expiries: readonly Expiry[] = []
+  /** The blocked connections, in the order in which the server will serve them. */
+  private readonly waits = new Map<string, Wait>()
+
+  constructor(
+    private readonly pool: SessionPool,
+    private readonly context: TranslationContext,
+    private readonly fixture: Fixture,
+    private readonly clock: ServerClock | undefined,
+  ) {
+    this.version = `Redis ${context.version}`
+  }
+
+  async start(): Promise<void> {
+    const record = new StepRecord(false)
+    record.assumptions.add('is one server that never fails, evicts a key or loses a write')
+    await this.restore(record)
+    this.initial = await this.observe(record)
+  }
+
+  async reset(): Promise<void> {
+    await this.restore(new StepRecord(true))
+    this.expiries = this.initial.memo as unknown as Expiry[]
+  }
+
+  async apply(input: ServerInput): Promise<ServerStep> {
+    return this.observe(await this.perform(input, new StepRecord(false)))
+  }
+
+  async replay(input: ServerInput, { memo, actions }: ServerStep): Promise<ServerEffects> {
+    const { outputs, activity } = await this.perform(input, new StepRecord(true))
+    this.expiries = memo as unknown as Expiry[]
+    return { outputs, activity, actions: [...this.timeouts(), ...actions.filter(({ id }) => id.startsWith('expire '))] }
+  }
+
+  async contents(): Promise<ServerContents> {
+    return contentsOfKeyspace(await readKeyspace(this.pool.control, this.nowMs))
+  }
+
+  private async restore(record: StepRecord): Promise<void> {
+    const { pool } = this
+    this.waits.clear()
+    await Promise.all([...pool.sessions].flatMap(([name, { blockedOn }]) => (blockedOn ? [] : pool.close(name))))
+    for (const connection of [...pool.sessions.keys()]) await pool.close(connection)
+    this.setTime(0)
+    const flushScripts = this.context.scripts.digests.size > 0 ? [['SCRIPT', 'FLUSH']] : []
+    await pool.control.ask(['FLUSHALL'], ['CONFIG', 'SET', NOTIFICATION_SETTING, ''], ...flushScripts)
+    await this.fixture.setUp((session, command) => this.run(session, command, record))
+  }
+
+  private setTime(nowMs: number): void {
+    this.nowMs = nowMs
+    this.clock?.set(nowMs)
+  }
+
+  private async perform(input: ServerInput, record: StepRecord): Promise<StepRecord> {
+    record.readsClock = this.expiries.length > 0
+    this.setTime(input.nowMs)
+    const chosen = input.kind === 'action' ? input.id : undefined
+    for (const expiry of this.expiries)
+      if (expiry[2] <= input.nowMs || chosen === expiryIdOf(expiry)) await this.expire(expiry, record)
+    if (input.kind === 'request') await this.serve(input, record)
+    else if (input.kind === 'close') for (const connection of input.connections) await this.close(connection)
+    else if (input.id.startsWith('timeout '))
+      await this.pool.timeOut(this.pool.sessions.get(input.id.slice('timeout '.length))!)
+    await this.collect(record)
+    return record
+  }
+
+  /** The server removes a key when it is touched after its deadline, and then notifies as for any expiry. */
+  private async expire([database, key, atMs]: Expiry, record: StepRecord): Promise<void> {
+    this.clock!.set(atMs + 1)
+    await this.pool.control.ask(['SELECT', database], ['EXISTS', key])
+    this.clock!.set(this.nowMs)
+    record.activity.push({ connection: '', text: `the key ${describeWord(key)} expires` })
+  }
+
+  private async close(connection: string): Promise<void> {
+    this.waits.delete(connection)
+    await this.pool.close(connection)
+  }
+
+  private async serve(input: Extract<ServerInput, { kind: 'request' }>, record: StepRecord): Promise<void> {
+    const { connection, opening = '', bytes } = input
+    const session = await this.pool.sessionOf(connection)
+    for (const words of parseRespValues(opening).map(wordsOfCommand)) {
+      const command = session.translate(words)
+      if (command.sent[0] !== 'PING') await session.run(command)
+    }
+    const commands = parseRespValues(bytes).map(wordsOfCommand)
+    const text = commands.map(describeCommand).join('; ')
+    let replies = ''
+    for (const words of commands) {
+      const reply = await this.run(session, session.translate(words), record)
+      if (reply === undefined) {
+        if (commands.length > 1) throw refusedCommand(words[0]!, 'it blocks after a MULTI that failed')
+        await this.noteWait(connection, session, record)
+        record.activity.push({ connection, text, outcome: 'waits' })
+        return
+      }
+      replies += reply
+    }
+    const closes = commands.some(([name]) => /^quit$/i.test(name!))
+    record.outputs.push({ connection, bytes: replies, isReply: true, ...(closes && { closes }) })
+    record.activity.push({ connection, text, outcome: outcomeOf(replies) })
+    if (closes) await this.close(connection)
+  }
+
+  /** Runs a command, and records what it and the commands of its scripts depend on. */
+  private async run(session: RedisSession, command: Translation, record: StepRecord): Promise<string | undefined> {
+    if (record.isReplay) return session.run(command)
+    const { control } = this.pool
+    const executed = command.name === 'EXEC' ? (session.queued ?? []) : [command]
+    const scripts = executed.filter(({ name }) => name.startsWith('EVAL'))
+    for (const { name, original } of executed) this.noteCommand(name, original.slice(1), record)
+    for (const {
+      name,
+      original: [, script = ''],
+    } of scripts)
+      if (this.context.scripts.drawsRandom(name.startsWith('EVALSHA') ? script : digestOfScript(script)))
+        record.assumptions.add('gives every run of a Lua script the same numbers from math.random')
+    if (scripts.length === 0) return session.run(command)
+    await control.ask(['CONFIG', 'RESETSTAT'])
+    const reply = await session.run(command)
+    const [statistics] = await control.ask(['INFO', 'commandstats'])
+    for (const [, name] of statistics!.text!.toUpperCase().matchAll(/^CMDSTAT_(\w+)/gm)) {
+      expectSupported(name!)
+      this.noteCommand(name!, undefined, record)
+    }
+    return reply
+  }
+
+  private noteCommand(name: string, args: readonly string[] | undefined, record: StepRecord): void {
+    const assumption = assumptionOf(name)
+    if (assumption !== undefined) record.assumptions.add(assumption)
+    // A script's SET may have a deadline that has already passed.
+    record.readsClock ||= name === 'SET' && args === undefined
+    if (!dependsOnClock(name, args)) return
+    if (this.clock === undefined) throw missingClock(`the Redis command ${name}`)
+    record.readsClock = true
+  }
+
+  private async noteWait(connection: string, { blockedOn, database }: RedisSession, record: StepRecord): Promise<void> {
+    const { timeoutMs, original, name } = blockedOn!
+    const streams = name === 'XREAD' ? original.slice(original.findIndex((word) => /^streams$/i.test(word)) + 1) : []
+    const lookups = streams.slice(0, streams.length / 2).map((key) => ['EVAL', LAST_ID, '0', database, key])
+    const positions = lookups.length === 0 ? [] : (await this.pool.control.ask(...lookups)).map(({ text }) => text!)
+    this.waits.set(connection, { dueMs: this.nowMs + timeoutMs!, positions })
+    record.readsClock ||= timeoutMs !== Infinity
+  }
+
+  /** Collects the replies of the commands that the step has unblocked, and the messages that it has published. */
+  private async collect({ outputs, activity }: StepRecord): Promise<void> {
+    for (const connection of [...this.waits.keys()]) {
+      const session = this.pool.sessions.get(connection)!
+      if ((await this.pool.flagsOf(session.link)).includes('b')) continue
+      const text = describeCommand(session.blockedOn!.original)
+      const bytes = await session.resume()
+      this.waits.delete(connection)
+      outputs.push({ connection, bytes, isReply: true })
+      activity.push({ connection, text, outcome: outcomeOf(bytes) })
+    }
+    for (const [connection, session] of this.pool.sorted())
+      for (const push of await session.takePushes()) {
+        outputs.push({ connection, bytes: push.bytes, isReply: false })
+        const [channel, message] = push.items!.slice(-2).map((item) => describeReply(item))
+        activity.push({ connection, text: `is sent ${message} on the channel ${channel}` })
+      }
+  }
+
+  private timeouts(): ServerAction[] {
+    return [...this.waits].flatMap(([connection, { dueMs }]) => {
+      const label = `${this.pool.sessions.get(connection)!.blockedOn!.name} of ${connection} times out`
+      return dueMs === Infinity ? [] : { id: `timeout ${connection}`, label, dueMs }
+    })
+  }
+
+  private async observe({ outputs, activity, assumptions, readsClock }: StepRecord): Promise<ServerStep> {
+    const entries = await readKeyspace(this.pool.control, this.nowMs)
+    this.expiries = entries
+      .flatMap(({ database, key, expiresAtMs }): Expiry[] =>
+        expiresAtMs === undefined ? [] : [[database, key, expiresAtMs]],
+      )
+      .sort((a, b) => a[2] - b[2])
+    if (this.expiries.length > 0 && this.clock === undefined)
+      throw missingClock(`the expiry of the key ${describeWord(this.expiries[0]![1])}`)
+    const [setting] = await this.pool.control.ask(['CONFIG', 'GET', NOTIFICATION_SETTING])
+    const notifications = setting!.items![1]!.text!
+    const expiries = this.expiries.map((expiry) => ({
+      id: expiryIdOf(expiry),
+      label: `${describeWord(expiry[1], Infinity)}${expiry[0] === '0' ? '' : ` in database ${expiry[0]}`} expires`,
+      dueMs: expiry[2],
+      isImplied: notifications === '',
+    }))
+    const sessions = await this.describeSessions()
+    return {
+      outputs,
+      activity,
+      actions: [...this.timeouts(), ...expiries],
+      data: await this.fixture.watch(),
+      fingerprint:
+        sessions && JSON.stringify([notifications, sessions, await this.cachedScripts()]) + keyspaceText(entries),
+      readsClock: readsClock || expiries.length > 0,
+      assumptions: [...assumptions],
+      memo: this.expiries as unknown as Json,
+    }
+  }
+
+  /** Returns `undefined` while a transaction is open. */
+  private async describeSessions(): Promise<unknown[] | undefined> {
+    const described: unknown[] = [[...this.waits]]
+    for (const [connection, session] of this.pool.sorted()) {
+      if (session.queued !== undefined) return undefined
+      const state = session.describe()
+      const isDirty = session.isWatching && (await this.pool.flagsOf(session.link)).includes('d')
+      if (state !== undefined) described.push([connection, state, isDirty])
+    }
+    return described
+  }
+
+  private async cachedScripts(): Promise<string[]> {
+    const digests = [...this.context.scripts.digests.values()].sort()
+    if (digests.length === 0) return []
+    const [cached] = await this.pool.control.ask(['SCRIPT', 'EXISTS', ...digests])
+    return digests.filter((_, i) => cached!.items![i]!.text === '1')
+  }
+}
+
+const expiryIdOf = ([database, key]: Expiry): string => `expire ${database} ${key}`

@@ -1,0 +1,95 @@
+/** Translates a client's command into one whose reply is deterministic, and that reply back. */
+import { handshakeReply, protocolAfter } from '../../guest/environment/redis-handshake.js'
+import { parseResp } from '../../guest/environment/resp.js'
+import { expectSupported, isRandomMember, isUnordered, refusedCommand, timeoutOf } from './command-rules.js'
+import { COMMAND_SCRIPT, type ScriptTable } from './scripts.js'
+
+export interface Translation {
+  /** In upper case. */
+  readonly name: string
+  readonly original: readonly string[]
+  readonly sent: readonly string[]
+  /** Converts the server's reply, unless that is an error. */
+  readonly convert?: (reply: string) => string
+  /** Present if the command may block: its timeout, or `Infinity`. The server gets none, so that the search decides. */
+  readonly timeoutMs?: number
+}
+
+export interface TranslationContext {
+  readonly scripts: ScriptTable
+  readonly version: string
+  /** The commands that the server has. */
+  readonly commands: ReadonlyMap<string, { readonly isReadOnly: boolean }>
+}
+
+export const NOTIFICATION_SETTING = 'notify-keyspace-events'
+const WHOLE_SCAN = ['COUNT', '1000000000']
+
+/** Sorts the members of the aggregate that starts at `start` and ends the reply. */
+function sortMembers(reply: string, start = 0): string {
+  const { items = [] } = parseResp(reply, start)!
+  const sorted = items.toSorted((a, b) => (a.text! < b.text! ? -1 : 1))
+  return reply.slice(0, items[0]?.start) + sorted.map((item) => reply.slice(item.start, item.end)).join('')
+}
+
+type Change = Partial<Pick<Translation, 'sent' | 'convert' | 'timeoutMs'>>
+
+function changeOfHandshake(words: readonly string[], name: string, reply: string): Change {
+  const convert = () => reply
+  if (name === 'HELLO') {
+    const setName = words.findLastIndex((word) => /^setname$/i.test(word))
+    return { sent: [...words.slice(0, 2), ...(setName < 0 ? [] : words.slice(setName, setName + 2))], convert }
+  }
+  return name === 'SELECT' || /^setname$/i.test(words[1] ?? '') ? {} : { sent: ['PING'], convert }
+}
+
+function changeOfScript(words: readonly string[], name: string, scripts: ScriptTable): Change {
+  const [, first = '', ...rest] = words
+  if (name.startsWith('EVALSHA')) return { sent: [name, scripts.toServer(first), ...rest] }
+  if (name !== 'SCRIPT') return { sent: [name, scripts.add(first), ...rest] }
+  if (/^exists$/i.test(first)) return { sent: [name, first, ...rest.map((digest) => scripts.toServer(digest))] }
+  if (/^flush$/i.test(first)) return {}
+  if (!/^load$/i.test(first)) throw refusedCommand(`SCRIPT ${first.toUpperCase()}`, 'only LOAD, EXISTS and FLUSH are')
+  return {
+    sent: [name, first, ...rest.map((source) => scripts.add(source))],
+    convert: (reply) => scripts.toClient(reply),
+  }
+}
+
+function changeOf(words: readonly string[], name: string, context: TranslationContext, protocol: number): Change {
+  const handshake = handshakeReply(words, context.version, protocolAfter(words, protocol))
+  if (handshake !== undefined) return changeOfHandshake(words, name, handshake)
+  const subcommand = words[1]?.toUpperCase() ?? ''
+  expectSupported(name)
+  if (name === 'QUIT') return { sent: ['PING'], convert: () => '+OK\r\n' }
+  if (!context.commands.has(name))
+    throw refusedCommand(name, `Redis ${context.version}, the installed server, does not have it`)
+  if (name === 'CLIENT' && subcommand !== 'GETNAME')
+    throw refusedCommand(`CLIENT ${subcommand}`, 'only SETNAME, GETNAME and SETINFO are')
+  if (name === 'CONFIG') {
+    const isRead =
+      subcommand === 'GET' && words.length === 3 && /^(maxmemory(-policy)?|notify-keyspace-events)$/i.test(words[2]!)
+    const isWrite = subcommand === 'SET' && words.length === 4 && words[2]!.toLowerCase() === NOTIFICATION_SETTING
+    if (!isRead && !isWrite) throw refusedCommand(`CONFIG ${subcommand}`, `only the setting ${NOTIFICATION_SETTING} is`)
+  }
+  if (/^(EVAL|SCRIPT$)/.test(name)) return changeOfScript(words, name, context.scripts)
+  if (isRandomMember(name)) return { sent: ['EVAL', COMMAND_SCRIPT, '0', ...words] }
+  if (isUnordered(name) || (name === 'PUBSUB' && subcommand.endsWith('CHANNELS'))) return { convert: sortMembers }
+  if (name === 'SCAN' || name === 'SSCAN')
+    return {
+      sent: [...words, ...WHOLE_SCAN],
+      convert: (reply) => sortMembers(reply, parseResp(reply)!.items![1]!.start),
+    }
+  const timeout = timeoutOf(name, words)
+  if (timeout === undefined) return {}
+  const text = words[timeout.index] ?? ''
+  const isValid = (timeout.unitMs === 1 ? /^\d+$/ : /^\+?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i).test(text)
+  const timeoutMs = Math.ceil(Number(text) * timeout.unitMs) || Infinity
+  return isValid ? { sent: words.with(timeout.index, '0'), timeoutMs } : { timeoutMs }
+}
+
+/** `protocol` is the connection's version of RESP. Throws `ServerRefusal` for a command that is not simulated. */
+export function translateCommand(words: readonly string[], context: TranslationContext, protocol: number): Translation {
+  const name = words[0]?.toUpperCase() ?? ''
+  return { name, original: words, sent: words, ...changeOf(words, name, context, protocol) }
+}

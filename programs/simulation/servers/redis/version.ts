@@ -1,0 +1,12 @@
+/** The version of the installed Redis. */
+import { spawnSync } from 'node:child_process'
+import { ModelError } from '../../../../kernel/index.js'
+import { findRedisTool } from '../../../../systems/servers/index.js'
+
+export function installedRedisVersion(): string {
+  const { stdout } = spawnSync(findRedisTool('redis-server'), ['--version'], { encoding: 'utf8' })
+  const [version, major, minor] = /(?<=v=)(\d+)\.(\d+)\.\d+/.exec(stdout ?? '') ?? []
+  if (version === undefined || Number(major) < 6 || (major === '6' && Number(minor) < 2))
+    throw new ModelError('redis', `expected Redis 6.2 or newer, got ${version ?? 'a program that does not start'}`)
+  return version
+}
