@@ -48,7 +48,9 @@ export function locateModules(code: string, files: readonly string[]): string {
 /** The first line of each module in the bundle, one-based, with its file. */
 export function moduleStartsOf(code: string, files: readonly string[]): [line: number, file: string][] {
   const known = new Set(files)
-  return code.split('\n').flatMap((text, i) => (text.startsWith('// ') && known.has(text.slice(3)) ? [[i + 1, text.slice(3)]] : []))
+  return code
+    .split('\n')
+    .flatMap((text, i) => (text.startsWith('// ') && known.has(text.slice(3)) ? [[i + 1, text.slice(3)]] : []))
 }
 
 function nearestManifest(folder: string): string {

@@ -11,7 +11,8 @@ const EPOCH_MS = Date.UTC(2024, 0, 1)
 
 const isCalledByPackage = (): boolean => captureFrames()[0]?.file.includes('node_modules/') === true
 
-export const packageEntryAt = (path: string): PackageEntry | undefined => running.host.readPackageFile(path, isCalledByPackage)
+export const packageEntryAt = (path: string): PackageEntry | undefined =>
+  running.host.readPackageFile(path, isCalledByPackage)
 
 function fail(code: string, description: string, path: string): never {
   throw Object.assign(new Error(`${code}: ${description} '${path}'`), { code, path })
