@@ -23,7 +23,9 @@ export interface RoleStimulus {
 /** What a step does on the connections to real servers. A connection is named `<node>/<life>.<number>`. */
 export interface ServerTraffic {
   /** At a client: the requests that it sends, each with the line of the program that made it. */
-  readonly requests?: readonly { readonly server: NodeId; readonly connection: string; readonly source?: string }[]
+  readonly requests?: readonly { readonly connection: string; readonly source?: string }[]
+  /** At a server: its node. */
+  readonly server?: NodeId
   /** At a server: the connection whose next request starts. */
   readonly starts?: string
   /** At a server: the statements that it runs, and its other actions. */
@@ -39,8 +41,6 @@ export interface RoleRuntime {
   crashNotices?(before: never, context: never): readonly CrashMessage[]
   /** For traces; `undefined` if the step uses no connection. */
   traffic?(before: never, after: never, stimulus: RoleStimulus, context: never): ServerTraffic | undefined
-  /** The name and version of a real server. */
-  version?(context: never): string
   /** Completes the state after a crash. `reset` is the initial state with the durable fields of `before`. */
   crashed(before: never, reset: never): unknown
   /** Whether a crash may drop a message that waits for the node. */
@@ -90,6 +90,10 @@ export interface ProtocolRuntime {
   readonly sourceFolder: string
   /** Properties that every suite of the protocol checks. */
   readonly properties: readonly { readonly name: string }[]
+  /** The name and version of each role that is a real server. Absent if there is none. */
+  readonly servers?: Readonly<Record<string, string>>
+  /** Present with `servers`. Returns the fields that a trace adds to the step in which a node reacts. */
+  annotate?(system: never, before: never, reaction: never): { traffic?: ServerTraffic; details?: string[] }
   /** The number of steps of the programs that are stored for the system with this context of a node. */
   storedSteps(context: never): number
   /** Describes, for traces, the tick that led to this true time and these nodes. */

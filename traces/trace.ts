@@ -4,7 +4,7 @@
  * The file's JSON Schema is `trace.schema.json`. Every file starts with `format` and `version`.
  */
 
-import type { Json, NodeId, ScheduledEvent } from '../kernel/index.js'
+import type { Json, NodeId, ScheduledEvent, ServerTraffic } from '../kernel/index.js'
 import type { ExplanationSentence } from './explanation/index.js'
 import type { TraceProperty } from './property.js'
 
@@ -53,6 +53,8 @@ export interface Trace {
   readonly nodes: readonly TraceNode[]
   /** Client lanes: process 0 is `client1`, and so on. A process that ended with `info` continues in the same lane. */
   readonly clients: readonly string[]
+  /** The name and version of each role that is a real server. The fingerprint does not cover them. */
+  readonly servers?: Readonly<Record<string, string>>
   /** Messages sent and timers set by `init`. Absent if there are none. */
   readonly initially?: { readonly sent: readonly SentMessage[]; readonly timers: readonly TimerChange[] }
   readonly steps: readonly TraceStep[]
@@ -120,6 +122,8 @@ export interface TraceStep {
   readonly synced?: true
   /** Sentences that relate the step to the source of a simulated program. The fingerprint does not cover them. */
   readonly details?: readonly string[]
+  /** The requests and statements of a step with real servers. The fingerprint does not cover them. */
+  readonly traffic?: ServerTraffic
   /** Messages that this step puts in flight. A duplicate names the message it copies. */
   readonly sent: readonly SentMessage[]
   /** Messages that this step makes undeliverable forever (they were addressed to a node that crashed for good). */

@@ -27,7 +27,8 @@ import type { SimulatedProtocol, SimulationOptions } from './options.js'
 import { SandboxError } from './sandbox/errors.js'
 import { Sandbox } from './sandbox/sandbox.js'
 import { type ErasedOptions, SimulationScenario } from './scenario.js'
-import { type DeclaredServer, declaredServers, serverRoleOf } from './servers/role.js'
+import { type DeclaredServer, declaredServers, SERVER_NAMES, serverRoleOf } from './servers/role.js'
+import { annotateTraffic } from './servers/traffic.js'
 import { keysExpiringIn } from './services/key-value-store.js'
 import { serviceClocks } from './services/service.js'
 import type { UntypedRoles } from './types.js'
@@ -168,6 +169,7 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
     stepCost,
     sourceFolder,
     sourceDigest: digestWithServers(sandbox.bundle.digest, program, servers),
+    ...(servers.size > 0 && { servers: serverVersionsOf(program), annotate: annotateTraffic }),
     properties: [
       ...(checks.uncaught === false ? [] : [nothingUncaught]),
       ...(checksHangs ? [nothingHangs(program, locator)] : []),
@@ -183,6 +185,11 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
   ])
   return { ...scenario.definitionFor(definitions), roles: Object.fromEntries(roles), runtime }
 }
+
+const serverVersionsOf = ({ servers }: LoadedProgram): Record<string, string> =>
+  Object.fromEntries(
+    [...servers].map(([role, { protocol, version }]) => [role, `${SERVER_NAMES[protocol]} ${version}`]),
+  )
 
 /** Saved results and checkpoints are valid only for the same setup and the same versions. */
 const digestWithServers = (digest: string, program: LoadedProgram, servers: Map<string, DeclaredServer>): string =>

@@ -72,7 +72,7 @@ function paragraphs(
   ].filter(({ length }) => length > 0)
 }
 
-function rowLabel(scene: Scene, row: StepRow, digits: number, pen: Pen): string {
+export function rowLabel(scene: Scene, row: StepRow, digits: number, pen: Pen): string {
   const number = pen.clean(rowNumber(row, digits)).padStart(digits)
   if (row.last === scene.trace.steps.length && isViolation(scene.trace))
     return `${pen.paint(`${pen.glyphs.violated} ${number}`, 'bad')} `

@@ -20,6 +20,7 @@ import { rowsOf, type StepRow } from './rows.js'
 import { type Scene, sceneOf } from './scene.js'
 import { type StepSketch, stepSketchOf } from './sketch.js'
 import { Stage } from './stage.js'
+import { transcriptLegend, transcriptLines } from './transcript.js'
 import { WidthLimit } from './words/width-limit.js'
 
 export interface RenderOptions {
@@ -61,6 +62,11 @@ export function renderSteps(
   pen: Pen,
   isSummary = false,
 ): RenderedSteps {
+  if (scene.trace.servers !== undefined) {
+    const limit = valueWidthLimit(width)
+    const body = transcriptLines(scene, steps, width, limit, pen)
+    return { legend: transcriptLegend(scene, width, pen), body, folded: [], limit }
+  }
   const { lanes, folded } = lanesOf(scene.trace)
   const rows = rowsOf(steps, scene.trace.lasso).map(
     (row): Drawn => ({ row, sketch: stepSketchOf(scene, row.step, pen) }),

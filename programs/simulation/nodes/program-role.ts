@@ -50,6 +50,8 @@ export function programRoleOf(
     callFailure: unguarded(handlers.callFailure),
     describe: (before: ProgramState, after: ProgramState, context: NodeContext) =>
       locator.describe(before, after, context),
+    traffic: (before: ProgramState, after: ProgramState, _, context: NodeContext) =>
+      locator.trafficOf(before, after, context),
   }
   const hasServers = program.servers.size > 0
   return {

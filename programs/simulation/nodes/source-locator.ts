@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import v8 from 'node:v8'
+import type { ServerTraffic } from '../../../kernel/index.js'
 import { PROGRAM_FILE } from '../guest/environment/boundary.js'
 import { createLocator } from '../sandbox/source-lines.js'
 import type { Located, NodeInput, NodeOutput, WireRequest, WireSegment } from '../wire.js'
@@ -72,6 +73,29 @@ export class SourceLocator {
         : []),
       ...(step.parent !== undefined && isSilent(before, after, step) ? [describeSilence(step)] : []),
     ]
+  }
+
+  /** The requests that the transition sends to real servers, in order. */
+  trafficOf(before: ProgramState, after: ProgramState, context: NodeContext): ServerTraffic | undefined {
+    const previous = this.program.stepOf(before.step, context)
+    const history = this.program.stepOf(after.step, context).history()
+    // A restart begins a new history.
+    const steps = history.slice(Math.max(0, history.indexOf(previous)))
+    const requests = steps.flatMap((step, i) => {
+      const { length } = step.parts
+      const from = step === previous ? length - before.partsLeft : 0
+      return step.parts
+        .slice(from, i === steps.length - 1 ? length - after.partsLeft : length)
+        .flatMap(({ message, sendIndex }) => {
+          if (message?.kind !== 'segment') return []
+          const connection = `${context.self}/${message.connection}`
+          return this.framesOfRequests(step, message, sendIndex!).map(([source]) => ({
+            connection,
+            ...(source !== undefined && { source }),
+          }))
+        })
+    })
+    return requests.length === 0 ? undefined : { requests }
   }
 
   /** The lines at which an operation is suspended. */

@@ -1,6 +1,14 @@
 /** Presents a real server to the kernel as a role. */
 import { fromJS, type RecordOf } from 'immutable'
-import { Choice, type ErasedRole, type RoleRuntime, type RoleStimulus, type Transition } from '../../../kernel/index.js'
+import {
+  Choice,
+  type ErasedRole,
+  type NodeId,
+  type RoleRuntime,
+  type RoleStimulus,
+  type ServerTraffic,
+  type Transition,
+} from '../../../kernel/index.js'
 import { probeTimes } from '../nodes/node-transition.js'
 import type { LoadedProgram, NodeContext } from '../nodes/program.js'
 import type { FrozenValue, ServiceRole } from '../types.js'
@@ -21,6 +29,8 @@ export interface DeclaredServer {
   /** The version of the installed program. Throws if there is none. */
   version(): string
 }
+
+export const SERVER_NAMES: Readonly<Record<ServerSpec['kind'], string>> = { postgres: 'PostgreSQL', redis: 'Redis' }
 
 export const declaredServers = new WeakMap<ErasedRole, DeclaredServer>()
 
@@ -57,7 +67,6 @@ export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRo
     ),
     describe: () => [],
     traffic: (before: ServerState, _, stimulus, context: NodeContext) => handlers.traffic(before, stimulus, context),
-    version: (context: NodeContext) => handlers.graphOf(context).version,
   }
   return {
     reliable: true,
@@ -121,21 +130,19 @@ class ServerHandlers {
   }
 
   /** Takes the step again. It is cached, but its states alone do not identify it. */
-  traffic(
-    before: ServerState,
-    { message, choice, now }: RoleStimulus,
-    given: NodeContext,
-  ): ReturnType<NonNullable<RoleRuntime['traffic']>> {
+  traffic(before: ServerState, { message, choice, now }: RoleStimulus, given: NodeContext): ServerTraffic {
     const context: NodeContext = Object.create(given, { now: { value: now } })
     const options = [...this.freeSteps(before, context), ...this.timeouts(before, context)]
     const { edge } =
       message === undefined
         ? options.find(([label]) => label === choice)![1]()
         : this.begin(before, context).receive(message as ServerMessage)
-    if (edge === undefined) return { statements: [] }
+    const server = context.self as NodeId
+    if (edge === undefined) return { server }
     const graph = this.graphOf(context)
     const rows = describeRowChanges(graph.contentsAt(edge.from), graph.contentsAt(edge.to))
     return {
+      server,
       ...(edge.input.kind === 'request' && { starts: edge.input.connection }),
       statements: edge.step.activity,
       ...(rows.length > 0 && { rows }),

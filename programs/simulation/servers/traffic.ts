@@ -1,0 +1,29 @@
+/** Records, for traces, what a step does on the connections to real servers. */
+import type { Reaction, ServerTraffic, State, System } from '../../../kernel/index.js'
+import { STIMULUS, stimulusKind, stimulusOperand } from '../../../kernel/system/index.js'
+
+/** A server's `details` repeat its statements for the renderers that show every step alike. */
+export function annotateTraffic(
+  system: System,
+  state: State,
+  { before, after, stimulus, choice }: Reaction,
+): { traffic?: ServerTraffic; details?: string[] } {
+  const { cluster, locals, messages } = system
+  const node = locals.nodeOf(before)
+  const { definition, context } = cluster.nodes[node]!
+  if (!locals.isUp(after)) return {}
+  const isMessage = stimulusKind(stimulus) === STIMULUS.receive
+  const message = isMessage ? messages.receivedForm(stimulusOperand(stimulus)) : undefined
+  const traffic = definition.runtime?.traffic?.(
+    locals.stateOf(before) as never,
+    locals.stateOf(after) as never,
+    { message, choice, now: system.nowAt(state, node) },
+    context as never,
+  )
+  if (traffic === undefined) return {}
+  const { statements = [], rows = [] } = traffic
+  const lines = statements.map(
+    ({ connection, text, outcome }) => `${connection}: ${text}${outcome ? ` → ${outcome}` : ''}`,
+  )
+  return { traffic, ...(lines.length + rows.length > 0 && { details: [...lines, ...rows] }) }
+}

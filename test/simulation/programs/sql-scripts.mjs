@@ -1,0 +1,28 @@
+// Runs one script of the configuration on one connection, and returns the result of each statement.
+// A statement is SQL for the simple protocol, [sql, ...values] for the extended one, or { notification: true }.
+import pg from 'pg'
+
+const resultOf = ({ rows, fields, rowCount, command }) =>
+  fields.length > 0 ? rows.map((row) => Object.values(row).join(':')).join('+') : String(rowCount ?? command)
+
+export const app = ({ config }) => ({
+  async run(index) {
+    const client = new pg.Client({ host: 'db', user: 'anyone', database: 'anything', ...config.connection })
+    const notification = new Promise((resolve) => client.on('notification', resolve).on('error', () => {}))
+    await client.connect()
+    const results = []
+    for (const statement of config.scripts[index]) {
+      const [text, ...values] = [statement].flat()
+      const queryMode = Array.isArray(statement) ? 'extended' : undefined
+      results.push(
+        statement.notification
+          ? (await notification).payload
+          : await client.query({ text, values, queryMode }).then(
+              (result) => [result].flat().map(resultOf).join('/'),
+              (error) => error.code,
+            ),
+      )
+    }
+    return results
+  },
+})

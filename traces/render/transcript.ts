@@ -1,0 +1,174 @@
+/**
+ * Renders the trace of a simulation with real servers as a transcript: one line for each statement, with its result and
+ * its source. The arrival of a reply gets a line only if another step came before it.
+ */
+import type { Json } from '../../kernel/index.js'
+import type { SentMessage, TraceStep } from '../trace.js'
+import { describeCycleStart, endWords } from './lasso.js'
+import { rowLabel } from './list.js'
+import type { Pen } from './pen.js'
+import { rowsOf, type StepRow } from './rows.js'
+import { isCited, type Scene } from './scene.js'
+import { escapeInvisible, widthOf } from './text.js'
+import { rowPhrases } from './words/event.js'
+import { responsePhrases } from './words/operation.js'
+import { detailPhrases, effectPhrases } from './words/step.js'
+import type { WidthLimit } from './words/width-limit.js'
+import { type Phrase, phrase, wrapPhrases } from './wrap.js'
+
+/** A narrower text takes its source on a line of its own. */
+const TEXT_WIDTH_MIN = 40
+
+interface TranscriptLine {
+  readonly connection?: string | undefined
+  readonly phrases: readonly Phrase[]
+  readonly source?: string | undefined
+}
+
+const isSegment = (body: Json): body is { readonly type: string; readonly $answers?: number } =>
+  typeof body === 'object' && body !== null && ('$connection' in body || '$life' in body)
+
+const plain = (text: string, tone?: Phrase['tone']): Phrase => phrase(escapeInvisible(text), tone)
+
+class Transcript {
+  /** The sources of the requests that each connection has sent and its server has not started. */
+  private readonly queued = new Map<string, (string | undefined)[]>()
+  private readonly running = new Map<string, string | undefined>()
+  private readonly hasSeveralServers: boolean
+
+  constructor(
+    private readonly scene: Scene,
+    private readonly limit: WidthLimit,
+  ) {
+    this.hasSeveralServers = new Set(scene.trace.steps.flatMap(({ traffic }) => traffic?.server ?? [])).size > 1
+  }
+
+  /** Must be called for each row in order. Empty if the row shows nothing new. */
+  linesOf(row: StepRow): TranscriptLine[] {
+    const { scene, limit } = this
+    const { event, traffic } = row.step
+    for (const { connection, source } of traffic?.requests ?? [])
+      this.queued.set(connection, [...(this.queued.get(connection) ?? []), source])
+    const isEnd = row.last === scene.trace.steps.length
+    const lines = traffic?.server === undefined ? this.programLines(row) : this.serverLines(row.step)
+    if (lines.length === 0 && (isEnd || isCited(scene, row)))
+      lines.push({ phrases: event.type === 'deliver' ? [this.arrivalOf(row.step)] : rowPhrases(scene, row, limit) })
+    return isEnd ? [...lines, { phrases: [endWords(scene.trace)] }] : lines
+  }
+
+  private serverLines({ traffic }: TraceStep): TranscriptLine[] {
+    const { server, starts, statements = [], rows = [] } = traffic!
+    if (starts !== undefined) this.running.set(starts, this.queued.get(starts)?.shift())
+    const prefix = this.hasSeveralServers ? `${server}: ` : ''
+    const changes = rows.map((text) => plain(text, 'strong'))
+    const lines = statements.map(({ connection, text, outcome }, i): TranscriptLine => {
+      const result = outcome === undefined ? [] : [plain(`→ ${outcome}`, 'message')]
+      const beside = i === statements.length - 1 && changes.length === 1 ? [phrase('·', 'dim'), changes.pop()!] : []
+      const isOwn = i === 0 || connection === statements[0]!.connection
+      return {
+        connection,
+        phrases: [plain(prefix + text), ...result, ...beside],
+        source: isOwn ? this.running.get(connection) : undefined,
+      }
+    })
+    return [...lines, ...changes.map((change) => ({ connection: '', phrases: [change] }))]
+  }
+
+  private programLines(row: StepRow): TranscriptLine[] {
+    const { scene, limit } = this
+    const { step } = row
+    const { event, traffic } = step
+    const sources = (traffic?.requests ?? []).flatMap(({ source }) => source ?? [])
+    const isArrival = event.type === 'deliver' && isSegment(event.message)
+    const isShown = ({ body }: SentMessage) => !isSegment(body)
+    const rest: TraceStep = {
+      ...step,
+      sent: step.sent.filter(isShown),
+      lost: step.lost.filter((id) => isShown(scene.flights.get(id)?.message ?? ({ body: null } as SentMessage))),
+      details: isArrival || traffic !== undefined ? [] : (step.details ?? []),
+    }
+    const named = 'node' in event && event.type !== 'invoke' ? event.node : undefined
+    const effects = [
+      effectPhrases(scene, rest, limit, named),
+      ...[...detailPhrases(rest), ...responsePhrases(scene, step, limit)].map((each) => [each]),
+    ]
+      .filter(({ length }) => length > 0)
+      .map((phrases) => ({
+        phrases: phrases.map((each, i) => (i < phrases.length - 1 ? { ...each, text: `${each.text};` } : each)),
+      }))
+    const isImmediate = isArrival && this.sentAt(step) === row.first - 1
+    if (isImmediate || (event.type === 'proceed' && (sources.length > 0 || effects.length > 0))) return effects
+    if (event.type === 'lose' && isSegment(event.message)) {
+      const text = `FAULT what ${event.from} sent to ${event.to} in step ${this.sentAt(step)} is LOST`
+      return [{ phrases: [plain(text, 'fault')] }]
+    }
+    return [{ phrases: isArrival ? [this.arrivalOf(step)] : rowPhrases(scene, row, limit) }, ...effects]
+  }
+
+  private sentAt({ message = '' }: TraceStep): number | undefined {
+    return this.scene.flights.get(message)?.sentAt
+  }
+
+  private arrivalOf(step: TraceStep): Phrase {
+    const { to, message } = step.event as Extract<TraceStep['event'], { type: 'deliver' }>
+    const what = isSegment(message) && message.$answers ? 'reply' : 'message'
+    return plain(`${to} gets the ${what} of step ${this.sentAt(step)}`, 'dim')
+  }
+}
+
+export function transcriptLegend({ trace }: Scene, width: number, pen: Pen): string[] {
+  const servers = Object.entries(trace.servers ?? {}).map(([role, version]) => `${role} is ${version}`)
+  const [first] = trace.steps.flatMap(({ traffic }) => traffic?.starts ?? [])
+  const naming = first === undefined ? [] : [`${first} is a connection: node/restarts.number`]
+  const phrases = [...servers, ...naming].map((text) => plain(text, 'dim'))
+  return wrapPhrases(phrases, width, pen, { separator: ' ·', apart: 1 }).map(({ printed }) => printed)
+}
+
+/** `steps` is a prefix of the trace. */
+export function transcriptLines(
+  scene: Scene,
+  steps: readonly TraceStep[],
+  width: number,
+  limit: WidthLimit,
+  pen: Pen,
+): string[] {
+  const digits = Math.max(2, String(scene.trace.steps.length).length)
+  const gutter = digits + 3
+  const transcript = new Transcript(scene, limit)
+  const rows = rowsOf(steps, scene.trace.lasso).map((row) => ({ row, lines: transcript.linesOf(row) }))
+  const nameWidth = Math.max(
+    0,
+    ...rows.flatMap(({ lines }) => lines.map(({ connection = '' }) => widthOf(pen.clean(connection)))),
+  )
+  return rows.flatMap(({ row, lines }) => {
+    const repeats = describeCycleStart(scene.trace, row)
+    const mark = repeats === undefined ? [] : wrapPhrases([repeats], width - gutter, pen)
+    return [
+      ...mark.map(({ printed }) => `${pen.paint(pen.glyphs.self, 'bad')}${' '.repeat(gutter - 1)}${printed}`),
+      ...lines
+        .flatMap((line) => layOut(line, width - gutter, nameWidth, pen))
+        .map((text, i) => (i === 0 ? rowLabel(scene, row, digits, pen) : ' '.repeat(gutter)) + text),
+    ]
+  })
+}
+
+/** The source stands at the right edge of the first line that has room for it. */
+function layOut({ connection, phrases, source }: TranscriptLine, width: number, nameWidth: number, pen: Pen): string[] {
+  const hasColumn = connection !== undefined && width - nameWidth >= TEXT_WIDTH_MIN
+  const indent = hasColumn ? nameWidth + 2 : 0
+  const name = pen.clean(connection ?? '')
+  const words = hasColumn || !connection ? phrases : [phrase(name, 'client'), ...phrases]
+  const lines = wrapPhrases(words, width - indent, pen, { separator: '', indent: 2 })
+  const site = wrapPhrases(source === undefined ? [] : [plain(source, 'dim')], width - indent, pen)
+  const roomy = site.length === 1 ? lines.findIndex((line) => line.width + 2 + site[0]!.width <= width - indent) : -1
+  const right = (used: number, { printed, width: own }: (typeof site)[number]) =>
+    ' '.repeat(width - indent - used - own) + printed
+  return [
+    ...lines.map((line, i) => (i === roomy ? line.printed + right(line.width, site[0]!) : line.printed)),
+    ...(roomy < 0 ? site.map((line) => right(0, line)) : []),
+  ].map(
+    (text, i) =>
+      (i === 0 && hasColumn ? pen.paint(name, 'client') + ' '.repeat(indent - widthOf(name)) : ' '.repeat(indent)) +
+      text,
+  )
+}
