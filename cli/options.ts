@@ -5,6 +5,9 @@ import { exportNames } from '../traces/export/index.js'
 const { boolean, duration, file, folder, integer, path, textAs } = optionTypes
 
 export const INIT_OPTIONS = {
+  postgres: flagOnly(boolean, 'start from code that runs against a real PostgreSQL', {
+    see: 'real-code/postgresql.md',
+  }),
   async: flagOnly(boolean, 'start from async TypeScript that runs in a simulation', { see: 'real-code/async-code.md' }),
   from: flagOnly(textAs('protocol'), 'start from a copy of the sources of a built-in protocol, such as raft', {
     see: 'modelling/variants.md#copying-the-sources',

@@ -14,6 +14,7 @@ import {
 } from '../kernel/index.js'
 import { fingerprintOf, recordStart, recordSteps, withoutDetails } from './record.js'
 import type { Trace } from './trace.js'
+import { withoutTraffic } from './traffic.js'
 
 /** The model does not behave as the trace records. `step` is one-based; 0 means the initial state. */
 export class ReplayMismatch extends Error {
@@ -85,7 +86,8 @@ function namedConfig({ config: { name, value } }: Trace, { definition: { configs
 /**
  * Throws `ReplayMismatch` if the initial state differs, or at the first step that is disabled or has different effects.
  */
-export function replayTrace(trace: Trace, system: System): Run {
+export function replayTrace(given: Trace, system: System): Run {
+  const trace = { ...given, steps: given.steps.map(withoutTraffic) }
   const isEdited = fingerprintOf(trace.nodes, trace.steps) !== trace.fingerprint
   const recorded = { nodes: trace.nodes, initially: trace.initially }
   const now = recordStart(system)

@@ -12,11 +12,12 @@ type InitFlags = FlagsOf<typeof INIT_OPTIONS> & OutputFlags
 
 export async function init(folder: string, flags: InitFlags): Promise<number> {
   const { from } = flags
-  if (flags.async && from !== undefined) throw new UsageError('expected --async or --from, got both')
+  const [first, second] = (['async', 'postgres', 'from'] as const).filter((name) => flags[name])
+  if (second !== undefined) throw new UsageError(`expected --${first} or --${second}, got both`)
   expectEmptyFolder(folder)
   const starter =
     from === undefined
-      ? PROJECT_TEMPLATES[flags.async ? 'async' : 'protocol']
+      ? PROJECT_TEMPLATES[flags.async ? 'async' : flags.postgres ? 'postgres' : 'protocol']
       : await (await import('../init/shipped-model.js')).shippedModelTemplate(from)
   const files = scaffold(folder, starter)
   writeProjectFiles(folder, files)

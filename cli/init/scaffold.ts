@@ -39,7 +39,7 @@ const readTemplateFiles = (template: URL): Map<string, string> =>
 const plantBugHint = (sourceFile: string): string =>
   `Then break it: README.md says which line of ${sourceFile} to change, and what you will see.`
 
-export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async', ProjectTemplate>> = {
+export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async' | 'postgres', ProjectTemplate>> = {
   protocol: {
     files: () => readTemplateFiles(TEMPLATE),
     nextStep: plantBugHint('model.ts'),
@@ -55,6 +55,14 @@ export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async', ProjectTem
     testSummary: 'every property is a test',
     dependencies: [],
     devDependencies: ['@types/node', 'typescript', 'vitest'],
+  },
+  postgres: {
+    files: () => readTemplateFiles(new URL('postgres/', TEMPLATE)),
+    nextStep: plantBugHint('shop.ts'),
+    checkArguments: 'shop.check.ts',
+    testSummary: 'every property is a test',
+    dependencies: ['pg'],
+    devDependencies: ['@types/node', '@types/pg', 'typescript', 'vitest'],
   },
 }
 

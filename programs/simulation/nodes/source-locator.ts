@@ -54,7 +54,6 @@ export class SourceLocator {
     if (step === previous) return this.callsOf(step, before.partsLeft, after.partsLeft, refusal)
     // The step of a service may be represented by one with another history.
     if (this.program.treeOf(context).isRepresentative(step)) return []
-    // Segments that came early are passed on together with the one that they waited for.
     const history = step.history()
     const earlier = history.includes(previous) ? history.slice(history.indexOf(previous), -1) : []
     const timer =

@@ -125,7 +125,9 @@ class ServerHandlers {
     const limitMs = clock === undefined ? Infinity : (now ?? context.now) * clock.tickMs
     return this.graphOf(context)
       .vertexOf(state.vertex)
-      .actions.filter(({ dueMs }) => dueMs !== undefined && dueMs <= limitMs)
+      .actions.filter(
+        ({ dueMs, isImplied }) => dueMs !== undefined && dueMs <= limitMs && !(isImplied && clock !== undefined),
+      )
       .map(({ id, label }) => [label, () => this.begin(state, context).act(id)])
   }
 

@@ -23,7 +23,7 @@ export function annotateTraffic(
   if (traffic === undefined) return {}
   const { statements = [], rows = [] } = traffic
   const lines = statements.map(
-    ({ connection, text, outcome }) => `${connection}: ${text}${outcome ? ` → ${outcome}` : ''}`,
+    ({ connection, text, outcome }) => `${connection && `${connection}: `}${text}${outcome ? ` → ${outcome}` : ''}`,
   )
   return { traffic, ...(lines.length + rows.length > 0 && { details: [...lines, ...rows] }) }
 }

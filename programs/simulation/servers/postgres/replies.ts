@@ -23,7 +23,8 @@ export function maskFrame(frame: Frame, lastOid: number): Frame {
     }
   if (type !== 'E' && type !== 'N') return frame
   const fields = readErrorFields(frame)
-  const masked = Object.entries(fields).map(([code, text]) => {
+  // The line in the server's source would tie a trace to one build.
+  const masked = Object.entries({ ...fields, L: '0' }).map(([code, text]) => {
     const hasIds = code === 'D' && (fields.C!.startsWith('40') || fields.s === 'pg_catalog')
     return [code, (hasIds ? text.replace(/\d+/g, '0') : text).replace(/\bpg_temp_\d+/g, 'pg_temp')]
   })
