@@ -23,6 +23,7 @@ import { type Ended, filesIn, LONG, run } from '../cli/run.js'
 import { describeReleases, expectReleasedTypes } from '../compatibility/releases.js'
 import { Declarations } from '../compatibility/types.js'
 import { describeAsyncGuide } from './async-guide.js'
+import { describePostgresGuide } from './postgres-guide.js'
 import { followScalingOut } from './scaling-out.js'
 import { describeSpark } from './spark.js'
 
@@ -373,6 +374,7 @@ describe('the project that init makes', () => {
 })
 
 describeAsyncGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
+describePostgresGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
 
 test('record finds write skew on a local PostgreSQL at REPEATABLE READ, and none at SERIALIZABLE', async () => {
   const command = 'npx faultline record --local postgresql --workload list-append --check serializable --isolation'

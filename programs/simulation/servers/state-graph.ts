@@ -11,6 +11,8 @@ import type { RecordedStep, ServerJob, ServerStart } from './thread-protocol.js'
 /** The first steps of a server are all replayed, so that a simulation without branches is checked too. */
 const REPLAYED_FIRST = 20
 
+const TEXT_PER_STEP = 5_000
+
 export interface ServerEdge extends RecordedStep {
   readonly from: ServerVertex
   readonly to: ServerVertex
@@ -38,6 +40,7 @@ export class ServerGraph {
   private readonly edges = new Map<string, ServerEdge>()
   /** The text behind each key, to rule out collisions. */
   private readonly texts = new Map<string, string>()
+  private textLength = 0
   private readonly threadId: string
 
   constructor(
@@ -53,8 +56,9 @@ export class ServerGraph {
     this.assumptions = initial.assumptions ?? []
   }
 
+  /** In steps. Large fingerprints and replies count as several, so that a limit on the size bounds the memory. */
   get size(): number {
-    return this.edges.size
+    return this.edges.size + Math.floor(this.textLength / TEXT_PER_STEP)
   }
 
   vertexOf(key: string): ServerVertex {
@@ -81,6 +85,7 @@ export class ServerGraph {
     const edge: ServerEdge = { from, to, input, step }
     if (to !== this.initial) to.via ??= edge
     this.edges.set(from.key + inputText, edge)
+    this.textLength += step.outputs.reduce((sum, { bytes }) => sum + bytes.length, inputText.length)
     if (++thread.appliedCount > REPLAYED_FIRST) thread.position = to.key
     return edge
   }
@@ -135,8 +140,10 @@ export class ServerGraph {
 
   private keyOf(text: string): string {
     const key = hash('sha256', text, 'base64url').slice(0, 20)
-    if (!this.texts.has(key)) this.texts.set(key, text)
-    else if (this.texts.get(key) !== text) throw new KernelBug(`two states of a server have the digest ${key}`)
+    if (!this.texts.has(key)) {
+      this.texts.set(key, text)
+      this.textLength += text.length
+    } else if (this.texts.get(key) !== text) throw new KernelBug(`two states of a server have the digest ${key}`)
     return key
   }
 }
