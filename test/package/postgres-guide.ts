@@ -50,7 +50,8 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
             else if (command === 'npm install') await shareInstallation()
             else if (!command.startsWith('npm install '))
               printed = await outputOf(cwd, command, command.includes('--config buggy') ? 1 : 0)
-            if (command.includes(' exhaust ')) expect(printed).toMatch(/every reachable state[\s\S]*races inside one statement/)
+            if (command.includes(' exhaust '))
+              expect(printed).toMatch(/every reachable state[\s\S]*races inside one statement/)
           }
       }
     })
@@ -59,10 +60,15 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
       const [, diff, ...rest] = blocksOf(read(shop, 'README.md')).map(({ text }) => text.trimEnd().split('\n'))
       const [correct, broken] = diff!.map((line) => line.slice(1))
       const [fails, finds, replays] = rest.flat()
-      writeFileSync(join(shop, 'shop.ts'), read(shop, 'shop.ts').replace(correct!, () => broken!))
+      writeFileSync(
+        join(shop, 'shop.ts'),
+        read(shop, 'shop.ts').replace(correct!, () => broken!),
+      )
       const failed = await outputOf(shop, fails!, 1)
       expect(failed).toMatch(/Tests +1 failed \| 3 passed/)
-      expect(failed).toMatch(/server\d\/0\.1 +select stock from products where id = 'lamp' → \(stock: 1\) +shop\.ts:\d+/)
+      expect(failed).toMatch(
+        /server\d\/0\.1 +select stock from products where id = 'lamp' → \(stock: 1\) +shop\.ts:\d+/,
+      )
       await outputOf(shop, finds!, 1)
       expect(await outputOf(shop, replays!, 1)).toContain("reproduced: 'the last lamp is sold once' is violated")
     })

@@ -1,7 +1,7 @@
 /** The ends of the connections at a server's node: their order, their queued requests, and which are closed. */
 import { EMPTY_INBOX, type Inbox } from '../nodes/segments.js'
 
-export interface ServerConnection {
+export interface ConnectionEnd {
   inbox: Inbox
   /** The number of segments sent to the client. */
   sentCount: number
@@ -15,7 +15,7 @@ export interface ServerConnection {
   isEnding: boolean
 }
 
-type Stored = [connections: [string, ServerConnection | null][], crashedLives: string[]]
+type Stored = [connections: [string, ConnectionEnd | null][], crashedLives: string[]]
 
 export const NO_CONNECTIONS = '[[],[]]'
 
@@ -29,7 +29,7 @@ const lifeOf = (name: string): string => name.slice(0, name.lastIndexOf('.'))
 
 export class ConnectionTable {
   /** `null` for a closed connection, whose late requests are dropped. */
-  private readonly connections: Map<string, ServerConnection | null>
+  private readonly connections: Map<string, ConnectionEnd | null>
   private readonly crashedLives: string[]
 
   constructor(text: string) {
@@ -38,12 +38,12 @@ export class ConnectionTable {
     this.crashedLives = crashedLives
   }
 
-  get(name: string): ServerConnection | undefined {
+  get(name: string): ConnectionEnd | undefined {
     return this.connections.get(name) ?? undefined
   }
 
   /** Returns `undefined` if the connection is closed. */
-  open(name: string): ServerConnection | undefined {
+  open(name: string): ConnectionEnd | undefined {
     if (!this.connections.has(name) && !this.crashedLives.includes(lifeOf(name)))
       this.connections.set(name, { inbox: EMPTY_INBOX, sentCount: 0, queue: [], isBusy: false, isEnding: false })
     return this.get(name)

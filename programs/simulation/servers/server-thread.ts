@@ -15,8 +15,6 @@ const running = new Map<string, ServerThread>()
 export class ServerThread {
   /** The key of the state that the server is in; `undefined` if it needs a reset. */
   position: string | undefined
-  /** The number of inputs that it has applied, without replays. */
-  appliedCount = 0
   private readonly worker: Worker
   private readonly port: MessagePort
   private readonly signal = new Int32Array(new SharedArrayBuffer(4))

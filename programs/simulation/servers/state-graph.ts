@@ -8,8 +8,12 @@ import type { ServerContents, ServerEvent, ServerInput, ServerSpec, ServerStep }
 import { ServerThread } from './server-thread.js'
 import type { RecordedStep, ServerJob, ServerStart } from './thread-protocol.js'
 
-/** The first steps of a server are all replayed, so that a simulation without branches is checked too. */
-const REPLAYED_FIRST = 20
+/**
+ * A step that ends a run, or leads to a known state, is never part of a replay. So a step with a reply that is new is
+ * replayed at once: each of the first ones, and then one in `VERIFIED_INTERVAL`.
+ */
+const VERIFIED_FIRST = 200
+const VERIFIED_INTERVAL = 16
 
 const TEXT_PER_STEP = 5_000
 
@@ -40,6 +44,7 @@ export class ServerGraph {
   private readonly edges = new Map<string, ServerEdge>()
   /** The text behind each key, to rule out collisions. */
   private readonly texts = new Map<string, string>()
+  private readonly replies = new Set<string>()
   private textLength = 0
   private readonly threadId: string
 
@@ -79,6 +84,7 @@ export class ServerGraph {
     const input: ServerInput = { ...event, nowMs }
     const thread = this.thread()
     const full = this.performAt<ServerStep>(thread, from, { input, origin: from.key + timed })
+    if (this.needsVerification(full)) this.performAt(thread, from, 'none', { input, step: full })
     const inputText = full.readsClock ? timed : timeless
     const to = this.successorOf(from, event, inputText, full)
     const { data: _, fingerprint: __, ...step } = full
@@ -86,7 +92,7 @@ export class ServerGraph {
     if (to !== this.initial) to.via ??= edge
     this.edges.set(from.key + inputText, edge)
     this.textLength += step.outputs.reduce((sum, { bytes }) => sum + bytes.length, inputText.length)
-    if (++thread.appliedCount > REPLAYED_FIRST) thread.position = to.key
+    thread.position = to.key
     return edge
   }
 
@@ -101,8 +107,21 @@ export class ServerGraph {
     return ServerThread.of(this.spec, this.threadId)
   }
 
-  private performAt<Result>(thread: ServerThread, vertex: ServerVertex, task: ServerJob['task']): Result {
-    const replays: RecordedStep[] = []
+  private needsVerification({ outputs }: ServerStep): boolean {
+    const { replies } = this
+    const knownCount = replies.size
+    for (const { bytes } of outputs) replies.add(bytes)
+    return replies.size > knownCount && (knownCount < VERIFIED_FIRST || replies.size % VERIFIED_INTERVAL === 0)
+  }
+
+  /** `last` is replayed after the steps that lead to `vertex`. */
+  private performAt<Result>(
+    thread: ServerThread,
+    vertex: ServerVertex,
+    task: ServerJob['task'],
+    last?: RecordedStep,
+  ): Result {
+    const replays: RecordedStep[] = last === undefined ? [] : [last]
     let start = vertex
     for (; start.key !== thread.position && start.via !== undefined; start = start.via.from)
       replays.push({ input: start.via.input, step: start.via.step })

@@ -38,6 +38,7 @@ async function perform({ resets, replays, task }: ServerJob): Promise<ServerAnsw
     const effects = await driver.replay(input, step)
     if (comparedPartOf(effects) !== comparedPartOf(step)) throw new ServerRefusal(describeDifference(step, effects))
   }
+  if (task === 'none') return { result: null }
   return { result: await (task === 'contents' ? driver.contents() : driver.apply(task.input, task.origin)) }
 }
 

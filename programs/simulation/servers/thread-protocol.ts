@@ -18,7 +18,7 @@ export interface RecordedStep {
 export interface ServerJob {
   readonly resets: boolean
   readonly replays: readonly RecordedStep[]
-  readonly task: { readonly input: ServerInput; readonly origin: string } | 'start' | 'contents'
+  readonly task: { readonly input: ServerInput; readonly origin: string } | 'start' | 'contents' | 'none'
 }
 
 export interface ServerStart {
@@ -27,6 +27,6 @@ export interface ServerStart {
 }
 
 export type ServerAnswer =
-  | { readonly result: ServerStep | ServerStart | ServerContents }
+  | { readonly result: ServerStep | ServerStart | ServerContents | null }
   /** `isExpected` if the message is for the user; otherwise it is a stack trace. */
   | { readonly error: string; readonly isExpected: boolean }

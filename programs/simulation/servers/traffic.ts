@@ -1,6 +1,6 @@
 /** Records, for traces, what a step does on the connections to real servers. */
-import type { Reaction, ServerTraffic, State, System } from '../../../kernel/index.js'
-import { STIMULUS, stimulusKind, stimulusOperand } from '../../../kernel/system/index.js'
+import type { ServerTraffic, State, System } from '../../../kernel/index.js'
+import { type Reaction, STIMULUS, stimulusKind, stimulusOperand } from '../../../kernel/system/index.js'
 
 /** A server's `details` repeat its statements for the renderers that show every step alike. */
 export function annotateTraffic(

@@ -52,7 +52,10 @@ test('without libfaketime, only a program that depends on the clock is refused',
   vi.stubEnv('FAULTLINE_LIBFAKETIME', join(folder(), 'absent.so'))
   onTestFinished(() => void vi.unstubAllEnvs())
   const dump = join(folder(), 'dump.sql')
-  writeFileSync(dump, 'create table plain (a text);\nCOPY plain (a) FROM stdin;\nx; y\n\\.\ncreate table timed (at timestamptz default now());')
+  writeFileSync(
+    dump,
+    'create table plain (a text);\nCOPY plain (a) FROM stdin;\nx; y\n\\.\ncreate table timed (at timestamptz default now());',
+  )
   const protocol = scriptSimulation(postgres({ setup: new URL(`file://${dump}`) }))
   const run = (sql: string) => scriptOutcomes(protocol, { scripts: [[sql]] }, ({ results }) => String(results))
   expect(run('table plain')).toEqual(['x; y'])

@@ -1,5 +1,4 @@
 /** Compares the outcomes of generated pairs of transactions with those of playing every statement order on a plain server. */
-import { setTimeout } from 'node:timers/promises'
 import fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -65,8 +64,8 @@ async function play(scripts: string[][], decide: (options: number[]) => number):
   const isBlocked = async (i: number) =>
     (await monitor.query(`select from unnest(pg_blocking_pids(${pids[i]}))`)).rowCount! > 0
   for (;;) {
-    for (const i of [0, 1, 0])
-      while (running[i] && !(await isBlocked(i))) await Promise.race([running[i], setTimeout(1)])
+    // A session that ends its statement may wake the other, so each is asked again.
+    for (const i of [0, 1, 0, 1]) while (running[i]) if (await isBlocked(i)) break
     const ready = [0, 1].filter((i) => !running[i] && results[i]!.length < scripts[i]!.length)
     if (running[0] && running[1]) {
       const victim = decide([0, 1])
@@ -84,7 +83,6 @@ async function play(scripts: string[][], decide: (options: number[]) => number):
           results[i]!.push(result)
           running[i] = undefined
         })
-      await Promise.race([running[i], setTimeout(2)])
     }
   }
 }

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { describe as describeEvent, EVENT, kindOf, type State, System } from '../../../kernel/index.js'
 import { postgres } from '../../../programs/simulation/index.js'
+import { some } from '../../thorough.js'
 import { reachableStates } from '../inline-program.js'
 import { type ScriptOutcome, type SqlScripts, scriptOutcomes, scriptSimulation, scriptViews } from './scripts.js'
 
@@ -95,8 +96,8 @@ describe('a query with several statements', () => {
 
 describe('faults', () => {
   const scripts = [
-    ['begin', 'select pg_advisory_lock(1)', write('a'), 'commit', 'select pg_advisory_unlock(1)'],
-    ['select pg_advisory_lock(1)', write('b'), 'select pg_advisory_unlock(1)'],
+    [`begin; with locked as (select pg_advisory_xact_lock(1)) insert into log (text) select 'a' from locked`, 'commit'],
+    [`with locked as (select pg_advisory_xact_lock(1)) insert into log (text) select 'b' from locked`],
   ]
 
   test('a crash rolls back and frees the locks, so that nobody waits for ever', () => {
@@ -147,14 +148,20 @@ describe('states stay apart', () => {
       'select pg_advisory_unlock(0) and pg_advisory_unlock(0)',
       ['false', 'true'],
     ],
-    ['a temporary table', 'create temp table mine as select sum(n) from t', 'table mine', ['0', '1']],
-    ['a new table', 'create table ours as select sum(n) from t', 'table ours', ['0', '1']],
-    [
-      'a definition',
-      `do $$ begin execute format('create view v as select %s', (select sum(n) from t)); end $$`,
-      'table v',
-      ['0', '1'],
-    ],
+    // A change of the schema makes each reset copy the database.
+    ...some<[string, string, string, string[]]>(
+      [
+        ['a temporary table', 'create temp table mine as select sum(n) from t', 'table mine', ['0', '1']],
+        ['a new table', 'create table ours as select sum(n) from t', 'table ours', ['0', '1']],
+        [
+          'a definition',
+          `do $$ begin execute format('create view v as select %s', (select sum(n) from t)); end $$`,
+          'table v',
+          ['0', '1'],
+        ],
+      ],
+      3,
+    ),
     ['a cursor', 'declare c cursor with hold for select sum(n) from t', 'fetch c', ['0', '1']],
     ['the order of rows', 'update t set n = 0 where id = 2', `select string_agg(id::text, '') from t`, ['12', '21']],
   ])('by %s', (_, first, last, expected) => {
@@ -183,7 +190,7 @@ describe('states stay apart', () => {
 
 describe('the clock and random values', () => {
   test('transactions begin at different times, in either order', () => {
-    const script = ['select now()', 'begin', 'select extract(epoch from now()) * 1000 % 1000', write('a'), 'commit']
+    const script = ['select now()', 'begin', 'select extract(epoch from now()) * 1000 % 1000']
     const order = ({ results }: ScriptOutcome) => String(Math.sign(Number(results[0]![2]) - Number(results[1]![2])))
     expect(outcomes([script, script], order)).toEqual(['-1', '1'])
   })

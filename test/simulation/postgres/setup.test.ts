@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { SchemaFeatures } from '../../../programs/simulation/servers/postgres/features.js'
 import { resolveSetup } from '../../../programs/simulation/servers/postgres/setup.js'
-import { splitStatements } from '../../../programs/simulation/servers/postgres/statements.js'
+import { splitQuery } from '../../../programs/simulation/servers/postgres/statements.js'
 
 function migrationsOf(files: Record<string, string>): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-migrations-'))
@@ -19,7 +19,10 @@ function migrationsOf(files: Record<string, string>): string[] {
 
 test.each([
   ['numbers', { '10_c.sql': 'c', '2_b.up.sql': 'b', '2_b.down.sql': 'x', '1_a.sql': '\ufeffa\n-- migrate:down\nx' }],
-  ['folders', { '2024_b/migration.sql': 'b', '2023_a/up.sql': 'a', '2023_a/down.sql': 'x', '2025/c.sql': 'c', 'lock.toml': 'x' }],
+  [
+    'folders',
+    { '2024_b/migration.sql': 'b', '2023_a/up.sql': 'a', '2023_a/down.sql': 'x', '2025/c.sql': 'c', 'lock.toml': 'x' },
+  ],
   ['versions', { 'R__c.sql': 'c', 'V1.1__b.sql': 'b', 'V1__a.sql': 'a', 'U1__a.sql': 'x' }],
 ])('migrations named by %s run in order, without their reverse', (_, files) => {
   expect(migrationsOf(files)).toEqual(['a', 'b', 'c'])
@@ -33,7 +36,7 @@ test('a path as text, and migrations in code, get the fix', () => {
 test('a semicolon in a rule or an atomic body does not end the statement', () => {
   const rule = 'create rule r as on insert to t do (select 1; select 2)'
   const body = 'create function f() returns int begin atomic select case when true then 1 end; select 2; end'
-  expect(splitStatements(`${rule};${body};;`).map(({ sql }) => sql)).toEqual([rule, body])
+  expect(splitQuery(`${rule};${body};;`).map(({ sql }) => sql)).toEqual([rule, body])
 })
 
 test('a statement uses what the definitions that it reaches use', () => {
@@ -42,7 +45,7 @@ test('a statement uses what the definitions that it reaches use', () => {
     { name: 'stamp', text: 'begin new.at = now(); return new; end', isFunction: true },
     { name: 'nap', text: 'select pg_sleep(1)', isFunction: true },
   ])
-  const [write, read, nap] = splitStatements(`insert into "orders" values (1); select 'now() orders'; select nap()`)
+  const [write, read, nap] = splitQuery(`insert into "orders" values (1); select 'now() orders'; select nap()`)
   expect(features.clockUseOf(write!)).toBe('now(), in the definition of stamp,')
   expect(features.clockUseOf(read!)).toBeUndefined()
   expect(() => features.expectSupported(nap!)).toThrow('pg_sleep, in the definition of nap, is not supported')

@@ -34,7 +34,7 @@ export class SqlError extends ServerRefusal {
   }
 }
 
-export function rowsOf(frames: readonly Frame[]): TextRow[] {
+export function resultRowsOf(frames: readonly Frame[]): TextRow[] {
   const error = frames.find(({ type }) => type === 'E')
   if (error !== undefined) throw new SqlError(readErrorFields(error))
   return frames
@@ -56,7 +56,7 @@ export class Backend {
     // The server asks for the password in clear text, so it need not be awaited.
     backend.write(Buffer.concat([encodeStartup(parameters), encodeFrame('p', `${password}\0`)]))
     const frames = await backend.receive(isAnswered)
-    rowsOf(frames)
+    resultRowsOf(frames)
     backend.pid = frames.find(({ type }) => type === 'K')!.body.readInt32BE(0)
     return backend
   }
@@ -83,7 +83,7 @@ export class Backend {
   /** Runs any number of statements, and returns the rows of all. */
   async run(sql: string): Promise<TextRow[]> {
     this.write(encodeQuery(sql))
-    return rowsOf(await this.receive(afterReady()))
+    return resultRowsOf(await this.receive(afterReady()))
   }
 
   /** Runs one statement that is repeated often, and so is prepared. It must not fail to parse. */
@@ -95,7 +95,7 @@ export class Backend {
     this.write(
       Buffer.concat([...parse, encodeFrame('B', `\0${name}\0\0\0\0\0\0\0`), encodeFrame('E', '\0\0\0\0\0'), SYNC]),
     )
-    return rowsOf(await this.receive(afterReady()))
+    return resultRowsOf(await this.receive(afterReady()))
   }
 
   signal(name: 'SIGSTOP' | 'SIGCONT' | 'SIGINT'): void {

@@ -11,8 +11,8 @@ import {
   controlsTransaction,
   isSessionLocal,
   mayDelayCommit,
-  type SqlStatement,
-  splitStatements,
+  type PostgresStatement,
+  splitQuery,
 } from './statements.js'
 import {
   encodeQuery,
@@ -33,7 +33,7 @@ export interface Exchange {
   readonly readyCount: number
   /** The statement for traces; absent if it executes none. */
   readonly shown?: string | undefined
-  readonly statement?: SqlStatement | undefined
+  readonly statement?: PostgresStatement | undefined
   /** Set for the commit of an implicit transaction. */
   readonly isAutocommit?: true
 }
@@ -45,7 +45,7 @@ export type Pause = 'before-statement' | 'before-commit'
 export type RequestScript = Generator<Exchange | Pause, Frame[], Frame[]>
 
 interface Portal {
-  readonly statement: SqlStatement | undefined
+  readonly statement: PostgresStatement | undefined
   readonly values: readonly (Buffer | null)[]
 }
 
@@ -63,9 +63,9 @@ const untilReady = (bytes: Buffer, readyCount = 1): Exchange => ({
 })
 
 /** The statements that a request names or contains. */
-export function statementsIn(frames: readonly Frame[]): SqlStatement[] {
+export function statementsIn(frames: readonly Frame[]): PostgresStatement[] {
   return frames.flatMap(({ type, body }) =>
-    type === 'Q' || type === 'P' ? splitStatements(readStrings(body, type === 'Q' ? 1 : 2).strings.at(-1)!) : [],
+    type === 'Q' || type === 'P' ? splitQuery(readStrings(body, type === 'Q' ? 1 : 2).strings.at(-1)!) : [],
   )
 }
 
@@ -80,7 +80,7 @@ export class Conversation {
   private isImplicit = false
   /** Whether a statement that others can notice has run since the last pause. */
   private hasRun = false
-  private readonly statements = new Map<string, SqlStatement | undefined>()
+  private readonly statements = new Map<string, PostgresStatement | undefined>()
   private readonly portals = new Map<string, Portal>()
 
   constructor(private readonly state: SessionState) {}

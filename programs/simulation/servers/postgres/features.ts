@@ -1,6 +1,6 @@
 /** Recognises the SQL that is refused, that reads the clock, or that leaves state in a session. */
 import { ServerRefusal } from '../driver.js'
-import type { SqlStatement } from './statements.js'
+import type { PostgresStatement } from './statements.js'
 
 const SHARED = 'its effect would outlast a run; put it in setup'
 const VARYING = 'its result differs between replays'
@@ -106,7 +106,7 @@ export class SchemaFeatures {
   readonly catchesErrors: boolean
   private readonly clock: UseFinder
   private readonly refused: readonly (readonly [UseFinder, string])[]
-  private readonly accepted = new WeakSet<SqlStatement>()
+  private readonly accepted = new WeakSet<PostgresStatement>()
 
   constructor(given: readonly SchemaDefinition[]) {
     const definitions = given.map((each) => ({ ...each, name: each.name.toLowerCase(), text: each.text.toLowerCase() }))
@@ -125,12 +125,12 @@ export class SchemaFeatures {
   }
 
   /** Names what makes the statement depend on the clock, if anything does. */
-  clockUseOf({ sql, code }: SqlStatement): string | undefined {
+  clockUseOf({ sql, code }: PostgresStatement): string | undefined {
     return this.clock.find(code) ?? CLOCK_CONSTANT.exec(sql)?.[1]
   }
 
   /** @throws ServerRefusal */
-  expectSupported(statement: SqlStatement): void {
+  expectSupported(statement: PostgresStatement): void {
     if (this.accepted.has(statement)) return
     for (const [pattern, reason] of REFUSED_COMMANDS) {
       const command = pattern.exec(statement.code)?.[1]
@@ -154,19 +154,20 @@ export const catchesLockErrors = (code: string): boolean =>
   /\bwhen\b[^;]*\b(others|deadlock_detected|lock_not_available|transaction_rollback|40p01|55p03)\b/.test(code)
 
 /** Whether the statement's text and result determine a change of its session's state. */
-export const changesSession = ({ code }: SqlStatement): boolean => SESSION_COMMAND.test(code) || SETS_CONFIG.test(code)
+export const changesSession = ({ code }: PostgresStatement): boolean =>
+  SESSION_COMMAND.test(code) || SETS_CONFIG.test(code)
 
 /** Whether it may change its session in a way that depends on what it reads. */
-export const changesSessionInvisibly = ({ code }: SqlStatement): boolean =>
+export const changesSessionInvisibly = ({ code }: PostgresStatement): boolean =>
   /^(do|prepare)\b/.test(code)
     ? SESSION_COMMAND_IN_BODY.test(code) || SETS_CONFIG.test(code) || SESSION_LOCK.test(code)
     : /^declare\b.*\bwith hold\b/.test(code)
 
-export const usesSessionLock = ({ code }: SqlStatement): boolean => SESSION_LOCK.test(code)
+export const usesSessionLock = ({ code }: PostgresStatement): boolean => SESSION_LOCK.test(code)
 
 /** A custom setting stays defined after `DISCARD ALL`. */
-export const definesCustomSetting = ({ code }: SqlStatement): boolean => CUSTOM_SETTING.test(code)
+export const definesCustomSetting = ({ code }: PostgresStatement): boolean => CUSTOM_SETTING.test(code)
 
 /** Whether it changes statistics, storage or catalogs without firing an event trigger. */
-export const changesStorage = ({ code }: SqlStatement): boolean =>
+export const changesStorage = ({ code }: PostgresStatement): boolean =>
   /^(analy[sz]e|vacuum|cluster|reindex|reassign owned)\b|\b(update|insert into|delete from) +pg_catalog\b/.test(code)

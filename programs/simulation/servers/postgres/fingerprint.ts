@@ -1,20 +1,20 @@
 /** Describes the state that idle sessions hold. */
-import { afterReady, type Backend, rowsOf } from './backend.js'
+import { afterReady, type Backend, resultRowsOf } from './backend.js'
 import type { DatabaseDump } from './observer.js'
 import { type DatabaseSchema, OWN_SCHEMA, quoteLiteral } from './schema.js'
-import type { Session } from './session.js'
+import type { PostgresSession } from './session.js'
 import { encodeQuery } from './wire.js'
 
 /** The results of `currval` and `lastval`, which only the session itself can read. */
 async function sequenceValuesOf(backend: Backend, sequences: readonly string[]): Promise<unknown> {
   if (sequences.length === 0) return null
   backend.write(encodeQuery(`select ${OWN_SCHEMA}.sequence_values(array[${sequences.map(quoteLiteral)}])`))
-  return rowsOf(await backend.receive(afterReady()))
+  return resultRowsOf(await backend.receive(afterReady()))
 }
 
 /** Resolves with `undefined` if a session may hold state that cannot be read. */
 export async function fingerprintSessions(
-  sessions: readonly Session[],
+  sessions: readonly PostgresSession[],
   { isOpaque, features }: DatabaseSchema,
   { locks, sequences }: DatabaseDump,
 ): Promise<string | undefined> {

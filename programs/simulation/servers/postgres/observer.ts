@@ -1,12 +1,12 @@
 /** Reads the committed state of the database: the results of `watch`, the rows for traces, and all contents. */
 import type { Json } from '../../../../kernel/index.js'
 import { type ServerContents, ServerRefusal } from '../driver.js'
-import { afterReady, rowsOf, SqlError, type TextRow } from './backend.js'
+import { afterReady, resultRowsOf, SqlError, type TextRow } from './backend.js'
 import type { Database } from './database.js'
 import { replyUnlessBlocked } from './locks.js'
 import { showSqlValue } from './replies.js'
 import { TABLES_QUERY } from './schema.js'
-import { splitStatements } from './statements.js'
+import { splitQuery } from './statements.js'
 import { encodeQuery } from './wire.js'
 
 const UNDEFINED_TABLE = '42P01'
@@ -37,7 +37,7 @@ export class DatabaseObserver {
     watch: Readonly<Record<string, string>>,
   ) {
     this.queries = Object.entries(watch).map(([name, text]) => {
-      const statements = splitStatements(text)
+      const statements = splitQuery(text)
       if (statements.length !== 1)
         throw new ServerRefusal(`expected watch.${name} to be one query, got ${statements.length}`)
       database.schema.features.expectSupported(statements[0]!)
@@ -111,7 +111,7 @@ export class DatabaseObserver {
     const { monitor, reader } = this.database
     reader.write(encodeQuery(sql))
     const frames = await replyUnlessBlocked(monitor, reader, afterReady(), mayBlock)
-    if (frames !== undefined) return rowsOf(frames)
+    if (frames !== undefined) return resultRowsOf(frames)
     reader.signal('SIGINT')
     await reader.receive(afterReady())
     return undefined

@@ -18,7 +18,7 @@ import { changesStorage } from './features.js'
 import { fingerprintSessions } from './fingerprint.js'
 import type { DatabaseObserver } from './observer.js'
 import { OWN_SCHEMA } from './schema.js'
-import { Session } from './session.js'
+import { PostgresSession } from './session.js'
 import { beginsTransaction } from './statements.js'
 import { findWaits, WAIT_FAILURES } from './waits.js'
 import {
@@ -71,7 +71,7 @@ class StepLog {
   readonly outputs: ServerOutput[] = []
   readonly activity: ServerActivity[] = []
   readonly assumptions = new Set<string>()
-  session: Session | undefined
+  session: PostgresSession | undefined
   clockMs = 0
   isDivisible = true
   isLocal = false
@@ -83,7 +83,7 @@ class StepLog {
 
 export class PostgresDriver implements ServerDriver {
   initial!: ServerStep
-  private readonly sessions = new Map<string, Session>()
+  private readonly sessions = new Map<string, PostgresSession>()
   private start!: Progress
   private progress: Progress
   /** Set during a step, so that it remains after an error. */
@@ -152,7 +152,7 @@ export class PostgresDriver implements ServerDriver {
     return this.observer.contents()
   }
 
-  private sorted(): Session[] {
+  private sorted(): PostgresSession[] {
     return [...this.sessions.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
   }
 
@@ -178,7 +178,7 @@ export class PostgresDriver implements ServerDriver {
     return { outputs, actions, activity }
   }
 
-  private async accept(input: Extract<ServerInput, { kind: 'request' }>, log: StepLog): Promise<Session> {
+  private async accept(input: Extract<ServerInput, { kind: 'request' }>, log: StepLog): Promise<PostgresSession> {
     const { connection, opening = '' } = input
     const { database } = this
     const frames = decodeFrames(Buffer.from(input.bytes, 'latin1'))
@@ -187,7 +187,7 @@ export class PostgresDriver implements ServerDriver {
     if (statements.some(changesStorage)) await database.noteSchemaChange()
     if (!this.sessions.has(connection)) {
       const pooled = await database.acquire(decodeStartup(Buffer.from(opening, 'latin1')))
-      this.sessions.set(connection, new Session(connection, opening, pooled, database))
+      this.sessions.set(connection, new PostgresSession(connection, opening, pooled, database))
     }
     const session = this.sessions.get(connection)!
     const query = frames.find(({ type }) => type === 'Q')
@@ -225,7 +225,7 @@ export class PostgresDriver implements ServerDriver {
     return error !== undefined && readErrorFields(error).R === 'exec_parse_message'
   }
 
-  private async run(session: Session, nowMs: number, log: StepLog, kind = 'run'): Promise<void> {
+  private async run(session: PostgresSession, nowMs: number, log: StepLog, kind = 'run'): Promise<void> {
     const { name: connection, state } = session
     const { recorded } = log
     if (log.begins && this.progress.isTimed) this.progress.offsetMs++
@@ -261,7 +261,7 @@ export class PostgresDriver implements ServerDriver {
     this.sessions.delete(name)
   }
 
-  private async notify(session: Session, log: StepLog): Promise<void> {
+  private async notify(session: PostgresSession, log: StepLog): Promise<void> {
     if (session.isOpen || !(session.state.mayListen || this.database.schema.features.hidesSessionState)) return
     const frames = await session.takeNotifications()
     if (frames.length === 0) return
@@ -303,7 +303,7 @@ export class PostgresDriver implements ServerDriver {
   }
 
   /** Reads the whole state, while no transaction is open. */
-  private async settle(log: StepLog, sessions: readonly Session[], origin: string) {
+  private async settle(log: StepLog, sessions: readonly PostgresSession[], origin: string) {
     const { progress, database } = this
     const schemaChanges = await database.refreshSchema()
     if (schemaChanges !== progress.schemaChanges) Object.assign(progress, { schemaChanges, schemaOrigin: origin })

@@ -3,11 +3,11 @@ import { resolve } from 'node:path'
 import { LOOPBACK, type Supervisor } from '../../../../systems/servers/index.js'
 import { missingClock } from '../clock.js'
 import { ServerRefusal } from '../driver.js'
-import { afterReady, type Backend, type PostgresAddress, rowsOf, type SqlError } from './backend.js'
+import { afterReady, type Backend, type PostgresAddress, resultRowsOf, type SqlError } from './backend.js'
 import { DATABASE_NAME, SUPERUSER } from './database.js'
 import { abbreviate, SchemaFeatures } from './features.js'
 import type { SetupStep } from './setup.js'
-import { splitStatements } from './statements.js'
+import { splitQuery } from './statements.js'
 import { encodeFrame, encodeQuery } from './wire.js'
 
 /** The data of `COPY … FROM stdin` follows the statement, as pg_dump writes it. */
@@ -33,7 +33,7 @@ async function runSql(text: string, source: string, backend: Backend, hasClock: 
   // The pieces are SQL, a COPY statement and its data, in turn.
   const pieces = text.split(COPY_BLOCK)
   for (let i = 0; i < pieces.length; i += 3) {
-    const statements = splitStatements(`${pieces[i]}\n;${pieces[i + 1] ?? ''}`)
+    const statements = splitQuery(`${pieces[i]}\n;${pieces[i + 1] ?? ''}`)
     for (const statement of statements) {
       const { sql, code } = statement
       const isWrite = /^(insert|update|with|select)\b/.test(code)
@@ -45,7 +45,7 @@ async function runSql(text: string, source: string, backend: Backend, hasClock: 
       backend.write(Buffer.concat([encodeQuery(sql), ...data]))
       const frames = await backend.receive(afterReady())
       try {
-        rowsOf(frames)
+        resultRowsOf(frames)
       } catch (error) {
         throw new ServerRefusal(`${source} fails: ${(error as SqlError).message}, in: ${abbreviate(sql, 120)}`)
       }

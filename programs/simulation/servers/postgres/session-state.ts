@@ -1,6 +1,6 @@
 /** Tracks what a session keeps between transactions, from the statements that it runs. */
 import { changesSession, changesSessionInvisibly, definesCustomSetting, usesSessionLock } from './features.js'
-import type { SqlStatement } from './statements.js'
+import type { PostgresStatement } from './statements.js'
 
 export type TimeoutSettings = Readonly<Record<string, number>>
 
@@ -43,7 +43,7 @@ export class SessionState {
   }
 
   /** `filled` is the statement with its parameters. */
-  beforeStatement(statement: SqlStatement, filled: () => string): void {
+  beforeStatement(statement: PostgresStatement, filled: () => string): void {
     this.isOpaque ||= changesSessionInvisibly(statement)
     this.mayListen ||= /\blisten\b/.test(statement.code)
     this.isReusable &&= !definesCustomSetting(statement)
@@ -52,7 +52,7 @@ export class SessionState {
   }
 
   /** `exchange` has the exact request and reply. */
-  afterStatement(statement: SqlStatement, exchange: () => string): void {
+  afterStatement(statement: PostgresStatement, exchange: () => string): void {
     const isChange = changesSession(statement)
     const isLockCall = usesSessionLock(statement)
     this.hasChanged ||= isChange

@@ -32,7 +32,7 @@ export interface SessionRun {
   report(text: string, outcome: string | undefined): void
 }
 
-export class Session {
+export class PostgresSession {
   readonly backend: Backend
   readonly state: SessionState
   /** Set while it waits for a lock, or has got it and has not continued. Its process is then stopped. */

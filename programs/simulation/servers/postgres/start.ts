@@ -13,7 +13,7 @@ import { DatabaseObserver } from './observer.js'
 import { PostgresDriver } from './postgres-driver.js'
 import { runSetup } from './run-setup.js'
 import type { SetupStep } from './setup.js'
-import { splitStatements } from './statements.js'
+import { splitQuery } from './statements.js'
 
 export interface PostgresSpec {
   readonly setup: readonly SetupStep[]
@@ -90,7 +90,7 @@ export async function startPostgres(
   const database = await Database.adopt(address, admin)
   const observer = new DatabaseObserver(database, watch)
   const clockUse = Object.values(watch)
-    .flatMap(splitStatements)
+    .flatMap(splitQuery)
     .map((statement) => database.schema.features.clockUseOf(statement))
     .find(Boolean)
   if (clockUse !== undefined && clock === undefined) throw missingClock(clockUse)

@@ -1,6 +1,6 @@
 /** Splits SQL text into statements, and classifies them. */
 
-export interface SqlStatement {
+export interface PostgresStatement {
   readonly sql: string
   /** In lower case, without comments, quotes around names, and the contents of string constants. Bodies in dollar quotes stay. */
   readonly code: string
@@ -21,7 +21,7 @@ function endOfComment(text: string, start: number): number {
   return text.length
 }
 
-/** Yields each token as `SqlStatement.code` has it, with the offset after it. */
+/** Yields each token as `PostgresStatement.code` has it, with the offset after it. */
 function* tokensOf(text: string): Generator<[code: string, end: number]> {
   for (let at = 0; at < text.length; ) {
     const start = at
@@ -44,13 +44,13 @@ const nameOf = (quoted: string): string =>
   quoted.toLowerCase().replace(/[^\p{L}\d_$]+/gu, (run) => (run === '"' ? ' ' : '_'))
 
 const CACHED_MAX = 2_000
-const cache = new Map<string, readonly SqlStatement[]>()
+const cache = new Map<string, readonly PostgresStatement[]>()
 
 /** Leaves out empty statements. A semicolon inside parentheses or `BEGIN ATOMIC … END` does not end one. */
-export function splitStatements(text: string): readonly SqlStatement[] {
+export function splitQuery(text: string): readonly PostgresStatement[] {
   const known = cache.get(text)
   if (known !== undefined) return known
-  const statements: SqlStatement[] = []
+  const statements: PostgresStatement[] = []
   let [start, code, depth, blocks] = [0, '', 0, 0]
   const finish = (end: number): void => {
     if (code.trim() !== '') statements.push({ sql: text.slice(start, end), code: code.replace(/\s+/g, ' ').trim() })
@@ -71,18 +71,18 @@ export function splitStatements(text: string): readonly SqlStatement[] {
   return statements
 }
 
-export const beginsTransaction = ({ code }: SqlStatement): boolean => /^(begin|start transaction)\b/.test(code)
+export const beginsTransaction = ({ code }: PostgresStatement): boolean => /^(begin|start transaction)\b/.test(code)
 
-export const controlsTransaction = ({ code }: SqlStatement): boolean =>
+export const controlsTransaction = ({ code }: PostgresStatement): boolean =>
   /^(begin|start transaction|commit|end|rollback|abort|savepoint|release)\b/.test(code)
 
 /** Whether it reads and changes nothing that other sessions can see. */
-export const isSessionLocal = (statement: SqlStatement): boolean =>
+export const isSessionLocal = (statement: PostgresStatement): boolean =>
   beginsTransaction(statement) ||
   /^(set (?!constraints|transaction snapshot)|show |reset |savepoint )/.test(statement.code)
 
 /** Whether it may hold locks until its commit, and behaves the same inside a transaction block. */
-export function mayDelayCommit({ code }: SqlStatement): boolean {
+export function mayDelayCommit({ code }: PostgresStatement): boolean {
   if (/^(do|call)\b/.test(code)) return code.startsWith('do') && !/\b(commit|rollback)\s*(;|and\b)/.test(code)
   if (/^(create|alter|drop)\b/.test(code)) return !/^[^$]*\bconcurrently\b/.test(code)
   return /^(\(|(select|insert|update|delete|merge|with|values|table|execute|truncate|refresh|explain)\b)/.test(code)

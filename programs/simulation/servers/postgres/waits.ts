@@ -3,7 +3,7 @@ import type { ServerAction } from '../driver.js'
 import type { Backend } from './backend.js'
 import { unsupported } from './features.js'
 import { blockersOf, edgesToHolders, nodesOnCycles } from './locks.js'
-import type { Session } from './session.js'
+import type { PostgresSession } from './session.js'
 import type { ErrorFields } from './wire.js'
 
 /** The errors with which an action ends a wait, by the kind of action. */
@@ -17,10 +17,10 @@ export interface SessionWaits {
   /** The id of each is its kind, a space and the name of the session. */
   readonly actions: ServerAction[]
   /** The names of the sessions for which each blocked one waits. */
-  readonly blockers: ReadonlyMap<Session, readonly string[]>
+  readonly blockers: ReadonlyMap<PostgresSession, readonly string[]>
 }
 
-function timeoutOf({ name, state: { timeouts }, blockedAt }: Session): ServerAction[] {
+function timeoutOf({ name, state: { timeouts }, blockedAt }: PostgresSession): ServerAction[] {
   const [kind] = ['statement', 'lock'].filter((each) => timeouts[each]).sort((a, b) => timeouts[a]! - timeouts[b]!)
   if (kind === undefined) return []
   return [
@@ -29,7 +29,7 @@ function timeoutOf({ name, state: { timeouts }, blockedAt }: Session): ServerAct
 }
 
 /** `sessions` must be sorted by name. */
-export async function findWaits(monitor: Backend, sessions: readonly Session[]): Promise<SessionWaits> {
+export async function findWaits(monitor: Backend, sessions: readonly PostgresSession[]): Promise<SessionWaits> {
   const blocked = sessions.filter((session) => session.blocked !== undefined)
   const pids = blocked.map(({ backend }) => backend.pid)
   const edges = new Map((await blockersOf(monitor, pids)).map((blockers, i) => [pids[i]!, blockers]))
