@@ -15,6 +15,9 @@ function isNotInstalled(importer: string, id: string): boolean {
   }
 }
 
+/** Packages also look for each other by path, under the working directory. */
+const packageNameOf = (id: string): string => id.replace(/^\/node_modules\/(?=(@[^/]+\/)?[^/]+$)/, '')
+
 export class ImportClassifier {
   private readonly computed = new Map<string, ExternalImport>()
 
@@ -28,7 +31,7 @@ export class ImportClassifier {
   classify(id: string, callers: () => readonly ProgramLine[]): ImportKind {
     if (isBuiltin(id)) return 'builtin'
     if (String(id).endsWith('.node')) return 'native'
-    const { kind, assumption } = this.bundle.externals.get(id) ?? this.classifyComputed(String(id), callers())
+    const { kind, assumption } = this.bundle.externals.get(id) ?? this.classifyComputed(packageNameOf(String(id)), callers())
     if (assumption !== undefined) this.absences.add(assumption)
     return kind
   }
