@@ -72,7 +72,9 @@ describe.each(['ioredis', 'nodeRedis'])('%s', (role) => {
   test('connects without a step, sends a transaction as one request, and receives pushes', () => {
     const node = startNode(role)
     expect(node.started).toMatchObject({ sends: [], timers: [], connections: [{ to: 'cache', isUsed: false }] })
-    expect(segmentsOf(node.invoke('transact')).map(({ requests }) => requests.length)).toEqual([1])
+    const segments = segmentsOf(node.invoke('transact'))
+    expect(segments.map(({ requests }) => requests.length)).toEqual([1])
+    expect(segments[0]!.opening).not.toContain('secret')
     const done = node.reply('+OK\r\n+QUEUED\r\n*1\r\n:1\r\n')
     expect(done).toMatchObject({ completions: [{}], timers: [] })
     node.invoke('subscribe')

@@ -7,6 +7,8 @@ export interface ClientUnit {
   readonly reply?: string
   /** Whether the server must see this part of the handshake too. */
   readonly isForwarded?: boolean
+  /** The bytes that the server sees in that case, if they differ. */
+  readonly forwarded?: string
   readonly isRequest?: boolean
   /** Whether it asks the server to close the connection. */
   readonly isLast?: boolean

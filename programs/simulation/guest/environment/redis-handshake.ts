@@ -35,6 +35,13 @@ function infoReply(version: string, protocol: number): string {
 export const protocolAfter = ([name = '', version]: readonly string[], protocol: number): number =>
   /^hello$/i.test(name) && /^[23]$/.test(version ?? '') ? Number(version) : protocol
 
+/** The part of such a command that changes the connection, if any. It has no password, which must stay out of traces. */
+export function handshakeEffect(words: readonly string[]): readonly string[] | undefined {
+  const setName = words.findLastIndex((word) => /^setname$/i.test(word))
+  if (/^hello$/i.test(words[0]!)) return [...words.slice(0, 2), ...(setName < 0 ? [] : words.slice(setName, setName + 2))]
+  return /^select$/i.test(words[0]!) || (/^client$/i.test(words[0]!) && setName > 0) ? words : undefined
+}
+
 /** Returns `undefined` for any other command. `protocol` is the version of RESP after the command. */
 export function handshakeReply(words: readonly string[], version: string, protocol: number): string | undefined {
   const [name, argument = ''] = words.slice(0, 2).map((word) => word.toUpperCase())

@@ -136,10 +136,7 @@ export class RedisDriver implements ServerDriver {
   private async serve(input: Extract<ServerInput, { kind: 'request' }>, record: StepRecord): Promise<void> {
     const { connection, opening = '', bytes } = input
     const session = await this.pool.sessionOf(connection)
-    for (const words of parseRespValues(opening).map(wordsOfCommand)) {
-      const command = session.translate(words)
-      if (command.sent[0] !== 'PING') await session.run(command)
-    }
+    for (const words of parseRespValues(opening).map(wordsOfCommand)) await session.run(session.translate(words))
     const commands = parseRespValues(bytes).map(wordsOfCommand)
     const text = commands.map(describeCommand).join('; ')
     let replies = ''

@@ -1,5 +1,5 @@
 /** Translates a client's command into one whose reply is deterministic, and that reply back. */
-import { handshakeReply, protocolAfter } from '../../guest/environment/redis-handshake.js'
+import { handshakeEffect, handshakeReply, protocolAfter } from '../../guest/environment/redis-handshake.js'
 import { parseResp } from '../../guest/environment/resp.js'
 import { expectSupported, isRandomMember, isUnordered, refusedCommand, timeoutOf } from './command-rules.js'
 import { COMMAND_SCRIPT, type ScriptTable } from './scripts.js'
@@ -34,15 +34,6 @@ function sortMembers(reply: string, start = 0): string {
 
 type Change = Partial<Pick<Translation, 'sent' | 'convert' | 'timeoutMs'>>
 
-function changeOfHandshake(words: readonly string[], name: string, reply: string): Change {
-  const convert = () => reply
-  if (name === 'HELLO') {
-    const setName = words.findLastIndex((word) => /^setname$/i.test(word))
-    return { sent: [...words.slice(0, 2), ...(setName < 0 ? [] : words.slice(setName, setName + 2))], convert }
-  }
-  return name === 'SELECT' || /^setname$/i.test(words[1] ?? '') ? {} : { sent: ['PING'], convert }
-}
-
 function changeOfScript(words: readonly string[], name: string, scripts: ScriptTable): Change {
   const [, first = '', ...rest] = words
   if (name.startsWith('EVALSHA')) return { sent: [name, scripts.toServer(first), ...rest] }
@@ -58,7 +49,7 @@ function changeOfScript(words: readonly string[], name: string, scripts: ScriptT
 
 function changeOf(words: readonly string[], name: string, context: TranslationContext, protocol: number): Change {
   const handshake = handshakeReply(words, context.version, protocolAfter(words, protocol))
-  if (handshake !== undefined) return changeOfHandshake(words, name, handshake)
+  if (handshake !== undefined) return { sent: handshakeEffect(words) ?? ['PING'], convert: () => handshake }
   const subcommand = words[1]?.toUpperCase() ?? ''
   expectSupported(name)
   if (name === 'QUIT') return { sent: ['PING'], convert: () => '+OK\r\n' }

@@ -1,8 +1,8 @@
 /** Divides the bytes of a Redis client into requests: one command, or a transaction that is written at once. */
 import { refuseUse } from '../core.js'
 import type { ClientUnit, Dialect } from '../dialect.js'
-import { handshakeReply, protocolAfter } from '../redis-handshake.js'
-import { parseResp, parseRespValues, type RespValue, wordsOfCommand } from '../resp.js'
+import { handshakeEffect, handshakeReply, protocolAfter } from '../redis-handshake.js'
+import { encodeCommand, parseResp, parseRespValues, type RespValue, wordsOfCommand } from '../resp.js'
 
 const isNamed = (command: RespValue, name: RegExp): boolean => name.test(command.items?.[0]?.text ?? '')
 
@@ -27,7 +27,8 @@ export class RedisDialect implements Dialect {
       const words = wordsOfCommand(command)
       this.protocol = protocolAfter(words, this.protocol)
       const reply = handshakeReply(words, this.version, this.protocol)
-      if (reply !== undefined) return { length: command.end, reply, isForwarded: true }
+      const effect = handshakeEffect(words)
+      if (reply !== undefined) return { length: command.end, reply, ...(effect && { isForwarded: true, forwarded: encodeCommand(effect) }) }
     }
     this.isOpening = false
     // The commands of a transaction are only queued, so nothing that comes between them matters.

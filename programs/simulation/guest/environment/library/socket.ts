@@ -157,10 +157,10 @@ export class Socket extends Duplex {
     while (this.#partial !== '') {
       const unit = dialect.next(this.#partial)
       if (unit === undefined) return
-      const { length, reply, isForwarded, isRequest, isLast } = unit
+      const { length, reply, isForwarded, forwarded, isRequest, isLast } = unit
       const bytes = this.#partial.slice(0, length)
       this.#partial = this.#partial.slice(length)
-      if (reply !== undefined) connection.handshake(isForwarded ? bytes : '', reply)
+      if (reply !== undefined) connection.handshake(isForwarded ? (forwarded ?? bytes) : '', reply)
       if (isRequest) connection.request(bytes)
       if (isLast) connection.end()
     }

@@ -1,0 +1,195 @@
+/** `redis()` against the installed server. */
+import { afterAll, describe, expect, test, vi } from 'vitest'
+import { createRandomStream } from '../../programs/simulation/guest/environment/random.js'
+import { redis, simulation } from '../../programs/simulation/index.js'
+import { RespLink } from '../../programs/simulation/servers/redis/resp-link.js'
+import { finallyHolds } from '../../properties/index.js'
+import { RedisProcess, Supervisor, startOnFreePort } from '../../systems/servers/index.js'
+import { faultline, LONG } from '../cli/run.js'
+import { tries } from '../thorough.js'
+import { fieldIn, observedValues, searchSimulation } from './inline-program.js'
+import { programPath } from './sandbox-driver.js'
+
+/** Groups of commands, whose words are separated by `|`. */
+type Script = (string[] | number)[]
+
+const simulate = (file: string, options: object) =>
+  simulation({ name: 'redis', file: programPath(file), cluster: { app: 1 }, roles: { cache: redis() }, ...options }) as never
+
+const scripted = (scripts: Script[], options = {}) =>
+  simulate('raw-redis.mjs', {
+    cluster: { app: scripts.length },
+    workload: scripts.map((value, i) => [{ f: 'run', value, at: scripts.length === 1 ? 'app' : `app${i + 1}` }]),
+    ...options,
+  })
+
+/** The bytes that each client has received, in every run in which all end. */
+const outcomesOf = (scripts: Script[], options = {}) =>
+  observedValues(scripted(scripts, options), ({ history }) => {
+    const ends = history.filter(({ type }) => type === 'ok').sort((a, b) => (`${a.process}` < `${b.process}` ? -1 : 1))
+    return ends.length === scripts.length ? ends.map(({ value }) => value).join('| ') : undefined
+  })
+
+const wordsIn = (scripts: Script[], options = {}) =>
+  outcomesOf(scripts, options).map((bytes) => bytes.replace(/[$*%>~]\d+\r\n|[+:]/g, '').replaceAll('\r\n', ' ').trim())
+
+describe('generated commands have the outcomes of a plain script that plays every order', () => {
+  const supervisor = new Supervisor()
+  afterAll(() => supervisor.dispose())
+  const opening = (async () => {
+    const { port } = await startOnFreePort((free) => {
+      const server = new RedisProcess({ supervisor, name: 'reference', port: free, password: 'secret' }, 'redis')
+      server.initialize('save ""')
+      return server
+    })
+    return Promise.all([0, 1].map(() => RespLink.open(port, 'secret')))
+  })()
+
+  const PIECES = [
+    ...['INCR|n', 'GET|n', 'SET|n|5|NX', 'GETDEL|n', 'APPEND|n|x', 'RENAME|n|l', 'RPUSH|l|a', 'LPOP|l', 'HSET|h|b|1'].map((line) => [line]),
+    ['HSET|h|a|1', 'HGETALL|h'],
+    ['SELECT|1', 'INCR|n'],
+    ['WATCH|n', 'MULTI', 'INCR|n', 'EXEC'],
+    ['MULTI', 'INCR|n', 'RPUSH|l|b', 'EXEC'],
+    ["EVAL|return redis.call('incrby', KEYS[1], 2)|1|m", 'GET|m'],
+    ['SCRIPT|LOAD|return 1'],
+    ['EVALSHA|e0e1f9fabfc9d4800c877a703b823ac0578ff8db|0'],
+    ['XADD|s|1-1|f|v', 'XLEN|s'],
+  ]
+
+  function* orders(left: number[]): Generator<number[]> {
+    if (left.every((count) => count === 0)) yield []
+    for (const [i, count] of left.entries())
+      if (count > 0) for (const rest of orders(left.with(i, count - 1))) yield [i, ...rest]
+  }
+
+  async function playEveryOrder(commands: string[][]): Promise<string[]> {
+    const links = await opening
+    const outcomes = new Set<string>()
+    for (const order of orders(commands.map(({ length }) => length))) {
+      for (const link of links) await link.recycle()
+      await links[0]!.ask(['FLUSHALL'], ['SCRIPT', 'FLUSH'])
+      const replies = commands.map((): string[] => [])
+      for (const i of order) {
+        links[i]!.send(commands[i]![replies[i]!.length]!.split('|'))
+        replies[i]!.push((await links[i]!.read()).bytes)
+      }
+      outcomes.add(replies.map((each) => each.join('')).join('| '))
+    }
+    return [...outcomes].sort()
+  }
+
+  test.each(Array.from({ length: tries(16, 200) }, (_, seed) => seed))('seed %i', async (seed) => {
+    const random = createRandomStream(`redis ${seed}`)
+    const draw = () => PIECES[random() % PIECES.length]!
+    const commands = [0, 1].map(() => [...draw(), ...draw(), 'GET|n'].slice(0, 5))
+    // The second client sends a pipeline.
+    const scripts = [commands[0]!.map((line) => [line]), [commands[1]!]]
+    expect(outcomesOf(scripts)).toEqual(await playEveryOrder(commands))
+  })
+})
+
+test('a write between WATCH and EXEC aborts the transaction, even if it leaves the same value', () => {
+  const watcher = [['SET|n|1'], ['WATCH|n'], ['MULTI', 'GET|n', 'EXEC']]
+  expect(wordsIn([watcher, [['SET|n|1']]])).toEqual(['OK OK OK QUEUED *-1 | OK', 'OK OK OK QUEUED 1 | OK'])
+})
+
+test('a blocking pop is woken or times out, and waiters are served in the order of their arrival', () => {
+  expect(wordsIn([[['BLPOP|q|5']], [['RPUSH|q|a']]])).toEqual(['*-1 | 1', 'q a | 1'])
+  expect(wordsIn([[['BLPOP|q|0']], [['BLPOP|q|0']], [['RPUSH|q|a|b']]])).toEqual(['q a | q b | 2', 'q b | q a | 2'])
+  expect(searchSimulation(scripted([[['BLPOP|q|0']]])).verdicts['no operation hangs']).toBe('invalid')
+})
+
+test('a blocking read of a stream sees only later entries', () => {
+  const outcomes = wordsIn([[['XREAD|BLOCK|100|STREAMS|s|$']], [['XADD|s|*|f|v']]])
+  expect(outcomes).toEqual(['*-1 | 1704067200000-0', 's 1704067200000-0 f v | 1704067200000-0'])
+})
+
+test.each([2, 3])('a subscriber gets later messages in order, in RESP%i', (protocol) => {
+  const outcomes = wordsIn([[[`HELLO|${protocol}`, 'SUBSCRIBE|c'], 1], [['PUBLISH|c|x', 'PUBLISH|c|y']]])
+  expect(new Set(outcomes.map((text) => text.replace(/.*subscribe c 1 /, '')))).toEqual(
+    new Set(['message c x | 1 1', 'message c x message c y | 1 1', 'message c y | 0 1']),
+  )
+})
+
+describe('a key expires', () => {
+  const script = [['SET|k|v|PX|1500'], ['PTTL|k']]
+  test('at any step without a clock', () => expect(wordsIn([script])).toEqual(['OK -2', 'OK 1500']))
+
+  test('on time with a clock', () => {
+    expect(wordsIn([script], { clock: { horizon: 1 } })).toEqual(['OK 1500', 'OK 500'])
+    expect(wordsIn([script], { clock: { horizon: 2 } })).toEqual(['OK -2', 'OK 1500', 'OK 500'])
+  })
+
+  test('with a notification', () => {
+    const listener = [['CONFIG|SET|notify-keyspace-events|Ex', 'SET|k|v|EX|1', 'SUBSCRIBE|__keyevent@0__:expired'], 1]
+    expect(wordsIn([listener])).toEqual([expect.stringMatching(/message __keyevent@0__:expired k$/)])
+  })
+
+  test('not before the end, if its deadline is beyond the horizon', () => {
+    const roles = { cache: redis({ setup: 'SET k "a b" EX 60', watch: { k: 'GET k' } }) }
+    const stays = finallyHolds('stays', (view) => fieldIn(view as never, 'cache', 'data').k === 'a b')
+    const protocol = scripted([[['GET|k']]], { roles, clock: { horizon: 1 } })
+    expect(searchSimulation(protocol, [stays as never]).verdicts.stays).toBe('valid')
+  })
+
+  test('only with libfaketime', () => {
+    vi.stubEnv('FAULTLINE_LIBFAKETIME', '')
+    const roles = { cache: redis({ database: 1 }) }
+    expect(wordsIn([[['INCR|n']]], { roles })).toEqual(['1'])
+    expect(() => wordsIn([script], { roles })).toThrow(/SET depends on the server's clock.*libfaketime/)
+    vi.unstubAllEnvs()
+  })
+})
+
+test('unordered and random replies are deterministic, also in transactions and scripts', () => {
+  const commands = ['SADD|s|e|d|c|b|a', 'MULTI', 'SMEMBERS|s', 'SPOP|s', 'EXEC', "EVAL|return redis.call('smembers', 's')|0"]
+  expect(wordsIn([[commands, ['SPOP|s|2', 'SSCAN|s|0', 'SPOP|none']]])).toEqual([
+    '5 OK QUEUED QUEUED a b c d e a b c d e b c 0 d e $-1',
+  ])
+})
+
+test.each([
+  ['RANDOMKEY', /RANDOMKEY is not simulated: its result is random/],
+  ["EVAL|return redis.pcall('randomkey')|0", /RANDOMKEY is not simulated/],
+  ['CLIENT|TRACKING|on', /CLIENT TRACKING is not simulated/],
+  ['JSON.GET|k', /JSON.GET is not simulated: Redis .* does not have it/],
+])('%s is refused by name', (command, message) => {
+  expect(() => outcomesOf([[[command]]])).toThrow(message)
+})
+
+test('watch reads typed values, and must not write', () => {
+  const roles = (watch: Record<string, string>) => ({ cache: redis({ setup: [['HSET', 'h', 'é', 1]], watch }) })
+  const protocol = scripted([[['DEL|h']]], { roles: roles({ hash: 'HGETALL h', count: 'HLEN h' }) })
+  expect(observedValues(protocol, (view) => fieldIn(view, 'cache', 'data')).map((text) => JSON.parse(text))).toEqual(
+    expect.arrayContaining([
+      { hash: { é: '1' }, count: 1 },
+      { hash: {}, count: 0 },
+    ]),
+  )
+  expect(() => outcomesOf([[['GET|n']]], { roles: roles({ n: 'INCR n' }) })).toThrow('only reads keys, got INCR')
+})
+
+describe('ioredis without resending leaves a command pending when its connection breaks', () => {
+  test(
+    'check finds it in 5.11.1 with default options, and the command that is run twice with resending',
+    async () => {
+      const { code, stdout } = await faultline(['check', programPath('ioredis-resend.check.mjs'), '--workers', '1'], LONG)
+      expect(code).toBe(1)
+      expect(stdout).toMatch(/once .*'no operation hangs' VIOLATED/)
+      expect(stdout).toMatch(/resending .*'counts at most once' VIOLATED/)
+      expect(stdout).toContain('ioredis-resend.mjs:6')
+    },
+    LONG.testMs,
+  )
+
+  test('6.2.0 is proved', () => {
+    const protocol = simulate('ioredis-resend.mjs', {
+      alias: { ioredis: 'ioredis-fixed' },
+      config: { resends: false },
+      workload: [[{ f: 'count' }], [{ f: 'count' }]],
+      faults: { callFailure: 1 },
+    })
+    expect(searchSimulation(protocol)).toMatchObject({ isComplete: true, verdicts: { 'no operation hangs': 'valid' } })
+  })
+})
