@@ -168,6 +168,20 @@ describe('a check for a file', () => {
   })
 })
 
+test('a package loads its peer dependency and its manifest by computed names', () => {
+  const files = {
+    'main.mjs': mainWith(
+      "return [orm.load('driver').name, orm.load('driver/package.json').version]",
+      "import orm from 'orm'",
+    ),
+    'node_modules/orm/package.json': '{ "peerDependenciesMeta": { "driver": {}, "absent": {} } }',
+    'node_modules/orm/index.js': 'exports.load = (name) => require(name)',
+    'node_modules/driver/package.json': '{ "version": "1.2.3" }',
+    'node_modules/driver/index.js': "exports.name = 'driver'",
+  }
+  expect(run(files).value).toEqual(['driver', '1.2.3'])
+})
+
 test('a package reads its own files, and cannot change them', () => {
   const filesWith = (body: string) => ({
     'main.mjs': mainWith("return (await import('reader')).read()"),

@@ -1,6 +1,6 @@
 /** `redis()` against the installed server. */
 import { afterAll, describe, expect, test, vi } from 'vitest'
-import { createRandomStream } from '../../programs/simulation/guest/environment/random.js'
+import { TestRandom } from '../../checkers/testing/random.js'
 import { redis, simulation } from '../../programs/simulation/index.js'
 import { RespLink } from '../../programs/simulation/servers/redis/resp-link.js'
 import { finallyHolds } from '../../properties/index.js'
@@ -14,7 +14,13 @@ import { programPath } from './sandbox-driver.js'
 type Script = (string[] | number)[]
 
 const simulate = (file: string, options: object) =>
-  simulation({ name: 'redis', file: programPath(file), cluster: { app: 1 }, roles: { cache: redis() }, ...options }) as never
+  simulation({
+    name: 'redis',
+    file: programPath(file),
+    cluster: { app: 1 },
+    roles: { cache: redis() },
+    ...options,
+  }) as never
 
 const scripted = (scripts: Script[], options = {}) =>
   simulate('raw-redis.mjs', {
@@ -31,7 +37,12 @@ const outcomesOf = (scripts: Script[], options = {}) =>
   })
 
 const wordsIn = (scripts: Script[], options = {}) =>
-  outcomesOf(scripts, options).map((bytes) => bytes.replace(/[$*%>~]\d+\r\n|[+:]/g, '').replaceAll('\r\n', ' ').trim())
+  outcomesOf(scripts, options).map((bytes) =>
+    bytes
+      .replace(/[$*%>~]\d+\r\n|[+:]/g, '')
+      .replaceAll('\r\n', ' ')
+      .trim(),
+  )
 
 describe('generated commands have the outcomes of a plain script that plays every order', () => {
   const supervisor = new Supervisor()
@@ -46,7 +57,17 @@ describe('generated commands have the outcomes of a plain script that plays ever
   })()
 
   const PIECES = [
-    ...['INCR|n', 'GET|n', 'SET|n|5|NX', 'GETDEL|n', 'APPEND|n|x', 'RENAME|n|l', 'RPUSH|l|a', 'LPOP|l', 'HSET|h|b|1'].map((line) => [line]),
+    ...[
+      'INCR|n',
+      'GET|n',
+      'SET|n|5|NX',
+      'GETDEL|n',
+      'APPEND|n|x',
+      'RENAME|n|l',
+      'RPUSH|l|a',
+      'LPOP|l',
+      'HSET|h|b|1',
+    ].map((line) => [line]),
     ['HSET|h|a|1', 'HGETALL|h'],
     ['SELECT|1', 'INCR|n'],
     ['WATCH|n', 'MULTI', 'INCR|n', 'EXEC'],
@@ -80,8 +101,8 @@ describe('generated commands have the outcomes of a plain script that plays ever
   }
 
   test.each(Array.from({ length: tries(16, 200) }, (_, seed) => seed))('seed %i', async (seed) => {
-    const random = createRandomStream(`redis ${seed}`)
-    const draw = () => PIECES[random() % PIECES.length]!
+    const random = new TestRandom(`redis ${seed}`)
+    const draw = () => random.pick(PIECES)
     const commands = [0, 1].map(() => [...draw(), ...draw(), 'GET|n'].slice(0, 5))
     // The second client sends a pipeline.
     const scripts = [commands[0]!.map((line) => [line]), [commands[1]!]]
@@ -123,7 +144,7 @@ describe('a key expires', () => {
 
   test('with a notification', () => {
     const listener = [['CONFIG|SET|notify-keyspace-events|Ex', 'SET|k|v|EX|1', 'SUBSCRIBE|__keyevent@0__:expired'], 1]
-    expect(wordsIn([listener])).toEqual([expect.stringMatching(/message __keyevent@0__:expired k$/)])
+    expect(wordsIn([listener])).toEqual([expect.stringMatching(/message __keyevent@0__expired k$/)])
   })
 
   test('not before the end, if its deadline is beyond the horizon', () => {
@@ -143,7 +164,14 @@ describe('a key expires', () => {
 })
 
 test('unordered and random replies are deterministic, also in transactions and scripts', () => {
-  const commands = ['SADD|s|e|d|c|b|a', 'MULTI', 'SMEMBERS|s', 'SPOP|s', 'EXEC', "EVAL|return redis.call('smembers', 's')|0"]
+  const commands = [
+    'SADD|s|e|d|c|b|a',
+    'MULTI',
+    'SMEMBERS|s',
+    'SPOP|s',
+    'EXEC',
+    "EVAL|return redis.call('smembers', 's')|0",
+  ]
   expect(wordsIn([[commands, ['SPOP|s|2', 'SSCAN|s|0', 'SPOP|none']]])).toEqual([
     '5 OK QUEUED QUEUED a b c d e a b c d e b c 0 d e $-1',
   ])
@@ -174,7 +202,10 @@ describe('ioredis without resending leaves a command pending when its connection
   test(
     'check finds it in 5.11.1 with default options, and the command that is run twice with resending',
     async () => {
-      const { code, stdout } = await faultline(['check', programPath('ioredis-resend.check.mjs'), '--workers', '1'], LONG)
+      const { code, stdout } = await faultline(
+        ['check', programPath('ioredis-resend.check.mjs'), '--workers', '1'],
+        LONG,
+      )
       expect(code).toBe(1)
       expect(stdout).toMatch(/once .*'no operation hangs' VIOLATED/)
       expect(stdout).toMatch(/resending .*'counts at most once' VIOLATED/)

@@ -63,19 +63,21 @@ export class NodeTransition {
     return this.apply({ kind: 'start', ...start, resumeMs: this.fields.resumeMs, ...servers })
   }
 
-  /** Passes a server's bytes to the program, in their order. Those for a closed connection are dropped. */
+  /**
+   * Passes a server's bytes to the program, in their order, unless the connection is closed. Segments that came early
+   * arrive in one read with the one that they waited for, so the search covers every way to group them.
+   */
   receiveSegment(segment: ResponseSegment): Transition<ProgramState> {
     const { $connection: connection, $sequence, $bytes, $answers, $end } = segment
     const { fields } = this
-    const isOpen = () => this.step!.connections.some(({ id }) => id === connection)
-    if (!isOpen()) return this.advance(0)
+    if (!this.step!.connections.some(({ id }) => id === connection)) return this.advance(0)
     const content = { $connection: connection, $sequence, $bytes, $answers, ...($end && { $end }) }
     const { ready, inbox } = resequence(fields.inboxes?.get(connection) ?? EMPTY_INBOX, content)
     fields.inboxes = (fields.inboxes ?? ImmutableMap()).set(connection, inbox)
-    let transition: Transition<ProgramState> | undefined
-    for (const { $bytes: bytes, $answers: answers, $end: isLast } of ready)
-      if (isOpen()) transition = this.apply({ kind: 'data', connection, bytes, answers, isLast })
-    return transition ?? this.advance(0)
+    if (ready.length === 0) return this.advance(0)
+    const bytes = ready.map((each) => each.$bytes).join('')
+    const answers = ready.reduce((sum, each) => sum + each.$answers, 0)
+    return this.apply({ kind: 'data', connection, bytes, answers, isLast: ready.at(-1)!.$end })
   }
 
   /** The requests in flight may still be run, if they arrive before the reset. */

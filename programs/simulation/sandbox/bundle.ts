@@ -5,10 +5,12 @@ import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import { type BuildFailure, type BuildOptions, buildSync, type Message, type Metafile } from 'esbuild'
 import { bundleProjectSync } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
+import type { Aliases } from './aliases.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
 import { LOCATION_MARKERS, locateModules, moduleStartsOf } from './package-files.js'
+import { entryWithPeers, findComputedPeers } from './peer-packages.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
 
 export interface ProgramBundle extends InstrumentedCode {
@@ -66,6 +68,41 @@ function checkAliases(folder: string, alias: Readonly<Record<string, string>>): 
   }
 }
 
+function build(folder: string, entry: string, alias: Aliases, peers: readonly string[]) {
+  const { outputFiles, metafile, externals } = buildResolving(folder, entry, alias, (resolution) =>
+    bundleProjectSync({
+      ...RESOLUTION,
+      ...resolution,
+      absWorkingDir: folder,
+      ...(peers.length === 0
+        ? { entryPoints: [`./${entry}`] }
+        : { stdin: { contents: entryWithPeers(entry, peers), resolveDir: folder } }),
+      outfile: 'program.bundle.js',
+      target: 'node20.19',
+      // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
+      supported: { 'for-await': false, 'dynamic-import': false },
+      define: LOCATION_MARKERS,
+      // ES modules are strict, and the bundle cannot mix the two modes.
+      banner: { js: "'use strict';" },
+      sourcemap: 'external',
+      sourcesContent: false,
+    }),
+  )
+  const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
+  return { text: textOf('.js'), map: textOf('.js.map'), metafile, externals }
+}
+
+/** A peer that cannot be bundled is refused only if the program asks for it. */
+function buildWithPeers(folder: string, entry: string, alias: Aliases, plain: ReturnType<typeof build>) {
+  const peers = findComputedPeers(plain.text, plain.metafile.inputs, folder)
+  try {
+    return peers.length === 0 ? plain : build(folder, entry, alias, peers)
+  } catch (error) {
+    if ((error as Partial<BuildFailure>).errors === undefined) throw error
+    return plain
+  }
+}
+
 /** Relative paths in `alias` start from the folder of `file`. */
 export function bundleProgram(file: string, alias: Readonly<Record<string, string>>): ProgramBundle {
   if (!existsSync(file)) throw new SandboxError(`the program ${file} does not exist`)
@@ -73,28 +110,12 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
   const [folder, entry] = [dirname(path), basename(path)]
   checkAliases(folder, alias)
   try {
-    const { outputFiles, metafile, externals } = buildResolving(folder, entry, alias, (resolution) =>
-      bundleProjectSync({
-        ...RESOLUTION,
-        ...resolution,
-        absWorkingDir: folder,
-        entryPoints: [`./${entry}`],
-        outfile: 'program.bundle.js',
-        target: 'node20.19',
-        // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
-        supported: { 'for-await': false, 'dynamic-import': false },
-        define: LOCATION_MARKERS,
-        // ES modules are strict, and the bundle cannot mix the two modes.
-        banner: { js: "'use strict';" },
-        sourcemap: 'external',
-        sourcesContent: false,
-      }),
-    )
-    const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
-    const code = locateModules(completeGlobLookup(textOf('.js')), Object.keys(metafile.inputs))
+    const plain = build(folder, entry, alias, [])
+    expectInitialisedImports(plain.text, plain.map, plain.metafile.inputs, folder)
+    const { text, map, metafile, externals } = buildWithPeers(folder, entry, alias, plain)
+    const code = locateModules(completeGlobLookup(text), Object.keys(metafile.inputs))
     const moduleStarts = moduleStartsOf(code, Object.keys(metafile.inputs))
-    const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(textOf('.js.map')), moduleStarts }))
-    expectInitialisedImports(textOf('.js'), textOf('.js.map'), metafile.inputs, folder)
+    const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }))
     const files = Object.keys(metafile.inputs).flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
     recordProgram({ entry: resolve(file), files, aliases: Object.values(alias) })
     return {

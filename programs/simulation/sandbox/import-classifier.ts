@@ -31,7 +31,8 @@ export class ImportClassifier {
   classify(id: string, callers: () => readonly ProgramLine[]): ImportKind {
     if (isBuiltin(id)) return 'builtin'
     if (String(id).endsWith('.node')) return 'native'
-    const { kind, assumption } = this.bundle.externals.get(id) ?? this.classifyComputed(packageNameOf(String(id)), callers())
+    const { kind, assumption } =
+      this.bundle.externals.get(id) ?? this.classifyComputed(packageNameOf(String(id)), callers())
     if (assumption !== undefined) this.absences.add(assumption)
     return kind
   }

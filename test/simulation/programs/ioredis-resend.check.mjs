@@ -11,4 +11,6 @@ const counter = simulation({
   faults: { callFailure: 1 },
 })
 
-export const checks = suite(counter, [always('counts at most once', ({ nodes }) => nodes.cache[0].data.get('n') !== '2')])
+export const checks = suite(counter, [
+  always('counts at most once', ({ nodes }) => nodes.cache[0].data.get('n') !== '2'),
+])

@@ -114,8 +114,23 @@ function createModule(name: string): unknown {
   return COMPLETE.has(name) ? members : addStandIns(members, running.host.builtin(name) as object, name, name)
 }
 
+/** A JSON file of a bundled package, such as the manifest in which another package looks up its version. */
+function packageDataOf(id: string): unknown {
+  if (!id.endsWith('.json') || id.startsWith('.')) return undefined
+  const { host, scope } = running
+  const path = id.startsWith('/') ? id : `/node_modules/${id}`
+  const entry = host.readPackageFile(path, () => captureFrames()[0]?.file.includes('node_modules/') === true)
+  if (entry?.kind !== 'file') return undefined
+  if (!scope.modules.has(path)) scope.modules.set(path, JSON.parse(Buffer.from(entry.bytes, 'latin1').toString()))
+  return scope.modules.get(path)
+}
+
 /** The `require` of the program, for the imports that the bundler left external. */
 export function requireModule(id: string): unknown {
+  const { peers = {} } = running.scope
+  if (Object.hasOwn(peers, id)) return peers[id]!()
+  const data = packageDataOf(String(id))
+  if (data !== undefined) return data
   switch (running.host.classifyImport(id, captureFrames)) {
     case 'missing':
       throw Object.assign(new Error(`Cannot find module '${id}'`), { code: 'MODULE_NOT_FOUND' })

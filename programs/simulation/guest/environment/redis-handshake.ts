@@ -38,7 +38,8 @@ export const protocolAfter = ([name = '', version]: readonly string[], protocol:
 /** The part of such a command that changes the connection, if any. It has no password, which must stay out of traces. */
 export function handshakeEffect(words: readonly string[]): readonly string[] | undefined {
   const setName = words.findLastIndex((word) => /^setname$/i.test(word))
-  if (/^hello$/i.test(words[0]!)) return [...words.slice(0, 2), ...(setName < 0 ? [] : words.slice(setName, setName + 2))]
+  if (/^hello$/i.test(words[0]!))
+    return [...words.slice(0, 2), ...(setName < 0 ? [] : words.slice(setName, setName + 2))]
   return /^select$/i.test(words[0]!) || (/^client$/i.test(words[0]!) && setName > 0) ? words : undefined
 }
 

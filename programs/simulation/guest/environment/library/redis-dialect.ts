@@ -28,7 +28,8 @@ export class RedisDialect implements Dialect {
       this.protocol = protocolAfter(words, this.protocol)
       const reply = handshakeReply(words, this.version, this.protocol)
       const effect = handshakeEffect(words)
-      if (reply !== undefined) return { length: command.end, reply, ...(effect && { isForwarded: true, forwarded: encodeCommand(effect) }) }
+      if (reply !== undefined)
+        return { length: command.end, reply, ...(effect && { isForwarded: true, forwarded: encodeCommand(effect) }) }
     }
     this.isOpening = false
     // The commands of a transaction are only queued, so nothing that comes between them matters.
