@@ -182,6 +182,19 @@ test('a package loads its peer dependency and its manifest by computed names', (
   expect(run(files).value).toEqual(['driver', '1.2.3'])
 })
 
+test("a package sees the project's manifest and folders, but none of its other files", () => {
+  const look = (body: string) =>
+    run({
+      'src/main.mjs': mainWith("return (await import('prober')).look()"),
+      'package.json': '{}',
+      '.env': '',
+      'node_modules/prober/index.js': `const fs = require('fs'); exports.look = () => ${body}`,
+    }).value
+  expect(look("[fs.readFileSync('package.json', 'utf8'), fs.existsSync('./src')]")).toEqual(['{}', true])
+  expect(() => look("fs.existsSync('.env')")).toThrow('.env exists')
+  expect(() => look("fs.readdirSync('src')")).toThrow("listing the project's folder src")
+})
+
 test('a package reads its own files, and cannot change them', () => {
   const filesWith = (body: string) => ({
     'main.mjs': mainWith("return (await import('reader')).read()"),

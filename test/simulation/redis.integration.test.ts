@@ -1,10 +1,13 @@
 /** `redis()` against the installed server. */
+import { symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { TestRandom } from '../../checkers/testing/random.js'
 import { redis, simulation } from '../../programs/simulation/index.js'
 import { RespLink } from '../../programs/simulation/servers/redis/resp-link.js'
 import { finallyHolds } from '../../properties/index.js'
 import { RedisProcess, Supervisor, startOnFreePort } from '../../systems/servers/index.js'
+import { blocks, createProject, REPOSITORY } from '../cli/docs-project.js'
 import { faultline, LONG } from '../cli/run.js'
 import { tries } from '../thorough.js'
 import { fieldIn, observedValues, searchSimulation } from './inline-program.js'
@@ -121,6 +124,17 @@ test('a blocking pop is woken or times out, and waiters are served in the order 
   expect(searchSimulation(scripted([[['BLPOP|q|0']]])).verdicts['no operation hangs']).toBe('invalid')
 })
 
+test('after a break, the server has run any prefix of a pipeline', () => {
+  const roles = { cache: redis({ watch: { list: 'LRANGE l 0 -1' } }) }
+  const protocol = scripted([[['RPUSH|l|a', 'RPUSH|l|b']]], { roles, faults: { callFailure: 1 } })
+  const finalList = finallyHolds(
+    'has both',
+    (view) => fieldIn<{ list: string[] }>(view as never, 'cache', 'data').list.length !== 1,
+  )
+  expect(searchSimulation(protocol, [finalList as never]).verdicts['has both']).toBe('invalid')
+  expect(observedValues(protocol, (view) => fieldIn(view, 'cache', 'data').list)).toEqual(['["a","b"]', '["a"]', '[]'])
+})
+
 test('a blocking read of a stream sees only later entries', () => {
   const outcomes = wordsIn([[['XREAD|BLOCK|100|STREAMS|s|$']], [['XADD|s|*|f|v']]])
   expect(outcomes).toEqual(['*-1 | 1704067200000-0', 's 1704067200000-0 f v | 1704067200000-0'])
@@ -224,3 +238,21 @@ describe('ioredis without resending leaves a command pending when its connection
     expect(searchSimulation(protocol)).toMatchObject({ isComplete: true, verdicts: { 'no operation hangs': 'valid' } })
   })
 })
+
+test(
+  'the guide finds its race, and proves the fix',
+  async () => {
+    const page = 'docs/real-code/redis.md'
+    const cwd = createProject(page)
+    symlinkSync(join(REPOSITORY, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'))
+    for (const block of blocks(page, 'typescript')) writeFileSync(join(cwd, /^\/\/ (\S+)/.exec(block)![1]!), block)
+    const commands = blocks(page, 'sh')[0]!.trim().split('\n')
+    const run = (line: string) => faultline([...line.split(' ').slice(2), '--workers', '1'], { cwd, ...LONG })
+    const found = await run(commands[0]!)
+    expect(found.code).toBe(1)
+    for (const line of blocks(page, 'text')[0]!.trim().split('\n')) expect(found.stdout).toContain(line)
+    expect(found.stdout).toMatch(/GET stock → 1 +stock.ts:10/)
+    expect((await run(commands[1]!)).code).toBe(0)
+  },
+  LONG.testMs,
+)

@@ -82,17 +82,21 @@ export class PackageFiles {
 
   /**
    * Returns `undefined` for a path outside the bundled packages. Packages look for their settings in the project's
-   * manifest, so for them the working directory exists and holds that file.
+   * manifest, and guess its layout, so for them the working directory has that file and the project's folders.
    */
   read(given: string, isForPackage: () => boolean): PackageEntry | undefined {
     const path = posix.resolve('/', given)
-    if (path === '/') return given !== '' && isForPackage() ? { kind: 'folder' } : undefined
-    if (path === '/package.json' && !isForPackage()) return undefined
-    if (!this.entries.has(path)) {
-      const real = path === '/package.json' ? nearestManifest(this.folder) : this.realPathOf(path)
-      this.entries.set(path, real === undefined ? undefined : readEntry(real))
-    }
+    const real = this.realPathOf(path)
+    if (real === undefined && (given === '' || !isForPackage())) return undefined
+    if (!this.entries.has(path)) this.entries.set(path, real === undefined ? this.readProject(path) : readEntry(real))
     return this.entries.get(path)
+  }
+
+  private readProject(path: string): PackageEntry | undefined {
+    const manifest = nearestManifest(this.folder)
+    if (path === '/package.json') return readEntry(manifest)
+    const isFolder = existsSync(manifest) && existsSync(join(dirname(manifest), path, '/'))
+    return isFolder || path === '/' ? { kind: 'folder' } : undefined
   }
 
   private realPathOf(path: string): string | undefined {

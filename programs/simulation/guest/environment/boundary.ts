@@ -32,7 +32,7 @@ export type ImportKind = 'builtin' | 'native' | 'missing' | 'missing-esm' | 'amb
 /** `bytes` is Latin-1 text. */
 export type PackageEntry =
   | { readonly kind: 'file'; readonly bytes: string }
-  /** The working directory has no `names`, since it cannot be listed. */
+  /** A folder of the project has no `names`, since it cannot be listed. */
   | { readonly kind: 'folder'; readonly names?: readonly string[] }
   | { readonly kind: 'missing' }
 

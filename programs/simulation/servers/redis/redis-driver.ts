@@ -200,11 +200,14 @@ export class RedisDriver implements ServerDriver {
   }
 
   /** Collects the replies of the commands that the step has unblocked, and the messages that it has published. */
-  private async collect({ outputs, activity }: StepRecord): Promise<void> {
+  private async collect(record: StepRecord): Promise<void> {
+    const { outputs, activity } = record
     for (const connection of [...this.waits.keys()]) {
       const session = this.pool.sessions.get(connection)!
       if ((await this.pool.flagsOf(session.link)).includes('b')) continue
       const text = describeCommand(session.blockedOn!.original)
+      // A group records when it delivered an entry.
+      record.readsClock ||= session.blockedOn!.name === 'XREADGROUP'
       const bytes = await session.resume()
       this.waits.delete(connection)
       outputs.push({ connection, bytes, isReply: true })

@@ -44,7 +44,7 @@ const readFile: Read = (entry, path, { encoding }) => {
 
 const readdir: Read = (entry, path, options) => {
   if (entry.kind !== 'folder') return fail('ENOTDIR', 'not a directory, scandir', path)
-  if (entry.names === undefined) return refuseUse('listing the working directory is not simulated', 'fs')
+  if (entry.names === undefined) return refuseUse(`listing the project's folder ${path} is not simulated`, 'fs')
   return [...entry.names].flatMap((name) => {
     const child = packageEntryAt(`${path}/${name}`)!
     const own = options.withFileTypes ? { name, path, parentPath: path, ...typeTests(child.kind) } : name
