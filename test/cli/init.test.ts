@@ -62,6 +62,15 @@ test('--async creates the async starter, and names its files in the next steps',
   expect(stdout).toContain('which line of booking.ts to change')
 })
 
+test('--postgres creates a project with its driver and its schema, and excludes the other starters', async () => {
+  const cwd = folder()
+  expect((await quickly('init --postgres shop', { cwd })).stdout).toContain('  npx faultline check shop.check.ts ')
+  const files = filesIn(join(cwd, 'shop'))
+  expect(files['schema.sql']).toContain('create table products')
+  expect(JSON.parse(files['package.json']!).dependencies.pg).toMatch(/^\^8/)
+  await expectRefused('init --async --postgres other', /expected --async or --postgres, got both/, { cwd })
+})
+
 test('rejects a file or a non-empty folder, and names the obstacle', async () => {
   const cwd = folder()
   mkdirSync(join(cwd, 'full/inside'), { recursive: true })
