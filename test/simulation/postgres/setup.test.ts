@@ -1,3 +1,4 @@
+/** The files of `setup`, and the reading of SQL text. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
