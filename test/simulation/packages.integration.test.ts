@@ -156,6 +156,7 @@ describe('a check for a file', () => {
   test.each([
     ["fs.existsSync('src/limits.json')", 'limits.json'],
     ["fs.readFileSync(path.join(__dirname, 'limits.json'))", 'limits.json'],
+    ["fs.readFileSync(__dirname + '/limits.json')", 'limits.json'],
     ["fs.statSync(new URL('../settings.json', import.meta.url))", 'settings.json'],
     ["await fs.promises.access(path.resolve(process.cwd(), 'vitest.config.ts'))", 'vitest.config.ts'],
   ])('that exists is refused: %s', (look, name) => {

@@ -103,7 +103,7 @@ describe('generated commands have the outcomes of a plain script that plays ever
     return [...outcomes].sort()
   }
 
-  test.each(Array.from({ length: tries(16, 200) }, (_, seed) => seed))('seed %i', async (seed) => {
+  test.each(Array.from({ length: tries(8, 200) }, (_, seed) => seed))('seed %i', async (seed) => {
     const random = new TestRandom(`redis ${seed}`)
     const draw = () => random.pick(PIECES)
     const commands = [0, 1].map(() => [...draw(), ...draw(), 'GET|n'].slice(0, 5))

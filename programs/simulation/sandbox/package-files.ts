@@ -6,13 +6,13 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, posix, resolve } from 'node:path'
 import type { PackageEntry } from '../guest/environment/boundary.js'
 
-/** The bundler writes these in place of a module's location, and `locateModules` replaces them. */
+/** The bundler writes these in place of a module's location, and may join them to other text. `locateModules` replaces them. */
 export const LOCATION_MARKERS = {
-  'import.meta.url': '"faultline:url"',
-  'import.meta.filename': '"faultline:filename"',
-  'import.meta.dirname': '"faultline:dirname"',
-  __filename: '"faultline:filename"',
-  __dirname: '"faultline:dirname"',
+  'import.meta.url': '"__faultline_url__"',
+  'import.meta.filename': '"__faultline_filename__"',
+  'import.meta.dirname': '"__faultline_dirname__"',
+  __filename: '"__faultline_filename__"',
+  __dirname: '"__faultline_dirname__"',
 }
 
 /** All of the user's modules have this path. */
@@ -32,13 +32,15 @@ function mountPointsOf(files: readonly string[]): Map<string, string> {
   return mounts
 }
 
+const escapeInLiteral = (text: string): string => text.replace(/[\\'"`$]/g, '\\$&')
+
 /** The bundler starts each module with a comment that names its file. Line numbers do not change. */
 export function locateModules(code: string, files: readonly string[]): string {
   const [mounts, known] = [mountPointsOf(files), new Set(files)]
   let path = OWN_PATH
-  return code.replace(/^\/\/ (.+)$|"faultline:(url|filename|dirname)"/gm, (text, file?: string, kind?: string) => {
+  return code.replace(/^\/\/ (.+)$|__faultline_(url|filename|dirname)__/gm, (text, file?: string, kind?: string) => {
     if (kind !== undefined)
-      return JSON.stringify(kind === 'url' ? `file://${path}` : kind === 'dirname' ? posix.dirname(path) : path)
+      return escapeInLiteral(kind === 'url' ? `file://${path}` : kind === 'dirname' ? posix.dirname(path) : path)
     const folder = packageFolderOf(file!)
     if (known.has(file!)) path = folder === undefined ? OWN_PATH : mounts.get(folder) + file!.slice(folder.length)
     return text
