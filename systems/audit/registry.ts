@@ -112,7 +112,7 @@ export const mongodb = system({
   promises: mongodbPromises,
 })
 
-export const redis = system({
+export const redisSystem = system({
   name: 'redis',
   title: 'Redis',
   versions: { oldest: '3.0', newest: '8.4' },
@@ -150,7 +150,7 @@ const REGISTRY: readonly (readonly [AnySystem, SystemReader, Adviser])[] = [
   [cassandra, cassandraReader, cassandraAdviser],
   [mysql, mysqlReader, mysqlAdviser],
   [mongodb, mongodbReader, mongodbAdviser],
-  [redis, redisReader, redisAdviser],
+  [redisSystem, redisReader, redisAdviser],
   [delta, deltaReader, deltaAdviser],
   [iceberg, icebergReader, icebergAdviser],
 ]

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { audited } from '../../../test/audited.js'
 import { readSubjects, setupOf } from '../index.js'
-import { postgresql, redis } from '../registry.js'
+import { postgresql, redisSystem as redis } from '../registry.js'
 
 const setupWith = (files: Record<string, string>) =>
   setupOf(

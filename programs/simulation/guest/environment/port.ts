@@ -10,7 +10,7 @@ export interface TimerRequest {
   readonly isPooled?: true | undefined
 }
 
-export interface ServerAddress extends ServerEndpoint {
+export interface ServerNode extends ServerEndpoint {
   readonly node: string
   readonly ip: string
 }
@@ -44,7 +44,7 @@ export interface NodePort {
   randomUint32(): number
   addresses(): readonly string[]
   call(to: string, method: string, args: readonly unknown[]): Promise<unknown>
-  servers(): readonly ServerAddress[]
+  servers(): readonly ServerNode[]
   /** Returns `undefined` if a fault refuses the connection. */
   connect(to: string, listener: ConnectionListener): ClientConnection | undefined
   reportUncaught(error: unknown): void

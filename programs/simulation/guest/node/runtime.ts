@@ -15,7 +15,7 @@ import { callMethod, encodeOrRefuse, loadProgram, methodNamesOf } from '../envir
 import type {
   ClientConnection,
   ConnectionListener,
-  ServerAddress,
+  ServerNode,
   SteppedNode,
   TimerRequest,
 } from '../environment/port.js'
@@ -150,7 +150,7 @@ export class NodeRuntime implements SteppedNode {
     return new Promise((resolve, reject) => this.calls.set(id, { resolve, reject }))
   }
 
-  servers(): ServerAddress[] {
+  servers(): ServerNode[] {
     const { servers = {}, nodes } = this.started
     return Object.entries(servers)
       .flatMap(([role, endpoint]) => nodes[role]!.map((node) => ({ node, ...endpoint })))

@@ -1,6 +1,6 @@
 /** The names of the servers of a simulation. Each has one address, and no other name resolves. */
 import { afterMicrotasks, expectFunction, refuseUse, running } from '../core.js'
-import type { ServerAddress } from '../port.js'
+import type { ServerNode } from '../port.js'
 
 type LookupOptions = number | { all?: boolean } | undefined
 type LookupCallback = (error: null, address: unknown, family?: number) => void
@@ -8,7 +8,7 @@ type LookupCallback = (error: null, address: unknown, family?: number) => void
 const ROLE_BY_PORT: Readonly<Record<string, string>> = { 5432: 'db: postgres()', 6379: 'cache: redis()' }
 
 /** `port` only improves the advice. */
-export function resolveServer(host: string, port?: unknown): ServerAddress {
+export function resolveServer(host: string, port?: unknown): ServerNode {
   const servers = running.node.servers()
   const found = servers.find(({ node, ip }) => node.toLowerCase() === host.toLowerCase() || ip === host)
   if (found !== undefined) return found
