@@ -6,9 +6,11 @@ const ASSUMPTION_CODES = [
   'absent-resource',
   'adapter-assumptions',
   'clock-horizon',
+  'driver-timing',
   'fixed-randomness',
   'idle-timers',
   'method-error',
+  'real-server',
   'undecided-wait',
   'untimed-clock',
 ] as const

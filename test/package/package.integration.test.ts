@@ -24,6 +24,7 @@ import { describeReleases, expectReleasedTypes } from '../compatibility/releases
 import { Declarations } from '../compatibility/types.js'
 import { describeAsyncGuide } from './async-guide.js'
 import { followImplementationGuide } from './implementation-guide.js'
+import { describePostgresGuide } from './postgres-guide.js'
 import { followScalingOut } from './scaling-out.js'
 import { describeSpark } from './spark.js'
 
@@ -376,6 +377,7 @@ describe('the project that init makes', () => {
 })
 
 describeAsyncGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
+describePostgresGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
 
 test('the Python example works by command and in Vitest', () => followImplementationGuide({ app, sh }), LONG.testMs)
 

@@ -53,6 +53,7 @@ const MODULES: Readonly<Record<string, readonly [part: string, name: string]>> =
   buffer: ['buffer', 'bufferModule'],
   crypto: ['crypto', 'cryptoModule'],
   diagnostics_channel: ['diagnostics-channel', 'diagnosticsChannelModule'],
+  'dns/promises': ['dns', 'dnsPromisesModule'],
   events: ['events', 'eventsModule'],
   fs: ['fs', 'fsModule'],
   'fs/promises': ['fs', 'fsPromisesModule'],
@@ -113,8 +114,23 @@ function createModule(name: string): unknown {
   return COMPLETE.has(name) ? members : addStandIns(members, running.host.builtin(name) as object, name, name)
 }
 
+/** A JSON file of a bundled package, such as the manifest in which another package looks up its version. */
+function packageDataOf(id: string): unknown {
+  if (!id.endsWith('.json') || id.startsWith('.')) return undefined
+  const { host, scope } = running
+  const path = id.startsWith('/') ? id : `/node_modules/${id}`
+  const entry = host.readPackageFile(path, () => captureFrames()[0]?.file.includes('node_modules/') === true)
+  if (entry?.kind !== 'file') return undefined
+  if (!scope.modules.has(path)) scope.modules.set(path, JSON.parse(Buffer.from(entry.bytes, 'latin1').toString()))
+  return scope.modules.get(path)
+}
+
 /** The `require` of the program, for the imports that the bundler left external. */
 export function requireModule(id: string): unknown {
+  const { peers = {} } = running.scope
+  if (Object.hasOwn(peers, id)) return peers[id]!()
+  const data = packageDataOf(String(id))
+  if (data !== undefined) return data
   switch (running.host.classifyImport(id, captureFrames)) {
     case 'missing':
       throw Object.assign(new Error(`Cannot find module '${id}'`), { code: 'MODULE_NOT_FOUND' })
@@ -139,6 +155,9 @@ export function requireModule(id: string): unknown {
 requireModule.resolve = (id: string) => {
   const kind = running.host.classifyImport(id, captureFrames)
   if (kind === 'builtin') return id
+  // Packages test whether an optional one is installed in this way.
+  if (kind !== 'missing' && running.host.readPackageFile(`/node_modules/${id}`, () => false)?.kind === 'folder')
+    return `/node_modules/${id}`
   return kind === 'missing' ? requireModule(id) : refuseUse('require.resolve is not simulated', id)
 }
 Object.freeze(requireModule)

@@ -18,13 +18,14 @@ function createLoadingPort(node: NodePort): NodePort {
     randomUint32: createRandomStream('shared modules'),
     setTimer: refuse('set a timer'),
     call: refuse('call a node'),
+    connect: refuse('open a connection'),
   })
 }
 
 export function loadProgram(): Record<string, unknown> {
   const { scope, host, node } = running
   if (scope.program === undefined) {
-    const module = { exports: {} }
+    const module = { exports: {}, providePeers: (peers: object) => Object.assign(scope, { peers }) }
     if (host.sharedModules) running.node = createLoadingPort(node)
     try {
       host.program(module, requireModule)
