@@ -1,5 +1,6 @@
 /** Checks one mutant, with growing effort, until it is caught or has passed what a default check would do. */
 import { type Mutant, mutantId, type OutcomeComparison } from '../../explore/mutation/index.js'
+import { findLostWitness } from './lost-witness.js'
 import {
   type ConfigBaseline,
   estimatedCost,
@@ -43,16 +44,12 @@ interface SuspectedLoss {
   readonly property: TrialProperty
 }
 
-function describeLoss({ kind, expected }: TrialProperty): string {
-  const isRefuted = expected !== null && expected !== 'holds'
-  if (kind === 'sometimes') return isRefuted ? 'is no longer unreachable' : 'is no longer reached'
-  return isRefuted ? 'is no longer violated' : 'becomes vacuous or undecided'
-}
-
 export class MutantCheck {
   readonly id: string
   /** Set once the mutant is caught, timed out or was stopped. */
   decision: Decision | undefined
+  /** Set if a limit left a property undecided in a default check. The mutant is then neither caught nor a survivor. */
+  inconclusive: Required<Pick<Decision, 'config' | 'property' | 'reason'>> | undefined
   readonly comparisons: { readonly config: string; readonly comparison: OutcomeComparison }[] = []
   /** The configurations in which a default check might still catch it. */
   readonly #open: Set<ConfigBaseline>
@@ -165,13 +162,21 @@ export class MutantCheck {
     this.#config = config
     const trial = await this.trial({ config }, effort, scale * reference.cpuMs, properties)
     const violated = findViolation(trial, reference)
-    if (violated !== undefined) this.decision = { status: 'violation', config, property: violated.name }
+    if (violated !== undefined)
+      this.decision = {
+        status: 'violation',
+        config,
+        property: violated.name,
+        ...(violated.cause === 'no-progress' && { reason: 'makes no progress' }),
+      }
     else if (trial.error !== undefined) this.decision ??= { status: 'crash', config, reason: trial.error }
     else if (effort !== 'shallow' && effort !== 'screen') {
       const unexpected = trial.properties.filter((each) => !isAsExpected(each))
-      const lost = unexpected.find(({ isFinal }) => isFinal)
-      if (lost !== undefined)
-        this.decision ??= { status: 'witness-lost', config, property: lost.name, reason: describeLoss(lost) }
+      const lost = findLostWitness(trial, [baseline.trial, reference])
+      const cutShort = unexpected.find(({ isFinal }) => isFinal)
+      if (lost !== undefined) this.decision ??= { status: 'witness-lost', config, ...lost }
+      else if (cutShort !== undefined)
+        this.inconclusive ??= { config, property: cutShort.name, reason: 'is left undecided by a limit of the check' }
       else if (properties === undefined && isFinalTrial(trial)) this.#open.delete(baseline)
       const isRechecked = (each: SuspectedLoss): boolean =>
         each.baseline === baseline && trial.properties.some(({ name }) => name === each.property.name)

@@ -42,7 +42,7 @@ export interface MutatedConfig {
  * - `witness-lost`: a check fails, but only because a `sometimes` or an expected violation disappears, or a pass becomes vacuous.
  * - `crash`: a check fails, but only with an error in the model.
  * - `survived`: it passes the default check in every configuration.
- * - `undecided`: it passed shorter checks, and the rest did not fit the budget.
+ * - `undecided`: it passed shorter checks and the rest did not fit the budget, or a limit left a property undecided.
  * - `accepted`: it survived or is undecided, and the suite gives a reason.
  * - `timed-out`: a check exceeded its time or memory limit.
  */
@@ -52,9 +52,9 @@ export interface MutantOutput {
   /** Such as `payment.receive.refund: skip wallet`. A suite accepts a survivor by this id. */
   readonly id: string
   readonly status: MutantStatus
-  /** The configuration in which it was caught or timed out. */
+  /** The configuration in which it was caught, timed out or left a property undecided. */
   readonly config?: string
-  /** The name of the property that caught it. */
+  /** The name of the property that caught it or was left undecided. */
   readonly property?: string
   /** What happened to the property of a lost witness, the error, the limit that was hit, or the suite's reason for accepting it. */
   readonly reason?: string

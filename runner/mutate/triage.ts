@@ -28,7 +28,7 @@ export function describeMutant(check: MutantCheck, acceptances: Acceptances): Mu
   const match = acceptances.match(id, differs)
   if (match !== undefined && 'because' in match) return { id, status: 'accepted', reason: match.because, ...common }
   const status = openConfigs.length === 0 ? 'survived' : 'undecided'
-  return { id, status, ...common, ...(match && { exceedsAcceptance: match.exceeding }) }
+  return { id, status, ...check.inconclusive, ...common, ...(match && { exceedsAcceptance: match.exceeding }) }
 }
 
 function shortestExample(

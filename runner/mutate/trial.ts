@@ -41,11 +41,16 @@ export interface TrialProperty
   extends Pick<PropertyVerdict, 'name' | 'title' | 'kind' | 'verdict' | 'expected' | 'cause' | 'run'> {
   /** Whether a default check would certainly give the same verdict. */
   readonly isFinal: boolean
+  /** Whether the verdict rests on a witness or a complete search, so that no higher limit could change it. */
+  readonly isProved: boolean
 }
 
 export interface TrialResult {
   readonly properties: readonly TrialProperty[]
   readonly budgets: Budgets | undefined
+  readonly runs: number
+  /** The runs that the depth limit ended. */
+  readonly truncatedRuns: number
   /** The message of an error in the model. */
   readonly error: string | undefined
 }
@@ -114,17 +119,18 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
 }
 
 function trialOf(outcome: TargetOutcome, { effort }: TrialRequest): TrialResult {
-  const { budgets, error } = outcome
+  const { budgets, error, runs, coverage } = outcome
   // A failure of Faultline itself must not count as a crash of the mutant.
   if (error !== undefined && !(error instanceof ModelError || error instanceof UsageError)) throw error
   const properties = outcome.properties.map((property): TrialProperty => {
     const { name, title, kind, verdict, expected, cause, run } = property
-    const isFinal =
-      cause !== 'interrupted' && cause !== 'bail' && (effort === 'default' || isDecided(property, outcome))
+    const isStopped = cause === 'interrupted' || cause === 'bail'
+    const isProved = !isStopped && isDecided(property, outcome)
+    const isFinal = isProved || (!isStopped && effort === 'default')
     const optional = { ...(title && { title }), ...(cause && { cause }), ...(run !== undefined && { run }) }
-    return { name, kind, verdict, expected, isFinal, ...optional }
+    return { name, kind, verdict, expected, isFinal, isProved, ...optional }
   })
-  return { properties, budgets, error: error?.message }
+  return { properties, budgets, runs, truncatedRuns: coverage?.ends.depth ?? 0, error: error?.message }
 }
 
 /** More runs cannot undo a witness, nor find what a complete search did not. */

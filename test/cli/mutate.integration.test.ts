@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { mutate } from '../../api/mutate.js'
 import type { MutateOutput } from '../../runner/mutate/index.js'
+import { isThorough } from '../thorough.js'
 import { beating, looping, reviewed } from './models/mutated.js'
 import { faultline, folder } from './run.js'
 
@@ -100,6 +101,15 @@ test('a mutant that passed only short checks is undecided, and not a survivor', 
     2,
     [{ status: 'undecided', outcomes: 'not-compared', sampledIn: ['default'] }],
   ])
+})
+
+test.runIf(isThorough)('a property that a limit leaves unknown is not a catch', { timeout: 600_000 }, async () => {
+  const { verdict, mutants } = await mutate(`${FILE}/slow`, {
+    only: 'skip isFast',
+    strict: true,
+    mutantTimeLimit: 300_000,
+  })
+  expect([verdict, mutants]).toMatchObject(['unknown', [{ status: 'undecided', property: 'it is done' }]])
 })
 
 test('a handler that only the default check reaches has mutants', async () => {

@@ -149,6 +149,24 @@ export const rare = (() => {
   )
 })()
 
+/** Without `isFast` it still finishes, but only beyond every limit of a default check. */
+export const slow = (() => {
+  const Counter = Record({ count: 0, isFast: false, isDone: false })
+  const ticker = ticking.role({
+    init: () => ticking.next(Counter(), ticking.setTimer('tick')),
+    timeout: {
+      tick: (state) =>
+        state.count >= (state.isFast ? 2 : 10_000_000)
+          ? ticking.next(state.set('isDone', true))
+          : ticking.next(state.merge({ count: state.count + 1, isFast: true }), ticking.setTimer('tick')),
+    },
+  })
+  const definition = { roles: { ticker }, cluster: () => ({ ticker: 1 }), configs: { default: {} }, workload: () => [] }
+  return suite(ticking.protocol({ name: 'slow', ...definition }), [
+    sometimes('it is done', ({ nodes }) => nodes.ticker[0]!.isDone),
+  ])
+})()
+
 const Collector = Record({ isDone: false, seen: Set<string>() })
 /** No property reads its Set, and without a crash `recover` never runs. */
 export const collecting = suite(
