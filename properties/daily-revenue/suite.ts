@@ -79,8 +79,10 @@ const expectedRevenue = ({ config }: View): number => {
 }
 
 function unreadBecause({ faults, workers, partitions, timeouts }: Config): string | null | undefined {
-  if (permanentCrashes(faults) >= workers) return 'no worker is left to read the orders'
-  if (permanentCrashes(faults) === 0 || timeouts < workers) return undefined
+  const crashed = permanentCrashes(faults)
+  if (crashed >= workers) return 'no worker is left to read the orders'
+  // Only the evictions of live workers count towards the bound: a check of progress grants the later timeouts.
+  if (crashed === 0 || crashed + timeouts < workers) return undefined
   return partitions === 1
     ? 'the model has no heartbeats, so an evicted idle worker never rejoins to replace one that has crashed'
     : null
