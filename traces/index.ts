@@ -8,6 +8,7 @@ export {
   recordDraft,
   recordStart,
   recordSteps,
+  recordTrace,
   StepRecorder,
   type TraceContext,
   type UnshrunkScenario,
@@ -17,4 +18,3 @@ export { eventName, ReplayMismatch, replayTrace, systemOf } from './replay.js'
 export { type FailingSystem, type OperationFreedom, type ScenarioChanges, shrinkRun } from './shrink/index.js'
 export type { Trace, TraceOrigin, TraceStep } from './trace.js'
 export { formatTrace, parseTraceOfAny, renderTrace, traceKind } from './trace-kind.js'
-export { recordTraceWithTraffic as recordTrace } from './traffic.js'

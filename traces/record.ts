@@ -32,6 +32,7 @@ import {
   type TraceNode,
   type TraceStep,
 } from './trace.js'
+import { recordTraffic } from './traffic.js'
 
 /** The trace fields that cannot be derived from the run. */
 export interface TraceContext
@@ -68,7 +69,7 @@ export function unshrunkScenarioOf({ cluster: { configName, config, clients } }:
 /** Expects any replaced workload to consist of JSON values. */
 export function recordTrace(run: Run, context: TraceContext): Trace {
   const draft = recordDraft(run, context)
-  return { ...draft, fingerprint: fingerprintOf(draft.nodes, draft.steps) }
+  return { ...draft, fingerprint: fingerprintOf(draft.nodes, draft.steps), ...recordTraffic(run, draft.steps) }
 }
 
 /** Records a trace for display only, skipping the expensive fingerprint. `steps` must be those of the run. */

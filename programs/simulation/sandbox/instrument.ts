@@ -5,6 +5,7 @@
  */
 import { decode, encode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
 import { type AnyNode, type Class, parse } from 'acorn'
+import { cachedPerBuild } from '../../../runner/loading/compiler/index.js'
 import { DELEGATE_GLOBAL } from '../guest/environment/boundary.js'
 import { isNode, mutableNamesOf } from './mutable-names.js'
 
@@ -50,8 +51,20 @@ function restoreName(node: Class, parent: AnyNode, sourceNameAt: (offset: number
   return value === `"${current.name}"` ? [] : [{ offset: node.body.start + 1, text }]
 }
 
-/** Throws a `SyntaxError` if `original` is not valid in strict mode. */
+/** Smaller bundles are instrumented too quickly to be worth a file in the cache. */
+const CACHED_LENGTH_MIN = 100_000
+
+/** Throws a `SyntaxError` if `original` is not valid in strict mode. Every worker thread needs the same result. */
 export function instrument(original: string, sourceMap: string): InstrumentedCode {
+  if (original.length < CACHED_LENGTH_MIN) return addInstrumentation(original, sourceMap)
+  const cached = cachedPerBuild(['instrumented', original, sourceMap], () => {
+    const result = addInstrumentation(original, sourceMap)
+    return { ...result, mutableNames: [...result.mutableNames] }
+  })
+  return { ...cached, mutableNames: new Set(cached.mutableNames) }
+}
+
+function addInstrumentation(original: string, sourceMap: string): InstrumentedCode {
   const map = JSON.parse(sourceMap) as { mappings: string; names: string[] }
   const lines = decode(map.mappings)
   const lineStarts = [0, ...Array.from(original.matchAll(/\n/g), ({ index }) => index + 1)]

@@ -6,6 +6,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { cacheFolder } from '../../platform/cache-folder.js'
 import { fileFingerprint, statOf } from '../../platform/file-status.js'
+import { ownImage } from '../../platform/image/index.js'
 
 export interface Computed<T> {
   readonly value: T
@@ -40,6 +41,10 @@ export function cachedOnDisk<T>(key: unknown, compute: () => Computed<T>): T {
     writeEntry(file, { value, stamps: dependencies.map((dependency) => [dependency, fileFingerprint(dependency)]) })
   return value
 }
+
+/** For a value that Faultline's own code computes. Only a build with a digest can tell whether that code has changed. */
+export const cachedPerBuild = <T>(key: unknown, compute: () => T): T =>
+  ownImage ? cachedOnDisk([ownImage.digest, key], () => ({ value: compute() })) : compute()
 
 function readEntry<T>(file: string): Entry<T> | undefined {
   try {

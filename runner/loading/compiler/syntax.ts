@@ -1,7 +1,6 @@
 /** Reads the imports and exports of compiled JavaScript, and the syntax that decides its module format. */
 import type { AnyNode, Identifier, Literal, Program } from 'acorn'
-import { ownImage } from '../../platform/image/index.js'
-import { cachedOnDisk } from './disk-cache.js'
+import { cachedPerBuild } from './disk-cache.js'
 import { requireDependency } from './esbuild.js'
 
 export interface TextRange {
@@ -84,8 +83,7 @@ export function boundNames(node: AnyNode | null | undefined): string[] {
 }
 
 /** Cached per build, because loading the parser takes longer than loading a small model. */
-export const readSyntax = (code: string): ModuleSyntax =>
-  ownImage ? cachedOnDisk([ownImage.digest, code], () => ({ value: parseSyntax(code) })) : parseSyntax(code)
+export const readSyntax = (code: string): ModuleSyntax => cachedPerBuild(code, () => parseSyntax(code))
 
 function parseSyntax(code: string): ModuleSyntax {
   const program = parseCode(code)
