@@ -2,7 +2,6 @@
  * Renders the trace of a simulation with real servers as a transcript: one line for each statement, with its result and
  * its source. The arrival of a reply gets a line only if another step came before it.
  */
-import type { Json } from '../../kernel/index.js'
 import type { SentMessage, TraceStep } from '../trace.js'
 import { describeCycleStart, endWords } from './lasso.js'
 import { rowLabel } from './list.js'
@@ -12,6 +11,7 @@ import { isCited, type Scene } from './scene.js'
 import { escapeInvisible, widthOf } from './text.js'
 import { rowPhrases } from './words/event.js'
 import { responsePhrases } from './words/operation.js'
+import { isSegment } from './words/shape.js'
 import { detailPhrases, effectPhrases } from './words/step.js'
 import type { WidthLimit } from './words/width-limit.js'
 import { type Phrase, phrase, wrapPhrases } from './wrap.js'
@@ -24,9 +24,6 @@ interface TranscriptLine {
   readonly phrases: readonly Phrase[]
   readonly source?: string | undefined
 }
-
-const isSegment = (body: Json): body is { readonly type: string; readonly $answers?: number } =>
-  typeof body === 'object' && body !== null && ('$connection' in body || '$life' in body)
 
 const plain = (text: string, tone?: Phrase['tone']): Phrase => phrase(escapeInvisible(text), tone)
 

@@ -18,6 +18,7 @@ import { traceKind } from '../trace-kind.js'
 import { messagesOf, reportOperations } from './flights.js'
 import type { ReportBarrier, ReportNodeFault } from './report.js'
 import { REPORT_VERSION, type Report, type ReportLane, type ReportNode } from './report.js'
+import { withSegmentLabels } from './segment-labels.js'
 import { type StepTextCache, stepsOf } from './steps.js'
 
 const PHRASE_WIDTH_MAX = 90
@@ -27,7 +28,7 @@ const PHRASE_WIDTH_MAX = 90
  * @param order Lane keys. The lanes of a manual run keep this order.
  */
 export function reportOf(trace: Trace, memory?: StepTextCache, order: readonly string[] = []): Report {
-  const scene = sceneOf(trace)
+  const scene = sceneOf(withSegmentLabels(trace))
   const { lanes, folded } = lanesOf(trace, { isGrowing: trace.origin.by === 'hand', order })
   const context: ReportContext = { scene, lanes, laneIndices: new Map(lanes.map(({ key }, i) => [key, i])), pen: PEN }
   const limit = new WidthLimit(PHRASE_WIDTH_MAX)

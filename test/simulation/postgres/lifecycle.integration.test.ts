@@ -6,7 +6,6 @@ import { postgres } from '../../../programs/simulation/index.js'
 import { listProcesses } from '../../../systems/servers/process-tree.js'
 import { REPOSITORY } from '../../cli/docs-project.js'
 import { faultline, folder, LONG } from '../../cli/run.js'
-import { some } from '../../thorough.js'
 import { scriptOutcomes, scriptSimulation } from './scripts.js'
 
 const LOST_UPDATE = join(REPOSITORY, 'examples/databases/lost-update.check.ts')
@@ -23,7 +22,7 @@ function serverPidsIn(temporary: string): number[] {
   return [pid, ...children.map((child) => child.pid)]
 }
 
-test.each(some(['SIGINT', 'SIGKILL'] as const, 2))('after %s, no server and no folder remains', async (signal) => {
+test.each(['SIGINT', 'SIGKILL'] as const)('after %s, no server and no folder remains', async (signal) => {
   const temporary = folder()
   chmodSync(temporary, 0o711)
   let pids: Promise<number[]> | undefined

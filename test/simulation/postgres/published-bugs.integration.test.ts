@@ -3,36 +3,25 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { REPOSITORY } from '../../cli/docs-project.js'
 import { faultline } from '../../cli/run.js'
-import { some } from '../../thorough.js'
 import { programPath } from '../sandbox-driver.js'
 
 const SLOW = { hangMs: 290_000 }
 
-test.each(
-  some(
-    [
-      ['graphile-worker', 1, /addJob returns a job +always +violated/],
-      ['knex', 1, /there is one lock row +always +violated/],
-      ['pg-boss-old', 1, /a queued job can be fetched +always +violated/],
-      ['pg-boss-fixed', 0, /a queued job can be fetched +always +valid up to 100 runs/],
-    ] as const,
-    4,
-  ),
-)('%s exits with %i', async (name, code, verdict) => {
+test.each([
+  ['graphile-worker', 1, /addJob returns a job +always +violated/],
+  ['knex', 1, /there is one lock row +always +violated/],
+  ['pg-boss-old', 1, /a queued job can be fetched +always +violated/],
+  ['pg-boss-fixed', 0, /a queued job can be fetched +always +valid up to 100 runs/],
+] as const)('%s exits with %i', async (name, code, verdict) => {
   const ended = await faultline(['check', programPath(`published/${name}.check.mjs`)], SLOW)
   expect(ended.stdout, ended.stderr).toMatch(verdict)
   expect(ended.code).toBe(code)
 })
 
-test.each(
-  some(
-    [
-      ['outbox', /Order o\d is committed, but the relay never publishes it/],
-      ['idempotency', /commit .*idempotency\.ts:\d+\n(.*\n)*.*FAULT app: its connection 1 to db breaks/],
-    ] as const,
-    2,
-  ),
-)('the example %s has its bug, and its fix is proved', async (name, counterexample) => {
+test.each([
+  ['outbox', /Order o\d is committed, but the relay never publishes it/],
+  ['idempotency', /commit .*idempotency\.ts:\d+\n(.*\n)*.*FAULT app: its connection 1 to db breaks/],
+] as const)('the example %s has its bug, and its fix is proved', async (name, counterexample) => {
   const file = join(REPOSITORY, `examples/databases/${name}.check.ts`)
   expect((await faultline(['check', file, '--config', 'buggy'], SLOW)).stdout).toMatch(counterexample)
   const proof = await faultline(['exhaust', file, '--config', 'fixed'], SLOW)

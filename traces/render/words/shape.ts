@@ -32,6 +32,10 @@ export type ValueShape =
 /** The fields with `$` hold the encoded message of an implementation. */
 const UNSHOWN_FIELDS = ['type', '$wire', '$foreign', '$real']
 
+/** Whether a message carries the bytes of a connection to a real server, or closes it. Its fields are not for display. */
+export const isSegment = (body: Json): body is { readonly type: string; readonly $answers?: number } =>
+  typeof body === 'object' && body !== null && ('$connection' in body || '$life' in body)
+
 export function shapeOf(value: Json | undefined): ValueShape {
   if (typeof value !== 'object' || value === null) return { kind: 'simple' }
   if (Array.isArray(value)) {
@@ -50,6 +54,7 @@ export function shapeOf(value: Json | undefined): ValueShape {
   const fields = Object.entries(record)
   const { type } = record
   if (typeof type === 'string' && ('$args' in record || '$call' in record)) return callShape(type, record)
+  if (typeof type === 'string' && isSegment(record)) return { kind: 'message', type, fields: [] }
   if (typeof type === 'string')
     return { kind: 'message', type, fields: fields.filter(([name]) => !UNSHOWN_FIELDS.includes(name)) }
   if (isAnsweredRead(record)) return { kind: 'operation', words: [record.f!, record.key!], found: record.value! }
