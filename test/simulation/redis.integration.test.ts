@@ -3,7 +3,7 @@ import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { TestRandom } from '../../checkers/testing/random.js'
-import { redis, simulation } from '../../programs/simulation/index.js'
+import { redis } from '../../programs/simulation/index.js'
 import { RespLink } from '../../programs/simulation/servers/redis/resp-link.js'
 import { finallyHolds } from '../../properties/index.js'
 import { RedisProcess, Supervisor, startOnFreePort } from '../../systems/servers/index.js'
@@ -11,41 +11,8 @@ import { blocks, createProject, REPOSITORY } from '../cli/docs-project.js'
 import { faultline, LONG } from '../cli/run.js'
 import { tries } from '../thorough.js'
 import { fieldIn, observedValues, searchSimulation } from './inline-program.js'
+import { outcomesOf, scripted, simulate, wordsIn } from './redis-scripts.js'
 import { programPath } from './sandbox-driver.js'
-
-/** Groups of commands, whose words are separated by `|`. */
-type Script = (string[] | number)[]
-
-const simulate = (file: string, options: object) =>
-  simulation({
-    name: 'redis',
-    file: programPath(file),
-    cluster: { app: 1 },
-    roles: { cache: redis() },
-    ...options,
-  }) as never
-
-const scripted = (scripts: Script[], options = {}) =>
-  simulate('raw-redis.mjs', {
-    cluster: { app: scripts.length },
-    workload: scripts.map((value, i) => [{ f: 'run', value, at: scripts.length === 1 ? 'app' : `app${i + 1}` }]),
-    ...options,
-  })
-
-/** The bytes that each client has received, in every run in which all end. */
-const outcomesOf = (scripts: Script[], options = {}) =>
-  observedValues(scripted(scripts, options), ({ history }) => {
-    const ends = history.filter(({ type }) => type === 'ok').sort((a, b) => (`${a.process}` < `${b.process}` ? -1 : 1))
-    return ends.length === scripts.length ? ends.map(({ value }) => value).join('| ') : undefined
-  })
-
-const wordsIn = (scripts: Script[], options = {}) =>
-  outcomesOf(scripts, options).map((bytes) =>
-    bytes
-      .replace(/[$*%>~]\d+\r\n|[+:]/g, '')
-      .replaceAll('\r\n', ' ')
-      .trim(),
-  )
 
 describe('generated commands have the outcomes of a plain script that plays every order', () => {
   const supervisor = new Supervisor()
@@ -79,6 +46,8 @@ describe('generated commands have the outcomes of a plain script that plays ever
     ['SCRIPT|LOAD|return 1'],
     ['EVALSHA|e0e1f9fabfc9d4800c877a703b823ac0578ff8db|0'],
     ['XADD|s|1-1|f|v', 'XLEN|s'],
+    ['XGROUP|CREATE|s|g|0|MKSTREAM', 'XADD|s|2-1|f|v', 'XREADGROUP|GROUP|g|c|STREAMS|s|>'],
+    ['XACK|s|g|2-1', 'XPENDING|s|g'],
   ]
 
   function* orders(left: number[]): Generator<number[]> {
@@ -194,6 +163,7 @@ test('unordered and random replies are deterministic, also in transactions and s
 test.each([
   ['RANDOMKEY', /RANDOMKEY is not simulated: its result is random/],
   ["EVAL|return redis.pcall('randomkey')|0", /RANDOMKEY is not simulated/],
+  ['SORT|s|BY|w_*|ALPHA', /SORT BY … ALPHA is not simulated/],
   ['CLIENT|TRACKING|on', /CLIENT TRACKING is not simulated/],
   ['JSON.GET|k', /JSON.GET is not simulated: Redis .* does not have it/],
 ])('%s is refused by name', (command, message) => {

@@ -24,6 +24,8 @@ export interface ServerAction {
   readonly dueMs?: number
   /** Set if the driver takes it by itself before any input from `dueMs` on. With a clock it then needs no step. */
   readonly isImplied?: boolean
+  /** Set if it may change `data`. It then gets a step even if it is implied, because no input may follow. */
+  readonly changesData?: boolean
 }
 
 export interface ServerOutput {
@@ -67,6 +69,8 @@ export interface ServerStep extends ServerEffects {
   readonly isLocal?: boolean
   /** What a result that includes this step takes for granted, as clauses that follow the server's name. */
   readonly assumptions?: readonly string[]
+  /** Further assumptions, if the simulation has no clock. */
+  readonly untimedAssumptions?: readonly string[]
   /** Private to the driver, which gets it back when the step is replayed. */
   readonly memo?: Json
 }
@@ -99,4 +103,12 @@ export interface ServerSpec {
 }
 
 /** The simulation cannot give a verdict. The message has the cause and the fix. */
-export class ServerRefusal extends Error {}
+export class ServerRefusal extends Error {
+  /** Whether the server can no longer be reset, and must be replaced. */
+  readonly isFatal: boolean
+
+  constructor(message: string, { isFatal = false } = {}) {
+    super(message)
+    this.isFatal = isFatal
+  }
+}

@@ -13,7 +13,7 @@ import { probeTimes } from '../nodes/node-transition.js'
 import type { LoadedProgram, NodeContext } from '../nodes/program.js'
 import type { FrozenValue, ServiceRole } from '../types.js'
 import { ConnectionTable } from './connections.js'
-import type { ServerSpec } from './driver.js'
+import type { ServerAction, ServerSpec } from './driver.js'
 import { describeRowChanges } from './row-changes.js'
 import { SERVER_TIMER, type ServerMessage, ServerState, ServerTransition } from './server-transition.js'
 import type { ServerGraph } from './state-graph.js'
@@ -92,10 +92,12 @@ class ServerHandlers {
     return this.program.serverGraphOf(context, this.spec)
   }
 
-  init(context: NodeContext): ServerState {
+  /** `setup` may have left a deadline, so the start is a transition too. */
+  init(context: NodeContext): Transition<ServerState> {
     const { initial, assumptions } = this.graphOf(context)
     this.note(assumptions, context)
-    return ServerState({ data: fromJS(JSON.parse(initial.data)) as never, vertex: initial.key })
+    const state = ServerState({ data: fromJS(JSON.parse(initial.data)) as never, vertex: initial.key })
+    return this.begin(state, context).finish()
   }
 
   begin(state: ServerState, context: NodeContext): ServerTransition {
@@ -105,7 +107,15 @@ class ServerHandlers {
   }
 
   finish(transition: ServerTransition, context: NodeContext): Transition<ServerState> {
-    this.note(transition.edge?.step.assumptions ?? [], context)
+    const { assumptions = [], untimedAssumptions = [], actions = [] } = transition.edge?.step ?? {}
+    const clock = this.program.clockOf?.(context.config)
+    this.note(assumptions, context)
+    if (clock === undefined) this.note(untimedAssumptions, context)
+    else {
+      const lastMs = clock.horizon * clock.tickMs
+      if (actions.some(({ dueMs = 0 }) => dueMs > lastMs && dueMs < lastMs + clock.tickMs))
+        this.note([`keeps the time at which each tick starts, so it reaches no deadline after ${lastMs} ms`], context)
+    }
     return transition.finish()
   }
 
@@ -123,11 +133,12 @@ class ServerHandlers {
   timeouts(state: ServerState, context: NodeContext, now?: number): Option[] {
     const clock = this.program.clockOf?.(context.config)
     const limitMs = clock === undefined ? Infinity : (now ?? context.now) * clock.tickMs
+    // The idle probe looks beyond the horizon, where a key that outlasts the run must stay.
+    const needsStep = ({ dueMs, isImplied, changesData }: ServerAction) =>
+      clock === undefined || !isImplied || (changesData && dueMs! <= clock.horizon * clock.tickMs)
     return this.graphOf(context)
       .vertexOf(state.vertex)
-      .actions.filter(
-        ({ dueMs, isImplied }) => dueMs !== undefined && dueMs <= limitMs && !(isImplied && clock !== undefined),
-      )
+      .actions.filter((action) => action.dueMs !== undefined && action.dueMs <= limitMs && needsStep(action))
       .map(({ id, label }) => [label, () => this.begin(state, context).act(id)])
   }
 

@@ -53,8 +53,8 @@ export class ServerThread {
     }
     const answer = receiveMessageOnPort(this.port)!.message as ServerAnswer
     if ('result' in answer) return answer.result as Result
+    if (answer.isFatal) this.stop()
     if (answer.isExpected) throw new SandboxError(`${node}: ${answer.error}`)
-    this.stop()
     throw new KernelBug(`the driver of ${node} failed: ${answer.error}`)
   }
 

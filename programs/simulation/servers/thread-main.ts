@@ -50,7 +50,8 @@ function answer(message: ServerAnswer): void {
 
 function fail(error: Error): void {
   const isExpected = error instanceof ServerRefusal || error instanceof UsageError
-  answer({ error: isExpected ? error.message : String(error?.stack ?? error), isExpected })
+  const isFatal = !isExpected || (error instanceof ServerRefusal && error.isFatal)
+  answer({ error: isExpected ? error.message : String(error?.stack ?? error), isExpected, isFatal })
 }
 
 port.on('message', (job: ServerJob) => perform(job).then(answer, fail))

@@ -4,13 +4,14 @@ import { ServerRefusal } from '../driver.js'
 const REFUSED: readonly (readonly [names: RegExp, reason: string])[] = [
   [/^(RANDOMKEY|HRANDFIELD|ZRANDMEMBER)$/, 'its result is random. Read the members, and choose one in the program'],
   [/^(FUNCTION|FCALL|FCALL_RO)$/, 'use a script with EVAL in place of a function'],
-  [/^(HP?EXPIRE(AT)?|HGETEX|HSETEX)$/, 'only whole keys can expire'],
+  [/^(HP?EXPIRE(AT)?|HGETEX|HSETEX|XCFGSET|XIDMPRECORD)$/, 'only whole keys can expire'],
+  [/^V[A-Z]+$/, 'the index of a vector set is random'],
   [
-    /^(CLUSTER|SENTINEL|ASKING|READONLY|READWRITE)$/,
+    /^(CLUSTER(SCAN)?|SENTINEL|ASKING|READONLY|READWRITE|TRIMSLOTS)$/,
     'the role is a single server. Use a client without Cluster or Sentinel',
   ],
   [
-    /^(ACL|BGREWRITEAOF|BGSAVE|COMMAND|DEBUG|DUMP|FAILOVER|LASTSAVE|LATENCY|LOLWUT|MEMORY|MIGRATE|MODULE|MONITOR|OBJECT|PFDEBUG|PFSELFTEST|P?SYNC|REPLCONF|REPLICAOF|RESET|RESTORE(-ASKING)?|SAVE|SHUTDOWN|SLAVEOF|SLOWLOG|WAITAOF)$/,
+    /^(ACL|BGREWRITEAOF|BGSAVE|COMMAND(LOG)?|DEBUG|DUMP|FAILOVER|HOTKEYS|LASTSAVE|LATENCY|LOLWUT|MEMORY|MIGRATE|MODULE|MONITOR|OBJECT|PFDEBUG|PFSELFTEST|P?SYNC|REPLCONF|REPLICAOF|RESET|RESTORE(-ASKING)?|SAVE|SHUTDOWN|SLAVEOF|SLOWLOG|WAITAOF)$/,
     'it inspects or administers the server. Leave it out when the program is simulated',
   ],
 ]
@@ -27,7 +28,23 @@ export function expectSupported(name: string): void {
 export function dependsOnClock(name: string, args: readonly string[] | undefined): boolean {
   if (name === 'SET') return args?.slice(2).some((word) => /^[EP]X(AT)?$/i.test(word)) ?? false
   if (name === 'XADD') return args?.includes('*') ?? true
-  return /^(P?EXPIRE(AT)?|P?SETEX|GETEX|TIME|XREADGROUP|XCLAIM|XAUTOCLAIM|XPENDING|XINFO|XGROUP)$/.test(name)
+  return /^(P?EXPIRE(AT)?|[MP]?SETEX|GETEX|INCREX|TIME|XREADGROUP|XNACK|XCLAIM|XAUTOCLAIM|XPENDING|XINFO|XGROUP)$/.test(
+    name,
+  )
+}
+
+/** Whether the reply shows how much time has passed. */
+export const observesTime = (name: string, args: readonly string[] | undefined): boolean =>
+  /^(TIME|P?TTL|P?EXPIRETIME|XREADGROUP|XCLAIM|XAUTOCLAIM|XPENDING|XINFO)$/.test(name) ||
+  (name === 'XADD' && dependsOnClock(name, args)) ||
+  (/^P?EXPIRE(AT)?$/.test(name) && (args?.some((word) => /^[GL]T$/i.test(word)) ?? false))
+
+export const isScan = (name: string): boolean => /^[HSZ]?SCAN$/.test(name)
+
+/** The pattern after `BY`, if the command is a `SORT` with one. */
+export function sortPatternOf(name: string, args: readonly string[]): string | undefined {
+  const at = name.startsWith('SORT') ? args.findIndex((word, i) => i > 0 && /^by$/i.test(word)) : -1
+  return at < 0 ? undefined : args[at + 1]
 }
 
 export const isUnordered = (name: string): boolean => /^(KEYS|SMEMBERS|SINTER|SUNION|SDIFF)$/.test(name)
@@ -35,10 +52,12 @@ export const isUnordered = (name: string): boolean => /^(KEYS|SMEMBERS|SINTER|SU
 export const isRandomMember = (name: string): boolean => name === 'SPOP' || name === 'SRANDMEMBER'
 
 /** What a result takes for granted if the command has run. */
-export function assumptionOf(name: string): string | undefined {
+export function assumptionOf(name: string, args: readonly string[] | undefined): string | undefined {
   if (isRandomMember(name)) return `answers ${name} with the smallest members; other choices are not explored`
-  if (/^[HSZ]?SCAN$/.test(name))
-    return `answers ${name} with everything in one call; changes during a scan are not explored`
+  if (isScan(name))
+    return `answers ${name} in one fixed order, COUNT elements at a time; other orders and repeated elements are not explored`
+  if (name.startsWith('SORT') && (args === undefined || sortPatternOf(name, args)?.includes('*') === false))
+    return `sorts a set for ${name} BY nosort; other orders are not explored`
   return isUnordered(name) ? `sorts the result of ${name}; other orders are not explored` : undefined
 }
 

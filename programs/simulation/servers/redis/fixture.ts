@@ -2,6 +2,7 @@
 import type { Json } from '../../../../kernel/index.js'
 import { parseResp, type RespValue } from '../../guest/environment/resp.js'
 import { ServerRefusal } from '../driver.js'
+import { observesTime } from './command-rules.js'
 import { isErrorReply } from './resp-link.js'
 import type { RedisSession } from './session.js'
 import type { SessionPool } from './session-pool.js'
@@ -53,12 +54,26 @@ export class Fixture {
     await this.pool.release(session)
   }
 
+  /** Whether `watch` may read a key. */
+  isWatched(database: string, key: string): boolean {
+    const reads = ([name = '', ...args]: readonly string[]) =>
+      /^(keys|scan|dbsize|sort_ro)$/i.test(name) || args.map(toLatin1).includes(key)
+    return database === String(this.spec.database) && Object.values(this.spec.watch).some(reads)
+  }
+
+  /** Whether the results of `watch` can differ for equal keys. */
+  get showsTime(): boolean {
+    return Object.values(this.spec.watch).some(([name = '']) => observesTime(name.toUpperCase(), []))
+  }
+
   async watch(): Promise<Record<string, Json>> {
     const data: [string, Json][] = []
     for (const [name, words] of Object.entries(this.spec.watch)) {
       this.reader ??= await this.open()
       const command = this.reader.translate(words.map(toLatin1))
-      if (!this.context.commands.get(command.name)?.isReadOnly || command.name.startsWith('EVAL'))
+      // The server has flags only for the subcommands of XINFO.
+      const isReadOnly = this.context.commands.get(command.name)?.isReadOnly || command.name === 'XINFO'
+      if (!isReadOnly || command.name.startsWith('EVAL'))
         throw new ServerRefusal(`expected watch.${name} to be a command that only reads keys, got ${command.name}`)
       data.push([name, jsonOf(expectSuccess(`watch.${name}`, command, await this.reader.run(command)))])
     }

@@ -1,8 +1,8 @@
 /** Reads all keys of the server, in every database. */
-import type { RespValue } from '../../guest/environment/resp.js'
+import { type RespValue, wordsOfCommand } from '../../guest/environment/resp.js'
 import type { ServerContents } from '../driver.js'
 import type { RespLink } from './resp-link.js'
-import { describeReply, describeWord } from './text.js'
+import { describeKey, describeReply, describeWord } from './text.js'
 
 /** The serialised form of a stream also has its groups, and the layout on which approximate trimming depends. */
 const READ_ALL = `local reads = {
@@ -20,10 +20,24 @@ for database in string.gmatch(redis.call('info', 'keyspace'), 'db(%d+):') do
     local value = redis.call(read[1], key, unpack(read, 2))
     if kind == 'set' then table.sort(value) end
     local layout = kind == 'stream' and redis.call('dump', key) or ''
-    table.insert(entries, { database, key, kind, redis.call('pttl', key), value, layout })
+    local pending = {}
+    for _, group in ipairs(kind == 'stream' and redis.call('xinfo', 'groups', key) or {}) do
+      for _, entry in ipairs(redis.call('xpending', key, group[2], '-', '+', 1000000000)) do
+        table.insert(pending, { group[2], entry[1], entry[2], entry[3] })
+      end
+    end
+    table.insert(entries, { database, key, kind, redis.call('pttl', key), pending, value, layout })
   end
 end
 return entries`
+
+/** An entry of a stream that a consumer has read and not acknowledged. */
+export interface PendingEntry {
+  readonly group: string
+  readonly entry: string
+  readonly consumer: string
+  readonly idleMs: number
+}
 
 export interface KeyEntry {
   readonly database: string
@@ -32,6 +46,7 @@ export interface KeyEntry {
   /** From the start of the simulation. */
   readonly expiresAtMs: number | undefined
   readonly value: RespValue
+  readonly pending: readonly PendingEntry[]
   /** Equal only for equal values. */
   readonly content: string
 }
@@ -39,13 +54,17 @@ export interface KeyEntry {
 export async function readKeyspace(control: RespLink, nowMs: number): Promise<KeyEntry[]> {
   const [{ items, bytes }] = (await control.ask(['EVAL', READ_ALL, '0'])) as [RespValue & { bytes: string }]
   return items!.map((entry) => {
-    const [database, key, type, ttl, value] = entry.items!
+    const [database, key, type, ttl, pending, value] = entry.items!
     return {
       database: database!.text!,
       key: key!.text!,
       type: type!.text!,
       expiresAtMs: ttl!.text === '-1' ? undefined : nowMs + Number(ttl!.text),
       value: value!,
+      pending: pending!.items!.map((each) => {
+        const [group, id, consumer, idle] = wordsOfCommand(each)
+        return { group: group!, entry: id!, consumer: consumer!, idleMs: Number(idle) }
+      }),
       content: bytes.slice(value!.start, entry.end),
     }
   })
@@ -56,7 +75,15 @@ export const keyspaceText = (entries: readonly KeyEntry[]): string =>
     entries.map(({ database, key, type, expiresAtMs, content }) => [database, key, type, expiresAtMs, content]),
   )
 
-function fieldsOf({ type, value }: KeyEntry): string[] {
+/** Whether a server with default settings keeps the hash in a table, whose order is random. */
+export const isLargeHash = ({ type, value: { items = [] } }: KeyEntry): boolean =>
+  type === 'hash' && (items.length > 2 * 128 || items.some(({ text }) => text!.length > 64))
+
+function fieldsOf({ type, value, pending }: KeyEntry): string[] {
+  if (type === 'stream') {
+    const owners = pending.map(({ entry, consumer }) => `${entry} at ${describeWord(consumer)}`)
+    return [`stream: ${describeReply(value)}`, `pending: [${owners.join(', ')}]`]
+  }
   if (type !== 'hash' && type !== 'zset') return [`${type === 'string' ? 'value' : type}: ${describeReply(value)}`]
   const words = value.items!.map((item) => describeReply(item))
   return words.flatMap((word, i) => (i % 2 === 0 ? `${word}: ${words[i + 1]}` : []))
@@ -65,8 +92,10 @@ function fieldsOf({ type, value }: KeyEntry): string[] {
 export function contentsOfKeyspace(entries: readonly KeyEntry[]): ServerContents {
   const rows = entries.map((entry) => {
     const { database, key, expiresAtMs } = entry
-    const name = `${describeWord(key, Infinity)}${database === '0' ? '' : ` in database ${database}`}`
-    return [name, [...fieldsOf(entry), ...(expiresAtMs === undefined ? [] : [`expires: ${expiresAtMs} ms`])].join('\n')]
+    return [
+      describeKey(database, key),
+      [...fieldsOf(entry), ...(expiresAtMs === undefined ? [] : [`expires: ${expiresAtMs} ms`])].join('\n'),
+    ]
   })
   return { key: Object.fromEntries(rows) }
 }

@@ -2,29 +2,18 @@
  * Operates a private Redis server, one input at a time. The server does nothing by itself: timeouts of blocking commands
  * and expiries happen when the simulation says so.
  */
-import type { Json } from '../../../../kernel/index.js'
 import { parseResp, parseRespValues, wordsOfCommand } from '../../guest/environment/resp.js'
 import { missingClock, type ServerClock } from '../clock.js'
-import type {
-  ServerAction,
-  ServerActivity,
-  ServerContents,
-  ServerDriver,
-  ServerEffects,
-  ServerInput,
-  ServerOutput,
-  ServerStep,
-} from '../driver.js'
-import { assumptionOf, dependsOnClock, expectSupported, refusedCommand } from './command-rules.js'
+import type { ServerAction, ServerContents, ServerDriver, ServerEffects, ServerInput, ServerStep } from '../driver.js'
+import { type Aging, agingActions, agingOf, type Expiry } from './aging.js'
+import { expectSupported, refusedCommand } from './command-rules.js'
 import type { Fixture } from './fixture.js'
-import { contentsOfKeyspace, keyspaceText, readKeyspace } from './keyspace.js'
-import { digestOfScript } from './scripts.js'
+import { contentsOfKeyspace, isLargeHash, keyspaceText, readKeyspace } from './keyspace.js'
 import type { RedisSession } from './session.js'
 import type { SessionPool } from './session-pool.js'
+import { StepRecord } from './step-record.js'
 import { describeCommand, describeReply, describeWord } from './text.js'
 import { NOTIFICATION_SETTING, type Translation, type TranslationContext } from './translation.js'
-
-type Expiry = readonly [database: string, key: string, atMs: number]
 
 interface Wait {
   readonly dueMs: number
@@ -32,14 +21,8 @@ interface Wait {
   readonly positions: readonly string[]
 }
 
-class StepRecord {
-  readonly outputs: ServerOutput[] = []
-  readonly activity: ServerActivity[] = []
-  readonly assumptions = new Set<string>()
-  readsClock = false
-
-  constructor(readonly isReplay: boolean) {}
-}
+const WATCHED_KEY_EXPIRES =
+  'lets every key with a deadline expire before finally is checked; to see such a key there, set the option clock'
 
 const LAST_ID = `redis.call('select', ARGV[1]) local info = redis.pcall('xinfo', 'stream', ARGV[2])
 for i, field in ipairs(info) do if field == 'last-generated-id' then return info[i + 1] end end return ''`
@@ -51,7 +34,8 @@ export class RedisDriver implements ServerDriver {
   readonly version: string
   initial!: ServerStep
   private nowMs = 0
-  private expiries: readonly Expiry[] = []
+  private aging: Aging = { expiries: [], idlings: [] }
+  private seedCount = 0
   /** The blocked connections, in the order in which the server will serve them. */
   private readonly waits = new Map<string, Wait>()
 
@@ -65,34 +49,43 @@ export class RedisDriver implements ServerDriver {
   }
 
   async start(): Promise<void> {
-    const record = new StepRecord(false)
+    const record = this.newRecord(false)
     record.assumptions.add('is one server that never fails, evicts a key or loses a write')
     await this.restore(record)
     this.initial = await this.observe(record)
   }
 
   async reset(): Promise<void> {
-    await this.restore(new StepRecord(true))
-    this.expiries = this.initial.memo as unknown as Expiry[]
+    await this.restore(this.newRecord(true))
+    this.aging = this.initial.memo as Aging
   }
 
   async apply(input: ServerInput): Promise<ServerStep> {
-    return this.observe(await this.perform(input, new StepRecord(false)))
+    return this.observe(await this.perform(input, this.newRecord(false)))
   }
 
   async replay(input: ServerInput, { memo, actions }: ServerStep): Promise<ServerEffects> {
-    const { outputs, activity } = await this.perform(input, new StepRecord(true))
-    this.expiries = memo as unknown as Expiry[]
-    return { outputs, activity, actions: [...this.timeouts(), ...actions.filter(({ id }) => id.startsWith('expire '))] }
+    const { outputs, activity } = await this.perform(input, this.newRecord(true))
+    this.aging = memo as Aging
+    return {
+      outputs,
+      activity,
+      actions: [...this.timeouts(), ...actions.filter(({ id }) => !id.startsWith('timeout '))],
+    }
   }
 
   async contents(): Promise<ServerContents> {
     return contentsOfKeyspace(await readKeyspace(this.pool.control, this.nowMs))
   }
 
+  private newRecord(isReplay: boolean): StepRecord {
+    return new StepRecord(isReplay, this.clock !== undefined)
+  }
+
   private async restore(record: StepRecord): Promise<void> {
     const { pool } = this
     this.waits.clear()
+    this.seedCount = 0
     await Promise.all([...pool.sessions].flatMap(([name, { blockedOn }]) => (blockedOn ? [] : pool.close(name))))
     for (const connection of [...pool.sessions.keys()]) await pool.close(connection)
     this.setTime(0)
@@ -107,11 +100,20 @@ export class RedisDriver implements ServerDriver {
   }
 
   private async perform(input: ServerInput, record: StepRecord): Promise<StepRecord> {
-    record.readsClock = this.expiries.length > 0
+    const { expiries, idlings } = this.aging
+    record.readsClock = expiries.length > 0
     this.setTime(input.nowMs)
     const chosen = input.kind === 'action' ? input.id : undefined
-    for (const expiry of this.expiries)
-      if (expiry[2] <= input.nowMs || chosen === expiryIdOf(expiry)) await this.expire(expiry, record)
+    const expiring = expiries.filter(({ id, atMs }) => atMs <= input.nowMs || id === chosen)
+    for (const expiry of expiring) await this.expire(expiry, record)
+    // Notifications must not be taken for the reply to the request.
+    if (expiring.length > 0) await this.collect(record)
+    const idling = idlings.find(({ id }) => id === chosen)
+    if (idling !== undefined) {
+      await this.pool.control.ask(...idling.commands)
+      record.activity.push({ connection: '', text: idling.label })
+      record.readsClock = true
+    }
     if (input.kind === 'request') await this.serve(input, record)
     else if (input.kind === 'close') for (const connection of input.connections) await this.close(connection)
     else if (input.id.startsWith('timeout '))
@@ -121,7 +123,7 @@ export class RedisDriver implements ServerDriver {
   }
 
   /** The server removes a key when it is touched after its deadline, and then notifies as for any expiry. */
-  private async expire([database, key, atMs]: Expiry, record: StepRecord): Promise<void> {
+  private async expire({ database, key, atMs }: Expiry, record: StepRecord): Promise<void> {
     this.clock!.set(atMs + 1)
     await this.pool.control.ask(['SELECT', database], ['EXISTS', key])
     this.clock!.set(this.nowMs)
@@ -158,36 +160,29 @@ export class RedisDriver implements ServerDriver {
 
   /** Runs a command, and records what it and the commands of its scripts depend on. */
   private async run(session: RedisSession, command: Translation, record: StepRecord): Promise<string | undefined> {
-    if (record.isReplay) return session.run(command)
     const { control } = this.pool
     const executed = command.name === 'EXEC' ? (session.queued ?? []) : [command]
     const scripts = executed.filter(({ name }) => name.startsWith('EVAL'))
-    for (const { name, original } of executed) this.noteCommand(name, original.slice(1), record)
-    for (const {
-      name,
-      original: [, script = ''],
-    } of scripts)
-      if (this.context.scripts.drawsRandom(name.startsWith('EVALSHA') ? script : digestOfScript(script)))
-        record.assumptions.add('gives every run of a Lua script the same numbers from math.random')
+    if (scripts.some(({ name, original }) => this.context.scripts.drawsRandom(name, original[1] ?? ''))) {
+      record.assumptions.add('gives Lua scripts one fixed stream of numbers from math.random')
+      await this.seedScripts()
+    }
+    if (record.isReplay) return session.run(command)
+    for (const { name, original } of executed) record.noteCommand(name, original.slice(1))
     if (scripts.length === 0) return session.run(command)
     await control.ask(['CONFIG', 'RESETSTAT'])
     const reply = await session.run(command)
     const [statistics] = await control.ask(['INFO', 'commandstats'])
     for (const [, name] of statistics!.text!.toUpperCase().matchAll(/^CMDSTAT_(\w+)/gm)) {
       expectSupported(name!)
-      this.noteCommand(name!, undefined, record)
+      record.noteCommand(name!, undefined)
     }
     return reply
   }
 
-  private noteCommand(name: string, args: readonly string[] | undefined, record: StepRecord): void {
-    const assumption = assumptionOf(name)
-    if (assumption !== undefined) record.assumptions.add(assumption)
-    // A script's SET may have a deadline that has already passed.
-    record.readsClock ||= name === 'SET' && args === undefined
-    if (!dependsOnClock(name, args)) return
-    if (this.clock === undefined) throw missingClock(`the Redis command ${name}`)
-    record.readsClock = true
+  /** Each run of a script gets other numbers. Redis 6 overrides the seed, and gives every run the same ones. */
+  private async seedScripts(): Promise<void> {
+    await this.pool.control.ask(['EVAL', 'math.randomseed(ARGV[1])', '0', String(++this.seedCount)])
   }
 
   private async noteWait(connection: string, { blockedOn, database }: RedisSession, record: StepRecord): Promise<void> {
@@ -228,34 +223,33 @@ export class RedisDriver implements ServerDriver {
     })
   }
 
-  private async observe({ outputs, activity, assumptions, readsClock }: StepRecord): Promise<ServerStep> {
+  private async observe(record: StepRecord): Promise<ServerStep> {
+    const { outputs, activity, assumptions, untimedAssumptions, commandNames } = record
     const entries = await readKeyspace(this.pool.control, this.nowMs)
-    this.expiries = entries
-      .flatMap(({ database, key, expiresAtMs }): Expiry[] =>
-        expiresAtMs === undefined ? [] : [[database, key, expiresAtMs]],
-      )
-      .sort((a, b) => a[2] - b[2])
-    if (this.expiries.length > 0 && this.clock === undefined)
-      throw missingClock(`the expiry of the key ${describeWord(this.expiries[0]![1])}`)
+    this.aging = agingOf(entries)
+    const { expiries } = this.aging
+    if (expiries.length > 0 && this.clock === undefined)
+      throw missingClock(`the expiry of the key ${describeWord(expiries[0]!.key)}`)
+    const isWatched = ({ database, key }: Expiry) => this.fixture.isWatched(database, key)
+    if (expiries.some(isWatched)) untimedAssumptions.add(WATCHED_KEY_EXPIRES)
+    if (['HGETALL', 'HKEYS', 'HVALS'].some((name) => commandNames.has(name)) && entries.some(isLargeHash))
+      assumptions.add('keeps the fields of a large hash in the order of their insertion; other orders are not explored')
     const [setting] = await this.pool.control.ask(['CONFIG', 'GET', NOTIFICATION_SETTING])
     const notifications = setting!.items![1]!.text!
-    const expiries = this.expiries.map((expiry) => ({
-      id: expiryIdOf(expiry),
-      label: `${describeWord(expiry[1], Infinity)}${expiry[0] === '0' ? '' : ` in database ${expiry[0]}`} expires`,
-      dueMs: expiry[2],
-      isImplied: notifications === '',
-    }))
     const sessions = await this.describeSessions()
+    const data = await this.fixture.watch()
+    const { showsTime } = this.fixture
+    const others = [notifications, sessions, await this.cachedScripts(), this.seedCount, showsTime && data]
     return {
       outputs,
       activity,
-      actions: [...this.timeouts(), ...expiries],
-      data: await this.fixture.watch(),
-      fingerprint:
-        sessions && JSON.stringify([notifications, sessions, await this.cachedScripts()]) + keyspaceText(entries),
-      readsClock: readsClock || expiries.length > 0,
+      actions: [...this.timeouts(), ...agingActions(this.aging, notifications !== '', isWatched)],
+      data,
+      fingerprint: sessions && JSON.stringify(others) + keyspaceText(entries),
+      readsClock: record.readsClock || expiries.length > 0 || showsTime,
       assumptions: [...assumptions],
-      memo: this.expiries as unknown as Json,
+      untimedAssumptions: [...untimedAssumptions],
+      memo: this.aging,
     }
   }
 
@@ -278,5 +272,3 @@ export class RedisDriver implements ServerDriver {
     return digests.filter((_, i) => cached!.items![i]!.text === '1')
   }
 }
-
-const expiryIdOf = ([database, key]: Expiry): string => `expire ${database} ${key}`

@@ -1,6 +1,10 @@
 /** A connection to the private Redis server, read one value at a time. */
 import { encodeCommand, parseResp, type RespValue } from '../../guest/environment/resp.js'
+import { ServerRefusal } from '../driver.js'
 import { Link } from '../link.js'
+
+/** Only a script can keep the server busy for so long. */
+const REPLY_TIMEOUT_MS = 30_000
 
 /** A value with the bytes from which it was parsed. Its offsets count from their start. */
 export interface RespReply extends RespValue {
@@ -43,7 +47,12 @@ export class RespLink {
     for (;;) {
       const reply = this.poll()
       if (reply !== undefined) return reply
-      await this.link.arrival()
+      // The first wait also ends if this process was suspended.
+      if (!(await this.link.arrival(REPLY_TIMEOUT_MS - 1000)) && !(await this.link.arrival(1000)))
+        throw new ServerRefusal(
+          `a command has run for ${REPLY_TIMEOUT_MS / 1000} s. Look for an endless loop in a Lua script, in which the time stands still`,
+          { isFatal: true },
+        )
     }
   }
 

@@ -11,10 +11,16 @@ export const fromLatin1 = (bytes: string): string => Buffer.from(bytes, 'latin1'
 
 export function describeWord(bytes: string, lengthMax = WORD_LENGTH_MAX): string {
   const text = fromLatin1(bytes)
-  if (/\uFFFD|[^\P{Cc}\t\r\n]/u.test(text)) return `<${bytes.length} bytes>`
+  if (/\uFFFD|[^\P{Cc}\t\r\n]/u.test(text))
+    return bytes.length > lengthMax / 4
+      ? `<${bytes.length} bytes>`
+      : `0x${Buffer.from(bytes, 'latin1').toString('hex')}`
   const brief = text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text
   return /^\S+$/.test(brief) ? brief : JSON.stringify(brief)
 }
+
+export const describeKey = (database: string, key: string): string =>
+  `${describeWord(key, Infinity)}${database === '0' ? '' : ` in database ${database}`}`
 
 /** A script is named by the start of its digest, unless it is short. Passwords are left out. */
 export function describeCommand([first = '', ...args]: readonly string[]): string {

@@ -1,7 +1,15 @@
 /** Translates a client's command into one whose reply is deterministic, and that reply back. */
 import { handshakeEffect, handshakeReply, protocolAfter } from '../../guest/environment/redis-handshake.js'
 import { parseResp } from '../../guest/environment/resp.js'
-import { expectSupported, isRandomMember, isUnordered, refusedCommand, timeoutOf } from './command-rules.js'
+import {
+  expectSupported,
+  isRandomMember,
+  isScan,
+  isUnordered,
+  refusedCommand,
+  sortPatternOf,
+  timeoutOf,
+} from './command-rules.js'
 import { COMMAND_SCRIPT, type ScriptTable } from './scripts.js'
 
 export interface Translation {
@@ -23,11 +31,9 @@ export interface TranslationContext {
 }
 
 export const NOTIFICATION_SETTING = 'notify-keyspace-events'
-const WHOLE_SCAN = ['COUNT', '1000000000']
 
-/** Sorts the members of the aggregate that starts at `start` and ends the reply. */
-function sortMembers(reply: string, start = 0): string {
-  const { items = [] } = parseResp(reply, start)!
+function sortMembers(reply: string): string {
+  const { items = [] } = parseResp(reply)!
   const sorted = items.toSorted((a, b) => (a.text! < b.text! ? -1 : 1))
   return reply.slice(0, items[0]?.start) + sorted.map((item) => reply.slice(item.start, item.end)).join('')
 }
@@ -64,13 +70,15 @@ function changeOf(words: readonly string[], name: string, context: TranslationCo
     if (!isRead && !isWrite) throw refusedCommand(`CONFIG ${subcommand}`, `only the setting ${NOTIFICATION_SETTING} is`)
   }
   if (/^(EVAL|SCRIPT$)/.test(name)) return changeOfScript(words, name, context.scripts)
-  if (isRandomMember(name)) return { sent: ['EVAL', COMMAND_SCRIPT, '0', ...words] }
+  if (name === 'XADD' && words.slice(2, 5).some((word) => /^idmp(auto)?$/i.test(word)))
+    throw refusedCommand('XADD IDMP', 'the server forgets its ids in the background')
+  const sortPattern = sortPatternOf(name, words.slice(1))
+  if (sortPattern?.includes('*') && words.slice(2).some((word) => /^alpha$/i.test(word)))
+    throw refusedCommand(`${name} BY … ALPHA`, 'members with equal weights come in a random order. Sort in the program')
+  // In a script, the server itself sorts a set for `BY nosort`.
+  if (isRandomMember(name) || isScan(name) || sortPattern?.includes('*') === false)
+    return { sent: ['EVAL', COMMAND_SCRIPT, '0', ...words] }
   if (isUnordered(name) || (name === 'PUBSUB' && subcommand.endsWith('CHANNELS'))) return { convert: sortMembers }
-  if (name === 'SCAN' || name === 'SSCAN')
-    return {
-      sent: [...words, ...WHOLE_SCAN],
-      convert: (reply) => sortMembers(reply, parseResp(reply)!.items![1]!.start),
-    }
   const timeout = timeoutOf(name, words)
   if (timeout === undefined) return {}
   const text = words[timeout.index] ?? ''

@@ -8,5 +8,6 @@ export function installedRedisVersion(): string {
   const [version, major, minor] = /(?<=v=)(\d+)\.(\d+)\.\d+/.exec(stdout ?? '') ?? []
   if (version === undefined || Number(major) < 6 || (major === '6' && Number(minor) < 2))
     throw new ModelError('redis', `expected Redis 6.2 or newer, got ${version ?? 'a program that does not start'}`)
-  return version
+  // Valkey tells its clients that it is Redis 7.2.4.
+  return stdout.startsWith('Valkey') ? `7.2.4+valkey.${version}` : version
 }
