@@ -57,6 +57,11 @@ test.each(['TIME', 'PTTL|k', "EVAL|return redis.call('time')|0"])('%s has a note
   expect(notesOf(scripted([[[command]]], { clock: { horizon: 1 } }))).not.toContain('stands still')
 })
 
+test('TIME gives the start of the tick', () => {
+  const outcomes = wordsIn([[['TIME']]], { clock: { horizon: 1, tickMs: 1250 } })
+  expect(outcomes).toEqual(['1704067200 0', '1704067201 250000'])
+})
+
 test('a notification of an expiry is not taken for the reply to a request', () => {
   const roles = { cache: redis({ setup: ['CONFIG SET notify-keyspace-events Ex', 'SET k v EX 1'] }) }
   const outcomes = wordsIn([[['SUBSCRIBE|__keyevent@0__:expired'], ['PING|a|b']]], { roles, clock: { horizon: 1 } })

@@ -43,7 +43,7 @@ export class RedisDriver implements ServerDriver {
     private readonly pool: SessionPool,
     private readonly context: TranslationContext,
     private readonly fixture: Fixture,
-    private readonly clock: ServerClock | undefined,
+    private readonly clock: Pick<ServerClock, 'set'> | undefined,
   ) {
     this.version = `Redis ${context.version}`
   }

@@ -1,6 +1,6 @@
 /**
  * The Lua that precedes every script. The order of sets and keys depends on a random seed of the server's process, so
- * it replaces the commands that show that order.
+ * it replaces the commands that show that order. It also drops the microseconds of `TIME`, which drift in Valkey.
  */
 
 /**
@@ -75,6 +75,10 @@ export const SCRIPT_PREFIX = `local redis = (function(real)
         return scan(call, name, { ... })
       elseif name == 'spop' or name == 'srandmember' then
         return smallestMembers(call, name, ...)
+      elseif name == 'time' then
+        local reply = call(...)
+        if reply[2] then reply[2] = tostring(reply[2] - reply[2] % 1000) end
+        return reply
       end
       return call(...)
     end

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { RedisProcess, startOnFreePort } from '../../../../systems/servers/index.js'
 import { REDIS_DATABASE_COUNT } from '../../guest/environment/redis-handshake.js'
+import type { ServerClock } from '../clock.js'
 import type { ServerDriver } from '../driver.js'
 import type { ServerHost } from '../host.js'
 import { Fixture, type RedisSpec } from './fixture.js'
@@ -9,7 +10,7 @@ import { RedisDriver } from './redis-driver.js'
 import { RespLink } from './resp-link.js'
 import { ScriptTable } from './scripts.js'
 import { SessionPool } from './session-pool.js'
-import { installedRedisVersion } from './version.js'
+import { installedRedisVersion, isValkey } from './version.js'
 
 const UNLIMITED = 2 ** 30
 
@@ -25,6 +26,22 @@ const SETTINGS = `
   zset-max-ziplist-value ${UNLIMITED}
   client-output-buffer-limit pubsub 0 0 0
 `
+
+/** Valkey 9.1 reads the wall clock once in a millisecond, and adds the processor's counter in between. */
+const VALKEY_CLOCK_LAG_MS = 1.1
+
+function withLag(clock: ServerClock): Pick<ServerClock, 'set'> {
+  const neverNotified = new Int32Array(new SharedArrayBuffer(4))
+  let currentMs = 0
+  return {
+    set(ms) {
+      if (ms === currentMs) return
+      currentMs = ms
+      clock.set(ms)
+      Atomics.wait(neverNotified, 0, 0, VALKEY_CLOCK_LAG_MS)
+    },
+  }
+}
 
 export async function startRedis(spec: RedisSpec, { supervisor, clock }: ServerHost): Promise<ServerDriver> {
   const version = installedRedisVersion()
@@ -47,7 +64,8 @@ export async function startRedis(spec: RedisSpec, { supervisor, clock }: ServerH
   )
   const context = { scripts: new ScriptTable(), version, commands }
   const pool = new SessionPool(control, context, { port, password })
-  const driver = new RedisDriver(pool, context, new Fixture(spec, pool, context), clock)
+  const driverClock = clock && isValkey(version) ? withLag(clock) : clock
+  const driver = new RedisDriver(pool, context, new Fixture(spec, pool, context), driverClock)
   await driver.start()
   return driver
 }

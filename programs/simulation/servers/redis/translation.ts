@@ -76,7 +76,7 @@ function changeOf(words: readonly string[], name: string, context: TranslationCo
   if (sortPattern?.includes('*') && words.slice(2).some((word) => /^alpha$/i.test(word)))
     throw refusedCommand(`${name} BY … ALPHA`, 'members with equal weights come in a random order. Sort in the program')
   // In a script, the server itself sorts a set for `BY nosort`.
-  if (isRandomMember(name) || isScan(name) || sortPattern?.includes('*') === false)
+  if (isRandomMember(name) || isScan(name) || name === 'TIME' || sortPattern?.includes('*') === false)
     return { sent: ['EVAL', COMMAND_SCRIPT, '0', ...words] }
   if (isUnordered(name) || (name === 'PUBSUB' && subcommand.endsWith('CHANNELS'))) return { convert: sortMembers }
   const timeout = timeoutOf(name, words)

@@ -3,6 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { ModelError } from '../../../../kernel/index.js'
 import { findRedisTool } from '../../../../systems/servers/index.js'
 
+export const isValkey = (version: string): boolean => version.includes('+valkey.')
+
 export function installedRedisVersion(): string {
   const { stdout } = spawnSync(findRedisTool('redis-server'), ['--version'], { encoding: 'utf8' })
   const [version, major, minor] = /(?<=v=)(\d+)\.(\d+)\.\d+/.exec(stdout ?? '') ?? []
