@@ -1,7 +1,7 @@
 /** Configurations of delta-state replication: data types and the two anti-entropy algorithms. */
 import type { Faults, Fields } from '../../kernel/index.js'
 import { networkFaults } from '../faults.js'
-import { add, type Clients, clientsField, drop, put, read, readKey, remove, write } from './requests.js'
+import { add, type Clients, clientsField, drop, insert, put, read, readKey, remove, write } from './requests.js'
 import { dataTypeField } from './state-configs.js'
 import type { StateBasedName } from './types/index.js'
 import { wideConfig } from './workloads.js'
@@ -72,6 +72,12 @@ export const deltaConfigs = {
   'lww-map-wide': wide('lww-map'),
   'or-map-wide': wide('or-map'),
   'list-wide': wide('list'),
+  /** A replica counts after it has received another's count. */
+  'g-counter': { ...wide('g-counter'), clients: [[add(2)], [add(3)]] },
+  /** One removal covers two tags. */
+  'or-set': { ...wide('or-set'), clients: [[add('milk'), add('milk'), remove('milk')]] },
+  /** Insertions follow another element. */
+  list: { ...wide('list'), clients: [[insert('a'), insert('b', 'a'), insert('c', 'a')]] },
 } satisfies Record<string, DeltaConfig>
 
 export const deltaFields: Fields<DeltaConfig> = {

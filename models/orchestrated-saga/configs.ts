@@ -67,6 +67,8 @@ export const configs = {
   'last-item': { ...twoSagas, stock: 1 },
   /** The wallet is one rupee short of the second order. */
   'short-wallet': { ...twoSagas, wallet: 599, mayRefuse: ['reserve'] },
+  /** A command is repeated after it has emptied the wallet or the stock. */
+  'exact-retried': { ...noFaults, wallet: 250, stock: 1, mayRefuse: ['assign'], timeouts: 1 },
 } satisfies Record<string, Config>
 
 /** Excludes `cook`, which cannot fail once the items are reserved. */

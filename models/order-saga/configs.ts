@@ -103,6 +103,10 @@ export const configs = {
   'two-in-stock': { ...twoInStock, mayFail: ['logistics'] },
   /** The wallet is one rupee short of the second order. */
   'short-wallet': { ...twoInStock, wallet: 599 },
+  /** One deadline can cancel both orders, or only the one that has no delivery partner yet. */
+  'two-orders-deadline': { ...twoInStock, deadline: true },
+  /** An outbox can hold events of both orders. */
+  'two-orders-outbox': { ...twoInStock, stock: 1, publishing: 'outbox' },
 } satisfies Record<string, Config>
 
 /** The events that each service has a handler for. */

@@ -105,6 +105,10 @@ export const configs = {
     clients: [[write(1), read], [write(2)]],
   },
   'weak-read-repair': { ...lossyNetwork, readQuorum: 1, writeQuorum: 1, reads: 'repair' },
+  /** A write that queried only W replicas could miss the latest version. */
+  'read-all-two-writers': { ...majority, replicas: 2, writeQuorum: 1, clients: [[write(1), read], [write(2)]] },
+  /** A write-back that waited for only R replicas could be missed by the next read. */
+  'abd-write-all': { ...abd, replicas: 2, readQuorum: 1, clients: [[write(1)], [read, read]] },
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

@@ -161,6 +161,7 @@ export const orchestratedSagaSuite = catalogueSuite(
       'two-sagas': {},
       'last-item': {},
       'short-wallet': {},
+      'exact-retried': {},
     },
     variants: [
       {

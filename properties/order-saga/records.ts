@@ -1,6 +1,6 @@
 /** What the services record and tell the customer is true, and nothing that they record is left unpublished. */
 import { always, finallyHolds, none } from '../property.js'
-import { holdsInAllDesigns, mayFail, reaches } from './conditions.js'
+import { holdsInAllDesigns, mayCancel, mayFail, reaches } from './conditions.js'
 import { notificationsOf, type OrderSagaView, outcome, placedOrders } from './promises.js'
 
 function unfoundedStatuses(view: OrderSagaView): string[] {
@@ -42,6 +42,25 @@ export const notificationsAreTrue = finallyHolds<OrderSagaView>(
     refuted: holdsInAllDesigns,
     explain: wrongNotifications,
   },
+)
+
+function mismatchedCancellations(view: OrderSagaView): string[] {
+  const { deliveries } = view.nodes.logistics[0]!
+  return placedOrders(view).flatMap((id) => {
+    const { status } = outcome(view, id)
+    if (deliveries.get(id) === 'refused' && status !== 'CANCEL_PENDING' && status !== 'CANCELLED')
+      return [`Logistics has given up ${id}, but the order is ${status}.`]
+    if (status !== 'CANCEL_PENDING' || deliveries.has(id)) return []
+    const pending = [...view.nodes.order[0]!.outbox, ...view.inFlight.map(({ message }) => message)]
+    if (pending.some(({ type, order }) => type === 'order.cancellation.requested' && order === id)) return []
+    return [`Order ${id} is CANCEL_PENDING, but logistics has not decided it, and no request to cancel it is under way.`]
+  })
+}
+
+export const cancellationsMatchRequests = always<OrderSagaView>(
+  'a cancellation reaches logistics exactly for the orders that missed the deadline',
+  none(mismatchedCancellations),
+  { only: mayCancel, refuted: holdsInAllDesigns, explain: mismatchedCancellations },
 )
 
 const PUBLISHERS = ['order', 'payment', 'inventory', 'logistics'] as const

@@ -48,14 +48,17 @@ function groundlessFailures(view: OrderSagaView): string[] {
   const { nodes, config } = view
   const placed = placedOrders(view).length
   const unpaid = nodes.payment[0]!.payments.findKey(({ status }) => status === 'failed')
-  const unreserved = nodes.inventory[0]!.reservations.keyOf('failed')
-  const undelivered = nodes.logistics[0]!.deliveries.keyOf('failed')
-  const abandoned = nodes.logistics[0]!.deliveries.keyOf('refused')
+  const { deliveries } = nodes.logistics[0]!
+  // Inventory refuses an order that was already given up.
+  const unreserved = nodes.inventory[0]!.reservations.findKey(
+    (reservation, id) => reservation === 'failed' && deliveries.get(id) !== 'refused',
+  )
+  const undelivered = deliveries.keyOf('failed')
+  const abandoned = deliveries.keyOf('refused')
   const found: string[] = []
   if (unpaid !== undefined && !config.mayFail.includes('payment') && config.wallet >= placed * config.price)
     found.push(`The payment for ${unpaid} was refused, although ${config.wallet} rupees cover every order placed.`)
-  // After a deadline, inventory refuses an order that was already given up.
-  if (unreserved !== undefined && !config.mayFail.includes('inventory') && !config.deadline && config.stock >= placed)
+  if (unreserved !== undefined && !config.mayFail.includes('inventory') && config.stock >= placed)
     found.push(`${unreserved} got no item, although a stock of ${config.stock} covers every order placed.`)
   if (undelivered !== undefined && !config.mayFail.includes('logistics'))
     found.push(`${undelivered} got no delivery partner, although one is always free in this configuration.`)

@@ -21,7 +21,7 @@ import {
   statusNeverRegresses,
   terminates,
 } from './promises.js'
-import { notificationsAreTrue, outboxesDrain, statusIsFounded } from './records.js'
+import { cancellationsMatchRequests, notificationsAreTrue, outboxesDrain, statusIsFounded } from './records.js'
 import { eventsStatePrice, failuresHaveCause, moneyIsConserved, stockIsConserved } from './resources.js'
 
 /** Whether any placed order satisfies `holds`. */
@@ -43,6 +43,7 @@ export const orderSagaSuite = catalogueSuite(
     failuresHaveCause,
     eventsStatePrice,
     statusIsFounded,
+    cancellationsMatchRequests,
     atomic,
     noChargeWithoutDelivery,
     noOrderStuck,
@@ -128,6 +129,18 @@ export const orderSagaSuite = catalogueSuite(
         only: (config) => config.orders.length > config.stock && config.stock > 0 && mayFail(config, 'logistics'),
       },
     ),
+    sometimes(
+      'an item that one order gives back is sold to another',
+      ({ nodes, config }) =>
+        nodes.inventory[0]!.reservations.count((each) => each === 'reserved' || each === 'released') > config.stock,
+      {
+        only: (config) =>
+          config.orders.length > config.stock &&
+          config.wallet >= (config.stock + 1) * config.price &&
+          mayFail(config, 'logistics') &&
+          config.listeners['delivery.failed']?.includes('inventory') === true,
+      },
+    ),
   ],
   {
     summary:
@@ -142,6 +155,8 @@ export const orderSagaSuite = catalogueSuite(
       'two-orders': {},
       'two-in-stock': {},
       'short-wallet': {},
+      'two-orders-deadline': {},
+      'two-orders-outbox': {},
     },
     variants: [
       {
