@@ -25,7 +25,11 @@ export function findByName(word: string, suites: ReadonlyMap<string, Suite>, fil
       return { suite, variant, protocol: bug.protocol, names, short: variant }
     }),
   ])
-  const named = all.find(({ names }) => names.includes(word)) ?? findByShortName(word, all)
+  // Suites can share a protocol, so the key of one may also be the protocol name of another.
+  const named =
+    all.find(({ suite, variant }) => variant === null && suite === word) ??
+    all.find(({ names }) => names.includes(word)) ??
+    findByShortName(word, all)
   if (named !== undefined) return { file, suite: named.suite, variant: named.variant }
   const slash = word.lastIndexOf('/')
   const owner = [...suites].find(([key, { protocol }]) => [key, protocol.name].includes(word.slice(0, slash)))
