@@ -37,7 +37,7 @@ export interface PlantedBug {
 
 /** Mutants that no property needs to catch, and why. See `faultline mutate`, which prints entries to copy. */
 export interface AcceptedSurvivors {
-  /** Ids, such as `consumer.receive.ack: drop cancelTimer retry`. */
+  /** Ids, such as `consumer.receive.ack: drop cancelTimer retry`, or `consumer.recover: never called`. */
   readonly mutants: readonly string[]
   /** The parts of the outcome that they may change, such as `sink.attempts`. Default: none. */
   readonly differs?: readonly string[]

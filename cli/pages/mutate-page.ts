@@ -10,6 +10,8 @@ import {
   limitSentences,
   mutantRemarks,
   STATUS_LABELS,
+  UNCALLED_ADVICE,
+  uncalledHandlerEntries,
   unusedAcceptanceLines,
 } from '../text/mutate-text.js'
 import { asset, isolatedHtml, page, reportPage } from './html.js'
@@ -73,6 +75,7 @@ export function mutatePage(output: MutateOutput): string {
     return own.length === 0 ? '' : `<section><h2>${title}</h2>\n${mutantRows(own)}</section>`
   }
   const unused = unusedAcceptanceLines(output)
+  const uncalled = uncalledHandlerEntries(output).map((entry) => `<p><code>${isolatedHtml(entry)}</code></p>`)
   return page({
     title: `Faultline: ${headline}`,
     embedded,
@@ -89,6 +92,9 @@ export function mutatePage(output: MutateOutput): string {
       unused.length === 0
         ? ''
         : `<section><h2>Acceptances that match no survivor</h2>${unused.map(paragraph).join('')}</section>`,
+      uncalled.length === 0
+        ? ''
+        : `<section><h2>Handlers that are never called</h2>${paragraph(UNCALLED_ADVICE)}${uncalled.join('')}</section>`,
       listed('Caught, but no property states what broke', 'witness-lost', 'crash'),
       listed('Accepted', 'accepted'),
       listed('Caught by a property', 'violation'),

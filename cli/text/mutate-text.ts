@@ -1,5 +1,11 @@
 /** The text report of `mutate`. */
-import type { MutantOutput, MutantStatus, MutateOutput, SurvivorGroup } from '../../runner/mutate/index.js'
+import {
+  type MutantOutput,
+  type MutantStatus,
+  type MutateOutput,
+  type SurvivorGroup,
+  uncalledHandlerId,
+} from '../../runner/mutate/index.js'
 import { eventName } from '../../traces/index.js'
 import { count, escapeInvisible, truncateToWidth } from '../../traces/render/index.js'
 import type { Style } from './style.js'
@@ -20,6 +26,7 @@ export const STATUS_LABELS: Readonly<Record<MutantStatus, string>> = {
 
 const GROUP_TITLES: Readonly<Record<string, string>> = {
   responses: 'The responses differ, and no property notices',
+  termination: 'The protocol stops, which the original never does, and no property notices',
   'fewer outcomes': 'Some outcomes of the original become impossible',
   'same outcomes': 'Same outcomes: harmless, or visible only during a run or in another configuration',
   'not compared': 'Outcomes not compared: too many states, or no quiescent one',
@@ -31,6 +38,7 @@ export const ACCEPTANCE_ADVICE =
 const UNUSED_CAUSES = {
   caught: 'it is caught; remove it, or it will hide a gap later',
   'no-such-mutant': 'there is no such mutant',
+  'not-uncalled': 'the handler is called, or does not exist',
   'other-protocol': 'it was accepted for another protocol',
 }
 
@@ -74,16 +82,22 @@ export function mutantRemarks({
 const quoted = (text: string): string => (/^[^'\\]*$/.test(text) ? `'${text}'` : JSON.stringify(text))
 
 /** An entry of `accepted` for one mutant. Its empty reason is refused until the user writes one. */
-export function acceptanceEntry({ id, differs = [] }: MutantOutput): string {
+export function acceptanceEntry({ id, differs = [] }: Pick<MutantOutput, 'id' | 'differs'>): string {
   const fields = differs.length === 0 ? '' : ` differs: [${differs.map(quoted).join(', ')}],`
   return `{ mutants: [${quoted(id)}],${fields} because: '' },`
 }
+
+export const UNCALLED_ADVICE =
+  'Never called, and so not mutated. Add a configuration that calls each handler, or accept it with a reason:'
+
+export const uncalledHandlerEntries = ({ uncalledHandlers }: MutateOutput): string[] =>
+  uncalledHandlers.map((handler) => acceptanceEntry({ id: uncalledHandlerId(handler) }))
 
 export const unusedAcceptanceLines = ({ unusedAcceptances }: MutateOutput): string[] =>
   unusedAcceptances.map(({ id, cause }) => `${id}: ${UNUSED_CAUSES[cause]}`)
 
 /** States what was not checked or compared. */
-export function limitSentences({ configs, mutants, counts, uncalledHandlers, partial }: MutateOutput): string[] {
+export function limitSentences({ configs, mutants, counts, acceptedHandlers, partial }: MutateOutput): string[] {
   const names = (keep: (config: MutateOutput['configs'][number]) => boolean) =>
     configs.filter(keep).map(({ config }) => config)
   const listed = (all: readonly string[]) =>
@@ -99,7 +113,8 @@ export function limitSentences({ configs, mutants, counts, uncalledHandlers, par
       'An undecided mutant passed shorter checks than the default one. --only gives it a larger share of the budget, and --thorough lifts the budget.',
     accepted.length > 0 &&
       `${count(accepted.length, 'accepted mutant')} got only short checks in the large configurations; --thorough gives whole ones.`,
-    uncalledHandlers.length > 0 && `Never called, and so not mutated: ${uncalledHandlers.join(', ')}.`,
+    acceptedHandlers.length > 0 &&
+      `Accepted as never called, and so not mutated: ${acceptedHandlers.map(({ handler }) => handler).join(', ')}.`,
   ].filter((sentence) => sentence !== false)
 }
 
@@ -151,6 +166,7 @@ export function mutateText(
     ...(verbose ? section('Accepted', withStatus('accepted')) : []),
     ...section('Acceptances that match no survivor', unusedAcceptanceLines(output)),
     ...section(ACCEPTANCE_ADVICE, open.map(acceptanceEntry), 3),
+    ...section(UNCALLED_ADVICE, uncalledHandlerEntries(output).map(escapeInvisible)),
     ...[...limitSentences(output), ...(reason === undefined ? [] : [`No pass: ${reason}.`])],
     summary,
   ]

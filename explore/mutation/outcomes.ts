@@ -51,7 +51,12 @@ export type OutcomeComparison =
 /** Bounds the comparisons of new outcomes with the original's, of which there is one per pair. */
 const PAIRS_MAX = 200_000
 const DIFFERENCES_SHOWN = 3
-const NO_OUTCOME = 'no quiescent state'
+/** The difference between any outcome and a protocol that has none. */
+const TERMINATION: FieldDifference = {
+  field: 'termination',
+  mutant: 'a quiescent state',
+  original: 'no quiescent state',
+}
 
 type OutcomeReader = (view: AnyView) => QuiescentOutcome
 
@@ -74,12 +79,14 @@ export function compareOutcomes(
 ): OutcomeComparison {
   const read = outcomeReader(original, options)
   const explainNew = (view: AnyView): string[] =>
-    differencesFromNearest(read(view), known)
-      .slice(0, DIFFERENCES_SHOWN)
-      .map(
-        ({ field, mutant, original }) =>
-          `It ends with ${field} = ${readable(mutant)}; the original's nearest outcome has ${readable(original)}.`,
-      )
+    known.length === 0
+      ? ['It ends in a quiescent state; the original has none.']
+      : differencesFromNearest(read(view), known)
+          .slice(0, DIFFERENCES_SHOWN)
+          .map(
+            ({ field, mutant, original }) =>
+              `It ends with ${field} = ${readable(mutant)}; the original's nearest outcome has ${readable(original)}.`,
+          )
   const isKnown = amongProperty('the run ends as the original can', known, read, explainNew)
   const { outcomes, isComplete, trace } = searchOutcomes(mutant, options, limits, read, isKnown)
   if (trace !== undefined) {
@@ -106,7 +113,7 @@ export function compareOutcomes(
 }
 
 /** Writes a part of an outcome as traces write values. */
-const readable = (part: string): string => (part === NO_OUTCOME ? part : valueWords(JSON.parse(part)))
+const readable = (part: string): string => valueWords(JSON.parse(part))
 
 const keyOf = (outcome: QuiescentOutcome): string => Object.values(outcome).join('\n')
 
@@ -196,7 +203,7 @@ const differencesBetween = (mutant: QuiescentOutcome, original: QuiescentOutcome
 
 /** The nearest outcome differs in the fewest fields. Among those, one with the same responses is preferred. */
 function differencesFromNearest(outcome: QuiescentOutcome, known: readonly QuiescentOutcome[]): FieldDifference[] {
-  if (known.length === 0) return [{ field: 'responses', mutant: outcome.responses!, original: NO_OUTCOME }]
+  if (known.length === 0) return [TERMINATION]
   const fields = Object.keys(outcome)
   let [nearest, least] = [known[0]!, Infinity]
   for (const other of known) {

@@ -203,6 +203,20 @@ export const orderSagaSuite = catalogueSuite(
     accepted: [
       {
         mutants: [
+          'order.placement.requested',
+          'order.confirmed',
+          'order.cancelled',
+          'order.cancellation.requested',
+          'payment.completed',
+          'payment.refunded',
+          'inventory.reserved',
+          'inventory.failed',
+        ].map((event) => `kafka.receive.${event}: never called`),
+        because:
+          'it only lists an event without a subscriber, and every named configuration that publishes these has one',
+      },
+      {
+        mutants: [
           'kafka.receive.delivery.assigned: skip unread',
           'kafka.receive.delivery.failed: skip unread',
           'kafka.receive.payment.failed: skip unread',

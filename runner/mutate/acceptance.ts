@@ -1,4 +1,4 @@
-/** The survivors that a suite accepts. */
+/** Validates the `accepted` entries of a suite, and matches them with survivors and with handlers that were never called. */
 import type { Suite } from '../../properties/index.js'
 import { UsageError } from '../platform/errors.js'
 import type { MutantOutput, UnusedAcceptance } from './result.js'
@@ -8,12 +8,17 @@ interface Acceptance {
   readonly because: string
 }
 
+const UNCALLED = ': never called'
+
+/** The id by which a suite accepts that no configuration calls this handler. */
+export const uncalledHandlerId = (handler: string): string => `${handler}${UNCALLED}`
+
 const isTextList = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.every((each) => typeof each === 'string')
 
 export class Acceptances {
   readonly #byId = new Map<string, Acceptance>()
-  /** The reasons were given for another protocol, and say nothing about this one. */
+  /** Whether the entries were written for another protocol, in which case none of them applies. */
   readonly #isForeign: boolean
 
   /** Throws `UsageError` for a malformed entry. */
@@ -37,7 +42,7 @@ export class Acceptances {
     }
   }
 
-  /** Returns the reason if the suite accepts the mutant with these differences, or else the differences that it does not. */
+  /** Returns the reason if the suite accepts the mutant with these differences, or else the differences that are not covered. */
   match(
     id: string,
     differs: readonly string[],
@@ -49,14 +54,21 @@ export class Acceptances {
   }
 
   /**
-   * An acceptance of a caught mutant would hide the gap if its property were removed. `isComplete` tells whether an id
-   * would be among the mutants if it existed.
+   * Returns the accepted ids that match nothing. Such an entry would hide a gap that opens later, for example when a
+   * property is removed. `uncalled` lists the handlers that were never called. `isInScope` tells whether the selected
+   * mutants and configurations cover an id, so that its absence means that it does not exist.
    */
-  unused(mutants: readonly MutantOutput[], isComplete: (id: string) => boolean): UnusedAcceptance[] {
+  unused(
+    mutants: readonly MutantOutput[],
+    uncalled: readonly string[],
+    isInScope: (id: string) => boolean,
+  ): UnusedAcceptance[] {
     return [...this.#byId.keys()].flatMap((id): UnusedAcceptance[] => {
       if (this.#isForeign) return [{ id, cause: 'other-protocol' }]
+      if (uncalled.some((handler) => uncalledHandlerId(handler) === id)) return []
       const status = mutants.find((mutant) => mutant.id === id)?.status
-      if (status === undefined) return isComplete(id) ? [{ id, cause: 'no-such-mutant' }] : []
+      if (status === undefined)
+        return isInScope(id) ? [{ id, cause: id.endsWith(UNCALLED) ? 'not-uncalled' : 'no-such-mutant' }] : []
       return status === 'violation' || status === 'witness-lost' || status === 'crash' ? [{ id, cause: 'caught' }] : []
     })
   }

@@ -1,4 +1,5 @@
 /** `mutate`: checks whether a suite notices small changes to its protocol. */
+export { uncalledHandlerId } from './acceptance.js'
 export { MUTATE_OPTIONS, type MutateFlags } from './options.js'
 export type { MutantOutput, MutantStatus, MutateOutput, SurvivorGroup } from './result.js'
 export { type MutationProgress, runMutate } from './run.js'

@@ -32,7 +32,7 @@ export type MutationJob =
     }
 
 export interface RecordedTrial extends TrialResult {
-  /** The mutants for which this trial could end differently. */
+  /** The mutants that change the result of a handler call in this trial. All others would repeat it exactly. */
   readonly affected: readonly Mutant[]
   readonly volatile: readonly Mutant[]
   readonly uncalled: readonly string[]
@@ -52,16 +52,16 @@ export interface MutationAnswers {
 export interface MutationRequest {
   readonly reference: ProtocolReference
   readonly job: MutationJob
-  /** Set for a job in the calling thread, which cannot be terminated: the time after which one handler call is. */
+  /** The time limit of a single handler call. Set only for jobs in the calling thread, which cannot be terminated. */
   readonly callLimitMs?: number
 }
 
 /** A configuration within these limits is searched completely for every mutant. */
 const SMALL_CONFIG = { states: SEARCH_STATES, calls: 20_000 }
-/** A mutant that forgets to clean up has more states than its original. */
+/** Higher than the original's limits, because a mutant that omits a cleanup has more states. */
 const MUTANT_LIMITS = { states: 5 * SMALL_CONFIG.states, calls: 5 * SMALL_CONFIG.calls }
 
-/** All jobs of a handler are for the same suite. */
+/** The handler loads the suite once, so all of its jobs must refer to the same suite. */
 export function createMutationHandler(): JobHandler {
   let suite: Suite | undefined
   return withSearchLimits(async (message, { shouldStop }) => {
@@ -72,7 +72,7 @@ export function createMutationHandler(): JobHandler {
   })
 }
 
-/** The kernel reports an interrupted handler as one that threw, which must not pass for a crash of the mutant. */
+/** The kernel reports an interrupted handler as a model error. This turns it into a timeout, so it is not taken for a crash. */
 async function answerWithWatchdog(suite: Suite, job: MutationJob, stop: Stop, limitMs: number): Promise<object> {
   let timeout: unknown
   const protocol = wrapAllHandlers(suite.protocol, (_, __, handler) => (...args) => {

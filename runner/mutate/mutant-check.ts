@@ -1,4 +1,4 @@
-/** Checks one mutant, with growing effort, until it is caught or has passed what a default check would do. */
+/** Checks one mutant with increasing effort, until it is caught or has passed the equivalent of a default check. */
 import { type Mutant, mutantId, type OutcomeComparison } from '../../explore/mutation/index.js'
 import { findLostWitness } from './lost-witness.js'
 import {
@@ -23,22 +23,22 @@ import {
 export interface MutationContext {
   readonly pool: TimedPool
   readonly original: OriginalTrials
-  /** Cheapest first. */
+  /** The results of the original in each configuration, sorted by increasing cost. */
   readonly baselines: readonly ConfigBaseline[]
   readonly seed: number
   /** The CPU limit of a mutant's job, given the time that the original's took. */
   readonly timeLimitMs: (originalMs: number) => number
 }
 
-/** Once a mutant is caught without a violation, larger configurations are only sampled for one. */
+/** After a lost witness or a crash, configurations with more states than this are sampled instead of searched. */
 const SEARCH_AFTER_CATCH_STATES = 20_000
 
-/** Bounds the sampling of large configurations for a mutant that is accepted or already caught. See `estimatedCost`. */
+/** Budget for sampling large configurations once a mutant is accepted or caught, in the units of `estimatedCost`. */
 const OPTIONAL_SAMPLING_BUDGET = 1.5
 
 type Decision = Omit<MutantOutput, 'id'>
 
-/** A property that the original has as expected and the mutant does not, though a longer trial might change that. */
+/** A property whose verdict is as expected for the original but not for the mutant, in a trial too short to be conclusive. */
 interface SuspectedLoss {
   readonly baseline: ConfigBaseline
   readonly property: TrialProperty
@@ -74,29 +74,55 @@ export class MutantCheck {
   }
 
   /**
-   * The short trials. A lost witness or a crash does not end them, because a violation says more. `isListed` tells whether
-   * the suite has an acceptance for the mutant.
+   * Runs the short trials in every affected configuration. They continue after a lost witness or a crash, because a
+   * violated property is a more informative catch. `hasAcceptance` tells whether the suite lists the mutant as accepted.
    */
-  checkBriefly(isListed: boolean): Promise<void> {
+  checkBriefly(hasAcceptance: boolean): Promise<void> {
     return this.#guarded(async () => {
       const { affected } = this
       for (const baseline of this.#open)
         if (!affected.includes(baseline) && isFinalTrial(baseline.trial)) this.#open.delete(baseline)
+      if (await this.#screen(affected)) return
       let left = OPTIONAL_SAMPLING_BUDGET
-      for (const effort of ['shallow', 'screen', undefined] as const)
-        for (const baseline of affected) {
-          if (effort === undefined && baseline.effort === 'sample' && (isListed || this.decision !== undefined)) {
-            if (left <= 0) continue
-            left -= estimatedCost(baseline, 'sample')
-          }
-          const isSearchSaved = this.decision !== undefined && baseline.states > SEARCH_AFTER_CATCH_STATES
-          await this.#check(baseline, effort ?? (isSearchSaved ? 'sample' : baseline.effort), baseline.trial)
-          if (this.decision?.status === 'violation') return
+      for (const baseline of affected) {
+        const isCaught = this.decision !== undefined
+        if (baseline.effort === 'sample' && (hasAcceptance || isCaught)) {
+          if (left <= 0) continue
+          left -= estimatedCost(baseline, 'sample')
         }
+        const effort = isCaught && baseline.states > SEARCH_AFTER_CATCH_STATES ? 'sample' : baseline.effort
+        if (await this.#isViolatedIn([baseline], effort)) return
+      }
     })
   }
 
-  /** Compares outcomes in every affected configuration whose own are known. */
+  /**
+   * Returns whether a few runs violate a property. If a mutant's states grow with every step, only a shallow trial
+   * finishes in time. The cheapest configuration gets one first, and the others only after a timeout.
+   */
+  async #screen(affected: readonly ConfigBaseline[]): Promise<boolean> {
+    if (await this.#isViolatedIn(affected.slice(0, 1), 'shallow')) return true
+    try {
+      return await this.#isViolatedIn(affected, 'screen')
+    } catch (error) {
+      if (!(error instanceof JobAborted) || error.isStop) throw error
+      const abortedConfig = this.#config
+      if (await this.#isViolatedIn(affected.slice(1), 'shallow')) return true
+      this.#config = abortedConfig
+      throw error
+    }
+  }
+
+  /** Runs a trial in each configuration in turn, and stops at the first violation. */
+  async #isViolatedIn(baselines: readonly ConfigBaseline[], effort: Effort): Promise<boolean> {
+    for (const baseline of baselines) {
+      await this.#check(baseline, effort, baseline.trial)
+      if (this.decision?.status === 'violation') return true
+    }
+    return false
+  }
+
+  /** Compares the mutant's outcomes with the original's, in every affected configuration where those are known. */
   compare(): Promise<void> {
     return this.#guarded(async () => {
       const { pool, timeLimitMs } = this.context
@@ -117,10 +143,13 @@ export class MutantCheck {
     return this.#guarded(async () => {
       const { original } = this.context
       let left = budget
-      // A check of one lost property is the cheapest way to a catch. The witness that the original finds first is the surest.
-      const [surest] = [...this.#suspected].sort((a, b) => (a.property.run ?? Infinity) - (b.property.run ?? Infinity))
-      if (surest !== undefined) {
-        const { baseline, property } = surest
+      // Checking a single suspected property is the cheapest way to catch the mutant. Choose the one whose witness the
+      // original finds earliest, because its absence is least likely to be due to chance.
+      const [likeliest] = [...this.#suspected].sort(
+        (a, b) => (a.property.run ?? Infinity) - (b.property.run ?? Infinity),
+      )
+      if (likeliest !== undefined) {
+        const { baseline, property } = likeliest
         await this.#check(baseline, 'default', baseline.trial, [property.name], 20)
       }
       for (const effort of ['deep', 'default'] as const)
@@ -138,7 +167,7 @@ export class MutantCheck {
     })
   }
 
-  /** Throws `JobAborted` if the trial does not finish. `originalMs` is the time of the original's. */
+  /** Throws `JobAborted` if the trial does not finish. `originalMs` is the CPU time of the original's trial. */
   async trial(
     setting: TrialSetting,
     effort: Effort,
@@ -150,7 +179,7 @@ export class MutantCheck {
     return (await pool.run({ type: 'mutant', mutant: this.mutant, request }, timeLimitMs(originalMs))).answer
   }
 
-  /** `scale` is how many times longer than `reference` the trial is. */
+  /** Runs one trial and records its result. `scale` is its expected duration relative to the `reference` trial. */
   async #check(
     baseline: ConfigBaseline,
     effort: Effort,
@@ -187,7 +216,7 @@ export class MutantCheck {
     }
   }
 
-  /** A timeout never counts as a catch, but does not undo an earlier one. */
+  /** Runs `action` unless the mutant is decided. A timeout never counts as a catch, but does not undo an earlier one. */
   async #guarded(action: () => Promise<void>): Promise<void> {
     try {
       if (this.decision === undefined) await action()

@@ -31,7 +31,10 @@ function settingOf(protocol: AnyProtocol, { base, fields, faults }: Neighbour): 
   return nameOfConfig(protocol, changed) === undefined ? { config: JSON.stringify(changed) } : undefined
 }
 
-/** More faults come first, then other fields. Within each, the configurations in which the mutant has an effect do. */
+/**
+ * Lists neighbours with an additional fault before those with a changed field. They derive from the configurations that
+ * the mutant affects, or from all if it affects none.
+ */
 function candidatesFor(check: MutantCheck, protocol: AnyProtocol, { baselines }: MutationContext): Candidate[] {
   const { affected } = check
   const bases = (affected.length > 0 ? affected : baselines).filter(
@@ -48,7 +51,10 @@ function candidatesFor(check: MutantCheck, protocol: AnyProtocol, { baselines }:
   return [...bySetting.values()]
 }
 
-/** `budget` is in the units of `estimatedCost`. A result has been run: the mutant fails there, and the original does not. */
+/**
+ * Returns a neighbour in which a trial showed that the mutant violates a property and the original does not.
+ * `budget` is in the units of `estimatedCost`.
+ */
 export async function findNeighbour(
   check: MutantCheck,
   protocol: AnyProtocol,
@@ -63,7 +69,7 @@ export async function findNeighbour(
       const property = await catchingProperty(check, candidate, context)
       if (property !== undefined) return { ...candidate.neighbour, property }
     } catch (error) {
-      // The model need not work, or end, in a configuration that its author did not choose.
+      // The model may fail or not terminate in a configuration that its author did not choose.
       if (!(error instanceof JobAborted || error instanceof UsageError || error instanceof ModelError)) throw error
     }
   }

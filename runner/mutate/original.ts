@@ -1,4 +1,4 @@
-/** The trials of the unmodified suite, each run once and on demand. */
+/** Runs the trials of the unmodified protocol on demand, and caches their results. */
 
 import type { Verdict } from '../../checkers/index.js'
 import { distinctMutants, type Mutant, mutantId, type QuiescentOutcome } from '../../explore/mutation/index.js'
@@ -16,15 +16,15 @@ export interface ConfigBaseline {
   readonly config: string
   /** Undefined if the configuration is too large to search completely. */
   readonly outcomes: readonly QuiescentOutcome[] | undefined
-  /** Infinite if it is too large. */
+  /** The number of reachable states, or infinity if the configuration is too large to search completely. */
   readonly states: number
   readonly outcomesCpuMs: number
-  /** The effort that every mutant gets. */
+  /** The effort of the short trial that each mutant gets in this configuration. */
   readonly effort: 'search' | 'sample'
   readonly trial: OriginalTrial
 }
 
-/** The suite does not pass without a mutation, so its mutants say nothing. */
+/** The unmodified protocol does not pass its suite, so results for its mutants would be meaningless. */
 export class OriginalFailure extends Error {
   constructor(
     message: string,
@@ -43,14 +43,14 @@ const COSTS = {
 }
 
 /**
- * Estimates the CPU seconds of a trial from the handler calls of the original's short one. Budgets are in these
+ * Estimates the CPU seconds of a trial from the handler calls of the original's short trial. Budgets are in these
  * units, so that results do not depend on the machine or its load.
  */
 export function estimatedCost({ trial: { calls } }: ConfigBaseline, effort: keyof typeof COSTS): number {
   return COSTS[effort].base + calls / COSTS[effort].callsPerSecond
 }
 
-/** Whether a default check costs so little that a shorter one before it saves nothing. */
+/** Whether a default check is so cheap that running a shorter trial first would save no time. */
 export const isCheap = (baseline: ConfigBaseline): boolean => estimatedCost(baseline, 'default') < 5
 
 export class OriginalTrials {
@@ -61,7 +61,7 @@ export class OriginalTrials {
     private readonly seed: number,
   ) {}
 
-  /** Does not judge the result. */
+  /** Returns the trial whether or not it passes. See `passing`. */
   run(setting: TrialSetting, effort: Effort, properties?: readonly string[], limitMs?: number): Promise<OriginalTrial> {
     const request = { ...setting, effort, seed: this.seed, properties }
     const key = JSON.stringify(request)
@@ -100,7 +100,7 @@ export class OriginalTrials {
     }
   }
 
-  /** Gives the properties that the short trial left undecided longer ones, until they are as expected. */
+  /** Rechecks the properties that the short trial left undecided, with increasing effort, until they are as expected. */
   async confirm({ config, trial }: ConfigBaseline): Promise<void> {
     let open = trial.properties
     for (const effort of ['deep', 'default'] as const) {

@@ -18,9 +18,7 @@ export async function mutationPlan(word: string, flags: MutateFlags): Promise<Mu
   const { name, suite, protocol, caughtBy } = target
   const { runtime, configs } = protocol.definition
   if (!modelKind(protocol).hasVariants)
-    throw new UsageError(
-      `expected a protocol, got the plain machine ${name}, which has no handlers to mutate: run StrykerJS on its testSuite instead`,
-    )
+    throw new UsageError(`expected a protocol, got the plain machine ${name}, which has no handlers to mutate`)
   if (implementationOf(protocol.definition) !== undefined)
     throw new UsageError(
       `expected a model, got ${name}, which runs an implementation whose code Faultline cannot change: mutate the model's suite instead`,
@@ -46,7 +44,7 @@ const alternativesOf = (only: string): string[] => only.split('|').flatMap((part
 export const isSelected = (id: string, { only }: MutateFlags): boolean =>
   only === undefined || alternativesOf(only).some((part) => id.includes(part))
 
-/** Throws `UsageError` if an alternative of `only` matches no mutant: a misspelt one must not pass unchecked. */
+/** Throws `UsageError` if an alternative of `only` matches no mutant: otherwise a misspelt one would pass without being checked. */
 export function selectMutants(all: readonly Mutant[], flags: MutateFlags): Mutant[] {
   const selected = all.filter((mutant) => isSelected(mutantId(mutant), flags))
   const unmatched = alternativesOf(flags.only ?? '').find((part) => !all.some((each) => mutantId(each).includes(part)))

@@ -8,7 +8,8 @@ export interface MutateOutput {
   readonly target: string
   /**
    * `invalid` if the original fails; `unknown` if it is undecided or has no mutants. Otherwise `valid`, unless `strict` is
-   * set: then a survivor or an unused acceptance makes it `invalid`, and an undecided or timed-out mutant `unknown`.
+   * set: then a survivor, an unused acceptance or an uncalled handler makes it `invalid`, and an undecided or timed-out
+   * mutant `unknown`. An uncalled handler also gives `unknown` if a longer check of the original might call it.
    */
   readonly verdict: Verdict
   /** Why no mutant was judged, or why the verdict is `unknown` whatever the mutants do. */
@@ -25,8 +26,10 @@ export interface MutateOutput {
   readonly groups: readonly SurvivorGroup[]
   /** Accepted ids that are not survivors. */
   readonly unusedAcceptances: readonly UnusedAcceptance[]
-  /** Handlers that were never called. They have no mutants. */
+  /** Handlers that were never called and are not accepted. They have no mutants, so nothing checks them. */
   readonly uncalledHandlers: readonly string[]
+  /** Handlers that were never called, and the suite's reason for accepting that. */
+  readonly acceptedHandlers: readonly { readonly handler: string; readonly reason: string }[]
 }
 
 export interface MutatedConfig {
@@ -75,7 +78,7 @@ export interface NeighbourOutput extends Neighbour {
 }
 
 export interface SurvivorGroup {
-  /** A field such as `payment.wallet`, or `responses`, `fewer outcomes`, `same outcomes` or `not compared`. */
+  /** A field such as `payment.wallet`, or `responses`, `termination`, `fewer outcomes`, `same outcomes` or `not compared`. */
   readonly name: string
   readonly mutants: readonly string[]
   readonly example?: SurvivorExample
@@ -91,6 +94,9 @@ export interface SurvivorExample {
 
 export interface UnusedAcceptance {
   readonly id: string
-  /** `other-protocol`: the suite was copied with its acceptances, and given another protocol. */
-  readonly cause: 'no-such-mutant' | 'caught' | 'other-protocol'
+  /**
+   * - `not-uncalled`: a handler that is accepted as never called is called, or does not exist.
+   * - `other-protocol`: the suite was copied with its acceptances, and given another protocol.
+   */
+  readonly cause: 'no-such-mutant' | 'not-uncalled' | 'caught' | 'other-protocol'
 }

@@ -4,6 +4,7 @@ import type { RunProgress } from '../options/types.js'
 import { UsageError } from '../platform/errors.js'
 import { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
+import { uncalledHandlerId } from './acceptance.js'
 import { MutantCheck, type MutationContext } from './mutant-check.js'
 import { findNeighbour } from './neighbour-search.js'
 import type { MutateFlags } from './options.js'
@@ -28,10 +29,10 @@ export interface MutationProgress extends RunProgress {
 type ProgressListener = (progress: MutationProgress) => void
 type Findings = Pick<
   MutateOutput,
-  'configs' | 'mutants' | 'groups' | 'unusedAcceptances' | 'uncalledHandlers' | 'reason'
+  'configs' | 'mutants' | 'groups' | 'unusedAcceptances' | 'uncalledHandlers' | 'acceptedHandlers' | 'reason'
 >
 
-/** Budgets of the long trials, in the units of `estimatedCost`. The mutants that need them share theirs equally. */
+/** Budgets of the long trials, in the units of `estimatedCost`. Each is divided equally among the mutants that need it. */
 const BUDGET = { original: 20, survivors: 240, neighbours: 10 }
 const TIME_LIMIT = { baseMs: 10_000, factor: 10 }
 const STATUSES: readonly MutantStatus[] = [
@@ -43,7 +44,14 @@ const STATUSES: readonly MutantStatus[] = [
   'undecided',
   'timed-out',
 ]
-const NO_FINDINGS: Findings = { configs: [], mutants: [], groups: [], unusedAcceptances: [], uncalledHandlers: [] }
+const NO_FINDINGS: Findings = {
+  configs: [],
+  mutants: [],
+  groups: [],
+  unusedAcceptances: [],
+  uncalledHandlers: [],
+  acceptedHandlers: [],
+}
 
 export function runMutate(word: string, flags: MutateFlags, onProgress: ProgressListener): Promise<MutateOutput> {
   if (flags.quick && flags.thorough) throw new UsageError('expected quick or thorough, got both')
@@ -104,7 +112,7 @@ async function mutateSuite(
     await check.compare()
   })
 
-  // The reason of an acceptance stands in for the long trials, which on a large model take minutes per mutant.
+  // Accepted mutants skip the long trials, which take minutes per mutant on a large model.
   const isPending = (check: MutantCheck): boolean =>
     check.decision === undefined &&
     check.openConfigs.length > 0 &&
@@ -130,6 +138,7 @@ async function mutateSuite(
       : isUnconfirmed && flags.strict
         ? 'the original has properties that a quick check leaves undecided'
         : undefined
+  const uncalled = trials[0]!.uncalled.filter((name) => trials.every((trial) => trial.uncalled.includes(name)))
   return {
     ...(reason !== undefined && { reason }),
     configs: inOrder.map(({ config, outcomes, trial }) => ({
@@ -139,19 +148,37 @@ async function mutateSuite(
     })),
     mutants,
     groups: groupSurvivors(checks, mutants),
-    unusedAcceptances: acceptances.unused(mutants, (id) => flags.config === undefined && isSelected(id, flags)),
-    uncalledHandlers: trials[0]!.uncalled.filter((name) => trials.every(({ uncalled }) => uncalled.includes(name))),
+    unusedAcceptances: acceptances.unused(
+      mutants,
+      uncalled,
+      (id) => flags.config === undefined && isSelected(id, flags),
+    ),
+    ...classifyUncalled(uncalled, plan, flags),
   }
+}
+
+function classifyUncalled(
+  handlers: readonly string[],
+  { acceptances }: MutationPlan,
+  flags: MutateFlags,
+): Pick<Findings, 'uncalledHandlers' | 'acceptedHandlers'> {
+  const selected = handlers.filter((handler) => isSelected(uncalledHandlerId(handler), flags))
+  const acceptedHandlers = selected.flatMap((handler) => {
+    const match = acceptances.match(uncalledHandlerId(handler), [])
+    return match !== undefined && 'because' in match ? [{ handler, reason: match.because }] : []
+  })
+  const uncalledHandlers = selected.filter((name) => !acceptedHandlers.some(({ handler }) => handler === name))
+  return { uncalledHandlers, acceptedHandlers }
 }
 
 const byCost = (a: ConfigBaseline, b: ConfigBaseline): number =>
   a.states === b.states ? a.trial.calls - b.trial.calls : a.states - b.states
 
-/** A large model gets at least five trials per configuration. */
+/** The budget grows with the model, so that it always covers five trials per configuration. */
 const neighbourBudget = (baselines: readonly ConfigBaseline[]): number =>
   Math.max(BUDGET.neighbours, 5 * baselines.reduce((sum, each) => sum + estimatedCost(each, 'neighbour'), 0))
 
-/** Runs up to `width` actions at once. Throws the error of the first item that has one, whichever fails first in time. */
+/** Runs up to `width` actions at once. If several fail, throws the error of the earliest item, so that it is deterministic. */
 async function mapInOrder<T, R>(
   items: readonly T[],
   width: number,
@@ -179,13 +206,17 @@ async function mapInOrder<T, R>(
 }
 
 function verdictOf(
-  { reason, mutants, unusedAcceptances }: Findings,
-  { strict }: MutateFlags,
+  { reason, configs, mutants, unusedAcceptances, uncalledHandlers }: Findings,
+  { strict, config }: MutateFlags,
   isStopped: boolean,
 ): Verdict {
   const has = (status: MutantStatus): boolean => mutants.some((mutant) => mutant.status === status)
-  if (strict && (has('survived') || unusedAcceptances.length > 0)) return 'invalid'
-  return reason !== undefined || (strict && (isStopped || has('undecided') || has('timed-out'))) ? 'unknown' : 'valid'
+  // With `config`, one of the other configurations may call the handler.
+  const hasUncalled = config === undefined && uncalledHandlers.length > 0
+  const isUncalledCertain = hasUncalled && mutants.length > 0 && configs.every(({ originalChecked }) => originalChecked)
+  if (strict && (has('survived') || unusedAcceptances.length > 0 || isUncalledCertain)) return 'invalid'
+  const isOpen = isStopped || hasUncalled || has('undecided') || has('timed-out')
+  return reason !== undefined || (strict && isOpen) ? 'unknown' : 'valid'
 }
 
 function outputOf({ target }: MutationPlan, flags: MutateFlags, findings: Findings, verdict: Verdict): MutateOutput {

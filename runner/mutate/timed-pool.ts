@@ -37,7 +37,7 @@ function processCpuMs(): number {
 
 export class TimedPool {
   readonly size: number
-  /** One pool of one thread per slot; undefined until its first job, and after an abort. */
+  /** The idle slots, each a pool with one thread. A slot is undefined before its first job, and after an aborted one. */
   readonly #free: (WorkerPool | undefined)[]
   readonly #waiting: ((pool: WorkerPool | undefined) => void)[] = []
   readonly #pools = new Set<WorkerPool>()
@@ -129,7 +129,10 @@ export class TimedPool {
     }
   }
 
-  /** Node has no CPU clock per thread, so running jobs share the time of the process. Other processes do not affect it. */
+  /**
+   * Divides the CPU time that the process has used since the last call equally among the running jobs, because Node has no
+   * CPU clock per thread. Unlike elapsed time, this does not depend on the load from other processes.
+   */
   #charge(): void {
     const now = processCpuMs()
     for (const job of this.#running) {

@@ -3,7 +3,7 @@ import type { Acceptances } from './acceptance.js'
 import type { MutantCheck } from './mutant-check.js'
 import type { MutantOutput, SurvivorExample, SurvivorGroup } from './result.js'
 
-/** Stands in `differs` for a mutant that only loses outcomes in some configuration. */
+/** The entry of `differs` for a mutant that lacks outcomes of the original in some configuration, and has no new ones there. */
 const FEWER = 'fewer outcomes'
 const GROUPS_WITHOUT_FIELD = { fewer: FEWER, 'not-compared': 'not compared', same: 'same outcomes' }
 

@@ -15,17 +15,17 @@ import { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
 /**
- * The budgets of a trial. All but the first use the first runs of the default check, with its seed.
- * - `shallow`: the first steps only, and only invariants. It ends even if the states of a mutant grow with every step.
- * - `screen`: a few runs.
- * - `neighbour`: a few more, and a shallow search.
- * - `search`: for a small configuration, the whole searches of the default check.
- * - `sample` and `deep`: for a large one, growing fractions of all its phases.
+ * The budgets of a trial. Except for `shallow`, the runs of a trial are a prefix of those of the default check.
+ * - `shallow`: only invariants, on short runs. It terminates even if the states of a mutant grow with every step.
+ * - `screen`: a few runs, without a search.
+ * - `neighbour`: more runs and a small search, for a configuration outside the suite.
+ * - `search`: for a small configuration, searches with the state limit of the default check.
+ * - `sample` and `deep`: for a large configuration, increasing fractions of the default check.
  */
 export type Effort = 'shallow' | 'screen' | 'neighbour' | 'search' | 'sample' | 'deep' | 'default'
 
 export interface TrialSetting {
-  /** A name, or JSON fields that replace those of the first configuration. */
+  /** The name of a configuration, or JSON fields that replace those of the first configuration. */
   readonly config: string
   readonly faults?: FaultBudgets
 }
@@ -33,7 +33,7 @@ export interface TrialSetting {
 export interface TrialRequest extends TrialSetting {
   readonly effort: Effort
   readonly seed: number
-  /** Default: all that apply. */
+  /** The names of the properties to check. Default: all that apply to the configuration. */
   readonly properties?: readonly string[] | undefined
 }
 
@@ -55,7 +55,7 @@ export interface TrialResult {
   readonly error: string | undefined
 }
 
-/** The search limit that `search` shares with the default check. */
+/** The state limit of a `search` trial. It equals that of the default check. */
 export const SEARCH_STATES = 200_000
 
 export const TIME_LIMIT_REASON = 'it exceeded its time limit'
@@ -93,7 +93,7 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
   return withEnvironment({ inProcess: true, inMemory }, () =>
     new WorkerPool(1, undefined).use(async (pool) => {
       pool.observe(stop)
-      // Shrinking changes no verdict.
+      // Skip shrinking, which cannot change a verdict.
       pool.intercept((job, execute) =>
         job.type === 'counterexample' ? Promise.resolve(undefined as unknown as JobAnswer) : execute(),
       )
@@ -133,7 +133,7 @@ function trialOf(outcome: TargetOutcome, { effort }: TrialRequest): TrialResult 
   return { properties, budgets, runs, truncatedRuns: coverage?.ends.depth ?? 0, error: error?.message }
 }
 
-/** More runs cannot undo a witness, nor find what a complete search did not. */
+/** Whether the verdict rests on a witness or on a complete search, so that more effort cannot change it. */
 function isDecided(property: PropertyVerdict, { searched, isLivenessComplete, target }: TargetOutcome): boolean {
   if (hasWitness(property)) return true
   if (isLiveness(property)) return isLivenessComplete === true
@@ -149,7 +149,10 @@ function isDecided(property: PropertyVerdict, { searched, isLivenessComplete, ta
 export const isAsExpected = ({ verdict, expected }: TrialProperty): boolean =>
   expected === null ? verdict !== 'unknown' : verdict === (expected === 'holds' ? 'valid' : 'invalid')
 
-/** A violation or a stall of a property that should hold. Without an expectation, `original` must have passed it. */
+/**
+ * Returns a property that should hold, but is violated or stalls. A property without an expectation counts only if it is
+ * valid in `original`.
+ */
 export const findViolation = ({ properties }: TrialResult, original?: TrialResult): TrialProperty | undefined =>
   properties.find(({ name, kind, verdict, expected, cause }) => {
     if (kind === 'sometimes' || (verdict !== 'invalid' && cause !== 'no-progress')) return false

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { mutate } from '../../api/mutate.js'
 import type { MutateOutput } from '../../runner/mutate/index.js'
 import { isThorough } from '../thorough.js'
-import { beating, looping, reviewed } from './models/mutated.js'
+import { beating, calledAccepted, looping, reviewed, uncalled, uncalledAccepted } from './models/mutated.js'
 import { faultline, folder } from './run.js'
 
 const FILE = fileURLToPath(new URL('./models/mutated.ts', import.meta.url))
@@ -121,7 +121,32 @@ test('the report writes values as traces do, says how a witness was lost, and su
   const { stdout } = await run('collecting', '--quick')
   expect(stdout).toContain("It ends with ticker.seen = {}; the original's nearest outcome has {a}.")
   expect(stdout).toContain("skip isDone   'it is done' is no longer reached in default\n")
+  expect(stdout).toContain("{ mutants: ['ticker.recover: never called'], because: '' },")
   expect(stdout).toContain('1 survived · 1 unused acceptance · 1 handler never called')
+})
+
+test('a handler that is never called fails --strict, unless it is accepted', async () => {
+  const strict = { strict: true, quick: true }
+  expect(await mutate(uncalled, strict)).toMatchObject({
+    verdict: 'invalid',
+    groups: [],
+    uncalledHandlers: ['ticker.recover'],
+  })
+  expect(await mutate(uncalledAccepted, strict)).toMatchObject({
+    verdict: 'valid',
+    uncalledHandlers: [],
+    acceptedHandlers: [{ handler: 'ticker.recover', reason: 'it is not used' }],
+  })
+  expect(await mutate(calledAccepted, strict)).toMatchObject({
+    verdict: 'invalid',
+    unusedAcceptances: [{ id: 'ticker.timeout.tick: never called', cause: 'not-uncalled' }],
+  })
+})
+
+test('a mutant that stops an endless protocol differs in termination, not in responses', async () => {
+  const { stdout } = await run('beating', '--only', 'retry: drop setTimer', '--quick')
+  expect(stdout).toContain('The protocol stops, which the original never does')
+  expect(stdout).toContain('It ends in a quiescent state; the original has none.')
 })
 
 test('a crash is a catch of its own kind', async () => {

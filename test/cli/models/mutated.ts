@@ -187,6 +187,22 @@ export const collecting = suite(
   { accepted: [{ mutants: ['ticker.timeout.tick: skip gone'], because: 'outdated' }] },
 )
 
+const collectingWith = (mutants: string[]) => ({
+  ...collecting,
+  accepted: {
+    protocol: collecting.protocol,
+    entries: [{ mutants, differs: ['ticker.seen'], because: 'it is not used' }],
+  },
+})
+const UNREAD = 'ticker.timeout.tick: skip seen'
+export const uncalled = collectingWith([UNREAD])
+export const uncalledAccepted = collectingWith([UNREAD, 'ticker.recover: never called'])
+export const calledAccepted = collectingWith([
+  UNREAD,
+  'ticker.recover: never called',
+  'ticker.timeout.tick: never called',
+])
+
 export const inert = suite(tickerWith('inert', { init: () => Ticker(), recover: (state) => ticking.next(state) }), [
   sometimes('the node is down', (view) => !view.isUp(view.ids.ticker[0]!)),
 ])
