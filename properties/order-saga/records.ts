@@ -53,7 +53,9 @@ function mismatchedCancellations(view: OrderSagaView): string[] {
     if (status !== 'CANCEL_PENDING' || deliveries.has(id)) return []
     const pending = [...view.nodes.order[0]!.outbox, ...view.inFlight.map(({ message }) => message)]
     if (pending.some(({ type, order }) => type === 'order.cancellation.requested' && order === id)) return []
-    return [`Order ${id} is CANCEL_PENDING, but logistics has not decided it, and no request to cancel it is under way.`]
+    return [
+      `Order ${id} is CANCEL_PENDING, but logistics has not decided it, and no request to cancel it is under way.`,
+    ]
   })
 }
 
