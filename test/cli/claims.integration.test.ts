@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { isThorough } from '../thorough.js'
 import { wordsOf } from './printed-command.js'
-import { expectRefused, faultline, filesIn, folder, quickly, run } from './run.js'
+import { type Ended, expectRefused, faultline, filesIn, folder, quickly, run } from './run.js'
 
 interface Report {
   readonly asExpected: boolean | null
@@ -56,9 +56,12 @@ test(
     const { code, stdout } = await quickly('claims --json', { cwd })
     const report = JSON.parse(stdout) as Report
     expect([code, report.asExpected]).toEqual([0, true])
+    // Several claims may rest on one check.
+    const endings = new Map<string, Ended>()
     for (const { command, result, run: found } of report.claims.flatMap(({ checks }) => checks)) {
       if (command === undefined) continue
-      const again = await quickly(wordsOf(command).slice(1), { cwd })
+      const again = endings.get(command) ?? (await quickly(wordsOf(command).slice(1), { cwd }))
+      endings.set(command, again)
       expect(again.code, command).toBe(result === 'violated' ? 1 : 0)
       if (found !== undefined) expect(again.stdout, command).toMatch(new RegExp(`\\b${found.steps}\\s+step`))
     }
