@@ -205,8 +205,13 @@ export function exhaustiveProperties(suite: Suite, exhaustive: Exhaustive): AnyP
   )
 }
 
-export const exhaustiveExpectation = (suite: Suite, property: AnyProperty, exhaustive: Exhaustive): Expected =>
-  expectedIn(property, resolveExhaustive(suite, exhaustive))
+/** An expectation that reads the configuration's `faults` sees the budgets that the search overrides. */
+export function exhaustiveExpectation(suite: Suite, property: AnyProperty, exhaustive: Exhaustive): Expected {
+  const { name, config } = resolveExhaustive(suite, exhaustive)
+  const { faults } = config as { readonly faults?: object }
+  const searched = typeof faults === 'object' ? { ...config, faults: { ...faults, ...exhaustive.faults } } : config
+  return expectedIn(property, { name, config: searched })
+}
 
 /** Returns the expectation for the unmodified protocol in a named configuration. */
 export function expectationOf({ refuted }: AnyProperty, config: string | null): Expectation {

@@ -70,6 +70,15 @@ test('every protocol and planted bug declares an exhaustive configuration with r
   expect(largest.map(({ name }) => name)).toEqual(LONGEST)
 })
 
+test('a recorded search of a protocol has a violation exactly if one is expected', () => {
+  for (const { name, suite, exhaustive } of declared.filter(({ bug }) => bug === null)) {
+    const isExpected = exhaustiveProperties(suite, exhaustive).some(
+      (property) => exhaustiveExpectation(suite, property, exhaustive)!.expected === 'refuted',
+    )
+    expect.soft(exhaustive.found!.length !== undefined, name).toBe(isExpected)
+  }
+})
+
 const named = (ones: readonly Declared[]) => ones.map((one) => [one.name, one] as const)
 const bugs = named(tried.filter(({ bug }) => bug !== null))
 test.each(bugs)('%s: the shortest counterexample has the recorded length', (_, one) => {
@@ -105,7 +114,6 @@ test.each(protocols)('%s: matches the recorded counts and the expectation of eac
   const { report } = searched(one, LIMIT)
   const found = recordedCountsOf(report, properties)
   expect(found).toEqual(exhaustive.found)
-  expect(exhaustive.found!.length !== undefined).toBe(expectations.includes('refuted'))
   expect(report.end).toMatch(/^(complete|violation)$/)
   const decided = properties.map(({ name, kind }, i) => {
     const { length, undecided } = report.findings.find(({ property }) => property === name)!
