@@ -86,6 +86,8 @@ export interface ProtocolRuntime {
   readonly stepCost: number
   /** A digest of the program's code, which is not among the model file's imports. */
   readonly sourceDigest: string
+  /** The digest under which an earlier release stored checkpoints of the same program. Slow. */
+  formerDigest?(): string | undefined
   /** The folder to which the file names in descriptions are relative. */
   readonly sourceFolder: string
   /** Properties that every suite of the protocol checks. */

@@ -77,6 +77,8 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   readonly network?: Network
   /** Replacements for imports: a package name, or a path from the folder of the program. */
   readonly alias?: Readonly<Record<string, string>>
+  /** The variables of `process.env`, which is otherwise empty. With this option, a file such as `.env` counts as absent. */
+  readonly env?: Readonly<Record<string, string | undefined>>
   /** Evaluates the program's modules once for all nodes. Faster, but they must then hold no state. */
   readonly sharedModules?: boolean
   /**
@@ -88,7 +90,7 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   readonly idleRounds?: number
   /** The default budgets of `check` are those of a pure protocol divided by this number. Default: 20. */
   readonly stepCost?: number
-  /** Whether the idle and connection timeouts of database drivers may fire. They multiply the states. Default: false. */
+  /** Whether the timers of pools and idle connections may fire at any step. They multiply the states. Default: false. */
   readonly driverTimers?: boolean
   /** The rules that pure roles read from their context. */
   readonly rules?: object

@@ -41,7 +41,7 @@ const IDLE_ROUNDS_DEFAULT = 10
 // biome-ignore format: a list of names
 const OPTIONS = optionNames<ErasedOptions>({
   name: 0, file: 0, config: 0, configs: 0, cluster: 0, services: 0, roles: 0, workload: 0, faults: 0, bounds: 0, clock: 0,
-  network: 0, alias: 0, sharedModules: 0, checks: 0, idleRounds: 0, stepCost: 0, driverTimers: 0, rules: 0, observers: 0, fields: 0,
+  network: 0, alias: 0, env: 0, sharedModules: 0, checks: 0, idleRounds: 0, stepCost: 0, driverTimers: 0, rules: 0, observers: 0, fields: 0,
   conflict: 0, simpler: 0, source: 0,
 })
 
@@ -100,7 +100,7 @@ function pathOf({ name, file }: ErasedOptions, { location }: Declaration): strin
 }
 
 function defineProtocol(options: ErasedOptions, declaration: Declaration): ErasedProtocol {
-  const { name, alias, sharedModules, services = [], roles: pure = {}, checks = {} } = options
+  const { name, alias, env, sharedModules, services = [], roles: pure = {}, checks = {} } = options
   const servers = new Map(
     Object.entries(pure).flatMap(([role, given]) => {
       const server = declaredServers.get(given?.definition)
@@ -112,12 +112,15 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
   for (const [option, value] of Object.entries({ stepCost, idleRounds }))
     if (!Number.isInteger(value) || value < 1)
       throw new ModelError(name, `expected ${option} to be a whole number of at least 1, got ${value}`)
+  const isText = (value: unknown) => typeof value === 'string' || value === undefined
+  if (env !== undefined && (typeof env !== 'object' || env === null || !Object.values(env).every(isText)))
+    throw new ModelError(name, "expected env to be an object of strings, such as { POOL_SIZE: '2' }")
   const scenario = new SimulationScenario(options)
   const unknown = services.find((role) => !scenario.programRoles.includes(role) && !Object.hasOwn(pure, role))
   if (unknown !== undefined) throw unknownNameError(name, 'services to name roles', unknown, scenario.programRoles)
 
   const path = pathOf(options, declaration)
-  const sandbox = new Sandbox(path, { alias, sharedModules })
+  const sandbox = new Sandbox(path, { alias, env, sharedModules })
   const program = new LoadedProgram(
     sandbox,
     scenario.clockOf,
@@ -165,10 +168,13 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
   const checksHangs =
     checks.hangs !== false &&
     [...programRoles.keys()].some((role) => Object.keys(definitions.get(role)!.invoke!).length > 0)
+  // Every role has started by now, so the files that it reads while it loads are known.
+  sandbox.recordSources()
   const runtime: ProtocolRuntime = {
     stepCost,
     sourceFolder,
-    sourceDigest: digestWithServers(sandbox.bundle.digest, program, servers),
+    sourceDigest: digestWithServers(sandbox.digest(), program, servers),
+    ...(servers.size === 0 && { formerDigest: () => sandbox.formerDigest() }),
     ...(servers.size > 0 && { servers: serverVersionsOf(program), annotate: annotateTraffic }),
     properties: [
       ...(checks.uncaught === false ? [] : [nothingUncaught]),

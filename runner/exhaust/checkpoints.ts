@@ -44,9 +44,12 @@ interface Header {
   readonly digest: string
 }
 
+/** Returns the digest under which an earlier release knew the simulated program of the search. */
+type FormerDigest = () => string | undefined
+
 /** `search` identifies the search. Throws `UsageError` if the folder's contents do not match the request. */
 export function openCheckpointStore(
-  { folder, isResumed }: CheckpointRequest,
+  { folder, isResumed, formerDigest }: CheckpointRequest & { readonly formerDigest?: FormerDigest },
   search: object,
   /** Holds the states that were spilled from memory. */
   disk?: Disk,
@@ -59,7 +62,7 @@ export function openCheckpointStore(
     throw new UsageError(
       `expected a folder without a checkpoint, got ${folder}, which has one (resume it with --resume, or remove ${file})`,
     )
-  const saved = isResumed ? read(file, name, disk) : {}
+  const saved = isResumed ? read(file, name, disk, formerDigest) : {}
   let nextWriteAt = isEager ? 0 : performance.now() + INTERVAL_MIN_MS
   const offer: Checkpoints['offer'] = (take) => {
     const begin = performance.now()
@@ -105,12 +108,12 @@ const imageVersionOf = ({ imageVersion, madeBy }: Header): number =>
   imageVersion ?? (madeBy === UNVERSIONED_RELEASE ? 1 : 0)
 
 /**
- * Compares two serialised searches. `model`: they differ only in what the same command can yield after an upgrade, the
- * list of properties or the fields of the configuration.
+ * Compares two serialised searches of the same program. `model`: they differ only in what the same command can yield after
+ * an upgrade, the list of properties or the fields of the configuration.
  */
 function compareSearches(saved: string, current: string): 'same' | 'model' | 'request' {
   const [a, b] = [JSON.parse(saved), JSON.parse(current)] as [Record<string, unknown>, Record<string, unknown>]
-  const differing = Object.keys({ ...a, ...b }).filter((key) => !isDeepStrictEqual(a[key], b[key]))
+  const differing = Object.keys({ ...a, ...b }).filter((key) => key !== 'program' && !isDeepStrictEqual(a[key], b[key]))
   if (differing.length === 0) return 'same'
   const fieldsOf = (config: unknown) => (config instanceof Object ? Object.keys(config).sort().join() : undefined)
   const [before, after] = [fieldsOf(a.config), fieldsOf(b.config)]
@@ -161,7 +164,12 @@ function digestOf(chunks: Iterable<Uint8Array>): string {
 }
 
 /** Reads and verifies a checkpoint, and copies its spilled states back to `disk`. */
-function read(file: string, search: string, disk: Disk | undefined): Omit<Checkpoints, 'offer'> {
+function read(
+  file: string,
+  search: string,
+  disk: Disk | undefined,
+  formerDigest?: FormerDigest,
+): Omit<Checkpoints, 'offer'> {
   if (!existsSync(file)) throw new UsageError(`expected a checkpoint to resume, got none: there is no ${file}`)
   const damaged = (what: string) =>
     new UsageError(`expected an intact checkpoint, got ${file}: ${what}; it was left as it is`)
@@ -175,8 +183,9 @@ function read(file: string, search: string, disk: Disk | undefined): Omit<Checkp
       throw new UsageError(
         `expected checkpoint format ${IMAGE_VERSION}, got format ${imageVersion} from Faultline ${value.madeBy} in ${file}: resume it with that version, or start a new search in another folder`,
       )
-    const isOtherVersion = value.madeBy !== version()
-    if (programOf(value.search) !== programOf(search))
+    const program = programOf(value.search)
+    const isOtherVersion = value.madeBy !== version() || program !== programOf(search)
+    if (program !== programOf(search) && (program === undefined || program !== formerDigest?.()))
       throw new UsageError(
         `expected the simulated program to be as it was when ${file} was written, but its code has changed: start a new search in another folder`,
       )

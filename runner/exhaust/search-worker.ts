@@ -32,7 +32,8 @@ export async function searchStates(
     ...(protocol.definition.runtime && { program: protocol.definition.runtime.sourceDigest }),
   }
   const disk = folder === undefined ? undefined : createSpillFile(folder, memoryLimitBytes)
-  const checkpoints = checkpoint && openCheckpointStore(checkpoint, search, disk)
+  const formerDigest = () => protocol.definition.runtime?.formerDigest?.()
+  const checkpoints = checkpoint && openCheckpointStore({ ...checkpoint, formerDigest }, search, disk)
   const { order } = request
   const exhaustion =
     order === 'symbolic'

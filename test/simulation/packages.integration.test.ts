@@ -155,15 +155,16 @@ describe('a check for a file', () => {
 
   test.each([
     ["fs.existsSync('src/limits.json')", 'limits.json'],
-    ["fs.readFileSync(path.join(__dirname, 'limits.json'))", 'limits.json'],
-    ["fs.readFileSync(__dirname + '/limits.json')", 'limits.json'],
-    ["fs.statSync(new URL('../settings.json', import.meta.url))", 'settings.json'],
+    ["fs.readFileSync(path.join(__dirname, '.limits.json'))", 'limits.json'],
+    ["fs.readFileSync(__dirname + '/.limits.json')", 'limits.json'],
+    ["fs.statSync(new URL('../.settings/a.json', import.meta.url))", 'a.json'],
     ["await fs.promises.access(path.resolve(process.cwd(), 'vitest.config.ts'))", 'vitest.config.ts'],
-  ])('that exists is refused: %s', (look, name) => {
+  ])('that is hidden, or exists from another working directory, is refused: %s', (look, name) => {
     const files = {
       'src/main.js': mainWith(`try { ${look} } catch {}`, "import fs from 'fs'; import path from 'path'"),
       'src/limits.json': '',
-      'settings.json': '',
+      'src/.limits.json': '',
+      '.settings/a.json': '',
     }
     expect(() => run(files)).toThrow(new RegExp(`is not simulated, and \\S*${name} exists`))
   })
@@ -183,7 +184,7 @@ test('a package loads its peer dependency and its manifest by computed names', (
   expect(run(files).value).toEqual(['driver', '1.2.3'])
 })
 
-test("a package sees the project's manifest and folders, but none of its other files", () => {
+test("a package sees the project's manifest and folders, but no hidden file", () => {
   const look = (body: string) =>
     run({
       'src/main.mjs': mainWith("return (await import('prober')).look()"),
@@ -193,7 +194,7 @@ test("a package sees the project's manifest and folders, but none of its other f
     }).value
   expect(look("[fs.readFileSync('package.json', 'utf8'), fs.existsSync('./src')]")).toEqual(['{}', true])
   expect(() => look("fs.existsSync('.env')")).toThrow('.env exists')
-  expect(() => look("fs.readdirSync('src')")).toThrow("listing the project's folder src")
+  expect(() => look("fs.readdirSync('node_modules')")).toThrow('listing the folder node_modules')
 })
 
 test('a package reads its own files, and cannot change them', () => {

@@ -23,15 +23,15 @@ function runBody(body: string, options?: SandboxOptions) {
 
 describe('a refusal cannot be caught', () => {
   const uses = [
-    ["require('node:fs').readFileSync('main.js')", 'fs.readFileSync is not simulated'],
-    ["(await import('node:fs')).promises.readFile('main.js')", 'fs.promises.readFile is not simulated'],
-    ["await require('util').promisify(require('fs').stat)('.')", 'fs.stat is not simulated'],
+    ["require('node:fs').readFileSync('vitest.config.ts')", 'fs.readFileSync is not simulated'],
+    ["(await import('node:fs')).promises.readFile('vitest.config.ts')", 'fs.promises.readFile is not simulated'],
+    ["await require('util').promisify(require('fs').stat)('vitest.config.ts')", 'fs.stat is not simulated'],
     [
       "new (class extends require('net').Socket {})().connect(1, 'db.invalid')",
       'connects to db.invalid:1, which is not a server',
     ],
     ["require('dns').lookup('db.invalid', () => {})", 'connects to db.invalid, which is not a server'],
-    ["require('tls').connect()", 'TLS (tls.connect) is not simulated'],
+    ["require('tls').connect(1, 'db.invalid')", 'connects to db.invalid:1, which is not a server'],
     ["require('net').createServer()", 'net.createServer is not simulated'],
     ["require('node:http').createServer()", 'http.createServer is not simulated'],
     ["require('child_process').spawn('true')", 'child_process.spawn is not simulated'],
@@ -179,7 +179,7 @@ test('the bundle does not depend on its folder, and lists its files', () => {
     'b.ts': 'export const b = 1',
   }
   const [first, second] = [new Sandbox(writeProgram(files)), new Sandbox(writeProgram(files))]
-  expect(runMethod(first, 'go').value).toEqual([1, 'file:///program.js'])
+  expect(runMethod(first, 'go').value).toEqual([1, 'file:///_/_/_/_/_/main.ts'])
   expect(second.bundle.digest).toBe(first.bundle.digest)
   expect(new Sandbox(writeProgram({ ...files, 'b.ts': 'export const b = 2' })).bundle.digest).not.toBe(
     first.bundle.digest,

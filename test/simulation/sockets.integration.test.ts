@@ -51,6 +51,32 @@ describe('pg', () => {
     expect(node.invoke('exhaust').timers).toMatchObject([{ delayMs: 5000 }])
   })
 
+  test('a query timeout may fire while its reply is awaited', () => {
+    const node = startNode('pool', { query_timeout: 5000 })
+    const { timers } = node.invoke('run')
+    expect(timers).toMatchObject([{ delayMs: 5000 }])
+    expect(JSON.stringify(node.step({ kind: 'timer', id: timers[0]!.id }).completions)).toContain('Query read timeout')
+  })
+
+  test.each([{ host: 'localhost' }, { host: '127.0.0.1' }, { ssl: true }])('%j reaches the server', (config) => {
+    const node = startNode('pool', config)
+    expect(segmentsOf(node.invoke('run'))).toMatchObject([{ to: 'db', requests: ['Q\0\0\0\x0dselect 1\0'] }])
+    expect(node.reply(EMPTY_RESULT).completions).toMatchObject([{ result: { value: 0 } }])
+  })
+
+  test('localhost is refused if it could mean two servers', () => {
+    const node = startNode('pool', { host: 'localhost' }, { servers: { db: servers.db, cache: servers.db } })
+    expect(() => node.invoke('run')).toThrow('connects to localhost:5432, which is not a server')
+  })
+
+  test('CREATE DATABASE takes no step, except in a transaction, where the server sees it', () => {
+    const node = startNode('statements', { statements: ['create database shop', 'begin', 'CREATE DATABASE shop;'] })
+    expect(segmentsOf(node.invoke('run'))).toMatchObject([{ requests: [expect.stringContaining('begin')] }])
+    expect([...sandbox.absences].join()).toContain('CREATE DATABASE succeeds and does nothing')
+    const inTransaction = node.reply('C\0\0\0\x0aBEGIN\0Z\0\0\0\x05T')
+    expect(segmentsOf(inTransaction)).toMatchObject([{ requests: [expect.stringContaining('CREATE DATABASE')] }])
+  })
+
   test('a broken or refused connection rejects the statement', () => {
     const codeOf = ({ completions }: NodeOutput) => JSON.stringify(completions[0]!.result)
     const node = startNode('pool')
@@ -60,9 +86,9 @@ describe('pg', () => {
   })
 
   test.each([
-    [{ host: 'localhost' }, /connects to localhost:5432, which is not a server.*settings to db or cache/],
+    [{ host: 'replica.invalid' }, /connects to replica.invalid:5432, which is not a server.*settings to db;/],
+    [{ host: 'localhost', port: 1 }, /connects to localhost:1, which is not a server.*settings to db or cache/],
     [{ host: 'cache' }, /cache is a Redis server/],
-    [{ ssl: true }, /TLS is not simulated/],
   ])('%j is refused', (config, message) => {
     expect(() => startNode('pool', config).invoke('run')).toThrow(message)
   })
@@ -84,12 +110,23 @@ describe.each(['ioredis', 'nodeRedis'])('%s', (role) => {
     expect(pushed.show).toEqual({ heard: 'hi' })
   })
 
+  test('connects with TLS to localhost', () => {
+    const node = startNode(role, { url: 'rediss://localhost' })
+    expect(segmentsOf(node.invoke('transact'))).toMatchObject([{ to: 'cache' }])
+  })
+
   test('reconnects after a timer', () => {
     const node = startNode(role)
     const broken = node.step({ kind: 'reset', connection: '0.1' })
     const after = broken.connections ? broken : node.step({ kind: 'timer', id: broken.timers[0]!.id })
     expect(after.connections).toMatchObject([{ id: '0.2' }])
   })
+})
+
+test('the command timeout of ioredis may fire while its reply is awaited', () => {
+  const node = startNode('ioredis', { commandTimeout: 2000 })
+  expect(node.invoke('subscribe').timers).toMatchObject([{ delayMs: 2000 }])
+  expect(node.reply('*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n').timers).toEqual([])
 })
 
 test('segments are processed in order, and once', () => {

@@ -243,7 +243,7 @@ export class NodeTransition {
         'driver-timing',
         owner,
         () =>
-          `timers of 1 s or more in ${owner}, such as idle and query timeouts, fire only when nothing else can end an operation; to explore them, set the option driverTimers`,
+          `the timers of ${owner} for idle connections, connecting and waiting for a pool fire only when nothing else can end an operation; to explore them, set the option driverTimers`,
       )
     if (drawsRandom)
       program.note(

@@ -7,6 +7,10 @@ export type Aliases = Readonly<Record<string, string>>
 
 export const isFilePath = (target: string): boolean => target.startsWith('.') || isAbsolute(target)
 
+/** The name under which `fs` or `fs/promises` is replaced, if either is. */
+export const fsAliasOf = (alias: Aliases): string | undefined =>
+  Object.keys(alias).find((name) => /^(node:)?fs(\/promises)?$/.test(name))
+
 function hasEntry(folder: string, name: string): boolean {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return false
   return readdirSync(folder).some((file) => file.split('.')[0] === name)

@@ -4,13 +4,12 @@ import { existsSync, realpathSync } from 'node:fs'
 import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import { type BuildFailure, type BuildOptions, buildSync, type Message, type Metafile } from 'esbuild'
 import { bundleProjectSync } from '../../../runner/loading/compiler/index.js'
-import { recordProgram } from '../../../runner/loading/index.js'
 import type { Aliases } from './aliases.js'
+import { type ComputedImports, entryWithImports, findComputedImports } from './computed-imports.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
-import { LOCATION_MARKERS, locateModules, moduleStartsOf } from './package-files.js'
-import { entryWithPeers, findComputedPeers } from './peer-packages.js'
+import { LOCATION_MARKERS, ModulePaths, moduleStartsOf } from './module-paths.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
 
 export interface ProgramBundle extends InstrumentedCode {
@@ -68,15 +67,16 @@ function checkAliases(folder: string, alias: Readonly<Record<string, string>>): 
   }
 }
 
-function build(folder: string, entry: string, alias: Aliases, peers: readonly string[]) {
+/** With `computed`, the program is a module of a generated entry file. */
+function build(folder: string, entry: string, alias: Aliases, computed?: ComputedImports) {
   const { outputFiles, metafile, externals } = buildResolving(folder, entry, alias, (resolution) =>
     bundleProjectSync({
       ...RESOLUTION,
       ...resolution,
       absWorkingDir: folder,
-      ...(peers.length === 0
+      ...(computed === undefined
         ? { entryPoints: [`./${entry}`] }
-        : { stdin: { contents: entryWithPeers(entry, peers), resolveDir: folder } }),
+        : { stdin: { contents: entryWithImports(entry, computed), resolveDir: folder } }),
       outfile: 'program.bundle.js',
       target: 'node20.19',
       // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
@@ -92,15 +92,17 @@ function build(folder: string, entry: string, alias: Aliases, peers: readonly st
   return { text: textOf('.js'), map: textOf('.js.map'), metafile, externals }
 }
 
-/** A peer that cannot be bundled is refused only if the program asks for it. */
-function buildWithPeers(folder: string, entry: string, alias: Aliases, plain: ReturnType<typeof build>) {
-  const peers = findComputedPeers(plain.text, plain.metafile.inputs, folder)
+/** A computed import that cannot be bundled is refused only if the program asks for it. */
+function completeBuild(folder: string, entry: string, alias: Aliases, plain: ReturnType<typeof build>) {
+  const { inputs } = plain.metafile
+  const computed = findComputedImports(plain.text, inputs, folder, new ModulePaths(folder, Object.keys(inputs), alias))
   try {
-    return peers.length === 0 ? plain : build(folder, entry, alias, peers)
+    if (Object.keys(computed).length > 0) return build(folder, entry, alias, computed)
   } catch (error) {
     if ((error as Partial<BuildFailure>).errors === undefined) throw error
-    return plain
   }
+  // The bundler gives `exports` to every CommonJS module but the entry file.
+  return inputs[entry]?.format === 'esm' ? plain : build(folder, entry, alias, {})
 }
 
 /** Relative paths in `alias` start from the folder of `file`. */
@@ -110,14 +112,13 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
   const [folder, entry] = [dirname(path), basename(path)]
   checkAliases(folder, alias)
   try {
-    const plain = build(folder, entry, alias, [])
+    const plain = build(folder, entry, alias)
     expectInitialisedImports(plain.text, plain.map, plain.metafile.inputs, folder)
-    const { text, map, metafile, externals } = buildWithPeers(folder, entry, alias, plain)
-    const code = locateModules(completeGlobLookup(text), Object.keys(metafile.inputs))
+    const { text, map, metafile, externals } = completeBuild(folder, entry, alias, plain)
+    const code = new ModulePaths(folder, Object.keys(metafile.inputs), alias).locateModules(completeGlobLookup(text))
     const moduleStarts = moduleStartsOf(code, Object.keys(metafile.inputs))
     const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }))
     const files = Object.keys(metafile.inputs).flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
-    recordProgram({ entry: resolve(file), files, aliases: Object.values(alias) })
     return {
       ...instrumented,
       entry,

@@ -1,10 +1,14 @@
 /** Decides whether a file for which a program looks would exist outside the sandbox. */
 import { existsSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
-import { dirname, join, relative, resolve } from 'node:path'
-import type { ProgramLine } from '../guest/environment/boundary.js'
-import type { Aliases } from './aliases.js'
+import { basename, dirname, join, posix, relative, resolve } from 'node:path'
+import type { FileObstacle, ProgramLine } from '../guest/environment/boundary.js'
+import { fsAliasOf } from './aliases.js'
 import type { ProgramBundle } from './bundle.js'
+import type { ModulePaths } from './module-paths.js'
+import type { SandboxOptions } from './sandbox.js'
+
+const ENVIRONMENT_FILE = /^\.env\b|\.env$/
 
 function withAncestors(folders: readonly string[]): Set<string> {
   const all = new Set(folders)
@@ -15,41 +19,56 @@ function withAncestors(folders: readonly string[]): Set<string> {
 export class FileProbes {
   /** Every replay gets the first answer, even if the file appears later. */
   private readonly answers = new Map<string, string | undefined>()
-  private readonly replaced: string | undefined
 
   /** `absences` receives a sentence for each path that is reported as absent. */
   constructor(
     private readonly bundle: ProgramBundle,
-    alias: Aliases,
+    private readonly paths: ModulePaths,
+    private readonly options: SandboxOptions,
     private readonly absences: Set<string>,
-  ) {
-    this.replaced = Object.keys(alias).find((name) => /^(node:)?fs(\/promises)?$/.test(name))
-  }
+  ) {}
 
-  /** Returns why `path` cannot be reported as absent, if so. */
-  probe(path: string, frames: readonly ProgramLine[]): string | undefined {
+  /** Returns why a path that the program cannot read cannot be reported as absent either, if so. */
+  probe(given: string, frames: readonly ProgramLine[]): FileObstacle | undefined {
+    const { alias = {}, env } = this.options
+    const replaced = fsAliasOf(alias)
     // The file may exist in the replacement.
-    if (this.replaced !== undefined) return `the alias for ${this.replaced} does not provide it`
+    if (replaced !== undefined) return { reason: `the alias for ${replaced} does not provide it` }
+    const path = posix.normalize(given)
     const callers = frames.map(({ file }) => file)
     const key = [path, ...callers].join('\0')
     if (!this.answers.has(key)) this.answers.set(key, this.search(path, callers))
     const existing = this.answers.get(key)
-    if (existing !== undefined) return `${existing} exists`
-    this.absences.add(`the program looks for ${path}; the result covers only the case that this file does not exist`)
+    const isEnvironment = ENVIRONMENT_FILE.test(basename(path))
+    if (existing !== undefined && !(isEnvironment && env !== undefined))
+      return { reason: `${existing} exists`, ...(isEnvironment && { isEnvironment }) }
+    const real = this.paths.inProject(path)
+    this.absences.add(
+      existing === undefined
+        ? `the program looks for ${real === undefined ? path : this.nameOf(real)}; the result covers only the case that this file does not exist`
+        : `the program looks for ${existing}, which counts as absent: the option env takes its place`,
+    )
     return undefined
   }
 
+  private nameOf(real: string): string {
+    const name = relative(this.bundle.folder, real)
+    return name.startsWith('..') ? real : name || '.'
+  }
+
   /**
-   * Returns an existing file that `path` may stand for. In the sandbox the working directory, the home directory and
-   * the folder of every module are all `/`, which also absorbs `..`, so each of them and their ancestors is tried.
+   * Returns an existing file that `path` may stand for. In the sandbox the working directory and the home directory are
+   * both `/`, which also absorbs `..`, so each folder from which the program may be started is tried.
    */
   private search(path: string, callers: readonly string[]): string | undefined {
+    const real = this.paths.inProject(path)
+    if (real !== undefined) return existsSync(real) ? this.nameOf(real) : undefined
     const { folder, modules } = this.bundle
     const ownFiles = Object.keys(modules).filter((file) => !file.includes('node_modules/'))
     const folders = [...callers, ...ownFiles].map((file) => dirname(resolve(folder, file)))
     const bases = withAncestors([...folders, process.cwd(), homedir()])
     const candidates = [...bases].map((base) => join(base, path))
     const existing = [...candidates, path, path.replace(/^\/tmp\b/, tmpdir())].find(existsSync)
-    return existing && (relative(folder, existing).startsWith('..') ? existing : relative(folder, existing) || '.')
+    return existing && this.nameOf(existing)
   }
 }

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path'
 import type { BuildFailure, Message, Metafile } from 'esbuild'
 import type { ImportKind } from '../guest/environment/boundary.js'
 import { type Aliases, expandAliases, isFilePath } from './aliases.js'
-import { packageFolderOf } from './package-files.js'
+import { packageFolderOf } from './module-paths.js'
 
 type Modules = Metafile['inputs']
 type Build<Result> = (resolution: { alias: Record<string, string>; external: string[] }) => Result

@@ -2,12 +2,14 @@
  * Runs an async program as a synchronous function from input text to output text. The sandbox provides determinism; it
  * is not a security boundary.
  */
+import { hash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 // Not a named import, which Deno would reject before `simulation` can say that it needs Node.
 import v8 from 'node:v8'
 import { compileFunction, constants, createContext, runInContext, Script } from 'node:vm'
+import { recordProgram } from '../../../runner/loading/index.js'
 import { PACKAGE } from '../../../runner/platform/index.js'
 import {
   type Guest,
@@ -17,21 +19,26 @@ import {
   PROGRAM_FILE,
   type Refusal,
 } from '../guest/environment/boundary.js'
+import { fsAliasOf } from './aliases.js'
 import { bundleProgram, type ProgramBundle } from './bundle.js'
 import { explainRefusal, SandboxError } from './errors.js'
 import { FileProbes } from './file-probes.js'
+import { formerDigestOf } from './former-digest.js'
 import { loadGuestCode } from './guest-code.js'
 import { ImportClassifier } from './import-classifier.js'
 import { COUNTDOWN_DECLARATION } from './instrument.js'
+import { ModulePaths } from './module-paths.js'
 import { OBSERVER_DECLARATION, observeValues } from './observe-values.js'
-import { PackageFiles } from './package-files.js'
 import { isPoolPackage } from './pool-packages.js'
+import { ProgramFiles } from './program-files.js'
 import { createLocator } from './source-lines.js'
 import { describeEndlessStep, POLL_INTERVAL, runWithHardTimeout, StepWatchdog } from './watchdog.js'
 
 export interface SandboxOptions {
   /** Replacements for imports: a package name, or a path from the folder of the program. */
   readonly alias?: Readonly<Record<string, string>> | undefined
+  /** The initial `process.env`. If given, environment files count as absent. */
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined
   /** Evaluate the program's modules once, not once for each node. */
   readonly sharedModules?: boolean | undefined
   /** The wall time allowed for one step. */
@@ -52,13 +59,16 @@ function memoized<T>(compute: (name: string) => T): (name: string) => T {
 function describeUnsetVariable(name: string | undefined): string {
   const [read, unset] =
     name === undefined ? ['all of process.env', 'no other variable is set'] : [`process.env.${name}`, 'it is not set']
-  return `the program reads ${read}, which holds only what the program assigns; the result covers only the case that ${unset}`
+  return `the program reads ${read}, and the result covers only the case that ${unset} (option env)`
 }
 
 export class Sandbox {
   readonly bundle: ProgramBundle
   /** What the program has been told does not exist, as sentences for the result. */
   readonly absences = new Set<string>()
+  private readonly files: ProgramFiles
+  /** The path of the program as the model names it. Absent in a copy. */
+  private readonly source: string | undefined
   private readonly timeoutMs: number
   private readonly watchdog: StepWatchdog
   // An ordinary global object is much faster than one that forwards to a host object.
@@ -76,12 +86,15 @@ export class Sandbox {
     program: URL | string | ProgramBundle,
     private readonly options: SandboxOptions = {},
   ) {
-    const { alias = {}, sharedModules = false, timeoutMs = 10_000 } = options
+    const { alias = {}, env = {}, sharedModules = false, timeoutMs = 10_000 } = options
     const source = program instanceof URL ? fileURLToPath(program) : program
     this.bundle = typeof source === 'string' ? bundleProgram(source, alias) : source
-    const fileProbes = new FileProbes(this.bundle, alias, this.absences)
+    this.source = typeof source === 'string' ? resolve(source) : undefined
+    const paths = new ModulePaths(this.bundle.folder, Object.keys(this.bundle.modules), alias)
+    this.files = new ProgramFiles(paths, fsAliasOf(alias) === undefined)
+    this.recordSources()
+    const fileProbes = new FileProbes(this.bundle, paths, options, this.absences)
     const imports = new ImportClassifier(this.bundle, alias, this.absences)
-    const packageFiles = new PackageFiles(this.bundle.folder, Object.keys(this.bundle.modules))
     this.timeoutMs = timeoutMs
     this.watchdog = new StepWatchdog(timeoutMs)
     runInContext(COUNTDOWN_DECLARATION, this.context)(() => this.poll())
@@ -91,20 +104,44 @@ export class Sandbox {
     this.guest = module.exports.bootGuest({
       program: this.compile(this.bundle.code, PROGRAM_FILE),
       sharedModules,
+      variables: JSON.stringify(env),
       usesLegacyRegExp: LEGACY_REGEXP.test(this.bundle.code),
       libraryPart: memoized((name) => this.compile(library[name]!, `faultline:${name}`)),
       builtin: memoized((name) => requireBuiltin(`node:${name}`)),
       structuredClone: (value, options) => structuredClone(value, options as undefined),
       classifyImport: (id, callers) => imports.classify(id, callers),
       probeFile: (path, frames) => fileProbes.probe(path, frames),
-      readPackageFile: (path, isForPackage) => packageFiles.read(path, isForPackage),
+      readFile: (path) => this.files.read(path),
       isPool: memoized((folder) => isPoolPackage(resolve(this.bundle.folder, folder))),
       noteUnsetVariable: (name) => void this.absences.add(describeUnsetVariable(name)),
+      noteAssumption: (sentence) => void this.absences.add(sentence),
       locate: createLocator(this.bundle.sourceMap),
       refuse: (refusal) => {
         this.refusal ??= refusal
       },
     })
+  }
+
+  /** Identifies the program by its code, its variables, and the contents of the project's files that it has read so far. */
+  digest(): string {
+    const { env } = this.options
+    const contents = [...this.files.ownEntries.values()].flatMap((entry) => (entry.kind === 'file' ? entry.bytes : []))
+    const isPlain = env === undefined && contents.length === 0
+    return isPlain ? this.bundle.digest : hash('sha256', JSON.stringify([this.bundle.digest, env, contents]))
+  }
+
+  /** The digest under which the first release knew this program, if it could run it. */
+  formerDigest(): string | undefined {
+    const { alias = {}, env } = this.options
+    return env === undefined ? formerDigestOf(this.bundle, alias) : undefined
+  }
+
+  /** Declares the files that another machine needs: the modules, and those that the program has read so far. */
+  recordSources(): void {
+    const read = [...this.files.ownEntries].flatMap(([path, { kind }]) => (kind === 'file' ? path : []))
+    const aliases = Object.values(this.options.alias ?? {})
+    if (this.source !== undefined)
+      recordProgram({ entry: this.source, files: [...this.bundle.files, ...read], aliases })
   }
 
   /** Returns a second sandbox for the program, in which it passes each value that it reads through `observe`. */

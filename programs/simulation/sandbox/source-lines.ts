@@ -1,7 +1,7 @@
 /** Maps positions in a bundle to the lines of its sources. */
 import { decode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
 import type { ProgramLine } from '../guest/environment/boundary.js'
-import { packageFolderOf } from './package-files.js'
+import { packageFolderOf } from './module-paths.js'
 
 interface BundleMap {
   readonly sources: string[]

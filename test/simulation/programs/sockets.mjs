@@ -12,15 +12,23 @@ export const pool = ({ config }) => {
   }
 }
 
-export const ioredis = ({ show }) => {
+export const statements = ({ config }) => ({
+  async run() {
+    const client = new (require('pg').Client)({ host: 'db', user: 'ann' })
+    await client.connect()
+    for (const statement of config.statements) await client.query(statement)
+  },
+})
+
+export const ioredis = ({ show, config: { url = 'redis://ann:secret@cache/3', ...options } }) => {
   const Redis = require('ioredis')
-  const client = new Redis('redis://ann:secret@cache/3').on('error', () => {})
+  const client = new Redis(url, options).on('error', () => {})
   client.on('message', (_, text) => Object.assign(show, { heard: text }))
   return { transact: () => client.multi().incr('n').exec(), subscribe: () => client.subscribe('c') }
 }
 
-export const nodeRedis = ({ show }) => {
-  const client = require('redis').createClient({ url: 'redis://cache' })
+export const nodeRedis = ({ show, config }) => {
+  const client = require('redis').createClient({ url: 'redis://cache', ...config })
   client.on('error', () => {}).connect()
   return {
     transact: () => client.multi().incr('n').exec(),

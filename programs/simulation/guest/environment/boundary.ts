@@ -30,15 +30,28 @@ export type ModuleFactory = (module: { exports: unknown }, require: (id: string)
 export type ImportKind = 'builtin' | 'native' | 'missing' | 'missing-esm' | 'ambiguous' | 'computed'
 
 /** `bytes` is Latin-1 text. */
-export type PackageEntry =
+export type FileEntry = (
   | { readonly kind: 'file'; readonly bytes: string }
-  /** A folder of the project has no `names`, since it cannot be listed. */
+  /** A folder without `names` cannot be listed. */
   | { readonly kind: 'folder'; readonly names?: readonly string[] }
   | { readonly kind: 'missing' }
+) & {
+  /** Whether it belongs to the user's project, and not to a package. */
+  readonly isOwn?: true
+}
+
+/** Why a path that cannot be read cannot be reported as absent either. */
+export interface FileObstacle {
+  readonly reason: string
+  /** Whether it is a file of environment variables, such as `.env`. */
+  readonly isEnvironment?: true
+}
 
 export interface Host {
   readonly program: ModuleFactory
   readonly sharedModules: boolean
+  /** The initial `process.env`, as JSON text. */
+  readonly variables: string
   /** Whether the program's code names `RegExp.$1` or one of its relatives. */
   readonly usesLegacyRegExp: boolean
   /** Returns the compiled code of a file in library/, by its name without extension. */
@@ -48,14 +61,16 @@ export interface Host {
   structuredClone(value: unknown, options: unknown): unknown
   /** `callers` returns the program's frames. */
   classifyImport(id: string, callers: () => readonly ProgramLine[]): ImportKind
-  /** Returns why `path` cannot be reported as absent, if so. `frames` are those of the caller. */
-  probeFile(path: string, frames: readonly ProgramLine[]): string | undefined
-  /** Returns `undefined` for a path outside the bundled packages. */
-  readPackageFile(path: string, isForPackage: () => boolean): PackageEntry | undefined
+  /** `frames` are those of the caller. */
+  probeFile(path: string, frames: readonly ProgramLine[]): FileObstacle | undefined
+  /** Returns `undefined` for a path outside the bundled packages that is withheld or not found. */
+  readFile(path: string): FileEntry | undefined
   /** Whether the package in this folder keeps a pool of connections. */
   isPool(folder: string): boolean
   /** Records that the program read an environment variable that is not set, or without a name, that it listed them. */
   noteUnsetVariable(name: string | undefined): void
+  /** Adds a sentence to the notes of the result. */
+  noteAssumption(sentence: string): void
   /** Maps a one-based position in the bundled program to its source. */
   locate(line: number, column: number): ProgramLine | undefined
   /** Fails the current step, whatever the program does next. */

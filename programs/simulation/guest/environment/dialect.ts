@@ -19,6 +19,6 @@ export interface Dialect {
   next(bytes: string): ClientUnit | undefined
   /** The bytes with which a server would reject a request. */
   rejectionOf(request: string): string
-  /** Called when the client closes the connection. */
-  close?(): void
+  /** Receives the bytes that the client gets. */
+  observe?(bytes: string): void
 }

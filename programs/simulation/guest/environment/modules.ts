@@ -2,6 +2,7 @@
  * Lazy access to the library of web APIs and `node:` modules. Each node evaluates the parts that it uses for itself, so
  * their classes and state are its own.
  */
+import type NodePath from 'node:path'
 import * as core from './core.js'
 import type * as PureModules from './library/pure-modules.js'
 import { createRefusingStub, refuseUse } from './refusals.js'
@@ -114,12 +115,12 @@ function createModule(name: string): unknown {
   return COMPLETE.has(name) ? members : addStandIns(members, running.host.builtin(name) as object, name, name)
 }
 
-/** A JSON file of a bundled package, such as the manifest in which another package looks up its version. */
+/** A JSON file, such as the manifest in which one package looks up the version of another. */
 function packageDataOf(id: string): unknown {
   if (!id.endsWith('.json') || id.startsWith('.')) return undefined
   const { host, scope } = running
   const path = id.startsWith('/') ? id : `/node_modules/${id}`
-  const entry = host.readPackageFile(path, () => captureFrames()[0]?.file.includes('node_modules/') === true)
+  const entry = host.readFile(path)
   if (entry?.kind !== 'file') return undefined
   if (!scope.modules.has(path)) scope.modules.set(path, JSON.parse(Buffer.from(entry.bytes, 'latin1').toString()))
   return scope.modules.get(path)
@@ -127,8 +128,10 @@ function packageDataOf(id: string): unknown {
 
 /** The `require` of the program, for the imports that the bundler left external. */
 export function requireModule(id: string): unknown {
-  const { peers = {} } = running.scope
-  if (Object.hasOwn(peers, id)) return peers[id]!()
+  const { imports = {} } = running.scope
+  const isPath = String(id).startsWith('/')
+  const key = isPath ? (running.host.builtin('path') as typeof NodePath).posix.normalize(id) : id
+  if (Object.hasOwn(imports, key)) return imports[key]!()
   const data = packageDataOf(String(id))
   if (data !== undefined) return data
   switch (running.host.classifyImport(id, captureFrames)) {
@@ -155,9 +158,9 @@ export function requireModule(id: string): unknown {
 requireModule.resolve = (id: string) => {
   const kind = running.host.classifyImport(id, captureFrames)
   if (kind === 'builtin') return id
+  const folder = running.host.readFile(`/node_modules/${id}`)
   // Packages test whether an optional one is installed in this way.
-  if (kind !== 'missing' && running.host.readPackageFile(`/node_modules/${id}`, () => false)?.kind === 'folder')
-    return `/node_modules/${id}`
+  if (kind !== 'missing' && folder?.kind === 'folder' && folder.names !== undefined) return `/node_modules/${id}`
   return kind === 'missing' ? requireModule(id) : refuseUse('require.resolve is not simulated', id)
 }
 Object.freeze(requireModule)

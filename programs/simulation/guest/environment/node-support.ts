@@ -25,7 +25,7 @@ function createLoadingPort(node: NodePort): NodePort {
 export function loadProgram(): Record<string, unknown> {
   const { scope, host, node } = running
   if (scope.program === undefined) {
-    const module = { exports: {}, providePeers: (peers: object) => Object.assign(scope, { peers }) }
+    const module = { exports: {}, provideImports: (imports: object) => Object.assign(scope, { imports }) }
     if (host.sharedModules) running.node = createLoadingPort(node)
     try {
       host.program(module, requireModule)

@@ -6,8 +6,8 @@ import type { NodePort } from './port.js'
 /** The loaded code of one node, or of all nodes if they share their modules. */
 export interface ModuleScope {
   program: Record<string, unknown> | undefined
-  /** Loads the bundled packages that libraries ask for by a computed name. */
-  peers?: Readonly<Record<string, () => unknown>>
+  /** Loads the bundled modules that the program asks for by a computed name. */
+  imports?: Readonly<Record<string, () => unknown>>
   /** The exports of library parts by `./name.js`, and of `node:` modules by name. */
   readonly modules: Map<string, unknown>
   /** The changes that this code made to the global object and the built-ins. */

@@ -83,7 +83,7 @@ export class NodeRuntime implements SteppedNode {
     const { disk, show } = this.snapshot()
     const differs = (a: Encoded, b: Encoded) => JSON.stringify(a) !== JSON.stringify(b)
     const connections = Array.from(this.connections.values(), (connection) => connection.describe())
-    const awaitsReply = this.calls.size > 0 || connections.some(({ unanswered }) => unanswered > 0)
+    const awaitsServer = connections.some(({ unanswered }) => unanswered > 0)
     const output: NodeOutput = {
       sends,
       completions,
@@ -92,7 +92,7 @@ export class NodeRuntime implements SteppedNode {
         ...(differs(effect.disk, disk) && { disk: effect.disk }),
         ...(differs(effect.show, show) && { show: effect.show }),
       })),
-      ...this.timers.list(this.servingCount > 0 && !awaitsReply),
+      ...this.timers.list(this.servingCount > 0 && this.calls.size === 0 && !awaitsServer, awaitsServer),
       connections: connections.length === 0 ? undefined : connections,
       opensConnection: this.log.opensConnection,
       disk,

@@ -54,14 +54,17 @@ export class TimerQueue {
   }
 
   /**
-   * The timers of drivers are dormant, unless only a timer can end an operation, as when a pool is exhausted. `isStuck`
-   * says that an operation is pending, and no reply is.
+   * The timers of drivers are dormant, unless they may time a request that awaits its reply, or only a timer can end an
+   * operation, as when a pool is exhausted. `isStuck` says that an operation is pending, and no reply is.
    */
-  list(isStuck: boolean): Pick<NodeOutput, 'timers' | 'dormantOwners'> {
+  list(isStuck: boolean, awaitsServer: boolean): Pick<NodeOutput, 'timers' | 'dormantOwners'> {
     const all = [...this.pending.values()].sort((a, b) => a.dueMs - b.dueMs || a.id - b.id)
     const ofDrivers = all.filter(({ owner, request }) => request.delayMs > 0 && this.drivers?.isDriver(owner))
-    const dormant =
-      isStuck && ofDrivers.length === all.length ? ofDrivers.filter(({ request }) => request.repeats) : ofDrivers
+    const dormant = ofDrivers.filter(({ owner, request }) =>
+      isStuck && ofDrivers.length === all.length
+        ? request.repeats
+        : !(awaitsServer && this.drivers!.mayTimeRequest(owner, request)),
+    )
     const owners = new Set(dormant.map(({ owner }) => owner!.replace(/.*node_modules\//, '')))
     return {
       timers: all.filter((timer) => !dormant.includes(timer)).map((timer) => this.describe(timer)),

@@ -1,4 +1,4 @@
-/** The names of the servers of a simulation. Each has one address, and no other name resolves. */
+/** The names of the servers of a simulation. Each has one address. Only `localhost` resolves besides them. */
 import { afterMicrotasks, expectFunction, refuseUse, running } from '../core.js'
 import type { ServerNode } from '../port.js'
 
@@ -6,16 +6,23 @@ type LookupOptions = number | { all?: boolean } | undefined
 type LookupCallback = (error: null, address: unknown, family?: number) => void
 
 const ROLE_BY_PORT: Readonly<Record<string, string>> = { 5432: 'db: postgres()', 6379: 'cache: redis()' }
+const PROTOCOL_BY_PORT: Readonly<Record<string, ServerNode['protocol']>> = { 5432: 'postgres', 6379: 'redis' }
+const LOOPBACK = /^(localhost|127\.0\.0\.1|::1|\[::1\])$/i
 
-/** `port` only improves the advice. */
+/**
+ * The default address of a driver leads to the only server of its kind. Other hosts and ports do not: two of them may be a
+ * primary and its replica, which one server would hide.
+ */
 export function resolveServer(host: string, port?: unknown): ServerNode {
   const servers = running.node.servers()
   const found = servers.find(({ node, ip }) => node.toLowerCase() === host.toLowerCase() || ip === host)
   if (found !== undefined) return found
+  const ofKind = servers.filter(({ protocol }) => protocol === PROTOCOL_BY_PORT[String(port)])
+  if (LOOPBACK.test(host) && ofKind.length === 1) return ofKind[0]!
   const cause = `the program connects to ${host}${port === undefined ? '' : `:${port}`}, which is not a server of the simulation; real hosts are never reached`
   if (servers.length > 0)
     return refuseUse(
-      `${cause}. Set the host in its connection settings to ${servers.map(({ node }) => node).join(' or ')}`,
+      `${cause}. Set the host in its connection settings to ${(ofKind.length > 0 ? ofKind : servers).map(({ node }) => node).join(' or ')}; the option env sets the variables that they read`,
     )
   const role = ROLE_BY_PORT[String(port)] ?? Object.values(ROLE_BY_PORT).join(', ')
   return refuseUse(
@@ -27,7 +34,8 @@ export function resolveServer(host: string, port?: unknown): ServerNode {
 function lookup(host: string, ...rest: [LookupCallback] | [LookupOptions, LookupCallback]): void {
   const [callback, options] = rest.toReversed() as [LookupCallback, LookupOptions]
   expectFunction(callback)
-  const address = resolveServer(String(host)).ip
+  const isLocal = LOOPBACK.test(host) && running.node.servers().some(({ node }) => node !== host)
+  const address = isLocal ? '127.0.0.1' : resolveServer(String(host)).ip
   const wantsAll = typeof options === 'object' && options?.all
   afterMicrotasks(() => (wantsAll ? callback(null, [{ address, family: 4 }]) : callback(null, address, 4)))
 }

@@ -1,11 +1,11 @@
 /**
- * `node:fs` with only the files of packages. A look for another file fails with `ENOENT` if it does not exist, as in
- * Node, and is refused if it does. So is any change.
+ * `node:fs` for reading the files of packages and of the project. A look for another file fails with `ENOENT` if it does
+ * not exist, as in Node, and is refused if it does. So is any change.
  */
-import type { PackageEntry } from '../boundary.js'
+import type { FileEntry } from '../boundary.js'
 import { addStandIns, captureFrames, finishInPool, refuseApi, refuseUse, running } from '../core.js'
 import { hostModule } from './bridge.js'
-import { PACKAGE_READS, packageEntryAt } from './package-reads.js'
+import { FILE_READS } from './file-reads.js'
 import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
 type Options = string | number | { flag?: string | number; throwIfNoEntry?: boolean } | undefined
@@ -29,14 +29,22 @@ function textOf(path: unknown): string | undefined {
   return typeof path === 'string' || path instanceof Uint8Array ? String(path) : undefined
 }
 
-const isInPackage = (path: unknown): boolean => packageEntryAt(textOf(path) ?? '') !== undefined
+function isInPackage(path: unknown): boolean {
+  const entry = running.host.readFile(textOf(path) ?? '')
+  return entry !== undefined && !entry.isOwn
+}
 
-/** Refuses a file of the user's that exists. */
-function lookUp(api: string, path: unknown): { text: string; entry: PackageEntry } {
+/** Refuses a file that exists and cannot be read. */
+function lookUp(api: string, path: unknown): { text: string; entry: FileEntry } {
   const text = textOf(path) ?? refuseApi(api, 'fs')
-  const entry = packageEntryAt(text)
+  const entry = running.host.readFile(text)
   const obstacle = entry === undefined ? running.host.probeFile(text, captureFrames()) : undefined
-  if (obstacle !== undefined) refuseUse(`${api} is not simulated, and ${obstacle}`, 'fs')
+  if (obstacle?.isEnvironment)
+    refuseUse(
+      `${obstacle.reason}, but a simulation does not read it, since it may hold secrets. Give the variables that the ` +
+        "program needs in the option env, as in env: { DATABASE_URL: 'postgres://db/app' }; the file then counts as absent",
+    )
+  if (obstacle !== undefined) refuseUse(`${api} is not simulated, and ${obstacle.reason}`, 'fs')
   return { text, entry: entry ?? { kind: 'missing' } }
 }
 
@@ -46,7 +54,7 @@ function reading(name: string, syscall: string, api: string): (path: unknown, op
     if (!READ_FLAGS.includes(name === 'open' ? options : fields?.flag)) refuseApi(api, 'fs')
     const { text, entry } = lookUp(api, path)
     if (entry.kind !== 'missing') {
-      const read = PACKAGE_READS[name] ?? refuseApi(api, 'fs')
+      const read = FILE_READS[name] ?? refuseApi(api, 'fs')
       return read(
         entry,
         text,

@@ -1,11 +1,14 @@
 /** Divides the bytes of a PostgreSQL client into requests, and answers its start-up (protocol 3.0). */
-import { refuseUse } from '../core.js'
+import { refuseUse, running } from '../core.js'
 import type { ClientUnit, Dialect } from '../dialect.js'
 
 const CANCEL_REQUEST = 80877102
-const ENCRYPTION_REQUESTS = [80877103, 80877104]
+const SSL_REQUEST = 80877103
+const GSS_REQUEST = 80877104
 /** Query, Sync, Flush, FunctionCall, CopyDone and CopyFail: the messages after which a client may wait. */
 const REQUEST_ENDINGS = 'QSHFcf'
+const CREATE_DATABASE = /^\s*create\s+database\s+[^;]*;?\s*\0$/i
+const READY = 'Z\0\0\0\x05'
 
 const readInt32 = (bytes: string, at: number): number =>
   [0, 1, 2, 3].reduce((sum, i) => sum * 256 + bytes.charCodeAt(at + i), 0)
@@ -32,7 +35,10 @@ function greeting(version: string): string {
 }
 
 export class PostgresDialect implements Dialect {
-  private phase: 'new' | 'unencrypted' | 'started' = 'new'
+  private isStarted = false
+  /** The number of ReadyForQuery messages that are due. The first ends the start-up. */
+  private pendingCount = 1
+  private isInTransaction = false
 
   constructor(
     private readonly host: string,
@@ -40,11 +46,14 @@ export class PostgresDialect implements Dialect {
   ) {}
 
   next(bytes: string): ClientUnit | undefined {
-    if (this.phase !== 'started') return this.nextOfStartUp(bytes)
+    if (!this.isStarted) return this.nextOfStartUp(bytes)
     for (let at = 0; at + 5 <= bytes.length; ) {
       const [type, end] = [bytes[at]!, at + 1 + readInt32(bytes, at + 1)]
       if (end > bytes.length) break
       if (type === 'X') return { length: end, isLast: true }
+      const isIdle = this.pendingCount === 0 && !this.isInTransaction && at === 0
+      if ('QSF'.includes(type)) this.pendingCount++
+      if (type === 'Q' && isIdle && CREATE_DATABASE.test(bytes.slice(5, end))) return this.skipCreation(end)
       if (REQUEST_ENDINGS.includes(type)) return { length: end, isRequest: true }
       at = end
     }
@@ -55,9 +64,18 @@ export class PostgresDialect implements Dialect {
     return message('E', 'SERROR\0VERROR\0CXX000\0Mrejected\0\0') + message('Z', 'I')
   }
 
-  close(): void {
-    if (this.phase === 'unencrypted')
-      refuseUse(`TLS is not simulated, but the client of ${this.host} requires it. Turn off ssl in its settings`)
+  observe(bytes: string): void {
+    const replies = bytes.split(READY).slice(1)
+    this.pendingCount -= replies.length
+    if (replies.length > 0) this.isInTransaction = replies.at(-1)![0] !== 'I'
+  }
+
+  /** Every database name connects, but the catalog lists only one. Libraries that look there create their own. */
+  private skipCreation(length: number): ClientUnit {
+    running.host.noteAssumption(
+      `CREATE DATABASE succeeds and does nothing, since every name leads to the one database of ${this.host}; races between its callers are not explored`,
+    )
+    return { length, reply: message('C', 'CREATE DATABASE\0') + message('Z', 'I') }
   }
 
   private nextOfStartUp(bytes: string): ClientUnit | undefined {
@@ -69,8 +87,8 @@ export class PostgresDialect implements Dialect {
     if (bytes.length < 8 || bytes.length < length) return undefined
     const code = readInt32(bytes, 4)
     if (code === CANCEL_REQUEST) refuseUse(`cancelling a statement of ${this.host} (CancelRequest) is not simulated`)
-    const asksForEncryption = ENCRYPTION_REQUESTS.includes(code)
-    this.phase = asksForEncryption ? 'unencrypted' : 'started'
-    return asksForEncryption ? { length, reply: 'N' } : { length, reply: greeting(this.version), isForwarded: true }
+    if (code === SSL_REQUEST || code === GSS_REQUEST) return { length, reply: code === SSL_REQUEST ? 'S' : 'N' }
+    this.isStarted = true
+    return { length, reply: greeting(this.version), isForwarded: true }
   }
 }

@@ -1,5 +1,5 @@
 /** The modules that are not simulated as a whole: their members that need no machine, and the clients of `net`. */
-import { copyData, lazyMember, refuseUse } from '../core.js'
+import { copyData, lazyMember } from '../core.js'
 import { bridgeFunctions, completeClass, hostModule } from './bridge.js'
 import { bridgeClass } from './bridged-class.js'
 import type * as Sockets from './socket.js'
@@ -27,8 +27,9 @@ function httpAgent(module: string): Exports {
 }
 
 /** Sockets load on first use, because they need streams. */
+const sockets = (): typeof Sockets => require('./socket.js')
+
 function netMembers(): Exports {
-  const sockets = (): typeof Sockets => require('./socket.js')
   const connect = (...args: unknown[]) => sockets().connectSocket(...args)
   const HostBlockList = hostModule('net').BlockList as typeof Object
   const [BlockList] = bridgeClass('net', HostBlockList, 'addAddress addRange addSubnet check', 'rules')
@@ -41,11 +42,6 @@ function netMembers(): Exports {
     )
   return members
 }
-
-const refuseTls = (): never =>
-  refuseUse(
-    'TLS (tls.connect) is not simulated. Turn off ssl or tls in the connection settings, and use redis:// for rediss://',
-  )
 
 const MEMBERS: Readonly<Record<string, () => Exports>> = {
   cluster: () => ({
@@ -77,7 +73,7 @@ const MEMBERS: Readonly<Record<string, () => Exports>> = {
     ucs2: bridgeFunctions(hostModule('punycode').ucs2 as Exports, ['decode', 'encode']),
     version: hostModule('punycode').version,
   }),
-  tls: () => ({ ...pure('tls', 'getCiphers'), connect: refuseTls }),
+  tls: () => ({ ...pure('tls', 'getCiphers'), connect: (...args: unknown[]) => sockets().connectSecurely(...args) }),
   tty: () => ({ isatty: () => false }),
   v8: () => pure('v8', 'deserialize serialize'),
   worker_threads: () => ({ isMainThread: true, threadId: 0, parentPort: null, workerData: null, resourceLimits: {} }),

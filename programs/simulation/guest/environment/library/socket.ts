@@ -138,7 +138,6 @@ export class Socket extends Duplex {
 
   override _final(done: Callback): void {
     if (this.connecting) return void this.once('connect', () => this._final(done))
-    this.#link?.dialect.close?.()
     this.#link?.connection.end()
     done()
   }
@@ -146,7 +145,6 @@ export class Socket extends Duplex {
   override _destroy(error: Error | null, done: Callback): void {
     this.connecting = false
     this.#idleTimer?.close()
-    this.#link?.dialect.close?.()
     this.#link?.connection.close()
     this.#link = undefined
     done(error)
@@ -168,6 +166,7 @@ export class Socket extends Duplex {
 
   #receive(text: string): void {
     const bytes = Buffer.from(text, 'latin1')
+    this.#link?.dialect.observe?.(text)
     this.bytesRead += bytes.length
     this.#idleTimer?.refresh()
     if (this.#onread === undefined) return void this.push(bytes)
@@ -195,4 +194,18 @@ export function connectSocket(...args: unknown[]): Socket {
   const socket = new Socket(options)
   if (options.timeout) socket.setTimeout(options.timeout)
   return socket.connect(...args)
+}
+
+/** `tls.connect`. The bytes never leave the simulation, so they stay plain, and the handshake always succeeds. */
+export function connectSecurely(...args: unknown[]): Socket {
+  const given = (args.find((arg) => typeof arg === 'object') as { socket?: unknown } | undefined)?.socket
+  if (given !== undefined && !(given instanceof Socket)) refuseUse('TLS over a stream is not simulated', 'tls')
+  const socket = given ?? connectSocket(...args.filter((arg) => typeof arg !== 'function'))
+  running.host.noteAssumption('connections that ask for TLS are not encrypted; certificates are not checked')
+  Object.assign(socket, { encrypted: true, authorized: true, authorizationError: null })
+  if (typeof args.at(-1) === 'function') socket.once('secureConnect', args.at(-1) as Callback)
+  const finish = () => void socket.emit('secureConnect')
+  if (socket.connecting) socket.once('ready', finish)
+  else afterMicrotasks(() => socket.destroyed || finish())
+  return socket
 }

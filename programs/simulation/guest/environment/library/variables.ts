@@ -1,4 +1,4 @@
-/** `process.env`, which starts empty. A result states which unset variables the program depends on. */
+/** `process.env`, which starts with the option `env`. A result states which unset variables the program depends on. */
 import { captureFrames, isCalledByProgram, running } from '../core.js'
 
 /** Read by the engine and by helpers, on any object. */
@@ -38,7 +38,7 @@ function ownKeys(target: object): (string | symbol)[] {
 /** As in Node, every value becomes a string. */
 const set = (target: object, key: string | symbol, value: unknown): boolean => Reflect.set(target, key, `${value}`)
 
-const values = {}
+const values: object = JSON.parse(running.host.variables)
 const initial = new Proxy(values, { get, has, ownKeys, set })
 let current: unknown = initial
 

@@ -1,18 +1,13 @@
-/** The reads of `node:fs` for the files of packages. */
+/** The reads of `node:fs`, for a file or folder that exists. */
 
-import type { PackageEntry } from '../boundary.js'
-import { captureFrames, refuseUse, running } from '../core.js'
+import type { FileEntry } from '../boundary.js'
+import { refuseUse, running } from '../core.js'
 
-type Existing = Exclude<PackageEntry, { kind: 'missing' }>
+type Existing = Exclude<FileEntry, { kind: 'missing' }>
 type Options = { encoding?: BufferEncoding | null; withFileTypes?: boolean; recursive?: boolean }
 type Read = (entry: Existing, path: string, options: Options) => unknown
 
 const EPOCH_MS = Date.UTC(2024, 0, 1)
-
-const isCalledByPackage = (): boolean => captureFrames()[0]?.file.includes('node_modules/') === true
-
-export const packageEntryAt = (path: string): PackageEntry | undefined =>
-  running.host.readPackageFile(path, isCalledByPackage)
 
 function fail(code: string, description: string, path: string): never {
   throw Object.assign(new Error(`${code}: ${description} '${path}'`), { code, path })
@@ -44,9 +39,9 @@ const readFile: Read = (entry, path, { encoding }) => {
 
 const readdir: Read = (entry, path, options) => {
   if (entry.kind !== 'folder') return fail('ENOTDIR', 'not a directory, scandir', path)
-  if (entry.names === undefined) return refuseUse(`listing the project's folder ${path} is not simulated`, 'fs')
+  if (entry.names === undefined) return refuseUse(`listing the folder ${path} is not simulated`, 'fs')
   return [...entry.names].flatMap((name) => {
-    const child = packageEntryAt(`${path}/${name}`)!
+    const child = running.host.readFile(`${path}/${name}`) ?? { kind: 'missing' }
     const own = options.withFileTypes ? { name, path, parentPath: path, ...typeTests(child.kind) } : name
     const below = options.recursive && child.kind === 'folder' ? (readdir(child, `${path}/${name}`, options) as []) : []
     return [own, ...below.map((each) => (options.withFileTypes ? each : `${name}/${each}`))]
@@ -54,7 +49,7 @@ const readdir: Read = (entry, path, options) => {
 }
 
 /** By the name of the function. */
-export const PACKAGE_READS: Readonly<Record<string, Read>> = {
+export const FILE_READS: Readonly<Record<string, Read>> = {
   access: () => undefined,
   lstat: stat,
   readdir,

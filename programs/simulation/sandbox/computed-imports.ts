@@ -1,0 +1,82 @@
+/**
+ * Finds the modules that the bundler misses because their names are computed: the driver that an ORM loads for its dialect,
+ * and a file whose path starts from `__dirname`.
+ */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { posix, resolve } from 'node:path'
+import type { Metafile } from 'esbuild'
+import { type ModulePaths, moduleStartsOf, packageFolderOf } from './module-paths.js'
+
+/** What to bundle for each name that a program may pass to `require`. */
+export type ComputedImports = Readonly<Record<string, string>>
+
+/** `require(__dirname + '/a')`, which the bundler folds into one string, the same as a template, and `require(path.join(__dirname, 'a'))`. */
+const LOCATED_REQUIRE =
+  /(?<![\w$.])require\((?:[\w$.]+\.(?:join|resolve)\()?(?:`\$\{)?["`]__faultline_dirname__(?:"\})?([^"`$]*["`](?:(?:,| \+) "[^"]*")*)\)/g
+const COMPUTED_REQUIRE = /(?<![\w$.])require\([\w$]/
+
+function peersOf(manifest: string): string[] {
+  try {
+    const { peerDependencies, peerDependenciesMeta } = JSON.parse(readFileSync(manifest, 'utf8'))
+    return Object.keys({ ...peerDependencies, ...peerDependenciesMeta })
+  } catch {
+    return []
+  }
+}
+
+function resolveFrom(importer: string, name: string): string | undefined {
+  try {
+    const found = createRequire(importer).resolve(name)
+    return found === name ? undefined : found
+  } catch {
+    return undefined
+  }
+}
+
+/** The installed peer dependencies of the package in `loader`, unless it imports them by name. */
+function peerImportsOf(loader: string, modules: Metafile['inputs'], folder: string): [string, string][] {
+  const imports = Object.entries(modules).flatMap(([file, module]) =>
+    file.startsWith(`${loader}/`) ? module.imports : [],
+  )
+  const manifest = resolve(folder, loader, 'package.json')
+  return peersOf(manifest).flatMap((name) => {
+    if (imports.some(({ original, path }) => `${original ?? path}/`.startsWith(`${name}/`))) return []
+    // By name, the program shares the module and its alias. In a workspace, only the loader may be able to see it.
+    const target = resolveFrom(resolve(folder, 'program.js'), name) === undefined ? resolveFrom(manifest, name) : name
+    return target === undefined ? [] : [[name, target]]
+  })
+}
+
+function locatedImportsOf(file: string, text: string, folder: string, paths: ModulePaths): [string, string][] {
+  return [...text.matchAll(LOCATED_REQUIRE)].flatMap(([, rest]) => {
+    const path = `./${rest!.replace(/["`], "/g, '/').replace(/["`]( \+ ")?/g, '')}`
+    const target = resolveFrom(resolve(folder, file), posix.normalize(path).replace(/^(?!\.\.\/)/, './'))
+    return target === undefined ? [] : [[posix.join(posix.dirname(paths.pathOf(file)), path), target]]
+  })
+}
+
+export function findComputedImports(
+  code: string,
+  modules: Metafile['inputs'],
+  folder: string,
+  paths: ModulePaths,
+): ComputedImports {
+  const lines = code.split('\n')
+  const texts = moduleStartsOf(code, Object.keys(modules)).map(
+    ([start, file], i, starts) => [file, lines.slice(start, starts[i + 1]?.[0]).join('\n')] as const,
+  )
+  const loaders = texts.flatMap(([file, text]) => (COMPUTED_REQUIRE.test(text) ? (packageFolderOf(file) ?? []) : []))
+  return Object.fromEntries([
+    ...[...new Set(loaders)].flatMap((loader) => peerImportsOf(loader, modules, folder)),
+    ...texts.flatMap(([file, text]) => locatedImportsOf(file, text, folder, paths)),
+  ])
+}
+
+/** An entry file that offers the modules to the sandbox's `require`, and then stands for the program. */
+export function entryWithImports(entry: string, imports: ComputedImports): string {
+  const loaders = Object.entries(imports).map(
+    ([name, target]) => `${JSON.stringify(name)}: () => require(${JSON.stringify(target)})`,
+  )
+  return `module.provideImports({ ${loaders.join(', ')} }); module.exports = require(${JSON.stringify(`./${entry}`)})`
+}
