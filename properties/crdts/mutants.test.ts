@@ -1,12 +1,15 @@
 /** Faults in the data types that only the wide workloads expose. */
 import type { Map } from 'immutable'
-import { test } from 'vitest'
+import { onTestFinished, test, vi } from 'vitest'
 import { vocabularyOf } from '../../kernel/index.js'
-import { crdtState } from '../../models/crdts/index.js'
-import type { Rga, Vertex } from '../../models/crdts/types/list.js'
-import type { OrSet } from '../../models/crdts/types/or-set.js'
-import { isLater } from '../../models/crdts/types/timestamp.js'
+import { crdtDelta, crdtState } from '../../models/crdts/index.js'
+import { gCounter, sum } from '../../models/crdts/types/g-counter.js'
+import type { StateBased } from '../../models/crdts/types/index.js'
+import { list, type Rga, type Vertex } from '../../models/crdts/types/list.js'
+import { type OrSet, orSet } from '../../models/crdts/types/or-set.js'
+import { isLater, Timestamp } from '../../models/crdts/types/timestamp.js'
 import { expectCaught } from '../../test/caught.js'
+import { crdtDeltaSuite } from '../crdt-delta/suite.js'
 import { crdtStateSuite } from '../crdt-state/suite.js'
 
 const { next, complete, fail, variant } = vocabularyOf(crdtState)
@@ -52,4 +55,27 @@ test('a replica that refuses a possible removal gives a wrong response', () => {
     replica: { invoke: { remove: (state, { id }) => next(state, fail(id)) } },
   })
   expectCaught(crdtStateSuite, mutant, 'or-set-wide', 'every operation is answered at once, from the local value')
+})
+
+/** Changes the deltas of a data type until the test ends. `edit` also gets the state that the update was applied to. */
+function editDeltas<S>(type: StateBased<S>, edit: (delta: S, state: S) => S): void {
+  const { delta } = type
+  const spy = vi.spyOn(type, 'delta').mockImplementation((state, ...rest) => edit(delta(state, ...rest), state))
+  onTestFinished(() => spy.mockRestore())
+}
+const NOTHING_LOST = 'every replica shows every accepted update in the end'
+
+test("a counter's delta that includes the counts of other replicas counts them twice", () => {
+  editDeltas(gCounter, (delta, counts) => delta.map((own, replica) => own + sum(counts.delete(replica))))
+  expectCaught(crdtDeltaSuite, crdtDelta, 'g-counter', NOTHING_LOST)
+})
+
+test("an OR-set's delta that removes only one tag leaves the element", () => {
+  editDeltas(orSet, (delta) => delta.set('removed', delta.removed.sort().take(1).toSet()))
+  expectCaught(crdtDeltaSuite, crdtDelta, 'or-set', NOTHING_LOST)
+})
+
+test("a list's delta without its predecessor inserts at the head", () => {
+  editDeltas(list, (delta) => delta.map((vertex) => vertex.set('follows', Timestamp())))
+  expectCaught(crdtDeltaSuite, crdtDelta, 'list', NOTHING_LOST)
 })

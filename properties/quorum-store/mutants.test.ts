@@ -1,4 +1,4 @@
-/** Faults that a majority of three replicas hides, because one response completes its quorum. */
+/** Faults that majorities of three replicas hide, because one response completes a quorum, and R equals W. */
 import { test } from 'vitest'
 import { vocabularyOf } from '../../kernel/index.js'
 import { quorumStore } from '../../models/quorum-store/index.js'
@@ -33,4 +33,34 @@ test('a duplicated report that counts twice gives a stale read', () => {
     },
   }))
   expectCaught(quorumStoreSuite, mutant, 'read-all', 'linearizable')
+})
+
+test('a write that queries only W replicas gets too low a version', () => {
+  const mutant = variant(quorumStore, 'queries-write-quorum', (original) => ({
+    replica: {
+      invoke: {
+        write: (state, operation, context) =>
+          original.replica.invoke.write(state, operation, {
+            ...context,
+            rules: { ...context.rules, readQuorum: context.rules.writeQuorum },
+          }),
+      },
+    },
+  }))
+  expectCaught(quorumStoreSuite, mutant, 'read-all-two-writers', 'linearizable')
+})
+
+test('a write-back that waits for only R replicas lets a later read go back', () => {
+  const mutant = variant(quorumStore, 'writes-back-to-read-quorum', (original) => ({
+    replica: {
+      invoke: {
+        read: (state, operation, context) =>
+          original.replica.invoke.read(state, operation, {
+            ...context,
+            rules: { ...context.rules, writeQuorum: context.rules.readQuorum },
+          }),
+      },
+    },
+  }))
+  expectCaught(quorumStoreSuite, mutant, 'abd-write-all', 'linearizable')
 })

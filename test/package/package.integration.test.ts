@@ -23,6 +23,7 @@ import { type Ended, filesIn, LONG, run } from '../cli/run.js'
 import { describeReleases, expectReleasedTypes } from '../compatibility/releases.js'
 import { Declarations } from '../compatibility/types.js'
 import { describeAsyncGuide } from './async-guide.js'
+import { findGapInCopiedModel } from './copied-model.js'
 import { followImplementationGuide } from './implementation-guide.js'
 import { describePostgresGuide } from './postgres-guide.js'
 import { followScalingOut } from './scaling-out.js'
@@ -378,6 +379,8 @@ describe('the project that init makes', () => {
 
 describeAsyncGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
 describePostgresGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
+
+test('mutate points to a property deleted from a copied model', () => findGapInCopiedModel({ app, sh }), LONG.testMs)
 
 test('the Python example works by command and in Vitest', () => followImplementationGuide({ app, sh }), LONG.testMs)
 
