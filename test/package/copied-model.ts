@@ -19,13 +19,14 @@ export async function findGapInCopiedModel({ app, sh }: Pick<Installation, 'app'
 
     const command = 'npx faultline mutate sink/idempotent-sink.check.ts --strict --quick --workers 1'
     const { code, stdout, stderr } = await sh(app, command)
-    expect(code, stdout + stderr).toBe(1)
+    // A quick check samples the large configurations, so the mutant that no property notices is undecided.
+    expect(code, stdout + stderr).toBe(2)
     expect(stdout).toContain(
       'sink.orderCount ends differently, and no property notices (1)\n  sink.receive.upsert: skip orderCount',
     )
     expect(stdout).toMatch(/It ends with sink\.orderCount = 0; the original's nearest outcome has [1-9]/)
-    // The copy keeps the suite's acceptances, so the gap is the only survivor.
-    expect(stdout).toMatch(/ \d+ accepted · 1 survived\n$/)
+    // The copy keeps the suite's acceptances, so the gap is the only mutant left.
+    expect(stdout).toMatch(/ \d+ accepted · 0 survived · 1 undecided\n$/)
   } finally {
     rmSync(copy, { recursive: true, force: true })
   }
