@@ -4,8 +4,12 @@ import { simulation } from '../../../programs/simulation/index.js'
 import { fieldIn, reachableStates } from '../inline-program.js'
 import { programPath } from '../sandbox-driver.js'
 
-/** SQL for the simple protocol, SQL and its values for the extended one, or a wait for a notification. */
-export type ScriptStatement = string | readonly unknown[] | { readonly notification: true }
+/** SQL for the simple protocol, SQL and its values for the extended one, a wait for a notification, or the notifications so far. */
+export type ScriptStatement =
+  | string
+  | readonly unknown[]
+  | { readonly notification: true }
+  | { readonly received: true }
 export type SqlScripts = readonly (readonly ScriptStatement[])[]
 
 interface ScriptConfig {

@@ -162,6 +162,18 @@ describe('states stay apart', () => {
       ],
       3,
     ),
+    [
+      'a setting that no reply shows',
+      `select set_config('a.b', sum(n)::text, false) is null from t`,
+      'show a.b',
+      ['0', '1'],
+    ],
+    [
+      'a count that no reply shows',
+      'select count(pg_advisory_lock(0)) > 0 from t where n = 0',
+      'select pg_advisory_unlock(0) and pg_advisory_unlock(0)',
+      ['false', 'true'],
+    ],
     ['a cursor', 'declare c cursor with hold for select sum(n) from t', 'fetch c', ['0', '1']],
     ['the order of rows', 'update t set n = 0 where id = 2', `select string_agg(id::text, '') from t`, ['12', '21']],
   ])('by %s', (_, first, last, expected) => {
@@ -212,8 +224,8 @@ describe('the clock and random values', () => {
   })
 
   test('a reply that differs in a replay gives no verdict', () => {
-    expect(() => outcomes([['select unseeded_random()'], ['select 1']])).toThrow(
-      /db: the server is not deterministic: after the same inputs, select unseeded_random\(\) gave first/,
+    expect(() => outcomes([['select original_random()'], ['select 1']])).toThrow(
+      /db: the server is not deterministic: after the same inputs, select original_random\(\) gave first/,
     )
   })
 })
@@ -240,8 +252,8 @@ describe('connections', () => {
 
 test.each([
   ['copy t from stdin', /COPY \(copy t from stdin\) is not supported/],
-  ['select pg_sleep(1)', /pg_sleep is not supported/],
-  ['select txid_current()', /txid_current is not supported/],
+  ['select xmax from t', /xmax is not supported .* compare it with 0/],
+  ['do $$ begin perform xmin from t; end $$', /xmin is not supported .* except directly in a statement/],
   ['create role eve', /CREATE ROLE .* is not supported/],
   ["begin; prepare transaction 'x'", /PREPARE TRANSACTION .* is not supported/],
   ['begin read only; select random()', /a random value in a read-only transaction is not supported/],

@@ -42,12 +42,12 @@ test('a semicolon in a rule or an atomic body does not end the statement', () =>
 
 test('a statement uses what the definitions that it reaches use', () => {
   const features = new SchemaFeatures([
-    { name: 'orders', text: 'CREATE TRIGGER t BEFORE INSERT ON orders EXECUTE FUNCTION stamp()', isFunction: false },
-    { name: 'stamp', text: 'begin new.at = now(); return new; end', isFunction: true },
-    { name: 'nap', text: 'select pg_sleep(1)', isFunction: true },
+    { name: 'orders', text: 'CREATE TRIGGER t BEFORE INSERT ON orders EXECUTE FUNCTION stamp()', kind: 'other' },
+    { name: 'stamp', text: 'begin new.at = now(); return new; end', kind: 'body' },
+    { name: 'store', text: 'select lo_create(1)', kind: 'body' },
   ])
-  const [write, read, nap] = splitQuery(`insert into "orders" values (1); select 'now() orders'; select nap()`)
+  const [write, read, store] = splitQuery(`insert into "orders" values (1); select 'now() orders'; select store()`)
   expect(features.clockUseOf(write!)).toBe('now(), in the definition of stamp,')
   expect(features.clockUseOf(read!)).toBeUndefined()
-  expect(() => features.expectSupported(nap!)).toThrow('pg_sleep, in the definition of nap, is not supported')
+  expect(() => features.expectSupported(store!)).toThrow('lo_create, in the definition of store, is not supported')
 })

@@ -76,6 +76,11 @@ export class Backend {
     }
   }
 
+  /** Returns messages to the front of those that have arrived. */
+  putBack(frames: readonly Frame[]): void {
+    this.frames = frames.concat(this.frames)
+  }
+
   async receive(isComplete: CompletionTest): Promise<Frame[]> {
     return (await this.poll(isComplete))!
   }

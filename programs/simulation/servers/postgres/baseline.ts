@@ -3,14 +3,14 @@
  * dead rows, which affect the order of later rows and the planner.
  */
 import type { Backend } from './backend.js'
-import { SCHEMA_CHANGES } from './instrumentation.js'
-import { type DatabaseSchema, OWN_SCHEMA, quoteLiteral, type SchemaTable } from './schema.js'
+import { OWN_SCHEMA, SCHEMA_CHANGES } from './instrumentation.js'
+import { type DatabaseSchema, quoteLiteral, type SchemaTable } from './schema.js'
 
 interface SavedTable extends SchemaTable {
   readonly rowCount: number
 }
 
-const COMPLETED_TRANSACTIONS = 'pg_snapshot_xmax(pg_current_snapshot())'
+const COMPLETED_TRANSACTIONS = 'pg_snapshot_xmax(original_pg_current_snapshot())'
 /** Pairs of a table and one that must be truncated with it. */
 const DEPENDENTS_QUERY = `select confrelid, conrelid from pg_constraint where contype = 'f'
   union select inhparent, inhrelid from pg_inherits`
@@ -46,9 +46,9 @@ export class Baseline {
       ([value, isCalled], i) => `(${quoteLiteral(sequences[i]!)}::regclass, ${value}::int8, ${isCalled === 't'})`,
     )
     baseline.sequenceValues = `select count(setval(name, value, called)) from (values ${calls}) as saved (name, value, called)`
-    const [[writer]] = (await backend.run(`${baseline.refill(baseline.tables)} select xid(pg_current_xact_id())`)) as [
-      [string],
-    ]
+    const [[writer]] = (await backend.run(
+      `${baseline.refill(baseline.tables)} select xid(original_pg_current_xact_id())`,
+    )) as [[string]]
     baseline.written.clear()
     const checks = baseline.tables.map(({ oid, name, rowCount }) =>
       rowCount === 0

@@ -4,7 +4,7 @@
  */
 import { afterReady, type CompletionTest } from './backend.js'
 import { unsupported } from './features.js'
-import { showStatement } from './replies.js'
+import { commandTagOf, showStatement } from './replies.js'
 import type { SessionState } from './session-state.js'
 import {
   beginsTransaction,
@@ -212,12 +212,15 @@ export class Conversation {
     const filled = () => statement.sql.replace(/\$(\d+)/g, (_, number) => `'${values[number - 1]}'`)
     this.state.beforeStatement(statement, filled)
     const frames = yield* this.send({ ...exchange, statement, shown: showStatement(statement.sql, values) })
-    this.state.afterStatement(statement, () =>
-      JSON.stringify([
-        statement.sql,
-        values.map((value) => value?.toString('latin1')),
-        joinFrames(frames).toString('latin1'),
-      ]),
+    this.state.afterStatement(
+      statement,
+      () =>
+        JSON.stringify([
+          statement.sql,
+          values.map((value) => value?.toString('latin1')),
+          joinFrames(frames).toString('latin1'),
+        ]),
+      hasError(frames) || commandTagOf(frames) === 'ROLLBACK',
     )
     return frames
   }

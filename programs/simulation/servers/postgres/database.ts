@@ -2,9 +2,10 @@
 import { Backend, type PostgresAddress } from './backend.js'
 import { Baseline } from './baseline.js'
 import { unsupported } from './features.js'
-import { SCHEMA_CHANGES } from './instrumentation.js'
+import { PreemptionGates } from './gates.js'
+import { FIRST_XID, SCHEMA_CHANGES } from './instrumentation.js'
 import { type DatabaseSchema, quoteLiteral, readSchema } from './schema.js'
-import { parseDuration, type TimeoutSettings } from './session-state.js'
+import { parseDuration, type TimeoutSettings } from './timeouts.js'
 
 export const DATABASE_NAME = 'faultline'
 export const SUPERUSER = 'postgres'
@@ -34,6 +35,7 @@ export class Database {
   monitor!: Backend
   /** Reads the users' tables while transactions are open. */
   reader!: Backend
+  gates!: PreemptionGates
   /** As of the last time that no transaction was open. */
   schema: DatabaseSchema
   /** The value of the counter of schema changes to which `schema` belongs. */
@@ -86,6 +88,7 @@ export class Database {
     const index = this.spare.findIndex((each) => each.key === key)
     if (index >= 0) return this.spare.splice(index, 1)[0]!
     const backend = await Backend.open(this.address, parameters)
+    await this.gates.add(backend.pid)
     const [values] = await backend.run(`select ${TIMEOUTS.map((name) => `current_setting('${name}_timeout')`)}`)
     return {
       backend,
@@ -95,9 +98,17 @@ export class Database {
   }
 
   /** The connection must be as new, unless it is not reusable. */
-  release(pooled: PooledBackend, isReusable: boolean): void {
-    if (isReusable && !this.schema.features.hasCustomSettings) this.spare.push(pooled)
-    else pooled.backend.close()
+  async release(pooled: PooledBackend, isReusable: boolean): Promise<void> {
+    if (isReusable) this.spare.push(pooled)
+    else {
+      await this.gates.remove(pooled.backend.pid)
+      pooled.backend.close()
+    }
+  }
+
+  /** From now on, transaction ids count from that of the oldest open transaction. */
+  async startXids(): Promise<void> {
+    await this.monitor.query(`select setval('${FIRST_XID}', txid_snapshot_xmin(original_txid_current_snapshot()))`)
   }
 
   async noteSchemaChange(): Promise<void> {
@@ -129,6 +140,7 @@ export class Database {
     await this.admin.run(`insert into pg_db_role_setting
       select ${oidOf(DATABASE_NAME)}, setrole, setconfig from pg_db_role_setting where setdatabase = ${oidOf(TEMPLATE)}`)
     this.monitor = await openMonitor(this.address)
+    this.gates = new PreemptionGates(this.monitor)
     this.reader = await Backend.open(this.address, {
       ...OWN_SETTINGS,
       database: DATABASE_NAME,

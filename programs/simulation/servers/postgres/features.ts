@@ -1,6 +1,7 @@
 /** Recognises the SQL that is refused, that reads the clock, or that leaves state in a session. */
 import { ServerRefusal } from '../driver.js'
 import type { PostgresStatement } from './statements.js'
+import { type TimeoutChange, timeoutChangesIn } from './timeouts.js'
 
 const SHARED = 'its effect would outlast a run; put it in setup'
 const VARYING = 'its result differs between replays'
@@ -20,13 +21,10 @@ const REFUSED_COMMANDS: readonly (readonly [RegExp, string])[] = [
 
 /** Anywhere in a statement, or in a definition that it reaches. */
 const REFUSED_NAMES: readonly (readonly [RegExp, string])[] = [
-  [/\b(pg_sleep(?:_for|_until)?)\s*\(/, 'wait in the program, where time is simulated'],
-  [/\b(txid_\w+|pg_current_xact_id\w*|pg_current_snapshot|pg_export_snapshot|pg_current_wal_\w+)\s*\(/, VARYING],
-  [
-    /\b(pg_backend_pid|inet_(?:client|server)_port|pg_postmaster_start_time|gen_salt|uuid_generate_v1\w*)\s*\(/,
-    VARYING,
-  ],
-  [/\b(xmin|pg_stat_activity|pg_locks|pg_stat_(?:user|all)_\w+)\b/, VARYING],
+  [/\b(txid_status|pg_xact_\w+|pg_export_snapshot|pg_current_wal_\w+)\s*\(/, VARYING],
+  [/\b(inet_(?:client|server)_port|pg_postmaster_start_time|gen_salt|uuid_generate_v1\w*)\s*\(/, VARYING],
+  [/\b(pg_stat_activity|pg_locks|pg_stat_(?:user|all)_\w+)\b/, VARYING],
+  [/\b(xmax)\b(?![\s)]*(?:::\s*\w+[\s)]*)*(?:=|<>|!=|>)\s*(?:0|'0?'))/, `${VARYING}; compare it with 0 in SQL`],
   [/\b(pg_(?:terminate|cancel)_backend)\s*\(/, 'break connections with the fault callFailure'],
   [/\b(dblink\w*|pg_read_(?:binary_)?file|pg_ls_dir)\s*\(/, OUTSIDE],
   [/\b(create server|create foreign table)\b/, OUTSIDE],
@@ -37,8 +35,14 @@ const REFUSED_NAMES: readonly (readonly [RegExp, string])[] = [
   [/\b(pg_\w*(?:replication|logical)_\w+)\s*\(/, 'replication is not simulated'],
 ]
 
+/** Faultline replaces these in the text of a statement, and so cannot where that text is stored or quoted. */
+const REWRITTEN_NAME = /\b(xmin|pg_backend_pid)\b/
+const ONLY_IN_STATEMENTS = `${VARYING}, except directly in a statement of the program`
+const XID_FUNCTION = /\b(txid_current\w*|pg_current_xact_id\w*|pg_current_snapshot)\s*\(/
+
+const ADVANCING_CLOCK = /\b(clock_timestamp|statement_timestamp|timeofday|uuidv7)\s*\(/
 const CLOCK_FUNCTION =
-  /\b((?:now|clock_timestamp|statement_timestamp|transaction_timestamp|timeofday|uuidv7|moddatetime)\s*\(|age\s*\([^,]*\)|(?:current_(?:timestamp|date|time)|localtime(?:stamp)?)\b)/
+  /\b((?:now|clock_timestamp|statement_timestamp|transaction_timestamp|timeofday|uuidv7|moddatetime|pg_sleep_until)\s*\(|age\s*\([^,]*\)|(?:current_(?:timestamp|date|time)|localtime(?:stamp)?)\b)/
 const CLOCK_CONSTANT =
   /('now(?:\(\))?'|(?:date|timestamp|timestamptz|zone) '(?:today|tomorrow|yesterday)\b[^']*'|'(?:today|tomorrow|yesterday)\b[^']*'\s*::)/i
 
@@ -50,6 +54,12 @@ const SESSION_COMMAND =
   /^(set (?!local |constraints |transaction )|(reset|listen|unlisten|prepare|deallocate|fetch|move|close|discard|load)\b|declare\b.*\bwith hold\b)/
 const SESSION_LOCK = /\bpg_(?:try_)?advisory_(?:un)?lock/
 const CUSTOM_SETTING = /\bset_config\b|\bset\s+(?:local\s+|session\s+)?\w+\s*\.\s*\w+\s*(?:=|to\b)/
+const SETTING_NAME =
+  /\bset_config\s*\(\s*(?:'([\w.$]+)'\s*(?:::\s*\w+\s*)?,)?|\bset\s+(?:local\s+|session\s+)?("?\w+"?(?:\s*\.\s*"?\w+"?)+)\s*(?:=|to\b)|\bset\s+local\s+(?:\w+\.)*['%]/gi
+
+/** The custom settings that SQL sets, and those that it passes to `set_config`. A computed name is `undefined`. */
+export const settingNamesIn = (sql: string): (string | undefined)[] =>
+  [...sql.matchAll(SETTING_NAME)].map(([, quoted, plain]) => (quoted ?? plain)?.replace(/[\s"]/g, '').toLowerCase())
 
 export const unsupported = (feature: string, reason: string): ServerRefusal =>
   new ServerRefusal(`${feature} is not supported in a simulation: ${reason}`)
@@ -60,7 +70,8 @@ const wordsOf = (code: string): string[] => code.match(/[\p{L}_][\p{L}\d_$]*/gu)
 export interface SchemaDefinition {
   readonly name: string
   readonly text: string
-  readonly isFunction: boolean
+  /** A `setting` is a function's `SET` clause. */
+  readonly kind: 'body' | 'setting' | 'other'
 }
 
 /** Finds a pattern in a statement, or in the definitions that it reaches through the names that it mentions. */
@@ -101,22 +112,37 @@ export class SchemaFeatures {
   /** Whether a function may leave state in a session that no statement shows. */
   readonly hidesSessionState: boolean
   readonly hidesSessionLocks: boolean
-  readonly hasCustomSettings: boolean
-  /** Whether a function may catch an error that Faultline raises by cancelling its statement. */
-  readonly catchesErrors: boolean
+  /** Whether a function may set a setting that is not among `settingNames`. */
+  readonly computesSettingName: boolean
+  readonly settingNames: readonly string[]
+  readonly usesXids: boolean
+  private readonly hasAdvancingClock: boolean
   private readonly clock: UseFinder
+  private readonly rewritten: UseFinder
   private readonly refused: readonly (readonly [UseFinder, string])[]
   private readonly accepted = new WeakSet<PostgresStatement>()
+  private readonly definitions = new Map<string, SchemaDefinition[]>()
+  private readonly reached = new WeakMap<PostgresStatement, readonly SchemaDefinition[]>()
 
-  constructor(given: readonly SchemaDefinition[]) {
+  /** `undivided` names the routines whose statements are not interleaved. */
+  constructor(
+    given: readonly SchemaDefinition[],
+    private readonly undivided: ReadonlySet<string> = new Set(),
+  ) {
     const definitions = given.map((each) => ({ ...each, name: each.name.toLowerCase(), text: each.text.toLowerCase() }))
-    const bodies = definitions.filter(({ isFunction }) => isFunction).map(({ text }) => text)
+    for (const each of definitions) this.definitions.set(each.name, [...(this.definitions.get(each.name) ?? []), each])
+    const bodies = definitions.filter(({ kind }) => kind === 'body').map(({ text }) => text)
     const isUsed = (pattern: RegExp) => definitions.some(({ text }) => pattern.test(text))
-    this.hidesSessionState = isUsed(SETS_CONFIG) || bodies.some((text) => SESSION_COMMAND_IN_BODY.test(`;${text}`))
+    const settingNames = new Set(definitions.flatMap(({ text }) => settingNamesIn(text)))
+    this.computesSettingName = settingNames.delete(undefined)
+    this.settingNames = [...settingNames] as string[]
+    this.hidesSessionState =
+      this.computesSettingName || isUsed(SETS_CONFIG) || bodies.some((text) => SESSION_COMMAND_IN_BODY.test(`;${text}`))
     this.hidesSessionLocks = isUsed(SESSION_LOCK)
-    this.hasCustomSettings = isUsed(CUSTOM_SETTING)
-    this.catchesErrors = bodies.some(catchesLockErrors)
+    this.usesXids = isUsed(XID_FUNCTION)
+    this.hasAdvancingClock = isUsed(ADVANCING_CLOCK)
     this.clock = new UseFinder(new RegExp(`${CLOCK_FUNCTION.source}|${CLOCK_CONSTANT.source}`), definitions)
+    this.rewritten = new UseFinder(REWRITTEN_NAME, definitions)
     this.refused = REFUSED_NAMES.map(([pattern, reason]) => [new UseFinder(pattern, definitions), reason])
   }
 
@@ -127,6 +153,42 @@ export class SchemaFeatures {
   /** Names what makes the statement depend on the clock, if anything does. */
   clockUseOf({ sql, code }: PostgresStatement): string | undefined {
     return this.clock.find(code) ?? CLOCK_CONSTANT.exec(sql)?.[1]
+  }
+
+  /** Whether the time may be read as it passes within a transaction. */
+  readsAdvancingClock({ code }: PostgresStatement): boolean {
+    return this.hasAdvancingClock || ADVANCING_CLOCK.test(code)
+  }
+
+  /** The timeouts that its functions may turn on. Whether they do is not known, so one that they turn off stays. */
+  timeoutChangesOf(statement: PostgresStatement): TimeoutChange[] {
+    return this.reachedBy(statement)
+      .filter(({ text }) => text.includes('_timeout'))
+      .flatMap(({ text, kind }) =>
+        timeoutChangesIn(text).flatMap((change): TimeoutChange[] => {
+          if (!change.ms) return []
+          // The timer of the calling statement has already started.
+          return kind !== 'setting' ? [change] : change.name === 'lock' ? [{ ...change, scope: 'statement' }] : []
+        }),
+      )
+  }
+
+  undividedRoutinesOf(statement: PostgresStatement): string[] {
+    return this.reachedBy(statement).flatMap(({ name }) => (this.undivided.has(name) ? name : []))
+  }
+
+  /** Whether a function in the context of an error may catch it, if it is a deadlock or a lock timeout. */
+  mayCatchLockError(context: string): boolean {
+    return wordsOf(context.toLowerCase()).some((word) =>
+      this.definitions.get(word)?.some(({ kind, text }) => kind === 'body' && catchesLockErrors(text)),
+    )
+  }
+
+  /** For a query of `watch`, which is not rewritten. @throws ServerRefusal */
+  expectWatchable(statement: PostgresStatement): void {
+    this.expectSupported(statement)
+    const use = (REWRITTEN_NAME.exec(statement.code) ?? XID_FUNCTION.exec(statement.code))?.[1]
+    if (use !== undefined) throw unsupported(`${use}, in a query of watch,`, ONLY_IN_STATEMENTS)
   }
 
   /** @throws ServerRefusal */
@@ -141,7 +203,26 @@ export class SchemaFeatures {
       const use = finder.find(statement.code)
       if (use !== undefined) throw unsupported(use, reason)
     }
+    const { code } = statement
+    const isStored = /^(do|create|alter)\b/.test(code)
+    const use = this.rewritten.find(isStored ? code : code.replace(new RegExp(REWRITTEN_NAME, 'g'), ''))
+    if (use !== undefined) throw unsupported(use, ONLY_IN_STATEMENTS)
     this.accepted.add(statement)
+  }
+
+  /** The definitions that a statement may reach through the names that it and they mention. */
+  private reachedBy(statement: PostgresStatement): readonly SchemaDefinition[] {
+    const known = this.reached.get(statement)
+    if (known !== undefined) return known
+    const names = new Set(wordsOf(statement.code))
+    const reached: SchemaDefinition[] = []
+    for (const name of names)
+      for (const definition of this.definitions.get(name) ?? []) {
+        reached.push(definition)
+        for (const word of wordsOf(definition.text)) names.add(word)
+      }
+    this.reached.set(statement, reached)
+    return reached
   }
 }
 
@@ -163,10 +244,13 @@ export const changesSessionInvisibly = ({ code }: PostgresStatement): boolean =>
     ? SESSION_COMMAND_IN_BODY.test(code) || SETS_CONFIG.test(code) || SESSION_LOCK.test(code)
     : /^declare\b.*\bwith hold\b/.test(code)
 
+export const readsXids = ({ code }: PostgresStatement): boolean => /\bxmin\b/.test(code) || XID_FUNCTION.test(code)
+
 export const usesSessionLock = ({ code }: PostgresStatement): boolean => SESSION_LOCK.test(code)
 
 /** A custom setting stays defined after `DISCARD ALL`. */
-export const definesCustomSetting = ({ code }: PostgresStatement): boolean => CUSTOM_SETTING.test(code)
+export const definesCustomSetting = ({ code }: PostgresStatement): boolean =>
+  CUSTOM_SETTING.test(code) || settingNamesIn(code).length > 0
 
 /** Whether it changes statistics, storage or catalogs without firing an event trigger. */
 export const changesStorage = ({ code }: PostgresStatement): boolean =>

@@ -1,7 +1,8 @@
 /** Describes the state that idle sessions hold. */
 import { afterReady, type Backend, resultRowsOf } from './backend.js'
+import { OWN_SCHEMA } from './instrumentation.js'
 import type { DatabaseDump } from './observer.js'
-import { type DatabaseSchema, OWN_SCHEMA, quoteLiteral } from './schema.js'
+import { type DatabaseSchema, quoteLiteral } from './schema.js'
 import type { PostgresSession } from './session.js'
 import { encodeQuery } from './wire.js'
 
@@ -10,6 +11,13 @@ async function sequenceValuesOf(backend: Backend, sequences: readonly string[]):
   if (sequences.length === 0) return null
   backend.write(encodeQuery(`select ${OWN_SCHEMA}.sequence_values(array[${sequences.map(quoteLiteral)}])`))
   return resultRowsOf(await backend.receive(afterReady()))
+}
+
+/** The settings among `names` that exist in the session, with their values. */
+export async function settingValuesOf(backend: Backend, names: readonly string[]): Promise<unknown[]> {
+  if (names.length === 0) return []
+  return backend.run(`select distinct name, value from unnest(array[${names.map(quoteLiteral)}]) as name,
+    current_setting(name, true) as value where value is not null order by 1`)
 }
 
 /** Resolves with `undefined` if a session may hold state that cannot be read. */
@@ -27,6 +35,7 @@ export async function fingerprintSessions(
     state.fingerprint(),
     locks.get(backend.pid),
     await sequenceValuesOf(backend, Object.keys(sequences)),
+    await settingValuesOf(backend, [...features.settingNames, ...state.settingNames]),
   ])
   return JSON.stringify(await Promise.all(described))
 }

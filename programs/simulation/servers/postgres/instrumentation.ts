@@ -1,14 +1,70 @@
-/** What Faultline adds to the database: seeded random functions, and a counter of schema changes. */
-import { OWN_SCHEMA } from './schema.js'
+/** What Faultline adds to the database: repeatable random values and ids, preemption points, and a counter of schema changes. */
+
+/** Holds Faultline's own objects in the database. */
+export const OWN_SCHEMA = 'faultline_internal'
+
+export const PREEMPT = `${OWN_SCHEMA}.preempt`
+/** The SQLSTATE of the notice that announces a preemption point. */
+export const PREEMPTION_STATE = 'FL002'
+/** The first keys of advisory locks, whose second key is a process id. The gates use this one and the next. */
+export const GATE_KEY = 0x464c_0000
+export const BYPASS_KEY = GATE_KEY + 2
+
+/** The real transaction id that programs see as `XID_START`. */
+export const FIRST_XID = `${OWN_SCHEMA}.first_xid`
+/** Above every real id, so that an id is never translated twice. */
+const XID_START = 1_000_000_000
+const FROZEN_XID = 2
 
 /** A sequence, because its value survives a rollback and can be read and reset from outside. */
 const DRAW = `${OWN_SCHEMA}.draw()`
 const RANDOM_UUID = `overlay(overlay(${DRAW} placing '4' from 13) placing '8' from 17)::uuid`
 
 /** Built-in functions are called by id, so a replacement needs a new one. */
-const replaceBuiltIn = (name: string, type: string, body: string): string => `
-  alter function pg_catalog.${name}() rename to unseeded_${name};
-  create function pg_catalog.${name}() returns ${type} language sql as $$ select ${body} $$;`
+const replaceBuiltIn = (name: string, type: string, body: string, volatility = 'volatile', parameter = ''): string => `
+  alter function pg_catalog.${name}(${parameter}) rename to original_${name};
+  create function pg_catalog.${name}(${parameter}) returns ${type} language sql ${volatility} as $$ select ${body} $$;`
+
+const translateIds = (name: string, type: string): string =>
+  replaceBuiltIn(name, type, `${OWN_SCHEMA}.translate_xids(original_${name}()::text)::${type}`, 'stable')
+
+/** Transaction ids count from the first use in a run. Rows that are older look frozen. */
+const IDS = `
+  create function ${OWN_SCHEMA}.translate_xids(ids text) returns text language sql stable as $$
+    select string_agg(case when part[1] in (':', ',') then part[1]
+      else (part[1]::int8 + coalesce(${XID_START} - pg_sequence_last_value('${FIRST_XID}'), 0))::text end, '' order by i)
+    from regexp_matches(ids, '[0-9]+|.', 'g') with ordinality as parts (part, i) $$;
+  create function ${OWN_SCHEMA}.xmin(id xid) returns xid language sql stable as $$
+    select case when id::text::int8 >= ${XID_START} then id
+      when id::text::int8 < pg_sequence_last_value('${FIRST_XID}') then '${FROZEN_XID}'
+      else ${OWN_SCHEMA}.translate_xids(id::text)::xid end $$;
+  create function ${OWN_SCHEMA}.xmin(anyelement) returns anyelement language sql immutable as 'select $1';
+  create function pg_catalog.pg_backend_pid(int) returns int language sql stable as 'select $1';
+  ${['txid_current', 'txid_current_if_assigned'].map((name) => translateIds(name, 'int8')).join('')}
+  ${['pg_current_xact_id', 'pg_current_xact_id_if_assigned'].map((name) => translateIds(name, 'xid8')).join('')}
+  ${translateIds('txid_current_snapshot', 'txid_snapshot')}
+  ${translateIds('pg_current_snapshot', 'pg_snapshot')}`
+
+/** The server's half of `gates.ts`. A process without gates, as in `setup`, never waits. */
+const PREEMPTION = `
+  create function ${OWN_SCHEMA}.is_held(key int) returns bool language sql as $$
+    select case when pg_try_advisory_lock_shared(key, pg_backend_pid())
+      then not pg_advisory_unlock_shared(key, pg_backend_pid()) else true end $$;
+  create function ${OWN_SCHEMA}.await_gate(point text) returns void language plpgsql set lock_timeout = 0 as $$ begin
+    for gate in ${GATE_KEY}..${GATE_KEY + 1} loop
+      continue when not ${OWN_SCHEMA}.is_held(gate);
+      raise info using errcode = '${PREEMPTION_STATE}', message = point;
+      perform pg_advisory_lock_shared(gate, pg_backend_pid()), pg_advisory_unlock_shared(gate, pg_backend_pid());
+      return;
+    end loop;
+  end $$;
+  create function ${PREEMPT}(point text) returns bool language plpgsql as $$ begin
+    if not ${OWN_SCHEMA}.is_held(${BYPASS_KEY}) then perform ${OWN_SCHEMA}.await_gate(point); end if;
+    return false;
+  end $$;
+  ${replaceBuiltIn('pg_sleep', 'void', `${OWN_SCHEMA}.await_gate('sleep ' || least(greatest($1, 0), 1e9))`, 'strict', 'float8')}
+  ${replaceBuiltIn('pg_sleep_for', 'void', 'pg_sleep(extract(epoch from $1))', 'strict', 'interval')}
+  ${replaceBuiltIn('pg_sleep_until', 'void', 'pg_sleep_for($1 - clock_timestamp())', 'strict', 'timestamptz')}`
 
 /** Runs before `setup`, so that defaults and views refer to the replacements. */
 export const BEFORE_SETUP = `
@@ -16,6 +72,7 @@ export const BEFORE_SETUP = `
   grant usage on schema ${OWN_SCHEMA} to public;
   create sequence ${OWN_SCHEMA}.draws;
   create sequence ${OWN_SCHEMA}.schema_changes;
+  create sequence ${FIRST_XID};
   grant all on all sequences in schema ${OWN_SCHEMA} to public;
   create function ${DRAW} returns text language plpgsql as $$ begin
     if current_setting('transaction_read_only')::bool then
@@ -25,6 +82,8 @@ export const BEFORE_SETUP = `
   end $$;
   ${replaceBuiltIn('gen_random_uuid', 'uuid', RANDOM_UUID)}
   ${replaceBuiltIn('random', 'float8', `('x' || left(${DRAW}, 13))::bit(52)::int8::float8 / 2::float8 ^ 52`)}
+  ${IDS}
+  ${PREEMPTION}
 
   create function ${OWN_SCHEMA}.seed_extensions() returns void language plpgsql as $$
   declare f record;

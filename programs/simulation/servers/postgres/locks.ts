@@ -33,7 +33,9 @@ export async function replyUnlessBlocked(
   ) {
     const frames = await backend.poll(isComplete, pollMs)
     if (frames !== undefined) return frames
-    if ((await blockersOf(monitor, [backend.pid]))[0]!.length > 0) return undefined
+    const blockers = (await blockersOf(monitor, [backend.pid]))[0]!
+    // A backend that waits for the monitor is at a gate, and its notice is on the way.
+    if (blockers.length > 0 && !blockers.includes(monitor.pid)) return undefined
     waitedMs += pollMs
   }
   throw new ServerRefusal(`a statement still runs after ${STATEMENT_MS_MAX / 1000} s, and does not wait for a lock`)

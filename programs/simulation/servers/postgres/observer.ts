@@ -3,6 +3,7 @@ import type { Json } from '../../../../kernel/index.js'
 import { type ServerContents, ServerRefusal } from '../driver.js'
 import { afterReady, resultRowsOf, SqlError, type TextRow } from './backend.js'
 import type { Database } from './database.js'
+import { OWN_SCHEMA } from './instrumentation.js'
 import { replyUnlessBlocked } from './locks.js'
 import { showSqlValue } from './replies.js'
 import { TABLES_QUERY } from './schema.js'
@@ -40,7 +41,7 @@ export class DatabaseObserver {
       const statements = splitQuery(text)
       if (statements.length !== 1)
         throw new ServerRefusal(`expected watch.${name} to be one query, got ${statements.length}`)
-      database.schema.features.expectSupported(statements[0]!)
+      database.schema.features.expectWatchable(statements[0]!)
       return [name, `select coalesce(json_agg(watched.*), '[]') from (${statements[0]!.sql}\n) as watched;`]
     })
   }
@@ -74,7 +75,7 @@ export class DatabaseObserver {
     ]
     const rows = await monitor.query(`select null, unnest(array[${values}]) union all
       select pid, string_agg(lock, ',' order by lock) from pg_lock_status(), concat_ws(' ', classid, objid, objsubid, mode) as lock
-      where locktype = 'advisory' group by pid`)
+      where locktype = 'advisory' and pid <> pg_backend_pid() group by pid`)
     const entries = rows.filter(([pid]) => pid === null).map(([, value], i) => [names[i]!, value ?? null] as const)
     this.initial ??= new Map(entries)
     const isChanged = ([name, value]: readonly [string, string | null]) => this.initial!.get(name) !== value
@@ -83,6 +84,13 @@ export class DatabaseObserver {
       sequences: Object.fromEntries(entries.slice(schema.tables.length).filter(isChanged)) as Record<string, string>,
       locks: new Map(rows.flatMap(([pid, locks]) => (pid === null ? [] : [[Number(pid), locks!] as const]))),
     }
+  }
+
+  /** The next transaction id and the `xmin` of each row, as programs see them. No transaction may be open. */
+  async xids(): Promise<string> {
+    const { monitor, schema } = this.database
+    const writers = schema.tables.map(({ name }) => `array(select ${OWN_SCHEMA}.xmin(xmin) from only ${name})::text`)
+    return String(await monitor.query(`select array[${['pg_current_snapshot()::text', ...writers]}]`))
   }
 
   /** Leaves out the tables that are locked exclusively. */

@@ -11,13 +11,15 @@ import type {
   ServerOutput,
   ServerStep,
 } from '../driver.js'
+import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady } from './backend.js'
 import { type Pause, statementsIn } from './conversation.js'
 import type { Database } from './database.js'
-import { changesStorage } from './features.js'
+import { changesStorage, readsXids } from './features.js'
 import { fingerprintSessions } from './fingerprint.js'
+import { OWN_SCHEMA } from './instrumentation.js'
 import type { DatabaseObserver } from './observer.js'
-import { OWN_SCHEMA } from './schema.js'
+import { isInstrumentedBlock } from './rewrite.js'
 import { PostgresSession } from './session.js'
 import { beginsTransaction } from './statements.js'
 import { findWaits, WAIT_FAILURES } from './waits.js'
@@ -33,21 +35,14 @@ import {
   SYNC,
 } from './wire.js'
 
-const ASSUMPTIONS = {
-  always:
-    'runs each statement without interruption until it ends or waits for a lock, so races inside one statement were not explored; a query without ORDER BY returns one order',
-  clock:
-    'has a clock that shows the simulated time (option clock) plus 1 ms for each transaction; later times were not reached',
-  tie: 'gave the same now() to the transactions that were open when a statement first read its clock',
-  random: 'draws random values; the result covers one fixed stream of them',
-  timeout: 'ends a statement at its timeout only while it waits for a lock, and never ends an idle session',
-  locked: 'could not run a query of watch while its table was locked exclusively, so properties saw its earlier result',
-}
-
 /** The state of the driver that is not in its sessions. A replay takes it from the recording. */
 interface Progress {
   /** Whether the schema or a statement so far reads the clock. Until then, the order of BEGINs is irrelevant. */
   isTimed: boolean
+  /** Whether each step adds to the clock, because a statement so far may read it as it passes. */
+  isTimedByStep: boolean
+  /** Whether a statement so far may have read transaction ids. */
+  usesXids: boolean
   /** The milliseconds that transactions have added to the clock. */
   offsetMs: number
   schemaChanges: string
@@ -94,11 +89,19 @@ export class PostgresDriver implements ServerDriver {
     private readonly database: Database,
     private readonly observer: DatabaseObserver,
     private readonly clock: ServerClock | undefined,
-    watchReadsClock: boolean,
+    private readonly watchReadsClock: boolean,
   ) {
     const isTimed = clock !== undefined && (watchReadsClock || database.schema.features.readsClock)
     const { schemaChanges } = database.baseline
-    this.progress = { isTimed, offsetMs: 0, schemaChanges, schemaOrigin: '', contents: '' }
+    this.progress = {
+      isTimed,
+      isTimedByStep: false,
+      usesXids: false,
+      offsetMs: 0,
+      schemaChanges,
+      schemaOrigin: '',
+      contents: '',
+    }
   }
 
   static async create(
@@ -107,6 +110,7 @@ export class PostgresDriver implements ServerDriver {
     const driver = new PostgresDriver(...args)
     const log = new StepLog()
     log.assumptions.add(ASSUMPTIONS.always)
+    if (driver.watchReadsClock) log.assumptions.add(ASSUMPTIONS.timedWatch)
     driver.initial = await driver.observe(log, { outputs: [], actions: [], activity: [] }, '')
     driver.start = { ...driver.progress }
     return driver
@@ -115,7 +119,9 @@ export class PostgresDriver implements ServerDriver {
   async apply(input: ServerInput, origin: string): Promise<ServerStep> {
     const log = new StepLog()
     this.isDamaged = true
-    const step = await this.observe(log, await this.perform(input, log), origin)
+    const effects = await this.perform(input, log)
+    if (this.watchReadsClock) this.clock!.set(input.nowMs + this.progress.offsetMs)
+    const step = await this.observe(log, effects, origin)
     this.isDamaged = false
     return step
   }
@@ -167,8 +173,8 @@ export class PostgresDriver implements ServerDriver {
     if (!log.isLocal) for (const session of sessions) await this.notify(session, log)
     const { actions, blockers } = await findWaits(this.database.monitor, sessions)
     const { session, outputs, activity } = log
-    if (session?.blocked !== undefined) {
-      const text = session.blocked.shown ?? (session.blocked.isAutocommit ? 'autocommit' : 'prepares a statement')
+    if (session?.awaitsLock) {
+      const text = session.runningText(session.blocked!)
       activity.push({ connection: session.name, text, outcome: `waits for ${blockers.get(session)!.join(' and ')}` })
     }
     if (session?.pause === 'before-commit' && activity.length > 0) {
@@ -185,6 +191,11 @@ export class PostgresDriver implements ServerDriver {
     const statements = statementsIn(frames)
     if (log.recorded === undefined) this.inspect(frames, log)
     if (statements.some(changesStorage)) await database.noteSchemaChange()
+    const usesXids =
+      log.recorded?.progress.usesXids ?? (database.schema.features.usesXids || statements.some(readsXids))
+    const startsXids = usesXids && !this.progress.usesXids
+    if (startsXids) await database.startXids()
+    this.progress.usesXids ||= usesXids
     if (!this.sessions.has(connection)) {
       const pooled = await database.acquire(decodeStartup(Buffer.from(opening, 'latin1')))
       this.sessions.set(connection, new PostgresSession(connection, opening, pooled, database))
@@ -195,7 +206,8 @@ export class PostgresDriver implements ServerDriver {
     // A statement that was prepared earlier is not among `statements`.
     const executions = frames.filter(({ type }) => type === 'Q' || type === 'B').length
     const isBegin = statements.length === 1 && executions <= 1 && statements.every(beginsTransaction)
-    log.isLocal = isBegin && !session.isOpen && !this.progress.isTimed
+    // A transaction holds back notifications, so the BEGIN of a listener does not commute with them.
+    log.isLocal = isBegin && !session.isOpen && !this.progress.isTimed && !startsXids && !this.mayListen(session)
     log.begins = !session.isOpen
     session.accept(frames, log.isDivisible)
     return session
@@ -205,7 +217,17 @@ export class PostgresDriver implements ServerDriver {
   private inspect(frames: readonly Frame[], log: StepLog): void {
     const { features } = this.database.schema
     const statements = statementsIn(frames)
-    for (const statement of statements) features.expectSupported(statement)
+    for (const statement of statements) {
+      const { code } = statement
+      features.expectSupported(statement)
+      this.progress.isTimedByStep ||= features.readsAdvancingClock(statement)
+      for (const name of features.undividedRoutinesOf(statement))
+        log.assumptions.add(ASSUMPTIONS.undivided(`${name}()`))
+      if (/^do\b/.test(code) && !isInstrumentedBlock(statement))
+        log.assumptions.add(ASSUMPTIONS.undivided('a DO block'))
+      if (/\bcreate (or replace )?(function|procedure)\b/.test(code)) log.assumptions.add(ASSUMPTIONS.newRoutine)
+      if (/\bpg_backend_pid\b/.test(code)) log.assumptions.add(ASSUMPTIONS.processId)
+    }
     if (this.progress.isTimed) return
     const values = frames.flatMap((frame) => (frame.type === 'B' ? readBind(frame).values : []))
     const use =
@@ -228,10 +250,14 @@ export class PostgresDriver implements ServerDriver {
   private async run(session: PostgresSession, nowMs: number, log: StepLog, kind = 'run'): Promise<void> {
     const { name: connection, state } = session
     const { recorded } = log
-    if (log.begins && this.progress.isTimed) this.progress.offsetMs++
+    const { progress } = this
+    if (progress.isTimed && (log.begins || progress.isTimedByStep)) progress.offsetMs++
+    const sleepMs = session.preemption?.sleepMs
+    if (progress.isTimed && sleepMs && kind === 'run')
+      progress.offsetMs = Math.max(progress.offsetMs, session.blockedAt.clockMs + sleepMs - nowMs)
     const hasTimeout = () => Object.values(state.timeouts).some(Boolean)
     // The server's own timers compare with the clock, and must not find that they have expired.
-    const clockMs = session.blocked && hasTimeout() ? session.blockedAt.clockMs : nowMs + this.progress.offsetMs
+    const clockMs = session.blocked && hasTimeout() ? session.blockedAt.clockMs : nowMs + progress.offsetMs
     log.clockMs = recorded?.clockMs ?? clockMs
     log.session = session
     this.clock?.set(log.clockMs)
@@ -240,10 +266,12 @@ export class PostgresDriver implements ServerDriver {
       if (hasTimeout()) log.assumptions.add(ASSUMPTIONS.timeout)
     }
     const mayBlock = recorded?.blocks ?? this.sessions.size > 1
-    const reply = await session.advance({ mayBlock, recorded, report }, WAIT_FAILURES[kind])
+    const assume = (assumption: string) => void log.assumptions.add(assumption)
+    const reply = await session.advance({ mayBlock, recorded, report, assume }, WAIT_FAILURES[kind])
     if (session.blocked !== undefined) {
       session.blockedAt = { nowMs, clockMs: log.clockMs }
-      const { lock, statement } = state.timeouts
+      const { statement } = state.timeouts
+      const lock = session.awaitsLock && state.timeouts.lock
       if ((lock || statement) && this.clock === undefined) throw missingClock(`${lock ? 'lock' : 'statement'}_timeout`)
     }
     if (reply === undefined) return
@@ -261,8 +289,12 @@ export class PostgresDriver implements ServerDriver {
     this.sessions.delete(name)
   }
 
+  private mayListen({ state }: PostgresSession): boolean {
+    return state.mayListen || this.database.schema.features.hidesSessionState
+  }
+
   private async notify(session: PostgresSession, log: StepLog): Promise<void> {
-    if (session.isOpen || !(session.state.mayListen || this.database.schema.features.hidesSessionState)) return
+    if (session.isOpen || !this.mayListen(session)) return
     const frames = await session.takeNotifications()
     if (frames.length === 0) return
     log.outputs.push({ connection: session.name, bytes: joinFrames(frames).toString('latin1'), isReply: false })
@@ -293,7 +325,8 @@ export class PostgresDriver implements ServerDriver {
     return {
       ...effects,
       data,
-      fingerprint: settled?.fingerprint,
+      // The results of a timed `watch` do not follow from the contents.
+      fingerprint: settled?.fingerprint?.concat(this.watchReadsClock ? JSON.stringify(data) : ''),
       // A transaction keeps the time at which it began, and a wait its deadline.
       readsClock: progress.isTimed || (session?.isOpen === true && (log.begins || memo.blocks)),
       isLocal: log.isLocal,
@@ -315,8 +348,10 @@ export class PostgresDriver implements ServerDriver {
     if (log.begins && progress.isTimed && digest === progress.contents) progress.offsetMs--
     progress.contents = digest
     const own = await fingerprintSessions(sessions, database.schema, dump)
+    const time = [progress.isTimed, progress.isTimedByStep, progress.offsetMs]
+    const xids = progress.usesXids ? await this.observer.xids() : ''
     return {
-      fingerprint: own === undefined ? undefined : `${contents} ${progress.isTimed} ${progress.offsetMs} ${own}`,
+      fingerprint: own === undefined ? undefined : `${contents} ${time} ${xids} ${own}`,
       unlocked: sessions.filter(({ backend }) => !dump.locks.has(backend.pid)).map(({ name }) => name),
     }
   }

@@ -3,18 +3,23 @@ import { abbreviate } from './features.js'
 import { type Frame, makeErrorFrame, makeFrame, readColumns, readErrorFields, readValues } from './wire.js'
 
 const TEXT_TYPE = 25
+/** What the handshake tells every client, which may use it to recognise its own notifications. */
+const OWN_PROCESS_ID = 1
 const STATEMENT_WIDTH_MAX = 200
 const VALUE_WIDTH_MAX = 40
 const OUTCOME_WIDTH_MAX = 160
 const ROWS_SHOWN_MAX = 3
 
-/** Masks the ids of processes, transactions and tables. Types that the program created, above `lastOid`, appear as text. */
-export function maskFrame(frame: Frame, lastOid: number): Frame {
+/**
+ * Masks the ids of processes, transactions and tables. Types that the program created, above `lastOid`, appear as text.
+ * @param pid the process that sent the frame
+ */
+export function maskFrame(frame: Frame, lastOid: number, pid: number): Frame {
   const { type, body } = frame
   const maskType = (at: number): void => {
     if (body.readUInt32BE(at) > lastOid) body.writeUInt32BE(TEXT_TYPE, at)
   }
-  if (type === 'A') body.writeInt32BE(0)
+  if (type === 'A') body.writeInt32BE(body.readInt32BE(0) === pid ? OWN_PROCESS_ID : 0)
   if (type === 't') for (let at = 2; at < body.length; at += 4) maskType(at)
   if (type === 'T')
     for (const { at } of readColumns(frame)) {
@@ -54,6 +59,13 @@ export function showStatement(sql: string, values: readonly (Buffer | null)[] = 
   return shown.length === 0 ? start : `${start} with ${abbreviate(shown.join(', '), STATEMENT_WIDTH_MAX / 2)}`
 }
 
+/** Such as `UPDATE 2`; empty after an error. */
+export const commandTagOf = (frames: readonly Frame[]): string =>
+  frames
+    .findLast(({ type }) => type === 'C')
+    ?.body.toString()
+    .slice(0, -1) ?? ''
+
 /** The error, the rows or the command tag of one statement; `undefined` if it only repeats the statement. */
 export function showOutcome(frames: readonly Frame[]): string | undefined {
   const error = frames.find(({ type }) => type === 'E')
@@ -72,11 +84,7 @@ export function showOutcome(frames: readonly Frame[]): string | undefined {
   )
   if (rows.length > 0)
     return abbreviate(`${rows.length > 1 ? `${rows.length} rows: ` : ''}${shown.join(', ')}`, OUTCOME_WIDTH_MAX)
-  const tag =
-    frames
-      .findLast(({ type }) => type === 'C')
-      ?.body.toString()
-      .slice(0, -1) ?? ''
+  const tag = commandTagOf(frames)
   const count = / (\d+)$/.exec(tag)?.[1]
   if (count !== undefined) return count === '0' ? 'no rows' : `${count} ${count === '1' ? 'row' : 'rows'}`
   return tag === 'ROLLBACK' ? 'rolled back' : undefined

@@ -56,7 +56,7 @@ async function runSql(text: string, source: string, backend: Backend, hasClock: 
 }
 
 function expectNoRemoteAccess(code: string, source: string): void {
-  const use = /\b(dblink\w*(?=\s*\()|^create subscription|pg_sleep\w*(?=\s*\())/.exec(code)?.[1]
+  const use = /\b(dblink\w*(?=\s*\()|^create subscription)/.exec(code)?.[1]
   if (use !== undefined) throw new ServerRefusal(`${use} in ${source} is not supported in a simulation; remove it`)
 }
 

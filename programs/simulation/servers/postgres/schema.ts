@@ -1,9 +1,8 @@
 /** Reads the tables, sequences and definitions of the database. */
-import type { Backend } from './backend.js'
-import { SchemaFeatures } from './features.js'
-
-/** Holds Faultline's own objects in the database. */
-export const OWN_SCHEMA = 'faultline_internal'
+import { type Backend, SqlError } from './backend.js'
+import { type SchemaDefinition, SchemaFeatures } from './features.js'
+import { OWN_SCHEMA } from './instrumentation.js'
+import { hasPreemptions, instrumentPlpgsql, instrumentSql } from './routines.js'
 
 export interface SchemaTable {
   readonly oid: number
@@ -20,6 +19,8 @@ export interface DatabaseSchema {
   /** Whether sessions hold state that others cannot read: temporary objects, or cached values of sequences. */
   readonly isOpaque: boolean
   readonly features: SchemaFeatures
+  /** The names of the functions that may read or write. */
+  readonly callees: ReadonlySet<string>
 }
 
 const NAME = `format('%I.%I', n.nspname, c.relname)`
@@ -36,11 +37,22 @@ export const TABLES_QUERY = `select c.oid, ${NAME},
 /** The objects that `initdb` creates have lower ids. */
 const FIRST_USER_OID = 16_384
 
+const SYNTAX_ERROR = '42601'
+
+const ROUTINES = `pg_proc p join pg_namespace n on n.oid = pronamespace join pg_language l on l.oid = prolang
+  where p.oid >= ${FIRST_USER_OID} and ${IS_USERS} and lanname not in ('c', 'internal')`
+
+/** A function that is not volatile has one snapshot, and takes no row locks. A deferred trigger runs in the commit. */
+const ROUTINES_QUERY = `select p.oid, lower(proname), lanname, prosrc, provolatile = 'v',
+    prokind = 'p' or exists (select from pg_trigger where tgfoid = p.oid and tgdeferrable),
+    case when prosrc = '' then pg_get_functiondef(p.oid) ~ ';.*;' end
+  from ${ROUTINES} and provolatile <> 'i' order by 1`
+
 const DEFINITIONS_QUERY = `
-  select proname, coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)) || ' ' || coalesce(pg_get_expr(proargdefaults, 0), ''), 't'
-    from pg_proc p join pg_namespace n on n.oid = pronamespace join pg_language l on l.oid = prolang
-    where p.oid >= ${FIRST_USER_OID} and ${IS_USERS} and lanname not in ('c', 'internal')
-  union all select relname, text, 'f' from ${RELATIONS} join (
+  select proname, coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)) || ' ' || coalesce(pg_get_expr(proargdefaults, 0), ''), 'body'
+    from ${ROUTINES}
+  union all select proname, 'set ' || unnest(proconfig), 'setting' from ${ROUTINES}
+  union all select relname, text, 'other' from ${RELATIONS} join (
     select adrelid, pg_get_expr(adbin, adrelid) from pg_attrdef
     union all select conrelid, pg_get_constraintdef(oid) from pg_constraint where contype = 'c'
     union all select tgrelid, pg_get_triggerdef(oid) from pg_trigger where not tgisinternal
@@ -59,20 +71,54 @@ const OPAQUE_QUERY = `select exists (select from pg_sequence where seqcache > 1)
   or exists (select from pg_depend d join pg_namespace n on n.oid = refobjid
              where refclassid = 'pg_namespace'::regclass and nspname ~ '^pg_temp_')`
 
-/** Must not be called while a transaction may hold exclusive locks. */
+/** Changes the catalog itself, which keeps the function's attributes and fires no event trigger. */
+async function replaceBody(monitor: Backend, oid: string, body: string): Promise<void> {
+  await monitor.run(`update pg_proc set prosrc = ${quoteLiteral(body)} where oid = ${oid}`)
+}
+
+/** Other errors say only that a type is not on the monitor's search path. */
+const hasValidSyntax = (monitor: Backend, oid: string): Promise<boolean> =>
+  monitor.run(`select plpgsql_validator(${oid})`).then(
+    () => true,
+    (error) => error instanceof SqlError && error.fields.C !== SYNTAX_ERROR,
+  )
+
+/** Adds preemption points to the routines that lack them. `undivided` are those that cannot have any. */
+async function instrumentRoutines(monitor: Backend): Promise<{ callees: Set<string>; undivided: Set<string> }> {
+  const routines = (await monitor.run(ROUTINES_QUERY)) as [string, string, string, string, ...(string | null)[]][]
+  const callees = new Set(routines.map(([, name]) => name))
+  const undivided = new Set<string>()
+  for (const [oid, name, language, body, isVolatile, precedesCommit, isLongAtomic] of routines) {
+    if (isVolatile !== 't' || hasPreemptions(body)) continue
+    const instrument = { plpgsql: instrumentPlpgsql, sql: instrumentSql }[language]
+    if (instrument === undefined || isLongAtomic === 't') undivided.add(name)
+    const changed = instrument?.({ name, body, precedesCommit: precedesCommit === 't' }, callees) ?? body
+    if (changed === body) continue
+    await replaceBody(monitor, oid, changed)
+    if (language === 'sql' || (await hasValidSyntax(monitor, oid))) continue
+    await replaceBody(monitor, oid, body)
+    undivided.add(name)
+  }
+  return { callees, undivided }
+}
+
+/** Also instruments new routines. Must not be called while a transaction may hold exclusive locks. */
 export async function readSchema(monitor: Backend): Promise<DatabaseSchema> {
   const tables = await monitor.run(TABLES_QUERY)
   const sequences = await monitor.run(
     `select ${NAME} from ${RELATIONS} where c.relkind = 'S' and ${IS_USERS} order by 1`,
   )
+  const { callees, undivided } = await instrumentRoutines(monitor)
   const definitions = await monitor.run(DEFINITIONS_QUERY)
   return {
     tables: tables.map(([oid, name, columns]) => ({ oid: Number(oid), name: name!, columns: columns ?? '' })),
     sequences: [`${OWN_SCHEMA}.draws`, ...sequences.map(([name]) => name!)],
     isOpaque: (await monitor.run(OPAQUE_QUERY))[0]![0] === 't',
     features: new SchemaFeatures(
-      definitions.map(([name, text, kind]) => ({ name: name!, text: text!, isFunction: kind === 't' })),
+      definitions.map(([name, text, kind]) => ({ name, text, kind }) as SchemaDefinition),
+      undivided,
     ),
+    callees,
   }
 }
 

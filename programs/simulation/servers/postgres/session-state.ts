@@ -1,62 +1,73 @@
 /** Tracks what a session keeps between transactions, from the statements that it runs. */
-import { changesSession, changesSessionInvisibly, definesCustomSetting, usesSessionLock } from './features.js'
+import {
+  changesSession,
+  changesSessionInvisibly,
+  definesCustomSetting,
+  type SchemaFeatures,
+  settingNamesIn,
+  usesSessionLock,
+} from './features.js'
 import type { PostgresStatement } from './statements.js'
-
-export type TimeoutSettings = Readonly<Record<string, number>>
-
-const TIMEOUT_NAME = '(lock|statement|transaction|idle_in_transaction_session|idle_session)_timeout'
-const SET_TIMEOUT = new RegExp(`\\bset\\s+(local\\s+|session\\s+)?"?${TIMEOUT_NAME}"?\\s*(?:=|to)\\s*'?([^';]*)`, 'i')
-const CONFIGURE_TIMEOUT = new RegExp(
-  `\\bset_config\\s*\\(\\s*'${TIMEOUT_NAME}'\\s*,\\s*'?([^',]*)'?[^,]*,\\s*('?t)?`,
-  'i',
-)
-const UNIT_MS: Readonly<Record<string, number>> = { us: 0.001, s: 1e3, min: 6e4, h: 36e5, d: 864e5 }
-
-/** `undefined` for `DEFAULT`. A value that cannot be read counts as the shortest timeout. */
-export function parseDuration(text: string): number | undefined {
-  if (/^\s*default\s*$/i.test(text)) return undefined
-  const [, amount = 1, unit = ''] = /^\s*([\d.]+)\s*([a-z]*)/.exec(text) ?? []
-  return Math.ceil(Number(amount) * (UNIT_MS[unit] ?? 1))
-}
+import { SessionTimeouts, type TimeoutSettings, timeoutChangesIn } from './timeouts.js'
 
 export class SessionState {
-  /** Whether the session may hold state that `fingerprint` lacks. */
-  isOpaque = false
   mayListen = false
   isReusable = true
   /** The Parse message of each named statement. */
   readonly prepared = new Map<string, string>()
+  /** Settings to read from the session. Even after `SET LOCAL` or a rollback, a custom one is empty instead of missing. */
+  readonly settingNames = new Set<string>()
+  private hidesState = false
+  /** Whether the number of lock calls of a statement depended on rows. */
+  private hidesLockCount = false
   /** Whole transactions that changed the session, since a rollback or a savepoint decides what remains of a change. */
   private changes: string[] = []
   /** The calls that took or released advisory locks. The server does not show how often a lock is held. */
   private lockCalls: string[] = []
   private transaction: string[] = []
   private hasChanged = false
-  private sessionTimeouts: TimeoutSettings = {}
-  private localTimeouts: TimeoutSettings = {}
+  private readonly timeoutSettings: SessionTimeouts
 
-  constructor(private readonly defaultTimeouts: TimeoutSettings) {}
+  constructor(
+    defaultTimeouts: TimeoutSettings,
+    private readonly features: () => SchemaFeatures,
+  ) {
+    this.timeoutSettings = new SessionTimeouts(defaultTimeouts)
+  }
 
-  /** In milliseconds, by the name of the setting without `_timeout`; 0 if it is off. */
+  /** Whether the session may hold state that `fingerprint` lacks. */
+  get isOpaque(): boolean {
+    return this.hidesState || this.hidesLockCount
+  }
+
   get timeouts(): TimeoutSettings {
-    return { ...this.defaultTimeouts, ...this.sessionTimeouts, ...this.localTimeouts }
+    return this.timeoutSettings.current
   }
 
   /** `filled` is the statement with its parameters. */
   beforeStatement(statement: PostgresStatement, filled: () => string): void {
-    this.isOpaque ||= changesSessionInvisibly(statement)
+    this.hidesState ||= changesSessionInvisibly(statement)
     this.mayListen ||= /\blisten\b/.test(statement.code)
-    this.isReusable &&= !definesCustomSetting(statement)
-    if (/^(reset all|discard all)/.test(statement.code)) this.sessionTimeouts = {}
-    if (/_timeout|set_config/i.test(statement.sql)) this.noteTimeout(filled())
+    if (definesCustomSetting(statement)) {
+      this.isReusable = false
+      for (const name of settingNamesIn(filled()))
+        if (name === undefined) this.hidesState = true
+        else this.settingNames.add(name)
+    }
+    const own = /_timeout|set_config/i.test(statement.sql) ? timeoutChangesIn(filled()) : []
+    // The body of a new function has not run yet.
+    const changes = /^(create|alter)\b/.test(statement.code) ? [] : own
+    this.timeoutSettings.beforeStatement(statement, [...changes, ...this.features().timeoutChangesOf(statement)])
   }
 
-  /** `exchange` has the exact request and reply. */
-  afterStatement(statement: PostgresStatement, exchange: () => string): void {
+  /** `exchange` has the exact request and reply. `isUndone` if the statement failed or rolled back. */
+  afterStatement(statement: PostgresStatement, exchange: () => string, isUndone: boolean): void {
+    this.timeoutSettings.afterStatement(statement, isUndone)
     const isChange = changesSession(statement)
     const isLockCall = usesSessionLock(statement)
     this.hasChanged ||= isChange
     if (isLockCall) this.lockCalls.push(exchange())
+    this.hidesLockCount ||= isLockCall && /\bfrom\b/.test(statement.code)
     if (isChange || /^(commit|end|rollback|abort|savepoint|release)\b/.test(statement.code))
       this.transaction.push(exchange())
   }
@@ -68,7 +79,7 @@ export class SessionState {
     if (this.hasChanged && change !== this.changes.at(-1)) this.changes.push(change)
     this.transaction = []
     this.hasChanged = false
-    this.localTimeouts = {}
+    this.timeoutSettings.afterTransaction(hasFailed)
   }
 
   fingerprint(): unknown {
@@ -78,18 +89,6 @@ export class SessionState {
   /** Called when the session holds no advisory lock. */
   forgetLockCalls(): void {
     this.lockCalls = []
-  }
-
-  private noteTimeout(sql: string): void {
-    const set = SET_TIMEOUT.exec(sql)
-    const configured = CONFIGURE_TIMEOUT.exec(sql)
-    const reset = new RegExp(`^\\s*reset\\s+${TIMEOUT_NAME}`, 'i').exec(sql)
-    const name = (set?.[2] ?? configured?.[1] ?? reset?.[1])?.toLowerCase()
-    if (name === undefined) return
-    const change = {
-      [name]: parseDuration(set?.[3] ?? configured?.[2] ?? 'default') ?? this.defaultTimeouts[name] ?? 0,
-    }
-    if (/local/i.test(set?.[1] ?? '') || configured?.[3]) this.localTimeouts = { ...this.localTimeouts, ...change }
-    else this.sessionTimeouts = { ...this.sessionTimeouts, ...change }
+    this.hidesLockCount = false
   }
 }

@@ -1,12 +1,17 @@
 /** The real connection behind one simulated connection. It runs a request until it ends, pauses or waits for a lock. */
-import { afterReady, type Backend } from './backend.js'
+import { ASSUMPTIONS } from './assumptions.js'
+import { afterReady, type Backend, type CompletionTest } from './backend.js'
 import { Conversation, type Exchange, type Pause, type RequestScript } from './conversation.js'
 import type { Database, PooledBackend } from './database.js'
 import { catchesLockErrors, unsupported } from './features.js'
+import { settingValuesOf } from './fingerprint.js'
+import { announcesPreemption, type PreemptionPoint, readPreemption } from './gates.js'
 import { REFUSAL_STATE } from './instrumentation.js'
 import { holdsWriteLocks, replyUnlessBlocked } from './locks.js'
-import { maskFrame, showOutcome } from './replies.js'
+import { commandTagOf, maskFrame, showOutcome } from './replies.js'
+import { DO_BLOCK, rewriteRequest } from './rewrite.js'
 import { SessionState } from './session-state.js'
+import { soleCalleeOf } from './statements.js'
 import {
   type ErrorFields,
   encodeFrame,
@@ -18,6 +23,8 @@ import {
 } from './wire.js'
 
 const QUERY_CANCELED = '57014'
+/** For one statement of the program. A loop or a trigger on many rows would otherwise make runs arbitrarily long. */
+const PREEMPTIONS_MAX = 24
 const DISCARD = encodeQuery('discard all')
 /** A Parse that fails aborts an implicit transaction, which the Sync would otherwise commit. */
 const ABORT = Buffer.concat([encodeFrame('P', '\0!\0\0\0'), SYNC, encodeQuery('rollback'), DISCARD])
@@ -30,13 +37,27 @@ export interface SessionRun {
   readonly recorded?: { readonly pause: Pause | undefined } | undefined
   /** Called for each statement that ends. */
   report(text: string, outcome: string | undefined): void
+  assume(assumption: string): void
 }
+
+/** Whether nothing that others can notice has run before the first point of an exchange. */
+function startsAt({ statement, isAutocommit }: Exchange, { routine }: PreemptionPoint): boolean {
+  if (statement === undefined) return isAutocommit === true
+  if (/^(commit|end)\b/.test(statement.code)) return true
+  return routine === (/^do\b/.test(statement.code) ? DO_BLOCK : soleCalleeOf(statement))
+}
+
+const locksSeveralRows = (code: string, tag: string): boolean =>
+  Number(/ (\d+)$/.exec(tag)?.[1]) > 1 &&
+  (/^(INSERT|UPDATE|DELETE|MERGE)/.test(tag) || /\bfor (no key )?update\b(?!.*\b(skip locked|nowait)\b)/.test(code))
 
 export class PostgresSession {
   readonly backend: Backend
   readonly state: SessionState
-  /** Set while it waits for a lock, or has got it and has not continued. Its process is then stopped. */
+  /** Set while it waits for a lock or at a gate, or has got the lock and has not continued. Its process is then stopped. */
   blocked: Exchange | undefined
+  /** Set while it waits at a gate. */
+  preemption: PreemptionPoint | undefined
   pause: Pause | undefined
   /** The simulated time, and the reading of the server's clock, at which it began to wait. */
   blockedAt = { nowMs: 0, clockMs: 0 }
@@ -44,6 +65,9 @@ export class PostgresSession {
   isAbandoned = false
   private readonly conversation: Conversation
   private script: RequestScript | undefined
+  /** The last preemption point that the current exchange has passed, and the number that it has reached. */
+  private passed: PreemptionPoint | undefined
+  private preemptionCount = 0
 
   constructor(
     readonly name: string,
@@ -52,7 +76,7 @@ export class PostgresSession {
     private readonly database: Database,
   ) {
     this.backend = pooled.backend
-    this.state = new SessionState(pooled.timeouts)
+    this.state = new SessionState(pooled.timeouts, () => database.schema.features)
     this.conversation = new Conversation(this.state)
   }
 
@@ -62,6 +86,17 @@ export class PostgresSession {
 
   get isOpen(): boolean {
     return this.isBusy || this.conversation.isInTransaction
+  }
+
+  get awaitsLock(): boolean {
+    return this.blocked !== undefined && this.preemption === undefined
+  }
+
+  /** For traces: the innermost statement that has started. */
+  runningText({ shown, isAutocommit }: Exchange): string {
+    const { passed } = this
+    if (passed === undefined) return shown ?? (isAutocommit ? 'autocommit' : 'prepares a statement')
+    return passed.sleepMs === undefined ? `in ${passed.routine}: ${passed.text}` : 'wakes from its sleep'
   }
 
   accept(request: readonly Frame[], isDivisible: boolean): void {
@@ -83,12 +118,15 @@ export class PostgresSession {
         next = this.script!.next()
         continue
       }
-      const frames = await this.exchange(value, run.mayBlock, this.blocked && failure)
+      const frames = await this.exchange(value, run, this.blocked && failure)
       if (frames === undefined) return undefined
+      if (this.passed !== undefined) run.report(this.runningText(value), undefined)
+      this.passed = undefined
+      if (value.statement !== undefined && locksSeveralRows(value.statement.code, commandTagOf(frames)))
+        run.assume(ASSUMPTIONS.severalRows(value.statement.sql))
       const outcome = showOutcome(frames)
       const isNotable = frames.some(({ type }) => type === 'E') || isResumed
-      if (value.shown !== undefined) run.report(value.shown, outcome)
-      else if (isNotable) run.report(value.isAutocommit ? 'autocommit' : 'prepares a statement', outcome)
+      if (value.shown !== undefined || isNotable) run.report(this.runningText(value), outcome)
       isResumed = false
       next = this.script!.next(frames)
     }
@@ -100,7 +138,7 @@ export class PostgresSession {
   async takeNotifications(): Promise<Frame[]> {
     this.backend.write(SYNC)
     const frames = await this.backend.receive(afterReady())
-    return frames.filter(({ type }) => type === 'A').map((frame) => maskFrame(frame, 0))
+    return frames.filter(({ type }) => type === 'A').map((frame) => maskFrame(frame, 0, this.backend.pid))
   }
 
   /** Rolls back, frees all locks, and returns the connection to the pool. */
@@ -111,8 +149,20 @@ export class PostgresSession {
       backend.signal('SIGCONT')
     }
     backend.write(isOpen ? ABORT : DISCARD)
-    await backend.receive(afterReady((blocked?.readyCount ?? 0) + (isOpen ? 3 : 1)))
-    this.database.release(this.pooled, this.state.isReusable)
+    const isComplete = afterReady((blocked?.readyCount ?? 0) + (isOpen ? 3 : 1))
+    const { gates } = this.database
+    // A routine may catch the cancellation, and go on.
+    while (!Array.isArray(await this.receive(isComplete))) await gates.open(backend.pid)
+    await gates.setBypass(backend.pid, false)
+    await this.database.release(this.pooled, await this.isAsNew())
+  }
+
+  /** A custom setting stays defined after `DISCARD ALL`. */
+  private async isAsNew(): Promise<boolean> {
+    const { computesSettingName, settingNames } = this.database.schema.features
+    if (computesSettingName || !this.state.isReusable) return false
+    const customNames = settingNames.filter((name) => name.includes('.'))
+    return (await settingValuesOf(this.backend, customNames)).length === 0
   }
 
   /** A commit that no other session could notice needs no step of its own. */
@@ -124,21 +174,63 @@ export class PostgresSession {
     return pauses
   }
 
-  private async exchange(exchange: Exchange, mayBlock: boolean, failure?: ErrorFields): Promise<Frame[] | undefined> {
+  private async exchange(exchange: Exchange, run: SessionRun, failure?: ErrorFields): Promise<Frame[] | undefined> {
     const { backend, database } = this
     if (failure !== undefined) backend.signal('SIGINT')
-    if (this.blocked === undefined) backend.write(exchange.bytes)
-    else backend.signal('SIGCONT')
+    else if (this.preemption !== undefined) await this.pass(this.preemption)
+    this.preemption = undefined
+    if (this.blocked === undefined) {
+      this.preemptionCount = 0
+      backend.write(rewriteRequest(exchange.bytes, this.name, database.schema.callees))
+    } else backend.signal('SIGCONT')
     // A cancelled statement still appears to wait until its process has run.
-    const frames = await (failure === undefined
-      ? replyUnlessBlocked(database.monitor, backend, exchange.isComplete, mayBlock)
-      : backend.receive(exchange.isComplete))
-    this.blocked = frames === undefined ? exchange : undefined
-    // Otherwise the operating system would decide the order of the sessions that one commit wakes.
-    if (frames === undefined) backend.signal('SIGSTOP')
-    return frames?.map((frame) =>
-      maskFrame(frame.type === 'E' ? this.errorOf(frame, exchange, failure) : frame, database.lastTypeOid),
+    let result = await this.receive(exchange.isComplete, failure === undefined ? run : undefined)
+    while (result !== undefined && !Array.isArray(result) && !(await this.stopsAt(result, exchange, run))) {
+      await this.pass(result)
+      result = await this.receive(exchange.isComplete, run)
+    }
+    if (!Array.isArray(result)) {
+      this.blocked = exchange
+      this.preemption = result
+      // Otherwise the operating system would decide the order of the sessions that one commit wakes.
+      backend.signal('SIGSTOP')
+      return undefined
+    }
+    this.blocked = undefined
+    await database.gates.setBypass(backend.pid, false)
+    return result.map((frame) =>
+      maskFrame(frame.type === 'E' ? this.errorOf(frame, exchange, failure) : frame, database.lastTypeOid, backend.pid),
     )
+  }
+
+  /** Resolves with the reply or the next preemption point. Given a `run`, it resolves with `undefined` at a lock wait. */
+  private async receive(isComplete: CompletionTest, run?: SessionRun): Promise<Frame[] | PreemptionPoint | undefined> {
+    const { backend, database } = this
+    const isOver: CompletionTest = (frames) => frames.some(announcesPreemption) || isComplete(frames)
+    const frames = await (run
+      ? replyUnlessBlocked(database.monitor, backend, isOver, run.mayBlock)
+      : backend.receive(isOver))
+    const notice = frames?.find(announcesPreemption)
+    if (notice === undefined) return frames
+    backend.putBack(frames!.filter((frame) => frame !== notice))
+    await database.gates.arrival(backend.pid)
+    return readPreemption(notice)
+  }
+
+  private async stopsAt(point: PreemptionPoint, exchange: Exchange, run: SessionRun): Promise<boolean> {
+    const count = ++this.preemptionCount
+    const isSleep = point.sleepMs !== undefined
+    run.report(this.runningText(exchange), isSleep ? point.text : count === 1 ? 'starts' : undefined)
+    if (isSleep) return true
+    if (count <= PREEMPTIONS_MAX) return count > 1 || !startsAt(exchange, point)
+    run.assume(ASSUMPTIONS.longRoutine(point.routine, PREEMPTIONS_MAX))
+    await this.database.gates.setBypass(this.backend.pid, true)
+    return false
+  }
+
+  private pass(point: PreemptionPoint): Promise<void> {
+    this.passed = point
+    return this.database.gates.open(this.backend.pid)
   }
 
   private errorOf(frame: Frame, { statement }: Exchange, failure: ErrorFields | undefined): Frame {
@@ -146,8 +238,10 @@ export class PostgresSession {
     if (fields.C === REFUSAL_STATE)
       throw unsupported(fields.M!, 'draw it in the program, or in a transaction that may write')
     if (failure === undefined || fields.C !== QUERY_CANCELED) return frame
-    const mayBeCaught = this.database.schema.features.catchesErrors || catchesLockErrors(statement?.code ?? '')
-    if (failure.C !== QUERY_CANCELED && mayBeCaught && fields.W?.includes('PL/pgSQL'))
+    const { W: context = '' } = fields
+    const mayBeCaught =
+      this.database.schema.features.mayCatchLockError(context) || catchesLockErrors(statement?.code ?? '')
+    if (failure.C !== QUERY_CANCELED && mayBeCaught && context.includes('PL/pgSQL'))
       throw unsupported(`"${failure.M}" inside a PL/pgSQL exception handler`, 'handle that error in the program')
     return makeErrorFrame({ S: 'ERROR', V: 'ERROR', ...failure })
   }

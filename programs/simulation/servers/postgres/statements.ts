@@ -22,7 +22,7 @@ function endOfComment(text: string, start: number): number {
 }
 
 /** Yields each token as `PostgresStatement.code` has it, with the offset after it. */
-function* tokensOf(text: string): Generator<[code: string, end: number]> {
+export function* tokensOf(text: string): Generator<[code: string, end: number]> {
   for (let at = 0; at < text.length; ) {
     const start = at
     TOKEN.lastIndex = at
@@ -75,6 +75,12 @@ export const beginsTransaction = ({ code }: PostgresStatement): boolean => /^(be
 
 export const controlsTransaction = ({ code }: PostgresStatement): boolean =>
   /^(begin|start transaction|commit|end|rollback|abort|savepoint|release)\b/.test(code)
+
+/** The routine that a statement calls, if it does nothing else. */
+export function soleCalleeOf({ code }: PostgresStatement): string | undefined {
+  const call = /^(?:call|select(?: [^()]* from)?) (?:\w+ ?\. ?)?(\w+) ?\([^()]*\)(?: ?(?:as )?\w+)?$/.exec(code)
+  return /\bfrom\b.*\bfrom\b/.test(code) ? undefined : call?.[1]
+}
 
 /** Whether it reads and changes nothing that other sessions can see. */
 export const isSessionLocal = (statement: PostgresStatement): boolean =>

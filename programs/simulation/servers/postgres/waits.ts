@@ -20,17 +20,28 @@ export interface SessionWaits {
   readonly blockers: ReadonlyMap<PostgresSession, readonly string[]>
 }
 
-function timeoutOf({ name, state: { timeouts }, blockedAt }: PostgresSession): ServerAction[] {
-  const [kind] = ['statement', 'lock'].filter((each) => timeouts[each]).sort((a, b) => timeouts[a]! - timeouts[b]!)
+function timeoutOf(
+  { name, state: { timeouts }, blockedAt }: PostgresSession,
+  kinds = ['statement', 'lock'],
+): ServerAction[] {
+  const [kind] = kinds.filter((each) => timeouts[each]).sort((a, b) => timeouts[a]! - timeouts[b]!)
   if (kind === undefined) return []
   return [
     { id: `${kind} ${name}`, label: `${name} reaches its ${kind}_timeout`, dueMs: blockedAt.nowMs + timeouts[kind]! },
   ]
 }
 
+/** At a preemption point. A sleep ends like a timeout, unless `statement_timeout` is shorter. */
+function continuationOf(session: PostgresSession, sleepMs: number | undefined): ServerAction[] {
+  const { name, state, blockedAt } = session
+  if (!sleepMs) return [{ id: `run ${name}`, label: `${name} continues` }]
+  if (sleepMs >= (state.timeouts.statement || Infinity)) return timeoutOf(session, ['statement'])
+  return [{ id: `run ${name}`, label: `${name} ends its sleep`, dueMs: blockedAt.nowMs + sleepMs }]
+}
+
 /** `sessions` must be sorted by name. */
 export async function findWaits(monitor: Backend, sessions: readonly PostgresSession[]): Promise<SessionWaits> {
-  const blocked = sessions.filter((session) => session.blocked !== undefined)
+  const blocked = sessions.filter((session) => session.awaitsLock)
   const pids = blocked.map(({ backend }) => backend.pid)
   const edges = new Map((await blockersOf(monitor, pids)).map((blockers, i) => [pids[i]!, blockers]))
   const hasCycle = nodesOnCycles(edges).length > 0
@@ -41,6 +52,7 @@ export async function findWaits(monitor: Backend, sessions: readonly PostgresSes
     const { name, pause, backend } = session
     const run = (verb: string) => [{ id: `run ${name}`, label: `${name} ${verb}` }]
     if (pause !== undefined) return run(pause === 'before-commit' ? 'commits' : 'continues')
+    if (session.preemption !== undefined) return continuationOf(session, session.preemption.sleepMs)
     if (session.blocked === undefined) return []
     if (edges.get(backend.pid)!.length === 0) return run('wakes')
     const victim = { id: `deadlock ${name}`, label: `${name} is the deadlock victim` }

@@ -1,0 +1,27 @@
+/** What a result takes for granted, as clauses that follow the server's name. */
+import { abbreviate } from './features.js'
+
+const STATEMENT_WIDTH_MAX = 60
+
+export const ASSUMPTIONS = {
+  always:
+    'runs each SQL statement without interruption until it ends or waits for a lock, so races inside one statement were not explored; a query without ORDER BY returns one order',
+  clock:
+    'has a clock that shows the simulated time plus 1 ms for each transaction. Later times were not reached: a lease or deadline in SQL expires only if the option clock covers it',
+  tie: 'gave the same now() to the transactions that were open when a statement first read its clock',
+  timedWatch:
+    'runs the queries of watch only at its own steps, so properties did not see what time alone changes in them',
+  random: 'draws random values; the result covers one fixed stream of them',
+  timeout: 'ends a statement at its timeout only while it waits for a lock or sleeps, and never ends an idle session',
+  locked: 'could not run a query of watch while its table was locked exclusively, so properties saw its earlier result',
+  processId:
+    "gives pg_backend_pid() a value for each connection that differs from the driver's process id and from that of notifications",
+  newRoutine:
+    'interleaves the statements of a function that the program creates only after a moment with no open transaction',
+  undivided: (routine: string) =>
+    `ran ${routine} without interruption, so races between its statements were not explored. Only bodies in PL/pgSQL, and quoted bodies in SQL, are interleaved`,
+  longRoutine: (routine: string, limit: number) =>
+    `interleaves only the first ${limit} statements that one statement runs in functions and triggers, so later races in ${routine} were not explored`,
+  severalRows: (sql: string) =>
+    `locked all rows of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step, so a deadlock with a statement that locks them in another order may be missed`,
+}
