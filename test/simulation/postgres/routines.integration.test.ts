@@ -56,6 +56,12 @@ const outcomes = (scripts: SqlScripts, show = lastResults, connection = {}) =>
   scriptOutcomes(protocol, { scripts, connection }, show)
 const bump = (id: number) => `update t set n = n + 1 where id = ${id}`
 
+/** The values of `n` that properties see, in the order of the search. */
+function watchedRows(...script: string[]): string[] {
+  const states = scriptViews(protocol, { scripts: [script] }).map((view) => view.stateOf('db') as { data: unknown })
+  return [...new Set(states.map(({ data }) => JSON.stringify(data).replace(/\D/g, '')))]
+}
+
 async function notesOf(...script: string[]): Promise<string> {
   const simulation = scriptSimulation(db, { config: { scripts: [script] } })
   const { warnings = [] } = await exhaust(suite(simulation as never, []), { workers: 1 })
@@ -89,9 +95,7 @@ describe('another session can come', () => {
   })
 
   test('after a commit in a procedure, which properties see too', () => {
-    const views = scriptViews(protocol, { scripts: [['call in_two()']] })
-    const rows = views.map((view) => JSON.stringify((view.stateOf('db') as { data: unknown }).data).replace(/\D/g, ''))
-    expect([...new Set(rows)]).toEqual(['00', '10', '11'])
+    expect(watchedRows('call in_two()')).toEqual(['00', '10', '11'])
   })
 })
 
@@ -108,9 +112,12 @@ test('a result names the functions and statements that it did not divide', async
 })
 
 test('a function that the program creates is divided too', () => {
-  const create = plpgsql('fresh()', `declare a int; begin a := ${READ(1)}; return a + ${READ(1)}; end`)
-  const scripts = [[create, 'select fresh()'], [bump(1)]]
-  expect(outcomes(scripts, firstScript)).toEqual(['0', '1', '2'])
+  const body = 'begin update t set n = 1 where id = 1; commit; update t set n = 1 where id = 2; end'
+  expect(watchedRows(`create procedure fresh() language plpgsql as $$ ${body} $$`, 'call fresh()')).toEqual([
+    '00',
+    '10',
+    '11',
+  ])
 })
 
 describe('a lock timeout', () => {
