@@ -43,6 +43,13 @@ function mutantRows(mutants: readonly MutantOutput[]): string {
   return `<div class="group"><ul class="rows">\n${rows.join('\n')}\n</ul></div>`
 }
 
+/** The lines are rows, because the page's filter hides a section without any. */
+function textSection(title: string, lines: readonly string[], intro?: string): string {
+  if (lines.length === 0) return ''
+  const rows = lines.map((line) => row(isolatedHtml(line), ''))
+  return `<section><h2>${title}</h2>${intro === undefined ? '' : paragraph(intro)}<div class="group"><ul class="rows">\n${rows.join('\n')}\n</ul></div></section>`
+}
+
 function groupSection(group: SurvivorGroup, index: number, { mutants }: MutateOutput): string {
   const { example } = group
   const own = mutants.filter(({ id }) => group.mutants.includes(id))
@@ -74,8 +81,6 @@ export function mutatePage(output: MutateOutput): string {
     const own = mutants.filter(({ id, status }) => statuses.includes(status) && !grouped.includes(id))
     return own.length === 0 ? '' : `<section><h2>${title}</h2>\n${mutantRows(own)}</section>`
   }
-  const unused = unusedAcceptanceLines(output)
-  const uncalled = uncalledHandlerEntries(output).map((entry) => `<p><code>${isolatedHtml(entry)}</code></p>`)
   return page({
     title: `Faultline: ${headline}`,
     embedded,
@@ -89,12 +94,8 @@ export function mutatePage(output: MutateOutput): string {
       '<p class="filter scripted" hidden><label for="-filter">Filter</label> <input type="search" id="-filter" placeholder="a role, a field, a message …"> <output for="-filter"></output></p>',
       ...groups.map((group, i) => groupSection(group, i, output)),
       listed('Not finished, and so not caught', 'timed-out', 'undecided'),
-      unused.length === 0
-        ? ''
-        : `<section><h2>Acceptances that match no survivor</h2>${unused.map(paragraph).join('')}</section>`,
-      uncalled.length === 0
-        ? ''
-        : `<section><h2>Handlers that are never called</h2>${paragraph(UNCALLED_ADVICE)}${uncalled.join('')}</section>`,
+      textSection('Acceptances that match no survivor', unusedAcceptanceLines(output)),
+      textSection('Handlers that are never called', uncalledHandlerEntries(output), UNCALLED_ADVICE),
       listed('Caught, but no property states what broke', 'witness-lost', 'crash'),
       listed('Accepted', 'accepted'),
       listed('Caught by a property', 'violation'),
