@@ -95,6 +95,11 @@ test('a handler that never returns times out, is not a catch, and does not stop 
   expect([verdict, counts['timed-out'], counts.crash]).toEqual(['unknown', 1, 0])
 })
 
+test('a mutant that times out in one configuration is still caught by a shallow trial in another', async () => {
+  const { code, mutants } = await strictly('hanging', '--only', 'skip isStarted', '--mutant-time-limit', '1500ms')
+  expect([code, mutants]).toMatchObject([0, [{ status: 'violation', config: 'large' }]])
+})
+
 test('a mutant that passed only short checks is undecided, and not a survivor', async () => {
   const { code, mutants } = await strictly('endless', '--only', 'skip isStarted', '--quick')
   expect([code, mutants]).toMatchObject([

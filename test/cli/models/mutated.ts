@@ -167,6 +167,34 @@ export const slow = (() => {
   ])
 })()
 
+/** Without `isStarted`, a property that shallow trials omit never returns. Only `large` has an invariant that notices. */
+export const hanging = (() => {
+  const { role, next, setTimer, protocol } = vocabulary<{ role: 'ticker'; timer: 'tick'; config: { last: number } }>()
+  const ticker = role({
+    init: () => next(Ticker(), setTimer('tick')),
+    timeout: {
+      tick: (state, { config }) => {
+        if (state.ticks === config.last) return next(state)
+        return next(state.merge({ ticks: state.ticks + 1, isStarted: true }), setTimer('tick'))
+      },
+    },
+  })
+  const configs = { small: { last: 2 }, large: { last: 3 } }
+  return suite(
+    protocol({ name: 'hanging', roles: { ticker }, cluster: () => ({ ticker: 1 }), configs, workload: () => [] }),
+    [
+      always('the count is not negative', ({ nodes }) => nodes.ticker[0]!.ticks >= 0),
+      finallyHolds('it is started at the end', ({ nodes }) => {
+        while (nodes.ticker[0]!.ticks > 0 && !nodes.ticker[0]!.isStarted);
+        return true
+      }),
+      always('it has started', ({ nodes }) => nodes.ticker.every(({ ticks, isStarted }) => ticks === 0 || isStarted), {
+        only: ({ last }) => last > 2,
+      }),
+    ],
+  )
+})()
+
 const Collector = Record({ isDone: false, seen: Set<string>() })
 /** No property reads its Set, and without a crash `recover` never runs. */
 export const collecting = suite(
