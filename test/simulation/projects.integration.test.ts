@@ -81,6 +81,14 @@ describe('files of the project', () => {
     expect(observedValues(protocol, outcomesAfter(2))).toContain('ok 1, ok 1')
   })
 
+  test('get one note for each package that misses some', () => {
+    const { notes } = run({
+      'main.mjs': mainWith("await import('settings')"),
+      'node_modules/settings/index.js': "for (const name of ['a.rc', 'b.rc']) require('fs').existsSync(name)",
+    })
+    expect(notes).toEqual(['settings looks for files that do not exist; the result covers only that case'])
+  })
+
   test('keep their fixed paths in a fake file system', () => {
     const files = {
       'src/main.js': mainWith("return fs.readFileSync(path.join(__dirname, 'limits.json'))"),
@@ -111,6 +119,14 @@ describe('environment variables', () => {
     expect(digestWith({ SIZE: '1' })).not.toBe(digestWith({ SIZE: '2' }))
     expect(() => digestWith({ SIZE: 1 })).toThrow('expected env to be an object of strings')
   })
+})
+
+test('a package that detects the platform is refused for its native binary', () => {
+  const files = {
+    'main.mjs': mainWith("await import('engine')"),
+    'node_modules/engine/index.js': "require('fs').readFileSync('/etc/os-release')",
+  }
+  expect(() => run(files)).toThrow(/to choose a native binary.*WebAssembly build/)
 })
 
 test.each([

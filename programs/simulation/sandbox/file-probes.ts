@@ -5,10 +5,17 @@ import { basename, dirname, join, posix, relative, resolve } from 'node:path'
 import type { FileObstacle, ProgramLine } from '../guest/environment/boundary.js'
 import { fsAliasOf } from './aliases.js'
 import type { ProgramBundle } from './bundle.js'
-import type { ModulePaths } from './module-paths.js'
+import { type ModulePaths, packageFolderOf } from './module-paths.js'
 import type { SandboxOptions } from './sandbox.js'
 
 const ENVIRONMENT_FILE = /^\.env\b|\.env$/
+/** Packages read these to choose among their native binaries. */
+const PLATFORM_FILE = /^\/(etc\/(os|alpine)-release|usr\/bin\/ldd)$/
+
+const ENVIRONMENT_ADVICE =
+  "Give the variables that the program needs in the option env, as in env: { DATABASE_URL: 'postgres://db/app' }; the file then counts as absent"
+const PLATFORM_ADVICE =
+  'Use its JavaScript or WebAssembly build. Prisma has one from 6.16 on: set engineType = "client" in its generator, and use @prisma/adapter-pg'
 
 function withAncestors(folders: readonly string[]): Set<string> {
   const all = new Set(folders)
@@ -35,20 +42,32 @@ export class FileProbes {
     // The file may exist in the replacement.
     if (replaced !== undefined) return { reason: `the alias for ${replaced} does not provide it` }
     const path = posix.normalize(given)
+    if (PLATFORM_FILE.test(path))
+      return {
+        reason: `a package reads ${path}, probably to choose a native binary, which cannot run here`,
+        advice: PLATFORM_ADVICE,
+      }
     const callers = frames.map(({ file }) => file)
     const key = [path, ...callers].join('\0')
     if (!this.answers.has(key)) this.answers.set(key, this.search(path, callers))
     const existing = this.answers.get(key)
-    const isEnvironment = ENVIRONMENT_FILE.test(basename(path))
-    if (existing !== undefined && !(isEnvironment && env !== undefined))
-      return { reason: `${existing} exists`, ...(isEnvironment && { isEnvironment }) }
-    const real = this.paths.inProject(path)
-    this.absences.add(
-      existing === undefined
-        ? `the program looks for ${real === undefined ? path : this.nameOf(real)}; the result covers only the case that this file does not exist`
-        : `the program looks for ${existing}, which counts as absent: the option env takes its place`,
-    )
+    if (existing === undefined) this.absences.add(this.describeAbsence(path, callers[0]))
+    else if (!ENVIRONMENT_FILE.test(basename(path))) return { reason: `${existing} exists` }
+    else if (env === undefined)
+      return {
+        reason: `${existing} exists, but a simulation does not read it, since it may hold secrets`,
+        advice: ENVIRONMENT_ADVICE,
+      }
+    else this.absences.add(`the program looks for ${existing}, which counts as absent: the option env takes its place`)
     return undefined
+  }
+
+  /** A package may try dozens of names for its settings, so it gets one sentence for all. */
+  private describeAbsence(path: string, caller = ''): string {
+    const owner = packageFolderOf(caller)?.replace(/.*node_modules\//, '')
+    if (owner !== undefined) return `${owner} looks for files that do not exist; the result covers only that case`
+    const real = this.paths.inProject(path)
+    return `the program looks for ${real === undefined ? path : this.nameOf(real)}; the result covers only the case that this file does not exist`
   }
 
   private nameOf(real: string): string {

@@ -43,8 +43,8 @@ export type FileEntry = (
 /** Why a path that cannot be read cannot be reported as absent either. */
 export interface FileObstacle {
   readonly reason: string
-  /** Whether it is a file of environment variables, such as `.env`. */
-  readonly isEnvironment?: true
+  /** What to do, unless that is to replace `fs`. */
+  readonly advice?: string
 }
 
 export interface Host {

@@ -39,11 +39,7 @@ function lookUp(api: string, path: unknown): { text: string; entry: FileEntry } 
   const text = textOf(path) ?? refuseApi(api, 'fs')
   const entry = running.host.readFile(text)
   const obstacle = entry === undefined ? running.host.probeFile(text, captureFrames()) : undefined
-  if (obstacle?.isEnvironment)
-    refuseUse(
-      `${obstacle.reason}, but a simulation does not read it, since it may hold secrets. Give the variables that the ` +
-        "program needs in the option env, as in env: { DATABASE_URL: 'postgres://db/app' }; the file then counts as absent",
-    )
+  if (obstacle?.advice !== undefined) refuseUse(`${obstacle.reason}. ${obstacle.advice}`)
   if (obstacle !== undefined) refuseUse(`${api} is not simulated, and ${obstacle.reason}`, 'fs')
   return { text, entry: entry ?? { kind: 'missing' } }
 }
