@@ -4,6 +4,7 @@ import { existsSync, realpathSync } from 'node:fs'
 import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import { type BuildFailure, type BuildOptions, buildSync, type Message, type Metafile } from 'esbuild'
 import { bundleProjectSync } from '../../../runner/loading/compiler/index.js'
+import { recordProgram } from '../../../runner/loading/index.js'
 import type { Aliases } from './aliases.js'
 import { type ComputedImports, entryWithImports, findComputedImports } from './computed-imports.js'
 import { SandboxError } from './errors.js'
@@ -119,6 +120,7 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
     const moduleStarts = moduleStartsOf(code, Object.keys(metafile.inputs))
     const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }))
     const files = Object.keys(metafile.inputs).flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
+    recordProgram({ entry: resolve(file), files, aliases: Object.values(alias) })
     return {
       ...instrumented,
       entry,

@@ -92,7 +92,6 @@ export class Sandbox {
     this.source = typeof source === 'string' ? resolve(source) : undefined
     const paths = new ModulePaths(this.bundle.folder, Object.keys(this.bundle.modules), alias)
     this.files = new ProgramFiles(paths, fsAliasOf(alias) === undefined)
-    this.recordSources()
     const fileProbes = new FileProbes(this.bundle, paths, options, this.absences)
     const imports = new ImportClassifier(this.bundle, alias, this.absences)
     this.timeoutMs = timeoutMs
@@ -136,7 +135,7 @@ export class Sandbox {
     return env === undefined ? formerDigestOf(this.bundle, alias) : undefined
   }
 
-  /** Declares the files that another machine needs: the modules, and those that the program has read so far. */
+  /** Adds the files that the program has read so far to the modules that another machine needs. */
   recordSources(): void {
     const read = [...this.files.ownEntries].flatMap(([path, { kind }]) => (kind === 'file' ? path : []))
     const aliases = Object.values(this.options.alias ?? {})

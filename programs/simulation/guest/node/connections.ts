@@ -12,7 +12,7 @@ export interface SegmentOutlet {
   isLatest(segment: WireSegment): boolean
 }
 
-export class Connection implements ClientConnection {
+export class SimulatedConnection implements ClientConnection {
   private opening = ''
   private latest: WireSegment | undefined
   /** The requests without a reply, oldest first. */

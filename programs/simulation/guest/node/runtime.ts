@@ -24,7 +24,7 @@ import { refuseUse } from '../environment/refusals.js'
 import { type ModuleScope, running } from '../environment/running.js'
 import { captureFrames, siteOfError } from '../environment/stack.js'
 import { NodeClock } from './clock.js'
-import { Connection } from './connections.js'
+import { SimulatedConnection } from './connections.js'
 import { DriverTimers } from './driver-timers.js'
 import { collectErrors, describeProgramError, isFailedAssertion, isLikelyDefect } from './thrown.js'
 import { TimerQueue } from './timer-queue.js'
@@ -56,7 +56,7 @@ export class NodeRuntime implements SteppedNode {
   private readonly calls = new Map<string, { resolve(value: unknown): void; reject(error: unknown): void }>()
   private callCount = 0
   private drawCount = 0
-  private readonly connections = new Map<string, Connection>()
+  private readonly connections = new Map<string, SimulatedConnection>()
   private connectionCount = 0
   private drivers: DriverTimers | undefined
   /** The operations and calls that the node has not answered. */
@@ -169,7 +169,7 @@ export class NodeRuntime implements SteppedNode {
       emit: (segment: WireSegment) => this.emit(Object.assign(segment, this.locate())),
       isLatest: (segment: WireSegment) => this.isLatestEffect(segment),
     }
-    connections.set(id, new Connection(id, to, listener, outlet, () => connections.delete(id)))
+    connections.set(id, new SimulatedConnection(id, to, listener, outlet, () => connections.delete(id)))
     return connections.get(id)
   }
 
