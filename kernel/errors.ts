@@ -10,6 +10,8 @@ export class ModelError extends Error {
   override readonly name = 'ModelError'
   /** The schedule that led to the error; empty if it occurred before the first step. */
   schedule: readonly ScheduledEvent[] = []
+  /** Set if the model is sound, but this machine lacks a tool for one of its steps: the reason of the verdict `unknown`. */
+  declare missingTool?: string
 
   constructor(
     readonly place: string,

@@ -23,7 +23,7 @@ import {
   withSavedViolations,
 } from './saved-failures/rerun.js'
 import { withShardFindings } from './shard-findings.js'
-import { concludeTarget, type TargetOutcome, toError } from './target-outcome.js'
+import { concludeMissingTool, concludeTarget, type TargetOutcome, toError } from './target-outcome.js'
 import { concludeCheck } from './unexercised.js'
 import { ViolationQueue } from './violation-queue.js'
 
@@ -171,5 +171,5 @@ export async function checkTarget(
   const checked = hasBailed(guided)
     ? concludeBailed(await checkLiveness(pool, guided, plan, BAIL_STOP))
     : await findLassos(pool, await checkLiveness(pool, guided, plan, stop), plan, stop, onGuided)
-  return concludeCheck(checked, plan.faults)
+  return concludeMissingTool(concludeCheck(checked, plan.faults))
 }

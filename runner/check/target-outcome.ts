@@ -6,7 +6,7 @@ import type { Activity } from '../../explore/coverage/index.js'
 import { asExpected, type CoverageReport, type PropertyVerdict } from '../../explore/index.js'
 import type { Unexercised } from '../../explore/unexercised/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
-import type { Budgets } from '../../kernel/index.js'
+import { type Budgets, ModelError } from '../../kernel/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
 import type { Target } from '../loading/targets.js'
@@ -76,7 +76,7 @@ export const hasWitness = ({ kind, verdict }: PropertyVerdict): boolean =>
 export function concludeTarget(outcome: Omit<TargetOutcome, 'verdict' | 'asExpected'>): TargetOutcome {
   const { target, error } = outcome
   if (error === undefined) return { ...outcome, ...summariseTarget(target, outcome.properties) }
-  const reason = `stopped by an error: ${error.message.split('\n')[0]}`
+  const reason = missingToolOf(error) ?? `stopped by an error: ${error.message.split('\n')[0]}`
   const properties = outcome.properties.map(
     ({ upTo: _, ...property }): CheckedProperty =>
       hasWitness(property) ? property : { ...property, verdict: 'unknown', cause: 'interrupted', reason },
@@ -88,6 +88,18 @@ export function concludeTarget(outcome: Omit<TargetOutcome, 'verdict' | 'asExpec
     verdict: worst([summary.verdict, 'unknown']),
     asExpected: summary.asExpected === false ? false : null,
   }
+}
+
+/** Returns the reason of the verdict `unknown`, if the error only means that this machine lacks a tool. */
+export const missingToolOf = (error: unknown): string | undefined =>
+  error instanceof ModelError ? error.missingTool : undefined
+
+/** A missing tool ends the phases of a check like any error, but the result reports it as an interruption. */
+export function concludeMissingTool(outcome: TargetOutcome): TargetOutcome {
+  const interrupted = missingToolOf(outcome.error)
+  if (interrupted === undefined) return outcome
+  const { error: _, ...concluded } = concludeTarget(outcome)
+  return { ...concluded, interrupted }
 }
 
 export const toError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)))

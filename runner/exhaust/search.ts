@@ -11,7 +11,7 @@ import type { Outline } from '../../explore/exhaust/outline/index.js'
 import { toModel } from '../../explore/model/index.js'
 import type { Unexercised } from '../../explore/unexercised/index.js'
 import type { Trace } from '../../traces/index.js'
-import { summariseTarget } from '../check/target-outcome.js'
+import { missingToolOf, summariseTarget } from '../check/target-outcome.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
 import { expected, type Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -93,7 +93,13 @@ async function search(
     last = report
     onProgress(report)
   })
-  const result = await awaitJob(pool, job, stop, STOP_GRACE)
+  const result = await awaitJob(pool, job, stop, STOP_GRACE).catch((error: unknown) => {
+    const lost = missingToolOf(error)
+    if (lost === undefined) throw error
+    // A partial report would be explained as a search that is too large.
+    last = undefined
+    return { lost }
+  })
   if ('lost' in result) return { report: last, counterexamples: new Map(), interrupted: result.lost }
   const { report } = result.answer
   // The worker sees only the stop flag, not the reason.

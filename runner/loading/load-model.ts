@@ -47,6 +47,9 @@ export async function importFile(file: string, what: string): Promise<Record<str
     return exported
   } catch (error) {
     logVerbose(() => `could not load ${path}: ${stackOf(error)}`)
+    // Such as a missing program: nothing is wrong with the file. It may use its own copy of the class.
+    if (error instanceof Error && error.name === 'UsageError')
+      throw new UsageError(`${file}: ${error.message}`, { cause: error })
     throw new UsageError(`${file} cannot be loaded: ${await describeLoadError(error, path)}`, { cause: error })
   }
 }

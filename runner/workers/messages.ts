@@ -161,6 +161,7 @@ export interface WireError {
   readonly name: string
   readonly message: string
   readonly place?: string
+  readonly missingTool?: string | undefined
   readonly schedule?: readonly ScheduledEvent[]
   readonly stack?: string
 }

@@ -82,11 +82,12 @@ export class ThreadExecutor implements Executor {
 }
 
 /** Restores the class of an error, which structured cloning loses. */
-function restoreError({ name, message, place, schedule, stack }: WireError): Error {
+function restoreError({ name, message, place, schedule, missingTool, stack }: WireError): Error {
   if (name === 'ModelError') {
     const error = new ModelError(place ?? '', '')
     error.message = message
     error.schedule = schedule ?? []
+    if (missingTool !== undefined) error.missingTool = missingTool
     if (stack !== undefined) error.stack = stack
     return error
   }

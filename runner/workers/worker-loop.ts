@@ -51,5 +51,6 @@ function wireError(error: unknown): WireError {
   if (!(error instanceof Error)) return { name: 'Error', message: String(error) }
   const { name, message } = error
   const common = { name, message, stack: stackOf(error) }
-  return error instanceof ModelError ? { ...common, place: error.place, schedule: error.schedule } : common
+  if (!(error instanceof ModelError)) return common
+  return { ...common, place: error.place, schedule: error.schedule, missingTool: error.missingTool }
 }

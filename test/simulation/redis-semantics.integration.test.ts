@@ -33,17 +33,19 @@ describe('a key of setup', () => {
   })
 
   test('expires in the watched data although no command follows', () => {
-    const verdictAt = (horizon: number) =>
-      finalVerdict(scripted([[['PING']]], { roles, clock: { horizon } }), (data) => data.k === null)
-    expect([verdictAt(1), verdictAt(2)]).toEqual(['invalid', 'valid'])
+    const verdictAt = (tickMs: number) =>
+      finalVerdict(scripted([[['PING']]], { roles, clock: { horizon: 1, tickMs } }), (data) => data.k === null)
+    expect([750, 1000, 1500].map(verdictAt)).toEqual(['invalid', 'valid', 'valid'])
   })
 
-  test('has a note if it expires before finally, or in the last tick', () => {
+  test('has a note if it expires before finally without a clock', () => {
     expect(notesOf(scripted([[['PING']]], { roles }))).toContain('expire before finally is checked')
-    const notesAt = (horizon: number) => notesOf(scripted([[['PING']]], { roles, clock: { horizon } }))
-    expect(notesAt(1)).toContain('no deadline after 1000 ms')
-    expect(notesAt(2)).not.toMatch(/no deadline after|before finally/)
+    expect(notesOf(scripted([[['PING']]], { roles, clock: { horizon: 1 } }))).not.toMatch(/no deadline|before finally/)
   })
+})
+
+test('a blocking command whose deadline is in the last tick has a note', () => {
+  expect(notesOf(scripted([[['BLPOP|q|1.5']]], { clock: { horizon: 1 } }))).toContain('no deadline after 1000 ms')
 })
 
 test('a watched time to live is that of the step, whichever step reached the keys first', () => {
@@ -52,9 +54,9 @@ test('a watched time to live is that of the step, whichever step reached the key
   expect(observedValues(protocol, (view) => dataIn(view).ttl)).toEqual(['8', '9'])
 })
 
-test.each(['TIME', 'PTTL|k', "EVAL|return redis.call('time')|0"])('%s has a note without a clock', (command) => {
+test.each(['TIME', 'PTTL|k', "EVAL|return redis.call('time')|0"])('%s has a note on the clock', (command) => {
   expect(notesOf(scripted([[[command]]]))).toContain('has a clock that stands still')
-  expect(notesOf(scripted([[[command]]], { clock: { horizon: 1 } }))).not.toContain('stands still')
+  expect(notesOf(scripted([[[command]]], { clock: { horizon: 1 } }))).toContain('moves only with ticks and expiries')
 })
 
 test('TIME gives the start of the tick', () => {

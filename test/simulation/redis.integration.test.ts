@@ -121,7 +121,7 @@ describe('a key expires', () => {
   test('at any step without a clock', () => expect(wordsIn([script])).toEqual(['OK -2', 'OK 1500']))
 
   test('on time with a clock', () => {
-    expect(wordsIn([script], { clock: { horizon: 1 } })).toEqual(['OK 1500', 'OK 500'])
+    expect(wordsIn([script], { clock: { horizon: 1, tickMs: 500 } })).toEqual(['OK 1000', 'OK 1500'])
     expect(wordsIn([script], { clock: { horizon: 2 } })).toEqual(['OK -2', 'OK 1500', 'OK 500'])
   })
 

@@ -3,6 +3,7 @@ import type { SentencePart } from '../explanation/index.js'
 import type { Trace } from '../trace.js'
 import { rowsOf, type StepRow } from './rows.js'
 import { escapeInvisible } from './text.js'
+import { isSegment } from './words/shape.js'
 import { formatSigned, tickParts, tickWords } from './words/time.js'
 import { citingPhrase, type Phrase, phrase } from './wrap.js'
 
@@ -50,7 +51,12 @@ function describeNeededRow(row: StepRow): SentencePart[] | null {
 }
 
 function describeNeededEvent(row: StepRow): string | null {
-  const { event, message = 'a message', sent } = row.step
+  const { event, sent, traffic } = row.step
+  // A transcript does not number the messages of a connection.
+  const message =
+    'to' in event && isSegment(event.message)
+      ? `what ${event.from} sent to ${event.to}`
+      : (row.step.message ?? 'a message')
   switch (event.type) {
     case 'lose':
       return `loss of ${message}`
@@ -59,6 +65,7 @@ function describeNeededEvent(row: StepRow): string | null {
     case 'forge':
       return `lie ${sent[0]?.id ?? ''} of ${event.from}`
     case 'timeout':
+      if (traffic?.server !== undefined && event.choice) return `${escapeInvisible(event.choice)} at ${event.node}`
       return `timeout [${escapeInvisible(event.timer)}] at ${event.node}`
     case 'tick':
       return tickWords(row)

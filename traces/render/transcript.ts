@@ -107,9 +107,13 @@ class Transcript {
   }
 
   private arrivalOf(step: TraceStep): Phrase {
-    const { to, message } = step.event as Extract<TraceStep['event'], { type: 'deliver' }>
-    const what = isSegment(message) && message.$answers ? 'reply' : 'message'
-    return plain(`${to} gets the ${what} of step ${this.sentAt(step)}`, 'dim')
+    const { from, to, message } = step.event as Extract<TraceStep['event'], { type: 'deliver' }>
+    const { type = '', $answers } = isSegment(message) ? message : {}
+    const what = {
+      disconnect: `notices that ${from} crashed in`,
+      reset: `notices that the connection of ${from} broke in`,
+    }[type]
+    return plain(`${to} ${what ?? `gets the ${$answers ? 'reply' : 'message'} of`} step ${this.sentAt(step)}`, 'dim')
   }
 }
 

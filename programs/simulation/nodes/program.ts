@@ -6,9 +6,9 @@ import {
   makeWarning,
   type SourceLocation,
 } from '../../../kernel/guards/index.js'
-import { type ErasedRole, KernelBug } from '../../../kernel/index.js'
+import { type ErasedRole, KernelBug, ModelError } from '../../../kernel/index.js'
 import { limitHeapGrowth } from '../../shared/index.js'
-import { SandboxError } from '../sandbox/errors.js'
+import { MissingToolError, SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
 import type { ServerSpec } from '../servers/driver.js'
 import { ServerGraph } from '../servers/state-graph.js'
@@ -110,6 +110,8 @@ export class LoadedProgram {
     try {
       return handle()
     } catch (error) {
+      if (error instanceof MissingToolError)
+        scope.failure ??= Object.assign(new ModelError(scope.place, error.message), { missingTool: error.message })
       if (error instanceof SandboxError) scope.refuse(error.message, undefined)
       throw error
     } finally {

@@ -7,6 +7,9 @@ export class SandboxError extends Error {
   override readonly name = 'SandboxError'
 }
 
+/** The program can be simulated, but this machine lacks a tool for one of its steps. The verdict is `unknown`. */
+export class MissingToolError extends SandboxError {}
+
 /** The shortest import chain from `entry` to each file, nearest files first. */
 function importChains(entry: string, modules: Metafile['inputs']): Map<string, string[]> {
   const chains = new Map([[entry, [entry]]])

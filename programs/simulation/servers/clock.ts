@@ -19,6 +19,7 @@ function findLibrary(): string | undefined {
 export const missingClock = (use: string): ServerRefusal =>
   new ServerRefusal(
     `${use} depends on the server's clock, which Faultline can control only with libfaketime, on Linux. Install it (Debian and Ubuntu: apt install libfaketime), or set FAULTLINE_LIBFAKETIME to the path of libfaketime.so.1`,
+    { isMissingTool: true },
   )
 
 export class ServerClock {

@@ -26,6 +26,8 @@ export interface ServerAction {
   readonly isImplied?: boolean
   /** Set if it may change `data`. It then gets a step even if it is implied, because no input may follow. */
   readonly changesData?: boolean
+  /** Set if the driver moves its clock to `dueMs` when it takes it, so that it can be taken within a tick. */
+  readonly movesClock?: boolean
 }
 
 export interface ServerOutput {
@@ -71,6 +73,8 @@ export interface ServerStep extends ServerEffects {
   readonly assumptions?: readonly string[]
   /** Further assumptions, if the simulation has no clock. */
   readonly untimedAssumptions?: readonly string[]
+  /** Rows whose deletion `activity` already describes. */
+  readonly expiredRows?: readonly string[]
   /** Private to the driver, which gets it back when the step is replayed. */
   readonly memo?: Json
 }
@@ -100,15 +104,20 @@ export interface ServerDriver {
 export interface ServerSpec {
   readonly kind: 'postgres' | 'redis'
   readonly options: Json
+  /** Whether the simulation has a clock. */
+  readonly isTimed?: boolean
 }
 
 /** The simulation cannot give a verdict. The message has the cause and the fix. */
 export class ServerRefusal extends Error {
   /** Whether the server can no longer be reset, and must be replaced. */
   readonly isFatal: boolean
+  /** Whether the cause is a tool that is not installed, and not the program. */
+  readonly isMissingTool: boolean
 
-  constructor(message: string, { isFatal = false } = {}) {
+  constructor(message: string, { isFatal = false, isMissingTool = false } = {}) {
     super(message)
+    this.isMissingTool = isMissingTool
     this.isFatal = isFatal
   }
 }

@@ -11,6 +11,8 @@ export interface ServerHost {
   readonly supervisor: Supervisor
   /** Absent if libfaketime is not installed. */
   readonly clock: ServerClock | undefined
+  /** Whether the simulation has a clock. */
+  readonly isTimed: boolean
 }
 
 /** A reset creates and removes files, which is much cheaper in memory. */
@@ -25,7 +27,7 @@ function memoryFolder(): string | undefined {
   }
 }
 
-export function createServerHost(): ServerHost {
+export function createServerHost(isTimed: boolean): ServerHost {
   const supervisor = new Supervisor(memoryFolder())
-  return { supervisor, clock: ServerClock.create(supervisor.folder) }
+  return { supervisor, clock: ServerClock.create(supervisor.folder), isTimed }
 }

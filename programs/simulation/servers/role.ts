@@ -14,7 +14,7 @@ import type { LoadedProgram, NodeContext } from '../nodes/program.js'
 import type { FrozenValue, ServiceRole } from '../types.js'
 import { ConnectionTable } from './connections.js'
 import type { ServerAction, ServerSpec } from './driver.js'
-import { describeRowChanges } from './row-changes.js'
+import { describeRowChanges, keyWording, ROW_WORDING } from './row-changes.js'
 import { SERVER_TIMER, type ServerMessage, ServerState, ServerTransition } from './server-transition.js'
 import type { ServerGraph } from './state-graph.js'
 
@@ -45,7 +45,7 @@ export function serverRole<Data>(spec: ServerSpec, version: () => string): Serve
 type Option = readonly [label: string, take: () => ServerTransition]
 
 export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRole {
-  const handlers = new ServerHandlers(program, spec)
+  const handlers = new ServerHandlers(program, { ...spec, isTimed: program.clockOf !== undefined })
   const unguarded =
     <Args extends unknown[], Result>(handle: (...args: Args) => Result) =>
     (...args: Args) =>
@@ -113,7 +113,7 @@ class ServerHandlers {
     if (clock === undefined) this.note(untimedAssumptions, context)
     else {
       const lastMs = clock.horizon * clock.tickMs
-      if (actions.some(({ dueMs = 0 }) => dueMs > lastMs && dueMs < lastMs + clock.tickMs))
+      if (actions.some(({ dueMs = 0, movesClock }) => !movesClock && dueMs > lastMs && dueMs < lastMs + clock.tickMs))
         this.note([`keeps the time at which each tick starts, so it reaches no deadline after ${lastMs} ms`], context)
     }
     return transition.finish()
@@ -132,13 +132,17 @@ class ServerHandlers {
 
   timeouts(state: ServerState, context: NodeContext, now?: number): Option[] {
     const clock = this.program.clockOf?.(context.config)
-    const limitMs = clock === undefined ? Infinity : (now ?? context.now) * clock.tickMs
-    // The idle probe looks beyond the horizon, where a key that outlasts the run must stay.
-    const needsStep = ({ dueMs, isImplied, changesData }: ServerAction) =>
-      clock === undefined || !isImplied || (changesData && dueMs! <= clock.horizon * clock.tickMs)
+    const isEnabled = ({ dueMs, isImplied, changesData, movesClock }: ServerAction) => {
+      if (dueMs === undefined || clock === undefined) return dueMs !== undefined
+      const startMs = (now ?? context.now) * clock.tickMs
+      // The idle probe looks beyond the horizon, where a key that outlasts the run must stay.
+      const isCovered = dueMs < (clock.horizon + 1) * clock.tickMs
+      if (dueMs > startMs) return movesClock && isCovered && dueMs < startMs + clock.tickMs
+      return !isImplied || (changesData && isCovered)
+    }
     return this.graphOf(context)
       .vertexOf(state.vertex)
-      .actions.filter((action) => action.dueMs !== undefined && action.dueMs <= limitMs && needsStep(action))
+      .actions.filter(isEnabled)
       .map(({ id, label }) => [label, () => this.begin(state, context).act(id)])
   }
 
@@ -153,7 +157,8 @@ class ServerHandlers {
     const server = context.self as NodeId
     if (edge === undefined) return { server }
     const graph = this.graphOf(context)
-    const rows = describeRowChanges(graph.contentsAt(edge.from), graph.contentsAt(edge.to))
+    const wording = this.spec.kind === 'redis' ? keyWording(edge.step.expiredRows ?? []) : ROW_WORDING
+    const rows = describeRowChanges(graph.contentsAt(edge.from), graph.contentsAt(edge.to), wording)
     return {
       server,
       ...(edge.input.kind === 'request' && { starts: edge.input.connection }),

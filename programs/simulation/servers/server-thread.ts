@@ -2,7 +2,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import { KernelBug } from '../../../kernel/index.js'
 import { programUrl } from '../../../runner/platform/index.js'
-import { SandboxError } from '../sandbox/errors.js'
+import { MissingToolError, SandboxError } from '../sandbox/errors.js'
 import type { ServerSpec } from './driver.js'
 import type { ServerAnswer, ServerJob, ServerThreadData } from './thread-protocol.js'
 
@@ -54,6 +54,7 @@ export class ServerThread {
     const answer = receiveMessageOnPort(this.port)!.message as ServerAnswer
     if ('result' in answer) return answer.result as Result
     if (answer.isFatal) this.stop()
+    if (answer.isMissingTool) throw new MissingToolError(`${node}: ${answer.error}`)
     if (answer.isExpected) throw new SandboxError(`${node}: ${answer.error}`)
     throw new KernelBug(`the driver of ${node} failed: ${answer.error}`)
   }

@@ -10,7 +10,7 @@ const { spec, port, signal } = workerData as ServerThreadData
 let starting: Promise<ServerDriver> | undefined
 
 async function start(): Promise<ServerDriver> {
-  const host = createServerHost()
+  const host = createServerHost(spec.isTimed === true)
   try {
     return await SERVER_DRIVERS[spec.kind]!(spec.options as never, host)
   } catch (error) {
@@ -51,7 +51,8 @@ function answer(message: ServerAnswer): void {
 function fail(error: Error): void {
   const isExpected = error instanceof ServerRefusal || error instanceof UsageError
   const isFatal = !isExpected || (error instanceof ServerRefusal && error.isFatal)
-  answer({ error: isExpected ? error.message : String(error?.stack ?? error), isExpected, isFatal })
+  const isMissingTool = error instanceof ServerRefusal && error.isMissingTool
+  answer({ error: isExpected ? error.message : String(error?.stack ?? error), isExpected, isFatal, isMissingTool })
 }
 
 port.on('message', (job: ServerJob) => perform(job).then(answer, fail))

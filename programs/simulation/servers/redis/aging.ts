@@ -1,17 +1,23 @@
 /** What the passing of time does to the keyspace: keys expire, and the pending entries of streams become idle. */
 import type { ServerAction } from '../driver.js'
+import { type DeadlineOrder, type Expiry, expiryId } from './deadline-order.js'
 import type { KeyEntry } from './keyspace.js'
 import { describeKey, describeWord } from './text.js'
 
 /** Longer than any idle time that a program asks for. */
 const LONG_IDLE_MS = 10 * 365 * 24 * 3_600_000
 
-export type Expiry = { readonly id: string; readonly database: string; readonly key: string; readonly atMs: number }
-
 /** Without a clock, the pending entries of one consumer may become idle at any step. */
 export type Idling = { readonly id: string; readonly label: string; readonly commands: readonly (readonly string[])[] }
 
-export type Aging = { readonly expiries: readonly Expiry[]; readonly idlings: readonly Idling[] }
+export type Aging = {
+  readonly expiries: readonly Expiry[]
+  readonly idlings: readonly Idling[]
+  /** Empty with a clock. */
+  readonly order: DeadlineOrder
+  /** With a clock, the time to which an expiry has moved the server within its tick, or else 0. */
+  readonly reachedMs: number
+}
 
 function idlingsOf({ database, key, value, pending }: KeyEntry): Idling[] {
   if (pending.length === 0) return []
@@ -34,9 +40,9 @@ function idlingsOf({ database, key, value, pending }: KeyEntry): Idling[] {
   })
 }
 
-export function agingOf(entries: readonly KeyEntry[]): Aging {
+export function agingOf(entries: readonly KeyEntry[]): Pick<Aging, 'expiries' | 'idlings'> {
   const expiries = entries.flatMap(({ database, key, expiresAtMs: atMs }) =>
-    atMs === undefined ? [] : { id: `expire ${database} ${key}`, database, key, atMs },
+    atMs === undefined ? [] : { id: expiryId(database, key), database, key, atMs },
   )
   return { expiries: expiries.sort((a, b) => a.atMs - b.atMs), idlings: entries.flatMap(idlingsOf) }
 }
@@ -50,9 +56,10 @@ export function agingActions(
   return [
     ...expiries.map((expiry) => ({
       id: expiry.id,
-      label: `${describeKey(expiry.database, expiry.key)} expires`,
+      label: `the key ${describeKey(expiry.database, expiry.key)} expires`,
       dueMs: expiry.atMs,
       isImplied: !isNotified,
+      movesClock: true,
       changesData: isWatched(expiry),
     })),
     // With a clock, the server measures idle times itself.

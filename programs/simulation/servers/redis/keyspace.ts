@@ -1,6 +1,7 @@
 /** Reads all keys of the server, in every database. */
 import { type RespValue, wordsOfCommand } from '../../guest/environment/resp.js'
 import type { ServerContents } from '../driver.js'
+import { STRING_FIELD } from '../row-changes.js'
 import type { RespLink } from './resp-link.js'
 import { describeKey, describeReply, describeWord } from './text.js'
 
@@ -84,7 +85,8 @@ function fieldsOf({ type, value, pending }: KeyEntry): string[] {
     const owners = pending.map(({ entry, consumer }) => `${entry} at ${describeWord(consumer)}`)
     return [`stream: ${describeReply(value)}`, `pending: [${owners.join(', ')}]`]
   }
-  if (type !== 'hash' && type !== 'zset') return [`${type === 'string' ? 'value' : type}: ${describeReply(value)}`]
+  if (type !== 'hash' && type !== 'zset')
+    return [`${type === 'string' ? STRING_FIELD : `${type}: `}${describeReply(value)}`]
   const words = value.items!.map((item) => describeReply(item))
   return words.flatMap((word, i) => (i % 2 === 0 ? `${word}: ${words[i + 1]}` : []))
 }

@@ -5,14 +5,15 @@
 import { parseResp, parseRespValues, wordsOfCommand } from '../../guest/environment/resp.js'
 import { missingClock, type ServerClock } from '../clock.js'
 import type { ServerAction, ServerContents, ServerDriver, ServerEffects, ServerInput, ServerStep } from '../driver.js'
-import { type Aging, agingActions, agingOf, type Expiry } from './aging.js'
+import { type Aging, agingActions, agingOf } from './aging.js'
 import { expectSupported, refusedCommand } from './command-rules.js'
+import type { Expiry } from './deadline-order.js'
 import type { Fixture } from './fixture.js'
 import { contentsOfKeyspace, isLargeHash, keyspaceText, readKeyspace } from './keyspace.js'
 import type { RedisSession } from './session.js'
 import type { SessionPool } from './session-pool.js'
 import { StepRecord } from './step-record.js'
-import { describeCommand, describeReply, describeWord } from './text.js'
+import { describeCommand, describeKey, describeReply, describeWord } from './text.js'
 import { NOTIFICATION_SETTING, type Translation, type TranslationContext } from './translation.js'
 
 interface Wait {
@@ -34,7 +35,7 @@ export class RedisDriver implements ServerDriver {
   readonly version: string
   initial!: ServerStep
   private nowMs = 0
-  private aging: Aging = { expiries: [], idlings: [] }
+  private aging: Aging = { expiries: [], idlings: [], order: {}, reachedMs: 0 }
   private seedCount = 0
   /** The blocked connections, in the order in which the server will serve them. */
   private readonly waits = new Map<string, Wait>()
@@ -44,6 +45,7 @@ export class RedisDriver implements ServerDriver {
     private readonly context: TranslationContext,
     private readonly fixture: Fixture,
     private readonly clock: Pick<ServerClock, 'set'> | undefined,
+    private readonly isTimed: boolean,
   ) {
     this.version = `Redis ${context.version}`
   }
@@ -52,7 +54,7 @@ export class RedisDriver implements ServerDriver {
     const record = this.newRecord(false)
     record.assumptions.add('is one server that never fails, evicts a key or loses a write')
     await this.restore(record)
-    this.initial = await this.observe(record)
+    this.initial = await this.observe(record, 0)
   }
 
   async reset(): Promise<void> {
@@ -61,7 +63,7 @@ export class RedisDriver implements ServerDriver {
   }
 
   async apply(input: ServerInput): Promise<ServerStep> {
-    return this.observe(await this.perform(input, this.newRecord(false)))
+    return this.observe(await this.perform(input, this.newRecord(false)), input.nowMs)
   }
 
   async replay(input: ServerInput, { memo, actions }: ServerStep): Promise<ServerEffects> {
@@ -79,7 +81,7 @@ export class RedisDriver implements ServerDriver {
   }
 
   private newRecord(isReplay: boolean): StepRecord {
-    return new StepRecord(isReplay, this.clock !== undefined)
+    return new StepRecord(isReplay, this.clock !== undefined, this.isTimed)
   }
 
   private async restore(record: StepRecord): Promise<void> {
@@ -100,11 +102,14 @@ export class RedisDriver implements ServerDriver {
   }
 
   private async perform(input: ServerInput, record: StepRecord): Promise<StepRecord> {
-    const { expiries, idlings } = this.aging
-    record.readsClock = expiries.length > 0
-    this.setTime(input.nowMs)
-    const chosen = input.kind === 'action' ? input.id : undefined
-    const expiring = expiries.filter(({ id, atMs }) => atMs <= input.nowMs || id === chosen)
+    const { expiries, idlings, order, reachedMs } = this.aging
+    record.readsClock = expiries.length > 0 || reachedMs > 0
+    const chosen = input.kind === 'action' ? input.id : ''
+    const chosenMs = this.isTimed ? expiries.find(({ id }) => id === chosen)?.atMs : undefined
+    this.setTime(Math.max(input.nowMs, reachedMs, chosenMs ?? 0))
+    const expiring = expiries.filter(
+      ({ id, atMs }) => atMs <= this.nowMs || id === chosen || order[chosen]?.includes(id),
+    )
     for (const expiry of expiring) await this.expire(expiry, record)
     // Notifications must not be taken for the reply to the request.
     if (expiring.length > 0) await this.collect(record)
@@ -127,7 +132,8 @@ export class RedisDriver implements ServerDriver {
     this.clock!.set(atMs + 1)
     await this.pool.control.ask(['SELECT', database], ['EXISTS', key])
     this.clock!.set(this.nowMs)
-    record.activity.push({ connection: '', text: `the key ${describeWord(key)} expires` })
+    record.activity.push({ connection: '', text: `the key ${describeKey(database, key)} expires` })
+    record.expiredRows.push(describeKey(database, key))
   }
 
   private async close(connection: string): Promise<void> {
@@ -169,13 +175,21 @@ export class RedisDriver implements ServerDriver {
     }
     if (record.isReplay) return session.run(command)
     for (const { name, original } of executed) record.noteCommand(name, original.slice(1))
-    if (scripts.length === 0) return session.run(command)
-    await control.ask(['CONFIG', 'RESETSTAT'])
+    if (scripts.length > 0) await control.ask(['CONFIG', 'RESETSTAT'])
     const reply = await session.run(command)
+    const value = reply === undefined ? undefined : parseResp(reply)
+    const results = command.name === 'EXEC' ? value?.items : [value]
+    // A command that is only queued has no effect yet, and a SELECT may come after it.
+    const isCertain = session.queued === undefined && executed.every(({ name }) => name !== 'SELECT')
+    for (const [i, { original }] of executed.entries())
+      record.deadlineWrites.noteCommand(original, isCertain ? session.database : undefined, results?.[i])
+    if (scripts.length === 0) return reply
+    const mayBeAbsolute = scripts.some(({ original }) => this.context.scripts.mayUseAbsoluteTime(original))
     const [statistics] = await control.ask(['INFO', 'commandstats'])
     for (const [, name] of statistics!.text!.toUpperCase().matchAll(/^CMDSTAT_(\w+)/gm)) {
       expectSupported(name!)
       record.noteCommand(name!, undefined)
+      record.deadlineWrites.noteScriptCommand(name!, mayBeAbsolute)
     }
     return reply
   }
@@ -191,6 +205,7 @@ export class RedisDriver implements ServerDriver {
     const lookups = streams.slice(0, streams.length / 2).map((key) => ['EVAL', LAST_ID, '0', database, key])
     const positions = lookups.length === 0 ? [] : (await this.pool.control.ask(...lookups)).map(({ text }) => text!)
     this.waits.set(connection, { dueMs: this.nowMs + timeoutMs!, positions })
+    record.deadlineWrites.noteWait(`timeout ${connection}`)
     record.readsClock ||= timeoutMs !== Infinity
   }
 
@@ -223,11 +238,15 @@ export class RedisDriver implements ServerDriver {
     })
   }
 
-  private async observe(record: StepRecord): Promise<ServerStep> {
+  /** `tickStartMs` is the time of the input, which the server may be ahead of. */
+  private async observe(record: StepRecord, tickStartMs: number): Promise<ServerStep> {
     const { outputs, activity, assumptions, untimedAssumptions, commandNames } = record
     const entries = await readKeyspace(this.pool.control, this.nowMs)
-    this.aging = agingOf(entries)
-    const { expiries } = this.aging
+    const { expiries, idlings } = agingOf(entries)
+    const waits = this.timeouts().map(({ id, dueMs }) => ({ id, atMs: dueMs! }))
+    const order = this.isTimed ? {} : record.deadlineWrites.orderAfter(this.aging, expiries, waits)
+    const reachedMs = this.nowMs > tickStartMs ? this.nowMs : 0
+    this.aging = { expiries, idlings, order, reachedMs }
     if (expiries.length > 0 && this.clock === undefined)
       throw missingClock(`the expiry of the key ${describeWord(expiries[0]!.key)}`)
     const isWatched = ({ database, key }: Expiry) => this.fixture.isWatched(database, key)
@@ -239,7 +258,15 @@ export class RedisDriver implements ServerDriver {
     const sessions = await this.describeSessions()
     const data = await this.fixture.watch()
     const { showsTime } = this.fixture
-    const others = [notifications, sessions, await this.cachedScripts(), this.seedCount, showsTime && data]
+    const others = [
+      notifications,
+      sessions,
+      await this.cachedScripts(),
+      this.seedCount,
+      showsTime && data,
+      order,
+      reachedMs,
+    ]
     return {
       outputs,
       activity,
@@ -249,6 +276,7 @@ export class RedisDriver implements ServerDriver {
       readsClock: record.readsClock || expiries.length > 0 || showsTime,
       assumptions: [...assumptions],
       untimedAssumptions: [...untimedAssumptions],
+      ...(record.expiredRows.length > 0 && { expiredRows: record.expiredRows }),
       memo: this.aging,
     }
   }

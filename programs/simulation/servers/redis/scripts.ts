@@ -1,5 +1,6 @@
 /** Gives each Lua script a prefix that makes it deterministic. That changes its digest, which is translated in both directions. */
 import { hash } from 'node:crypto'
+import { mentionsAbsoluteTime } from './deadline-order.js'
 import { SCRIPT_PREFIX } from './script-prefix.js'
 
 /** Runs the command in its arguments as a script would. */
@@ -12,6 +13,7 @@ export class ScriptTable {
   readonly digests = new Map<string, string>()
   private readonly originals = new Map<string, string>()
   private readonly random = new Set<string>()
+  private readonly absolute = new Set<string>()
 
   /** Returns the script that the server runs in place of `source`. */
   add(source: string): string {
@@ -20,6 +22,7 @@ export class ScriptTable {
     this.digests.set(original, digest)
     this.originals.set(digest, original)
     if (/[.'"]random\b/.test(source)) this.random.add(original)
+    if (mentionsAbsoluteTime(source)) this.absolute.add(original)
     return prefixed
   }
 
@@ -30,6 +33,11 @@ export class ScriptTable {
   /** Replaces the digests in a reply. */
   toClient(reply: string): string {
     return reply.replace(/[\da-f]{40}/g, (digest) => this.originals.get(digest) ?? digest)
+  }
+
+  /** Whether a call of a script, with these words, may set a deadline that depends on the date. */
+  mayUseAbsoluteTime(words: readonly string[]): boolean {
+    return words.some(mentionsAbsoluteTime) || this.absolute.has(words[1]?.toLowerCase() ?? '')
   }
 
   /** `script` is the argument of the client's `command`: a digest or a source. */

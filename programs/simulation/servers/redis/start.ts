@@ -43,7 +43,7 @@ function withLag(clock: ServerClock): Pick<ServerClock, 'set'> {
   }
 }
 
-export async function startRedis(spec: RedisSpec, { supervisor, clock }: ServerHost): Promise<ServerDriver> {
+export async function startRedis(spec: RedisSpec, { supervisor, clock, isTimed }: ServerHost): Promise<ServerDriver> {
   const version = installedRedisVersion()
   const password = randomBytes(16).toString('hex')
   // A shared jemalloc reads the clock while it starts, and libfaketime then allocates: a deadlock. This selects libc's malloc.
@@ -65,7 +65,7 @@ export async function startRedis(spec: RedisSpec, { supervisor, clock }: ServerH
   const context = { scripts: new ScriptTable(), version, commands }
   const pool = new SessionPool(control, context, { port, password })
   const driverClock = clock && isValkey(version) ? withLag(clock) : clock
-  const driver = new RedisDriver(pool, context, new Fixture(spec, pool, context), driverClock)
+  const driver = new RedisDriver(pool, context, new Fixture(spec, pool, context), driverClock, isTimed)
   await driver.start()
   return driver
 }

@@ -2,6 +2,12 @@
 import { missingClock } from '../clock.js'
 import type { ServerActivity, ServerOutput } from '../driver.js'
 import { assumptionOf, dependsOnClock, observesTime } from './command-rules.js'
+import { DeadlineWrites } from './deadline-order.js'
+
+const UNTIMED_CLOCK =
+  'has a clock that stands still; to check code that compares times, or reads the time that a key has left, set the option clock'
+const TIMED_CLOCK =
+  'has a clock that moves only with ticks and expiries; to read the times between them, lower clock.tickMs'
 
 export class StepRecord {
   readonly outputs: ServerOutput[] = []
@@ -10,11 +16,14 @@ export class StepRecord {
   readonly untimedAssumptions = new Set<string>()
   /** Those of scripts and transactions too. */
   readonly commandNames = new Set<string>()
+  readonly deadlineWrites = new DeadlineWrites()
+  readonly expiredRows: string[] = []
   readsClock = false
 
   constructor(
     readonly isReplay: boolean,
     private readonly hasClock: boolean,
+    private readonly isTimed: boolean,
   ) {}
 
   /** The arguments of a command in a script are unknown. */
@@ -22,10 +31,7 @@ export class StepRecord {
     this.commandNames.add(name)
     const assumption = assumptionOf(name, args)
     if (assumption !== undefined) this.assumptions.add(assumption)
-    if (observesTime(name, args))
-      this.untimedAssumptions.add(
-        'has a clock that stands still; to check code that compares times, or reads the time that a key has left, set the option clock',
-      )
+    if (observesTime(name, args)) this.assumptions.add(this.isTimed ? TIMED_CLOCK : UNTIMED_CLOCK)
     // A script's SET may have a deadline that has already passed.
     this.readsClock ||= name === 'SET' && args === undefined
     if (!dependsOnClock(name, args)) return
