@@ -78,6 +78,7 @@ const plain: Config = {
   timeouts: 0,
 }
 const pair: Config = { ...plain, servers: 2, members: 2 }
+const alone: Config = { ...pair, members: 1 }
 const successor = { candidates: ['server2'], terms: 2 }
 const restart = { crash: 1, restart: 1 }
 const powerLoss = { ...restart, unsynced: 1 }
@@ -179,12 +180,172 @@ export const configs = {
     preVote: true,
     checkQuorum: true,
     clients: [at('server1', transfer('server2'))],
+    faults: restart,
     terms: 2,
     timeouts: 4,
   },
   'every-request': { ...everyRequest, snapshotCount: 2, faults: lastPowerLoss, timeouts: 1 },
   'every-request-in-parallel': { ...everyRequest, sync: 'leader-in-parallel', faults: lastPowerLoss, timeouts: 13 },
   'every-request-with-loss': { ...everyRequest, heartbeats: true, faults: { loss: 1 }, timeouts: 1 },
+  /** Every reason to refuse a request, and a transfer to the leader itself. */
+  'refused-requests': {
+    ...alone,
+    clients: [
+      at(
+        'server1',
+        addLearner('server2'),
+        transfer('server2'),
+        transfer('server1'),
+        remove('server1'),
+        addLearner('server1'),
+        addLearner('server2'),
+      ),
+    ],
+    terms: 2,
+  },
+  'two-learners': {
+    ...alone,
+    servers: 3,
+    clients: [at('server1', addLearner('server2'), addLearner('server3'), remove('server3'))],
+  },
+  'joint-promotion': {
+    ...alone,
+    changes: 'joint',
+    clients: [at('server1', addLearner('server2'), reconfigure('server1', 'server2'))],
+  },
+  /** A copy of a snapshot arrives after the membership that follows it. */
+  'late-snapshot': {
+    ...alone,
+    snapshotCount: 1,
+    clients: [at('server1', addLearner('server2'))],
+    faults: { duplication: 1 },
+    timeouts: 1,
+  },
+  /** Nothing is lost, so the follower must learn the commit index. */
+  heartbeats: { ...pair, ...successor, heartbeats: true, timeouts: 2 },
+  /** The leader's own sync, or a snapshot that forces it, may be the last step of a commit. */
+  'heartbeats-in-parallel': { ...pair, heartbeats: true, snapshotCount: 1, sync: 'leader-in-parallel', timeouts: 4 },
+  /** The leader restarts before its removal is committed, and must campaign although it is no longer a voter. */
+  'removed-candidate': {
+    ...pair,
+    candidates: ['server1'],
+    clients: [at('server1', remove('server1'))],
+    faults: restart,
+    terms: 2,
+    timeouts: 1,
+  },
+  /** A deposed leader sends its snapshot. */
+  'stale-snapshot': {
+    ...pair,
+    ...successor,
+    snapshotCount: 1,
+    checkQuorum: true,
+    members: 1,
+    clients: [at('server1', add('server2'))],
+    timeouts: 3,
+  },
+  'lost-learner': {
+    ...alone,
+    heartbeats: true,
+    clients: [at('server1', addLearner('server2'))],
+    faults: { loss: 1 },
+    timeouts: 2,
+  },
+  'lost-election': { ...pair, ...successor, clients: [], faults: { loss: 1 }, terms: 3, timeouts: 2 },
+  /** The second leader may commit the first one's write. */
+  'deposed-writer': { ...pair, ...successor, clients: [at('server1', write(1)), at('server2', write(2))], timeouts: 1 },
+  'reset-leader': { ...pair, clients: [at('server1', write(1)), at('server1', { f: 'reset' })] },
+  'reset-candidate': {
+    ...pair,
+    ...successor,
+    clients: [at('server2', write(1)), at('server2', { f: 'reset' })],
+    timeouts: 1,
+  },
+  'transfer-during-change': {
+    ...pair,
+    changes: 'joint',
+    clients: [at('server1', remove('server1')), at('server1', transfer('server2'))],
+    terms: 2,
+  },
+  /** A transfer waits for a change to be synced, or the change waits for the transfer to be aborted. */
+  'transfer-in-parallel': {
+    ...pair,
+    snapshotCount: 1,
+    sync: 'leader-in-parallel',
+    clients: [at('server1', add('server2')), at('server1', transfer('server2'))],
+    faults: lastPowerLoss,
+    terms: 2,
+    timeouts: 2,
+  },
+  'lost-transfer': {
+    ...pair,
+    heartbeats: true,
+    clients: [at('server1', transfer('server2'), write(1))],
+    faults: { loss: 2 },
+    terms: 2,
+    timeouts: 2,
+  },
+  'transfer-with-pre-vote': {
+    ...plain,
+    preVote: true,
+    clients: [at('server1', transfer('server2'))],
+    terms: 2,
+    timeouts: 2,
+  },
+  /** The target campaigns on its own before the leader's order arrives. */
+  'late-transfer': {
+    ...pair,
+    ...successor,
+    clients: [at('server1', transfer('server2'))],
+    faults: restart,
+    terms: 3,
+    timeouts: 1,
+  },
+  'check-quorum-of-three': {
+    ...plain,
+    ...successor,
+    checkQuorum: true,
+    clients: [],
+    faults: { crash: 1 },
+    timeouts: 2,
+  },
+  'check-quorum-in-joint': {
+    ...plain,
+    members: 2,
+    changes: 'joint',
+    checkQuorum: true,
+    clients: [at('server1', reconfigure('server1', 'server3'))],
+    timeouts: 2,
+  },
+  'check-quorum-in-parallel': {
+    ...pair,
+    checkQuorum: true,
+    sync: 'leader-in-parallel',
+    faults: lastPowerLoss,
+    timeouts: 2,
+  },
+  /** A leader steps down and is elected again, with replies from its first term still in flight. */
+  're-election': { ...pair, checkQuorum: true, candidates: ['server1'], clients: [], terms: 2, timeouts: 5 },
+  'pre-vote-of-four': {
+    ...plain,
+    ...successor,
+    servers: 4,
+    members: 4,
+    preVote: true,
+    clients: [],
+    faults: { crash: 1 },
+    timeouts: 2,
+  },
+  /** A single voter, whose process may crash before the power fails. */
+  'alone-in-parallel': {
+    ...alone,
+    elected: false,
+    snapshotCount: 1,
+    sync: 'leader-in-parallel',
+    candidates: ['server1'],
+    faults: { ...powerLoss, crash: 2 },
+    timeouts: 3,
+  },
   /** Too large for a quick proof. */
   'all-features': {
     ...plain,

@@ -185,6 +185,13 @@ export const configs = {
   },
   'deposed-leader': deposed,
   'deposed-reader': { ...deposed, refusals: false, reads: 'read-index', clients: [at('server1', read)], faults: {} },
+  'deposed-writer': {
+    ...pair,
+    heartbeats: false,
+    refusals: false,
+    clients: [at('server1', write(1)), at('server2', write(2))],
+    timeouts: 2,
+  },
   'deposed-by-pre-vote': { ...deposed, refusals: false, preVote: true, faults: {} },
   'stale-pre-candidate': { ...pair, first: null, heartbeats: false, preVote: true, logs: [[], [1]], timeouts: 1 },
   'four-pre-votes': { ...pair, servers: 4, heartbeats: false, preVote: true, timeouts: 1 },

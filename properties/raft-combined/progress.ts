@@ -3,7 +3,7 @@ import type { NodeId } from '../../kernel/index.js'
 import type { Peer, Roster } from '../../models/raft-combined/index.js'
 import { finallyHolds, type Property } from '../property.js'
 import { isAtLeastAsRecent } from '../raft/invariants.js'
-import { pendingOperations } from '../raft/progress.js'
+import { isAppliedWrite, pendingOperations } from '../raft/progress.js'
 import {
   type CombinedView,
   type Config,
@@ -18,11 +18,16 @@ import { asks, losesData } from './safety.js'
 
 type Find = (server: Peer, view: CombinedView, id: NodeId) => string | undefined
 
-const ofEachRunningServer = (name: string, find: Find, only: (config: Config) => boolean): Property<CombinedView> => {
+const ofEachRunningServer = (
+  name: string,
+  find: Find,
+  only: (config: Config) => boolean,
+  needsData = true,
+): Property<CombinedView> => {
   const describe = (view: CombinedView) =>
     findAtServers(view, (server, _, id) => (view.isUp(id) ? find(server, view, id) : undefined))
   return finallyHolds<CombinedView>(name, (view) => describe(view) === undefined, {
-    only: (config) => !losesData(config) && only(config),
+    only: (config) => !(needsData && losesData(config)) && only(config),
     explain: (view) => describe(view) ?? [],
   })
 }
@@ -68,8 +73,20 @@ const findUnanswered: Find = (server, view, id) => {
   const isBlocked = (value: unknown) =>
     membership.learners.some((each) => [value].flat().includes(each) && !isAvailable(each, membership, view))
   const isServed = leadsFirstTime && isStableLeader(server, view)
+  // A membership change may be in the hands of another leader.
+  const isErased = (f: string) =>
+    (f === 'read' || f === 'write') &&
+    server.incarnation > 0 &&
+    server.requested.isEmpty() &&
+    server.unanswered.isEmpty()
+  // A snapshot does not say which requests it contains.
+  const applied = server.log.take(server.lastApplied - server.compacted.index)
   const due = pending.find(
-    ({ f, value }) => f === 'reset' || (isServed && !((f === 'add' || f === 'reconfigure') && isBlocked(value))),
+    ({ f, value }) =>
+      f === 'reset' ||
+      isErased(f) ||
+      isAppliedWrite({ f, value }, applied, view.config.clients) ||
+      (isServed && !((f === 'add' || f === 'reconfigure') && isBlocked(value))),
   )
   return due && `${id} never responds to a ${due.f} operation.`
 }
@@ -91,10 +108,14 @@ const findStuckCandidate: Find = (server, view, id) => {
 /** A voter with a term left must campaign, because its election timer fires unless a leader keeps resetting it. */
 const findIdleVoter: Find = (server, view, id) => {
   const { candidates, terms } = view.config
-  const membership = membershipOf(server, view)
   if (server.role === 'leader') return undefined
   if (server.hearsLeader) return `${id} waits for its leader forever.`
-  const isVoter = votersOf(membership).has(id) && isSameIncarnation(id, membership, view)
+  const log = fullLog(server, view)
+  const latest = membershipIn(log, view)
+  // Until its removal is committed, the others may need a voter as their leader (thesis, section 4.2.2).
+  const isCommitted = latest.index <= view.observers.ledger.committed.size
+  const memberships = isCommitted ? [latest] : [latest, membershipIn(log.take(latest.index - 1), view)]
+  const isVoter = memberships.some((each) => votersOf(each).has(id) && isSameIncarnation(id, each, view))
   const mayCampaign = isVoter && (candidates?.includes(id) ?? true) && server.currentTerm < terms
   // A pre-candidate whose peers are all down sends nothing that could arrive.
   return mayCampaign && server.role !== 'pre-candidate' ? `${id} never starts another election.` : undefined
@@ -111,6 +132,12 @@ const findUncompacted: Find = ({ lastApplied, compacted }, { config }, id) =>
   lastApplied - compacted.index >= config.snapshotCount
     ? `${id} never compacts the ${lastApplied - compacted.index} applied entries in its log.`
     : undefined
+
+const findEndlessTransfer: Find = ({ transferee }, _, id) =>
+  transferee === null ? undefined : `${id} hands over to ${transferee} forever, and accepts no request meanwhile.`
+
+const findUnsynced: Find = ({ isDirty, role, unsyncedEntries }, _, id) =>
+  isDirty || (role === 'leader' && unsyncedEntries > 0) ? `${id} never syncs its last write.` : undefined
 
 /** Only heartbeats retransmit. With CheckQuorum, no state with a leader is quiescent. */
 const keepsReplicating = ({ heartbeats, faults, checkQuorum }: Config): boolean =>
@@ -144,5 +171,7 @@ export const finalProperties = [
     findIsolatedLeader,
     ({ checkQuorum, faults }) => checkQuorum && Boolean(faults.crash) && !faults.restart,
   ),
+  ofEachRunningServer('every write is synced', findUnsynced, ({ sync }) => sync !== 'before-sending', false),
+  ofEachRunningServer('a transfer completes or is aborted', findEndlessTransfer, (config) => asks(config, 'transfer')),
   ofEachRunningServer('applied entries are compacted', findUncompacted, ({ snapshotCount }) => snapshotCount > 0),
 ]

@@ -1,5 +1,5 @@
 /** Safety of Raft under membership changes, snapshots and lost writes. Source: Ongaro's thesis (2014), chapters 3 to 5. */
-import { Set } from 'immutable'
+import { List, Set } from 'immutable'
 import { linearizable, register } from '../../checkers/index.js'
 import type { NodeId } from '../../kernel/index.js'
 import type { Peer, Roster } from '../../models/raft-combined/index.js'
@@ -70,6 +70,28 @@ function findElectableWithout(server: Peer, view: CombinedView, id: NodeId): str
     `${by} committed ${raft.indexedEntryText(position + 1, entry)}. ${id} lacks it, and could still be elected by ` +
     `${raft.nodeList(votersOf(membership).filter(wouldVote))}, a quorum of its ${membershipText(membership)}.`
   )
+}
+
+/** The membership at the time of a commit is either the last one up to that entry, or the one that follows it. */
+function findUnbackedCommit(server: Peer, view: CombinedView, id: NodeId): string | undefined {
+  const { role, commitIndex, currentTerm } = server
+  if (role !== 'leader' || commitIndex === 0 || !view.isUp(id)) return undefined
+  const first = view.observers.ledger.committed.get(commitIndex - 1)
+  if (first?.term !== currentTerm) return undefined
+  const { entry } = first
+  const commit = `${id}, leader of term ${currentTerm}, committed ${raft.indexedEntryText(commitIndex, entry)}`
+  if (entry.term !== currentTerm) return `${commit} by counting the copies of an entry from an earlier term.`
+  const log = fullLog(server, view)
+  const [earlier, latest] = [membershipIn(log.take(commitIndex), view), membershipIn(log, view)]
+  const isStored = (membership: Roster) =>
+    hasQuorum(membership, (voter) => {
+      const other = view.stateOf(voter)
+      const isErased = other.incarnation > membership.incarnations.get(voter, 0)
+      return isErased || entry.equals(fullLog(other, view).get(commitIndex - 1))
+    })
+  return isStored(earlier) || isStored(latest)
+    ? undefined
+    : `${commit}, which no quorum of its ${membershipText(earlier)} has.`
 }
 
 /** A loss is certain to be possible if the first leader commits a write on two of three servers, and one forgets it. */
@@ -194,23 +216,31 @@ function findWrongDatabase(server: Peer, view: CombinedView, id: NodeId): string
   return `The entries up to ${commitIndex} wrote [${written(commitIndex).join(', ')}]. ${id} has applied ${lastApplied}, and has [${database.values.join(', ')}].`
 }
 
-/** Whether a membership is a result of the operation. */
-function fulfils({ members, outgoing, learners, index }: Roster, f: string, value: unknown): boolean {
-  const named = Set([value].flat().map(String))
-  if (!outgoing.isEmpty() || index === 0) return false
-  if (f === 'add') return members.isSuperset(named) && learners.intersect(named).isEmpty()
-  if (f === 'reconfigure') return members.equals(named) && learners.intersect(named).isEmpty()
-  if (f === 'remove') return members.union(learners).intersect(named).isEmpty()
-  return learners.isSuperset(named) && members.intersect(named).isEmpty()
+/** Whether `after` differs from `before` in exactly what the operation asks for. */
+function fulfils(before: Roster, after: Roster, f: string, value: unknown, ids: readonly NodeId[]): boolean {
+  const standing = ({ members, learners }: Roster, id: NodeId) =>
+    `${members.has(id) ? 'voter' : ''}${learners.has(id) ? 'learner' : ''}`
+  return ids.every((id) => {
+    const [was, is] = [standing(before, id), standing(after, id)]
+    const isNamed = [value].flat().includes(id)
+    const rejoins = isNamed && f === 'rejoin' ? 1 : 0
+    if (after.incarnations.get(id, 0) !== before.incarnations.get(id, 0) + rejoins) return false
+    if (!isNamed) return is === (f === 'reconfigure' && was === 'voter' ? '' : was)
+    if (f === 'add' || f === 'reconfigure') return is === 'voter'
+    return f === 'remove' ? is === '' : was === '' && is === 'learner'
+  })
 }
 
-const findUnfulfilledChange = (view: CombinedView) =>
-  view.history.find(
+function findUnfulfilledChange(view: CombinedView) {
+  const results = committedMemberships(view).filter(({ outgoing }) => outgoing.isEmpty())
+  const initial = membershipIn(List(), view)
+  return view.history.find(
     ({ type, f, value }) =>
       type === 'ok' &&
       !['read', 'write', 'transfer', 'reset'].includes(f) &&
-      !committedMemberships(view).some((each) => fulfils(each, f, value)),
+      !results.some((after, i) => fulfils(results[i - 1] ?? initial, after, f, value, view.ids.server)),
   )
+}
 
 const changesAreCommitted = always<CombinedView>(
   'an acknowledged membership change is committed',
@@ -220,7 +250,7 @@ const changesAreCommitted = always<CombinedView>(
     only: changesMembership,
     explain: (view) => {
       const { f, value } = findUnfulfilledChange(view)!
-      return `The operation ${f} ${value} succeeded, but no committed membership reflects it.`
+      return `The operation ${f} ${value} succeeded, but no committed change has exactly that effect.`
     },
   },
 )
@@ -276,6 +306,9 @@ export const safetyProperties = [
   ].map((property) => onFullLogs(property, ifDataIsKept)),
   matchIndexIsOfThisIncarnation,
   ofEachServer('a leader has the votes of a quorum', findUnelectedLeader),
+  ofEachServer('a leader commits an entry of its term that a quorum has', findUnbackedCommit, {
+    only: (config) => !losesData(config),
+  }),
   ofEachServer('only voters campaign', findCampaigningOutsider),
   membershipIsLatest,
   ofEachServer('a leader tracks the progress of its members', findUntrackedMember),
@@ -283,14 +316,19 @@ export const safetyProperties = [
   changesAreCommitted,
   ofEachServer('databases and snapshots match the committed entries', findWrongDatabase),
   forbidLapse('an active leader is not disrupted', 'disruption', ({ preVote, checkQuorum }) => preVote || checkQuorum),
+  forbidLapse('an unopposed pre-vote leads to an election', 'preVote', ({ preVote }) => preVote),
+  forbidLapse(
+    'a server in an earlier term learns the current one',
+    'term',
+    ({ preVote, checkQuorum, terms }) => (preVote || checkQuorum) && terms > 1,
+  ),
+  forbidLapse('without heartbeats, a new entry is sent at once', 'replication', ({ heartbeats }) => !heartbeats),
   forbidLapse('a leader passes a check exactly if a quorum replied', 'checkQuorum', ({ checkQuorum }) => checkQuorum),
   forbidLapse('leadership is handed to an up-to-date voter', 'transfer', (config) => asks(config, 'transfer')),
-  forbidLapse(
-    'a crash loses nothing that was acted on',
-    'durability',
-    ({ faults, sync }) => Boolean(faults.crash) && sync !== 'background',
-  ),
-  forbidLapse('a request is never dropped', 'request', ({ clients }) => clients.flat().length > 0),
+  forbidLapse('a crash loses nothing that was treated as durable', 'durability', ({ faults }) => Boolean(faults.crash)),
+  forbidLapse('a request is neither dropped nor repeated', 'request', ({ clients }) => clients.flat().length > 0),
+  forbidLapse('a request is refused only for cause', 'refusal', ({ clients }) => clients.flat().length > 0),
+  forbidLapse('an erased server starts afresh', 'erasure', (config) => asks(config, 'reset')),
   history<CombinedView>('linearizable', linearizable(registerWithOperators()), {
     ...ifDataIsKept,
     only: (config) => asks(config, 'read'),

@@ -21,9 +21,8 @@ export const acceptedSurvivors = [
     because: 'nextIndex is a hint: the leader sends more entries than needed, and each rejection says where to retry',
   },
   {
-    mutants: on(['appendEntries'], 'drop complete', 'drop send response'),
-    because:
-      'Raft requires a response only from the leader; the client of a deposed one retries or gives up, as it must when its entry is overwritten',
+    mutants: on(['appendEntries'], 'drop send response'),
+    because: 'the clerk of a deposed leader retries, and the new leader responds',
   },
   {
     mutants: on(['appendEntries', 'appended'], 'skip waiting'),

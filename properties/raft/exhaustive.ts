@@ -103,6 +103,7 @@ export const raftExhaustive: ExhaustiveConfigs = {
   'divergent-logs': {},
   'deposed-leader': {},
   'deposed-reader': {},
+  'deposed-writer': {},
   'stale-pre-candidate': {},
   'four-pre-votes': {},
 }

@@ -5,7 +5,7 @@
  * Election timers may fire but need not, so no property here is satisfied merely because a new election starts.
  */
 import type { NodeId } from '../../kernel/index.js'
-import type { Server } from '../../models/raft/index.js'
+import type { Log, Server } from '../../models/raft/index.js'
 import { leadsTo } from '../liveness.js'
 import { always, none, type Property } from '../property.js'
 import { isAtLeastAsRecent } from './invariants.js'
@@ -115,15 +115,26 @@ export function pendingOperations(history: RaftView['history'], clients: Workloa
     })
 }
 
-/** A command that was logged by a leader that was then deposed may be overwritten, so no response is due. */
+/** Whether the entries contain the operation. A history names no entry, so they must contain every write of its value. */
+export function isAppliedWrite({ f, value }: Workload[number][number], applied: Log, clients: Workload): boolean {
+  if (f !== 'write') return false
+  const requests = clients.flat().filter((each) => each.f === f && each.value === value)
+  return applied.count((entry) => entry.type === 'write' && entry.value === value) >= Math.max(1, requests.length)
+}
+
+/** A command that was logged by a leader that was then deposed may be overwritten, so no response is due until it is applied. */
 function findUnanswered(view: RaftView): string | undefined {
   const { config, history, observers } = view
   const leader = stableLeader(view)
-  const pending = pendingOperations(history, config.clients, view.ids.server).find(({ f, servers }) => {
+  const pending = pendingOperations(history, config.clients, view.ids.server).find(({ f, value, servers }) => {
     const isLogged = f === 'write' || config.reads === 'log'
     // Without a no-op, ReadIndex waits for a write.
     const isServed = leader !== undefined && (isLogged || config.noOp)
     if (config.access === 'clerk') return isServed
+    const hasApplied = ({ log, commitIndex }: Server) =>
+      isAppliedWrite({ f, value }, log.take(commitIndex), config.clients)
+    if (view.nodes.server.every((server, i) => !servers.includes(view.ids.server[i]!) || hasApplied(server)))
+      return true
     // Unless it is lost, a vote request tells a deposed leader of the later term.
     const mayLead = (server: Server) => server.role === 'leader' && (config.faults.loss || hasLatestTerm(server, view))
     if (running(view).some(({ id, server }) => servers.includes(id) && mayLead(server)))
