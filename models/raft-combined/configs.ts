@@ -221,9 +221,7 @@ export const configs = {
     faults: { duplication: 1 },
     timeouts: 1,
   },
-  /** Nothing is lost, so the follower must learn the commit index. */
-  heartbeats: { ...pair, ...successor, heartbeats: true, timeouts: 2 },
-  /** The leader's own sync, or a snapshot that forces it, may be the last step of a commit. */
+  /** The follower must learn of a commit, whose last step may be the leader's sync, or a snapshot that forces it. */
   'heartbeats-in-parallel': { ...pair, heartbeats: true, snapshotCount: 1, sync: 'leader-in-parallel', timeouts: 4 },
   /** The leader restarts before its removal is committed, and must campaign although it is no longer a voter. */
   'removed-candidate': {

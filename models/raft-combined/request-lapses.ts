@@ -1,7 +1,7 @@
 /** Describes the steps in which a server drops or repeats a request, or gives a response that is not true. */
 import { Set } from 'immutable'
 import { isOutage, type Observation } from './observers.js'
-import type { Roster } from './roster.js'
+import { isRoster, type Roster } from './roster.js'
 import type { Command } from './state.js'
 
 type Unstarted = Pick<Command, 'op' | 'servers'> & { readonly f: string }
@@ -52,9 +52,10 @@ export function findWrongRefusal(observation: Observation): string | undefined {
     const request = findUnstarted(operation, observation)
     if (request === undefined) return `${node} reported that ${operation} failed, although it may still be committed.`
     // One step may pass through several memberships.
-    const appended = after.log.filter(
-      (entry): entry is Roster => 'learners' in entry && (entry as Roster).index > before.membership.index,
-    )
+    const appended = after.log
+      .toArray()
+      .filter(isRoster)
+      .filter(({ index }) => index > before.membership.index)
     const hasCause = [before.membership, ...appended].some((membership) => isImpossible(request, membership))
     if (!hasCause && event.operation?.f !== 'reset') return `${node} refused a valid ${request.f} operation.`
   }

@@ -1,0 +1,79 @@
+/** Each mistake must violate the property that states what it breaks, in a small configuration. */
+import { Set } from 'immutable'
+import { expect, test } from 'vitest'
+import { exhaustVerdictOf, searchOf } from '../../explore/exhaust/index.js'
+import { applyMutant } from '../../explore/mutation/index.js'
+import { vocabularyOf } from '../../kernel/index.js'
+import { type Roster, raftCombined } from '../../models/raft-combined/index.js'
+import { propertiesFor } from '../suite.js'
+import { raftCombinedSuite } from './suite.js'
+
+const { next, fail, variant } = vocabularyOf(raftCombined)
+
+type Changes = Parameters<typeof variant<typeof raftCombined.definition.roles, unknown>>[2]
+
+const drops = (handler: string, effect: string) =>
+  applyMutant(raftCombined, { role: 'server', operator: 'drop', handler, effect })
+const skips = (handler: string, field: string) =>
+  applyMutant(raftCombined, { role: 'server', operator: 'skip', handler, field })
+const mutant = (changes: Changes) => variant(raftCombined, 'mutant', changes)
+const withQuorumOf = (change: (roster: Roster) => Roster) =>
+  mutant(({ rules }) => ({ rules: { isQuorum: (roster, servers) => rules.isQuorum(change(roster), servers) } }))
+
+const oldVotersOnly = withQuorumOf((roster) =>
+  roster.outgoing.isEmpty() ? roster : roster.set('members', roster.outgoing),
+)
+const newVotersOnly = withQuorumOf((roster) => roster.set('outgoing', Set()))
+const anyTwoVoters = mutant({ rules: { isQuorum: (_, servers) => servers.size > 1 } })
+const refusesLearners = mutant({ server: { invoke: { addLearner: (state, { id }) => next(state, fail(id, 'no')) } } })
+const removesAnother = mutant(({ server }) => ({
+  server: {
+    invoke: {
+      remove: (state, request, context) => server.invoke.remove(state, { ...request, value: 'server2' }, context),
+    },
+  },
+}))
+
+test.each([
+  ['a leader commits an entry of its term that a quorum has', 'joint-promotion', oldVotersOnly],
+  ['a leader passes a check exactly if a quorum replied', 'check-quorum-in-joint', newVotersOnly],
+  ['an active leader is not disrupted', 'pre-vote-of-four', anyTwoVoters],
+  ['an acknowledged membership change is committed', 'two-learners', removesAnother],
+  ['a request is refused only for cause', 'refused-requests', refusesLearners],
+  ['a request is neither dropped nor repeated', 'joint-promotion', skips('receive.appended', 'requested')],
+  ['an erased server starts afresh', 'reset-leader', skips('invoke.reset', 'currentTerm')],
+  ['an unopposed pre-vote leads to an election', 'pre-vote-of-four', skips('receive.preVoted', 'votes')],
+  [
+    'a server in an earlier term learns the current one',
+    'stale-snapshot',
+    drops('receive.installSnapshot', 'send appended'),
+  ],
+  ['without heartbeats, a new entry is sent at once', 'reset-leader', drops('invoke.write', 'send appendEntries')],
+  ['leadership is handed to an up-to-date voter', 'late-transfer', drops('invoke.transfer', 'send timeoutNow')],
+  ['a transfer completes or is aborted', 'lost-transfer', drops('invoke.transfer', 'setTimer abortTransfer')],
+  ['every write is synced', 'background-sync', drops('receive.appendEntries', 'setTimer sync')],
+  ['every client gets the response that is due', 'deposed-writer', drops('receive.appendEntries', 'complete')],
+  ['a voter without a leader campaigns', 'removed-candidate', drops('recover', 'setTimer election')],
+  [
+    "a stable leader's entries commit and reach every member",
+    'lost-learner',
+    drops('invoke.addLearner', 'setTimer heartbeat'),
+  ],
+])('%s: can be violated in %s', (name, config, protocol) => {
+  const property = propertiesFor(raftCombinedSuite, config).find((each) => each.name === name)!
+  const search = searchOf(protocol, [property], { system: { config }, limits: { states: 5_000 } })
+  const report = search.run()
+  expect(exhaustVerdictOf(property, report, 'holds', undefined).verdict).toBe('invalid')
+  search.release()
+})
+
+test('a snapshot beyond the commit index is a violation, and no error of an observer', () => {
+  const config = 'bootstrap'
+  const properties = propertiesFor(raftCombinedSuite, config).filter(({ name }) => name.startsWith('databases'))
+  const search = searchOf(skips('invoke.write', 'commitIndex'), [], { system: { config } })
+  expect(search.run().end).toBe('complete')
+  search.release()
+  const judged = searchOf(skips('invoke.write', 'commitIndex'), properties, { system: { config } })
+  expect(judged.run().end).toBe('violation')
+  judged.release()
+})
