@@ -3,6 +3,7 @@ import { is, Map, Record, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
 import type { Config } from './configs.js'
 import {
+  findCarriedVote,
   findDisruption,
   findIgnoredTerm,
   findStalledPreVote,
@@ -22,6 +23,7 @@ export const Lapse = Record({
     | 'disruption'
     | 'preVote'
     | 'term'
+    | 'vote'
     | 'replication'
     | 'checkQuorum'
     | 'transfer'
@@ -56,6 +58,7 @@ export const lapses = {
       ['disruption', findDisruption(known, observation)],
       ['preVote', findStalledPreVote(observation)],
       ['term', findIgnoredTerm(known, observation)],
+      ['vote', findCarriedVote(observation)],
       ['replication', known.heartbeats ? undefined : findUnsentEntry(observation)],
       ['checkQuorum', findWrongCheck(known.replied, observation)],
       ['transfer', findUnstartedTransfer(observation) ?? findWrongHandover(observation)],

@@ -89,6 +89,15 @@ export function findIgnoredTerm({ preVote, checkQuorum }: Protection, observatio
     : undefined
 }
 
+/** A vote that is carried into a new term is withheld from the candidates of that term. */
+export function findCarriedVote({ node, event: { message }, before, after }: Observation): string | undefined {
+  const { currentTerm, votedFor } = after
+  if (message === undefined || currentTerm <= before.currentTerm || votedFor === null) return undefined
+  const isCast =
+    message.type === 'requestVote' ? votedFor === message.from : votedFor === node && after.role !== 'follower'
+  return isCast ? undefined : `${node} entered term ${currentTerm}, and kept its earlier vote for ${votedFor}.`
+}
+
 export function findUnsentEntry(observation: Observation): string | undefined {
   const { node, before, after } = observation
   if (after.role !== 'leader' || isOutage(observation) || logEndOf(after) <= logEndOf(before)) return undefined

@@ -57,11 +57,6 @@ export const harmlessSurvivors = [
       'the entries are on disk; if the server leads again, it counts too few of its own copies until it syncs its no-op',
   },
   {
-    mutants: on([APPEND, APPENDED, SNAPSHOT], 'skip votedFor'),
-    because:
-      'a vote that is carried into a new term only withholds the vote of that term from the other candidates; the next RequestVote of a later term clears it',
-  },
-  {
     mutants: on([APPEND, 'timeout.snapshot'], 'skip unanswered'),
     because: 'the operation has already been answered, and a second response is ignored',
   },

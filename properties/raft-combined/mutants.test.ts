@@ -41,6 +41,7 @@ test.each([
   ['an acknowledged membership change is committed', 'two-learners', removesAnother],
   ['a request is refused only for cause', 'refused-requests', refusesLearners],
   ['a request is neither dropped nor repeated', 'joint-promotion', skips('receive.appended', 'requested')],
+  ['a new term begins without a vote', 'check-quorum', skips('receive.appended', 'votedFor')],
   ['an erased server starts afresh', 'reset-leader', skips('invoke.reset', 'currentTerm')],
   ['an unopposed pre-vote leads to an election', 'pre-vote-of-four', skips('receive.preVoted', 'votes')],
   [

@@ -322,6 +322,7 @@ export const safetyProperties = [
     'term',
     ({ preVote, checkQuorum, terms }) => (preVote || checkQuorum) && terms > 1,
   ),
+  forbidLapse('a new term begins without a vote', 'vote', ({ terms, elected }) => terms > (elected ? 1 : 0)),
   forbidLapse('without heartbeats, a new entry is sent at once', 'replication', ({ heartbeats }) => !heartbeats),
   forbidLapse('a leader passes a check exactly if a quorum replied', 'checkQuorum', ({ checkQuorum }) => checkQuorum),
   forbidLapse('leadership is handed to an up-to-date voter', 'transfer', (config) => asks(config, 'transfer')),
