@@ -127,7 +127,7 @@ describe('a transcript', () => {
 
   test('names keys and expiries', async () => {
     const protocol = scripted([[['SET|n|1|EX|1', 'INCR|n', 'GET|n']]])
-    const isKept = always(
+    const isKept = always<AnyView>(
       'is kept',
       ({ history }) => !history.some(({ value }) => String(value).endsWith(':2\r\n$-1\r\n')),
     )
