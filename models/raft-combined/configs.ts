@@ -217,9 +217,10 @@ export const configs = {
   'late-snapshot': {
     ...alone,
     snapshotCount: 1,
+    sync: 'background',
     clients: [at('server1', addLearner('server2'))],
     faults: { duplication: 1 },
-    timeouts: 1,
+    timeouts: 3,
   },
   /** The follower must learn of a commit, whose last step may be the leader's sync, or a snapshot that forces it. */
   'heartbeats-in-parallel': { ...pair, heartbeats: true, snapshotCount: 1, sync: 'leader-in-parallel', timeouts: 4 },
@@ -245,9 +246,10 @@ export const configs = {
   'lost-learner': {
     ...alone,
     heartbeats: true,
+    snapshotCount: 1,
     clients: [at('server1', addLearner('server2'))],
     faults: { loss: 1 },
-    timeouts: 2,
+    timeouts: 3,
   },
   'lost-election': { ...pair, ...successor, clients: [], faults: { loss: 1 }, terms: 3, timeouts: 2 },
   /** The second leader may commit the first one's write. */
@@ -280,6 +282,21 @@ export const configs = {
     heartbeats: true,
     clients: [at('server1', transfer('server2'), write(1))],
     faults: { loss: 2 },
+    terms: 2,
+    timeouts: 2,
+  },
+  'change-after-transfer': {
+    ...pair,
+    clients: [at('server1', transfer('server2'), remove('server2'))],
+    faults: { crash: 1 },
+    terms: 2,
+    timeouts: 1,
+  },
+  /** The first leader may learn of its successor from a snapshot. */
+  'snapshot-after-transfer': {
+    ...plain,
+    snapshotCount: 2,
+    clients: [[...at('server1', transfer('server2')), ...at('server2', write(1))]],
     terms: 2,
     timeouts: 2,
   },

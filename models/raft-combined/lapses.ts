@@ -13,7 +13,7 @@ import {
   findWrongTakeover,
   repliesAfter,
 } from './leadership-lapses.js'
-import type { Observation } from './observers.js'
+import { isOutage, type Observation } from './observers.js'
 import { findMishandledRequest, findUnstartedTransfer, findWrongRefusal } from './request-lapses.js'
 import { Peer } from './state.js'
 
@@ -63,7 +63,7 @@ export const lapses = {
       ['checkQuorum', findWrongCheck(known.replied, observation)],
       ['transfer', findUnstartedTransfer(observation) ?? findWrongHandover(observation)],
       ['transfer', findWrongTakeover(known.terms, observation)],
-      ['durability', findLostWrite(known, observation)],
+      ['durability', findLostWrite(known, observation) ?? findUnscheduledSync(known, observation)],
       ['erasure', findRemnant(observation)],
       ['request', findMishandledRequest(observation)],
       ['refusal', findWrongRefusal(observation)],
@@ -83,6 +83,13 @@ function findLostWrite({ sync }: Lapses, { node, event, before, after }: Observa
   const isLogKept = after.log.size >= kept && after.log.equals(before.log.take(after.log.size))
   const lost = isLogKept ? PROMISED.find((field) => !is(before[field], after[field])) : 'log'
   return lost && `${node} crashed and lost a change of ${lost} that it treated as durable.`
+}
+
+function findUnscheduledSync({ sync }: Lapses, observation: Observation): string | undefined {
+  const { node, before, after } = observation
+  if (sync !== 'background' || after.isDirty || isOutage(observation)) return undefined
+  const changed = (['log', ...PROMISED] as const).find((field) => !is(before[field], after[field]))
+  return changed && `${node} changed ${changed}, and left nothing for its background sync to do.`
 }
 
 /** A reply to an earlier incarnation may grant a vote or acknowledge entries for a log that no longer exists. */

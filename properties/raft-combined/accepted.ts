@@ -13,8 +13,8 @@ const CHECK = 'timeout.checkQuorum'
 export const harmlessSurvivors = [
   {
     mutants: [
-      ...on([APPEND, APPENDED, REQUEST_VOTE, CHECK], ...cancels('abortTransfer', 'heartbeat', 'sync')),
-      ...on([APPEND, APPENDED, REQUEST_VOTE], ...cancels('checkQuorum')),
+      ...on([APPEND, APPENDED, SNAPSHOT, REQUEST_VOTE, CHECK], ...cancels('abortTransfer', 'heartbeat', 'sync')),
+      ...on([APPEND, APPENDED, SNAPSHOT, REQUEST_VOTE], ...cancels('checkQuorum')),
       ...on(
         [APPEND, REQUEST_VOTE, 'receive.preVoted', 'receive.timeoutNow', 'receive.vote', 'invoke.reset'],
         ...cancels('election'),
@@ -32,7 +32,7 @@ export const harmlessSurvivors = [
     because: 'a follower does not read these fields, and its next candidacy or leadership initializes them',
   },
   {
-    mutants: on([APPEND, REQUEST_VOTE, 'recover'], 'skip active'),
+    mutants: on([APPEND, SNAPSHOT, REQUEST_VOTE, 'recover'], 'skip active'),
     because:
       'a follower does not read the field, and its next candidacy clears it unless it is the only voter, which passes every check',
   },
@@ -42,7 +42,7 @@ export const harmlessSurvivors = [
       'the replies that are kept are those of removed members, or of a leadership that has ended; no check counts them',
   },
   {
-    mutants: on([APPEND, APPENDED, REQUEST_VOTE], 'skip announcedCommit'),
+    mutants: on([APPEND, APPENDED, SNAPSHOT, REQUEST_VOTE], 'skip announcedCommit'),
     because:
       'a deposed leader keeps an index that is lower than any that it commits in a later term, so it announces those',
   },
@@ -52,7 +52,7 @@ export const harmlessSurvivors = [
       'every check that a leader passes sends the commit index and the missing entries, whatever this field holds',
   },
   {
-    mutants: on([APPEND, REQUEST_VOTE, CHECK], 'skip unsyncedEntries'),
+    mutants: on([APPEND, SNAPSHOT, REQUEST_VOTE, CHECK], 'skip unsyncedEntries'),
     because:
       'the entries are on disk; if the server leads again, it counts too few of its own copies until it syncs its no-op',
   },

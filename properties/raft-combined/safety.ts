@@ -326,7 +326,11 @@ export const safetyProperties = [
   forbidLapse('without heartbeats, a new entry is sent at once', 'replication', ({ heartbeats }) => !heartbeats),
   forbidLapse('a leader passes a check exactly if a quorum replied', 'checkQuorum', ({ checkQuorum }) => checkQuorum),
   forbidLapse('leadership is handed to an up-to-date voter', 'transfer', (config) => asks(config, 'transfer')),
-  forbidLapse('a crash loses nothing that was treated as durable', 'durability', ({ faults }) => Boolean(faults.crash)),
+  forbidLapse(
+    'a crash loses nothing that was treated as durable',
+    'durability',
+    ({ faults, sync }) => Boolean(faults.crash) || sync === 'background',
+  ),
   forbidLapse('a request is neither dropped nor repeated', 'request', ({ clients }) => clients.flat().length > 0),
   forbidLapse('a request is refused only for cause', 'refusal', ({ clients }) => clients.flat().length > 0),
   forbidLapse('an erased server starts afresh', 'erasure', (config) => asks(config, 'reset')),
