@@ -32,7 +32,10 @@ interface ShrinkLimits {
    * result is proved shortest for its scenario. Default: 0, no search.
    */
   readonly proofStates?: number
-  /** Receives the 1-minimal trace before the search starts, since the model may hang during the search. */
+  /**
+   * Receives the 1-minimal trace before the search starts, since the model may hang during the search. For a simulation,
+   * it first receives the unshrunk one.
+   */
   readonly onUnproved?: (trace: Trace) => void
   readonly shouldStop?: () => boolean
   /** Worker threads for the search. Default: none. */
@@ -90,6 +93,11 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
       proofStates,
       ...(onUnproved === undefined ? {} : { onUnproved: (simplified) => onUnproved(toTrace(simplified)) }),
     })
+  // One candidate of a simulated program may outlast the grace period that follows a time limit.
+  if (onUnproved !== undefined && system.cluster.protocol.definition.runtime !== undefined) {
+    const stopped = { proofStates: 0, shouldStop: () => true }
+    onUnproved(toTrace(minimiseCounterexample(found, { system, failsAt }, changes, property, stopped)))
+  }
   const smallest = minimise(changes)
   const isSameBug = showsBugOf(system, smallest.run, property)
   return toTrace(isSameBug ? smallest : minimise({ ...changes, simplerConfigs: () => [] }))
