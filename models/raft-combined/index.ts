@@ -1,6 +1,7 @@
 /** Raft with its common extensions combined, and variants with bugs that were reported in libraries. */
 
-export { type Config, configs, fields, type Request } from './configs.js'
+export { type Config, configs, type Request } from './configs.js'
+export { fields } from './fields.js'
 export { raftCombined } from './model.js'
 export { Roster } from './roster.js'
 export { type Context, Peer, type RaftCombined, type Step } from './state.js'
