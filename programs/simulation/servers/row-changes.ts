@@ -41,9 +41,12 @@ export function describeRowChanges(before: ServerContents, after: ServerContents
     const old = before[table]
     if (old === undefined) return []
     const [from, to] = [new Map(Object.entries(old)), new Map(Object.entries(rows))]
-    return [...new Set([...from.keys(), ...to.keys()])].flatMap((key) =>
-      from.get(key) === to.get(key) ? [] : (wording(table, key, from.get(key), to.get(key)) ?? []),
-    )
+    const changed = [...new Set([...from.keys(), ...to.keys()])].filter((key) => from.get(key) !== to.get(key))
+    // In a table without a key, all fields identify a row, so an update removes one row and adds another.
+    const [removed = '', added = ''] = changed
+    if (changed.length === 2 && from.get(removed) === '' && to.get(added) === '')
+      return `${table} (${removed.trim()}) → (${added.trim()})`
+    return changed.flatMap((key) => wording(table, key, from.get(key), to.get(key)) ?? [])
   })
   const hiddenCount = lines.length - ROWS_SHOWN_MAX
   return hiddenCount > 1 ? [...lines.slice(0, ROWS_SHOWN_MAX), `and ${hiddenCount} more rows`] : lines

@@ -11,7 +11,7 @@ const plpgsql = (signature: string, body: string, returns = 'int') =>
 
 const db = postgres({
   setup: `create table t (id int primary key, n int); insert into t values (1, 0), (2, 0);
-    create table seats (n int);
+    create table seats (n int); create sequence tickets start 70;
     ${plpgsql('two_reads()', `declare a int; begin a := ${READ(1)}; return a + ${READ(1)}; end`)}
     ${plpgsql('declared()', `declare a int := ${READ(1)}; b int := ${READ(1)}; begin return a + b; end`)}
     ${plpgsql('branches()', `begin if ${READ(1)} = 1 then return 2; elsif ${READ(1)} = 1 then return 1; end if; return 0; end`)}
@@ -22,6 +22,24 @@ const db = postgres({
     create function in_sql() returns int language sql as $$
       insert into seats select n from t where id = 1; -- a comment
       select n + ${READ(1)} from seats $$;
+    ${plpgsql('cursor_loop()', `declare c cursor for select n from t where id = 1; a int := ${READ(1)}; begin for r in c loop a := a + r.n; end loop; return a; end`)}
+    ${plpgsql('bare_from()', 'declare a int; begin a := n from t where id = 1; return a + n from t where id = 1; end')}
+    ${plpgsql('continues()', `declare i int := 0; begin while i < 2 and ${READ(1)} = 0 loop i := i + 1; continue; end loop; return 2 - i; end`)}
+    create function one_query() returns int language sql as 'select n from t where id = 1';
+    create function twice() returns int stable language sql as 'select one_query() + one_query()';
+    ${plpgsql(
+      'compound()',
+      `declare q text := 'select 1'; begin
+        for i in ${READ(1)}..${READ(2)} loop end loop;
+        execute 'select $1' using ${READ(1)};
+        execute 'select 1; select 2';
+        execute q;
+        do $d$ begin end $d$;
+        case 0 when ${READ(2)} then end case;
+        execute format('select %s', 1) using 1, 2; perform ${READ(1)}, ${READ(2)}; raise debug '% %', 1, ${READ(1)};
+        return 0;
+      end`,
+    )}
     create function steady() returns int stable language plpgsql as $$ declare a int; begin a := ${READ(1)}; return a + ${READ(1)}; end $$;
     ${plpgsql('move(a int, b int)', 'begin update t set n = n - 1 where id = a; update t set n = n + 1 where id = b; return 0; end')}
     ${plpgsql('forgiving()', 'begin return 1 / 0; exception when others then return 0; end')}
@@ -69,12 +87,21 @@ async function notesOf(...script: string[]): Promise<string> {
 }
 
 describe('another session can come', () => {
-  test.each(['two_reads', 'declared', 'branches', 'cases', 'loops', 'calls', 'in_sql'])(
-    'between the two reads of %s()',
-    (name) => {
-      expect(outcomes([[[`select ${name}()`]], [bump(1)]], firstScript)).toEqual(['0', '1', '2'])
-    },
-  )
+  test.each([
+    'two_reads',
+    'declared',
+    'branches',
+    'cases',
+    'loops',
+    'calls',
+    'in_sql',
+    'cursor_loop',
+    'bare_from',
+    'continues',
+    'twice',
+  ])('between the two reads of %s()', (name) => {
+    expect(outcomes([[[`select ${name}()`]], [bump(1)]], firstScript)).toEqual(['0', '1', '2'])
+  })
 
   test('not into a stable function, which has one snapshot', () => {
     expect(outcomes([['select steady()'], [bump(1)]], firstScript)).toEqual(['0', '2'])
@@ -101,7 +128,7 @@ describe('another session can come', () => {
 
 test('a function with preemption points computes what it did without them', async () => {
   expect(outcomes([['select awkward()']])).toEqual(['13'])
-  expect(await notesOf('select awkward()')).not.toContain('awkward')
+  expect(await notesOf('select awkward()')).not.toContain('ran awkward()')
 })
 
 test('a result names the functions and statements that it did not divide', async () => {
@@ -111,9 +138,26 @@ test('a result names the functions and statements that it did not divide', async
   expect(notes).toContain('ran a DO block without interruption')
 })
 
-test('a function that the program creates is divided too', () => {
+test('a result names the statements of a function that may make several queries', async () => {
+  const notes = await notesOf('select compound()', 'select pg_try_advisory_xact_lock(1) from t')
+  const starts = [...notes.matchAll(/ran "(\S+ \S+).*?" in compound in one step/g)].map(([, start]) => start)
+  expect(starts.sort()).toEqual(['do $d$', "execute 'select", "execute 'select", 'execute q', 'for i', 'when (select'])
+  expect(notes).toContain('took the snapshot and the advisory lock of "select pg_try_advisory_xact_lock(1) from t"')
+})
+
+test('a result says when a procedure took its snapshot right after its commit', async () => {
+  const note = 'took the next snapshot of in_two right after its COMMIT'
+  expect(await notesOf("set default_transaction_isolation = 'repeatable read'", 'call in_two()')).toContain(note)
+  expect(await notesOf('call in_two()')).not.toContain(note)
+})
+
+test('a random value leaves lastval() as it is', () => {
+  expect(outcomes([["select nextval('tickets'), random()", 'select lastval()']])).toEqual(['70'])
+})
+
+test.each(['fresh', 'pg_temp.fresh'])('the procedure %s, which the program creates, is divided too', (name) => {
   const body = 'begin update t set n = 1 where id = 1; commit; update t set n = 1 where id = 2; end'
-  expect(watchedRows(`create procedure fresh() language plpgsql as $$ ${body} $$`, 'call fresh()')).toEqual([
+  expect(watchedRows(`create procedure ${name}() language plpgsql as $$ ${body} $$`, `call ${name}()`)).toEqual([
     '00',
     '10',
     '11',

@@ -202,7 +202,7 @@ describe('states stay apart', () => {
 
 describe('the clock and random values', () => {
   test('transactions begin at different times, in either order', () => {
-    const script = ['select now()', 'begin', 'select extract(epoch from now()) * 1000 % 1000']
+    const script = ['select now()', 'begin', 'select extract(milliseconds from now())']
     const order = ({ results }: ScriptOutcome) => String(Math.sign(Number(results[0]![2]) - Number(results[1]![2])))
     expect(outcomes([script, script], order)).toEqual(['-1', '1'])
   })

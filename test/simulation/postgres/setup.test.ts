@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { SchemaFeatures } from '../../../programs/simulation/servers/postgres/features.js'
 import { resolveSetup } from '../../../programs/simulation/servers/postgres/setup.js'
 import { splitQuery } from '../../../programs/simulation/servers/postgres/statements.js'
+import { describeRowChanges, ROW_WORDING } from '../../../programs/simulation/servers/row-changes.js'
 
 function migrationsOf(files: Record<string, string>): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-migrations-'))
@@ -38,6 +39,13 @@ test('a semicolon in a rule or an atomic body does not end the statement', () =>
   const rule = 'create rule r as on insert to t do (select 1; select 2)'
   const body = 'create function f() returns int begin atomic select case when true then 1 end; select 2; end'
   expect(splitQuery(`${rule};${body};;`).map(({ sql }) => sql)).toEqual([rule, body])
+})
+
+test('an update in a table without a key is one change', () => {
+  const changes = (after: Record<string, string>) =>
+    describeRowChanges({ t: { 'n: 1': '', 'n: 2': '' } }, { t: after }, ROW_WORDING)
+  expect(changes({ 'n: 2': '', 'n: 3': '' })).toEqual(['t (n: 1) → (n: 3)'])
+  expect(changes({})).toEqual(['t (n: 1) is deleted', 't (n: 2) is deleted'])
 })
 
 test('a statement uses what the definitions that it reaches use', () => {

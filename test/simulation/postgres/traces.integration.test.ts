@@ -2,9 +2,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { exhaust } from '../../../api/index.js'
+import { always, suite } from '../../../index.js'
+import type { AnyView } from '../../../kernel/index.js'
+import { postgres, simulation } from '../../../programs/simulation/index.js'
 import { reportOf } from '../../../traces/report/build.js'
 import { REPOSITORY } from '../../cli/docs-project.js'
 import { faultline, folder, LONG } from '../../cli/run.js'
+import { programPath } from '../sandbox-driver.js'
 
 const LOST_UPDATE = join(REPOSITORY, 'examples/databases/lost-update.check.ts')
 
@@ -31,4 +36,15 @@ test('the trace is the same on one and two workers, replays, and is drawn with i
   const { messages } = reportOf(trace)
   expect(new Set(messages.map(({ type }) => type))).toEqual(new Set(['begin', 'select', 'update', 'commit', 'reply']))
   expect(messages.map(({ body }) => body)).toContain("reply('1 row')")
+})
+
+test('a statement of postgres.js has its source line both when it is prepared and when it runs', async () => {
+  const db = postgres({ setup: 'create table counters (n int); insert into counters values (0)' })
+  const options = { file: programPath('clients/postgres.mjs'), cluster: { app: 1 }, workload: [[{ f: 'run' }]] }
+  const protocol = simulation({ name: 'lines', ...options, roles: { db } } as never)
+  const neverEnds = always<AnyView>('it never ends', ({ history }) => history.length < 2)
+  const { traces } = await exhaust(suite(protocol as never, [neverEnds as never]), { workers: 1 })
+  const requests = traces[0]!.steps.flatMap(({ traffic }) => traffic?.requests ?? [])
+  // BEGIN, the two requests of the update, and COMMIT.
+  expect(requests.map(({ source }) => source)).toEqual(Array(4).fill('postgres.mjs:5'))
 })

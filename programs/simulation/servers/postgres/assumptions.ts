@@ -19,9 +19,15 @@ export const ASSUMPTIONS = {
   newRoutine:
     'interleaves the statements of a function that the program creates only after a moment with no open transaction',
   undivided: (routine: string) =>
-    `ran ${routine} without interruption, so races between its statements were not explored. Only bodies in PL/pgSQL, and quoted bodies in SQL, are interleaved`,
+    `ran ${routine} without interruption, so races before and between its statements were not explored. Only bodies in PL/pgSQL, and quoted bodies in SQL, are interleaved`,
   longRoutine: (routine: string, limit: number) =>
     `interleaves only the first ${limit} statements that one statement runs in functions and triggers, so later races in ${routine} were not explored`,
+  compound: (routine: string, text: string) =>
+    `ran "${abbreviate(text, STATEMENT_WIDTH_MAX)}" in ${routine} in one step. If it makes several queries, races between them were not explored`,
+  earlySnapshot: (routine: string) =>
+    `took the next snapshot of ${routine} right after its COMMIT or ROLLBACK, since it runs above READ COMMITTED. A commit of another session between the two was not explored`,
+  lockAfterSnapshot: (sql: string) =>
+    `took the snapshot and the advisory lock of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step. In reality it may get the lock and still miss what the last holder wrote; take the lock in an earlier statement`,
   severalRows: (sql: string) =>
     `locked all rows of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step, so a deadlock with a statement that locks them in another order may be missed`,
 }

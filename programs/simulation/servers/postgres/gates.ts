@@ -11,6 +11,10 @@ export interface PreemptionPoint {
   readonly routine: string
   /** The statement that follows the point. */
   readonly text: string
+  /** Whether that statement may make several queries, with no point between them. */
+  readonly isCompound?: boolean
+  /** Whether the transaction has one snapshot for all its queries. */
+  readonly keepsSnapshot?: boolean
   /** Set in `pg_sleep`. */
   readonly sleepMs?: number
 }
@@ -19,12 +23,12 @@ export const announcesPreemption = ({ type, body }: Frame): boolean =>
   type === 'N' && body.includes(`\0C${PREEMPTION_STATE}\0`)
 
 export function readPreemption(notice: Frame): PreemptionPoint {
-  const message = readErrorFields(notice).M!
+  const { M: message = '', D: isolation = '' } = readErrorFields(notice)
   const seconds = /^sleep (.*)/.exec(message)?.[1]
   if (seconds !== undefined)
     return { routine: 'pg_sleep', text: `sleeps for ${seconds} s`, sleepMs: Math.ceil(Number(seconds) * 1000) }
-  const [routine, text] = JSON.parse(Buffer.from(message, 'hex').toString()) as [string, string]
-  return { routine, text }
+  const [routine, text, isCompound] = JSON.parse(Buffer.from(message, 'hex').toString()) as [string, string, boolean]
+  return { routine, text, isCompound, keepsSnapshot: !isolation.startsWith('read') }
 }
 
 export class PreemptionGates {

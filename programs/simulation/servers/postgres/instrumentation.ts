@@ -18,6 +18,10 @@ const FROZEN_XID = 2
 
 /** A sequence, because its value survives a rollback and can be read and reset from outside. */
 const DRAW = `${OWN_SCHEMA}.draw()`
+const DRAW_COUNT = `coalesce(pg_sequence_last_value('${OWN_SCHEMA}.draws'), 0)`
+/** The count keeps those of one millisecond in order. */
+const TIMED_UUID = `(lpad(to_hex(floor(extract(epoch from clock_timestamp()) * 1000)::int8), 12, '0')
+  || '7' || lpad(to_hex(${DRAW_COUNT} % 4096), 3, '0') || '8' || left(${DRAW}, 15))::uuid`
 const RANDOM_UUID = `overlay(overlay(${DRAW} placing '4' from 13) placing '8' from 17)::uuid`
 
 /** Built-in functions are called by id, so a replacement needs a new one. */
@@ -53,7 +57,7 @@ const PREEMPTION = `
   create function ${OWN_SCHEMA}.await_gate(point text) returns void language plpgsql set lock_timeout = 0 as $$ begin
     for gate in ${GATE_KEY}..${GATE_KEY + 1} loop
       continue when not ${OWN_SCHEMA}.is_held(gate);
-      raise info using errcode = '${PREEMPTION_STATE}', message = point;
+      raise info using errcode = '${PREEMPTION_STATE}', message = point, detail = current_setting('transaction_isolation');
       perform pg_advisory_lock_shared(gate, pg_backend_pid()), pg_advisory_unlock_shared(gate, pg_backend_pid());
       return;
     end loop;
@@ -78,10 +82,17 @@ export const BEFORE_SETUP = `
     if current_setting('transaction_read_only')::bool then
       raise 'a random value in a read-only transaction' using errcode = 'FL001';
     end if;
-    return md5(nextval('${OWN_SCHEMA}.draws')::text);
+    -- Unlike nextval, setval leaves the program's lastval() as it is.
+    return md5(setval('${OWN_SCHEMA}.draws', ${DRAW_COUNT} + 1)::text);
   end $$;
   ${replaceBuiltIn('gen_random_uuid', 'uuid', RANDOM_UUID)}
   ${replaceBuiltIn('random', 'float8', `('x' || left(${DRAW}, 13))::bit(52)::int8::float8 / 2::float8 ^ 52`)}
+  do $version$ begin
+    if to_regprocedure('pg_catalog.uuidv7()') is not null then
+      ${replaceBuiltIn('uuidv4', 'uuid', RANDOM_UUID)}
+      ${replaceBuiltIn('uuidv7', 'uuid', TIMED_UUID)}
+    end if;
+  end $version$;
   ${IDS}
   ${PREEMPTION}
 

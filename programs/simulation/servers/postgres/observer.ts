@@ -96,14 +96,14 @@ export class DatabaseObserver {
   /** Leaves out the tables that are locked exclusively. */
   async contents(): Promise<ServerContents> {
     const contents: Record<string, Record<string, string>> = {}
-    for (const [, name, , primaryKey] of await this.database.monitor.run(TABLES_QUERY)) {
+    for (const [, name, , uniqueKey] of await this.database.monitor.run(TABLES_QUERY)) {
       const columns = `(select json_agg(array[key, value]) from json_each_text(row_to_json(t.*)))`
       const rows = await this.read(`select ${columns} from only ${name} as t`, true)
       if (rows === undefined) continue
       const table: Record<string, string> = {}
       for (const [json] of rows) {
         const fields = JSON.parse(json ?? '[]') as [string, string | null][]
-        const identifying = fields.filter(([column]) => primaryKey?.split(',').includes(column) ?? true)
+        const identifying = fields.filter(([column]) => uniqueKey?.split(',').includes(column) ?? true)
         let key = identifying.map(([column, value]) => `${column}: ${showSqlValue(value)}`).join(', ')
         // Equal rows, and keys that are abbreviated alike.
         while (key in table) key += ' '

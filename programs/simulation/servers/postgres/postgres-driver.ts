@@ -226,6 +226,8 @@ export class PostgresDriver implements ServerDriver {
       if (/^do\b/.test(code) && !isInstrumentedBlock(statement))
         log.assumptions.add(ASSUMPTIONS.undivided('a DO block'))
       if (/\bcreate (or replace )?(function|procedure)\b/.test(code)) log.assumptions.add(ASSUMPTIONS.newRoutine)
+      if (/^(?!do\b|create\b)(?=.*\bfrom\b).*\bpg_try_advisory_/.test(code))
+        log.assumptions.add(ASSUMPTIONS.lockAfterSnapshot(statement.sql))
       if (/\bpg_backend_pid\b/.test(code)) log.assumptions.add(ASSUMPTIONS.processId)
     }
     if (this.progress.isTimed) return

@@ -47,7 +47,10 @@ async function runSql(text: string, source: string, backend: Backend, hasClock: 
       try {
         resultRowsOf(frames)
       } catch (error) {
-        throw new ServerRefusal(`${source} fails: ${(error as SqlError).message}, in: ${abbreviate(sql, 120)}`)
+        const { message } = error as SqlError
+        const role = /^role (".*") does not exist/.exec(message)?.[1]
+        const advice = role === undefined ? '' : `. A dump has no roles, so begin setup with: create role ${role}`
+        throw new ServerRefusal(`${source} fails: ${message}, in: ${abbreviate(sql, 120)}${advice}`)
       }
     }
   }

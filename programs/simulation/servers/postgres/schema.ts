@@ -31,7 +31,8 @@ export const TABLES_QUERY = `select c.oid, ${NAME},
     (select string_agg(quote_ident(attname), ',' order by attnum) from pg_attribute
      where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''),
     (select string_agg(attname, ',' order by attnum) from pg_attribute join pg_index on indrelid = attrelid
-     where attrelid = c.oid and indisprimary and attnum = any(indkey))
+     where attrelid = c.oid and indisunique and indpred is null and indexprs is null and attnum = any(indkey)
+     group by indexrelid, indisprimary order by indisprimary desc, indexrelid limit 1)
   from ${RELATIONS} where c.relkind = 'r' and ${IS_USERS} order by 2`
 
 /** The objects that `initdb` creates have lower ids. */
@@ -40,12 +41,12 @@ const FIRST_USER_OID = 16_384
 const SYNTAX_ERROR = '42601'
 
 const ROUTINES = `pg_proc p join pg_namespace n on n.oid = pronamespace join pg_language l on l.oid = prolang
-  where p.oid >= ${FIRST_USER_OID} and ${IS_USERS} and lanname not in ('c', 'internal')`
+  where p.oid >= ${FIRST_USER_OID} and (${IS_USERS} or n.nspname ~ '^pg_temp_') and lanname not in ('c', 'internal')`
 
 /** A function that is not volatile has one snapshot, and takes no row locks. A deferred trigger runs in the commit. */
 const ROUTINES_QUERY = `select p.oid, lower(proname), lanname, prosrc, provolatile = 'v',
     prokind = 'p' or exists (select from pg_trigger where tgfoid = p.oid and tgdeferrable),
-    case when prosrc = '' then pg_get_functiondef(p.oid) ~ ';.*;' end
+    case when prosrc = '' then pg_get_functiondef(p.oid) ~* ';.*;|[[:<:]](from|insert|update)[[:>:]]' end
   from ${ROUTINES} and provolatile <> 'i' order by 1`
 
 const DEFINITIONS_QUERY = `
@@ -88,10 +89,10 @@ async function instrumentRoutines(monitor: Backend): Promise<{ callees: Set<stri
   const routines = (await monitor.run(ROUTINES_QUERY)) as [string, string, string, string, ...(string | null)[]][]
   const callees = new Set(routines.map(([, name]) => name))
   const undivided = new Set<string>()
-  for (const [oid, name, language, body, isVolatile, precedesCommit, isLongAtomic] of routines) {
+  for (const [oid, name, language, body, isVolatile, precedesCommit, isParsedQuery] of routines) {
     if (isVolatile !== 't' || hasPreemptions(body)) continue
     const instrument = { plpgsql: instrumentPlpgsql, sql: instrumentSql }[language]
-    if (instrument === undefined || isLongAtomic === 't') undivided.add(name)
+    if (instrument === undefined || isParsedQuery === 't') undivided.add(name)
     const changed = instrument?.({ name, body, precedesCommit: precedesCommit === 't' }, callees) ?? body
     if (changed === body) continue
     await replaceBody(monitor, oid, changed)

@@ -222,6 +222,9 @@ export class PostgresSession {
     const isSleep = point.sleepMs !== undefined
     run.report(this.runningText(exchange), isSleep ? point.text : count === 1 ? 'starts' : undefined)
     if (isSleep) return true
+    if (point.isCompound) run.assume(ASSUMPTIONS.compound(point.routine, point.text))
+    if (point.keepsSnapshot && /^(commit|rollback)\b/i.test(this.passed?.text ?? ''))
+      run.assume(ASSUMPTIONS.earlySnapshot(point.routine))
     if (count <= PREEMPTIONS_MAX) return count > 1 || !startsAt(exchange, point)
     run.assume(ASSUMPTIONS.longRoutine(point.routine, PREEMPTIONS_MAX))
     await this.database.gates.setBypass(this.backend.pid, true)

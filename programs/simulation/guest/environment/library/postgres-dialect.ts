@@ -60,8 +60,12 @@ export class PostgresDialect implements Dialect {
     return undefined
   }
 
-  rejectionOf(): string {
-    return message('E', 'SERROR\0VERROR\0CXX000\0Mrejected\0\0') + message('Z', 'I')
+  /** An error before BindComplete would make postgres.js prepare the statement again, and not reject it. */
+  rejectionOf(request: string): string {
+    let bound = ''
+    for (let at = 0; at < request.length; at += 1 + readInt32(request, at + 1))
+      if (request[at] === 'B') bound = message('2', '')
+    return bound + message('E', 'SERROR\0VERROR\0CXX000\0Mrejected\0\0') + message('Z', 'I')
   }
 
   observe(bytes: string): void {
