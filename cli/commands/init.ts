@@ -19,7 +19,7 @@ export async function init(folder: string, flags: InitFlags): Promise<number> {
     from === undefined
       ? PROJECT_TEMPLATES[flags.async ? 'async' : flags.postgres ? 'postgres' : 'protocol']
       : (await import('../init/shipped-model.js')).shippedModelTemplate(from)
-  const sources = existsSync(join(folder, 'package.json')) ? starter.sources : undefined
+  const sources = existsSync(join(folder, 'package.json')) ? starter.sources?.() : undefined
   if (sources === undefined) expectEmptyFolder(folder)
   const files = sources === undefined ? scaffold(folder, starter) : filesToAdd(folder, sources)
   writeProjectFiles(folder, files)
@@ -45,7 +45,7 @@ function nextSteps(folder: string, names: readonly string[], starter: ProjectTem
     `  ${test.padEnd(check.length)}   ${colors.dim(starter.testSummary)}`,
     `  ${check}   ${colors.dim('the same from the command line')}`,
     '',
-    starter.nextStep,
+    isNewProject ? starter.nextStep : (starter.nextStepInProject ?? starter.nextStep),
     '',
   ].join('\n')
 }

@@ -19,9 +19,11 @@ export interface ProjectTemplate {
   /** Returns its own files by path. */
   readonly files: () => ReadonlyMap<string, string>
   /** The files to add to an existing project. Without them, the template needs a folder of its own. */
-  readonly sources?: ReadonlyMap<string, string>
+  readonly sources?: () => ReadonlyMap<string, string>
   /** What to do once its checks pass. */
   readonly nextStep: string
+  /** The same in an existing project, which gets no README. Default: `nextStep`. */
+  readonly nextStepInProject?: string
   /** What follows `faultline check`. */
   readonly checkArguments: string
   /** A description of what `npm test` runs. */
@@ -37,6 +39,10 @@ const readTemplateFiles = (template: URL): Map<string, string> =>
       .filter((entry) => entry.isFile() && entry.name !== GITIGNORE)
       .map(({ name }) => [name, readFileSync(new URL(name, template), 'utf8')]),
   )
+
+/** The files of a template without those that an existing project has its own version of. */
+const readSourceFiles = (template: URL): Map<string, string> =>
+  new Map([...readTemplateFiles(template)].filter(([name]) => name !== 'README.md' && name !== 'tsconfig.json'))
 
 const plantBugHint = (sourceFile: string): string =>
   `Then break it: README.md says which line of ${sourceFile} to change, and what you will see.`
@@ -60,7 +66,9 @@ export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async' | 'postgres
   },
   postgres: {
     files: () => readTemplateFiles(new URL('postgres/', TEMPLATE)),
+    sources: () => readSourceFiles(new URL('postgres/', TEMPLATE)),
     nextStep: plantBugHint('shop.ts'),
+    nextStepInProject: 'Then name your own code and migrations in shop.check.ts, in place of shop.ts and schema.sql.',
     checkArguments: 'shop.check.ts',
     testSummary: 'every property is a test',
     dependencies: ['pg'],

@@ -18,7 +18,7 @@ export function shippedModelTemplate(name: string): ProjectTemplate {
   return {
     ...PROJECT_TEMPLATES.protocol,
     files: () => new Map([...sources, ['tsconfig.json', tsconfig], ['README.md', readme(name)]]),
-    sources,
+    sources: () => sources,
     nextStep: `Then change the model in models/, or its properties in ${suiteFile}.`,
     checkArguments: `${suiteFile} --expected`,
     testSummary: 'every property is a test, and so is each planted bug',

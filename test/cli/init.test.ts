@@ -1,5 +1,5 @@
 /** `faultline init` creates a complete project in a new or empty folder, or nothing at all. */
-import { chmodSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
@@ -69,6 +69,18 @@ test('--postgres creates a project with its driver and its schema, and excludes 
   expect(files['schema.sql']).toContain('create table products')
   expect(JSON.parse(files['package.json']!).dependencies.pg).toMatch(/^\^8/)
   await expectRefused('init --async --postgres other', /expected --async or --postgres, got both/, { cwd })
+})
+
+test('--postgres adds its sources to an existing project, and overwrites nothing', async () => {
+  const cwd = folder()
+  const own = { 'package.json': '{}', 'README.md': 'ours', 'tsconfig.json': '{}', 'schema.sql': 'ours' }
+  for (const [name, text] of Object.entries(own)) writeFileSync(join(cwd, name), text)
+  await expectRefused('init --postgres .', /schema\.sql exists and differs/, { cwd })
+  expect(filesIn(cwd)).toEqual(own)
+  rmSync(join(cwd, 'schema.sql'))
+  expect((await quickly('init --postgres .', { cwd })).stdout).toContain('npm install --save-dev pg vitest')
+  const sources = ['schema.sql', 'shop.check.ts', 'shop.test.ts', 'shop.ts'].map((name) => [name, expect.any(String)])
+  expect(filesIn(cwd)).toEqual({ ...own, ...Object.fromEntries(sources) })
 })
 
 test('rejects a file or a non-empty folder, and names the obstacle', async () => {
