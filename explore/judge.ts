@@ -44,6 +44,7 @@ export class Judge {
         return first
       }
       case 'finally':
+        if (this.system.cluster.protocol.definition.runtime?.servers) return this.#failsWithServerAt(run, property)
         return firstIndex(run, (state) => this.isQuiescent(state) && this.answer(property, state) !== true)
       case 'history': {
         if (this.verdict(property.checker, run.last).verdict !== 'invalid') return undefined
@@ -56,6 +57,15 @@ export class Judge {
       case 'eventuallyAlways':
         return undefined
     }
+  }
+
+  /** The idle probe is slow with a real server, so it runs only where the property is false. */
+  #failsWithServerAt(run: Run, property: AnyProperty): number | undefined {
+    const { system } = this
+    return firstIndex(
+      run,
+      (state) => mayBeQuiescent(system, state) && this.answer(property, state) !== true && this.isQuiescent(state),
+    )
   }
 
   reaches(run: Run, property: AnyProperty): boolean {

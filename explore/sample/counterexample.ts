@@ -18,6 +18,10 @@ import { type MinimisedRun, minimiseCounterexample } from '../minimise.js'
 import { extendedLassoTrace, stallTrace } from '../progress/index.js'
 import { checkedTrace } from '../recorded.js'
 import { isSimplerVerified, simplerDeclarationFor } from '../simplification.js'
+import { backgroundCostOf } from './background.js'
+
+/** With background work, the candidates that shrinking may try are this number divided by the square of its cost. */
+const BACKGROUND_CANDIDATES = 4_000
 
 interface CounterexampleOptions extends ShrinkLimits {
   readonly seed: number
@@ -70,6 +74,9 @@ interface ShrunkTraceOptions extends ShrinkLimits {
 export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, options: ShrunkTraceOptions): Trace {
   const { origin, modelFile, unshrunk, proofStates = 0, onUnproved, ...limits } = options
   const { system } = judge
+  const cost = backgroundCostOf(system)
+  let candidatesLeft = cost === 1 ? Infinity : BACKGROUND_CANDIDATES / cost ** 2
+  const shouldStop = () => candidatesLeft-- <= 0 || limits.shouldStop?.() === true
   const judges = new Map([[system, judge]])
   const failsAt = (run: Run) => judges.get(run.system)!.failsAt(run, property)
   const failingSystemOf = (smaller: System): FailingSystem => {
@@ -90,6 +97,7 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
   const minimise = (allowed: ScenarioChanges): MinimisedRun =>
     minimiseCounterexample(found, { system, failsAt }, allowed, property, {
       ...limits,
+      ...(cost > 1 && { shouldStop }),
       proofStates,
       ...(onUnproved === undefined ? {} : { onUnproved: (simplified) => onUnproved(toTrace(simplified)) }),
     })

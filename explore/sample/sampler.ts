@@ -204,9 +204,11 @@ class PropertyTally {
   #countIfNonVacuous(run: Run): void {
     const { property, judge } = this
     if (property.kind === 'history') this.#countHistory(judge.verdict(property.checker, run.last))
-    else if (property.kind === 'finally')
-      this.#nonVacuousRuns += run.states.some((state) => judge.isQuiescent(state)) ? 1 : 0
-    else this.#nonVacuousRuns++
+    else if (property.kind === 'finally') {
+      // With a server each probe is slow, and the last state is the most likely to be quiescent.
+      const states = run.system.cluster.protocol.definition.runtime?.servers ? run.states.toReversed() : run.states
+      this.#nonVacuousRuns += states.some((state) => judge.isQuiescent(state)) ? 1 : 0
+    } else this.#nonVacuousRuns++
   }
 
   #countHistory(result: CheckResult): void {

@@ -1,6 +1,7 @@
 /** A random walk over enabled events. */
 import { Run, type System } from '../../kernel/index.js'
 
+import { backgroundCostOf, TimerPacer } from './background.js'
 import { type RandomSource, type Scheduler, schedulerDefault } from './schedulers/index.js'
 
 /**
@@ -15,22 +16,28 @@ export function walk(
 ): Run {
   const run = new Run(system)
   const policy = scheduler.begin(system, random, depthMax)
+  const pacer = backgroundCostOf(system) > 1 ? new TimerPacer(system, random) : undefined
   while (run.length < depthMax) {
     const steps: number[] = []
     const faults: number[] = []
     system.enabled(run.last, steps, faults)
-    if (steps.length + faults.length === 0) break
-    const event = policy.choose(run.last, steps, faults)
+    const offered = pacer?.offer(run.last, steps) ?? steps
+    if (offered.length + faults.length === 0) break
+    const event = policy.choose(run.last, offered, faults)
     if (event === undefined) break
-    run.take(withAlternative(run, event, random))
+    pacer?.noteChosen(event)
+    run.take(withAlternative(run, event, random, pacer))
   }
   return run
 }
 
-function withAlternative(run: Run, event: number, random: RandomSource) {
+function withAlternative(run: Run, event: number, random: RandomSource, pacer: TimerPacer | undefined) {
   try {
     const count = run.system.alternativeCount(run.last, event)
-    return { event, alternative: count > 1 ? random.nextInt(0, count - 1) : 0 }
+    return {
+      event,
+      alternative: count > 1 && !pacer?.prefersFirstAlternative(event) ? random.nextInt(0, count - 1) : 0,
+    }
   } catch (error) {
     throw run.blame(error, { event, alternative: 0 })
   }

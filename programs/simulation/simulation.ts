@@ -16,7 +16,7 @@ import {
   unknownNameError,
 } from '../../kernel/index.js'
 import { nothingHangs, nothingUncaught } from './checks.js'
-import { areTimersIdle } from './nodes/idle-probe.js'
+import { areTimersIdle, countIdleSteps } from './nodes/idle-probe.js'
 import { callableRoleOf } from './nodes/model-role.js'
 import type { ProgramRole } from './nodes/node-transition.js'
 import type { NodeContext, ProgramClock } from './nodes/program.js'
@@ -175,7 +175,12 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
     sourceFolder,
     sourceDigest: digestWithServers(sandbox.digest(), program, servers),
     ...(servers.size === 0 && { formerDigest: () => sandbox.formerDigest() }),
-    ...(servers.size > 0 && { servers: serverVersionsOf(program), annotate: annotateTraffic }),
+    ...(servers.size > 0 && {
+      servers: serverVersionsOf(program),
+      annotate: annotateTraffic,
+      countIdleSteps: (nodes) => program.unguarded(() => countIdleSteps(program, programRoles, nodes, idleRounds)),
+      adaptsBudgets: options.stepCost === undefined,
+    }),
     properties: [
       ...(checks.uncaught === false ? [] : [nothingUncaught]),
       ...(checksHangs ? [nothingHangs(program, locator)] : []),

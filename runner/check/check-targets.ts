@@ -6,6 +6,7 @@ import type { Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
+import { withBackgroundBudgets } from './background-budgets.js'
 import { BAIL_STOP, concludeBailed, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
 import type { ViolationListener, ViolationsSoFar } from './early-violations.js'
 import { findLassos } from './guided/lassos.js'
@@ -116,8 +117,9 @@ export async function checkTargets(
   release(0)
   const queue = all.entries()
   const drainQueue = async (): Promise<void> => {
-    for (const [i, { target, plan }] of queue) {
+    for (const [i, { target, plan: planned }] of queue) {
       if (i > last) return
+      const plan = await withBackgroundBudgets(pool, target, planned, stop)
       const early = queues[i]!
       const onEarly = onViolations && ((found: ViolationsSoFar) => early.add(found))
       const checked = await checkTarget(pool, target, saved.get(target), plan, stop, onBatch, guidedListener(), onEarly)

@@ -37,6 +37,8 @@ export interface SamplingPlan {
   readonly livenessStates: { readonly initial: number; readonly max: number }
   /** Absent if guided search is disabled. */
   readonly guided?: GuidedPlan | undefined
+  /** Which budgets no flag gave. Absent in a merge, since shards take their budgets as planned. */
+  readonly defaults?: { readonly runs: boolean; readonly states: boolean }
   /** Maximum number of concurrent batches per target. */
   readonly window: number
 }
@@ -125,6 +127,9 @@ function samplingPlan(
       configurations,
       factor,
       cost,
+    }),
+    ...(flags.merged === undefined && {
+      defaults: { runs: flags.runs === undefined, states: flags.states === undefined },
     }),
     expectationsOnly: flags.expectationsOnly === true,
     bail: flags.bail === true,

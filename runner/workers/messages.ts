@@ -67,6 +67,7 @@ export interface ShrinkRequest extends ReplayRequest {
 export type Job =
   | { readonly type: 'load'; readonly file: string }
   | { readonly type: 'budgets'; readonly target: WireTarget }
+  | { readonly type: 'cost'; readonly target: WireTarget }
   | { readonly type: 'batch'; readonly target: WireTarget; readonly request: BatchRequest }
   | { readonly type: 'counterexample'; readonly target: WireTarget; readonly request: CounterexampleRequest }
   /** Ends early at `deadline`, in epoch milliseconds, or once the shared flag `cancel` is set. */
@@ -114,6 +115,7 @@ export interface Answers extends CompareAnswers, VaryAnswers {
   replay: ReplayOutput
   custom: object
   budgets: Budgets
+  cost: number
   batch: BatchResult
   guided: GuidedResult
   /** The index of a run, by the liveness property that its continuation violates. */

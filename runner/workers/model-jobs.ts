@@ -3,6 +3,7 @@
 import { searchBounded } from '../../explore/bounded/index.js'
 import { guidedSearch, replayPath } from '../../explore/guided/index.js'
 import {
+  backgroundCostOf,
   buildCounterexample,
   buildWitness,
   confirmTrace,
@@ -85,6 +86,8 @@ async function answer(job: Job, context: JobContext, samplers: SamplerCache): Pr
   switch (job.type) {
     case 'budgets':
       return sampler.system.cluster.budgets
+    case 'cost':
+      return backgroundCostOf(sampler.system)
     case 'batch':
       return withSalvage(
         () => sampler.batch(job.request),

@@ -34,13 +34,8 @@ export function areTimersIdle(
   )
   const total = rounds * (awaited === undefined ? 1 : HANG_FACTOR)
   const probe = new IdleProbe(program, roles, nodes)
-  for (let round = 0; round < total; round++) {
-    const timers = probe.pendingTimers()
-    if (timers.length === 0 && !probe.hasServerTimeout()) return true
-    probe.advanceBy(round === 0 ? 0 : Math.min(4 ** round, TICKS_MAX / 64))
-    if (!timers.every(([node, timer]) => probe.fire(node, timer))) return false
-    if (!probe.fireServerTimeouts()) return false
-  }
+  const outcome = probe.runRounds(total)
+  if (outcome !== 'idle') return outcome === 'stopped'
   if (awaited !== undefined && !probe.isInCycle()) {
     program.note(
       'undecided-wait',
@@ -59,7 +54,21 @@ export function areTimersIdle(
   return true
 }
 
+/** The number of steps in the rounds of a probe, or 0 if the timers never reach a server. */
+export function countIdleSteps(
+  program: LoadedProgram,
+  roles: ReadonlyMap<string, ProgramRole>,
+  nodes: readonly RestingNode[],
+  rounds: number,
+): number {
+  const probe = new IdleProbe(program, roles, nodes)
+  probe.runRounds(rounds)
+  return probe.usesServer ? probe.stepCount : 0
+}
+
 class IdleProbe {
+  stepCount = 0
+  usesServer = false
   private readonly states: Map<string, unknown>
   private readonly network: Send[] = []
   /** For each program, the key of its step after each input. */
@@ -76,18 +85,25 @@ class IdleProbe {
     this.states = new Map(nodes.map(({ id, state }) => [id, state]))
   }
 
+  /** `stopped` if no timer is left, and `active` as soon as something visible changes. */
+  runRounds(count: number): 'stopped' | 'active' | 'idle' {
+    for (let round = 0; round < count; round++) {
+      const timers = this.pendingTimers()
+      if (timers.length === 0 && !this.hasServerTimeout()) return 'stopped'
+      this.advance += round === 0 ? 0 : Math.min(4 ** round, TICKS_MAX / 64)
+      if (!timers.every(([node, timer]) => this.fire(node, timer)) || !this.fireServerTimeouts()) return 'active'
+    }
+    return 'idle'
+  }
+
   /** Shortest delay first. */
-  pendingTimers(): (readonly [RestingNode, WireTimer])[] {
+  private pendingTimers(): (readonly [RestingNode, WireTimer])[] {
     const timers = this.nodes.flatMap((node) => this.timersOf(node).map((timer) => [node, timer] as const))
     return timers.sort(([, a], [, b]) => a.delayMs - b.delayMs)
   }
 
-  advanceBy(amount: number): void {
-    this.advance += amount
-  }
-
   /** Fires a timer if it is still pending, and delivers what follows from it. Returns whether nothing visible changed. */
-  fire(node: RestingNode, { id, dueTick = 0 }: WireTimer): boolean {
+  private fire(node: RestingNode, { id, dueTick = 0 }: WireTimer): boolean {
     if (!this.timersOf(node).some((timer) => timer.id === id)) return true
     this.advance = Math.max(this.advance, dueTick - node.now)
     const transition = new NodeTransition(
@@ -99,12 +115,12 @@ class IdleProbe {
     return this.settle()
   }
 
-  hasServerTimeout(): boolean {
+  private hasServerTimeout(): boolean {
     return this.servers().some((node) => this.isTimeoutDue(node, Infinity))
   }
 
   /** Fires one due timeout of each real server. Returns whether nothing visible changed. */
-  fireServerTimeouts(): boolean {
+  private fireServerTimeouts(): boolean {
     return this.servers().every((node) => {
       if (!this.isTimeoutDue(node, node.now + this.advance)) return true
       this.run(node, this.program.roles.get(node.role)!.timeout![SERVER_TIMER] as Handler)
@@ -165,6 +181,8 @@ class IdleProbe {
 
   private take(node: RestingNode, { state, effects }: Transition<unknown>): void {
     this.states.set(node.id, state)
+    this.stepCount++
+    this.usesServer ||= isServerState(state)
     for (const effect of effects) {
       if (effect.effect === 'send') this.network.push({ ...effect, from: node.id })
       this.hasCompleted ||= 'operation' in effect

@@ -14,6 +14,9 @@ import type { RecordedStep, ServerJob, ServerStart } from './thread-protocol.js'
  */
 const VERIFIED_FIRST = 200
 const VERIFIED_INTERVAL = 16
+/** A replay checks all its steps, so after a long run it is due only once this many new replies have paid for them. */
+const STEPS_PER_REPLY = 2
+const SHORT_RUN_STEPS = 30
 
 const TEXT_PER_STEP = 5_000
 
@@ -46,6 +49,7 @@ export class ServerGraph {
   private readonly texts = new Map<string, string>()
   private readonly replies = new Set<string>()
   private textLength = 0
+  private unverifiedReplies = 0
   private readonly threadId: string
 
   constructor(
@@ -84,7 +88,7 @@ export class ServerGraph {
     const input: ServerInput = { ...event, nowMs }
     const thread = this.thread()
     const full = this.performAt<ServerStep>(thread, from, { input, origin: from.key + timed })
-    if (this.needsVerification(full)) this.performAt(thread, from, 'none', { input, step: full })
+    if (this.needsVerification(from, full)) this.performAt(thread, from, 'none', { input, step: full })
     const inputText = full.readsClock ? timed : timeless
     const to = this.successorOf(from, event, inputText, full)
     const { data: _, fingerprint: __, ...step } = full
@@ -107,11 +111,18 @@ export class ServerGraph {
     return ServerThread.of(this.spec, this.threadId)
   }
 
-  private needsVerification({ outputs }: ServerStep): boolean {
+  private needsVerification(from: ServerVertex, { outputs }: ServerStep): boolean {
     const { replies } = this
     const knownCount = replies.size
     for (const { bytes } of outputs) replies.add(bytes)
-    return replies.size > knownCount && (knownCount < VERIFIED_FIRST || replies.size % VERIFIED_INTERVAL === 0)
+    if (replies.size === knownCount) return false
+    this.unverifiedReplies++
+    if (knownCount >= VERIFIED_FIRST && replies.size % VERIFIED_INTERVAL !== 0) return false
+    let length = 0
+    for (let vertex = from; vertex.via !== undefined; vertex = vertex.via.from) length++
+    if (length > SHORT_RUN_STEPS && length > this.unverifiedReplies * STEPS_PER_REPLY) return false
+    this.unverifiedReplies = 0
+    return true
   }
 
   /** `last` is replayed after the steps that lead to `vertex`. */

@@ -1,0 +1,36 @@
+/** Scales the default budgets of a check to the measured cost of a simulation's background work. */
+import { DEPTH_DEFAULT } from '../../explore/index.js'
+import type { Target } from '../loading/targets.js'
+import { wireTarget } from '../loading/wire-target.js'
+import { awaitJob } from '../workers/deadline.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+import type { SamplingPlan } from './plan.js'
+
+const RUNS_MIN = 10
+
+export async function withBackgroundBudgets(
+  pool: WorkerPool,
+  target: Target,
+  plan: SamplingPlan,
+  stop: Stop,
+): Promise<SamplingPlan> {
+  const { defaults, guided } = plan
+  if (defaults === undefined || !target.protocol.definition.runtime?.adaptsBudgets) return plan
+  // The first batch reports the same error.
+  const job = pool.run({ type: 'cost', target: wireTarget(target, plan.faults, plan.scheduler) }).catch(() => 1)
+  const result = await awaitJob(pool, job, stop)
+  const cost = 'answer' in result ? result.answer : 1
+  if (cost === 1) return plan
+  // A search replays the run up to each branch, so the length of runs counts twice.
+  const forSearch = (budget: number): number => Math.ceil(budget / cost ** 2)
+  const guidedSteps = forSearch(guided?.steps ?? 0)
+  return {
+    ...plan,
+    ...(defaults.runs && { runs: Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)) }),
+    ...(defaults.states && { searchStates: forSearch(plan.searchStates), proofStates: forSearch(plan.proofStates) }),
+    ...(guided?.isRequested === false && {
+      guided: guidedSteps < DEPTH_DEFAULT ? undefined : { ...guided, steps: guidedSteps },
+    }),
+  }
+}
