@@ -8,6 +8,7 @@ import type { Stop } from '../workers/stop.js'
 import type { SamplingPlan } from './plan.js'
 
 const RUNS_MIN = 10
+const BATCH_RUNS = 3
 
 export async function withBackgroundBudgets(
   pool: WorkerPool,
@@ -27,6 +28,9 @@ export async function withBackgroundBudgets(
   const guidedSteps = forSearch(guided?.steps ?? 0)
   return {
     ...plan,
+    batchRuns: BATCH_RUNS,
+    // Another worker would start a server of its own, and repeat the pilot run.
+    window: 1,
     ...(defaults.runs && { runs: Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)) }),
     ...(defaults.states && { searchStates: forSearch(plan.searchStates), proofStates: forSearch(plan.proofStates) }),
     ...(guided?.isRequested === false && {

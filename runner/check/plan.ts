@@ -39,6 +39,8 @@ export interface SamplingPlan {
   readonly guided?: GuidedPlan | undefined
   /** Which budgets no flag gave. Absent in a merge, since shards take their budgets as planned. */
   readonly defaults?: { readonly runs: boolean; readonly states: boolean }
+  /** Runs in one batch, if they are so slow that a violation should not wait for a usual batch to end. */
+  readonly batchRuns?: number
   /** Maximum number of concurrent batches per target. */
   readonly window: number
 }

@@ -145,7 +145,7 @@ async function runBatches(
     // A full report may be sharded, so its batches must not depend on the first run of the shard.
     const isEarly = target.caughtBy !== null && next - (untilCaught ? start : 0) < BATCH_RUNS
     const usual = untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS
-    const count = Math.min(isEarly ? BATCH_RUNS_UNTIL_CAUGHT : usual, left)
+    const count = Math.min(isEarly ? BATCH_RUNS_UNTIL_CAUGHT : usual, plan.batchRuns ?? left, left)
     const { statesBelow } = findings.coverage
     const hint = statesBelow === undefined ? {} : { statesBelow }
     return { count, batch: runBatch(sampling, { seed, start: next, count, depth, open: findings.open, ...hint }) }

@@ -4,7 +4,7 @@ import { faultline } from '../cli/run.js'
 import { programPath } from './sandbox-driver.js'
 
 test('a few runs find the race between the handlers of two pg-boss workers', async () => {
-  const flags = ['--runs', '4', '--states', '0', '--workers', '1']
+  const flags = ['--runs', '3', '--states', '0', '--workers', '1']
   const ended = await faultline(['check', programPath('queue-workers.check.mjs'), ...flags], { hangMs: 290_000 })
   expect(ended.stdout, ended.stderr).toMatch(/every deposit counts +finally +violated/)
   expect(ended.stdout).toMatch(/update accounts set balance = 5 /)
