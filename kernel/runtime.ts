@@ -102,7 +102,7 @@ export interface ProtocolRuntime {
   describeTick(nodes: readonly RestingNode[], time: number): readonly string[]
   /** Whether the programs' timers, and the messages that they cause, would change nothing but hidden fields. */
   areTimersIdle(nodes: readonly RestingNode[]): boolean
-  /** Present with `servers`. The number of steps that `areTimersIdle` takes; 0 if none of them is a server's. */
+  /** Present with `servers`. The cost of `areTimersIdle`, in steps; 0 if none of them is a server's. */
   countIdleSteps?(nodes: readonly RestingNode[]): number
   /** Whether default budgets also shrink with the background work of the programs. */
   readonly adaptsBudgets?: boolean

@@ -20,8 +20,11 @@ import { checkedTrace } from '../recorded.js'
 import { isSimplerVerified, simplerDeclarationFor } from '../simplification.js'
 import { backgroundCostOf } from './background.js'
 
-/** With background work, the candidates that shrinking may try are this number divided by the square of its cost. */
-const BACKGROUND_CANDIDATES = 4_000
+/**
+ * With background work, shrinking may try this many candidates divided by the cube of its cost. Light polling is then
+ * shrunk in full, while a job queue, whose candidates take up to a second each and rarely fail, gets about ten.
+ */
+const BACKGROUND_CANDIDATES = 8_000
 
 interface CounterexampleOptions extends ShrinkLimits {
   readonly seed: number
@@ -75,7 +78,7 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
   const { origin, modelFile, unshrunk, proofStates = 0, onUnproved, ...limits } = options
   const { system } = judge
   const cost = backgroundCostOf(system)
-  let candidatesLeft = cost === 1 ? Infinity : BACKGROUND_CANDIDATES / cost ** 2
+  let candidatesLeft = cost === 1 ? Infinity : BACKGROUND_CANDIDATES / cost ** 3
   const shouldStop = () => candidatesLeft-- <= 0 || limits.shouldStop?.() === true
   const judges = new Map([[system, judge]])
   const failsAt = (run: Run) => judges.get(run.system)!.failsAt(run, property)

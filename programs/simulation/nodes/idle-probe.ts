@@ -19,6 +19,8 @@ const HANG_FACTOR = 20
 const DELIVERIES_MAX = 200
 const TICKS_MAX = 2 ** 24
 const MS_PER_ADVANCE = 1000
+/** The characters of code whose loading counts as one step. */
+const CODE_PER_STEP = 50_000
 
 type Send = Extract<ErasedEffect, { effect: 'send' }> & { readonly from: string }
 type Handler = (...args: unknown[]) => Transition<unknown> | Choice<unknown>
@@ -54,7 +56,10 @@ export function areTimersIdle(
   return true
 }
 
-/** The number of steps in the rounds of a probe, or 0 if the timers never reach a server. */
+/**
+ * The number of steps in the rounds of a probe, or 0 if the timers never reach a server. The nodes must be started again
+ * after it, so the size of the program counts too.
+ */
 export function countIdleSteps(
   program: LoadedProgram,
   roles: ReadonlyMap<string, ProgramRole>,
@@ -63,7 +68,7 @@ export function countIdleSteps(
 ): number {
   const probe = new IdleProbe(program, roles, nodes)
   probe.runRounds(rounds)
-  return probe.usesServer ? probe.stepCount : 0
+  return probe.usesServer ? probe.stepCount + Math.floor(program.sandbox.bundle.code.length / CODE_PER_STEP) : 0
 }
 
 class IdleProbe {

@@ -14,9 +14,6 @@ import { describeNondeterminism } from './nondeterminism.js'
 
 /** Running nodes that wait at the end of a history for its next input. */
 const LIVE_MAX = 128
-/** Each has its own copy of the modules, so a large program keeps fewer: as many as have this much code together. */
-const LIVE_CODE_MAX = 2 ** 27
-const LIVE_MIN = 16
 /** The first steps of a tree are all replayed, so that a model without branches is checked too. */
 const REPLAYED_FIRST = 50
 
@@ -106,8 +103,7 @@ export class InputTree extends HistoryTree<InputStep> {
 
   private keep(step: InputStep, node: LiveNode): void {
     this.live.set(step, node)
-    const limit = Math.min(LIVE_MAX, Math.max(LIVE_MIN, LIVE_CODE_MAX / this.sandbox.bundle.code.length))
-    if (this.live.size > limit) this.live.delete(this.live.keys().next().value!)
+    if (this.live.size > LIVE_MAX) this.live.delete(this.live.keys().next().value!)
   }
 }
 
