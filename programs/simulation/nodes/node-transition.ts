@@ -82,6 +82,12 @@ export class NodeTransition {
 
   /** The requests in flight may still be run, if they arrive before the reset. */
   breakConnection({ id, to, isUsed }: WireConnection): Transition<ProgramState> {
+    this.role.program.note(
+      'real-server',
+      'broken connection',
+      () =>
+        'a connection fails only with ECONNRESET or ECONNREFUSED, which the program learns at once; other errors were not explored, such as ETIMEDOUT, a close without an error code, or the message of a server that shuts down',
+    )
     const message: ResetMessage = { type: 'reset', $connection: id }
     if (isUsed) this.effects.push({ effect: 'send', to, message })
     return this.apply({ kind: 'reset', connection: id })

@@ -27,6 +27,7 @@ export class ServerClock {
   readonly env: Readonly<Record<string, string>>
   private readonly file: number
   private currentMs: number | undefined
+  private microseconds = 0
 
   private constructor(library: string, path: string) {
     this.file = openSync(path, 'w')
@@ -54,12 +55,20 @@ export class ServerClock {
     for (const name of [`faketime_shm_${pid}`, `sem.faketime_sem_${pid}`]) rmSync(`/dev/shm/${name}`, { force: true })
   }
 
+  /** Restarts the clock, which from now on shows this many microseconds, below 1,000, beyond each millisecond. */
+  startWithFraction(microseconds: number): void {
+    this.microseconds = microseconds
+    this.currentMs = undefined
+    this.set(0)
+  }
+
   /** `ms` counts from the start of the simulation. */
   set(ms: number): void {
     if (ms === this.currentMs) return
     this.currentMs = ms
     // The library truncates the fraction after parsing it as a float, so it gets half a microsecond more.
-    const text = new Date(SERVER_EPOCH_MS + ms).toISOString().replace('T', ' ').replace('Z', '0005')
+    const fraction = `${String(this.microseconds).padStart(3, '0')}5`
+    const text = new Date(SERVER_EPOCH_MS + ms).toISOString().replace('T', ' ').replace('Z', fraction)
     // The length is constant, so a reader never sees an empty file.
     writeSync(this.file, `${text}\n`, 0)
   }

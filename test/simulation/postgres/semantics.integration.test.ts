@@ -1,5 +1,7 @@
 /** What a real PostgreSQL does under every interleaving, and what is left of one branch in the next. */
 import { describe, expect, test } from 'vitest'
+import { exhaust } from '../../../api/index.js'
+import { suite } from '../../../index.js'
 import { describe as describeEvent, EVENT, kindOf, type State, System } from '../../../kernel/index.js'
 import { postgres } from '../../../programs/simulation/index.js'
 import { some } from '../../thorough.js'
@@ -113,6 +115,15 @@ describe('faults', () => {
     ])
   })
 
+  test('a result with broken connections names the errors that were left out', async () => {
+    const notesWith = async (callFailure: number) => {
+      const options = { config: { scripts: [['select 1']] }, faults: { callFailure }, workers: 1 }
+      return JSON.stringify((await exhaust(suite(scriptSimulation(db) as never, []), options)).warnings)
+    }
+    expect(await notesWith(1)).toContain('a connection fails only with ECONNRESET or ECONNREFUSED')
+    expect(await notesWith(0)).not.toContain('ECONNRESET')
+  })
+
   test('a duplicated segment is run once', () => {
     expect(outcomes([[write('a')]], logged, { duplication: 1 })).toEqual(['a'])
   })
@@ -211,9 +222,13 @@ describe('the clock and random values', () => {
     const timed = scriptSimulation(db, { clock: { horizon: 1, tickMs: 60_000 } })
     const scripts = [[`select to_char(now(), 'YYYY-MM-DD HH24:MI:SS.US')`]]
     expect(scriptOutcomes(timed, { scripts }, allResults)).toEqual([
-      '2024-01-01 00:00:00.001000',
-      '2024-01-01 00:01:00.001000',
+      '2024-01-01 00:00:00.001123',
+      '2024-01-01 00:01:00.001123',
     ])
+  })
+
+  test('a time has microseconds, which a JavaScript Date would lose', () => {
+    expect(outcomes([[`select now() > date_trunc('milliseconds', now())`]])).toEqual(['true'])
   })
 
   test('random values are distinct, and equal in every replay', () => {

@@ -47,6 +47,9 @@ const SETTINGS = `
   default_text_search_config = 'pg_catalog.english'
 `
 
+/** A real timestamp loses its microseconds in a JavaScript Date. Whole milliseconds would hide the bugs that this causes. */
+const CLOCK_FRACTION_MICROSECONDS = 123
+
 class SimulationServer extends PostgresqlProcess {
   /** A reset may open connections, and SCRAM would cost more than the rest of it. */
   async prepare(): Promise<void> {
@@ -64,6 +67,7 @@ export async function startPostgres(
   { setup, watch }: PostgresSpec,
   { supervisor, clock }: ServerHost,
 ): Promise<ServerDriver> {
+  clock?.startWithFraction(CLOCK_FRACTION_MICROSECONDS)
   const password = randomBytes(16).toString('hex')
   const { port, folder } = await startOnFreePort(async (free) => {
     const server = new SimulationServer({
