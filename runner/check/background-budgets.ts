@@ -23,8 +23,12 @@ export async function withBackgroundBudgets(
   const result = await awaitJob(pool, job, stop)
   const cost = 'answer' in result ? result.answer : 1
   if (cost === 1) return plan
-  // A search replays the run up to each branch, so the length of runs counts twice.
-  const forSearch = (budget: number): number => Math.ceil(budget / cost ** 2)
+  // A search replays the run up to each branch, so the length of runs counts twice. One that is smaller than a
+  // run would not get past the start of the workers, and would still probe each of its states for progress.
+  const forSearch = (budget: number): number => {
+    const scaled = Math.ceil(budget / cost ** 2)
+    return scaled < DEPTH_DEFAULT ? 0 : scaled
+  }
   const guidedSteps = forSearch(guided?.steps ?? 0)
   return {
     ...plan,
@@ -34,7 +38,7 @@ export async function withBackgroundBudgets(
     ...(defaults.runs && { runs: Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)) }),
     ...(defaults.states && { searchStates: forSearch(plan.searchStates), proofStates: forSearch(plan.proofStates) }),
     ...(guided?.isRequested === false && {
-      guided: guidedSteps < DEPTH_DEFAULT ? undefined : { ...guided, steps: guidedSteps },
+      guided: guidedSteps === 0 ? undefined : { ...guided, steps: guidedSteps },
     }),
   }
 }
