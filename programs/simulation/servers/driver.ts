@@ -114,9 +114,12 @@ export class ServerRefusal extends Error {
   readonly isFatal: boolean
   /** Whether the cause is a tool that is not installed, and not the program. */
   readonly isMissingTool: boolean
+  /** Whether the cause is real time, so that the same inputs may succeed after a reset. */
+  readonly isTransient: boolean
 
-  constructor(message: string, { isFatal = false, isMissingTool = false } = {}) {
+  constructor(message: string, { isFatal = false, isMissingTool = false, isTransient = false } = {}) {
     super(message)
+    this.isTransient = isTransient
     this.isMissingTool = isMissingTool
     this.isFatal = isFatal
   }

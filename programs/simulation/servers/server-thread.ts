@@ -12,6 +12,9 @@ const ANSWER_TIMEOUT_MS = 600_000
 
 const running = new Map<string, ServerThread>()
 
+/** The job may succeed if it is repeated from a reset. */
+export class TransientServerError extends SandboxError {}
+
 export class ServerThread {
   /** The key of the state that the server is in; `undefined` if it needs a reset. */
   position: string | undefined
@@ -55,6 +58,7 @@ export class ServerThread {
     if ('result' in answer) return answer.result as Result
     if (answer.isFatal) this.stop()
     if (answer.isMissingTool) throw new MissingToolError(`${node}: ${answer.error}`)
+    if (answer.isTransient) throw new TransientServerError(`${node}: ${answer.error}`)
     if (answer.isExpected) throw new SandboxError(`${node}: ${answer.error}`)
     throw new KernelBug(`the driver of ${node} failed: ${answer.error}`)
   }

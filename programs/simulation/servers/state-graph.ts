@@ -5,7 +5,7 @@
 import { hash } from 'node:crypto'
 import { KernelBug } from '../../../kernel/index.js'
 import type { ServerContents, ServerEvent, ServerInput, ServerSpec, ServerStep } from './driver.js'
-import { ServerThread } from './server-thread.js'
+import { ServerThread, TransientServerError } from './server-thread.js'
 import type { RecordedStep, ServerJob, ServerStart } from './thread-protocol.js'
 
 /**
@@ -17,6 +17,8 @@ const VERIFIED_INTERVAL = 16
 /** A replay checks all its steps, so after a long run it is due only once this many new replies have paid for them. */
 const STEPS_PER_REPLY = 2
 const SHORT_RUN_STEPS = 30
+
+const ATTEMPTS_MAX = 8
 
 const TEXT_PER_STEP = 5_000
 
@@ -131,6 +133,7 @@ export class ServerGraph {
     vertex: ServerVertex,
     task: ServerJob['task'],
     last?: RecordedStep,
+    attempt = 1,
   ): Result {
     const replays: RecordedStep[] = last === undefined ? [] : [last]
     let start = vertex
@@ -138,7 +141,12 @@ export class ServerGraph {
       replays.push({ input: start.via.input, step: start.via.step })
     const resets = start.key !== thread.position
     thread.position = undefined
-    return thread.perform<Result>({ resets, replays: replays.reverse(), task }, this.node)
+    try {
+      return thread.perform<Result>({ resets, replays: replays.reverse(), task }, this.node)
+    } catch (error) {
+      if (!(error instanceof TransientServerError) || attempt === ATTEMPTS_MAX) throw error
+      return this.performAt(thread, vertex, task, last, attempt + 1)
+    }
   }
 
   private successorOf(from: ServerVertex, event: ServerEvent, inputText: string, step: ServerStep): ServerVertex {

@@ -50,9 +50,13 @@ function answer(message: ServerAnswer): void {
 
 function fail(error: Error): void {
   const isExpected = error instanceof ServerRefusal || error instanceof UsageError
-  const isFatal = !isExpected || (error instanceof ServerRefusal && error.isFatal)
-  const isMissingTool = error instanceof ServerRefusal && error.isMissingTool
-  answer({ error: isExpected ? error.message : String(error?.stack ?? error), isExpected, isFatal, isMissingTool })
+  const {
+    isFatal = !isExpected,
+    isMissingTool = false,
+    isTransient = false,
+  } = error instanceof ServerRefusal ? error : {}
+  const text = isExpected ? error.message : String(error?.stack ?? error)
+  answer({ error: text, isExpected, isFatal, isMissingTool, isTransient })
 }
 
 port.on('message', (job: ServerJob) => perform(job).then(answer, fail))

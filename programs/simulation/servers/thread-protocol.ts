@@ -29,4 +29,10 @@ export interface ServerStart {
 export type ServerAnswer =
   | { readonly result: ServerStep | ServerStart | ServerContents | null }
   /** `isExpected` if the message is for the user; otherwise it is a stack trace. */
-  | { readonly error: string; readonly isExpected: boolean; readonly isFatal: boolean; readonly isMissingTool: boolean }
+  | {
+      readonly error: string
+      readonly isExpected: boolean
+      readonly isFatal: boolean
+      readonly isMissingTool: boolean
+      readonly isTransient: boolean
+    }

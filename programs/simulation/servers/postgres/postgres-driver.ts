@@ -19,6 +19,7 @@ import { changesStorage, readsXids } from './features.js'
 import { fingerprintSessions } from './fingerprint.js'
 import { OWN_SCHEMA } from './instrumentation.js'
 import type { DatabaseObserver } from './observer.js'
+import { realTimeout } from './real-timers.js'
 import { isInstrumentedBlock } from './rewrite.js'
 import { PostgresSession } from './session.js'
 import { beginsTransaction } from './statements.js'
@@ -139,7 +140,7 @@ export class PostgresDriver implements ServerDriver {
 
   async reset(): Promise<void> {
     const sessions = [...this.sessions.values()]
-    const { isDamaged } = this
+    const isDamaged = this.isDamaged || sessions.some(({ mayExpire }) => mayExpire)
     this.sessions.clear()
     this.isDamaged = true
     if (!isDamaged) await Promise.all(sessions.map((session) => session.end()))
@@ -162,13 +163,19 @@ export class PostgresDriver implements ServerDriver {
     return [...this.sessions.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
   }
 
+  private expectNoExpiry(): void {
+    for (const { mayExpire } of this.sessions.values()) if (mayExpire) throw realTimeout()
+  }
+
   private async perform(input: ServerInput, log: StepLog): Promise<ServerEffects> {
+    this.expectNoExpiry()
     if (input.kind === 'close') for (const name of input.connections) await this.close(name, log)
     else if (input.kind === 'request') await this.run(await this.accept(input, log), input.nowMs, log)
     else {
       const [, kind, name] = /^(\S+) (.*)$/s.exec(input.id)!
       await this.run(this.sessions.get(name!)!, input.nowMs, log, kind)
     }
+    this.expectNoExpiry()
     const sessions = this.sorted()
     if (!log.isLocal) for (const session of sessions) await this.notify(session, log)
     const { actions, blockers } = await findWaits(this.database.monitor, sessions)

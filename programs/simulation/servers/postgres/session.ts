@@ -8,6 +8,7 @@ import { settingValuesOf } from './fingerprint.js'
 import { announcesPreemption, type PreemptionPoint, readPreemption } from './gates.js'
 import { REFUSAL_STATE } from './instrumentation.js'
 import { holdsWriteLocks, replyUnlessBlocked } from './locks.js'
+import { isTimeoutError, RealTimers, realTimeout } from './real-timers.js'
 import { commandTagOf, maskFrame, showOutcome } from './replies.js'
 import { DO_BLOCK, rewriteRequest } from './rewrite.js'
 import { SessionState } from './session-state.js'
@@ -64,6 +65,7 @@ export class PostgresSession {
   /** Whether the client is gone. The server notices that only after the request. */
   isAbandoned = false
   private readonly conversation: Conversation
+  private readonly realTimers = new RealTimers()
   private script: RequestScript | undefined
   /** The last preemption point that the current exchange has passed, and the number that it has reached. */
   private passed: PreemptionPoint | undefined
@@ -86,6 +88,11 @@ export class PostgresSession {
 
   get isOpen(): boolean {
     return this.isBusy || this.conversation.isInTransaction
+  }
+
+  /** Whether the server may end the session by its own timer. */
+  get mayExpire(): boolean {
+    return this.isOpen && this.blocked === undefined && this.realTimers.mayEndIdleTransaction(this.state.timeouts)
   }
 
   get awaitsLock(): boolean {
@@ -176,6 +183,8 @@ export class PostgresSession {
 
   private async exchange(exchange: Exchange, run: SessionRun, failure?: ErrorFields): Promise<Frame[] | undefined> {
     const { backend, database } = this
+    if (this.blocked === undefined) this.realTimers.noteRequest()
+    else if (this.realTimers.mayHaveEndedWait(this.state.timeouts)) throw realTimeout()
     if (failure !== undefined) backend.signal('SIGINT')
     else if (this.preemption !== undefined) await this.pass(this.preemption)
     this.preemption = undefined
@@ -194,6 +203,7 @@ export class PostgresSession {
       this.preemption = result
       // Otherwise the operating system would decide the order of the sessions that one commit wakes.
       backend.signal('SIGSTOP')
+      if (this.realTimers.mayHaveEndedWait(this.state.timeouts)) throw realTimeout()
       return undefined
     }
     this.blocked = undefined
@@ -240,6 +250,7 @@ export class PostgresSession {
     const fields = readErrorFields(frame)
     if (fields.C === REFUSAL_STATE)
       throw unsupported(fields.M!, 'draw it in the program, or in a transaction that may write')
+    if (isTimeoutError(fields, failure !== undefined)) throw realTimeout()
     if (failure === undefined || fields.C !== QUERY_CANCELED) return frame
     const { W: context = '' } = fields
     const mayBeCaught =

@@ -1,0 +1,39 @@
+/**
+ * Detects that a timeout of the server itself may have fired. A stopped clock does not prevent that: libfaketime shows the
+ * real time to a signal handler that interrupts a wait. Only the search may end a wait, so the step is repeated.
+ */
+import { ServerRefusal } from '../driver.js'
+import type { TimeoutSettings } from './timeouts.js'
+import type { ErrorFields } from './wire.js'
+
+export const realTimeout = (): ServerRefusal =>
+  new ServerRefusal(
+    'a timeout of the session, such as lock_timeout, repeatedly ran out in real time. Set it to 1 s or more: the search still lets it end a wait',
+    { isTransient: true },
+  )
+
+/** `isCancelled` if Faultline has cancelled the statement, which gives the same code as `statement_timeout`. */
+export const isTimeoutError = ({ R: routine, C: code }: ErrorFields, isCancelled: boolean): boolean =>
+  routine === 'ProcessInterrupts' && !(isCancelled && code === '57014')
+
+export class RealTimers {
+  private sentAt = 0
+
+  noteRequest(): void {
+    this.sentAt = performance.now()
+  }
+
+  /** A routine may catch the error, so its absence proves nothing. */
+  mayHaveEndedWait({ lock, statement }: TimeoutSettings): boolean {
+    return this.elapsedMs >= Math.min(lock || Infinity, statement || Infinity)
+  }
+
+  /** True from half the timeout on, since the server then frees the session's locks without a step of the session. */
+  mayEndIdleTransaction(timeouts: TimeoutSettings): boolean {
+    return 2 * this.elapsedMs >= (timeouts.idle_in_transaction_session || Infinity)
+  }
+
+  private get elapsedMs(): number {
+    return performance.now() - this.sentAt
+  }
+}
