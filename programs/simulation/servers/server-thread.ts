@@ -4,7 +4,14 @@ import { KernelBug } from '../../../kernel/index.js'
 import { programUrl } from '../../../runner/platform/index.js'
 import { MissingToolError, SandboxError } from '../sandbox/errors.js'
 import type { ServerSpec } from './driver.js'
-import type { ServerAnswer, ServerJob, ServerThreadData } from './thread-protocol.js'
+import type { ServerAnswer, ServerJob } from './thread-protocol.js'
+
+export interface ServerThreadData {
+  readonly spec: ServerSpec
+  readonly port: MessagePort
+  /** Set to 1 once the answer is in the port. */
+  readonly signal: Int32Array
+}
 
 /** A test file may declare many servers. The least recently used are stopped, and start again on demand. */
 const RUNNING_MAX = 6

@@ -4,7 +4,8 @@ import { UsageError } from '../../../runner/platform/index.js'
 import { type ServerDriver, type ServerEffects, ServerRefusal } from './driver.js'
 import { SERVER_DRIVERS } from './drivers.js'
 import { createServerHost } from './host.js'
-import type { ServerAnswer, ServerJob, ServerThreadData } from './thread-protocol.js'
+import type { ServerThreadData } from './server-thread.js'
+import type { ServerAnswer, ServerJob } from './thread-protocol.js'
 
 const { spec, port, signal } = workerData as ServerThreadData
 let starting: Promise<ServerDriver> | undefined

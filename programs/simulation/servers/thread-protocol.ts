@@ -1,13 +1,5 @@
 /** Messages between a simulation and the thread that owns its server. */
-import type { MessagePort } from 'node:worker_threads'
-import type { ServerContents, ServerInput, ServerSpec, ServerStep } from './driver.js'
-
-export interface ServerThreadData {
-  readonly spec: ServerSpec
-  readonly port: MessagePort
-  /** Set to 1 once the answer is in the port. */
-  readonly signal: Int32Array
-}
+import type { ServerContents, ServerInput, ServerStep } from './driver.js'
 
 export interface RecordedStep {
   readonly input: ServerInput
