@@ -82,6 +82,14 @@ export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRo
   }
 }
 
+const readyConnections = new WeakMap<ServerState, readonly string[]>()
+
+/** Cached, since the kernel asks at every step of a run whether the server can proceed. */
+function readyConnectionsOf(state: ServerState): readonly string[] {
+  if (!readyConnections.has(state)) readyConnections.set(state, new ConnectionTable(state.connections).readyNames())
+  return readyConnections.get(state)!
+}
+
 class ServerHandlers {
   constructor(
     private readonly program: LoadedProgram,
@@ -123,7 +131,7 @@ class ServerHandlers {
     const actions = this.graphOf(context)
       .vertexOf(state.vertex)
       .actions.filter(({ dueMs }) => dueMs === undefined)
-    const ready = new ConnectionTable(state.connections).readyNames()
+    const ready = readyConnectionsOf(state)
     return [
       ...actions.map(({ id, label }): Option => [label, () => this.begin(state, context).act(id)]),
       ...ready.map((name): Option => [`the next request of ${name}`, () => this.begin(state, context).serve(name)]),
