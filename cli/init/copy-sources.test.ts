@@ -8,7 +8,7 @@ import { shippedModelTemplate } from './shipped-model.js'
 const exported = JSON.parse(readFileSync(new URL('../../tools/exports.json', import.meta.url), 'utf8'))
 
 test.each(catalogue.map(({ protocol }) => protocol.name))('the copy of %s imports only public names', (name) => {
-  const files = shippedModelTemplate(name).sources!
+  const files = shippedModelTemplate(name).sources!()
   const unresolved = [...files].flatMap(([path, text]) =>
     [...text.matchAll(/^(?:import|export) ([^'=]*?) from '([^']*)'/gm)].flatMap(([, bindings, specifier]) => {
       if (specifier === 'immutable') return []
