@@ -44,9 +44,13 @@ export function leavesTestsOut(source: Source): string[] {
   )
 }
 
+/** Its subject is a delay, so it must wait. A busy machine only lengthens the delay. */
+const REAL_TIMERS_TEST = 'test/simulation/postgres/real-timers.integration.test.ts'
+
 /** Flags sleeps and timing assertions, which fail on a busy machine. CLI tests may use a timer to send an interrupt. */
 export function sleeps(source: Source): string[] {
   if (!/\.test\.ts$/.test(source.path) || source.path.startsWith('test/cli/')) return []
+  if (source.path === REAL_TIMERS_TEST) return []
   const pattern = /\b(?:setTimeout|sleep)\(|\bperformance\.now\(|\bDate\.now\(/g
   return complaints(
     source,
