@@ -22,6 +22,12 @@ const running = new Map<string, ServerThread>()
 /** The job may succeed if it is repeated from a reset. */
 export class TransientServerError extends SandboxError {}
 
+/** Returns false at the timeout. The notification for one answer may arrive only during the wait for the next. */
+export function awaitSignal(signal: Int32Array, timeoutMs: number): boolean {
+  while (Atomics.load(signal, 0) === 0) if (Atomics.wait(signal, 0, 0, timeoutMs) === 'timed-out') return false
+  return true
+}
+
 export class ServerThread {
   /** The key of the state that the server is in; `undefined` if it needs a reset. */
   position: string | undefined
@@ -57,7 +63,7 @@ export class ServerThread {
   perform<Result>(job: ServerJob, node: string): Result {
     Atomics.store(this.signal, 0, 0)
     this.port.postMessage(job)
-    if (Atomics.wait(this.signal, 0, 0, ANSWER_TIMEOUT_MS) === 'timed-out') {
+    if (!awaitSignal(this.signal, ANSWER_TIMEOUT_MS)) {
       this.stop()
       throw new SandboxError(`${node}: the server did not answer within ${ANSWER_TIMEOUT_MS / 1000} s`)
     }
