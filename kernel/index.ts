@@ -43,7 +43,9 @@ export {
   type RestingNode,
   type RoleRuntime,
   type RoleStimulus,
+  type ServerResults,
   type ServerTraffic,
+  type StatementResult,
   VIEW_CONTEXT,
 } from './runtime.js'
 export { type StepEffects, stepEffects } from './step.js'

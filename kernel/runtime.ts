@@ -34,6 +34,23 @@ export interface ServerTraffic {
   readonly rows?: readonly string[]
 }
 
+/** How one execution of a statement on a real server ended. */
+export interface StatementResult {
+  /** Equal for statements that differ only in their values. */
+  readonly id: string
+  /** Present with `error`. */
+  readonly text?: string
+  /** `isProgrammingError` if the server blames the statement, and not the data or another client. */
+  readonly error?: { readonly message: string; readonly isProgrammingError: boolean }
+}
+
+/** What a step of a real server contributes to the activity of a check. */
+export interface ServerResults {
+  readonly results: readonly StatementResult[]
+  /** Whether the committed contents are then known to differ from those after `setup`. */
+  readonly hasChanged: boolean
+}
+
 export interface RoleRuntime {
   /** Set if the node is a real server. It has no methods, and never crashes. */
   readonly isServer?: true
@@ -41,6 +58,8 @@ export interface RoleRuntime {
   crashNotices?(before: never, context: never): readonly CrashMessage[]
   /** For traces; `undefined` if the step uses no connection. */
   traffic?(before: never, after: never, stimulus: RoleStimulus, context: never): ServerTraffic | undefined
+  /** At a server: the results of a transition that its handlers have returned. */
+  results?(before: never, after: never, stimulus: Omit<RoleStimulus, 'now'>): ServerResults | undefined
   /** Completes the state after a crash. `reset` is the initial state with the durable fields of `before`. */
   crashed(before: never, reset: never): unknown
   /** Whether a crash may drop a message that waits for the node. */
@@ -104,6 +123,8 @@ export interface ProtocolRuntime {
   areTimersIdle(nodes: readonly RestingNode[]): boolean
   /** Present with `servers`. The cost of `areTimersIdle`, in steps; 0 if none of them is a server's. */
   countIdleSteps?(nodes: readonly RestingNode[]): number
+  /** Whether a statement that never succeeds leaves the verdicts as they are. */
+  readonly allowsProgrammingErrors?: boolean
   /** Whether default budgets also shrink with the background work of the programs. */
   readonly adaptsBudgets?: boolean
 }

@@ -8,6 +8,12 @@ import {
   stimulusKind,
   stimulusOperand,
 } from '../../kernel/system/index.js'
+import {
+  type FailedStatement,
+  mergeStatementActivities,
+  type StatementActivity,
+  statementKey,
+} from './statement-activity.js'
 
 export interface OperationError {
   /** The operation's `f`. */
@@ -33,6 +39,8 @@ export interface Activity {
   readonly errors: readonly OperationError[]
   /** Whether some operation waited for another event. Otherwise each was atomic, and no two could interleave. */
   readonly hasWaited: boolean
+  /** Absent if no real server took a step. */
+  readonly servers?: StatementActivity
 }
 
 const INPUTS: readonly number[] = [STIMULUS.receive, STIMULUS.timeout, STIMULUS.invoke]
@@ -43,6 +51,7 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
   const [roles, invoked, succeeded] = [new Set<string>(), new Set<string>(), new Set<string>()]
   const senders = new Set<string>()
   const errors: OperationError[] = []
+  const servers: StatementActivity[] = []
   let hasMessages = false
   let hasWaited = false
   const add = (reaction: Reaction): void => {
@@ -50,7 +59,8 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
     if (!locals.isUp(before) && stimulusKind(stimulus) !== STIMULUS.restart) return
     hasMessages ||= sends.length > 0
     hasWaited ||= leavesOperationWaiting(system, reaction)
-    const { role } = cluster.nodes[locals.nodeOf(before)]!
+    const { role, definition } = cluster.nodes[locals.nodeOf(before)]!
+    if (definition.runtime?.isServer) servers.push(...statementActivityOf(system, reaction))
     if (sends.length > 0) senders.add(role)
     if (sends.length > 0 || INPUTS.includes(stimulusKind(stimulus))) roles.add(role)
     if (stimulusKind(stimulus) === STIMULUS.invoke) invoked.add(reactions.operations[stimulusOperand(stimulus)]!.id)
@@ -63,7 +73,23 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
   for (const node of cluster.nodes.keys()) add(reactions.start(node))
   for (const id of taken) add(reactions.reaction(id))
   const lists = { roles: [...roles], senders: [...senders], invoked: [...invoked], succeeded: [...succeeded] }
-  return mergeActivities([{ budgets, hasMessages, hasWaited, errors, ...lists }])!
+  const atServers = servers.length > 0 && { servers: mergeStatementActivities(servers) }
+  return mergeActivities([{ budgets, hasMessages, hasWaited, errors, ...lists, ...atServers }])!
+}
+
+function statementActivityOf({ cluster, locals, messages }: System, reaction: Reaction): StatementActivity[] {
+  const { before, after, stimulus, choice } = reaction
+  const { id: server, definition } = cluster.nodes[locals.nodeOf(before)]!
+  const isMessage = stimulusKind(stimulus) === STIMULUS.receive
+  const message = isMessage ? messages.receivedForm(stimulusOperand(stimulus)) : undefined
+  const step = definition.runtime!.results!(locals.stateOf(before) as never, locals.stateOf(after) as never, {
+    message,
+    choice,
+  })
+  if (step === undefined) return []
+  const succeeded = step.results.flatMap(({ id, error }) => (error ? [] : statementKey(server, id)))
+  const failed = step.results.flatMap((result) => (result.error ? ({ ...result, server } as FailedStatement) : []))
+  return [{ succeeded, failed, changed: step.hasChanged ? [server] : [] }]
 }
 
 function leavesOperationWaiting({ cluster, locals }: System, { after, stimulus, completions }: Reaction): boolean {
@@ -108,6 +134,7 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
   const union = <T extends string>(listOf: (activity: Activity) => readonly T[]): T[] =>
     [...new Set(all.flatMap(listOf))].sort()
   const succeeded = union((each) => each.succeeded)
+  const servers = all.flatMap((each) => each.servers ?? [])
   const errors = new Map<string, OperationError>()
   for (const error of all.flatMap((each) => each.errors)) {
     if (succeeded.includes(error.operation)) continue
@@ -123,5 +150,6 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
     succeeded,
     errors: [...errors.keys()].sort().map((key) => errors.get(key)!),
     hasWaited: all.some((each) => each.hasWaited),
+    ...(servers.length > 0 && { servers: mergeStatementActivities(servers) }),
   }
 }

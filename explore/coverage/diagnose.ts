@@ -148,13 +148,21 @@ class Diagnoser {
     for (const [owner, fields] of this.#guards.propertyScope(property.name).reads ?? [])
       for (const field of this.#prefixes.has(owner) ? fields : []) {
         const name = `${this.#prefixes.get(owner)}${field}`
-        const message = `property '${property.name}' reads ${name}, which never changed; if it should change, look for a lost update`
+        const advice = this.#isServerField(name)
+          ? 'check the queries of watch, and that the writes match a row and are committed'
+          : 'look for a lost update'
+        const message = `property '${property.name}' reads ${name}, which never changed; if it should change, ${advice}`
         this.#found.warn(
           makeWarning('constant-field', message, location),
           `changed ${name}`,
           `violated ${property.name}`,
         )
       }
+  }
+
+  #isServerField(name: string): boolean {
+    const servers = this.system instanceof System && this.system.cluster.protocol.definition.runtime?.servers
+    return Object.keys(servers || {}).some((role) => name === `${role}.data`)
   }
 
   #lint({ cluster, locals, initial }: System, file: string): void {

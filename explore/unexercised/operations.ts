@@ -2,6 +2,7 @@
 import { implementationOf } from '../../kernel/index.js'
 import type { Cluster } from '../../kernel/system/index.js'
 import type { OperationError } from '../coverage/activity.js'
+import { unexercisedStatements } from './statements.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
 
 const QUOTED_ERRORS_MAX = 3
@@ -13,7 +14,12 @@ export function unexercisedOperations(cluster: Cluster, observations: ObservedAc
   const implementation = implementationOf({ runtime })
   if (implementation !== undefined)
     return [...common, ...silentRoles(cluster, implementation.sendingRoles, observations)]
-  return [...common, ...neverOverlapped(cluster, observations), ...idleRoles(cluster, observations)]
+  return [
+    ...common,
+    ...unexercisedStatements(cluster, observations),
+    ...neverOverlapped(cluster, observations),
+    ...idleRoles(cluster, observations),
+  ]
 }
 
 /**

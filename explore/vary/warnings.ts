@@ -19,6 +19,8 @@ function exercises(
   const own = unexercised.filter((entry) => entry.kind === kind)
   if (kind === 'concurrency') return activity.hasWaited && own.length === 0
   if (own.some((entry) => entry.names.includes(name) && (kind !== 'role' || entry.status === status))) return false
+  // A statement that fails throughout one scenario is reported, whatever it does in the others.
+  if (kind === 'statement') return false
   if (kind === 'fault') return activity.budgets.some((budget) => budget === name)
   return [...activity.succeeded, ...activity.invoked, ...(kind === 'role' ? activity.roles : [])].includes(name)
 }

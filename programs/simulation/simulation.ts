@@ -179,6 +179,7 @@ function defineProtocol(options: ErasedOptions, declaration: Declaration): Erase
       servers: serverVersionsOf(program),
       annotate: annotateTraffic,
       countIdleSteps: (nodes) => program.unguarded(() => countIdleSteps(program, programRoles, nodes, idleRounds)),
+      allowsProgrammingErrors: checks.programmingErrors === false,
       adaptsBudgets: options.stepCost === undefined,
     }),
     properties: [

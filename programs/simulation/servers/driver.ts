@@ -1,5 +1,5 @@
 /** The interface between the role of a real server and the driver that operates it. Drivers run in a thread of their own. */
-import type { Json } from '../../../kernel/index.js'
+import type { Json, StatementResult } from '../../../kernel/index.js'
 
 /** The date at which every simulation starts. */
 export const SERVER_EPOCH_MS = Date.UTC(2024, 0, 1)
@@ -73,6 +73,10 @@ export interface ServerStep extends ServerEffects {
   readonly assumptions?: readonly string[]
   /** Further assumptions, if the simulation has no clock. */
   readonly untimedAssumptions?: readonly string[]
+  /** The statements that the step has ended. */
+  readonly results: readonly StatementResult[]
+  /** Whether the committed contents are known to differ from those after `setup`. */
+  readonly hasChanged: boolean
   /** Rows whose deletion `activity` already describes. */
   readonly expiredRows?: readonly string[]
   /** Private to the driver, which gets it back when the step is replayed. */

@@ -17,6 +17,7 @@ import type { ServerAction, ServerSpec } from './driver.js'
 import { describeRowChanges, keyWording, ROW_WORDING } from './row-changes.js'
 import { SERVER_TIMER, type ServerMessage, ServerState, ServerTransition } from './server-transition.js'
 import type { ServerGraph } from './state-graph.js'
+import { rememberStep, resultsOf, type StepInput } from './step-results.js'
 
 /** The state of a real server as properties read it. `data` has the committed results of `watch`. */
 export type ServerNodeState<Data> = RecordOf<{ data: FrozenValue<Data> }>
@@ -50,11 +51,15 @@ export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRo
     <Args extends unknown[], Result>(handle: (...args: Args) => Result) =>
     (...args: Args) =>
       program.unguarded(() => handle(...args))
+  const finish = (before: ServerState, input: StepInput, transition: ServerTransition, context: NodeContext) => {
+    if (transition.edge !== undefined) rememberStep(before, input, transition.edge)
+    return handlers.finish(transition, context)
+  }
   const receive = unguarded((state: ServerState, message: ServerMessage, context: NodeContext) =>
-    handlers.finish(handlers.begin(state, context).receive(message), context),
+    finish(state, message, handlers.begin(state, context).receive(message), context),
   )
-  const choose = (options: readonly Option[], context: NodeContext) =>
-    new Choice(options.map(([label, take]) => [label, handlers.finish(take(), context)]))
+  const choose = (state: ServerState, options: readonly Option[], context: NodeContext) =>
+    new Choice(options.map(([label, take]) => [label, finish(state, label, take(), context)]))
   // The node is reliable, so the hooks for crashes are never called.
   const runtime: Partial<RoleRuntime> = {
     isServer: true,
@@ -63,9 +68,11 @@ export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRo
     allows: (event, state: ServerState, context: NodeContext) =>
       event === 'proceed' && handlers.freeSteps(state, context).length > 0,
     proceed: unguarded((state: ServerState, context: NodeContext) =>
-      choose(handlers.freeSteps(state, context), context),
+      choose(state, handlers.freeSteps(state, context), context),
     ),
     describe: () => [],
+    results: (before: ServerState, after: ServerState, { message, choice }) =>
+      resultsOf(before, message ?? choice!, after),
     traffic: (before: ServerState, _, stimulus, context: NodeContext) => handlers.traffic(before, stimulus, context),
   }
   return {
@@ -75,7 +82,7 @@ export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRo
     receive: { request: receive, reset: receive, disconnect: receive },
     timeout: {
       [SERVER_TIMER]: unguarded((state: ServerState, context: NodeContext) =>
-        choose(handlers.timeouts(state, context), context),
+        choose(state, handlers.timeouts(state, context), context),
       ),
     },
     runtime: runtime as RoleRuntime,

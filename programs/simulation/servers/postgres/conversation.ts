@@ -34,6 +34,8 @@ export interface Exchange {
   /** The statement for traces; absent if it executes none. */
   readonly shown?: string | undefined
   readonly statement?: PostgresStatement | undefined
+  /** The SQL that it parses, if that is not `statement`: one that is only prepared, or several with a syntax error. */
+  readonly parsedSql?: string | undefined
   /** Set for the commit of an implicit transaction. */
   readonly isAutocommit?: true
 }
@@ -115,7 +117,10 @@ export class Conversation {
   private *simple(query: Frame, isDivisible: boolean): RequestScript {
     const statements = statementsIn([query])
     const isWrapped = statements.length > 1 ? isDivisible : this.status === 'I' && statements.some(mayDelayCommit)
-    if (!isWrapped) return yield* this.execute(untilReady(query.bytes), { statement: statements[0], values: [] })
+    if (!isWrapped) {
+      const parsedSql = statements.length > 1 ? statements.map(({ sql }) => sql).join(';') : undefined
+      return yield* this.execute({ ...untilReady(query.bytes), parsedSql }, { statement: statements[0], values: [] })
+    }
     // An explicit block stands in for the implicit one, which cannot be interrupted.
     let isImplicit = false
     const reply: Frame[] = []
@@ -164,7 +169,9 @@ export class Conversation {
       const isComplete: CompletionTest = (frames) =>
         hasError(frames) || frames.filter(({ type }) => COMPLETIONS.includes(type)).length >= group.length
       this.isUnsynced = true
-      reply = yield* this.execute(isWhole ? untilReady(bytes) : { bytes, isComplete, readyCount: 0 }, portal)
+      const exchange = isWhole ? untilReady(bytes) : { bytes, isComplete, readyCount: 0 }
+      const parsedSql = statement === undefined ? statementsIn(group).at(-1)?.sql : undefined
+      reply = yield* this.execute({ ...exchange, parsedSql }, portal)
       this.notePrepared(group, reply)
       if (isWhole) return reply
       this.isSkipping = hasError(reply)

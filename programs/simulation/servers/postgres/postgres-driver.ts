@@ -2,18 +2,10 @@
 import { hash } from 'node:crypto'
 import type { Json } from '../../../../kernel/index.js'
 import { missingClock, type ServerClock } from '../clock.js'
-import type {
-  ServerActivity,
-  ServerContents,
-  ServerDriver,
-  ServerEffects,
-  ServerInput,
-  ServerOutput,
-  ServerStep,
-} from '../driver.js'
+import type { ServerContents, ServerDriver, ServerEffects, ServerInput, ServerStep } from '../driver.js'
 import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady } from './backend.js'
-import { type Pause, statementsIn } from './conversation.js'
+import { type Exchange, statementsIn } from './conversation.js'
 import type { Database } from './database.js'
 import { changesStorage, readsXids } from './features.js'
 import { fingerprintSessions } from './fingerprint.js'
@@ -22,7 +14,9 @@ import type { DatabaseObserver } from './observer.js'
 import { realTimeout } from './real-timers.js'
 import { isInstrumentedBlock } from './rewrite.js'
 import { PostgresSession } from './session.js'
+import { statementResultOf } from './statement-result.js'
 import { beginsTransaction } from './statements.js'
+import { type DriverProgress, StepLog, type StepMemo } from './step-log.js'
 import { findWaits, WAIT_FAILURES } from './waits.js'
 import {
   decodeFrames,
@@ -36,52 +30,11 @@ import {
   SYNC,
 } from './wire.js'
 
-/** The state of the driver that is not in its sessions. A replay takes it from the recording. */
-interface Progress {
-  /** Whether the schema or a statement so far reads the clock. Until then, the order of BEGINs is irrelevant. */
-  isTimed: boolean
-  /** Whether each step adds to the clock, because a statement so far may read it as it passes. */
-  isTimedByStep: boolean
-  /** Whether a statement so far may have read transaction ids. */
-  usesXids: boolean
-  /** The milliseconds that transactions have added to the clock. */
-  offsetMs: number
-  schemaChanges: string
-  /** Identifies the inputs up to the last change of the schema, which a fingerprint does not read. */
-  schemaOrigin: string
-  /** A digest of the rows and sequences; empty while a transaction is open. */
-  contents: string
-}
-
-interface Memo {
-  readonly progress: Progress
-  readonly clockMs: number
-  readonly isDivisible: boolean
-  readonly pause: Pause | undefined
-  readonly blocks: boolean
-  /** The sessions that were found to hold no advisory lock. */
-  readonly unlocked: readonly string[]
-}
-
-class StepLog {
-  readonly outputs: ServerOutput[] = []
-  readonly activity: ServerActivity[] = []
-  readonly assumptions = new Set<string>()
-  session: PostgresSession | undefined
-  clockMs = 0
-  isDivisible = true
-  isLocal = false
-  /** Whether a session that was outside a transaction ran. */
-  begins = false
-
-  constructor(readonly recorded?: Memo) {}
-}
-
 export class PostgresDriver implements ServerDriver {
   initial!: ServerStep
   private readonly sessions = new Map<string, PostgresSession>()
-  private start!: Progress
-  private progress: Progress
+  private start!: DriverProgress
+  private progress: DriverProgress
   /** Set during a step, so that it remains after an error. */
   private isDamaged = false
 
@@ -128,7 +81,7 @@ export class PostgresDriver implements ServerDriver {
   }
 
   async replay(input: ServerInput, recorded: ServerStep): Promise<ServerEffects> {
-    const memo = recorded.memo as unknown as Memo
+    const memo = recorded.memo as unknown as StepMemo
     this.isDamaged = true
     const effects = await this.perform(input, new StepLog(memo))
     if (memo.progress.schemaChanges !== this.progress.schemaChanges) await this.database.refreshSchema()
@@ -276,7 +229,11 @@ export class PostgresDriver implements ServerDriver {
     }
     const mayBlock = recorded?.blocks ?? this.sessions.size > 1
     const assume = (assumption: string) => void log.assumptions.add(assumption)
-    const reply = await session.advance({ mayBlock, recorded, report, assume }, WAIT_FAILURES[kind])
+    const noteReply = (exchange: Exchange, frames: readonly Frame[]): void => {
+      const result = recorded === undefined ? statementResultOf(exchange, frames) : undefined
+      if (result !== undefined) log.results.push(result)
+    }
+    const reply = await session.advance({ mayBlock, recorded, report, assume, noteReply }, WAIT_FAILURES[kind])
     if (session.blocked !== undefined) {
       session.blockedAt = { nowMs, clockMs: log.clockMs }
       const { statement } = state.timeouts
@@ -323,7 +280,7 @@ export class PostgresDriver implements ServerDriver {
     const settled = isOpen ? undefined : await this.settle(log, sessions, origin)
     if (isOpen) progress.contents = ''
     if (progress.isTimed && session !== undefined) assumptions.add(ASSUMPTIONS.clock)
-    const memo: Memo = {
+    const memo: StepMemo = {
       progress: { ...progress },
       clockMs: log.clockMs,
       isDivisible: log.isDivisible,
@@ -340,6 +297,8 @@ export class PostgresDriver implements ServerDriver {
       readsClock: progress.isTimed || (session?.isOpen === true && (log.begins || memo.blocks)),
       isLocal: log.isLocal,
       assumptions: [...assumptions],
+      results: log.results,
+      hasChanged: settled?.hasChanged ?? false,
       memo: memo as unknown as Json,
     }
   }
@@ -361,6 +320,7 @@ export class PostgresDriver implements ServerDriver {
     const xids = progress.usesXids ? await this.observer.xids() : ''
     return {
       fingerprint: own === undefined ? undefined : `${contents} ${time} ${xids} ${own}`,
+      hasChanged: dump.rows !== '[]' || progress.schemaOrigin !== '',
       unlocked: sessions.filter(({ backend }) => !dump.locks.has(backend.pid)).map(({ name }) => name),
     }
   }

@@ -39,6 +39,8 @@ export interface SessionRun {
   /** Called for each statement that ends. */
   report(text: string, outcome: string | undefined): void
   assume(assumption: string): void
+  /** Called for each exchange that ends, with its reply. */
+  noteReply(exchange: Exchange, frames: readonly Frame[]): void
 }
 
 /** Whether nothing that others can notice has run before the first point of an exchange. */
@@ -131,6 +133,7 @@ export class PostgresSession {
       this.passed = undefined
       if (value.statement !== undefined && locksSeveralRows(value.statement.code, commandTagOf(frames)))
         run.assume(ASSUMPTIONS.severalRows(value.statement.sql))
+      run.noteReply(value, frames)
       const outcome = showOutcome(frames)
       const isNotable = frames.some(({ type }) => type === 'E') || isResumed
       if (value.shown !== undefined || isNotable) run.report(this.runningText(value), outcome)

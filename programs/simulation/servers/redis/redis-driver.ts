@@ -37,6 +37,7 @@ export class RedisDriver implements ServerDriver {
   private nowMs = 0
   private aging: Aging = { expiries: [], idlings: [], order: {}, reachedMs: 0 }
   private seedCount = 0
+  private initialKeys: string | undefined
   /** The blocked connections, in the order in which the server will serve them. */
   private readonly waits = new Map<string, Wait>()
 
@@ -179,6 +180,9 @@ export class RedisDriver implements ServerDriver {
     const reply = await session.run(command)
     const value = reply === undefined ? undefined : parseResp(reply)
     const results = command.name === 'EXEC' ? value?.items : [value]
+    record.noteReply(command.original, value)
+    if (command.name === 'EXEC' && results !== undefined)
+      for (const [i, { original }] of executed.entries()) record.noteReply(original, results[i])
     // A command that is only queued has no effect yet, and a SELECT may come after it.
     const isCertain = session.queued === undefined && executed.every(({ name }) => name !== 'SELECT')
     for (const [i, { original }] of executed.entries())
@@ -258,6 +262,8 @@ export class RedisDriver implements ServerDriver {
     const sessions = await this.describeSessions()
     const data = await this.fixture.watch()
     const { showsTime } = this.fixture
+    const keys = keyspaceText(entries)
+    this.initialKeys ??= keys
     const others = [
       notifications,
       sessions,
@@ -272,7 +278,9 @@ export class RedisDriver implements ServerDriver {
       activity,
       actions: [...this.timeouts(), ...agingActions(this.aging, notifications !== '', isWatched)],
       data,
-      fingerprint: sessions && JSON.stringify(others) + keyspaceText(entries),
+      fingerprint: sessions && JSON.stringify(others) + keys,
+      results: record.results,
+      hasChanged: keys !== this.initialKeys,
       readsClock: record.readsClock || expiries.length > 0 || showsTime,
       assumptions: [...assumptions],
       untimedAssumptions: [...untimedAssumptions],

@@ -1,6 +1,9 @@
 /** Collects what one step of Redis does, and what it depends on. */
+import type { StatementResult } from '../../../../kernel/index.js'
+import type { RespValue } from '../../guest/environment/resp.js'
 import { missingClock } from '../clock.js'
 import type { ServerActivity, ServerOutput } from '../driver.js'
+import { commandResultOf } from './command-result.js'
 import { assumptionOf, dependsOnClock, observesTime } from './command-rules.js'
 import { DeadlineWrites } from './deadline-order.js'
 
@@ -18,6 +21,7 @@ export class StepRecord {
   readonly commandNames = new Set<string>()
   readonly deadlineWrites = new DeadlineWrites()
   readonly expiredRows: string[] = []
+  readonly results: StatementResult[] = []
   readsClock = false
 
   constructor(
@@ -25,6 +29,11 @@ export class StepRecord {
     private readonly hasClock: boolean,
     private readonly isTimed: boolean,
   ) {}
+
+  noteReply(words: readonly string[], reply: RespValue | undefined): void {
+    const result = commandResultOf(words, reply)
+    if (result !== undefined) this.results.push(result)
+  }
 
   /** The arguments of a command in a script are unknown. */
   noteCommand(name: string, args: readonly string[] | undefined): void {
