@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto'
 import { existsSync, realpathSync } from 'node:fs'
 import { basename, dirname, isAbsolute, resolve } from 'node:path'
-import { type BuildFailure, type BuildOptions, buildSync, type Message, type Metafile } from 'esbuild'
-import { bundleProjectSync } from '../../../runner/loading/compiler/index.js'
+import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
+import { buildOnce, bundleProjectSync } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
 import type { Aliases } from './aliases.js'
 import { type ComputedImports, entryWithImports, findComputedImports } from './computed-imports.js'
@@ -51,7 +51,7 @@ function checkAliases(folder: string, alias: Readonly<Record<string, string>>): 
   if (entries.length === 0) return
   const contents = entries.map(([, to]) => `import ${JSON.stringify(String(to))}`).join('\n')
   try {
-    buildSync({ ...RESOLUTION, stdin: { contents, resolveDir: folder }, absWorkingDir: folder })
+    buildOnce({ ...RESOLUTION, stdin: { contents, resolveDir: folder }, absWorkingDir: folder })
   } catch (error) {
     const missing = (error as Partial<BuildFailure>).errors?.find(
       ({ text, location }) => location?.file === '<stdin>' && text.startsWith('Could not resolve'),

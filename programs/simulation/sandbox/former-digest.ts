@@ -4,7 +4,8 @@
  */
 import { hash } from 'node:crypto'
 import { isBuiltin } from 'node:module'
-import { type BuildFailure, buildSync } from 'esbuild'
+import type { BuildFailure } from 'esbuild'
+import { buildOnce } from '../../../runner/loading/compiler/index.js'
 import type { Aliases } from './aliases.js'
 import type { ProgramBundle } from './bundle.js'
 import { instrument } from './instrument.js'
@@ -18,7 +19,7 @@ function withBothSpellings(alias: Aliases): Aliases {
 /** Returns `undefined` if that release could not bundle the program. */
 export function formerDigestOf({ folder, entry }: ProgramBundle, alias: Aliases): string | undefined {
   try {
-    const { outputFiles } = buildSync({
+    const { outputFiles } = buildOnce({
       write: false,
       bundle: true,
       format: 'cjs',

@@ -16,6 +16,8 @@ export interface ServerThreadData {
 /** A test file may declare many servers. The least recently used are stopped, and start again on demand. */
 const RUNNING_MAX = 6
 const ANSWER_TIMEOUT_MS = 600_000
+/** A driver keeps almost nothing between steps, so V8's default of 48 MB would save no collection work. */
+const YOUNG_GENERATION_MB = 6
 
 const running = new Map<string, ServerThread>()
 
@@ -46,6 +48,7 @@ export class ServerThread {
       workerData,
       transferList: [port2],
       execArgv: [],
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     })
     this.worker.unref()
   }

@@ -2,8 +2,9 @@
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { type BuildFailure, type BuildOptions, buildSync, type Message, type Metafile } from 'esbuild'
+import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
 import { programUrl } from '../../platform/package-paths.js'
+import { buildOnce } from './build-once.js'
 import { needsProjectPlugin } from './bundler-plugin.js'
 
 export interface BundleOutput {
@@ -20,7 +21,7 @@ export function bundleProjectSync(given: BuildOptions & { readonly absWorkingDir
   const needsPlugin = (files: readonly string[]) =>
     files.map((file) => resolve(options.absWorkingDir, file)).some(needsProjectPlugin)
   try {
-    const output = buildSync(options)
+    const output = buildOnce(options)
     if (!needsPlugin(Object.keys(output.metafile.inputs))) return output
   } catch (error) {
     const { errors = [] } = error as Partial<BuildFailure>

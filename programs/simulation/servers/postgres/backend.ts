@@ -4,6 +4,7 @@ import { Link } from '../link.js'
 import {
   decodeFrames,
   type ErrorFields,
+  encodeBind,
   encodeFrame,
   encodeQuery,
   encodeStartup,
@@ -91,15 +92,13 @@ export class Backend {
     return resultRowsOf(await this.receive(afterReady()))
   }
 
-  /** Runs one statement that is repeated often, and so is prepared. It must not fail to parse. */
-  async query(sql: string): Promise<TextRow[]> {
+  /** Runs one statement that is repeated often, and so is prepared. It must not fail to parse. `value` is its `$1`. */
+  async query(sql: string, value?: string): Promise<TextRow[]> {
     const known = this.statementNames.get(sql)
     const name = known ?? `faultline_${this.statementNames.size}`
     this.statementNames.set(sql, name)
     const parse = known === undefined ? [encodeFrame('P', `${name}\0${sql}\0\0\0`)] : []
-    this.write(
-      Buffer.concat([...parse, encodeFrame('B', `\0${name}\0\0\0\0\0\0\0`), encodeFrame('E', '\0\0\0\0\0'), SYNC]),
-    )
+    this.write(Buffer.concat([...parse, encodeBind(name, value), encodeFrame('E', '\0\0\0\0\0'), SYNC]))
     return resultRowsOf(await this.receive(afterReady()))
   }
 

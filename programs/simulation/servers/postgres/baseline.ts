@@ -68,8 +68,8 @@ export class Baseline {
     const changed = this.tables.filter(
       ({ oid }, i) => flags !== undefined && (flags[i] === 't' || this.written.has(oid)),
     )
-    await monitor.run(`${this.refill(changed)} ${this.sequenceValues}`)
-    this.horizon = (await monitor.query(`select ${COMPLETED_TRANSACTIONS}`))[0]![0]!
+    const refill = `begin; ${this.refill(changed)} ${this.sequenceValues}; commit`
+    this.horizon = (await monitor.run(`${refill}; select ${COMPLETED_TRANSACTIONS}`)).at(-1)![0]!
     return true
   }
 

@@ -91,6 +91,10 @@ export class Conversation {
     return this.status !== 'I' || this.isUnsynced
   }
 
+  get isInBlock(): boolean {
+    return this.status !== 'I'
+  }
+
   /** `isDivisible` is false for a query with a syntax error, of which the server runs no statement. */
   *serve(frames: readonly Frame[], isDivisible: boolean): RequestScript {
     this.hasRun = false

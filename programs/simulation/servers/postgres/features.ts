@@ -184,6 +184,19 @@ export class SchemaFeatures {
     )
   }
 
+  /** Whether its result can change without a commit, because it may read a sequence, the clock or the server's state. */
+  readsUncommitted(statement: PostgresStatement, sequences: readonly string[]): boolean {
+    // A query does not run the defaults of the tables that it reads.
+    const texts = this.reachedBy(statement).flatMap(({ text }) => (text.startsWith('nextval(') ? [] : text))
+    const names = sequences.map((name) => wordsOf(name.toLowerCase()).at(-1)!)
+    const isSuspect = (word: string) =>
+      /^(pg_|execute$|query_to_)/.test(word) || names.some((name) => word.endsWith(name))
+    return (
+      this.clockUseOf(statement) !== undefined ||
+      wordsOf([statement.sql.toLowerCase(), ...texts].join(' ')).some(isSuspect)
+    )
+  }
+
   /** For a query of `watch`, which is not rewritten. @throws ServerRefusal */
   expectWatchable(statement: PostgresStatement): void {
     this.expectSupported(statement)

@@ -11,8 +11,11 @@ const parsePids = (array: string | null | undefined): number[] => [...new Set(ar
 /** For each process, those that hold or precede it for the lock that it awaits. */
 export async function blockersOf(monitor: Backend, pids: readonly number[]): Promise<number[][]> {
   if (pids.length === 0) return []
-  const columns = pids.map((pid) => `pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid})`)
-  return (await monitor.run(`select ${columns}`))[0]!.map(parsePids)
+  const rows = await monitor.query(
+    'select pg_blocking_pids(pid) || pg_safe_snapshot_blocking_pids(pid) from unnest($1::int[]) as pid',
+    `{${pids}}`,
+  )
+  return rows.map(([blockers]) => parsePids(blockers))
 }
 
 /**

@@ -6,8 +6,8 @@ import type { Database } from './database.js'
 import { OWN_SCHEMA } from './instrumentation.js'
 import { replyUnlessBlocked } from './locks.js'
 import { showSqlValue } from './replies.js'
-import { TABLES_QUERY } from './schema.js'
-import { splitQuery } from './statements.js'
+import { type DatabaseSchema, TABLES_QUERY } from './schema.js'
+import { type PostgresStatement, splitQuery } from './statements.js'
 import { encodeQuery } from './wire.js'
 
 const UNDEFINED_TABLE = '42P01'
@@ -31,6 +31,8 @@ const parseJson = (text: string): Json =>
 
 export class DatabaseObserver {
   private readonly queries: readonly (readonly [name: string, sql: string])[]
+  private readonly statements: PostgresStatement[] = []
+  private readonly isTransactional = new WeakMap<DatabaseSchema, boolean>()
   private initial: ReadonlyMap<string, string | null> | undefined
 
   constructor(
@@ -42,12 +44,21 @@ export class DatabaseObserver {
       if (statements.length !== 1)
         throw new ServerRefusal(`expected watch.${name} to be one query, got ${statements.length}`)
       database.schema.features.expectWatchable(statements[0]!)
+      this.statements.push(statements[0]!)
       return [name, `select coalesce(json_agg(watched.*), '[]') from (${statements[0]!.sql}\n) as watched;`]
     })
   }
 
   get queryCount(): number {
     return this.queries.length
+  }
+
+  /** Whether only a commit can change the results of `watch`. */
+  get followsCommits(): boolean {
+    const { schema } = this.database
+    const reads = (statement: PostgresStatement) => schema.features.readsUncommitted(statement, schema.sequences)
+    if (!this.isTransactional.has(schema)) this.isTransactional.set(schema, !this.statements.some(reads))
+    return this.isTransactional.get(schema)!
   }
 
   /** Resolves with the queries that no exclusive lock keeps from running. */

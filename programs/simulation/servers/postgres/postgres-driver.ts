@@ -15,7 +15,7 @@ import { realTimeout } from './real-timers.js'
 import { isInstrumentedBlock } from './rewrite.js'
 import { PostgresSession } from './session.js'
 import { statementResultOf } from './statement-result.js'
-import { beginsTransaction } from './statements.js'
+import { beginsTransaction, controlsTransaction } from './statements.js'
 import { type DriverProgress, StepLog, type StepMemo } from './step-log.js'
 import { findWaits, WAIT_FAILURES } from './waits.js'
 import {
@@ -55,6 +55,7 @@ export class PostgresDriver implements ServerDriver {
       schemaChanges,
       schemaOrigin: '',
       contents: '',
+      isWatchStale: false,
     }
   }
 
@@ -229,7 +230,9 @@ export class PostgresDriver implements ServerDriver {
     }
     const mayBlock = recorded?.blocks ?? this.sessions.size > 1
     const assume = (assumption: string) => void log.assumptions.add(assumption)
+    log.mayCommit = !session.isInBlock
     const noteReply = (exchange: Exchange, frames: readonly Frame[]): void => {
+      log.mayCommit ||= exchange.statement === undefined || controlsTransaction(exchange.statement)
       const result = recorded === undefined ? statementResultOf(exchange, frames) : undefined
       if (result !== undefined) log.results.push(result)
     }
@@ -275,8 +278,10 @@ export class PostgresDriver implements ServerDriver {
     const { session, assumptions } = log
     const sessions = this.sorted()
     const isOpen = sessions.some((each) => each.isOpen)
-    const data = log.isLocal ? undefined : await this.observer.watch(isOpen)
-    if (data !== undefined && Object.keys(data).length < this.observer.queryCount) assumptions.add(ASSUMPTIONS.locked)
+    const keepsData = log.isLocal || (!log.mayCommit && !progress.isWatchStale && this.observer.followsCommits)
+    const data = keepsData ? undefined : await this.observer.watch(isOpen)
+    if (data !== undefined) progress.isWatchStale = Object.keys(data).length < this.observer.queryCount
+    if (data !== undefined && progress.isWatchStale) assumptions.add(ASSUMPTIONS.locked)
     const settled = isOpen ? undefined : await this.settle(log, sessions, origin)
     if (isOpen) progress.contents = ''
     if (progress.isTimed && session !== undefined) assumptions.add(ASSUMPTIONS.clock)

@@ -92,6 +92,10 @@ export class PostgresSession {
     return this.isBusy || this.conversation.isInTransaction
   }
 
+  get isInBlock(): boolean {
+    return this.conversation.isInBlock
+  }
+
   /** Whether the server may end the session by its own timer. */
   get mayExpire(): boolean {
     return this.isOpen && this.blocked === undefined && this.realTimers.mayEndIdleTransaction(this.state.timeouts)

@@ -19,6 +19,8 @@ export interface DriverProgress {
   schemaOrigin: string
   /** A digest of the rows and sequences; empty while a transaction is open. */
   contents: string
+  /** Whether a lock kept a query of `watch` from showing the last commit. */
+  isWatchStale: boolean
 }
 
 /** What a replay would otherwise have to ask the server. */
@@ -44,6 +46,8 @@ export class StepLog {
   isLocal = false
   /** Whether a session that was outside a transaction ran. */
   begins = false
+  /** False if it ran only statements inside a transaction block, and none that ends it. */
+  mayCommit = true
 
   constructor(readonly recorded?: StepMemo) {}
 }

@@ -23,6 +23,15 @@ export const encodeQuery = (sql: string): Buffer => encodeFrame('Q', `${sql}\0`)
 export const SYNC = encodeFrame('S')
 export const FLUSH = encodeFrame('H')
 
+/** Binds the unnamed portal to a prepared statement with at most one parameter, all as text. */
+export function encodeBind(statement: string, value?: string): Buffer {
+  if (value === undefined) return encodeFrame('B', `\0${statement}\0\0\0\0\0\0\0`)
+  const length = Buffer.alloc(4)
+  length.writeInt32BE(Buffer.byteLength(value))
+  const [head, tail] = [`\0${statement}\0\0\0\0\x01`, `${value}\0\0`]
+  return encodeFrame('B', Buffer.concat([Buffer.from(head), length, Buffer.from(tail)]))
+}
+
 /** The complete messages at the start of `bytes`. */
 export function decodeFrames(bytes: Buffer): Frame[] {
   const frames: Frame[] = []

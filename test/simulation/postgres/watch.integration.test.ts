@@ -1,0 +1,23 @@
+/** `watch` is skipped in the steps that cannot change its results. */
+import { expect, test } from 'vitest'
+import { postgres } from '../../../programs/simulation/index.js'
+import { type SqlScripts, scriptOutcomes, scriptSimulation } from './scripts.js'
+
+const SETUP = `create table t (id serial); create table other (id int);
+  create view issued as select is_called from t_id_seq`
+
+function finalData(query: string, scripts: SqlScripts): string[] {
+  const db = postgres({ setup: SETUP, watch: { query } })
+  return scriptOutcomes(scriptSimulation(db), { scripts }, ({ data }) => JSON.stringify(data.query))
+}
+
+test('a sequence behind a view changes inside a transaction', () => {
+  expect(finalData('table issued', [['begin', 'insert into t default values']])).toEqual(['[{"is_called":true}]'])
+})
+
+test('a commit shows once a failed transaction has released its exclusive lock', () => {
+  const holder = ['begin', 'lock table t', 'select 1 / 0']
+  const writer = ['begin', 'insert into other values (1)', 'commit and chain']
+  const count = 'select (select count(*) from t) + (select count(*) from other) as n'
+  expect(finalData(count, [holder, writer])).toEqual(['[{"n":1}]'])
+})
