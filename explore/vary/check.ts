@@ -34,6 +34,8 @@ export interface ScenarioResult extends DrawnScenario {
   readonly rejection?: string
   /** The error that the model or the suite threw in an accepted scenario. */
   readonly error?: string
+  /** Why the scenario could not be checked, if it needs a tool that is not installed. */
+  readonly missingTool?: string
 }
 
 export interface ShrunkScenario {
@@ -133,6 +135,8 @@ export class ScenarioChecker {
       const observed = { activity: findings.activity, unexercised, diagnostics: findings.diagnostics.toReport() }
       return { ...empty, runs: findings.runs, steps: findings.steps, verdicts, ...observed }
     } catch (error) {
+      if (error instanceof ModelError && error.missingTool !== undefined)
+        return { ...empty, missingTool: error.missingTool }
       return { ...empty, runs: request.runs, error: messageOf(error) }
     }
   }

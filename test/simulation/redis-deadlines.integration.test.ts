@@ -108,11 +108,13 @@ describe('a missing tool', () => {
         const workload = [[{ f: 'run', value: [['TIME']] }]]
         export const timed = suite(simulation({ ${options}, roles: { cache: redis() }, workload }), [])`,
       )
-      const run = (env: Record<string, string>) =>
-        faultline(['check', 'timed.ts', '--workers', '1'], { cwd, env, ...LONG })
-      const unknown = await run({ FAULTLINE_LIBFAKETIME: '' })
-      expect([unknown.code, unknown.stderr]).toEqual([2, ''])
-      expect(unknown.stdout).toContain("TIME depends on the server's clock")
+      const run = (env: Record<string, string>, ...flags: string[]) =>
+        faultline(['check', 'timed.ts', '--workers', '1', ...flags], { cwd, env, ...LONG })
+      for (const flags of [[], ['--vary']]) {
+        const unknown = await run({ FAULTLINE_LIBFAKETIME: '' }, ...flags)
+        expect([unknown.code, unknown.stderr]).toEqual([2, ''])
+        expect(unknown.stdout).toContain("TIME depends on the server's clock")
+      }
       expect((await run({ PATH: cwd })).stderr).toMatch(
         /^error: \S*timed.ts: redis-server was not found on PATH. Install/,
       )

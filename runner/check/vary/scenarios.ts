@@ -48,10 +48,11 @@ export async function varyScenarios(
   const take = (result: ScenarioResult): boolean => {
     results.push(result)
     onResult(result)
-    return hasFailed(result)
+    return hasFailed(result) || result.missingTool !== undefined
   }
   const { start } = plan
-  const interrupted = await consumeBatches({ start, runs: plan.scenarios, window: pool.size, begin, take }, stop)
+  const stopped = await consumeBatches({ start, runs: plan.scenarios, window: pool.size, begin, take }, stop)
+  const interrupted = results.at(-1)?.missingTool ?? stopped
   const summary = summariseScenarios(target.properties, results, interrupted)
   const failed = results.find(hasFailed)
   if (failed === undefined) return { target, summary, interrupted }
