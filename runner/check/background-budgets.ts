@@ -16,13 +16,17 @@ export async function withBackgroundBudgets(
   plan: SamplingPlan,
   stop: Stop,
 ): Promise<SamplingPlan> {
-  const { defaults, guided } = plan
-  if (defaults === undefined || !target.protocol.definition.runtime?.adaptsBudgets) return plan
+  if (plan.defaults === undefined || !target.protocol.definition.runtime?.adaptsBudgets) return plan
   // The first batch reports the same error.
   const job = pool.run({ type: 'cost', target: wireTarget(target, plan.faults, plan.scheduler) }).catch(() => 1)
   const result = await awaitJob(pool, job, stop)
   const cost = 'answer' in result ? result.answer : 1
-  if (cost === 1) return plan
+  return cost === 1 ? plan : scaleBudgets(plan, cost)
+}
+
+/** `cost` is that of a run, as a multiple of an ordinary one. Only the budgets that are defaults change. */
+export function scaleBudgets(plan: SamplingPlan, cost: number): SamplingPlan {
+  const { defaults, guided } = plan
   // A search replays the run up to each branch, so the length of runs counts twice. One that is smaller than a
   // run would not get past the start of the workers, and would still probe each of its states for progress.
   const forSearch = (budget: number): number => {
@@ -35,8 +39,8 @@ export async function withBackgroundBudgets(
     batchRuns: BATCH_RUNS,
     // Another worker would start a server of its own, and repeat the pilot run.
     window: 1,
-    ...(defaults.runs && { runs: Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)) }),
-    ...(defaults.states && { searchStates: forSearch(plan.searchStates), proofStates: forSearch(plan.proofStates) }),
+    ...(defaults?.runs && { runs: Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)) }),
+    ...(defaults?.states && { searchStates: forSearch(plan.searchStates), proofStates: forSearch(plan.proofStates) }),
     ...(guided?.isRequested === false && {
       guided: guidedSteps === 0 ? undefined : { ...guided, steps: guidedSteps },
     }),
