@@ -11,8 +11,8 @@ import { importFile } from '../../runner/loading/index.js'
 import { sampleLoad } from './load.js'
 import { cpuSeconds, median } from './measure.js'
 import { COMMAND, fromRoot } from './paths.js'
-import { markdown, type Section, writeSection } from './results.js'
-import { formatCount, table } from './text.js'
+import { reportTable, type TableResult } from './results.js'
+import { formatCount } from './text.js'
 
 export const IMPLEMENTATION_USAGE = 'implementation [speed [runs]|memory [seconds]|stale-read [seeds]]'
 
@@ -21,18 +21,7 @@ const ROUNDS = 3
 /** With other sizes, a benchmark prints its result and leaves RESULTS.md alone. */
 const RECORDED = { runs: 500, seconds: 600, seeds: 10 }
 
-interface Result extends Omit<Section, 'command' | 'body'> {
-  readonly about: string
-  readonly header: readonly string[]
-  readonly rows: readonly (readonly string[])[]
-}
-
-function report({ name, about, header, rows, ...section }: Result, isRecorded: boolean): void {
-  table(about, header, rows)
-  if (!isRecorded) return
-  const [command, body] = [`npm run bench -- implementation ${name}`, `${about}\n\n${markdown(header, rows)}`]
-  writeSection({ ...section, name: `implementation-${name}`, command, body })
-}
+const report = (result: TableResult, isRecorded: boolean): void => reportTable('implementation', result, isRecorded)
 
 const buildAdapter = (...flags: string[]) =>
   execFileSync('go', ['build', '-buildvcs=false', '-o', 'adapter', ...flags], {

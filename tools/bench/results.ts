@@ -4,6 +4,7 @@ import { arch, cpus, totalmem } from 'node:os'
 import { mayRecord } from './load.js'
 import { fromRoot } from './paths.js'
 import { withFigures } from './readme.js'
+import { table } from './text.js'
 
 /** The file is in the source tree, not in `dist/`. */
 const FILE = fromRoot('tools/bench/RESULTS.md')
@@ -43,6 +44,24 @@ export function writeSection({ name, title, command, versions = [], isDeterminis
       : `${old.slice(0, begin)}${section}${old.slice(end + marks.end.length + 1)}`
   replaceFile(FILE, text)
   replaceFile(README, withFigures(readFileSync(README, 'utf8'), sectionText))
+}
+
+export interface TableResult extends Omit<Section, 'command' | 'body'> {
+  readonly about: string
+  readonly header: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+}
+
+/** Prints the result of the command `bench <group> <name>`, and writes its section if `isRecorded`. */
+export function reportTable(
+  group: string,
+  { name, about, header, rows, ...section }: TableResult,
+  isRecorded: boolean,
+): void {
+  table(about, header, rows)
+  if (!isRecorded) return
+  const [command, body] = [`npm run bench -- ${group} ${name}`, `${about}\n\n${markdown(header, rows)}`]
+  writeSection({ ...section, name: `${group}-${name}`, command, body })
 }
 
 function replaceFile(file: string, text: string): void {

@@ -1,11 +1,12 @@
 /** Measures simulations with a real PostgreSQL, on the lost update of the examples. Needs an idle machine. */
 import { spawn } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { cpus, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { COMMAND, fromRoot } from './paths.js'
 import { descendantsOf, processTable } from './processes.js'
+import { reportTable } from './results.js'
 import { formatCount, table } from './text.js'
 
 export const SERVERS_USAGE = 'servers [times|speed [command …]|memory [seconds]]'
@@ -15,23 +16,42 @@ const RUN_COUNTS = [100, 1_000, 10_000]
 const RANDOM_RUNS_ONLY = ['--states', '0', '--guided', '0', '--workers', '1']
 /** A supervisor removes the server after the command has ended. */
 const CLEAN_UP_MS = 1_000
+const RECORDED_SECONDS = 600
+
+interface MemoryUse {
+  /** Pages that several processes share count once for each. */
+  readonly residentBytes: number
+  /** Shared pages are divided among their processes. Zero outside Linux. */
+  readonly proportionalBytes: number
+}
 
 interface Measured {
   readonly seconds: number
   readonly cpuSeconds: number
   /** Until the first counterexample was printed. */
   readonly violationSeconds: number | undefined
-  /** Of all processes. Pages that the server's processes share count once for each. */
-  readonly peakBytes: number
+  /** Of all processes together, at regular intervals. */
+  readonly memory: readonly MemoryUse[]
 }
 
 /** Of the whole machine, since the server's processes outlive the command and are not charged to it. */
 const busySeconds = (): number => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000
 
-function residentBytesOf(pid: number): number {
+function proportionalBytesOf(pid: number): number {
+  try {
+    return 1024 * Number(/^Pss: +(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))?.[1] ?? 0)
+  } catch {
+    return 0
+  }
+}
+
+function memoryUseOf(pid: number): MemoryUse {
   const all = processTable()
   const own = [...all.filter((entry) => entry.pid === pid), ...descendantsOf(pid, all)]
-  return own.reduce((sum, { residentBytes }) => sum + residentBytes, 0)
+  return {
+    residentBytes: own.reduce((sum, { residentBytes }) => sum + residentBytes, 0),
+    proportionalBytes: own.reduce((sum, entry) => sum + proportionalBytesOf(entry.pid), 0),
+  }
 }
 
 async function measure(command: readonly string[], expectedCode = 0, samplesMemory = false): Promise<Measured> {
@@ -40,22 +60,18 @@ async function measure(command: readonly string[], expectedCode = 0, samplesMemo
   const elapsed = (): number => (performance.now() - begin) / 1000
   const child = spawn(command[0]!, [...command.slice(1), '--out', out], { stdio: ['ignore', 'pipe', 'ignore'] })
   let violationSeconds: number | undefined
-  let peakBytes = 0
+  const memory: MemoryUse[] = []
   child.stdout.on('data', (chunk: Buffer) => {
     if (chunk.includes('VIOLATED')) violationSeconds ??= elapsed()
   })
-  const sampling = samplesMemory
-    ? setInterval(() => {
-        peakBytes = Math.max(peakBytes, residentBytesOf(child.pid!))
-      }, 2_000)
-    : undefined
+  const sampling = samplesMemory ? setInterval(() => memory.push(memoryUseOf(child.pid!)), 2_000) : undefined
   const code = await new Promise((resolve) => child.on('exit', resolve))
   const seconds = elapsed()
   clearInterval(sampling)
   await sleep(CLEAN_UP_MS)
   rmSync(out, { recursive: true })
   if (code !== expectedCode) throw new Error(`${command.join(' ')} ended with exit code ${code}`)
-  return { seconds, cpuSeconds: busySeconds() - busy, violationSeconds, peakBytes }
+  return { seconds, cpuSeconds: busySeconds() - busy, violationSeconds, memory }
 }
 
 const onExample = (name: string, config: string): string[] => [
@@ -74,7 +90,10 @@ async function printTimes(): Promise<void> {
     const figures = [violationSeconds, seconds, cpuSeconds].map((value) => value?.toFixed(1) ?? '')
     rows.push([`${name} --config ${config}`, ...figures])
   }
-  table('Seconds with default options', ['command', 'counterexample', 'end', 'CPU'], rows)
+  const about =
+    'Seconds for `examples/databases/lost-update.check.ts`, with default options. CPU time includes the servers.'
+  const header = ['command', 'counterexample', 'end', 'CPU']
+  reportTable('servers', { name: 'times', title: 'Real servers: times', about, header, rows }, true)
 }
 
 /** `other` is a `check` command for the same three deposits, such as that of another version. */
@@ -93,14 +112,33 @@ async function printSpeed(other: readonly string[]): Promise<void> {
 }
 
 async function printMemory(seconds: number): Promise<void> {
-  const { peakBytes } = await measure([...onExample('check', 'fixed-three'), '--fuzz', `${seconds}s`], 0, true)
-  const row = [String(seconds), formatCount(peakBytes / 2 ** 20)]
-  table('Peak resident memory of all processes during check --fuzz', ['seconds', 'MiB'], [row])
+  const { memory } = await measure(
+    [...onExample('check', 'fixed-three'), '--fuzz', `${seconds}s`, '--workers', '2'],
+    0,
+    true,
+  )
+  const halves = [memory.slice(0, memory.length >> 1), memory.slice(memory.length >> 1)]
+  const peaksOf = (field: keyof MemoryUse) =>
+    halves.map((half) => formatCount(Math.max(...half.map((use) => use[field])) / 2 ** 20))
+  reportTable(
+    'servers',
+    {
+      name: 'memory',
+      title: 'Real servers: memory',
+      about: `Peak memory of all processes, in MiB, during \`check --fuzz ${seconds}s --workers 2\` of three deposits on PostgreSQL.`,
+      header: ['shared pages count', 'first half', 'second half'],
+      rows: [
+        ['once (PSS)', ...peaksOf('proportionalBytes')],
+        ['for each process (RSS)', ...peaksOf('residentBytes')],
+      ],
+    },
+    seconds === RECORDED_SECONDS,
+  )
 }
 
 export async function benchServers([what = 'times', ...rest]: readonly string[]): Promise<void> {
   if (what === 'times') await printTimes()
   else if (what === 'speed') await printSpeed(rest)
-  else if (what === 'memory') await printMemory(Number(rest[0] ?? 600))
+  else if (what === 'memory') await printMemory(Number(rest[0] ?? RECORDED_SECONDS))
   else throw new Error(`expected ${SERVERS_USAGE}, got ${what}`)
 }
