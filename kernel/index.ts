@@ -43,7 +43,6 @@ export {
   type RestingNode,
   type RoleRuntime,
   type RoleStimulus,
-  type ServerResults,
   type ServerTraffic,
   type StatementResult,
   VIEW_CONTEXT,

@@ -45,7 +45,7 @@ export interface StatementResult {
 }
 
 /** What a step of a real server contributes to the activity of a check. */
-export interface ServerResults {
+interface ServerResults {
   readonly results: readonly StatementResult[]
   /** Whether the committed contents are then known to differ from those after `setup`. */
   readonly hasChanged: boolean

@@ -2,6 +2,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import { KernelBug } from '../../../kernel/index.js'
 import { programUrl } from '../../../runner/platform/index.js'
+import { limitHeapGrowth } from '../../shared/index.js'
 import { MissingToolError, SandboxError } from '../sandbox/errors.js'
 import type { ServerSpec } from './driver.js'
 import type { ServerAnswer, ServerJob } from './thread-protocol.js'
@@ -41,6 +42,8 @@ export class ServerThread {
     spec: ServerSpec,
     private readonly id: string,
   ) {
+    // Each worker has a server, which leaves less memory for garbage.
+    limitHeapGrowth()
     const { port1, port2 } = new MessageChannel()
     const workerData: ServerThreadData = { spec, port: port2, signal: this.signal }
     this.port = port1

@@ -1,5 +1,5 @@
 /** Finds the results of a server's step from its kernel transition. They are not part of the state, which must merge. */
-import type { ServerResults } from '../../../kernel/index.js'
+import type { ServerStep } from './driver.js'
 import type { ServerState } from './server-transition.js'
 import type { ServerEdge } from './state-graph.js'
 
@@ -14,7 +14,11 @@ export function rememberStep(before: ServerState, input: StepInput, edge: Server
 }
 
 /** A step that reads the clock has one edge for each time. */
-export function resultsOf(before: ServerState, input: StepInput, after: ServerState): ServerResults | undefined {
+export function resultsOf(
+  before: ServerState,
+  input: StepInput,
+  after: ServerState,
+): Pick<ServerStep, 'results' | 'hasChanged'> | undefined {
   const edge = stepsFrom.get(before)?.find(([each, { to }]) => each === input && to.key === after.vertex)?.[1]
   return edge && { results: edge.step.results, hasChanged: edge.step.hasChanged || edge.to.data !== edge.from.data }
 }

@@ -16,7 +16,7 @@ import { isInstrumentedBlock } from './rewrite.js'
 import { PostgresSession } from './session.js'
 import { statementResultOf } from './statement-result.js'
 import { beginsTransaction, controlsTransaction } from './statements.js'
-import { type DriverProgress, StepLog, type StepMemo } from './step-log.js'
+import { type DriverProgress, PostgresStepLog, type StepMemo } from './step-log.js'
 import { findWaits, WAIT_FAILURES } from './waits.js'
 import {
   decodeFrames,
@@ -63,7 +63,7 @@ export class PostgresDriver implements ServerDriver {
     ...args: [string, Database, DatabaseObserver, ServerClock | undefined, boolean]
   ): Promise<PostgresDriver> {
     const driver = new PostgresDriver(...args)
-    const log = new StepLog()
+    const log = new PostgresStepLog()
     log.assumptions.add(ASSUMPTIONS.always)
     if (driver.watchReadsClock) log.assumptions.add(ASSUMPTIONS.timedWatch)
     driver.initial = await driver.observe(log, { outputs: [], actions: [], activity: [] }, '')
@@ -72,7 +72,7 @@ export class PostgresDriver implements ServerDriver {
   }
 
   async apply(input: ServerInput, origin: string): Promise<ServerStep> {
-    const log = new StepLog()
+    const log = new PostgresStepLog()
     this.isDamaged = true
     const effects = await this.perform(input, log)
     if (this.watchReadsClock) this.clock!.set(input.nowMs + this.progress.offsetMs)
@@ -84,7 +84,7 @@ export class PostgresDriver implements ServerDriver {
   async replay(input: ServerInput, recorded: ServerStep): Promise<ServerEffects> {
     const memo = recorded.memo as unknown as StepMemo
     this.isDamaged = true
-    const effects = await this.perform(input, new StepLog(memo))
+    const effects = await this.perform(input, new PostgresStepLog(memo))
     if (memo.progress.schemaChanges !== this.progress.schemaChanges) await this.database.refreshSchema()
     this.progress = { ...memo.progress }
     for (const name of memo.unlocked) this.sessions.get(name)?.state.forgetLockCalls()
@@ -121,7 +121,7 @@ export class PostgresDriver implements ServerDriver {
     for (const { mayExpire } of this.sessions.values()) if (mayExpire) throw realTimeout()
   }
 
-  private async perform(input: ServerInput, log: StepLog): Promise<ServerEffects> {
+  private async perform(input: ServerInput, log: PostgresStepLog): Promise<ServerEffects> {
     this.expectNoExpiry()
     if (input.kind === 'close') for (const name of input.connections) await this.close(name, log)
     else if (input.kind === 'request') await this.run(await this.accept(input, log), input.nowMs, log)
@@ -145,7 +145,10 @@ export class PostgresDriver implements ServerDriver {
     return { outputs, actions, activity }
   }
 
-  private async accept(input: Extract<ServerInput, { kind: 'request' }>, log: StepLog): Promise<PostgresSession> {
+  private async accept(
+    input: Extract<ServerInput, { kind: 'request' }>,
+    log: PostgresStepLog,
+  ): Promise<PostgresSession> {
     const { connection, opening = '' } = input
     const { database } = this
     const frames = decodeFrames(Buffer.from(input.bytes, 'latin1'))
@@ -175,7 +178,7 @@ export class PostgresDriver implements ServerDriver {
   }
 
   /** Refuses what is not supported, and notices the first use of the clock. */
-  private inspect(frames: readonly Frame[], log: StepLog): void {
+  private inspect(frames: readonly Frame[], log: PostgresStepLog): void {
     const { features } = this.database.schema
     const statements = statementsIn(frames)
     for (const statement of statements) {
@@ -210,7 +213,7 @@ export class PostgresDriver implements ServerDriver {
     return error !== undefined && readErrorFields(error).R === 'exec_parse_message'
   }
 
-  private async run(session: PostgresSession, nowMs: number, log: StepLog, kind = 'run'): Promise<void> {
+  private async run(session: PostgresSession, nowMs: number, log: PostgresStepLog, kind = 'run'): Promise<void> {
     const { name: connection, state } = session
     const { recorded } = log
     const { progress } = this
@@ -248,7 +251,7 @@ export class PostgresDriver implements ServerDriver {
     if (session.isAbandoned) await this.close(connection, log)
   }
 
-  private async close(name: string, log: StepLog): Promise<void> {
+  private async close(name: string, log: PostgresStepLog): Promise<void> {
     const session = this.sessions.get(name)
     if (session === undefined) return
     session.isAbandoned = true
@@ -262,7 +265,7 @@ export class PostgresDriver implements ServerDriver {
     return state.mayListen || this.database.schema.features.hidesSessionState
   }
 
-  private async notify(session: PostgresSession, log: StepLog): Promise<void> {
+  private async notify(session: PostgresSession, log: PostgresStepLog): Promise<void> {
     if (session.isOpen || !this.mayListen(session)) return
     const frames = await session.takeNotifications()
     if (frames.length === 0) return
@@ -273,7 +276,7 @@ export class PostgresDriver implements ServerDriver {
     }
   }
 
-  private async observe(log: StepLog, effects: ServerEffects, origin: string): Promise<ServerStep> {
+  private async observe(log: PostgresStepLog, effects: ServerEffects, origin: string): Promise<ServerStep> {
     const { progress } = this
     const { session, assumptions } = log
     const sessions = this.sorted()
@@ -309,7 +312,7 @@ export class PostgresDriver implements ServerDriver {
   }
 
   /** Reads the whole state, while no transaction is open. */
-  private async settle(log: StepLog, sessions: readonly PostgresSession[], origin: string) {
+  private async settle(log: PostgresStepLog, sessions: readonly PostgresSession[], origin: string) {
     const { progress, database } = this
     const schemaChanges = await database.refreshSchema()
     if (schemaChanges !== progress.schemaChanges) Object.assign(progress, { schemaChanges, schemaOrigin: origin })

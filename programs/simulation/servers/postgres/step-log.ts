@@ -35,7 +35,7 @@ export interface StepMemo {
 }
 
 /** Collects what one step does. `recorded` is present in a replay. */
-export class StepLog {
+export class PostgresStepLog {
   readonly outputs: ServerOutput[] = []
   readonly activity: ServerActivity[] = []
   readonly assumptions = new Set<string>()
