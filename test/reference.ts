@@ -1,6 +1,6 @@
 /**
- * The reference implementation of the kernel: protocol semantics over plain objects, without interning, caches or state
- * vectors. It is short and slow; tests compare the kernel with it.
+ * The reference implementation of the kernel: protocol semantics over plain objects, without interning, cached reactions or
+ * state vectors. It is short and slow; tests compare the kernel with it.
  */
 import { is, isSet } from 'immutable'
 import type { AnyProtocol } from '../kernel/index.js'
@@ -117,7 +117,7 @@ export class Reference {
   #network(s: ReferenceState): ReferenceState[] {
     return s.flight.flatMap((envelope, i) => {
       const { from, to, message } = envelope
-      const same = (other: object) => written(other) === written(envelope)
+      const same = (other: object) => writtenOnce(other) === writtenOnce(envelope)
       if (s.flight.findIndex(same) < i) return []
       const gone = { ...s, flight: s.flight.filter((_, j) => j !== i) }
       const isBehind = this.#fifo && s.flight.slice(0, i).some((other) => other.from === from && other.to === to)
@@ -275,12 +275,20 @@ export function written(value: unknown): string {
   })
 }
 
+const texts = new WeakMap<object, string>()
+
+/** Like `written`, for the messages and envelopes that many states share. */
+function writtenOnce(value: object): string {
+  if (!texts.has(value)) texts.set(value, written(value))
+  return texts.get(value)!
+}
+
 /** Returns a canonical key for a state. The order of messages in flight counts only on FIFO links. */
 export function canonical(s: ReferenceState, fifo: boolean): string {
   const nodes = Object.entries(s.nodes).map(([id, { state, timers, up }]) => [id, plain(state), [...timers].sort(), up])
   const links = new Map<string, string[]>()
   for (const { from, to, message } of s.flight)
-    links.set(`${from} ${to}`, [...(links.get(`${from} ${to}`) ?? []), written(message)])
+    links.set(`${from} ${to}`, [...(links.get(`${from} ${to}`) ?? []), writtenOnce(message)])
   const flight = [...links].map(([link, queue]) => [link, fifo ? queue : queue.sort()]).sort()
   // Unlimited budgets never change.
   const budgets = Object.entries(s.budgets)
