@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type Plugin } from 'vitest/config'
 import { boundImports } from './test/bound-imports.js'
+import { GroupSequencer, groupedForks } from './test/scheduling.js'
 import { V8_FLAGS } from './test/v8-flags.js'
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -10,9 +11,15 @@ const paths: Record<string, [string]> = JSON.parse(readFileSync(at('tsconfig.jso
 
 const INTEGRATION = '**/*.integration.test.ts'
 
+/** The mode is part of the key of Vitest's module cache. Here it only selects files, so the tiers can share the cache. */
+const sharedCache: Plugin = {
+  name: 'shared-cache',
+  configResolved: (config) => void Object.assign(config, { mode: 'test' }),
+}
+
 // The modes `unit` and `integration` select one tier. Any other mode includes both, so `vitest run FILE` finds any file.
 export default defineConfig(({ mode }) => ({
-  plugins: [boundImports],
+  plugins: [boundImports, sharedCache],
   resolve: {
     // Public entry points resolve to their sources, not to the last build.
     alias: Object.entries(paths).map(([name, [source]]) => ({
@@ -25,6 +32,8 @@ export default defineConfig(({ mode }) => ({
     exclude: ['node_modules/**', 'dist/**', 'dist-*/**', ...(mode === 'unit' ? [INTEGRATION] : [])],
     // Reloading the protocols and checkers for each file would take longer than most tests.
     isolate: false,
+    pool: groupedForks,
+    sequence: { sequencer: GroupSequencer },
     globalSetup: ['test/global-setup.ts'],
     setupFiles: ['test/setup.ts'],
     testTimeout: mode === 'thorough' ? 3_600_000 : 300_000,
