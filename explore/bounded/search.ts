@@ -121,9 +121,12 @@ class Searcher {
     try {
       const report = search.run(this.#poll)
       const verdicts = properties.map((property) => exhaustVerdictOf(property, report, null, undefined))
-      for (const [i, { name, verdict, length, cause }] of verdicts.entries()) {
+      const stalled = report.findings.flatMap(({ property, isStalled, length }) =>
+        isStalled && length === undefined ? [property] : [],
+      )
+      for (const [i, { name, verdict, length }] of verdicts.entries()) {
         const isViolated = verdict === 'invalid' && length !== undefined
-        const trace = isViolated || cause === 'no-progress' ? search.counterexample(name, this.options) : undefined
+        const trace = isViolated || stalled.includes(name) ? search.counterexample(name, this.options) : undefined
         if (isViolated && trace!.lasso === undefined && search.isSymbolicRun(name)) {
           const { run, stuckAt } = replayExactly(
             this.#judge.system,
@@ -149,7 +152,7 @@ class Searcher {
         unreachable: verdicts.flatMap(({ name, kind, verdict, length }) =>
           kind === 'sometimes' && verdict === 'invalid' && length === undefined ? [name] : [],
         ),
-        stalled: verdicts.flatMap(({ name, cause }) => (cause === 'no-progress' ? [name] : [])),
+        stalled,
         probeErrors: Object.fromEntries(report.findings.map(({ property, probeError }) => [property, probeError])),
       }
     } finally {

@@ -91,6 +91,8 @@ export interface WireSegment extends Located {
   readonly sequence: number
   /** In the first segment: the handshake, which the socket has answered itself. */
   readonly opening?: string
+  /** In the first segment: the host and port that the program asked for. */
+  readonly address?: string
   readonly requests: string[]
   isLast?: true
 }

@@ -178,7 +178,10 @@ async function runBatch({ pool, wire }: Sampling, request: BatchRequest): Promis
 
 /** Skips violations that the report will not show. */
 function selectForShrinking({ target, plan }: Sampling, properties: readonly PropertyVerdict[]): PropertyVerdict[] {
-  const violated = properties.filter(({ verdict, cause }) => verdict === 'invalid' || cause === 'no-progress')
+  // A simulated wait that may never end is also `no-progress`, but has no run.
+  const violated = properties.filter(
+    ({ verdict, cause, run }) => verdict === 'invalid' || (cause === 'no-progress' && run !== undefined),
+  )
   if (plan.expectationsOnly) return violated.filter(({ expected }) => expected === 'holds')
   if (!plan.untilCaught) return violated
   if (target.caughtBy !== null) return violated.filter(({ name }) => name === target.caughtBy)

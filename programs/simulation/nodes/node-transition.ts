@@ -5,7 +5,7 @@ import { type ErasedEffect, Transition } from '../../../kernel/index.js'
 import type { Encoded } from '../guest/environment/codec.js'
 import { decodeValue } from '../guest/environment/codec.js'
 import { SandboxError } from '../sandbox/errors.js'
-import type { NodeInput, WireConnection, WireDefect, WireRequest, WireResult } from '../wire.js'
+import type { NodeInput, WireConnection, WireDefect, WireRequest, WireResult, WireSegment } from '../wire.js'
 import { type InputStep, isCall, type StepPart } from './input-step.js'
 import { callMessageOf, type ReplyMessage, replyMessageOf } from './messages.js'
 import { type Caller, ClientState, PROGRAMMING_ERROR, ProgramState } from './node-state.js'
@@ -159,10 +159,14 @@ export class NodeTransition {
       fields.stored = disk
       if (completion !== undefined) this.answer(completion.id, completion.result)
       else if (message?.kind === 'reply') this.answer(Number(message.id), message.result)
-      else if (message?.kind === 'segment')
-        this.effects.push({ effect: 'send', to: message.to, message: requestSegmentOf(message) })
+      else if (message?.kind === 'segment') this.sendSegment(message)
       else if (message !== undefined) this.request(message)
     }
+  }
+
+  private sendSegment(segment: WireSegment): void {
+    if (segment.sequence === 0) this.role.program.noteAddress(segment, this.context)
+    this.effects.push({ effect: 'send', to: segment.to, message: requestSegmentOf(segment) })
   }
 
   private answer(slot: number, result: WireResult): void {

@@ -12,9 +12,10 @@ import { MissingToolError, SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
 import type { ServerSpec } from '../servers/driver.js'
 import { ServerGraph } from '../servers/state-graph.js'
-import type { ServerEndpoint } from '../wire.js'
+import type { ServerEndpoint, WireSegment } from '../wire.js'
 import type { InputStep } from './input-step.js'
 import { InputTree } from './input-tree.js'
+import { ServerAddresses } from './server-addresses.js'
 import { freezeValue } from './values.js'
 
 /** New systems share a tree until it has this many steps. A tree is freed with the last system that uses it. */
@@ -47,6 +48,7 @@ export class LoadedProgram {
   private shared: InputTree | undefined
   private readonly frozen = new Map<string, unknown>()
   private readonly noted = new WeakMap<Diagnostics, Set<string>>()
+  private readonly addressesOfSystem = new WeakMap<object, ServerAddresses>()
   private diagnostics: Diagnostics | undefined
 
   constructor(
@@ -128,6 +130,14 @@ export class LoadedProgram {
     if (noted.has(code + subject)) return
     this.noted.set(diagnostics, noted.add(code + subject))
     diagnostics.warn(makeWarning(code, message(), this.location))
+  }
+
+  /** Takes the first segment of a connection, and notes if its server has been reached in another way before. */
+  noteAddress(segment: WireSegment, context: NodeContext): void {
+    const addresses = this.addressesOfSystem.get(context.nodes) ?? new ServerAddresses()
+    this.addressesOfSystem.set(context.nodes, addresses)
+    const { protocol } = this.servers.get(roleOfNode(context, segment.to)!)!
+    for (const text of addresses.add(segment, protocol)) this.note('real-server', text, () => text)
   }
 
   /** Notes an operation of which every result in the current check reports a failure. */

@@ -46,7 +46,7 @@ export interface NodePort {
   call(to: string, method: string, args: readonly unknown[]): Promise<unknown>
   servers(): readonly ServerNode[]
   /** Returns `undefined` if a fault refuses the connection. */
-  connect(to: string, listener: ConnectionListener): ClientConnection | undefined
+  connect(to: string, address: string, listener: ConnectionListener): ClientConnection | undefined
   reportUncaught(error: unknown): void
   /** Receives each argument of `console.error`, to which frameworks pass the errors that they catch. */
   reportLogged(value: unknown, isErrorLevel: boolean): void

@@ -23,6 +23,7 @@ export class SimulatedConnection implements ClientConnection {
   constructor(
     private readonly id: string,
     private readonly to: string,
+    private readonly address: string,
     private readonly listener: ConnectionListener,
     private readonly outlet: SegmentOutlet,
     private readonly onClose: () => void,
@@ -80,9 +81,9 @@ export class SimulatedConnection implements ClientConnection {
   }
 
   private segment(): WireSegment {
-    const { latest, id: connection, to, opening, outlet } = this
+    const { latest, id: connection, to, address, opening, outlet } = this
     if (latest !== undefined && outlet.isLatest(latest)) return latest
-    const position = latest === undefined ? { sequence: 0, opening } : { sequence: latest.sequence + 1 }
+    const position = latest === undefined ? { sequence: 0, opening, address } : { sequence: latest.sequence + 1 }
     this.latest = { kind: 'segment', to, connection, ...position, requests: [] }
     outlet.emit(this.latest)
     return this.latest

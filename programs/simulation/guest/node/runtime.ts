@@ -26,7 +26,13 @@ import { captureFrames, siteOfError } from '../environment/stack.js'
 import { NodeClock } from './clock.js'
 import { SimulatedConnection } from './connections.js'
 import { DriverTimers } from './driver-timers.js'
-import { collectErrors, describeProgramError, isFailedAssertion, isLikelyDefect } from './thrown.js'
+import {
+  collectErrors,
+  describeProgramError,
+  encodeOperationError,
+  isFailedAssertion,
+  isLikelyDefect,
+} from './thrown.js'
 import { TimerQueue } from './timer-queue.js'
 
 type StartInput = Extract<NodeInput, { kind: 'start' }>
@@ -157,7 +163,7 @@ export class NodeRuntime implements SteppedNode {
       .map((server, i) => ({ ...server, ip: `10.0.0.${i + 1}` }))
   }
 
-  connect(to: string, listener: ConnectionListener): ClientConnection | undefined {
+  connect(to: string, address: string, listener: ConnectionListener): ClientConnection | undefined {
     const { log, drivers, connections } = this
     const isRefused = log.refusesConnection && !log.opensConnection
     log.opensConnection = true
@@ -169,7 +175,7 @@ export class NodeRuntime implements SteppedNode {
       emit: (segment: WireSegment) => this.emit(Object.assign(segment, this.locate())),
       isLatest: (segment: WireSegment) => this.isLatestEffect(segment),
     }
-    connections.set(id, new SimulatedConnection(id, to, listener, outlet, () => connections.delete(id)))
+    connections.set(id, new SimulatedConnection(id, to, address, listener, outlet, () => connections.delete(id)))
     return connections.get(id)
   }
 
@@ -203,7 +209,7 @@ export class NodeRuntime implements SteppedNode {
         this.start(input)
         break
       case 'invoke':
-        this.serve(input, (result) => {
+        this.serve(input, encodeOperationError, (result) => {
           this.noteEffect('completions')
           this.log.completions.push({ id: input.id, result })
         })
@@ -211,7 +217,7 @@ export class NodeRuntime implements SteppedNode {
       case 'request': {
         const { id, from, method, args } = input
         if (id === undefined) callMethod(this.methods, method, args.map(decodeValue))
-        else this.serve(input, (result) => this.emit({ kind: 'reply', to: from, id, result }))
+        else this.serve(input, encodeOrRefuse, (result) => this.emit({ kind: 'reply', to: from, id, result }))
         break
       }
       case 'reply': {
@@ -290,7 +296,11 @@ export class NodeRuntime implements SteppedNode {
     return { site: frames[0], frames }
   }
 
-  private serve({ method, args }: { method: string; args: readonly Encoded[] }, answer: (result: WireResult) => void) {
+  private serve(
+    { method, args }: { method: string; args: readonly Encoded[] },
+    encodeError: typeof encodeOrRefuse,
+    answer: (result: WireResult) => void,
+  ) {
     this.servingCount++
     new Promise((resolve) => resolve(callMethod(this.methods, method, args.map(decodeValue)))).then(
       (value) => {
@@ -302,7 +312,7 @@ export class NodeRuntime implements SteppedNode {
         this.servingCount--
         this.inspectError(error, method)
         this.inspectContents(error, method)
-        answer({ error: encodeOrRefuse(error, `${method}.error`) })
+        answer({ error: encodeError(error, `${method}.error`) })
       },
     )
   }

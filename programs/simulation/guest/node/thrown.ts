@@ -1,4 +1,6 @@
 /** Classifies and describes the values that a program throws. */
+import { type Encoded, encodeValue } from '../environment/codec.js'
+import { encodeOrRefuse } from '../environment/node-support.js'
 
 const ENGINE_ERRORS = [RangeError, ReferenceError, SyntaxError, TypeError]
 
@@ -27,6 +29,20 @@ export function collectErrors(value: unknown): Error[] {
     }
   }
   return [...objects].filter((object) => object instanceof Error)
+}
+
+/**
+ * A history records only the message of an operation's error, and whether it is definite. So its other fields are left
+ * out if they cannot be encoded, as when Sequelize puts class instances there.
+ */
+export function encodeOperationError(error: unknown, path: string): Encoded {
+  if (!(error instanceof Error)) return encodeOrRefuse(error, path)
+  try {
+    return encodeValue(error, path)
+  } catch {
+    const isDefinite = (error as { definite?: unknown }).definite === true
+    return encodeOrRefuse(Object.assign(new Error(error.message), isDefinite && { definite: true }), path)
+  }
 }
 
 /** Any value can be thrown, including one that cannot be converted to a string. */

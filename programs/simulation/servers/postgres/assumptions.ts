@@ -5,7 +5,7 @@ const STATEMENT_WIDTH_MAX = 60
 
 export const ASSUMPTIONS = {
   always:
-    'runs each SQL statement without interruption until it ends or waits for a lock, so races inside one statement were not explored; a query without ORDER BY returns one order',
+    'runs each SQL statement without interruption until it ends or waits for a lock, so races inside one statement were not explored; a query without ORDER BY returns one order; text sorts by code point (collation C)',
   clock:
     'has a clock that shows the simulated time plus 1 ms for each transaction. Later times were not reached: a lease or deadline in SQL expires only if the option clock covers it',
   tie: 'gave the same now() to the transactions that were open when a statement first read its clock',
@@ -26,8 +26,10 @@ export const ASSUMPTIONS = {
     `ran "${abbreviate(text, STATEMENT_WIDTH_MAX)}" in ${routine} in one step. If it makes several queries, races between them were not explored`,
   earlySnapshot: (routine: string) =>
     `took the next snapshot of ${routine} right after its COMMIT or ROLLBACK, since it runs above READ COMMITTED. A commit of another session between the two was not explored`,
-  lockAfterSnapshot: (sql: string) =>
-    `took the snapshot and the advisory lock of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step. In reality it may get the lock and still miss what the last holder wrote; take the lock in an earlier statement`,
+  lockAfterSnapshot: (sql: string, lock: string) =>
+    `took the snapshot and the ${lock} of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step. In reality it may get a lock and still miss what the last holder wrote; read that in a later statement, at READ COMMITTED`,
+  bypassedPolicies: (user: string) =>
+    `ran the user "${user}" as the superuser, which bypasses row-level security; to apply the policies, create that role in setup`,
   severalRows: (sql: string) =>
     `locked all rows of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step, so a deadlock with a statement that locks them in another order may be missed`,
 }

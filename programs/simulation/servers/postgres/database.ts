@@ -28,6 +28,8 @@ export interface PooledBackend {
   /** The startup parameters, as text. */
   readonly key: string
   readonly timeouts: TimeoutSettings
+  /** The default isolation level of its transactions. */
+  readonly isolation: string
 }
 
 export class Database {
@@ -80,20 +82,26 @@ export class Database {
     return database
   }
 
+  hasRole(name: string): boolean {
+    return this.roles.includes(name)
+  }
+
   /** A user that `setup` created keeps its privileges and policies. Any other name connects as the superuser. */
   async acquire({ user = '', database: _, ...settings }: Readonly<Record<string, string>>): Promise<PooledBackend> {
     if ('replication' in settings) throw unsupported('a replication connection', 'replication is not simulated')
-    const parameters = { ...settings, user: this.roles.includes(user) ? user : SUPERUSER, database: DATABASE_NAME }
+    const parameters = { ...settings, user: this.hasRole(user) ? user : SUPERUSER, database: DATABASE_NAME }
     const key = JSON.stringify(parameters)
     const index = this.spare.findIndex((each) => each.key === key)
     if (index >= 0) return this.spare.splice(index, 1)[0]!
     const backend = await Backend.open(this.address, parameters)
     await this.gates.add(backend.pid)
-    const [values] = await backend.run(`select ${TIMEOUTS.map((name) => `current_setting('${name}_timeout')`)}`)
+    const names = [...TIMEOUTS.map((name) => `${name}_timeout`), 'default_transaction_isolation']
+    const [values] = await backend.run(`select ${names.map((name) => `current_setting('${name}')`)}`)
     return {
       backend,
       key,
       timeouts: Object.fromEntries(TIMEOUTS.map((name, i) => [name, parseDuration(values![i]!)!])),
+      isolation: values!.at(-1)!,
     }
   }
 

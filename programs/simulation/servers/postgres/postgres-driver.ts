@@ -161,7 +161,11 @@ export class PostgresDriver implements ServerDriver {
     if (startsXids) await database.startXids()
     this.progress.usesXids ||= usesXids
     if (!this.sessions.has(connection)) {
-      const pooled = await database.acquire(decodeStartup(Buffer.from(opening, 'latin1')))
+      const startup = decodeStartup(Buffer.from(opening, 'latin1'))
+      const { user = '' } = startup
+      if (database.schema.hasRowSecurity && !database.hasRole(user))
+        log.assumptions.add(ASSUMPTIONS.bypassedPolicies(user))
+      const pooled = await database.acquire(startup)
       this.sessions.set(connection, new PostgresSession(connection, opening, pooled, database))
     }
     const session = this.sessions.get(connection)!
@@ -190,8 +194,6 @@ export class PostgresDriver implements ServerDriver {
       if (/^do\b/.test(code) && !isInstrumentedBlock(statement))
         log.assumptions.add(ASSUMPTIONS.undivided('a DO block'))
       if (/\bcreate (or replace )?(function|procedure)\b/.test(code)) log.assumptions.add(ASSUMPTIONS.newRoutine)
-      if (/^(?!do\b|create\b)(?=.*\bfrom\b).*\bpg_try_advisory_/.test(code))
-        log.assumptions.add(ASSUMPTIONS.lockAfterSnapshot(statement.sql))
       if (/\bpg_backend_pid\b/.test(code)) log.assumptions.add(ASSUMPTIONS.processId)
     }
     if (this.progress.isTimed) return

@@ -48,14 +48,18 @@ async function runSql(text: string, source: string, backend: Backend, hasClock: 
         resultRowsOf(frames)
       } catch (error) {
         const { message } = error as SqlError
-        const role = /^role (".*") does not exist/.exec(message)?.[1]
-        const advice = role === undefined ? '' : `. A dump has no roles, so begin setup with: create role ${role}`
-        throw new ServerRefusal(`${source} fails: ${message}, in: ${abbreviate(sql, 120)}${advice}`)
+        throw new ServerRefusal(`${source} fails: ${message}, in: ${abbreviate(sql, 120)}${adviceFor(message)}`)
       }
     }
   }
   // A file may leave a transaction open, and pg_dump empties the search path.
   await backend.run('commit; reset all; reset role')
+}
+
+function adviceFor(message: string): string {
+  const [, kind, name] = /^(role|database) (".*") does not exist/.exec(message) ?? []
+  if (kind === 'role') return `. A dump has no roles, so begin setup with: create role ${name}`
+  return kind === 'database' ? `. The database of a simulation is named ${DATABASE_NAME}` : ''
 }
 
 function expectNoRemoteAccess(code: string, source: string): void {

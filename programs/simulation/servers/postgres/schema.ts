@@ -18,6 +18,7 @@ export interface DatabaseSchema {
   readonly sequences: readonly string[]
   /** Whether sessions hold state that others cannot read: temporary objects, or cached values of sequences. */
   readonly isOpaque: boolean
+  readonly hasRowSecurity: boolean
   readonly features: SchemaFeatures
   /** The names of the functions that may read or write. */
   readonly callees: ReadonlySet<string>
@@ -72,6 +73,8 @@ const OPAQUE_QUERY = `select exists (select from pg_sequence where seqcache > 1)
   or exists (select from pg_depend d join pg_namespace n on n.oid = refobjid
              where refclassid = 'pg_namespace'::regclass and nspname ~ '^pg_temp_')`
 
+const HAS_ROW_SECURITY = 'exists (select from pg_class where relrowsecurity)'
+
 /** Changes the catalog itself, which keeps the function's attributes and fires no event trigger. */
 async function replaceBody(monitor: Backend, oid: string, body: string): Promise<void> {
   await monitor.run(`update pg_proc set prosrc = ${quoteLiteral(body)} where oid = ${oid}`)
@@ -111,10 +114,12 @@ export async function readSchema(monitor: Backend): Promise<DatabaseSchema> {
   )
   const { callees, undivided } = await instrumentRoutines(monitor)
   const definitions = await monitor.run(DEFINITIONS_QUERY)
+  const [isOpaque, hasRowSecurity] = (await monitor.run(`${OPAQUE_QUERY}, ${HAS_ROW_SECURITY}`))[0]!
   return {
     tables: tables.map(([oid, name, columns]) => ({ oid: Number(oid), name: name!, columns: columns ?? '' })),
     sequences: [`${OWN_SCHEMA}.draws`, ...sequences.map(([name]) => name!)],
-    isOpaque: (await monitor.run(OPAQUE_QUERY))[0]![0] === 't',
+    isOpaque: isOpaque === 't',
+    hasRowSecurity: hasRowSecurity === 't',
     features: new SchemaFeatures(
       definitions.map(([name, text, kind]) => ({ name, text, kind }) as SchemaDefinition),
       undivided,

@@ -12,7 +12,8 @@ import { isTimeoutError, RealTimers, realTimeout } from './real-timers.js'
 import { commandTagOf, maskFrame, showOutcome } from './replies.js'
 import { DO_BLOCK, rewriteRequest } from './rewrite.js'
 import { SessionState } from './session-state.js'
-import { soleCalleeOf } from './statements.js'
+import { keepsSnapshot, SnapshotRaceDetector } from './snapshot-races.js'
+import { type PostgresStatement, soleCalleeOf } from './statements.js'
 import {
   type ErrorFields,
   encodeFrame,
@@ -67,6 +68,7 @@ export class PostgresSession {
   /** Whether the client is gone. The server notices that only after the request. */
   isAbandoned = false
   private readonly conversation: Conversation
+  private readonly snapshotRaces: SnapshotRaceDetector
   private readonly realTimers = new RealTimers()
   private script: RequestScript | undefined
   /** The last preemption point that the current exchange has passed, and the number that it has reached. */
@@ -82,6 +84,7 @@ export class PostgresSession {
     this.backend = pooled.backend
     this.state = new SessionState(pooled.timeouts, () => database.schema.features)
     this.conversation = new Conversation(this.state)
+    this.snapshotRaces = new SnapshotRaceDetector(keepsSnapshot(pooled.isolation))
   }
 
   get isBusy(): boolean {
@@ -135,8 +138,7 @@ export class PostgresSession {
       if (frames === undefined) return undefined
       if (this.passed !== undefined) run.report(this.runningText(value), undefined)
       this.passed = undefined
-      if (value.statement !== undefined && locksSeveralRows(value.statement.code, commandTagOf(frames)))
-        run.assume(ASSUMPTIONS.severalRows(value.statement.sql))
+      if (value.statement !== undefined) this.noteInnerRaces(value.statement, frames, run)
       run.noteReply(value, frames)
       const outcome = showOutcome(frames)
       const isNotable = frames.some(({ type }) => type === 'E') || isResumed
@@ -169,6 +171,13 @@ export class PostgresSession {
     while (!Array.isArray(await this.receive(isComplete))) await gates.open(backend.pid)
     await gates.setBypass(backend.pid, false)
     await this.database.release(this.pooled, await this.isAsNew())
+  }
+
+  /** States the races inside a statement that are known to cause bugs, and that the search does not explore. */
+  private noteInnerRaces(statement: PostgresStatement, reply: readonly Frame[], run: SessionRun): void {
+    if (locksSeveralRows(statement.code, commandTagOf(reply))) run.assume(ASSUMPTIONS.severalRows(statement.sql))
+    const lock = this.snapshotRaces.observe(statement)
+    if (lock !== undefined) run.assume(ASSUMPTIONS.lockAfterSnapshot(statement.sql, lock))
   }
 
   /** A custom setting stays defined after `DISCARD ALL`. */

@@ -53,7 +53,9 @@ const CLOCK_FRACTION_MICROSECONDS = 123
 class SimulationServer extends PostgresqlProcess {
   /** A reset may open connections, and SCRAM would cost more than the rest of it. */
   async prepare(): Promise<void> {
-    await this.initialize(SETTINGS, ['-A', 'md5', '--wal-segsize=1'])
+    const args = ['-A', 'md5', '--wal-segsize=1']
+    // In the locale C, `lower`, `ILIKE` and regular expressions know only ASCII letters. Some systems lack C.UTF-8.
+    await this.initialize(SETTINGS, [...args, '--lc-ctype=C.UTF-8']).catch(() => this.initialize(SETTINGS, args))
     this.writePrivateFile(join(this.folder, 'pg_hba.conf'), 'host all all 127.0.0.1/32 password\n')
   }
 

@@ -31,6 +31,10 @@ export function resolveServer(host: string, port?: unknown): ServerNode {
   )
 }
 
+/** The same text for every spelling of one host and port. */
+export const addressOf = ({ node }: ServerNode, host: string, port: unknown): string =>
+  `${LOOPBACK.test(host) ? 'localhost' : node}:${Number(port)}`
+
 function lookup(host: string, ...rest: [LookupCallback] | [LookupOptions, LookupCallback]): void {
   const [callback, options] = rest.toReversed() as [LookupCallback, LookupOptions]
   expectFunction(callback)

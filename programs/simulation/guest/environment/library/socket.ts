@@ -7,7 +7,7 @@ import { afterMicrotasks, bindContext, refuseUse, running, TIMER_FUNCTIONS } fro
 import type { Dialect } from '../dialect.js'
 import type { ClientConnection } from '../port.js'
 import type { Timeout } from '../timers.js'
-import { resolveServer } from './dns.js'
+import { addressOf, resolveServer } from './dns.js'
 import { PostgresDialect } from './postgres-dialect.js'
 import { RedisDialect } from './redis-dialect.js'
 import { streamModule } from './stream.js'
@@ -75,7 +75,7 @@ export class Socket extends Duplex {
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy()
     if (typeof args.at(-1) === 'function') this.once('connect', args.at(-1) as Callback)
     const dialect = new (server.protocol === 'redis' ? RedisDialect : PostgresDialect)(server.node, server.version)
-    const connection = running.node.connect(server.node, {
+    const connection = running.node.connect(server.node, addressOf(server, host || 'localhost', port), {
       receive: bindContext((bytes: string) => this.#receive(bytes)),
       reject: (request) => this.#receive(dialect.rejectionOf(request)),
       end: bindContext(() => {

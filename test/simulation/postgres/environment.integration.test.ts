@@ -1,0 +1,43 @@
+/** Where the private server differs from a deployment: its addresses, database names, users and locale. */
+import { spawnSync } from 'node:child_process'
+import { expect, test } from 'vitest'
+import { exhaust } from '../../../api/index.js'
+import { suite } from '../../../index.js'
+import { postgres, simulation } from '../../../programs/simulation/index.js'
+import { programPath } from '../sandbox-driver.js'
+import { scriptOutcomes, scriptSimulation } from './scripts.js'
+
+const db = postgres({ setup: 'create table t (n int); alter table t enable row level security; create role tenant' })
+
+/** Each connection is made by another node, after the previous one has closed. */
+async function notesOf(...connections: object[]): Promise<string> {
+  const protocol = simulation({
+    name: 'addresses',
+    file: programPath('addresses.mjs'),
+    cluster: { app: 2 },
+    roles: { db },
+    workload: [connections.map((value, i) => ({ f: 'connect', value, at: [`app${i + 1}`] }))] as never,
+  })
+  const { warnings = [] } = await exhaust(suite(protocol as never, []), { workers: 1 })
+  return warnings.map(({ message }) => message).join('\n')
+}
+
+test.each([
+  [{ database: 'billing' }, 'db is reached under several database names'],
+  [{ port: 5433 }, 'db is reached at several hosts or ports'],
+  [{ host: 'localhost' }, 'db is reached at several hosts or ports'],
+  [{ user: 'web' }, 'ran the user "web" as the superuser, which bypasses row-level security'],
+])('a second connection with %j gets a note', async (settings, note) => {
+  expect(await notesOf({}, settings)).toContain(note)
+})
+
+test('one address and database, and a user from setup, get no note', async () => {
+  expect(await notesOf({}, { host: 'DB', port: '5432', user: 'tenant' })).not.toMatch(/is reached|superuser/)
+})
+
+const hasUnicodeLocale = /^C\.utf-?8$/im.test(spawnSync('locale', ['-a'], { encoding: 'utf8' }).stdout ?? '')
+
+test.runIf(hasUnicodeLocale)('letters beyond ASCII have a case, and text sorts by code point', () => {
+  const scripts = [["select lower('É'), 'É' ilike 'é' as matches, 'B' < 'a' as precedes"]]
+  expect(scriptOutcomes(scriptSimulation(db), { scripts }, ({ results }) => String(results))).toEqual(['é:true:true'])
+})
