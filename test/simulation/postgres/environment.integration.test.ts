@@ -1,11 +1,11 @@
-/** Where the private server differs from a deployment: its addresses, database names, users and locale. */
+/** Where the private server differs from a deployment: its addresses, database names, users, locale and type ids. */
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { exhaust } from '../../../api/index.js'
 import { suite } from '../../../index.js'
 import { postgres, simulation } from '../../../programs/simulation/index.js'
 import { programPath } from '../sandbox-driver.js'
-import { scriptOutcomes, scriptSimulation } from './scripts.js'
+import { type ScriptOutcome, scriptOutcomes, scriptSimulation } from './scripts.js'
 
 const db = postgres({ setup: 'create table t (n int); alter table t enable row level security; create role tenant' })
 
@@ -33,6 +33,15 @@ test.each([
 
 test('one address and database, and a user from setup, get no note', async () => {
   expect(await notesOf({}, { host: 'DB', port: '5432', user: 'tenant' })).not.toMatch(/is reached|superuser/)
+})
+
+test("a driver's list of types is the same in each replay after the program has created a table", () => {
+  const list = "select oid, typarray from pg_type where typtype = 'c' and typnamespace = 'public'::regnamespace"
+  const lookUp = "select count(typarray) from pg_type where typname = 'later'"
+  const scripts = [['create table later (n int)', list, lookUp]]
+  const describe = ({ results }: ScriptOutcome) => results[0]!.slice(1).join(' ')
+  // The one listed type is that of the table from setup.
+  expect(scriptOutcomes(scriptSimulation(db), { scripts }, describe)).toEqual([expect.stringMatching(/^\d+:\d+ 1$/)])
 })
 
 const hasUnicodeLocale = /^C\.utf-?8$/im.test(spawnSync('locale', ['-a'], { encoding: 'utf8' }).stdout ?? '')

@@ -18,6 +18,8 @@ export const ASSUMPTIONS = {
     "gives pg_backend_pid() a value for each connection that differs from the driver's process id and from that of notifications",
   newRoutine:
     'interleaves the statements of a function that the program creates only after a moment with no open transaction',
+  newTypes:
+    "left the types that the program created out of a driver's list of types, so their values, even arrays, arrive as text; to avoid that, create them in setup",
   undivided: (routine: string) =>
     `ran ${routine} without interruption, so races before and between its statements were not explored. Only bodies in PL/pgSQL, and quoted bodies in SQL, are interleaved`,
   longRoutine: (routine: string, limit: number) =>

@@ -36,6 +36,16 @@ export function maskFrame(frame: Frame, lastOid: number, pid: number): Frame {
   return makeFrame(type, makeErrorFrame(Object.fromEntries(masked)).body)
 }
 
+/** Whether it is the query with which a driver, such as Sequelize or postgres.js, lists the types to choose its parsers. */
+export const listsTypes = (code: string): boolean =>
+  /^(select|with)\b(?=.*\bpg_type\b).*\btyparray\b/.test(code) && !/\btypname ?(=|in\b|like\b|~)/.test(code)
+
+/** Leaves out the types that the program created. Their ids differ between replays, and `maskFrame` shows them as text. */
+export const withoutNewTypes = (reply: readonly Frame[], lastOid: number): Frame[] =>
+  reply.filter(
+    (frame) => frame.type !== 'D' || !readValues(frame.body).some((value) => Number(String(value)) > lastOid),
+  )
+
 /** As an SQL constant. A value in a binary format is shown in hexadecimal. */
 export function showSqlValue(value: Buffer | string | null): string {
   if (value === null) return 'null'

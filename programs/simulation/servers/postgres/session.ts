@@ -9,7 +9,7 @@ import { announcesPreemption, type PreemptionPoint, readPreemption } from './gat
 import { REFUSAL_STATE } from './instrumentation.js'
 import { holdsWriteLocks, replyUnlessBlocked } from './locks.js'
 import { isTimeoutError, RealTimers, realTimeout } from './real-timers.js'
-import { commandTagOf, maskFrame, showOutcome } from './replies.js'
+import { commandTagOf, listsTypes, maskFrame, showOutcome, withoutNewTypes } from './replies.js'
 import { DO_BLOCK, rewriteRequest } from './rewrite.js'
 import { SessionState } from './session-state.js'
 import { keepsSnapshot, SnapshotRaceDetector } from './snapshot-races.js'
@@ -224,7 +224,9 @@ export class PostgresSession {
     }
     this.blocked = undefined
     await database.gates.setBypass(backend.pid, false)
-    return result.map((frame) =>
+    const reply = listsTypes(exchange.statement?.code ?? '') ? withoutNewTypes(result, database.lastTypeOid) : result
+    if (reply.length < result.length) run.assume(ASSUMPTIONS.newTypes)
+    return reply.map((frame) =>
       maskFrame(frame.type === 'E' ? this.errorOf(frame, exchange, failure) : frame, database.lastTypeOid, backend.pid),
     )
   }
