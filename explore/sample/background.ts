@@ -19,6 +19,8 @@ import type { RandomSource } from './schedulers/index.js'
 
 /** The steps of a run for which the default budgets of a simulation with a server are made. */
 const ORDINARY_RUN_STEPS = 50
+/** Even one periodic timer needs pacing, and the steps of its idle probes are new, where most of an ordinary run's are cached. */
+const BACKGROUND_COST_MIN = 2
 const PILOT_STEPS_MAX = 200
 /** The share of steps at which timers compete with pending work. */
 const TIMER_PERCENT = 10
@@ -42,7 +44,8 @@ export function backgroundCostOf(system: System): number {
   if (!costs.has(system)) {
     // The copy keeps the pilot's notes out of the result. An error is left for a run that can report it.
     const steps = catchModelError(() => countPilotSteps(system.copy()))
-    costs.set(system, typeof steps === 'number' ? Math.max(1, Math.floor(steps / ORDINARY_RUN_STEPS)) : 1)
+    const hasBackgroundWork = typeof steps === 'number' && steps > 0
+    costs.set(system, hasBackgroundWork ? Math.max(BACKGROUND_COST_MIN, Math.floor(steps / ORDINARY_RUN_STEPS)) : 1)
   }
   return costs.get(system)!
 }

@@ -1,6 +1,10 @@
 /** Long-running workers of a real job queue, whose polls and maintenance never stop. */
 import { expect, test } from 'vitest'
+import { backgroundCostOf } from '../../explore/sample/background.js'
+import { System } from '../../kernel/index.js'
+import { redis } from '../../programs/simulation/index.js'
 import { faultline } from '../cli/run.js'
+import { simulateSource } from './inline-program.js'
 import { programPath } from './sandbox-driver.js'
 
 test('a few runs find the race between the handlers of two pg-boss workers', async () => {
@@ -10,4 +14,18 @@ test('a few runs find the race between the handlers of two pg-boss workers', asy
   expect(ended.stdout).toMatch(/update accounts set balance = 5 /)
   expect(ended.stdout).toMatch(/update accounts set balance = 10 /)
   expect(ended.code).toBe(1)
+})
+
+test.each([
+  ['reaches the server', "socket.write('*1\\r\\n$6\\r\\nDBSIZE\\r\\n')", 2],
+  ['stays in the program', '', 1],
+])('one periodic timer that %s', (_, action, cost) => {
+  const source = `import { connect } from 'node:net'
+    export function app() {
+      const socket = connect(6379, 'cache').resume()
+      setInterval(() => { ${action} }, 60_000)
+      return {}
+    }`
+  const protocol = simulateSource(source, { cluster: { app: 1 }, roles: { cache: redis() } } as never)
+  expect(backgroundCostOf(new System(protocol))).toBe(cost)
 })
