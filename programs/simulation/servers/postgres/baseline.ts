@@ -18,7 +18,7 @@ const DEPENDENTS_QUERY = `select confrelid, conrelid from pg_constraint where co
 const copyOf = ({ oid }: SchemaTable): string => `${OWN_SCHEMA}.rows_${oid}`
 
 export class Baseline {
-  /** The tables with rows that were ever restored. A failed write leaves no visible mark, so they always are. */
+  /** The non-empty tables that were ever restored. They are restored at every reset, since a failed write is not detectable. */
   private readonly written = new Set<number>()
   /** Tells whether any transaction has written since the last restoration. */
   private horizon: string | undefined

@@ -33,12 +33,12 @@ export interface PooledBackend {
 }
 
 export class Database {
-  /** Runs what never waits for a session's lock. */
+  /** The connection for internal queries that never wait for a session's lock. */
   monitor!: Backend
   /** Reads the users' tables while transactions are open. */
   reader!: Backend
   gates!: PreemptionGates
-  /** As of the last time that no transaction was open. */
+  /** The schema as it was read when no transaction was last open. */
   schema: DatabaseSchema
   /** The value of the counter of schema changes to which `schema` belongs. */
   private schemaChanges: string
@@ -105,7 +105,7 @@ export class Database {
     }
   }
 
-  /** The connection must be as new, unless it is not reusable. */
+  /** A reusable connection must have been reset. Any other is closed. */
   async release(pooled: PooledBackend, isReusable: boolean): Promise<void> {
     if (isReusable) this.spare.push(pooled)
     else {
@@ -169,7 +169,7 @@ const openMonitor = (address: PostgresAddress): Promise<Backend> =>
     search_path: 'pg_catalog,public',
   })
 
-/** The server itself would wait for them in steps of 100 ms. */
+/** Ends all connections to the database and polls for their exit, which the server would do only every 100 ms. */
 async function disconnectAll(admin: Backend): Promise<void> {
   const terminate = `select pg_terminate_backend(pid) from pg_stat_activity where datname = '${DATABASE_NAME}'`
   while ((await admin.run(terminate)).length > 0) await new Promise((done) => setTimeout(done, 1))

@@ -15,7 +15,7 @@ export interface PreemptionPoint {
   readonly isCompound?: boolean
   /** Whether the transaction has one snapshot for all its queries. */
   readonly keepsSnapshot?: boolean
-  /** Set in `pg_sleep`. */
+  /** The duration, if the point is a call of `pg_sleep`. */
   readonly sleepMs?: number
 }
 

@@ -35,7 +35,7 @@ export class PostgresDriver implements ServerDriver {
   private readonly sessions = new Map<string, PostgresSession>()
   private start!: DriverProgress
   private progress: DriverProgress
-  /** Set during a step, so that it remains after an error. */
+  /** Whether a connection may be in an unknown state. It is set during each step, and so stays set after an error. */
   private isDamaged = false
 
   private constructor(
@@ -322,7 +322,7 @@ export class PostgresDriver implements ServerDriver {
     if (`${OWN_SCHEMA}.draws` in dump.sequences) log.assumptions.add(ASSUMPTIONS.random)
     const contents = JSON.stringify([dump.rows, dump.sequences, progress.schemaOrigin])
     const digest = hash('sha256', contents, 'base64')
-    // A lone read returns its millisecond, so that a poll leads back to the same state.
+    // A transaction that changed nothing does not advance the clock, so that a poll leads back to the same state.
     if (log.begins && progress.isTimed && digest === progress.contents) progress.offsetMs--
     progress.contents = digest
     const own = await fingerprintSessions(sessions, database.schema, dump)

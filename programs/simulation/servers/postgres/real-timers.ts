@@ -23,7 +23,7 @@ export class RealTimers {
     this.sentAt = performance.now()
   }
 
-  /** A routine may catch the error, so its absence proves nothing. */
+  /** Judges by the elapsed time, because a routine may catch and hide the timeout's error. */
   mayHaveEndedWait({ lock, statement }: TimeoutSettings): boolean {
     return this.elapsedMs >= Math.min(lock || Infinity, statement || Infinity)
   }

@@ -1,4 +1,4 @@
-/** Changes what the server gets of a request: `DO` blocks can be preempted, and ids are equal in every replay. */
+/** Rewrites requests, so that `DO` blocks have preemption points and ids are equal in every replay. */
 import { hash } from 'node:crypto'
 import { OWN_SCHEMA } from './instrumentation.js'
 import { instrumentPlpgsql } from './routines.js'

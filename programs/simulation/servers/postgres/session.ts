@@ -58,7 +58,7 @@ const locksSeveralRows = (code: string, tag: string): boolean =>
 export class PostgresSession {
   readonly backend: Backend
   readonly state: SessionState
-  /** Set while it waits for a lock or at a gate, or has got the lock and has not continued. Its process is then stopped. */
+  /** The exchange that waits for a lock or at a gate, or is ready to resume. Meanwhile the server process is suspended. */
   blocked: Exchange | undefined
   /** Set while it waits at a gate. */
   preemption: PreemptionPoint | undefined

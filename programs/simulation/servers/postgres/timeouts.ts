@@ -1,4 +1,4 @@
-/** Follows the timeout settings of a session, which cannot be asked for them while it waits. */
+/** Tracks the timeout settings of a session from its statements, because a waiting session cannot be queried. */
 import type { PostgresStatement } from './statements.js'
 
 /** In milliseconds, by the name of the setting without `_timeout`; 0 if it is off. */
@@ -6,7 +6,7 @@ export type TimeoutSettings = Readonly<Record<string, number>>
 
 export interface TimeoutChange {
   readonly name: string
-  /** `undefined` for the default. */
+  /** The new timeout; `undefined` restores the default. */
   readonly ms: number | undefined
   readonly scope: 'session' | 'transaction' | 'statement'
 }
@@ -57,7 +57,7 @@ export class SessionTimeouts {
         this.scopes = { ...this.scopes, [each]: { ...this.scopes[each], [name]: ms } }
   }
 
-  /** `isUndone` if it failed or rolled back. */
+  /** `isUndone` is true if the statement failed or rolled back. */
   afterStatement({ code }: PostgresStatement, isUndone: boolean): void {
     this.scopes = { ...this.scopes, statement: {} }
     const savepoint = code.slice(code.lastIndexOf(' ') + 1)

@@ -13,7 +13,7 @@ export type Idling = { readonly id: string; readonly label: string; readonly com
 export type Aging = {
   readonly expiries: readonly Expiry[]
   readonly idlings: readonly Idling[]
-  /** Empty with a clock. */
+  /** The consumers whose pending entries may become idle. Empty with a clock, under which the server measures idle times. */
   readonly order: DeadlineOrder
   /** With a clock, the time to which an expiry has moved the server within its tick, or else 0. */
   readonly reachedMs: number

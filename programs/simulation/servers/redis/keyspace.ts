@@ -44,11 +44,11 @@ export interface KeyEntry {
   readonly database: string
   readonly key: string
   readonly type: string
-  /** From the start of the simulation. */
+  /** The deadline, in milliseconds since the start of the simulation. */
   readonly expiresAtMs: number | undefined
   readonly value: RespValue
   readonly pending: readonly PendingEntry[]
-  /** Equal only for equal values. */
+  /** A canonical form of the value, for fingerprints. */
   readonly content: string
 }
 

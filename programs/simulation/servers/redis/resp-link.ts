@@ -56,7 +56,7 @@ export class RespLink {
     }
   }
 
-  /** For commands of our own, which must not fail. */
+  /** Runs Faultline's own commands, and throws if one fails. */
   async ask(...commands: readonly (readonly string[])[]): Promise<RespReply[]> {
     this.send(...commands)
     const replies: RespReply[] = []
@@ -66,7 +66,7 @@ export class RespLink {
     return replies
   }
 
-  /** Makes the connection as new, and discards what it has not read. It must not be blocked. */
+  /** Resets the connection's state, and discards unread replies. The connection must not be blocked. */
   async recycle(): Promise<void> {
     this.send(['RESET'], ['AUTH', this.password])
     while ((await this.read()).bytes !== '+RESET\r\n');

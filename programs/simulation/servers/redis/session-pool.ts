@@ -4,7 +4,7 @@ import { RedisSession } from './session.js'
 import type { TranslationContext } from './translation.js'
 
 export class SessionPool {
-  /** By the name of the client's connection. */
+  /** The open sessions, by the name of the client's connection. */
   readonly sessions = new Map<string, RedisSession>()
   private readonly spare: RespLink[] = []
 

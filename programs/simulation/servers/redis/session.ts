@@ -31,7 +31,7 @@ export class RedisSession {
   database = '0'
   private protocol = 2
   private clientName = ''
-  /** Each with its database. */
+  /** The keys of `WATCH`, each with its database. */
   private readonly watched = new Set<string>()
   /** Channels, patterns and shard channels, by the prefix of their command. */
   private readonly subscriptions = new Map<string, Set<string>>()
@@ -52,7 +52,7 @@ export class RedisSession {
     return this.watched.size > 0
   }
 
-  /** Its state outside a transaction, apart from the server's flags; `undefined` if that is as new. */
+  /** Describes the session for a fingerprint, without the server's flags. Returns `undefined` if it equals a new session. */
   describe(): unknown[] | undefined {
     const { protocol, database, clientName, watched, blockedOn } = this
     const subscriptions = [...this.subscriptions].flatMap(([kind, names]) =>

@@ -17,7 +17,7 @@ export class StepRecord {
   readonly activity: ServerActivity[] = []
   readonly assumptions = new Set<string>()
   readonly untimedAssumptions = new Set<string>()
-  /** Those of scripts and transactions too. */
+  /** The commands that ran, including those inside scripts and transactions. */
   readonly commandNames = new Set<string>()
   readonly deadlineWrites = new DeadlineWrites()
   readonly expiredRows: string[] = []

@@ -13,7 +13,7 @@ import {
 import { COMMAND_SCRIPT, type ScriptTable } from './scripts.js'
 
 export interface Translation {
-  /** In upper case. */
+  /** The name of the command, in upper case. */
   readonly name: string
   readonly original: readonly string[]
   readonly sent: readonly string[]
