@@ -13,7 +13,7 @@ export type Idling = { readonly id: string; readonly label: string; readonly com
 export type Aging = {
   readonly expiries: readonly Expiry[]
   readonly idlings: readonly Idling[]
-  /** The consumers whose pending entries may become idle. Empty with a clock, under which the server measures idle times. */
+  /** The known order of the deadlines. Empty with a clock, which orders them by time. */
   readonly order: DeadlineOrder
   /** With a clock, the time to which an expiry has moved the server within its tick, or else 0. */
   readonly reachedMs: number
