@@ -8,7 +8,8 @@ import { requireDependency } from './esbuild.js'
 /** esbuild reads the first when it loads, and the second, its limit on output, at each build. */
 const VARIABLES = { ESBUILD_WORKER_THREADS: '0', ESBUILD_MAX_BUFFER: String(2 ** 31) }
 
-let instance: typeof Esbuild | undefined
+/** esbuild starts its process in the working directory of its loading, which may since have been left and removed. */
+let loaded: { readonly cwd: string; readonly instance: typeof Esbuild } | undefined
 
 /** Other code in this thread may use the shared instance, which must keep its settings. */
 function loadOwnInstance(): typeof Esbuild {
@@ -29,8 +30,9 @@ export const buildOnce: typeof Esbuild.buildSync = (options) => {
   const saved = Object.keys(VARIABLES).map((name) => [name, process.env[name]] as const)
   Object.assign(process.env, VARIABLES)
   try {
-    instance ??= loadOwnInstance()
-    return instance.buildSync(options)
+    const cwd = process.cwd()
+    if (loaded?.cwd !== cwd) loaded = { cwd, instance: loadOwnInstance() }
+    return loaded.instance.buildSync(options)
   } finally {
     for (const [name, value] of saved)
       if (value === undefined) delete process.env[name]
