@@ -98,7 +98,7 @@ test.each<[string, object, object, string]>([
     'an operation at a node that is not there',
     { workload: () => [[{ f: 'go' }, { f: 'go', at: 'node2' }]] },
     {},
-    'expected operation client1#2 (go) to name nodes that accept it, got node2',
+    'expected operation client1#2 (go) to name nodes that accept it, got node2; it is accepted by node',
   ],
   [
     'an operation whose value is no value',

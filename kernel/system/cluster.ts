@@ -268,8 +268,13 @@ function acceptingNodes(
   const accepts = (node: ClusterNode) => node.definition.invoke?.[f] !== undefined
   const wanted = at === undefined ? undefined : [at].flat()
   const unknown = wanted?.find((id) => !nodes.some((node) => node.id === id && accepts(node)))
-  if (unknown !== undefined)
-    throw new ModelError(location, `expected operation ${what} to name nodes that accept it, got ${unknown}`)
+  if (unknown !== undefined) {
+    const known = nodes.flatMap((node) => (accepts(node) ? node.id : [])).join(', ') || 'no node'
+    throw new ModelError(
+      location,
+      `expected operation ${what} to name nodes that accept it, got ${unknown}; it is accepted by ${known}`,
+    )
+  }
   const found = [...nodes.keys()].filter((i) => accepts(nodes[i]!) && (wanted?.includes(nodes[i]!.id) ?? true))
   if (found.length === 0)
     throw new ModelError(location, `expected a node that accepts operation ${what}, got none: no role has invoke.${f}`)
