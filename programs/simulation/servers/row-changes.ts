@@ -5,14 +5,22 @@ const ROWS_SHOWN_MAX = 6
 
 export const STRING_FIELD = 'string: '
 
+const nameOf = (field: string): string => /^("(?:[^"\\]|\\.)*"|.*?): /.exec(field)?.[0] ?? field
+
+/** Fields are matched by name, because those of a hash or a sorted set change their order. */
 function describeUpdate(before: string, after: string): string {
   const [old, updated] = [before.split('\n'), after.split('\n')]
-  if (old.length !== updated.length) return `${old.join(', ')} → ${updated.join(', ')}`
-  const changes = updated.flatMap((field, i) => {
-    const name = /^[^:]*: /.exec(field)?.[0] ?? ''
-    return field === old[i] ? [] : `${old[i]} → ${old[i]!.startsWith(name) ? field.slice(name.length) : field}`
-  })
-  return changes.join(', ')
+  const whole = `${old.join(', ')} → ${updated.join(', ')}`
+  const [from, to] = [old, updated].map((fields) => new Map(fields.map((field) => [nameOf(field), field])))
+  // Long names may be abbreviated alike.
+  if (old.length !== updated.length || from!.size < old.length || to!.size < old.length) return whole
+  const changes = [...to!].flatMap(([name, field]) =>
+    (from!.get(name) ?? field) === field ? [] : `${from!.get(name)} → ${field.slice(name.length)}`,
+  )
+  const removed = old.filter((field) => !to!.has(nameOf(field)))
+  const added = updated.filter((field) => !from!.has(nameOf(field)))
+  if (removed.length > 0) changes.push(`${removed.join(', ')} → ${added.join(', ')}`)
+  return changes.join(', ') || whole
 }
 
 /** Describes one changed row, or returns `undefined` to leave it out. An absent side means that there is no row. */

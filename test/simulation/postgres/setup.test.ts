@@ -48,6 +48,15 @@ test('an update in a table without a key is one change', () => {
   expect(changes({})).toEqual(['t (n: 1) is deleted', 't (n: 2) is deleted'])
 })
 
+test.each([
+  ['a: 1\nb: 2', 'b: 2\na: 3', 'a: 1 → 3'],
+  ['job:1: 1\njob:2: 2', 'job:2: 2\njob:3: 3', 'job:1: 1 → job:3: 3'],
+  ['"a: b": 1\n"a: c": 2', '"a: c": 0\n"a: b": 1', '"a: c": 2 → 0'],
+  ['a: 1\nb: 2', 'b: 2\na: 1', 'a: 1, b: 2 → b: 2, a: 1'],
+])('the fields of %j and %j are compared by name', (before, after, change) => {
+  expect(describeRowChanges({ t: { k: before } }, { t: { k: after } }, ROW_WORDING)).toEqual([`t (k) ${change}`])
+})
+
 test('a statement uses what the definitions that it reaches use', () => {
   const features = new SchemaFeatures([
     { name: 'orders', text: 'CREATE TRIGGER t BEFORE INSERT ON orders EXECUTE FUNCTION stamp()', kind: 'other' },
