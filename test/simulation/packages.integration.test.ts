@@ -184,6 +184,21 @@ test('a package loads its peer dependency and its manifest by computed names', (
   expect(run(files).value).toEqual(['driver', '1.2.3'])
 })
 
+test.each(['', "require('driver');"])('a package loads its own version of a dependency that it quotes: %s', (first) => {
+  const files = {
+    'main.mjs': mainWith(
+      'return [queue.load().version, driver.version]',
+      "import queue from 'queue'; import driver from 'driver'",
+    ),
+    'node_modules/queue/package.json': '{ "dependencies": { "driver": "1", "cli": "1" } }',
+    'node_modules/queue/index.js': `${first} exports.load = (options = { pkg: 'driver' }) => require(options.pkg)`,
+    'node_modules/queue/node_modules/driver/index.js': 'exports.version = 1',
+    'node_modules/driver/index.js': 'exports.version = 2',
+    'node_modules/cli/index.js': 'cannot be bundled',
+  }
+  expect(run(files).value).toEqual([1, 2])
+})
+
 test("a package sees the project's manifest and folders, but no hidden file", () => {
   const look = (body: string) =>
     run({

@@ -96,7 +96,8 @@ function build(folder: string, entry: string, alias: Aliases, computed?: Compute
 /** A computed import that cannot be bundled is refused only if the program asks for it. */
 function completeBuild(folder: string, entry: string, alias: Aliases, plain: ReturnType<typeof build>) {
   const { inputs } = plain.metafile
-  const computed = findComputedImports(plain.text, inputs, folder, new ModulePaths(folder, Object.keys(inputs), alias))
+  const paths = new ModulePaths(folder, Object.keys(inputs), alias)
+  const computed = findComputedImports(plain.text, inputs, folder, paths, Object.keys(alias))
   try {
     if (Object.keys(computed).length > 0) return build(folder, entry, alias, computed)
   } catch (error) {

@@ -16,12 +16,15 @@ const LOCATED_REQUIRE =
   /(?<![\w$.])require\((?:[\w$.]+\.(?:join|resolve)\()?(?:`\$\{)?["`]__faultline_dirname__(?:"\})?([^"`$]*["`](?:(?:,| \+) "[^"]*")*)\)/g
 const COMPUTED_REQUIRE = /(?<![\w$.])require\([\w$]/
 
-function peersOf(manifest: string): string[] {
+function dependenciesOf(manifest: string): { peers: string[]; own: string[] } {
   try {
-    const { peerDependencies, peerDependenciesMeta } = JSON.parse(readFileSync(manifest, 'utf8'))
-    return Object.keys({ ...peerDependencies, ...peerDependenciesMeta })
+    const { peerDependencies, peerDependenciesMeta, dependencies } = JSON.parse(readFileSync(manifest, 'utf8'))
+    return {
+      peers: Object.keys({ ...peerDependencies, ...peerDependenciesMeta }),
+      own: Object.keys({ ...dependencies }),
+    }
   } catch {
-    return []
+    return { peers: [], own: [] }
   }
 }
 
@@ -34,16 +37,33 @@ function resolveFrom(importer: string, name: string): string | undefined {
   }
 }
 
-/** The installed peer dependencies of the package in `loader`, unless it imports them by name. */
-function peerImportsOf(loader: string, modules: Metafile['inputs'], folder: string): [string, string][] {
+/**
+ * The dependencies that the bundled `code` of the package in `loader` quotes, and its installed peer dependencies unless it
+ * imports them by name. The rest usually serve only its command line.
+ */
+function dependencyImportsOf(
+  loader: string,
+  code: string,
+  modules: Metafile['inputs'],
+  folder: string,
+  aliased: readonly string[],
+): [string, string][] {
   const imports = Object.entries(modules).flatMap(([file, module]) =>
     file.startsWith(`${loader}/`) ? module.imports : [],
   )
   const manifest = resolve(folder, loader, 'package.json')
-  return peersOf(manifest).flatMap((name) => {
+  const { peers, own } = dependenciesOf(manifest)
+  const quoted = [...own, ...peers].filter((name) => code.includes(`"${name}"`))
+  return [...new Set([...quoted, ...peers])].flatMap((name) => {
+    const bundled = imports.find(
+      ({ original, kind, external }) => original === name && kind === 'require-call' && !external,
+    )
+    if (bundled !== undefined && quoted.includes(name)) return [[name, resolve(folder, bundled.path)]]
     if (imports.some(({ original, path }) => `${original ?? path}/`.startsWith(`${name}/`))) return []
     // By name, the program shares the module and its alias. In a workspace, only the loader may be able to see it.
-    const target = resolveFrom(resolve(folder, 'program.js'), name) === undefined ? resolveFrom(manifest, name) : name
+    const [shared, nested] = [resolveFrom(resolve(folder, 'program.js'), name), resolveFrom(manifest, name)]
+    const isShared = shared !== undefined && (shared === nested || peers.includes(name))
+    const target = isShared || (nested !== undefined && aliased.includes(name)) ? name : nested
     return target === undefined ? [] : [[name, target]]
   })
 }
@@ -61,14 +81,17 @@ export function findComputedImports(
   modules: Metafile['inputs'],
   folder: string,
   paths: ModulePaths,
+  aliased: readonly string[],
 ): ComputedImports {
   const lines = code.split('\n')
   const texts = moduleStartsOf(code, Object.keys(modules)).map(
     ([start, file], i, starts) => [file, lines.slice(start, starts[i + 1]?.[0]).join('\n')] as const,
   )
   const loaders = texts.flatMap(([file, text]) => (COMPUTED_REQUIRE.test(text) ? (packageFolderOf(file) ?? []) : []))
+  const codeOf = (loader: string) =>
+    texts.flatMap(([file, text]) => (packageFolderOf(file) === loader ? text : [])).join('')
   return Object.fromEntries([
-    ...[...new Set(loaders)].flatMap((loader) => peerImportsOf(loader, modules, folder)),
+    ...[...new Set(loaders)].flatMap((loader) => dependencyImportsOf(loader, codeOf(loader), modules, folder, aliased)),
     ...texts.flatMap(([file, text]) => locatedImportsOf(file, text, folder, paths)),
   ])
 }
