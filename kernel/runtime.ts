@@ -40,8 +40,13 @@ export interface StatementResult {
   readonly id: string
   /** Present with `error`. */
   readonly text?: string
-  /** `isProgrammingError` if the server blames the statement, and not the data or another client. */
-  readonly error?: { readonly message: string; readonly isProgrammingError: boolean }
+  readonly error?: {
+    readonly message: string
+    /** Whether the server blames the statement, and not the data or another client. */
+    readonly isProgrammingError: boolean
+    /** If the statement may be a test for a missing object: the id of the results that create that object. */
+    readonly creationId?: string
+  }
 }
 
 /** What a step of a real server contributes to the activity of a check. */

@@ -19,7 +19,7 @@ export const statementKey = (server: string, id: string): string => `${server} $
 
 /** Programming errors come first, because they decide the severity. */
 const rankOf = ({ text, error }: FailedStatement): string =>
-  JSON.stringify([!error.isProgrammingError, text, error.message])
+  JSON.stringify([!error.isProgrammingError, text, error.message, error.creationId])
 
 export function mergeStatementActivities(all: readonly StatementActivity[]): StatementActivity {
   const succeeded = new Set(all.flatMap((each) => each.succeeded))

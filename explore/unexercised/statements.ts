@@ -1,6 +1,6 @@
 /** Finds the statements that failed whenever a real server ran them. The program may catch and drop such errors. */
 import type { Cluster } from '../../kernel/system/index.js'
-import type { FailedStatement } from '../coverage/statement-activity.js'
+import { type FailedStatement, statementKey } from '../coverage/statement-activity.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
 
 const QUOTED_STATEMENTS_MAX = 3
@@ -25,9 +25,11 @@ export function unexercisedStatements({ nodes, protocol }: Cluster, observations
     group.length === 0 ? [] : [entry(group.map(nameOf), isVacuous, `${subject}: ${quote(group)}`)]
   const subjectOf = ({ length }: readonly FailedStatement[]) =>
     `${length === 1 ? 'a statement' : `${length} statements`} did not succeed ${scope}`
-  const faulty = failed.filter(({ error }) => error.isProgrammingError)
+  const isProbe = ({ server, error: { creationId } }: FailedStatement) =>
+    creationId !== undefined && succeeded.includes(statementKey(server, creationId))
+  const faulty = failed.filter((failure) => failure.error.isProgrammingError && !isProbe(failure))
   // A rejection, such as by a constraint, may be what the workload tests, unless it leaves nothing to check.
-  const rejected = failed.filter(({ error }) => !error.isProgrammingError)
+  const rejected = failed.filter((failure) => !faulty.includes(failure))
   const isUnchanged = changed.length === 0
   return [
     ...failures(faulty, true, subjectOf(faulty)),

@@ -61,6 +61,9 @@ describe('PostgreSQL', () => {
     ['nothing if it succeeds with other values', [['insert into t values (1)', INSERT]], /^valid$/],
     ['nothing if it succeeds in another order', [[INSERT], [INSERT]], /^valid$/],
     ['nothing if it succeeds after a migration', [['table u', 'create table u ()', 'table u']], /^valid$/],
+    ['a test for a table that it then creates', [['select 1 from u', 'create table public."u" ()']], /^valid: .*42P01/],
+    ['a read of a table with another case', [['create table Up ()', 'table "Up"']], /^unknown: .*42P01/],
+    ['a write before its table exists', [['insert into u default values', 'create table u ()']], /^unknown: .*42P01/],
     ['a server that is never asked', [[]], /^unknown: server db ran no statement/],
   ])('reports %s', async (_, scripts, expected) => {
     expect(await resultOf(sqlSuite(scripts))).toMatch(expected)
@@ -93,6 +96,8 @@ describe('Redis', () => {
     ['a script that fails', ['SET|a|1', "EVAL|return redis.call('incr', 'name')|0"], /^unknown: .*not an integer/],
     ['a script that rejects', ['SET|a|1', "EVAL|return redis.error_reply('ERR full')|0"], /^valid: .*ERR full/],
     ['a rejection of the only write', ['XGROUP|CREATE|events|workers|$'], /^unknown: .*no data changed.*BUSYGROUP/],
+    ['a test for a group that it then creates', ['XPENDING|events|g', 'XGROUP|CREATE|events|g|0'], /^valid: .*NOGROUP/],
+    ['a test for another group', ['XPENDING|events|h', 'XGROUP|CREATE|events|g|0'], /^unknown: .*NOGROUP/],
     ['nothing for a script that is not loaded', [`EVALSHA|${'0'.repeat(40)}|0`, 'GET|name'], /^valid$/],
   ])('reports %s', async (_, commands, expected) => {
     expect(await resultOf(suiteOf(scripted([commands.map((command) => [command])], { roles })))).toMatch(expected)

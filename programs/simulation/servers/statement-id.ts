@@ -5,3 +5,6 @@ const ID_LENGTH = 12
 
 /** `shape` is the statement without its values. */
 export const statementIdOf = (shape: string): string => hash('sha256', shape, 'base64url').slice(0, ID_LENGTH)
+
+/** The id of an additional result of each statement that creates the object. */
+export const creationIdOf = (...name: string[]): string => statementIdOf(JSON.stringify(name))

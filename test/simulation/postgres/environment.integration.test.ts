@@ -50,3 +50,21 @@ test.runIf(hasUnicodeLocale)('letters beyond ASCII have a case, and text sorts b
   const scripts = [["select lower('É'), 'É' ilike 'é' as matches, 'B' < 'a' as precedes"]]
   expect(scriptOutcomes(scriptSimulation(db), { scripts }, ({ results }) => String(results))).toEqual(['é:true:true'])
 })
+
+test.each([
+  ['shop', "select 1 from information_schema.tables where table_catalog = 'shop'", true],
+  ['shop', ['select 1 from pg_database where datname = $1', 'shop'], true],
+  ['shop', "select 'shop' from pg_catalog.pg_class limit 1", false],
+  ['faultline', "select 1 from pg_database where datname = 'faultline'", false],
+])('in the database %s, %j gets a note on its name: %s', async (database, statement, isNoted) => {
+  const protocol = scriptSimulation(db, { config: { scripts: [[statement]], connection: { database } } })
+  const { warnings = [] } = await exhaust(suite(protocol as never, []), { workers: 1 })
+  expect(warnings.some(({ message }) => message.includes(`has no database "${database}"`))).toBe(isNoted)
+})
+
+test('a watched query with two columns of one name is refused, even if it has no rows', () => {
+  const joined = postgres({ setup: 'create table t (n int)', watch: { pairs: 'select * from t, t as u -- all' } })
+  expect(() => scriptOutcomes(scriptSimulation(joined), { scripts: [['select 1']] }, String)).toThrow(
+    'the query watch.pairs has several columns named "n"',
+  )
+})

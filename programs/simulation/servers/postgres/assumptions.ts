@@ -32,6 +32,8 @@ export const ASSUMPTIONS = {
     `took the snapshot and the ${lock} of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step. In reality it may get a lock and still miss what the last holder wrote; read that in a later statement, at READ COMMITTED`,
   bypassedPolicies: (user: string) =>
     `ran the user "${user}" as the superuser, which bypasses row-level security; to apply the policies, create that role in setup`,
+  absentDatabase: (name: string) =>
+    `has no database "${name}" in its catalogue, so a query that looks for that name, or for its tables, finds nothing; give the program the database name faultline`,
   severalRows: (sql: string) =>
     `locked all rows of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step, so a deadlock with a statement that locks them in another order may be missed`,
 }

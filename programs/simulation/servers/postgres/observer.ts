@@ -76,6 +76,20 @@ export class DatabaseObserver {
     return results
   }
 
+  /** A row is a map, which would keep only the last column of each name. */
+  async expectDistinctColumns(): Promise<void> {
+    for (const [i, { sql }] of this.statements.entries()) {
+      const nullRow = `select watched.* from (select) as one left join (${sql}\n) as watched on false`
+      const rows = await this.read(`select json_object_keys(row_to_json(t.*)) from (${nullRow}) as t;`, false)
+      const columns = rows!.map(([column]) => column)
+      const repeated = columns.find((column, at) => columns.indexOf(column) < at)
+      if (repeated !== undefined)
+        throw new ServerRefusal(
+          `the query watch.${this.queries[i]![0]} has several columns named "${repeated}", of which properties would see only the last; list the columns, and rename them with AS`,
+        )
+    }
+  }
+
   /** No transaction may be open. The first call defines the start. */
   async dump(): Promise<DatabaseDump> {
     const { monitor, schema } = this.database

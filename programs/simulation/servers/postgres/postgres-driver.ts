@@ -7,6 +7,7 @@ import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady } from './backend.js'
 import { type Exchange, statementsIn } from './conversation.js'
 import type { Database } from './database.js'
+import { absentDatabaseIn } from './database-name.js'
 import { changesStorage, readsXids } from './features.js'
 import { fingerprintSessions } from './fingerprint.js'
 import { OWN_SCHEMA } from './instrumentation.js'
@@ -14,7 +15,7 @@ import type { DatabaseObserver } from './observer.js'
 import { realTimeout } from './real-timers.js'
 import { isInstrumentedBlock } from './rewrite.js'
 import { PostgresSession } from './session.js'
-import { statementResultOf } from './statement-result.js'
+import { statementResultsOf } from './statement-result.js'
 import { beginsTransaction, controlsTransaction } from './statements.js'
 import { type DriverProgress, PostgresStepLog, type StepMemo } from './step-log.js'
 import { findWaits, WAIT_FAILURES } from './waits.js'
@@ -169,6 +170,8 @@ export class PostgresDriver implements ServerDriver {
       this.sessions.set(connection, new PostgresSession(connection, opening, pooled, database))
     }
     const session = this.sessions.get(connection)!
+    const absent = log.recorded === undefined ? absentDatabaseIn(frames, session.opening) : undefined
+    if (absent !== undefined) log.assumptions.add(ASSUMPTIONS.absentDatabase(absent))
     const query = frames.find(({ type }) => type === 'Q')
     log.isDivisible = log.recorded?.isDivisible ?? (!query || statements.length < 2 || (await this.parses(query)))
     // A statement that was prepared earlier is not among `statements`.
@@ -238,8 +241,7 @@ export class PostgresDriver implements ServerDriver {
     log.mayCommit = !session.isInBlock
     const noteReply = (exchange: Exchange, frames: readonly Frame[]): void => {
       log.mayCommit ||= exchange.statement === undefined || controlsTransaction(exchange.statement)
-      const result = recorded === undefined ? statementResultOf(exchange, frames) : undefined
-      if (result !== undefined) log.results.push(result)
+      if (recorded === undefined) log.results.push(...statementResultsOf(exchange, frames))
     }
     const reply = await session.advance({ mayBlock, recorded, report, assume, noteReply }, WAIT_FAILURES[kind])
     if (session.blocked !== undefined) {

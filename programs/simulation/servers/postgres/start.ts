@@ -100,5 +100,7 @@ export async function startPostgres(
     .map((statement) => database.schema.features.clockUseOf(statement))
     .find(Boolean)
   if (clockUse !== undefined && clock === undefined) throw missingClock(clockUse)
-  return PostgresDriver.create(`PostgreSQL ${version}`, database, observer, clock, clockUse !== undefined)
+  const driver = await PostgresDriver.create(`PostgreSQL ${version}`, database, observer, clock, clockUse !== undefined)
+  await observer.expectDistinctColumns()
+  return driver
 }

@@ -1,9 +1,10 @@
 /** Classifies the replies to statements, so that a check can report one that never succeeds. */
 import type { StatementResult } from '../../../../kernel/index.js'
-import { statementIdOf } from '../statement-id.js'
+import { creationIdOf, statementIdOf } from '../statement-id.js'
 import type { Exchange } from './conversation.js'
 import { abbreviate } from './features.js'
 import { commandTagOf, showOutcome, showStatement } from './replies.js'
+import { splitQuery } from './statements.js'
 import { type Frame, readErrorFields } from './wire.js'
 
 const TEXT_WIDTH_MAX = 100
@@ -17,25 +18,50 @@ const PROGRAMMING_ERROR = /^(08|0A|21|22|24|25|26|2D|34|3B|3D|3F|42|54|23502)/
 /** Programs expect these of class 42: a missing privilege, and an object that already exists. */
 const EXPECTED_ERROR = /^42(501|701|710|723|P04|P06|P07)$/
 
-/** Returns `undefined` if the reply says nothing about a statement. */
-export function statementResultOf(exchange: Exchange, frames: readonly Frame[]): StatementResult | undefined {
+const NAME = String.raw`(?:"[^"]+"|[\p{L}_][\p{L}\d_$]*)`
+const CREATION = new RegExp(
+  String.raw`\bcreate\s+(?:or\s+replace\s+|unlogged\s+|materialized\s+)?(?:table|view|sequence)\s+(?:if\s+not\s+exists\s+)?(${NAME}(?:\.${NAME})?)`,
+  'iu',
+)
+const MISSING_RELATION = /^(?:relation|table|view|materialized view|sequence) "(.*)" does not exist$/
+
+const relationIdOf = (name: string): string => creationIdOf(name.replace(/^public\./, ''))
+
+function creationsOf(sql: string): StatementResult[] {
+  const name = splitQuery(sql)[0]?.code.startsWith('create') ? CREATION.exec(sql)?.[1] : undefined
+  if (name === undefined) return []
+  return [{ id: relationIdOf(name.replace(/"([^"]+)"|[A-Z]/g, (letter, quoted) => quoted ?? letter.toLowerCase())) }]
+}
+
+/** A write to a missing table is lost, even if the table is created later. */
+function probedRelationOf(sql: string, message: string): string | undefined {
+  const isProbe = splitQuery(sql).every(({ code }) => /^(select|table|drop)\b/.test(code))
+  return isProbe ? MISSING_RELATION.exec(message)?.[1] : undefined
+}
+
+/** Empty if the reply says nothing about a statement. */
+export function statementResultsOf(exchange: Exchange, frames: readonly Frame[]): StatementResult[] {
   const { statement, parsedSql, shown, isAutocommit } = exchange
   const error = frames.find(({ type }) => type === 'E')
   const sql = isAutocommit ? 'commit' : (parsedSql ?? statement?.sql)
-  if (sql === undefined) return undefined
+  if (sql === undefined) return []
   const id = statementIdOf(sql.trim().replace(/'(?:[^']|'')*'|(?<![\w$])\d+/g, '?'))
   if (error === undefined) {
     const hasRun = (statement !== undefined || isAutocommit) && commandTagOf(frames) !== 'ROLLBACK'
-    return hasRun ? { id } : undefined
+    return hasRun ? [{ id }, ...creationsOf(sql)] : []
   }
-  const { C: state = '' } = readErrorFields(error)
-  if (state === IN_FAILED_TRANSACTION) return undefined
-  return {
-    id,
-    text: abbreviate((parsedSql === undefined && shown) || showStatement(sql), TEXT_WIDTH_MAX),
-    error: {
-      message: showOutcome(frames)!,
-      isProgrammingError: PROGRAMMING_ERROR.test(state) && !EXPECTED_ERROR.test(state),
+  const { C: state = '', M: message = '' } = readErrorFields(error)
+  if (state === IN_FAILED_TRANSACTION) return []
+  const probed = probedRelationOf(sql, message)
+  return [
+    {
+      id,
+      text: abbreviate((parsedSql === undefined && shown) || showStatement(sql), TEXT_WIDTH_MAX),
+      error: {
+        message: showOutcome(frames)!,
+        isProgrammingError: PROGRAMMING_ERROR.test(state) && !EXPECTED_ERROR.test(state),
+        ...(probed !== undefined && { creationId: relationIdOf(probed) }),
+      },
     },
-  }
+  ]
 }

@@ -1,7 +1,7 @@
 /** Classifies the replies to commands, so that a check can report one that never succeeds. */
 import type { StatementResult } from '../../../../kernel/index.js'
 import type { RespValue } from '../../guest/environment/resp.js'
-import { statementIdOf } from '../statement-id.js'
+import { creationIdOf, statementIdOf } from '../statement-id.js'
 import { isErrorReply } from './resp-link.js'
 import { digestOfScript } from './scripts.js'
 import { describeCommand, describeReply } from './text.js'
@@ -22,13 +22,24 @@ function shapeOf(name: string, words: readonly string[]): string {
   return `${name.startsWith('EVALSHA') ? first.toLowerCase() : digestOfScript(first)} ${withoutIds(key)}`
 }
 
-/** Returns `undefined` if the reply says nothing about the command. A command that blocks has no `reply`. */
-export function commandResultOf(words: readonly string[], reply: RespValue | undefined): StatementResult | undefined {
+/** The id for the consumer group that a command only inspects. */
+function probedGroupOf(name: string, [, first = '', second = '', third = '']: readonly string[]): string | undefined {
+  if (name === 'XPENDING') return creationIdOf(first, second)
+  return name === 'XINFO' ? creationIdOf(second, third) : undefined
+}
+
+/** Empty if the reply says nothing about the command. A command that blocks has no `reply`. */
+export function commandResultsOf(words: readonly string[], reply: RespValue | undefined): StatementResult[] {
   const name = words[0]!.toUpperCase()
   const id = statementIdOf(shapeOf(name, words))
-  if (reply === undefined || !isErrorReply(reply))
-    return reply?.type === '+' && reply.text === 'QUEUED' ? undefined : { id }
-  if (IGNORED_ERROR.test(reply.text!)) return undefined
+  if (reply?.type === '+' && reply.text === 'QUEUED') return []
+  if (reply === undefined || !isErrorReply(reply)) {
+    const createsGroup = name === 'XGROUP' && /^create$/i.test(words[1]!)
+    return createsGroup ? [{ id }, { id: creationIdOf(words[2]!, words[3]!) }] : [{ id }]
+  }
+  if (IGNORED_ERROR.test(reply.text!)) return []
   const isProgrammingError = (name.startsWith('EVAL') ? SCRIPT_FAILURE : COMMAND_FAILURE).test(reply.text!)
-  return { id, text: describeCommand(words), error: { message: describeReply(reply), isProgrammingError } }
+  const creationId = reply.text!.startsWith('NOGROUP') ? probedGroupOf(name, words) : undefined
+  const error = { message: describeReply(reply), isProgrammingError, ...(creationId !== undefined && { creationId }) }
+  return [{ id, text: describeCommand(words), error }]
 }

@@ -3,7 +3,7 @@ import type { StatementResult } from '../../../../kernel/index.js'
 import type { RespValue } from '../../guest/environment/resp.js'
 import { missingClock } from '../clock.js'
 import type { ServerActivity, ServerOutput } from '../driver.js'
-import { commandResultOf } from './command-result.js'
+import { commandResultsOf } from './command-result.js'
 import { assumptionOf, dependsOnClock, observesTime } from './command-rules.js'
 import { DeadlineWrites } from './deadline-order.js'
 
@@ -31,8 +31,7 @@ export class StepRecord {
   ) {}
 
   noteReply(words: readonly string[], reply: RespValue | undefined): void {
-    const result = commandResultOf(words, reply)
-    if (result !== undefined) this.results.push(result)
+    this.results.push(...commandResultsOf(words, reply))
   }
 
   /** The arguments of a command in a script are unknown. */
