@@ -1,4 +1,4 @@
-/** `watch` is skipped in the steps that cannot change its results. */
+/** When the queries of `watch` run, and which columns they may have. */
 import { expect, test } from 'vitest'
 import { postgres } from '../../../programs/simulation/index.js'
 import { type SqlScripts, scriptOutcomes, scriptSimulation } from './scripts.js'
@@ -20,4 +20,12 @@ test('a commit shows once a failed transaction has released its exclusive lock',
   const writer = ['begin', 'insert into other values (1)', 'commit and chain']
   const count = 'select (select count(*) from t) + (select count(*) from other) as n'
   expect(finalData(count, [holder, writer])).toEqual(['[{"n":1}]'])
+})
+
+test('a column in camel case is refused, unless it is quoted', () => {
+  expect(() => finalData('select count(*) as rowCount from t', [[]])).toThrow(
+    /names rowcount, .* or end it with AS "rowCount"/,
+  )
+  const quoted = `select rowCount AS "rowCount", 'otherName' as othername from (select 1 as rowCount) as one`
+  expect(finalData(quoted, [[]])).toEqual(['[{"rowCount":1,"othername":"otherName"}]'])
 })

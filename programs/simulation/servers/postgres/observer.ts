@@ -8,6 +8,7 @@ import { replyUnlessBlocked } from './locks.js'
 import { showSqlValue } from './replies.js'
 import { type DatabaseSchema, TABLES_QUERY } from './schema.js'
 import { type PostgresStatement, splitQuery } from './statements.js'
+import { columnProblemOf } from './watch-columns.js'
 import { encodeQuery } from './wire.js'
 
 const UNDEFINED_TABLE = '42P01'
@@ -76,17 +77,16 @@ export class DatabaseObserver {
     return results
   }
 
-  /** A row is a map, which would keep only the last column of each name. */
-  async expectDistinctColumns(): Promise<void> {
+  /** Refuses the columns that a property would read wrongly without noticing. */
+  async expectReadableColumns(): Promise<void> {
     for (const [i, { sql }] of this.statements.entries()) {
       const nullRow = `select watched.* from (select) as one left join (${sql}\n) as watched on false`
       const rows = await this.read(`select json_object_keys(row_to_json(t.*)) from (${nullRow}) as t;`, false)
-      const columns = rows!.map(([column]) => column)
-      const repeated = columns.find((column, at) => columns.indexOf(column) < at)
-      if (repeated !== undefined)
-        throw new ServerRefusal(
-          `the query watch.${this.queries[i]![0]} has several columns named "${repeated}", of which properties would see only the last; list the columns, and rename them with AS`,
-        )
+      const problem = columnProblemOf(
+        sql,
+        rows!.map(([column]) => column!),
+      )
+      if (problem !== undefined) throw new ServerRefusal(`the query watch.${this.queries[i]![0]} ${problem}`)
     }
   }
 

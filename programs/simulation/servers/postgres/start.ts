@@ -101,6 +101,6 @@ export async function startPostgres(
     .find(Boolean)
   if (clockUse !== undefined && clock === undefined) throw missingClock(clockUse)
   const driver = await PostgresDriver.create(`PostgreSQL ${version}`, database, observer, clock, clockUse !== undefined)
-  await observer.expectDistinctColumns()
+  await observer.expectReadableColumns()
   return driver
 }
