@@ -1,5 +1,7 @@
 /** When the queries of `watch` run, and which columns they may have. */
 import { expect, test } from 'vitest'
+import { exhaust } from '../../../api/index.js'
+import { suite } from '../../../index.js'
 import { postgres } from '../../../programs/simulation/index.js'
 import { type SqlScripts, scriptOutcomes, scriptSimulation } from './scripts.js'
 
@@ -27,5 +29,19 @@ test('a column in camel case is refused, unless it is quoted', () => {
     /names rowcount, .* or end it with AS "rowCount"/,
   )
   const quoted = `select rowCount AS "rowCount", 'otherName' as othername from (select 1 as rowCount) as one`
-  expect(finalData(quoted, [[]])).toEqual(['[{"rowCount":1,"othername":"otherName"}]'])
+  expect(finalData(quoted, [[]]).map((text) => JSON.parse(text))).toEqual([[{ rowCount: 1, othername: 'otherName' }]])
+})
+
+test('a rounded decimal gets a note that names its query', async () => {
+  const watch = {
+    exact: 'select id / 4.0 as n from t',
+    tiny: 'select id + 1e-18 as n from t',
+    initial: 'select 1 + 1e-18 as n',
+  }
+  const protocol = scriptSimulation(postgres({ setup: SETUP, watch }), {
+    config: { scripts: [['insert into t default values']] },
+  })
+  const { warnings = [] } = await exhaust(suite(protocol as never, []), { workers: 1 })
+  const queries = warnings.flatMap(({ message }) => /watch\.(\w+) rounded/.exec(message)?.[1] ?? [])
+  expect(queries.sort()).toEqual(['initial', 'tiny'])
 })

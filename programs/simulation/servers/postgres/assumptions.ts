@@ -20,6 +20,8 @@ export const ASSUMPTIONS = {
     'interleaves the statements of a function that the program creates only after a moment with no open transaction',
   newTypes:
     "left the types that the program created out of a driver's list of types, so their values, even arrays, arrive as text; to avoid that, create them in setup",
+  rounded: (query: string) =>
+    `gave properties a decimal of watch.${query} rounded to a JavaScript number, so different values may look equal; to be exact, compare or add them in the query, or select them as text`,
   undivided: (routine: string) =>
     `ran ${routine} without interruption, so races before and between its statements were not explored. Only bodies in PL/pgSQL, and quoted bodies in SQL, are interleaved`,
   longRoutine: (routine: string, limit: number) =>

@@ -1,6 +1,7 @@
 /** Reads the committed state of the database: the results of `watch`, the rows for traces, and all contents. */
 import type { Json } from '../../../../kernel/index.js'
 import { type ServerContents, ServerRefusal } from '../driver.js'
+import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady, resultRowsOf, SqlError, type TextRow } from './backend.js'
 import type { Database } from './database.js'
 import { OWN_SCHEMA } from './instrumentation.js'
@@ -9,6 +10,7 @@ import { showSqlValue } from './replies.js'
 import { type DatabaseSchema, TABLES_QUERY } from './schema.js'
 import { type PostgresStatement, splitQuery } from './statements.js'
 import { columnProblemOf } from './watch-columns.js'
+import { parseWatchedRows } from './watch-values.js'
 import { encodeQuery } from './wire.js'
 
 const UNDEFINED_TABLE = '42P01'
@@ -21,14 +23,6 @@ export interface DatabaseDump {
   /** The advisory locks, by the process that holds them. */
   readonly locks: ReadonlyMap<number, string>
 }
-
-/** An integer that a double cannot hold stays exact as text. */
-const parseJson = (text: string): Json =>
-  JSON.parse(
-    text.replace(/"(?:[^"\\]|\\.)*"|-?[\d.]+(?:e[+-]?\d+)?/gi, (token) =>
-      /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token,
-    ),
-  )
 
 export class DatabaseObserver {
   private readonly queries: readonly (readonly [name: string, sql: string])[]
@@ -63,7 +57,7 @@ export class DatabaseObserver {
   }
 
   /** Resolves with the queries that no exclusive lock keeps from running. */
-  async watch(mayBlock: boolean): Promise<Record<string, Json>> {
+  async watch(mayBlock: boolean, assumptions: Set<string>): Promise<Record<string, Json>> {
     const results: Record<string, Json> = {}
     for (const [name, sql] of this.queries) {
       const rows = await this.read(sql, mayBlock).catch((error) => {
@@ -72,7 +66,10 @@ export class DatabaseObserver {
           error.fields.C === UNDEFINED_TABLE ? '. A watched table must exist from the start, so create it in setup' : ''
         throw new ServerRefusal(`the query watch.${name} fails: ${error.message}${advice}`)
       })
-      if (rows !== undefined) results[name] = parseJson(rows[0]![0]!)
+      if (rows === undefined) continue
+      const parsed = parseWatchedRows(rows[0]![0]!)
+      results[name] = parsed.rows
+      if (parsed.isRounded) assumptions.add(ASSUMPTIONS.rounded(name))
     }
     return results
   }

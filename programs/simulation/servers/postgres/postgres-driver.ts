@@ -286,7 +286,7 @@ export class PostgresDriver implements ServerDriver {
     const sessions = this.sorted()
     const isOpen = sessions.some((each) => each.isOpen)
     const keepsData = log.isLocal || (!log.mayCommit && !progress.isWatchStale && this.observer.followsCommits)
-    const data = keepsData ? undefined : await this.observer.watch(isOpen)
+    const data = keepsData ? undefined : await this.observer.watch(isOpen, assumptions)
     if (data !== undefined) progress.isWatchStale = Object.keys(data).length < this.observer.queryCount
     if (data !== undefined && progress.isWatchStale) assumptions.add(ASSUMPTIONS.locked)
     const settled = isOpen ? undefined : await this.settle(log, sessions, origin)
