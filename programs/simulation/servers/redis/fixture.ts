@@ -6,8 +6,9 @@ import { observesTime } from './command-rules.js'
 import { isErrorReply } from './resp-link.js'
 import type { RedisSession } from './session.js'
 import type { SessionPool } from './session-pool.js'
-import { describeCommand, fromLatin1, toLatin1 } from './text.js'
+import { describeCommand, toLatin1 } from './text.js'
 import type { Translation, TranslationContext } from './translation.js'
+import { watchedReplyOf } from './watch-replies.js'
 
 /** The options of `redis`, with each command as a list of words. */
 export type RedisSpec = {
@@ -17,17 +18,6 @@ export type RedisSpec = {
 }
 
 type Run = (session: RedisSession, command: Translation) => Promise<string | undefined>
-
-function jsonOf({ type, text, items }: RespValue): Json {
-  if (items === undefined) {
-    if (text === null) return null
-    return (type === ':' || type === ',') && Number.isFinite(Number(text)) ? Number(text) : fromLatin1(text)
-  }
-  const values = items.map(jsonOf)
-  return type === '%'
-    ? Object.fromEntries(values.flatMap((key, i) => (i % 2 === 0 ? [[key, values[i + 1]]] : [])))
-    : values
-}
 
 function expectSuccess(option: string, { original }: Translation, reply: string | undefined): RespValue {
   const value = reply === undefined ? undefined : parseResp(reply)
@@ -75,7 +65,7 @@ export class Fixture {
       const isReadOnly = this.context.commands.get(command.name)?.isReadOnly || command.name === 'XINFO'
       if (!isReadOnly || command.name.startsWith('EVAL'))
         throw new ServerRefusal(`expected watch.${name} to be a command that only reads keys, got ${command.name}`)
-      data.push([name, jsonOf(expectSuccess(`watch.${name}`, command, await this.reader.run(command)))])
+      data.push([name, watchedReplyOf(expectSuccess(`watch.${name}`, command, await this.reader.run(command)))])
     }
     return Object.fromEntries(data)
   }
