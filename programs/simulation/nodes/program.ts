@@ -132,7 +132,7 @@ export class LoadedProgram {
     diagnostics.warn(makeWarning(code, message(), this.location))
   }
 
-  /** Takes the first segment of a connection, and notes if its server has been reached in another way before. */
+  /** Adds a note if a new connection uses another address or database name than earlier ones to the same server. */
   noteAddress(segment: WireSegment, context: NodeContext): void {
     const addresses = this.addressesOfSystem.get(context.nodes) ?? new ServerAddresses()
     this.addressesOfSystem.set(context.nodes, addresses)

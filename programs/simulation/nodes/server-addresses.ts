@@ -6,7 +6,7 @@ export class ServerAddresses {
   /** The first value that was seen for each note. */
   private readonly firstValues = new Map<string, string>()
 
-  /** Takes the first segment of a connection, and returns the notes that it gives rise to. */
+  /** Records the address and database of a new connection. Returns a note for each that differs from the server's first. */
   add({ to, address = '', opening = '' }: WireSegment, protocol: ServerEndpoint['protocol']): string[] {
     const uses: [note: string, value: string][] = [
       [

@@ -42,7 +42,7 @@ export class ServerThread {
     spec: ServerSpec,
     private readonly id: string,
   ) {
-    // Each worker has a server, which leaves less memory for garbage.
+    // Each worker adds a server's memory to its own heap, so collect garbage sooner.
     limitHeapGrowth()
     const { port1, port2 } = new MessageChannel()
     const workerData: ServerThreadData = { spec, port: port2, signal: this.signal }

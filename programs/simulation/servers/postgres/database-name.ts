@@ -1,4 +1,4 @@
-/** Notices a program that looks for its database in the catalogue, where the one database has another name. */
+/** Detects catalogue lookups by the client's database name. They find nothing, because the real database has a fixed name. */
 import { statementsIn } from './conversation.js'
 import { DATABASE_NAME } from './database.js'
 import { decodeStartup, type Frame, readBind } from './wire.js'

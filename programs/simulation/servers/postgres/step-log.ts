@@ -1,4 +1,4 @@
-/** What the PostgreSQL driver records about one step. */
+/** Per-step records of the PostgreSQL driver, and the state that a replay restores from them. */
 import type { StatementResult } from '../../../../kernel/index.js'
 import type { ServerActivity, ServerOutput } from '../driver.js'
 import type { Pause } from './conversation.js'
