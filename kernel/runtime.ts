@@ -36,7 +36,7 @@ export interface ServerTraffic {
 
 /** How one execution of a statement on a real server ended. */
 export interface StatementResult {
-  /** Equal for statements that differ only in their values. */
+  /** An error is dropped once a result with the same id has none. No success has the id of a programming error. */
   readonly id: string
   /** Present with `error`. */
   readonly text?: string
@@ -44,6 +44,8 @@ export interface StatementResult {
     readonly message: string
     /** Whether the server blames the statement, and not the data or another client. */
     readonly isProgrammingError: boolean
+    /** For a programming error that may depend on the state: the id of a success with the same text and values. */
+    readonly successId?: string
     /** If the statement may be a test for a missing object: the id of the results that create that object. */
     readonly creationId?: string
   }

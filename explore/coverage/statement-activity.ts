@@ -9,7 +9,7 @@ export interface FailedStatement extends Required<StatementResult> {
 export interface StatementActivity {
   /** The ids of the statements that succeeded, each after the name of its server. */
   readonly succeeded: readonly string[]
-  /** One error for each statement that never succeeded. */
+  /** One error for each id that never succeeded. */
   readonly failed: readonly FailedStatement[]
   /** The servers whose committed contents differed from those after `setup`. */
   readonly changed: readonly string[]
@@ -17,9 +17,7 @@ export interface StatementActivity {
 
 export const statementKey = (server: string, id: string): string => `${server} ${id}`
 
-/** Programming errors come first, because they decide the severity. */
-const rankOf = ({ text, error }: FailedStatement): string =>
-  JSON.stringify([!error.isProgrammingError, text, error.message, error.creationId])
+const rankOf = ({ text, error }: FailedStatement): string => JSON.stringify([text, error.message, error.creationId])
 
 export function mergeStatementActivities(all: readonly StatementActivity[]): StatementActivity {
   const succeeded = new Set(all.flatMap((each) => each.succeeded))

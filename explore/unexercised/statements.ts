@@ -1,4 +1,4 @@
-/** Finds the statements that failed whenever a real server ran them. The program may catch and drop such errors. */
+/** Reports programming errors at real servers, and statements that they always rejected. The program may catch and drop such errors. */
 import type { Cluster } from '../../kernel/system/index.js'
 import { type FailedStatement, statementKey } from '../coverage/statement-activity.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
@@ -21,19 +21,24 @@ export function unexercisedStatements({ nodes, protocol }: Cluster, observations
     const subject = namesText('server', 'servers', servers)
     return [entry([], true, `${subject} ran no statement ${scope}; check the host to which the program connects`)]
   }
-  const failures = (group: readonly FailedStatement[], isVacuous: boolean, subject: string): Unexercised[] =>
-    group.length === 0 ? [] : [entry(group.map(nameOf), isVacuous, `${subject}: ${quote(group)}`)]
-  const subjectOf = ({ length }: readonly FailedStatement[]) =>
-    `${length === 1 ? 'a statement' : `${length} statements`} did not succeed ${scope}`
-  const isProbe = ({ server, error: { creationId } }: FailedStatement) =>
-    creationId !== undefined && succeeded.includes(statementKey(server, creationId))
-  const faulty = failed.filter((failure) => failure.error.isProgrammingError && !isProbe(failure))
-  // A rejection, such as by a constraint, may be what the workload tests, unless it leaves nothing to check.
-  const rejected = failed.filter((failure) => !faulty.includes(failure))
+  const failures = (group: readonly FailedStatement[], isVacuous: boolean, predicate: string): Unexercised[] => {
+    const subject = group.length === 1 ? 'a statement' : `${group.length} statements`
+    return group.length === 0 ? [] : [entry(group.map(nameOf), isVacuous, `${subject} ${predicate}: ${quote(group)}`)]
+  }
+  const successes = new Set(succeeded)
+  const kindOf = ({ server, error }: FailedStatement) => {
+    const hasSucceeded = (id: string | undefined) => id !== undefined && successes.has(statementKey(server, id))
+    if (hasSucceeded(error.successId)) return 'intermittent'
+    return error.isProgrammingError && !hasSucceeded(error.creationId) ? 'faulty' : 'rejected'
+  }
+  const ofKind = (kind: ReturnType<typeof kindOf>) => failed.filter((failure) => kindOf(failure) === kind)
+  // Such errors may be what the workload tests, unless they leave nothing to check.
   const isUnchanged = changed.length === 0
+  const unchanged = isUnchanged ? ', and no data changed' : ''
   return [
-    ...failures(faulty, true, subjectOf(faulty)),
-    ...failures(rejected, isUnchanged, `${subjectOf(rejected)}${isUnchanged ? ', and no data changed' : ''}`),
+    ...failures(ofKind('faulty'), true, 'failed with a programming error'),
+    ...failures(ofKind('rejected'), isUnchanged, `did not succeed ${scope}${unchanged}`),
+    ...failures(ofKind('intermittent'), isUnchanged, `failed in some states and succeeded in others${unchanged}`),
   ]
 }
 

@@ -83,7 +83,7 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   readonly sharedModules?: boolean
   /**
    * Turns off a property that is checked by default. With `programmingErrors: false`, a `TypeError` or `ReferenceError`
-   * that the engine raises in a method only rejects the call, and a statement that always fails on a real server only
+   * that the engine raises in a method only rejects the call, and a statement that fails on a real server only
    * gets a warning.
    */
   readonly checks?: { readonly hangs?: boolean; readonly uncaught?: boolean; readonly programmingErrors?: boolean }

@@ -1,4 +1,4 @@
-/** Programs that catch and drop the errors of statements which never succeed. */
+/** Programs that catch and drop the errors of their statements. */
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import type { AnyView } from '../../kernel/index.js'
@@ -10,7 +10,12 @@ import { scripted, simulate } from './redis-scripts.js'
 const db = postgres({
   setup: `create table t (id int primary key, name text not null default '');
           create table later (id int unique deferrable initially deferred);
-          insert into t values (1); insert into later values (1)`,
+          insert into t values (1); insert into later values (1);
+          create sequence s start 2;
+          create function audit() returns trigger language plpgsql as 'begin insert into nosuch values (1); end';
+          create table audited (id int);
+          create trigger audit after update on audited for each row execute function audit();
+          create constraint trigger late after delete on audited initially deferred for each row execute function audit()`,
   watch: { t: 'select id from t' },
 })
 const bounded = always<AnyView>('few events', ({ history }) => history.length < 10)
@@ -38,7 +43,7 @@ describe('PostgreSQL', () => {
     expect(verdict).toBe('unknown')
     for (const { reason } of properties)
       expect(reason).toMatch(
-        /^vacuous: a statement did not succeed .*db answered "insert into nosuch values \(1\)" with error 42P01: relation "nosuch" does not exist/,
+        /^vacuous: a statement failed with a programming error: db answered "insert into nosuch values \(1\)" with error 42P01: relation "nosuch" does not exist/,
       )
   })
 
@@ -60,7 +65,27 @@ describe('PostgreSQL', () => {
     ['a rejection beside a write', [['delete from later', 'insert into t values (1)']], /^valid: .*23505/],
     ['nothing if it succeeds with other values', [['insert into t values (1)', INSERT]], /^valid$/],
     ['nothing if it succeeds in another order', [[INSERT], [INSERT]], /^valid$/],
-    ['nothing if it succeeds after a migration', [['table u', 'create table u ()', 'table u']], /^valid$/],
+    ['a success after a migration', [['table u', 'create table u ()', 'table u']], /^valid: .*in some states.*42P01/],
+    [
+      'a name in a literal',
+      [["insert into t values (nextval('s'))", "insert into t values (nextval('nosuch'))"]],
+      /^unknown: .*nosuch.*42P01/,
+    ],
+    [
+      'a wrong value beside a right one',
+      [['2', 'undefined'].map((value) => ['update t set id = $1', value])],
+      /^unknown: .*22P02/,
+    ],
+    [
+      'a faulty trigger of a statement that succeeds when it matches no row',
+      [['update audited set id = 2', 'insert into audited values (1)', 'update audited set id = 2']],
+      /^unknown: .*update audited.*42P01/,
+    ],
+    [
+      'a faulty trigger of one commit',
+      [['insert into audited values (1)', 'delete from audited']],
+      /^unknown: .*"commit" with error 42P01/,
+    ],
     ['a test for a table that it then creates', [['select 1 from u', 'create table public."u" ()']], /^valid: .*42P01/],
     ['a read of a table with another case', [['create table Up ()', 'table "Up"']], /^unknown: .*42P01/],
     ['a write before its table exists', [['insert into u default values', 'create table u ()']], /^unknown: .*42P01/],
@@ -72,7 +97,7 @@ describe('PostgreSQL', () => {
   test('follows its own advice', async () => {
     expect(await resultOf(misspelt)).toContain('set checks: { programmingErrors: false }')
     const allowed = sqlSuite([['table nosuch']], { checks: { programmingErrors: false } })
-    expect(await resultOf(allowed)).toMatch(/^valid: a statement did not succeed.*does not exist$/)
+    expect(await resultOf(allowed)).toMatch(/^valid: a statement failed.*does not exist$/)
   })
 
   test('sees a statement that postgres.js prepares before it runs it', async () => {
@@ -82,6 +107,7 @@ describe('PostgreSQL', () => {
 })
 
 describe('Redis', () => {
+  const BRANCH = "EVAL|if redis.call('get', 'a') then redis.call('sett', 'a', 2) end|0"
   const roles = { cache: redis({ setup: ['SET name text', 'XGROUP CREATE events workers $ MKSTREAM'] }) }
 
   test.each<[string, string[], RegExp]>([
@@ -94,6 +120,10 @@ describe('Redis', () => {
     ['an error inside a transaction', ['MULTI', 'SET|a|1', 'INCR|name', 'EXEC'], /^unknown: .*"INCR name"/],
     ['an error when it is queued', ['MULTI', 'SET|a', 'EXEC'], /^unknown: a statement .*wrong number/],
     ['a script that fails', ['SET|a|1', "EVAL|return redis.call('incr', 'name')|0"], /^unknown: .*not an integer/],
+    ['a wrong value beside a right one', ['INCRBY|a|1', 'INCRBY|a|NaN'], /^unknown: .*"INCRBY a NaN"/],
+    ['a wrong key beside a right one', ['SET|k2|x', 'LPUSH|k1|1', 'LPUSH|k2|1'], /^unknown: .*"LPUSH k2 1"/],
+    ['a command that succeeds later', ['LPUSH|name|1', 'DEL|name', 'LPUSH|name|1'], /^valid: .*in some states/],
+    ['a script with a faulty branch', [BRANCH, 'SET|a|1', BRANCH], /^unknown: .*EVAL/],
     ['a script that rejects', ['SET|a|1', "EVAL|return redis.error_reply('ERR full')|0"], /^valid: .*ERR full/],
     ['a rejection of the only write', ['XGROUP|CREATE|events|workers|$'], /^unknown: .*no data changed.*BUSYGROUP/],
     ['a test for a group that it then creates', ['XPENDING|events|g', 'XGROUP|CREATE|events|g|0'], /^valid: .*NOGROUP/],

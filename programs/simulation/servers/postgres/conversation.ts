@@ -34,6 +34,8 @@ export interface Exchange {
   /** The statement for traces; absent if it executes none. */
   readonly shown?: string | undefined
   readonly statement?: PostgresStatement | undefined
+  /** The parameters of `statement`. */
+  readonly values?: readonly (Buffer | null)[]
   /** The SQL that it parses, if that is not `statement`: one that is only prepared, or several with a syntax error. */
   readonly parsedSql?: string | undefined
   /** Set for the commit of an implicit transaction. */
@@ -222,7 +224,7 @@ export class Conversation {
     }
     const filled = () => statement.sql.replace(/\$(\d+)/g, (_, number) => `'${values[number - 1]}'`)
     this.state.beforeStatement(statement, filled)
-    const frames = yield* this.send({ ...exchange, statement, shown: showStatement(statement.sql, values) })
+    const frames = yield* this.send({ ...exchange, statement, values, shown: showStatement(statement.sql, values) })
     this.state.afterStatement(
       statement,
       () =>

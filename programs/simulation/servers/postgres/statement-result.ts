@@ -1,6 +1,6 @@
 /** Classifies the replies to statements, so that a check can report one that never succeeds. */
 import type { StatementResult } from '../../../../kernel/index.js'
-import { creationIdOf, statementIdOf } from '../statement-id.js'
+import { creationIdOf, failureResultOf, statementIdOf } from '../statement-id.js'
 import type { Exchange } from './conversation.js'
 import { abbreviate } from './features.js'
 import { commandTagOf, showOutcome, showStatement } from './replies.js'
@@ -17,6 +17,7 @@ const IN_FAILED_TRANSACTION = '25P02'
 const PROGRAMMING_ERROR = /^(08|0A|21|22|24|25|26|2D|34|3B|3D|3F|42|54|23502)/
 /** Programs expect these of class 42: a missing privilege, and an object that already exists. */
 const EXPECTED_ERROR = /^42(501|701|710|723|P04|P06|P07)$/
+const ROUTINE_CONTEXT = /^\S+ function /m
 
 const NAME = String.raw`(?:"[^"]+"|[\p{L}_][\p{L}\d_$]*)`
 const CREATION = new RegExp(
@@ -41,27 +42,31 @@ function probedRelationOf(sql: string, message: string): string | undefined {
 
 /** Empty if the reply says nothing about a statement. */
 export function statementResultsOf(exchange: Exchange, frames: readonly Frame[]): StatementResult[] {
-  const { statement, parsedSql, shown, isAutocommit } = exchange
+  const { statement, parsedSql, shown, isAutocommit, values = [] } = exchange
   const error = frames.find(({ type }) => type === 'E')
   const sql = isAutocommit ? 'commit' : (parsedSql ?? statement?.sql)
   if (sql === undefined) return []
-  const id = statementIdOf(sql.trim().replace(/'(?:[^']|'')*'|(?<![\w$])\d+/g, '?'))
+  const shapeId = statementIdOf('shape', sql.trim().replace(/'(?:[^']|'')*'|(?<![\w$])\d+/g, '?'))
+  const exactIdOf = (bound: typeof values) =>
+    statementIdOf(sql.trim(), ...bound.map((each) => each?.toString('latin1')))
   if (error === undefined) {
-    const hasRun = (statement !== undefined || isAutocommit) && commandTagOf(frames) !== 'ROLLBACK'
-    return hasRun ? [{ id }, ...creationsOf(sql)] : []
+    if ((statement === undefined && !isAutocommit) || commandTagOf(frames) === 'ROLLBACK') return []
+    // A statement that is only prepared fails before it has values.
+    const ids = new Set([shapeId, exactIdOf([]), exactIdOf(values)])
+    return [...Array.from(ids, (id) => ({ id })), ...creationsOf(sql)]
   }
-  const { C: state = '', M: message = '' } = readErrorFields(error)
+  const { C: state = '', M: message = '', W: context = '' } = readErrorFields(error)
   if (state === IN_FAILED_TRANSACTION) return []
   const probed = probedRelationOf(sql, message)
   return [
-    {
-      id,
+    failureResultOf({
+      shapeId,
+      exactId: exactIdOf(values),
       text: abbreviate((parsedSql === undefined && shown) || showStatement(sql), TEXT_WIDTH_MAX),
-      error: {
-        message: showOutcome(frames)!,
-        isProgrammingError: PROGRAMMING_ERROR.test(state) && !EXPECTED_ERROR.test(state),
-        ...(probed !== undefined && { creationId: relationIdOf(probed) }),
-      },
-    },
+      message: showOutcome(frames)!,
+      isProgrammingError: PROGRAMMING_ERROR.test(state) && !EXPECTED_ERROR.test(state),
+      isInRoutine: ROUTINE_CONTEXT.test(context),
+      creationId: probed === undefined ? undefined : relationIdOf(probed),
+    }),
   ]
 }

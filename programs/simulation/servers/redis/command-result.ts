@@ -1,7 +1,7 @@
 /** Classifies the replies to commands, so that a check can report one that never succeeds. */
 import type { StatementResult } from '../../../../kernel/index.js'
 import type { RespValue } from '../../guest/environment/resp.js'
-import { creationIdOf, statementIdOf } from '../statement-id.js'
+import { creationIdOf, failureResultOf, statementIdOf } from '../statement-id.js'
 import { isErrorReply } from './resp-link.js'
 import { digestOfScript } from './scripts.js'
 import { describeCommand, describeReply } from './text.js'
@@ -31,15 +31,24 @@ function probedGroupOf(name: string, [, first = '', second = '', third = '']: re
 /** Empty if the reply says nothing about the command. A command that blocks has no `reply`. */
 export function commandResultsOf(words: readonly string[], reply: RespValue | undefined): StatementResult[] {
   const name = words[0]!.toUpperCase()
-  const id = statementIdOf(shapeOf(name, words))
+  const shapeId = statementIdOf('shape', shapeOf(name, words))
+  const exactId = statementIdOf(words)
   if (reply?.type === '+' && reply.text === 'QUEUED') return []
   if (reply === undefined || !isErrorReply(reply)) {
     const createsGroup = name === 'XGROUP' && /^create$/i.test(words[1]!)
-    return createsGroup ? [{ id }, { id: creationIdOf(words[2]!, words[3]!) }] : [{ id }]
+    return [shapeId, exactId, ...(createsGroup ? [creationIdOf(words[2]!, words[3]!)] : [])].map((id) => ({ id }))
   }
   if (IGNORED_ERROR.test(reply.text!)) return []
-  const isProgrammingError = (name.startsWith('EVAL') ? SCRIPT_FAILURE : COMMAND_FAILURE).test(reply.text!)
-  const creationId = reply.text!.startsWith('NOGROUP') ? probedGroupOf(name, words) : undefined
-  const error = { message: describeReply(reply), isProgrammingError, ...(creationId !== undefined && { creationId }) }
-  return [{ id, text: describeCommand(words), error }]
+  const isScript = name.startsWith('EVAL')
+  return [
+    failureResultOf({
+      shapeId,
+      exactId,
+      text: describeCommand(words),
+      message: describeReply(reply),
+      isProgrammingError: (isScript ? SCRIPT_FAILURE : COMMAND_FAILURE).test(reply.text!),
+      isInRoutine: isScript,
+      creationId: reply.text!.startsWith('NOGROUP') ? probedGroupOf(name, words) : undefined,
+    }),
+  ]
 }
