@@ -57,3 +57,15 @@ test('the code cache is written once, and replaced if it is truncated or belongs
     expect(statSync(file).size).toBeGreaterThan(size / 2)
   }
 })
+
+test('a process that changes the flags of V8 leaves the code cache as it is', async () => {
+  const env = { TMPDIR: folder() }
+  const model = "import { catalogue } from 'faultline/properties'\nexport const shipped = catalogue[0]"
+  const flag = "import { setFlagsFromString } from 'node:v8'\nsetFlagsFromString('--heap-growing-percent=50')"
+  const cwd = folderWith({ 'plain.mjs': model, 'flagged.mjs': `${flag}\n${model}` })
+  const caches = () => readdirSync(env.TMPDIR, { recursive: true }).filter((name) => name.includes('.bytecode'))
+  expect((await faultline('list flagged.mjs', { cwd, env })).code).toBe(0)
+  expect(caches()).toEqual([])
+  await faultline('list plain.mjs', { cwd, env })
+  expect(caches()).toHaveLength(1)
+})

@@ -19,8 +19,14 @@ const RUNNING_MAX = 6
 const ANSWER_TIMEOUT_MS = 600_000
 /** A driver keeps almost nothing between steps, so V8's default of 48 MB would save no collection work. */
 const YOUNG_GENERATION_MB = 6
+/**
+ * Each worker adds a server's memory to its own heap, so a longer check collects garbage sooner. A short one does not,
+ * since a change of V8's flags invalidates its code caches.
+ */
+const SHORT_CHECK_JOBS = 3_000
 
 const running = new Map<string, ServerThread>()
+let jobCount = 0
 
 /** The job may succeed if it is repeated from a reset. */
 export class TransientServerError extends SandboxError {}
@@ -42,8 +48,6 @@ export class ServerThread {
     spec: ServerSpec,
     private readonly id: string,
   ) {
-    // Each worker adds a server's memory to its own heap, so collect garbage sooner.
-    limitHeapGrowth()
     const { port1, port2 } = new MessageChannel()
     const workerData: ServerThreadData = { spec, port: port2, signal: this.signal }
     this.port = port1
@@ -67,6 +71,7 @@ export class ServerThread {
 
   /** `node` names the server in errors. */
   perform<Result>(job: ServerJob, node: string): Result {
+    if (++jobCount === SHORT_CHECK_JOBS) limitHeapGrowth()
     Atomics.store(this.signal, 0, 0)
     this.port.postMessage(job)
     if (!awaitSignal(this.signal, ANSWER_TIMEOUT_MS)) {

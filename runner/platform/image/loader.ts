@@ -2,6 +2,7 @@
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import { cachedDataVersionTag } from 'node:v8'
 import { Script } from 'node:vm'
 import { cacheFolder } from '../cache-folder.js'
 import type { Image } from './index.js'
@@ -24,11 +25,14 @@ export function loadImage(url: URL, digest: string, program: string): Image {
   // The build escapes other characters, and Latin-1 needs no decoding.
   const script = new Script(readFileSync(url, 'latin1'), { filename: url.href, cachedData: cache?.data })
   const activities = cache === undefined || script.cachedDataRejected ? [] : [...cache.activities]
+  const versionTag = cachedDataVersionTag()
   const image: Image = {
     digest,
     modules: {},
     saveCode(activity) {
       if (file === undefined || activities.includes(activity)) return
+      // After a change of V8's flags, the next process would reject the cache.
+      if (cachedDataVersionTag() !== versionTag) return
       activities.push(activity)
       writeCache(file, { digest, activities, data: script.createCachedData() })
     },
