@@ -57,6 +57,11 @@ export class LoadMeter {
     if (performance.now() / 1000 - this.#windowStart.wall >= WINDOW_SECONDS) this.#closeWindow(WINDOW_SECONDS)
   }
 
+  /** Discards the current window, for a measurement whose processes are orphaned and so count as others. */
+  skipWindow(): void {
+    this.#windowStart = this.#read()
+  }
+
   /** Returns why the figures since the start must not be recorded, if there is a reason. */
   reasonNotToRecord(): string | undefined {
     this.#closeWindow(WINDOW_SECONDS)
@@ -78,6 +83,8 @@ export function watchLoad(): void {
 }
 
 export const sampleLoad = (): void => meter?.sample()
+
+export const skipLoadWindow = (): void => meter?.skipWindow()
 
 /** Returns whether the machine was idle since `watchLoad`. If not, says so and sets exit code 3. */
 export function mayRecord(what: string): boolean {

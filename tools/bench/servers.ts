@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { cpus, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { sampleLoad, skipLoadWindow } from './load.js'
 import { COMMAND, fromRoot } from './paths.js'
 import { descendantsOf, processTable } from './processes.js'
 import { reportTable } from './results.js'
@@ -16,6 +17,8 @@ const RUN_COUNTS = [100, 1_000, 10_000]
 const RANDOM_RUNS_ONLY = ['--states', '0', '--guided', '0', '--workers', '1']
 /** A supervisor removes the server after the command has ended. */
 const CLEAN_UP_MS = 1_000
+/** Servers outlive their command and count as other load, so the load is measured in a pause after each one. */
+const PAUSE_MS = 3_100
 const RECORDED_SECONDS = 600
 
 interface MemoryUse {
@@ -71,7 +74,11 @@ async function measure(command: readonly string[], expectedCode = 0, samplesMemo
   await sleep(CLEAN_UP_MS)
   rmSync(out, { recursive: true })
   if (code !== expectedCode) throw new Error(`${command.join(' ')} ended with exit code ${code}`)
-  return { seconds, cpuSeconds: busySeconds() - busy, violationSeconds, memory }
+  const cpuSeconds = busySeconds() - busy
+  skipLoadWindow()
+  await sleep(PAUSE_MS)
+  sampleLoad()
+  return { seconds, cpuSeconds, violationSeconds, memory }
 }
 
 const onExample = (name: string, config: string): string[] => [
@@ -91,7 +98,7 @@ async function printTimes(): Promise<void> {
     rows.push([`${name} --config ${config}`, ...figures])
   }
   const about =
-    'Seconds for `examples/databases/lost-update.check.ts`, with default options. CPU time includes the servers.'
+    'Seconds for `examples/databases/lost-update.check.ts`, with default options. CPU time includes the servers. The machine was idle before and after each command.'
   const header = ['command', 'counterexample', 'end', 'CPU']
   reportTable('servers', { name: 'times', title: 'Real servers: times', about, header, rows }, true)
 }

@@ -47,7 +47,8 @@ export class Database {
 
   private constructor(
     private readonly address: PostgresAddress,
-    private readonly admin: Backend,
+    /** Connected to another database. It holds much memory, so it stays open only while each reset needs a copy. */
+    private admin: Backend | undefined,
     private readonly initialSchema: DatabaseSchema,
     readonly baseline: Baseline,
     private readonly roles: readonly string[],
@@ -78,7 +79,7 @@ export class Database {
       roles.map(([name]) => name!),
       lastTypeOid,
     )
-    await database.copyTemplate()
+    await database.copyTemplate(admin)
     return database
   }
 
@@ -133,19 +134,24 @@ export class Database {
 
   /** No session may be left. `isDamaged` if a connection may be in an unknown state. */
   async reset(isDamaged: boolean): Promise<void> {
-    if (!isDamaged && ++this.restoreCount < RESTORES_PER_COPY && (await this.baseline.restore(this.monitor))) return
+    if (!isDamaged && ++this.restoreCount < RESTORES_PER_COPY && (await this.baseline.restore(this.monitor))) {
+      this.admin?.close()
+      this.admin = undefined
+      return
+    }
+    this.admin ??= await openAdmin(this.address)
     for (const backend of [this.monitor, this.reader, ...this.spare.map((each) => each.backend)]) backend.close()
     this.spare = []
     await disconnectAll(this.admin)
     await this.admin.run(`drop database ${DATABASE_NAME}`)
-    await this.copyTemplate()
+    await this.copyTemplate(this.admin)
   }
 
-  private async copyTemplate(): Promise<void> {
+  private async copyTemplate(admin: Backend): Promise<void> {
     const oidOf = (name: string) => `(select oid from pg_database where datname = '${name}')`
-    await this.admin.run(`create database ${DATABASE_NAME} template ${TEMPLATE}`)
+    await admin.run(`create database ${DATABASE_NAME} template ${TEMPLATE}`)
     // A copy lacks the settings of ALTER DATABASE.
-    await this.admin.run(`insert into pg_db_role_setting
+    await admin.run(`insert into pg_db_role_setting
       select ${oidOf(DATABASE_NAME)}, setrole, setconfig from pg_db_role_setting where setdatabase = ${oidOf(TEMPLATE)}`)
     this.monitor = await openMonitor(this.address)
     this.gates = new PreemptionGates(this.monitor)
@@ -159,6 +165,9 @@ export class Database {
     this.restoreCount = 0
   }
 }
+
+export const openAdmin = (address: PostgresAddress): Promise<Backend> =>
+  Backend.open(address, { ...OWN_SETTINGS, database: 'template1' })
 
 /** As a replica, it fires no triggers and checks no foreign keys while it restores rows. */
 const openMonitor = (address: PostgresAddress): Promise<Backend> =>

@@ -7,7 +7,7 @@ import { missingClock } from '../clock.js'
 import type { ServerDriver } from '../driver.js'
 import type { ServerHost } from '../host.js'
 import { Backend } from './backend.js'
-import { DATABASE_NAME, Database, SUPERUSER } from './database.js'
+import { DATABASE_NAME, Database, openAdmin, SUPERUSER } from './database.js'
 import { BEFORE_SETUP } from './instrumentation.js'
 import { DatabaseObserver } from './observer.js'
 import { PostgresDriver } from './postgres-driver.js'
@@ -85,7 +85,7 @@ export async function startPostgres(
   })
   clock?.unlinkSharedMemory(Number.parseInt(readFileSync(join(folder, 'postmaster.pid'), 'utf8'), 10))
   const address = { port, password }
-  const admin = await Backend.open(address, { user: SUPERUSER, database: 'template1' })
+  const admin = await openAdmin(address)
   const version = (await admin.run('show server_version'))[0]![0]!.split(' ')[0]
   await admin.run(`alter database postgres rename to ${DATABASE_NAME}`)
   const backend = await Backend.open(address, { user: SUPERUSER, database: DATABASE_NAME })
