@@ -26,13 +26,41 @@ test.each([
     { '2024_b/migration.sql': 'b', '2023_a/up.sql': 'a', '2023_a/down.sql': 'x', '2025/c.sql': 'c', 'lock.toml': 'x' },
   ],
   ['versions', { 'R__c.sql': 'c', 'V1.1__b.sql': 'b', 'V1__a.sql': 'a', 'U1__a.sql': 'x' }],
+  ['suffixes', { '1_a.sql': 'a', '1_a_rollback.sql': 'x', '2_b-up.sql': 'b', '2_b-down.sql': 'x', '3.sql': 'c' }],
+  ['descriptions', { '1_rollback.sql': 'a', '2_slim_down.sql': 'b', 'V3__count-down.sql': 'c' }],
+  ['actions', { '1.do.a.sql': 'a', '1.undo.a.sql': 'x', '2.do.sql': 'b', '2.undo.sql': 'x', '3.do.sql': 'c' }],
+  ['directions', { 'up/1.sql': 'a', 'up/2.sql': 'b', 'up/3.sql': 'c', 'down/1.sql': 'x' }],
 ])('migrations named by %s run in order, without their reverse', (_, files) => {
   expect(migrationsOf(files)).toEqual(['a', 'b', 'c'])
+})
+
+test.each([
+  ['-- Up Migration\na;\n-- Down Migration\nx;', 'a'],
+  ['-- Down Migration\nx;\n-- Up Migration\na;', 'a'],
+  ['-- +goose Down\nx;\n-- +goose Up\na;', 'a'],
+  ['-- UP --\r\na;\r\n-- DOWN --\r\nx;', 'a'],
+  ['-- Down migration: none\na;', 'a'],
+  ['a;\n-- Down migration is not possible', 'a'],
+  ['-- migrate:up\na;\n-- down migration below\nb;\n-- migrate:down\nx;', 'a b'],
+  ['a;\n-- down to ten rows\nb;', 'a b'],
+])('the forward part of %j is %s', (text, expected) => {
+  const statements = splitQuery(migrationsOf({ '1.sql': text })[0]!)
+  expect(statements.map(({ code }) => code).join(' ')).toBe(expected)
+})
+
+test.each<Record<string, string>>([
+  { '1_a.sql': 'a', '1_rollback.sql': 'x' },
+  { 'schema.sql': 'a', 'tear_down.sql': 'x' },
+  { '1.sql': 'a;\n-- Down migration\nx;' },
+  { '1.sql': '-- Up migration: adds a\n-- Down migration: none\na;' },
+])('the ambiguous migrations %j are refused', (files) => {
+  expect(() => migrationsOf(files)).toThrow('cannot tell whether')
 })
 
 test('a path as text, and migrations in code, get the fix', () => {
   expect(() => resolveSetup('db/schema.sql')).toThrow("write new URL('db/schema.sql', import.meta.url)")
   expect(() => migrationsOf({ '1_a.sql': 'a', '2_b.js': '' })).toThrow(/2_b\.js.*setup: \{ command:/)
+  expect(() => migrationsOf({ 'V1__a.sql': 'a', 'V2__b.java': '' })).toThrow('V2__b.java')
 })
 
 test('a semicolon in a rule or an atomic body does not end the statement', () => {

@@ -1,8 +1,9 @@
 /** Resolves the option `setup` of `postgres` to a list of steps. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { ModelError } from '../../../../kernel/index.js'
+import { forwardMigrationsOf, forwardSqlOf } from './migrations.js'
 
 /** A shell command that migrates the database which `DATABASE_URL` and the `PG*` variables name. */
 export interface SetupCommand {
@@ -18,27 +19,16 @@ export type SetupStep =
   | { readonly sql: string; readonly source: string }
   | { readonly command: string; readonly cwd: string }
 
-/** The names that golang-migrate, Diesel, sqlx and Flyway give to the reverse of a migration. */
-const DOWN_FILE = /(^|[/\\._-])(down|undo|rollback)\.sql$|(^|[/\\])U\d[\d._]*__[^/\\]*$/
-/** Where dbmate, goose, sql-migrate and node-pg-migrate start the reverse inside a file. */
-const DOWN_SECTION = /^\s*--\s*(migrate:down|\+goose down|\+migrate down|down migration)\b[\s\S]*/im
+/** A migration in one of these forms cannot be run, and must not be skipped. */
+const CODE_FILE = /\.([cm]?[jt]s|go|py|rb|java|kt|cs|rs|php|exs|sh|xml|ya?ml|sql\.(gz|tmpl|j2))$/i
 /** Lines with which pg_dump guards its output for psql. */
 const PSQL_GUARD = /^\\(un)?restrict \S+\r?$/gm
 
 function readSql(path: string): SetupStep {
   const bytes = readFileSync(path)
   const text = new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
-  return { sql: text.replace(DOWN_SECTION, '').replace(PSQL_GUARD, ''), source: relative('.', path) }
-}
-
-/** Numbers compare by value, and a shorter version comes first: `V1__a`, `V1.1__b`, `V2__c`, `V10__d`. */
-function compareMigrations(a: string, b: string): number {
-  const keyOf = (name: string) =>
-    name
-      .replace(/^R__/, 'W')
-      .replace('__', ' ')
-      .replace(/\d+/g, (digits) => digits.padStart(24, '0'))
-  return keyOf(a) < keyOf(b) ? -1 : 1
+  const source = relative('.', path)
+  return { sql: forwardSqlOf(text, source).replace(PSQL_GUARD, ''), source }
 }
 
 function readMigrations(url: URL): SetupStep[] {
@@ -47,19 +37,18 @@ function readMigrations(url: URL): SetupStep[] {
   if (status === undefined)
     throw new ModelError('postgres', `expected setup to name a file or a folder, got ${path}, which does not exist`)
   const isSql = (name: string) => /\.(sql|ddl|psql|pgsql)$/i.test(name)
-  const files = status.isDirectory()
-    ? readdirSync(path, { recursive: true, encoding: 'utf8' })
-        .filter((name) => !DOWN_FILE.test(name))
-        .sort(compareMigrations)
-        .map((name) => join(path, name))
-    : [path]
-  const code = files.find((name) => /\.[cm]?[jt]s$/.test(name))
-  if (!files.some(isSql) || (code !== undefined && /[/\\]\d[^/\\]*$/.test(code)))
+  const [folder, names] = status.isDirectory()
+    ? [path, readdirSync(path, { recursive: true, encoding: 'utf8' }).sort()]
+    : [dirname(path), [basename(path)]]
+  const code = names.map((name) => join(folder, name)).filter((name) => CODE_FILE.test(name))
+  const migration = code.find((name) => /[/\\]V?\d[^/\\]*$/.test(name))
+  const files = status.isDirectory() ? forwardMigrationsOf(names.filter(isSql)) : names.filter(isSql)
+  if (files.length === 0 || migration !== undefined)
     throw new ModelError(
       'postgres',
-      `expected setup to name SQL files, got ${code ?? path}. For migrations in code, give the command that runs them: setup: { command: 'npx knex migrate:latest' }`,
+      `expected setup to name SQL files, got ${migration ?? code[0] ?? path}. For migrations in code, give the command that runs them: setup: { command: 'npx knex migrate:latest' }`,
     )
-  return files.filter(isSql).map(readSql)
+  return files.map((name) => readSql(join(folder, name)))
 }
 
 export function resolveSetup(setup: PostgresSetup | readonly PostgresSetup[]): SetupStep[] {

@@ -1,0 +1,72 @@
+/** Orders SQL migrations, and leaves out their reverses. A wrong guess would check another schema, so none is made. */
+import { basename, dirname } from 'node:path'
+import { ModelError } from '../../../../kernel/index.js'
+import { splitQuery } from './statements.js'
+
+/** A whole part of the path, as with golang-migrate, Diesel, sqlx and Postgrator, or Flyway's prefix. */
+const REVERSE_FILE = /(^|[/\\.])(down|undo|rollback|revert)[/\\.]|(^|[/\\])U\d[\d._]*__[^/\\]*$/i
+/** It may also end a description, as in `002_slim_down.sql`. */
+const REVERSE_SUFFIX = /[_-](down|undo|rollback|revert)(?=\.\w+$)/i
+const FORWARD_SUFFIX = /[._-](up|do)(?=\.\w+$)/i
+
+/** The directives of dbmate, goose and sql-migrate. */
+const DIRECTIVE = /^[ \t]*--[ \t]*(?:migrate:|\+goose |\+migrate )(up|down)\b/gim
+/** Those of node-pg-migrate, which may also be ordinary comments. */
+const HEADING = /^[ \t]*--[ \t-]*(up|down)(?:[ \t]+migration\b|(?=[ \t-]*\r?$))/gim
+
+const versionOf = (path: string): string => `${dirname(path)} ${/^V?(\d[\d._-]*)?/.exec(basename(path))![0]}`
+
+function isReverse(name: string, names: readonly string[]): boolean {
+  if (REVERSE_FILE.test(name)) return true
+  if (!REVERSE_SUFFIX.test(name)) return false
+  const others = names.filter((other) => other !== name)
+  if (others.some((other) => other.replace(FORWARD_SUFFIX, '') === name.replace(REVERSE_SUFFIX, ''))) return true
+  const hasVersion = /^V?\d/.test(basename(name))
+  if (hasVersion && others.every((other) => versionOf(other) !== versionOf(name))) return false
+  throw new ModelError(
+    'postgres',
+    `cannot tell whether ${name} in setup is a migration or the reverse of one. End the name of a reverse with .down.sql, or list the URLs of the files to run`,
+  )
+}
+
+/** Numbers compare by value, and a shorter version comes first: `V1__a`, `V1.1__b`, `V2__c`, `V10__d`. */
+function compareMigrations(a: string, b: string): number {
+  const keyOf = (name: string) =>
+    name
+      .replace(/^R__/, 'W')
+      .replace('__', ' ')
+      .replace(/\d+/g, (digits) => digits.padStart(24, '0'))
+  return keyOf(a) < keyOf(b) ? -1 : 1
+}
+
+/** `names` are the paths of SQL files, relative to their folder. */
+export const forwardMigrationsOf = (names: readonly string[]): string[] =>
+  names.filter((name) => !isReverse(name, names)).sort(compareMigrations)
+
+function sectionsOf(text: string, marker: RegExp): { readonly isReverse: boolean; readonly text: string }[] {
+  const marks = [...text.matchAll(marker)]
+  return [
+    { isReverse: false, text: text.slice(0, marks[0]?.index) },
+    ...marks.map((mark, i) => ({
+      isReverse: mark[1]!.toLowerCase() === 'down',
+      text: text.slice(mark.index, marks[i + 1]?.index),
+    })),
+  ]
+}
+
+/** Returns the text without the sections that reverse it. */
+export function forwardSqlOf(text: string, source: string): string {
+  const hasDirectives = text.search(DIRECTIVE) >= 0
+  const sections = sectionsOf(text, hasDirectives ? DIRECTIVE : HEADING)
+  const [preamble, ...marked] = sections
+  const hasSql = (section: { text: string }) => splitQuery(section.text).length > 0
+  const forward = sections.flatMap((section) => (section.isReverse ? [] : section.text)).join('')
+  if (hasDirectives || !marked.some((section) => section.isReverse && hasSql(section))) return forward
+  if (marked.some((section) => !section.isReverse && hasSql(section))) return forward
+  // A remark at the top of a file, such as "Down migration: none".
+  if (!hasSql(preamble!) && marked.every((section) => section.isReverse)) return text
+  throw new ModelError(
+    'postgres',
+    `cannot tell whether the SQL after the comment "down" in ${source} is the reverse of the migration. If it is, start it with the line -- migrate:down; otherwise reword the comment`,
+  )
+}
