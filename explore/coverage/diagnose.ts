@@ -22,6 +22,7 @@ import { runningMachineFor } from '../../kernel/machine/internal.js'
 import { perConfig } from '../../kernel/system/index.js'
 import type { Gettable } from '../../kernel/value/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { ConstantWatchDetector } from './constant-watch.js'
 import { MisspeltTextDetector } from './misspelt-text.js'
 
 type CheckedProperty = Pick<AnyProperty, 'name' | 'kind'>
@@ -45,6 +46,7 @@ class Diagnoser {
   /** Field name prefixes, such as `server.`, keyed like `FieldReads`. */
   readonly #prefixes = new Map<object, string>()
   readonly #changed = new Map<object, Set<string>>()
+  readonly #watches = new ConstantWatchDetector(this.#found)
   #scannedLocals = 0
   #scannedMessages = 0
 
@@ -112,7 +114,11 @@ class Diagnoser {
     }
     for (; this.#scannedLocals < locals.size; this.#scannedLocals++) {
       const state = locals.stateOf(this.#scannedLocals)
-      this.#noteChanges(locals.stateOf(initial[locals.nodeOf(this.#scannedLocals)]!), state)
+      const node = locals.nodeOf(this.#scannedLocals)
+      const start = locals.stateOf(initial[node]!)
+      const { role, definition } = cluster.nodes[node]!
+      this.#noteChanges(start, state)
+      if (definition.runtime?.isServer) this.#watches.add(role, start as Gettable, state as Gettable)
       if (texts.hasCandidates) texts.add(toJson(state))
     }
     while (texts.hasCandidates && this.#scannedMessages < messages.size)
@@ -148,21 +154,14 @@ class Diagnoser {
     for (const [owner, fields] of this.#guards.propertyScope(property.name).reads ?? [])
       for (const field of this.#prefixes.has(owner) ? fields : []) {
         const name = `${this.#prefixes.get(owner)}${field}`
-        const advice = this.#isServerField(name)
-          ? 'check the queries of watch, and that the writes match a row and are committed'
-          : 'look for a lost update'
-        const message = `property '${property.name}' reads ${name}, which never changed; if it should change, ${advice}`
+        if (this.#watches.checkRead(name, property.name, this.#location!)) continue
+        const message = `property '${property.name}' reads ${name}, which never changed; if it should change, look for a lost update`
         this.#found.warn(
           makeWarning('constant-field', message, location),
           `changed ${name}`,
           `violated ${property.name}`,
         )
       }
-  }
-
-  #isServerField(name: string): boolean {
-    const servers = this.system instanceof System && this.system.cluster.protocol.definition.runtime?.servers
-    return Object.keys(servers || {}).some((role) => name === `${role}.data`)
   }
 
   #lint({ cluster, locals, initial }: System, file: string): void {
