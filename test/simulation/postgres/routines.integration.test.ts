@@ -19,6 +19,9 @@ const db = postgres({
     ${plpgsql('loops()', `declare i int := 0; begin while i < 2 and ${READ(1)} = 0 loop i := i + 1; end loop; return 2 - i; end`)}
     create function get() returns int stable language sql as 'select n from t where id = 1';
     ${plpgsql('calls()', 'declare a int; begin a := get(); return a + get(); end')}
+    create function latest(t) returns int stable language sql as 'select n from t where id = 1';
+    ${plpgsql('fields()', 'declare a int; r t; begin a := (r).latest; return a + (r).latest; end')}
+    create operator @@@ (rightarg = t, function = latest);
     create function in_sql() returns int language sql as $$
       insert into seats select n from t where id = 1; -- a comment
       select n + ${READ(1)} from seats $$;
@@ -94,6 +97,7 @@ describe('another session can come', () => {
     'cases',
     'loops',
     'calls',
+    'fields',
     'in_sql',
     'cursor_loop',
     'bare_from',
@@ -136,6 +140,13 @@ test('a result names the functions and statements that it did not divide', async
   expect(notes).toContain('later races in long_loop were not explored')
   expect(notes).toContain('locked all rows of "update t set n = 1" in one step')
   expect(notes).toContain('ran a DO block without interruption')
+  expect(notes).toContain('calls latest() only through an operator')
+})
+
+test('a limit on connections is refused by name', () => {
+  const limited = scriptSimulation(postgres({ setup: 'create role app connection limit 1' }))
+  const config = { scripts: [['select 1'], ['select 2']], connection: { user: 'app' } }
+  expect(() => scriptViews(limited, config)).toThrow('a limit on connections is not supported')
 })
 
 test('a result names the statements of a function that may make several queries', async () => {

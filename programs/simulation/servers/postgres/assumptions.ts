@@ -24,6 +24,8 @@ export const ASSUMPTIONS = {
     `gave properties a decimal of watch.${query} rounded to a JavaScript number, so different values may look equal; to be exact, compare or add them in the query, or select them as text`,
   undivided: (routine: string) =>
     `ran ${routine} without interruption, so races before and between its statements were not explored. Only bodies in PL/pgSQL, and quoted bodies in SQL, are interleaved`,
+  implicitCall: (routine: string) =>
+    `does not stop before a PL/pgSQL expression that calls ${routine}() only through an operator, a cast or a domain, so races at that point were not explored`,
   longRoutine: (routine: string, limit: number) =>
     `interleaves only the first ${limit} statements that one statement runs in functions and triggers, so later races in ${routine} were not explored`,
   compound: (routine: string, text: string) =>

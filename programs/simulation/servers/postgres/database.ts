@@ -1,5 +1,5 @@
 /** The database of a simulation: its copies, Faultline's own connections to it, and the idle connections for sessions. */
-import { Backend, type PostgresAddress } from './backend.js'
+import { Backend, type PostgresAddress, SqlError } from './backend.js'
 import { Baseline } from './baseline.js'
 import { unsupported } from './features.js'
 import { PreemptionGates } from './gates.js'
@@ -12,6 +12,7 @@ export const SUPERUSER = 'postgres'
 const TEMPLATE = 'faultline_template'
 /** Each truncation leaves dead rows in the catalogs, which a new copy does not have. */
 const RESTORES_PER_COPY = 500
+const TOO_MANY_CONNECTIONS = '53300'
 const TIMEOUTS = ['lock', 'statement', 'idle_in_transaction_session']
 
 /** Overrides what `setup` may have set for the database or the role. */
@@ -94,7 +95,14 @@ export class Database {
     const key = JSON.stringify(parameters)
     const index = this.spare.findIndex((each) => each.key === key)
     if (index >= 0) return this.spare.splice(index, 1)[0]!
-    const backend = await Backend.open(this.address, parameters)
+    const backend = await Backend.open(this.address, parameters).catch((error: unknown) => {
+      // Faultline's own connections and the spare ones count too, so the program must not get this error.
+      if (!(error instanceof SqlError) || error.fields.C !== TOO_MANY_CONNECTIONS) throw error
+      throw unsupported(
+        'a limit on connections',
+        `${error.fields.M}; remove the limit from setup, or use smaller pools`,
+      )
+    })
     await this.gates.add(backend.pid)
     const names = [...TIMEOUTS.map((name) => `${name}_timeout`), 'default_transaction_isolation']
     const [values] = await backend.run(`select ${names.map((name) => `current_setting('${name}')`)}`)

@@ -64,11 +64,12 @@ const hasRange = (phrase: BodyPhrase): boolean =>
 /** A `FOR` loop without a range runs a query, which may be that of a declared cursor. */
 const isQueryLoop = (phrase: BodyPhrase): boolean => phrase[0]?.code === 'for' && !hasRange(phrase)
 
+/** A function of one row can also be written like a field of that row. */
+const mayBeCall = (phrase: BodyPhrase, i: number): boolean => phrase[i + 1]?.code === '(' || phrase[i - 1]?.code === '.'
+
 const namesAccess = (phrase: BodyPhrase, callees: ReadonlySet<string>): boolean =>
   hasFromClause(phrase) ||
-  phrase.some(
-    ({ code }, i) => SHARED_ACCESS.test(code) || (phrase[i + 1]?.code === '(' && callees.has(code.replace('"', ''))),
-  )
+  phrase.some(({ code }, i) => SHARED_ACCESS.test(code) || (mayBeCall(phrase, i) && callees.has(code.replace('"', ''))))
 
 /** `callees` are the names of the functions that may read or write. */
 export const accessesData = (phrase: BodyPhrase, callees: ReadonlySet<string>): boolean =>

@@ -186,7 +186,8 @@ export class PostgresDriver implements ServerDriver {
 
   /** Refuses what is not supported, and notices the first use of the clock. */
   private inspect(frames: readonly Frame[], log: PostgresStepLog): void {
-    const { features } = this.database.schema
+    const { features, implicitCallees } = this.database.schema
+    for (const name of implicitCallees) log.assumptions.add(ASSUMPTIONS.implicitCall(name))
     const statements = statementsIn(frames)
     for (const statement of statements) {
       const { code } = statement

@@ -22,6 +22,8 @@ export interface DatabaseSchema {
   readonly features: SchemaFeatures
   /** The names of the functions that may read or write. */
   readonly callees: ReadonlySet<string>
+  /** Those that an expression can call without naming them: through an operator, a cast or a domain. */
+  readonly implicitCallees: readonly string[]
 }
 
 const NAME = `format('%I.%I', n.nspname, c.relname)`
@@ -49,6 +51,12 @@ const ROUTINES_QUERY = `select p.oid, lower(proname), lanname, prosrc, provolati
     prokind = 'p' or exists (select from pg_trigger where tgfoid = p.oid and tgdeferrable),
     case when prosrc = '' then pg_get_functiondef(p.oid) ~* ';.*;|[[:<:]](from|insert|update)[[:>:]]' end
   from ${ROUTINES} and provolatile <> 'i' order by 1`
+
+const IMPLICIT_CALLEES_QUERY = `select distinct proname from ${ROUTINES} and provolatile <> 'i' and p.oid in (
+    select oprcode::oid from pg_operator where oid >= ${FIRST_USER_OID}
+    union all select castfunc from pg_cast
+    union all select refobjid from pg_constraint c join pg_depend on classid = c.tableoid and objid = c.oid where contypid <> 0
+  ) order by 1`
 
 const DEFINITIONS_QUERY = `
   select proname, coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)) || ' ' || coalesce(pg_get_expr(proargdefaults, 0), ''), 'body'
@@ -114,6 +122,7 @@ export async function readSchema(monitor: Backend): Promise<DatabaseSchema> {
   )
   const { callees, undivided } = await instrumentRoutines(monitor)
   const definitions = await monitor.run(DEFINITIONS_QUERY)
+  const implicitCallees = callees.size === 0 ? [] : await monitor.run(IMPLICIT_CALLEES_QUERY)
   const [isOpaque, hasRowSecurity] = (await monitor.run(`${OPAQUE_QUERY}, ${HAS_ROW_SECURITY}`))[0]!
   return {
     tables: tables.map(([oid, name, columns]) => ({ oid: Number(oid), name: name!, columns: columns ?? '' })),
@@ -125,6 +134,7 @@ export async function readSchema(monitor: Backend): Promise<DatabaseSchema> {
       undivided,
     ),
     callees,
+    implicitCallees: implicitCallees.map(([name]) => name!),
   }
 }
 
