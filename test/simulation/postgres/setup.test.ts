@@ -9,7 +9,7 @@ import { resolveSetup } from '../../../programs/simulation/servers/postgres/setu
 import { splitQuery } from '../../../programs/simulation/servers/postgres/statements.js'
 import { describeRowChanges, ROW_WORDING } from '../../../programs/simulation/servers/row-changes.js'
 
-function migrationsOf(files: Record<string, string>): string[] {
+function migrationsOf(files: Record<string, string | Buffer>): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-migrations-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   for (const [name, text] of Object.entries(files)) {
@@ -55,6 +55,12 @@ test.each<Record<string, string>>([
   { '1.sql': '-- Up migration: adds a\n-- Down migration: none\na;' },
 ])('the ambiguous migrations %j are refused', (files) => {
   expect(() => migrationsOf(files)).toThrow('cannot tell whether')
+})
+
+test('a file may be in UTF-8, UTF-16 or Latin-1', () => {
+  const utf16 = () => Buffer.from('\ufeffcafé', 'utf16le')
+  const files = { '1.sql': 'café', '2.sql': utf16(), '3.sql': utf16().swap16(), '4.sql': Buffer.from('café', 'latin1') }
+  expect(migrationsOf(files)).toEqual(['café', 'café', 'café', 'café'])
 })
 
 test('a path as text, and migrations in code, get the fix', () => {

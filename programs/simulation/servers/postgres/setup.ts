@@ -1,4 +1,5 @@
 /** Resolves the option `setup` of `postgres` to a list of steps. */
+import { isUtf8 } from 'node:buffer'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -24,9 +25,14 @@ const CODE_FILE = /\.([cm]?[jt]s|go|py|rb|java|kt|cs|rs|php|exs|sh|xml|ya?ml|sql
 /** Lines with which pg_dump guards its output for psql. */
 const PSQL_GUARD = /^\\(un)?restrict \S+\r?$/gm
 
+function encodingOf(bytes: Buffer): string {
+  const utf16 = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]
+  return utf16 ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252')
+}
+
 function readSql(path: string): SetupStep {
   const bytes = readFileSync(path)
-  const text = new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
+  const text = new TextDecoder(encodingOf(bytes)).decode(bytes)
   const source = relative('.', path)
   return { sql: forwardSqlOf(text, source).replace(PSQL_GUARD, ''), source }
 }
