@@ -28,7 +28,8 @@ test.each([
   ['versions', { 'R__c.sql': 'c', 'V1.1__b.sql': 'b', 'V1__a.sql': 'a', 'U1__a.sql': 'x' }],
   ['suffixes', { '1_a.sql': 'a', '1_a_rollback.sql': 'x', '2_b-up.sql': 'b', '2_b-down.sql': 'x', '3.sql': 'c' }],
   ['descriptions', { '1_rollback.sql': 'a', '2_slim_down.sql': 'b', 'V3__count-down.sql': 'c' }],
-  ['actions', { '1.do.a.sql': 'a', '1.undo.a.sql': 'x', '2.do.sql': 'b', '2.undo.sql': 'x', '3.do.sql': 'c' }],
+  ['actions', { '1.do.a.sql': 'a', '1.undo.a.sql': 'x', '2.do.sql': 'b', '2.undo.sql': 'x', '3.do.revert.sql': 'c' }],
+  ['purposes', { 'deploy/a.sql': 'a', 'revert/a.sql': 'x', 'deploy/b.sql': 'b', 'deploy/c.sql': 'c' }],
   ['directions', { 'up/1.sql': 'a', 'up/2.sql': 'b', 'up/3.sql': 'c', 'down/1.sql': 'x' }],
 ])('migrations named by %s run in order, without their reverse', (_, files) => {
   expect(migrationsOf(files)).toEqual(['a', 'b', 'c'])
@@ -50,6 +51,7 @@ test.each([
 
 test.each<Record<string, string>>([
   { '1_a.sql': 'a', '1_rollback.sql': 'x' },
+  { '1.init.sql': 'a', '2.revert.sql': 'b' },
   { 'schema.sql': 'a', 'tear_down.sql': 'x' },
   { '1.sql': 'a;\n-- Down migration\nx;' },
   { '1.sql': '-- Up migration: adds a\n-- Down migration: none\na;' },

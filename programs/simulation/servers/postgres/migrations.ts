@@ -5,6 +5,7 @@ import { splitQuery } from './statements.js'
 
 /** A whole part of the path, as with golang-migrate, Diesel, sqlx and Postgrator, or Flyway's prefix. */
 const REVERSE_FILE = /(^|[/\\.])(down|undo|rollback|revert)[/\\.]|(^|[/\\])U\d[\d._]*__[^/\\]*$/i
+const FORWARD_FILE = /\d\.do\.|\.up\.\w+$/i
 /** It may also end a description, as in `002_slim_down.sql`. */
 const REVERSE_SUFFIX = /[_-](down|undo|rollback|revert)(?=\.\w+$)/i
 const FORWARD_SUFFIX = /[._-](up|do)(?=\.\w+$)/i
@@ -16,17 +17,30 @@ const HEADING = /^[ \t]*--[ \t-]*(up|down)(?:[ \t]+migration\b|(?=[ \t-]*\r?$))/
 
 const versionOf = (path: string): string => `${dirname(path)} ${/^V?(\d[\d._-]*)?/.exec(basename(path))![0]}`
 
+const isNamedReverse = (path: string): boolean => REVERSE_FILE.test(path) && !FORWARD_FILE.test(path)
+
+/** What a migration shares with its reverse: the version, or else the path without its direction. */
+const identityOf = (path: string): string =>
+  /(?:^|[/\\])[UV]?(\d+(?:[._-]\d+)*)/.exec(path)?.[1] ??
+  path.replace(/\b(up|do|deploy|migration|down|undo|rollback|revert)\b|\W/gi, '')
+
+const ambiguousFile = (name: string): ModelError =>
+  new ModelError(
+    'postgres',
+    `cannot tell whether ${name} in setup is a migration or the reverse of one. Name a pair like 1_a.up.sql and 1_a.down.sql, or list the URLs of the files to run`,
+  )
+
 function isReverse(name: string, names: readonly string[]): boolean {
-  if (REVERSE_FILE.test(name)) return true
+  const others = names.filter((other) => other !== name && !isNamedReverse(other))
+  if (isNamedReverse(name)) {
+    if (others.some((other) => identityOf(other) === identityOf(name))) return true
+    throw ambiguousFile(name)
+  }
   if (!REVERSE_SUFFIX.test(name)) return false
-  const others = names.filter((other) => other !== name)
   if (others.some((other) => other.replace(FORWARD_SUFFIX, '') === name.replace(REVERSE_SUFFIX, ''))) return true
   const hasVersion = /^V?\d/.test(basename(name))
   if (hasVersion && others.every((other) => versionOf(other) !== versionOf(name))) return false
-  throw new ModelError(
-    'postgres',
-    `cannot tell whether ${name} in setup is a migration or the reverse of one. End the name of a reverse with .down.sql, or list the URLs of the files to run`,
-  )
+  throw ambiguousFile(name)
 }
 
 /** Numbers compare by value, and a shorter version comes first: `V1__a`, `V1.1__b`, `V2__c`, `V10__d`. */
