@@ -83,8 +83,10 @@ function watchedRows(...script: string[]): string[] {
   return [...new Set(states.map(({ data }) => JSON.stringify(data).replace(/\D/g, '')))]
 }
 
-async function notesOf(...script: string[]): Promise<string> {
-  const simulation = scriptSimulation(db, { config: { scripts: [script] } })
+const notesOf = (...script: string[]) => notesOn(db, script)
+
+async function notesOn(server: object, script: string[]): Promise<string> {
+  const simulation = scriptSimulation(server, { config: { scripts: [script] } })
   const { warnings = [] } = await exhaust(suite(simulation as never, []), { workers: 1 })
   return warnings.map(({ message }) => message).join('\n')
 }
@@ -141,6 +143,11 @@ test('a result names the functions and statements that it did not divide', async
   expect(notes).toContain('locked all rows of "update t set n = 1" in one step')
   expect(notes).toContain('ran a DO block without interruption')
   expect(notes).toContain('calls latest() only through an operator')
+})
+
+test('a result says that the idle timeout of the database never fires', async () => {
+  const idle = postgres({ setup: "alter database faultline set idle_session_timeout = '1h'" })
+  expect(await notesOn(idle, ['select 1'])).toContain('never ends a session for being idle')
 })
 
 test('a limit on connections is refused by name', () => {

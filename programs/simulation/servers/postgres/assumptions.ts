@@ -12,7 +12,8 @@ export const ASSUMPTIONS = {
   timedWatch:
     'runs the queries of watch only at its own steps, so properties did not see what time alone changes in them',
   random: 'draws random values; the result covers one fixed stream of them',
-  timeout: 'ends a statement at its timeout only while it waits for a lock or sleeps, and never ends an idle session',
+  timeout:
+    'ends a statement at its timeout only while it waits for a lock or sleeps, and never ends a session for being idle or for a long transaction',
   locked: 'could not run a query of watch while its table was locked exclusively, so properties saw its earlier result',
   processId:
     "gives pg_backend_pid() a value for each connection that differs from the driver's process id and from that of notifications",

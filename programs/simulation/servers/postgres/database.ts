@@ -13,7 +13,7 @@ const TEMPLATE = 'faultline_template'
 /** Each truncation leaves dead rows in the catalogs, which a new copy does not have. */
 const RESTORES_PER_COPY = 500
 const TOO_MANY_CONNECTIONS = '53300'
-const TIMEOUTS = ['lock', 'statement', 'idle_in_transaction_session']
+const TIMEOUTS = ['lock', 'statement', 'idle_in_transaction_session', 'idle_session', 'transaction']
 
 /** Overrides what `setup` may have set for the database or the role. */
 const OWN_SETTINGS = {
@@ -100,12 +100,14 @@ export class Database {
       if (!(error instanceof SqlError) || error.fields.C !== TOO_MANY_CONNECTIONS) throw error
       throw unsupported(
         'a limit on connections',
-        `${error.fields.M}; remove the limit from setup, or use smaller pools`,
+        `${error.fields.M}; look for connections that are never closed, or a limit in setup`,
       )
     })
     await this.gates.add(backend.pid)
     const names = [...TIMEOUTS.map((name) => `${name}_timeout`), 'default_transaction_isolation']
-    const [values] = await backend.run(`select ${names.map((name) => `current_setting('${name}')`)}`)
+    const [values] = await backend.run(
+      `select ${names.map((name) => `coalesce(current_setting('${name}', true), '0')`)}`,
+    )
     return {
       backend,
       key,
