@@ -91,7 +91,10 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   readonly idleRounds?: number
   /** The default budgets of `check` are those of a pure protocol divided by this number. Default: 20. */
   readonly stepCost?: number
-  /** Whether the timers of pools and idle connections may fire at any step. They multiply the states. Default: false. */
+  /**
+   * Whether connections open in a later step, and the timers of pools and idle connections may fire at any step. Both
+   * multiply the states. Default: false.
+   */
   readonly driverTimers?: boolean
   /** The rules that pure roles read from their context. */
   readonly rules?: object

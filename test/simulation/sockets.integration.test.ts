@@ -37,9 +37,11 @@ describe('pg', () => {
     })
   })
 
-  test('driverTimers lets the idle timer close the connection', () => {
+  test('driverTimers opens the connection in a later step, and lets the idle timer close it', () => {
     const node = startNode('pool', {}, { driverTimers: true })
-    node.invoke('run')
+    const opening = node.invoke('run')
+    expect(opening).toMatchObject({ sends: [], timers: [{ kind: 'pooled' }] })
+    expect(segmentsOf(node.step({ kind: 'timer', id: opening.timers[0]!.id }))).toMatchObject([{ sequence: 0 }])
     const [timer] = node.reply(EMPTY_RESULT).timers
     const closed = node.step({ kind: 'timer', id: timer!.id })
     expect(segmentsOf(closed)).toMatchObject([{ sequence: 1, requests: [], isLast: true }])

@@ -242,11 +242,12 @@ export class NodeTransition {
   private noteAssumptions({ drawsRandom, readsClock, opensConnection, dormantOwners }: InputStep): void {
     const { program, name } = this.role
     for (const absence of program.sandbox.absences) program.note('absent-resource', absence, () => absence)
-    if (opensConnection)
+    if (opensConnection && !program.firesDriverTimers)
       program.note(
         'driver-timing',
         'handshake',
-        () => 'a connection opens within one step; races with its handshake are not explored',
+        () =>
+          'a connection opens within one step, so races while a program awaits it were not explored, as with a client that is created on first use; to explore them, set the option driverTimers',
       )
     for (const owner of dormantOwners)
       program.note(

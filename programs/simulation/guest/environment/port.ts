@@ -45,6 +45,8 @@ export interface NodePort {
   addresses(): readonly string[]
   call(to: string, method: string, args: readonly unknown[]): Promise<unknown>
   servers(): readonly ServerNode[]
+  /** Whether a connection opens in a later step, so that other events can come first. */
+  delaysConnections(): boolean
   /** Returns `undefined` if a fault refuses the connection. */
   connect(to: string, address: string, listener: ConnectionListener): ClientConnection | undefined
   reportUncaught(error: unknown): void

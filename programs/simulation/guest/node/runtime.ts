@@ -163,6 +163,10 @@ export class NodeRuntime implements SteppedNode {
       .map((server, i) => ({ ...server, ip: `10.0.0.${i + 1}` }))
   }
 
+  delaysConnections(): boolean {
+    return this.started.driverTimers === true
+  }
+
   connect(to: string, address: string, listener: ConnectionListener): ClientConnection | undefined {
     const { log, drivers, connections } = this
     const isRefused = log.refusesConnection && !log.opensConnection

@@ -1,9 +1,9 @@
 /**
- * `net.Socket`, for clients of the servers of a simulation. Opening a connection and its handshake take no step of the
- * search: the socket answers them itself, once the microtasks of the current step are done.
+ * `net.Socket`, for clients of the servers of a simulation. It answers the handshake itself, once the microtasks of the
+ * current step are done. With `driverTimers`, it first waits for a task of the thread pool, like Node's lookup of the host.
  */
 import type { Duplex as NodeDuplex } from 'node:stream'
-import { afterMicrotasks, bindContext, refuseUse, running, TIMER_FUNCTIONS } from '../core.js'
+import { afterMicrotasks, bindContext, finishInPool, refuseUse, running, TIMER_FUNCTIONS } from '../core.js'
 import type { Dialect } from '../dialect.js'
 import type { ClientConnection } from '../port.js'
 import type { Timeout } from '../timers.js'
@@ -87,7 +87,8 @@ export class Socket extends Duplex {
     this.#link = connection && { connection, dialect }
     this.#partial = ''
     this.connecting = true
-    afterMicrotasks(() => {
+    const finish = running.node.delaysConnections() ? finishInPool : afterMicrotasks
+    finish(() => {
       if (this.destroyed) return
       this.connecting = false
       if (connection === undefined) {
