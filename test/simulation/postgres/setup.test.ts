@@ -27,9 +27,15 @@ test.each([
   ],
   ['versions', { 'R__c.sql': 'c', 'V1.1__b.sql': 'b', 'V1__a.sql': 'a', 'U1__a.sql': 'x' }],
   ['suffixes', { '1_a.sql': 'a', '1_a_rollback.sql': 'x', '2_b-up.sql': 'b', '2_b-down.sql': 'x', '3.sql': 'c' }],
-  ['descriptions', { '1_rollback.sql': 'a', '2_slim_down.sql': 'b', 'V3__count-down.sql': 'c' }],
+  ['descriptions', { '1_rollback.sql': 'a', '2_slim_down.sql': 'b', '3-count-down.sql': 'c' }],
+  ['Flyway descriptions', { 'V1__a.sql': 'a', 'V2__slim_down.sql': 'b', 'V3__rollback.sql': 'c' }],
   ['actions', { '1.do.a.sql': 'a', '1.undo.a.sql': 'x', '2.do.sql': 'b', '2.undo.sql': 'x', '3.do.revert.sql': 'c' }],
   ['purposes', { 'deploy/a.sql': 'a', 'revert/a.sql': 'x', 'deploy/b.sql': 'b', 'deploy/c.sql': 'c' }],
+  ['releases', { 'release-1.0/V1__a.sql': 'a', 'release-1.0/V2__b.sql': 'b', 'hotfix/V3__c.sql': 'c' }],
+  ['modules', { 'users/001.sql': 'a', 'orders/002.sql': 'b', 'users/003.sql': 'c' }],
+  ['years', { '2024/1.sql': 'a', '2024/2.sql': 'b', '2025/1.sql': 'c' }],
+  ['mixed separators', { 'V1_1__a.sql': 'a', 'V1.2__b.sql': 'b', 'V1_10__c.sql': 'c' }],
+  ['callbacks', { 'beforeMigrate.sql': 'a', 'V1__b.sql': 'b', 'afterMigrate.sql': 'c' }],
   ['directions', { 'up/1.sql': 'a', 'up/2.sql': 'b', 'up/3.sql': 'c', 'down/1.sql': 'x' }],
 ])('migrations named by %s run in order, without their reverse', (_, files) => {
   expect(migrationsOf(files)).toEqual(['a', 'b', 'c'])
@@ -51,12 +57,15 @@ test.each([
 
 test.each<Record<string, string>>([
   { '1_a.sql': 'a', '1_rollback.sql': 'x' },
+  { 'schema/1.sql': 'a', 'seeds/01.sql': 'b' },
+  { 'migrations/1.sql': 'a', 'fixtures.sql': 'b' },
+  { 'V1__a.sql': 'a', 'B2__base.sql': 'b' },
   { '1.init.sql': 'a', '2.revert.sql': 'b' },
   { 'schema.sql': 'a', 'tear_down.sql': 'x' },
   { '1.sql': 'a;\n-- Down migration\nx;' },
   { '1.sql': '-- Up migration: adds a\n-- Down migration: none\na;' },
 ])('the ambiguous migrations %j are refused', (files) => {
-  expect(() => migrationsOf(files)).toThrow('cannot tell whether')
+  expect(() => migrationsOf(files)).toThrow('cannot tell')
 })
 
 test('a file may be in UTF-8, UTF-16 or Latin-1', () => {

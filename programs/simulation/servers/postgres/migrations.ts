@@ -1,4 +1,4 @@
-/** Orders SQL migrations, and leaves out their reverses. A wrong guess would check another schema, so none is made. */
+/** Leaves out the reverses of SQL migrations. A wrong guess would check another schema, so none is made. */
 import { basename, dirname } from 'node:path'
 import { ModelError } from '../../../../kernel/index.js'
 import { splitQuery } from './statements.js'
@@ -43,19 +43,9 @@ function isReverse(name: string, names: readonly string[]): boolean {
   throw ambiguousFile(name)
 }
 
-/** Numbers compare by value, and a shorter version comes first: `V1__a`, `V1.1__b`, `V2__c`, `V10__d`. */
-function compareMigrations(a: string, b: string): number {
-  const keyOf = (name: string) =>
-    name
-      .replace(/^R__/, 'W')
-      .replace('__', ' ')
-      .replace(/\d+/g, (digits) => digits.padStart(24, '0'))
-  return keyOf(a) < keyOf(b) ? -1 : 1
-}
-
 /** `names` are the paths of SQL files, relative to their folder. */
 export const forwardMigrationsOf = (names: readonly string[]): string[] =>
-  names.filter((name) => !isReverse(name, names)).sort(compareMigrations)
+  names.filter((name) => !isReverse(name, names))
 
 function sectionsOf(text: string, marker: RegExp): { readonly isReverse: boolean; readonly text: string }[] {
   const marks = [...text.matchAll(marker)]

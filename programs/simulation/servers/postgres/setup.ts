@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { ModelError } from '../../../../kernel/index.js'
+import { orderMigrations } from './migration-order.js'
 import { forwardMigrationsOf, forwardSqlOf } from './migrations.js'
 
 /** A shell command that migrates the database which `DATABASE_URL` and the `PG*` variables name. */
@@ -48,7 +49,7 @@ function readMigrations(url: URL): SetupStep[] {
     : [dirname(path), [basename(path)]]
   const code = names.map((name) => join(folder, name)).filter((name) => CODE_FILE.test(name))
   const migration = code.find((name) => /[/\\]V?\d[^/\\]*$/.test(name))
-  const files = status.isDirectory() ? forwardMigrationsOf(names.filter(isSql)) : names.filter(isSql)
+  const files = status.isDirectory() ? orderMigrations(forwardMigrationsOf(names.filter(isSql))) : names.filter(isSql)
   if (files.length === 0 || migration !== undefined)
     throw new ModelError(
       'postgres',
