@@ -1,9 +1,12 @@
 /** Asks the server who waits for whom. */
 import { ServerRefusal } from '../driver.js'
 import type { Backend, CompletionTest } from './backend.js'
+import { unsupported } from './features.js'
 import type { Frame } from './wire.js'
 
 const POLL_MS_MAX = 64
+/** A process that has been woken still shows its wait until it has run. */
+const WAKE_UP_MS_MAX = 3_000
 const STATEMENT_MS_MAX = 120_000
 
 const parsePids = (array: string | null | undefined): number[] => [...new Set(array?.match(/\d+/g)?.map(Number))]
@@ -16,6 +19,16 @@ export async function blockersOf(monitor: Backend, pids: readonly number[]): Pro
     `{${pids}}`,
   )
   return rows.map(([blockers]) => parsePids(blockers))
+}
+
+/** The server reports no blockers for this wait while it remembers an earlier serializable transaction of the process. */
+async function expectNoSnapshotWait(monitor: Backend, pid: number): Promise<void> {
+  const [activity] = await monitor.query('select wait_event from pg_stat_get_activity($1)', String(pid))
+  if (activity?.[0] !== 'SafeSnapshot') return
+  throw unsupported(
+    'a DEFERRABLE transaction that waits on a connection which has just run a serializable one',
+    'the server does not report what it waits for; give such transactions a pool of their own',
+  )
 }
 
 /**
@@ -40,6 +53,7 @@ export async function replyUnlessBlocked(
     // A backend that waits for the monitor is at a gate, and its notice is on the way.
     if (blockers.length > 0 && !blockers.includes(monitor.pid)) return undefined
     waitedMs += pollMs
+    if (waitedMs > WAKE_UP_MS_MAX) await expectNoSnapshotWait(monitor, backend.pid)
   }
   throw new ServerRefusal(`a statement still runs after ${STATEMENT_MS_MAX / 1000} s, and does not wait for a lock`)
 }

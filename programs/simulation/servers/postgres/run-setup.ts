@@ -48,7 +48,7 @@ async function runSql(text: string, source: string, backend: Backend, hasClock: 
         resultRowsOf(frames)
       } catch (error) {
         const { message } = error as SqlError
-        throw new ServerRefusal(`${source} fails: ${message}, in: ${abbreviate(sql, 120)}${adviceFor(message)}`)
+        throw new ServerRefusal(`${source} fails: ${message}, in: ${abbreviate(sql, 120)}${adviceFor(message, sql)}`)
       }
     }
   }
@@ -56,7 +56,9 @@ async function runSql(text: string, source: string, backend: Backend, hasClock: 
   await backend.run('commit; reset all; reset role')
 }
 
-function adviceFor(message: string): string {
+function adviceFor(message: string, sql: string): string {
+  if (/^\s*\\/m.test(sql))
+    return `. Only psql runs commands that start with a backslash. Dump without --create, or use setup: { command: 'psql -v ON_ERROR_STOP=1 -f FILE' }`
   const [, kind, name] = /^(role|database) (".*") does not exist/.exec(message) ?? []
   if (kind === 'role') return `. A dump has no roles, so begin setup with: create role ${name}`
   return kind === 'database' ? `. The database of a simulation is named ${DATABASE_NAME}` : ''
