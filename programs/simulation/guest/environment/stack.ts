@@ -52,6 +52,14 @@ export function isCalledByProgram(callee: (...args: never[]) => unknown): boolea
   return files.find((file) => file?.startsWith('faultline:')) === PROGRAM_FILE
 }
 
+/** Whether the caller is the program, outside node_modules. */
+export function isCalledByUser(callee: (...args: never[]) => unknown): boolean {
+  // A capture takes time in proportion to its depth, and the direct caller usually decides.
+  const [caller] = sourceLinesOf(captureSites(1, callee))
+  const line = caller ?? (isCalledByProgram(callee) ? captureFrames()[0] : undefined)
+  return line !== undefined && isUserFile(line.file)
+}
+
 /** The folder of the package that has called the environment; `undefined` if the caller is the user's code. */
 export function callingPackage(): string | undefined {
   const site = captureSites(CALLER_DEPTH, callingPackage).find((each) => each.getFileName() === PROGRAM_FILE)

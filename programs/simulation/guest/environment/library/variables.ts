@@ -1,5 +1,5 @@
 /** `process.env`, which starts with the option `env`. A result states which unset variables the program depends on. */
-import { captureFrames, isCalledByProgram, running } from '../core.js'
+import { isCalledByUser, running } from '../core.js'
 
 /** Read by the engine and by helpers, on any object. */
 const PROTOCOL_KEYS = /^(then|toJSON|__esModule)$/
@@ -7,13 +7,9 @@ const PROTOCOL_KEYS = /^(then|toJSON|__esModule)$/
 /** Whether the user's own code was the last to evaluate `process.env`, as in `schema.parse(process.env)`. */
 let isPassedByUser = false
 
-function isUserCall(callee: (...args: never[]) => unknown): boolean {
-  return isCalledByProgram(callee) && captureFrames()[0]?.file.includes('node_modules/') === false
-}
-
 /** The switches that packages read by themselves, such as `DEBUG`, would bury the variables of the program. */
 function noteRead(name: string | undefined, trap: (...args: never[]) => unknown): void {
-  if (isPassedByUser || isUserCall(trap)) running.host.noteUnsetVariable(name)
+  if (isPassedByUser || isCalledByUser(trap)) running.host.noteUnsetVariable(name)
 }
 
 function noteIfUnset(target: object, key: string | symbol, trap: (...args: never[]) => unknown): void {
@@ -43,7 +39,7 @@ const initial = new Proxy(values, { get, has, ownKeys, set })
 let current: unknown = initial
 
 function getEnvironment(): unknown {
-  isPassedByUser = isUserCall(getEnvironment)
+  isPassedByUser = isCalledByUser(getEnvironment)
   return current
 }
 
