@@ -52,9 +52,9 @@ export function isCalledByProgram(callee: (...args: never[]) => unknown): boolea
   return files.find((file) => file?.startsWith('faultline:')) === PROGRAM_FILE
 }
 
-/** Whether the caller is the program, outside node_modules. */
+/** Whether `callee` was called from user code, as opposed to a package or the environment. */
 export function isCalledByUser(callee: (...args: never[]) => unknown): boolean {
-  // A capture takes time in proportion to its depth, and the direct caller usually decides.
+  // Fast path: deep stack captures are expensive, and the top frame is usually enough.
   const [caller] = sourceLinesOf(captureSites(1, callee))
   const line = caller ?? (isCalledByProgram(callee) ? captureFrames()[0] : undefined)
   return line !== undefined && isUserFile(line.file)

@@ -21,7 +21,7 @@ export async function blockersOf(monitor: Backend, pids: readonly number[]): Pro
   return rows.map(([blockers]) => parsePids(blockers))
 }
 
-/** The server reports no blockers for this wait while it remembers an earlier serializable transaction of the process. */
+/** `pg_safe_snapshot_blocking_pids` can miss a wait if the backend has recently committed a serializable transaction. */
 async function expectNoSnapshotWait(monitor: Backend, pid: number): Promise<void> {
   const [activity] = await monitor.query('select wait_event from pg_stat_get_activity($1)', String(pid))
   if (activity?.[0] !== 'SafeSnapshot') return

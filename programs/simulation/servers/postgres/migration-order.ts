@@ -4,7 +4,7 @@ import { ModelError } from '../../../../kernel/index.js'
 
 const VERSION = /^V?(\d+(?:[._-]\d+)*)/
 const FLYWAY_VERSIONED = /^V\d[\d._]*__/
-/** In the order in which Flyway runs them. */
+/** Flyway's file name patterns, in execution order. */
 const FLYWAY_PHASES = [/^beforeMigrate(__|\.)/, FLYWAY_VERSIONED, /^R__/, /^afterMigrate(__|\.)/]
 
 /** Numbers compare by value, and a shorter version comes first: `V1__a`, `V1_1__b`, `V1.2__c`, `V10__d`. */
@@ -37,7 +37,7 @@ function partsOf(name: string): { readonly group: string; readonly segments: rea
   }
 }
 
-/** `names` are relative to the folder. Files of different groups need different versions. */
+/** Sorts relative paths by version. Throws if the names do not determine the order. */
 export function orderMigrations(names: readonly string[]): string[] {
   if (names.some((name) => FLYWAY_VERSIONED.test(basename(name)))) return sortedBy(names, flywayKeyOf)
   const hasGroups = new Set(names.map((name) => partsOf(name).group)).size > 1

@@ -1,4 +1,4 @@
-/** Leaves out the reverses of SQL migrations. A wrong guess would check another schema, so none is made. */
+/** Filters out down migrations. Ambiguous input is refused, since a wrong guess would check a different schema. */
 import { basename, dirname } from 'node:path'
 import { ModelError } from '../../../../kernel/index.js'
 import { splitQuery } from './statements.js'
@@ -12,7 +12,7 @@ const FORWARD_SUFFIX = /[._-](up|do)(?=\.\w+$)/i
 
 /** The directives of dbmate, goose and sql-migrate. */
 const DIRECTIVE = /^[ \t]*--[ \t]*(?:migrate:|\+goose |\+migrate )(up|down)\b/gim
-/** Those of node-pg-migrate, which may also be ordinary comments. */
+/** Section headings of node-pg-migrate. An ordinary comment can match them too. */
 const HEADING = /^[ \t]*--[ \t-]*(up|down)(?:[ \t]+migration\b|(?=[ \t-]*\r?$))/gim
 
 const versionOf = (path: string): string => `${dirname(path)} ${/^V?(\d[\d._-]*)?/.exec(basename(path))![0]}`
@@ -67,7 +67,7 @@ export function forwardSqlOf(text: string, source: string): string {
   const forward = sections.flatMap((section) => (section.isReverse ? [] : section.text)).join('')
   if (hasDirectives || !marked.some((section) => section.isReverse && hasSql(section))) return forward
   if (marked.some((section) => !section.isReverse && hasSql(section))) return forward
-  // A remark at the top of a file, such as "Down migration: none".
+  // A header comment such as "Down migration: none" does not start a section.
   if (!hasSql(preamble!) && marked.every((section) => section.isReverse)) return text
   throw new ModelError(
     'postgres',

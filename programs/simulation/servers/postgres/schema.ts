@@ -22,7 +22,7 @@ export interface DatabaseSchema {
   readonly features: SchemaFeatures
   /** The names of the functions that may read or write. */
   readonly callees: ReadonlySet<string>
-  /** Those that an expression can call without naming them: through an operator, a cast or a domain. */
+  /** Functions that are called implicitly, by an operator, a cast or a domain constraint. */
   readonly implicitCallees: readonly string[]
 }
 
