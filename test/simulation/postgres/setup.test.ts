@@ -46,6 +46,9 @@ test.each([
   ['-- Down Migration\nx;\n-- Up Migration\na;', 'a'],
   ['-- +goose Down\nx;\n-- +goose Up\na;', 'a'],
   ['-- UP --\r\na;\r\n-- DOWN --\r\nx;', 'a'],
+  ['a;\n-- //@UNDO\nx;', 'a'],
+  ['a;\n---- create above / drop below ----\nx;', 'a'],
+  ['-- @up\na;\n-- @down\nx;', 'a'],
   ['-- Down migration: none\na;', 'a'],
   ['a;\n-- Down migration is not possible', 'a'],
   ['-- migrate:up\na;\n-- down migration below\nb;\n-- migrate:down\nx;', 'a b'],
@@ -63,6 +66,7 @@ test.each<Record<string, string>>([
   { '1.init.sql': 'a', '2.revert.sql': 'b' },
   { 'schema.sql': 'a', 'tear_down.sql': 'x' },
   { '1.sql': 'a;\n-- Down migration\nx;' },
+  { '1.sql': 'a;\n-- === ROLLBACK ===\nx;' },
   { '1.sql': '-- Up migration: adds a\n-- Down migration: none\na;' },
 ])('the ambiguous migrations %j are refused', (files) => {
   expect(() => migrationsOf(files)).toThrow('cannot tell')

@@ -10,10 +10,11 @@ const FORWARD_FILE = /\d\.do\.|\.up\.\w+$/i
 const REVERSE_SUFFIX = /[_-](down|undo|rollback|revert)(?=\.\w+$)/i
 const FORWARD_SUFFIX = /[._-](up|do)(?=\.\w+$)/i
 
-/** The directives of dbmate, goose and sql-migrate. */
-const DIRECTIVE = /^[ \t]*--[ \t]*(?:migrate:|\+goose |\+migrate )(up|down)\b/gim
-/** Section headings of node-pg-migrate. An ordinary comment can match them too. */
-const HEADING = /^[ \t]*--[ \t-]*(up|down)(?:[ \t]+migration\b|(?=[ \t-]*\r?$))/gim
+/** The directives of dbmate, goose, sql-migrate, MyBatis and tern. */
+const DIRECTIVE =
+  /^[ \t]*--[ \t-]*(?:migrate:|\+goose |\+migrate |\/\/[ \t]*@|create above \/ )(up|down|undo|drop below)\b/gim
+/** Section headings of node-pg-migrate, or a comment with only a direction. An ordinary comment can match them too. */
+const HEADING = /^[ \t]*--[^\w\n]*(up|down|undo|rollback|revert)(?:[ \t]+migration\b|(?=[^\w\n]*$))/gim
 
 const versionOf = (path: string): string => `${dirname(path)} ${/^V?(\d[\d._-]*)?/.exec(basename(path))![0]}`
 
@@ -52,7 +53,7 @@ function sectionsOf(text: string, marker: RegExp): { readonly isReverse: boolean
   return [
     { isReverse: false, text: text.slice(0, marks[0]?.index) },
     ...marks.map((mark, i) => ({
-      isReverse: mark[1]!.toLowerCase() === 'down',
+      isReverse: mark[1]!.toLowerCase() !== 'up',
       text: text.slice(mark.index, marks[i + 1]?.index),
     })),
   ]
@@ -71,6 +72,6 @@ export function forwardSqlOf(text: string, source: string): string {
   if (!hasSql(preamble!) && marked.every((section) => section.isReverse)) return text
   throw new ModelError(
     'postgres',
-    `cannot tell whether the SQL after the comment "down" in ${source} is the reverse of the migration. If it is, start it with the line -- migrate:down; otherwise reword the comment`,
+    `cannot tell whether the SQL after a comment such as "down" or "rollback" in ${source} is the reverse of the migration. If it is, start it with the line -- migrate:down; otherwise reword the comment`,
   )
 }
