@@ -72,10 +72,11 @@ test.each<Record<string, string>>([
   expect(() => migrationsOf(files)).toThrow('cannot tell')
 })
 
-test('a file may be in UTF-8, UTF-16 or Latin-1', () => {
+test('a file may be in UTF-8 or UTF-16, and Latin-1 gets the command that converts it', () => {
   const utf16 = () => Buffer.from('\ufeffcafé', 'utf16le')
-  const files = { '1.sql': 'café', '2.sql': utf16(), '3.sql': utf16().swap16(), '4.sql': Buffer.from('café', 'latin1') }
-  expect(migrationsOf(files)).toEqual(['café', 'café', 'café', 'café'])
+  const files = { '1.sql': 'café', '2.sql': utf16(), '3.sql': utf16().swap16() }
+  expect(migrationsOf(files)).toEqual(['café', 'café', 'café'])
+  expect(() => migrationsOf({ '1.sql': Buffer.from('café;', 'latin1') })).toThrow('iconv')
 })
 
 test('a path as text, and migrations in code, get the fix', () => {

@@ -1,8 +1,8 @@
 /** Resolves the option `setup` of `postgres` to a list of steps. */
-import { isUtf8 } from 'node:buffer'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { decodeFile } from '../../../../checkers/history/bytes/index.js'
 import { ModelError } from '../../../../kernel/index.js'
 import { orderMigrations } from './migration-order.js'
 import { forwardMigrationsOf, forwardSqlOf } from './migrations.js'
@@ -26,15 +26,9 @@ const CODE_FILE = /\.([cm]?[jt]s|go|py|rb|java|kt|cs|rs|php|exs|sh|xml|ya?ml|sql
 /** Lines with which pg_dump guards its output for psql. */
 const PSQL_GUARD = /^\\(un)?restrict \S+\r?$/gm
 
-function encodingOf(bytes: Buffer): string {
-  const utf16 = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]
-  return utf16 ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252')
-}
-
 function readSql(path: string): SetupStep {
-  const bytes = readFileSync(path)
-  const text = new TextDecoder(encodingOf(bytes)).decode(bytes)
   const source = relative('.', path)
+  const text = decodeFile(readFileSync(path), source)
   return { sql: forwardSqlOf(text, source).replace(PSQL_GUARD, ''), source }
 }
 
