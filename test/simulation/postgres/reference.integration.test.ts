@@ -77,7 +77,11 @@ async function play(scripts: string[][], decide: (options: number[]) => number):
         .then(
           ({ rows, fields, command }) =>
             fields.length > 0 ? rows.map((row) => Object.values(row).join(':')).join('+') : command,
-          ({ code }) => (code === '57014' ? '40P01' : code),
+          async ({ code }) => {
+            // The server sends an error before it frees the transaction's locks, so wait for one more reply.
+            await clients[i]!.query('')
+            return code === '57014' ? '40P01' : code
+          },
         )
         .then((result) => {
           results[i]!.push(result)
@@ -95,6 +99,7 @@ async function playEveryOrder(scripts: string[][]): Promise<string[]> {
     const decide = (options: number[]): number => {
       if (taken.length >= prefix.length && options.length > 1) prefixes.push([...taken, options[1]!])
       taken.push(prefix[taken.length] ?? options[0]!)
+      expect(options, 'the options of a replayed decision').toContain(taken.at(-1))
       return taken.at(-1)!
     }
     outcomes.add(await play(scripts, decide))

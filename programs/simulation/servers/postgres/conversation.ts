@@ -113,6 +113,8 @@ export class Conversation {
       }
       if (frame.type === 'Q' && !this.isSkipping) reply.push(...(yield* this.simple(frame, isDivisible)))
     }
+    // The server sends an error before it frees the locks. A Sync that the client does not see waits for that.
+    if (this.isSkipping && hasError(reply)) reply.push(...withoutReady(yield untilReady(SYNC)))
     if (!this.isInTransaction) {
       this.state.afterTransaction(hasError(reply))
       this.statements.delete('')
