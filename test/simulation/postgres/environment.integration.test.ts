@@ -35,6 +35,12 @@ test('one address and database, and a user from setup, get no note', async () =>
   expect(await notesOf({}, { host: 'DB', port: '5432', user: 'tenant' })).not.toMatch(/is reached|superuser/)
 })
 
+test('SQL that setup runs after an unknown reverse marker gets a note', async () => {
+  const setup = '-- !Ups\ncreate table t (n int);\n-- !Downs\ndrop table t'
+  const { warnings } = await exhaust(suite(scriptSimulation(postgres({ setup })) as never, []), { workers: 1 })
+  expect(warnings!.map(({ message }) => message).join()).toContain('ran the SQL after the comment "-- !Downs" in setup')
+})
+
 test("a driver's list of types is the same in each replay after the program has created a table", () => {
   const list = "select oid, typarray from pg_type where typtype = 'c' and typnamespace = 'public'::regnamespace"
   const lookUp = "select count(typarray) from pg_type where typname = 'later'"

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { SchemaFeatures } from '../../../programs/simulation/servers/postgres/features.js'
+import { possibleReverseMarkersIn } from '../../../programs/simulation/servers/postgres/migrations.js'
 import { resolveSetup } from '../../../programs/simulation/servers/postgres/setup.js'
 import { splitQuery } from '../../../programs/simulation/servers/postgres/statements.js'
 import { describeRowChanges, ROW_WORDING } from '../../../programs/simulation/servers/row-changes.js'
@@ -56,6 +57,18 @@ test.each([
 ])('the forward part of %j is %s', (text, expected) => {
   const statements = splitQuery(migrationsOf({ '1.sql': text })[0]!)
   expect(statements.map(({ code }) => code).join(' ')).toBe(expected)
+})
+
+test.each([
+  ['-- !Ups\na;\n-- !Downs\r\nx;', ['-- !Downs']],
+  [
+    'a; /* mig_down */ x; -- Downgrade to version 3 of the schema\ny',
+    ['/* mig_down */', '-- Downgrade to version 3 of the schema'],
+  ],
+  ['-- downloads\na;\n--rollback drop table a;\nb;\n-- no way to undo this', []],
+  ["select '\n-- undo\n'; do $$ begin a;\n-- undo\nb; end $$", []],
+])('the possible reverse markers in %j are %j', (text, markers) => {
+  expect(possibleReverseMarkersIn(text)).toEqual(markers)
 })
 
 test.each<Record<string, string>>([

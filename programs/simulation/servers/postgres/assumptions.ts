@@ -37,6 +37,8 @@ export const ASSUMPTIONS = {
     `took the snapshot and the ${lock} of "${abbreviate(sql, STATEMENT_WIDTH_MAX)}" in one step. In reality it may get a lock and still miss what the last holder wrote; read that in a later statement, at READ COMMITTED`,
   bypassedPolicies: (user: string) =>
     `ran the user "${user}" as the superuser, which bypasses row-level security; to apply the policies, create that role in setup`,
+  possibleReverse: (marker: string, source: string) =>
+    `ran the SQL after the comment "${abbreviate(marker, STATEMENT_WIDTH_MAX)}" in ${source}. If that SQL reverses a migration, the wrong schema was checked: start it with the line -- migrate:down`,
   absentDatabase: (name: string) =>
     `has no database "${name}" in its catalogue, so a query that looks for that name, or for its tables, finds nothing; give the program the database name faultline`,
   severalRows: (sql: string) =>

@@ -1,7 +1,7 @@
 /** Filters out down migrations. Ambiguous input is refused, since a wrong guess would check a different schema. */
 import { basename, dirname } from 'node:path'
 import { ModelError } from '../../../../kernel/index.js'
-import { splitQuery } from './statements.js'
+import { splitQuery, tokensOf } from './statements.js'
 
 /** A whole part of the path, as with golang-migrate, Diesel, sqlx and Postgrator, or Flyway's prefix. */
 const REVERSE_FILE = /(^|[/\\.])(down|undo|rollback|revert)[/\\.]|(^|[/\\])U\d[\d._]*__[^/\\]*$/i
@@ -15,6 +15,8 @@ const DIRECTIVE =
   /^[ \t]*--[ \t-]*(?:migrate:|\+goose |\+migrate |\/\/[ \t]*@|create above \/ )(up|down|undo|drop below)\b/gim
 /** Section headings of node-pg-migrate, or a comment with only a direction. An ordinary comment can match them too. */
 const HEADING = /^[ \t]*--[^\w\n]*(up|down|undo|rollback|revert)(?:[ \t]+migration\b|(?=[^\w\n]*$))/gim
+
+const REVERSE_WORD = /(?<![a-z])(downs?|(down|back)(grade|wards?)|teardown|undo|roll ?back|rever(t|se))(?![a-z])/i
 
 const versionOf = (path: string): string => `${dirname(path)} ${/^V?(\d[\d._-]*)?/.exec(basename(path))![0]}`
 
@@ -74,4 +76,23 @@ export function forwardSqlOf(text: string, source: string): string {
     'postgres',
     `cannot tell whether the SQL after a comment such as "down" or "rollback" in ${source} is the reverse of the migration. If it is, start it with the line -- migrate:down; otherwise reword the comment`,
   )
+}
+
+/**
+ * The comment lines before statements that may be the reverse marker of an unknown migration tool.
+ * A line that ends with a semicolon holds the reverse itself, as with Liquibase.
+ */
+export function possibleReverseMarkersIn(text: string): string[] {
+  return splitQuery(text).flatMap(({ sql }) => {
+    let commentsEnd = 0
+    for (const [token, end] of tokensOf(sql)) {
+      if (token !== ' ') break
+      commentsEnd = end
+    }
+    const lines = sql
+      .slice(0, commentsEnd)
+      .split('\n')
+      .map((line) => line.trim())
+    return lines.filter((line) => REVERSE_WORD.test(line) && !line.endsWith(';'))
+  })
 }

@@ -61,11 +61,12 @@ export class PostgresDriver implements ServerDriver {
   }
 
   static async create(
+    setupAssumptions: readonly string[],
     ...args: [string, Database, DatabaseObserver, ServerClock | undefined, boolean]
   ): Promise<PostgresDriver> {
     const driver = new PostgresDriver(...args)
     const log = new PostgresStepLog()
-    log.assumptions.add(ASSUMPTIONS.always)
+    for (const assumption of [ASSUMPTIONS.always, ...setupAssumptions]) log.assumptions.add(assumption)
     if (driver.watchReadsClock) log.assumptions.add(ASSUMPTIONS.timedWatch)
     driver.initial = await driver.observe(log, { outputs: [], actions: [], activity: [] }, '')
     driver.start = { ...driver.progress }

@@ -6,9 +6,11 @@ import { PostgresqlProcess, startOnFreePort, UNPRIVILEGED } from '../../../../sy
 import { missingClock } from '../clock.js'
 import type { ServerDriver } from '../driver.js'
 import type { ServerHost } from '../host.js'
+import { ASSUMPTIONS } from './assumptions.js'
 import { Backend } from './backend.js'
 import { DATABASE_NAME, Database, openAdmin, SUPERUSER } from './database.js'
 import { BEFORE_SETUP } from './instrumentation.js'
+import { possibleReverseMarkersIn } from './migrations.js'
 import { DatabaseObserver } from './observer.js'
 import { PostgresDriver } from './postgres-driver.js'
 import { runSetup } from './run-setup.js'
@@ -65,6 +67,17 @@ class SimulationServer extends PostgresqlProcess {
   }
 }
 
+/** Notes each marker once, since all migrations of a project use the same one. */
+function assumptionsOf(setup: readonly SetupStep[]): string[] {
+  const notes = new Map<string, string>()
+  for (const step of setup) {
+    if (!('sql' in step)) continue
+    for (const marker of possibleReverseMarkersIn(step.sql))
+      if (!notes.has(marker)) notes.set(marker, ASSUMPTIONS.possibleReverse(marker, step.source))
+  }
+  return [...notes.values()]
+}
+
 export async function startPostgres(
   { setup, watch }: PostgresSpec,
   { supervisor, clock }: ServerHost,
@@ -100,7 +113,14 @@ export async function startPostgres(
     .map((statement) => database.schema.features.clockUseOf(statement))
     .find(Boolean)
   if (clockUse !== undefined && clock === undefined) throw missingClock(clockUse)
-  const driver = await PostgresDriver.create(`PostgreSQL ${version}`, database, observer, clock, clockUse !== undefined)
+  const driver = await PostgresDriver.create(
+    assumptionsOf(setup),
+    `PostgreSQL ${version}`,
+    database,
+    observer,
+    clock,
+    clockUse !== undefined,
+  )
   await observer.expectReadableColumns()
   return driver
 }
