@@ -3,7 +3,14 @@ import { describe, expect, test } from 'vitest'
 import { exhaust } from '../../../api/index.js'
 import { suite } from '../../../index.js'
 import { postgres } from '../../../programs/simulation/index.js'
-import { type ScriptOutcome, type SqlScripts, scriptOutcomes, scriptSimulation, scriptViews } from './scripts.js'
+import {
+  majorVersion,
+  type ScriptOutcome,
+  type SqlScripts,
+  scriptOutcomes,
+  scriptSimulation,
+  scriptViews,
+} from './scripts.js'
 
 const READ = (id: number) => `(select n from t where id = ${id})`
 const plpgsql = (signature: string, body: string, returns = 'int') =>
@@ -145,7 +152,8 @@ test('a result names the functions and statements that it did not divide', async
   expect(notes).toContain('calls latest() only through an operator')
 })
 
-test('a result says that the idle timeout of the database never fires', async () => {
+test('a result says that the idle timeout of the database never fires', async ({ skip }) => {
+  skip(majorVersion() < 14, 'needs PostgreSQL 14')
   const idle = postgres({ setup: "alter database faultline set idle_session_timeout = '1h'" })
   expect(await notesOn(idle, ['select 1'])).toContain('never ends a session for being idle')
 })

@@ -1,6 +1,8 @@
 /** Runs SQL scripts, one for each node, under every interleaving. */
+import { execFileSync } from 'node:child_process'
 import { type AnyProtocol, type AnyView, System, viewOf } from '../../../kernel/index.js'
 import { simulation } from '../../../programs/simulation/index.js'
+import { findPostgresqlTool } from '../../../systems/servers/index.js'
 import { fieldIn, reachableStates } from '../inline-program.js'
 import { programPath } from '../sandbox-driver.js'
 
@@ -16,6 +18,9 @@ interface ScriptConfig {
   readonly scripts: SqlScripts
   readonly connection?: object
 }
+
+export const majorVersion = (): number =>
+  Number(/\d+/.exec(execFileSync(findPostgresqlTool('postgres'), ['--version'], { encoding: 'utf8' })))
 
 export const scriptSimulation = (db: object, options: object = {}): AnyProtocol =>
   simulation({

@@ -4,6 +4,7 @@ import { Baseline } from './baseline.js'
 import { unsupported } from './features.js'
 import { PreemptionGates } from './gates.js'
 import { FIRST_XID, SCHEMA_CHANGES } from './instrumentation.js'
+import { isNearExpiry } from './real-timers.js'
 import { type DatabaseSchema, quoteLiteral, readSchema } from './schema.js'
 import { parseDuration, type TimeoutSettings } from './timeouts.js'
 
@@ -43,7 +44,7 @@ export class Database {
   schema: DatabaseSchema
   /** The value of the counter of schema changes to which `schema` belongs. */
   private schemaChanges: string
-  private spare: PooledBackend[] = []
+  private spare: (PooledBackend & { readonly releasedAt: number })[] = []
   private restoreCount = 0
 
   private constructor(
@@ -94,7 +95,11 @@ export class Database {
     const parameters = { ...settings, user: this.hasRole(user) ? user : SUPERUSER, database: DATABASE_NAME }
     const key = JSON.stringify(parameters)
     const index = this.spare.findIndex((each) => each.key === key)
-    if (index >= 0) return this.spare.splice(index, 1)[0]!
+    if (index >= 0) {
+      const pooled = this.spare.splice(index, 1)[0]!
+      if (!isNearExpiry(pooled.timeouts.idle_session, pooled.releasedAt)) return pooled
+      await this.release(pooled, false)
+    }
     const backend = await Backend.open(this.address, parameters).catch((error: unknown) => {
       // Faultline's own connections and the spare ones count too, so the program must not get this error.
       if (!(error instanceof SqlError) || error.fields.C !== TOO_MANY_CONNECTIONS) throw error
@@ -118,7 +123,7 @@ export class Database {
 
   /** A reusable connection must have been reset. Any other is closed. */
   async release(pooled: PooledBackend, isReusable: boolean): Promise<void> {
-    if (isReusable) this.spare.push(pooled)
+    if (isReusable) this.spare.push({ ...pooled, releasedAt: performance.now() })
     else {
       await this.gates.remove(pooled.backend.pid)
       pooled.backend.close()
@@ -165,8 +170,7 @@ export class Database {
       select ${oidOf(DATABASE_NAME)}, setrole, setconfig from pg_db_role_setting where setdatabase = ${oidOf(TEMPLATE)}`)
     this.monitor = await openMonitor(this.address)
     this.gates = new PreemptionGates(this.monitor)
-    this.reader = await Backend.open(this.address, {
-      ...OWN_SETTINGS,
+    this.reader = await openOwn(this.address, {
       database: DATABASE_NAME,
       default_transaction_read_only: 'on',
     })
@@ -176,13 +180,21 @@ export class Database {
   }
 }
 
-export const openAdmin = (address: PostgresAddress): Promise<Backend> =>
-  Backend.open(address, { ...OWN_SETTINGS, database: 'template1' })
+/** Opens a connection without timeouts. Older servers lack some of them, and would refuse them as startup parameters. */
+async function openOwn(address: PostgresAddress, parameters: Record<string, string>): Promise<Backend> {
+  const backend = await Backend.open(address, { ...OWN_SETTINGS, ...parameters })
+  await backend.run(
+    `select set_config(name, '0', false) from unnest('{${TIMEOUTS.map((name) => `${name}_timeout`)}}'::text[]) as name
+     where current_setting(name, true) <> '0'`,
+  )
+  return backend
+}
+
+export const openAdmin = (address: PostgresAddress): Promise<Backend> => openOwn(address, { database: 'template1' })
 
 /** As a replica, it fires no triggers and checks no foreign keys while it restores rows. */
 const openMonitor = (address: PostgresAddress): Promise<Backend> =>
-  Backend.open(address, {
-    ...OWN_SETTINGS,
+  openOwn(address, {
     database: DATABASE_NAME,
     session_replication_role: 'replica',
     search_path: 'pg_catalog,public',

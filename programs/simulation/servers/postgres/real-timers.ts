@@ -16,24 +16,30 @@ export const realTimeout = (): ServerRefusal =>
 export const isTimeoutError = ({ R: routine, C: code }: ErrorFields, isCancelled: boolean): boolean =>
   routine === 'ProcessInterrupts' && !(isCancelled && code === '57014')
 
+/** True from half the timeout on, since the server then frees the session's locks without a step of the session. */
+export const isNearExpiry = (timeoutMs: number | undefined, startedAt: number): boolean =>
+  2 * (performance.now() - startedAt) >= (timeoutMs || Infinity)
+
 export class RealTimers {
-  private sentAt = 0
+  private sentAt = performance.now()
+  private begunAt = this.sentAt
 
   noteRequest(): void {
     this.sentAt = performance.now()
   }
 
+  noteTransactionStart(): void {
+    this.begunAt = performance.now()
+  }
+
   /** Judges by the elapsed time, because a routine may catch and hide the timeout's error. */
   mayHaveEndedWait({ lock, statement }: TimeoutSettings): boolean {
-    return this.elapsedMs >= Math.min(lock || Infinity, statement || Infinity)
+    return performance.now() - this.sentAt >= Math.min(lock || Infinity, statement || Infinity)
   }
 
-  /** True from half the timeout on, since the server then frees the session's locks without a step of the session. */
-  mayEndIdleTransaction(timeouts: TimeoutSettings): boolean {
-    return 2 * this.elapsedMs >= (timeouts.idle_in_transaction_session || Infinity)
-  }
-
-  private get elapsedMs(): number {
-    return performance.now() - this.sentAt
+  mayEndSession(timeouts: TimeoutSettings, activity: 'idle' | 'idle-in-transaction' | 'blocked'): boolean {
+    if (activity === 'idle') return isNearExpiry(timeouts.idle_session, this.sentAt)
+    if (isNearExpiry(timeouts.transaction, this.begunAt)) return true
+    return activity !== 'blocked' && isNearExpiry(timeouts.idle_in_transaction_session, this.sentAt)
   }
 }

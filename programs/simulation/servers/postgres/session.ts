@@ -101,7 +101,8 @@ export class PostgresSession {
 
   /** Whether the server may end the session by its own timer. */
   get mayExpire(): boolean {
-    return this.isOpen && this.blocked === undefined && this.realTimers.mayEndIdleTransaction(this.state.timeouts)
+    const activity = this.blocked !== undefined ? 'blocked' : this.isOpen ? 'idle-in-transaction' : 'idle'
+    return this.realTimers.mayEndSession(this.state.timeouts, activity)
   }
 
   get awaitsLock(): boolean {
@@ -116,6 +117,7 @@ export class PostgresSession {
   }
 
   accept(request: readonly Frame[], isDivisible: boolean): void {
+    if (!this.isOpen) this.realTimers.noteTransactionStart()
     this.script = this.conversation.serve(request, isDivisible)
   }
 
