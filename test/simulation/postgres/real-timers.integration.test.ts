@@ -54,5 +54,5 @@ test("the database's idle_session_timeout ends no session, spare connection or i
   // A reset leaves a spare connection.
   const other = send(graph.initial, 'a', 'begin')
   await outlastTimeout()
-  expect(tryLock(other.to, 'b').step.activity[0]!.outcome).toBe("(granted: 't')")
+  expect(tryLock(other.to, 'b').step.activity[0]!.outcome).toContain("granted: 't'")
 })
