@@ -69,6 +69,24 @@ describe('with a clock', () => {
     expect(survivorsOf([], { roles, clock: { horizon: 1 } })).toEqual(A_FIRST)
   })
 
+  test.each([
+    ['is set later', [LONGER, SHORT]],
+    ['is renewed', ['MULTI', 'SET|a|A|PX|600', LONGER, 'EXEC', 'PEXPIRE|a|600']],
+    ['is renewed by a script', ['SET|a|A|PX|600', LONGER, script("'pexpire', 'a', 600")]],
+    ['is set in the last tick of the other', ['SET|b|B|PX|2000', 'SET|a|A|PX|800']],
+  ])('either key expires first if the shorter one %s', (_, commands) =>
+    expect(survivorsOf(commands, { clock: { horizon: 2 } })).toEqual(ANY_ORDER),
+  )
+
+  test.each([
+    ['an equal one that was set earlier', ['SET|a|A|PX|900', LONGER]],
+    ['a shorter one of the same transaction', ['MULTI', LONGER, SHORT, 'EXEC']],
+    [
+      'a shorter one, if a script renews both',
+      [SHORT, LONGER, "EVAL|redis.call('pexpire', 'a', 200) return redis.call('pexpire', 'b', 900)|0"],
+    ],
+  ])('a key outlives %s', (_, commands) => expect(survivorsOf(commands, { clock: { horizon: 1 } })).toEqual(A_FIRST))
+
   test('an expiry moves the time of the server', () => {
     const roles = { cache: redis({ setup: ['SET a A PX 200', 'SET b B PX 5000'] }) }
     expect(wordsIn([[['PTTL|b']]], { roles, clock: { horizon: 1 } })).toEqual(['4000', '4800', '5000'])

@@ -275,7 +275,7 @@ export class NodeTransition {
         'clock-horizon',
         '',
         () =>
-          `the result covers the first ${(clock.horizon + 1) * clock.tickMs} ms, in ticks of ${clock.tickMs} ms; later deadlines are never reached`,
+          `the result covers the first ${(clock.horizon + 1) * clock.tickMs} ms, in ticks of ${clock.tickMs} ms; later deadlines are never reached, and a bug that needs a particular time within a tick may be missed`,
       )
   }
 }

@@ -6,7 +6,14 @@ export const SERVER_EPOCH_MS = Date.UTC(2024, 0, 1)
 
 export type ServerEvent =
   /** Bytes of a client, as latin1 text. The first request of a connection has the handshake that the socket answered. */
-  | { readonly kind: 'request'; readonly connection: string; readonly bytes: string; readonly opening?: string }
+  | {
+      readonly kind: 'request'
+      readonly connection: string
+      readonly bytes: string
+      readonly opening?: string
+      /** One of the `laterTimesMs` of the same request. */
+      readonly atMs?: number
+    }
   /** The client has closed these connections, or has crashed. Some may be unknown to the driver. */
   | { readonly kind: 'close'; readonly connections: readonly string[] }
   /** One of the `actions` of the previous step. */
@@ -67,6 +74,8 @@ export interface ServerStep extends ServerEffects {
   readonly fingerprint?: string | undefined
   /** Whether `nowMs` may have affected the step, or the state after it. */
   readonly readsClock: boolean
+  /** Later times at which the request would give another order of deadlines. The search tries those within the tick. */
+  readonly laterTimesMs?: readonly number[]
   /** Set if a request affects only its own connection, and commutes with every input of the others. */
   readonly isLocal?: boolean
   /** What a result that includes this step takes for granted, as clauses that follow the server's name. */

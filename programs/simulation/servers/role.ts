@@ -42,8 +42,8 @@ export function serverRole<Data>(spec: ServerSpec, version: () => string): Serve
   return { definition } as never
 }
 
-/** A step that the server can take without a message, by its label. */
-type Option = readonly [label: string, take: () => ServerTransition]
+/** A step that the server can take, by its label. `atMs` delays a request within its tick. */
+type Option = readonly [label: string, take: (atMs?: number) => ServerTransition]
 
 export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRole {
   const handlers = new ServerHandlers(program, { ...spec, isTimed: program.clockOf !== undefined })
@@ -55,11 +55,13 @@ export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRo
     if (transition.edge !== undefined) rememberStep(before, input, transition.edge)
     return handlers.finish(transition, context)
   }
-  const receive = unguarded((state: ServerState, message: ServerMessage, context: NodeContext) =>
-    finish(state, message, handlers.begin(state, context).receive(message), context),
-  )
+  const receive = unguarded((state: ServerState, message: ServerMessage, context: NodeContext) => {
+    const steps = handlers.stepsOf([handlers.arrival(state, message, context)], context)
+    const options = steps.map(([label, step]) => [label, finish(state, message, step, context)] as const)
+    return options.length === 1 ? options[0]![1] : new Choice(options)
+  })
   const choose = (state: ServerState, options: readonly Option[], context: NodeContext) =>
-    new Choice(options.map(([label, take]) => [label, finish(state, label, take(), context)]))
+    new Choice(handlers.stepsOf(options, context).map(([label, step]) => [label, finish(state, label, step, context)]))
   // The node is reliable, so the hooks for crashes are never called.
   const runtime: Partial<RoleRuntime> = {
     isServer: true,
@@ -115,10 +117,24 @@ class ServerHandlers {
     return this.begin(state, context).finish()
   }
 
-  begin(state: ServerState, context: NodeContext): ServerTransition {
+  begin(state: ServerState, context: NodeContext, atMs?: number): ServerTransition {
     const clock = this.program.clockOf?.(context.config)
     const nowMs = () => (clock === undefined ? (probeTimes.get(context) ?? 0) : context.now * clock.tickMs)
-    return new ServerTransition(this.graphOf(context), state, nowMs)
+    return new ServerTransition(this.graphOf(context), state, nowMs, atMs)
+  }
+
+  arrival(state: ServerState, message: ServerMessage, context: NodeContext): Option {
+    return ['the request', (atMs) => this.begin(state, context, atMs).receive(message)]
+  }
+
+  /** Takes each option at the start of the tick, and at the later times in it that reorder deadlines. */
+  stepsOf(options: readonly Option[], context: NodeContext): (readonly [label: string, ServerTransition])[] {
+    const clock = this.program.clockOf?.(context.config)
+    return options.flatMap(([label, take]) => {
+      const first = take()
+      const times = first.edge?.step.laterTimesMs?.filter((atMs) => atMs < (context.now + 1) * clock!.tickMs) ?? []
+      return [[label, first] as const, ...times.map((atMs) => [`${label} at ${atMs} ms`, take(atMs)] as const)]
+    })
   }
 
   finish(transition: ServerTransition, context: NodeContext): Transition<ServerState> {
@@ -141,7 +157,9 @@ class ServerHandlers {
     const ready = readyConnectionsOf(state)
     return [
       ...actions.map(({ id, label }): Option => [label, () => this.begin(state, context).act(id)]),
-      ...ready.map((name): Option => [`the next request of ${name}`, () => this.begin(state, context).serve(name)]),
+      ...ready.map(
+        (name): Option => [`the next request of ${name}`, (atMs) => this.begin(state, context, atMs).serve(name)],
+      ),
     ]
   }
 
@@ -164,11 +182,13 @@ class ServerHandlers {
   /** Takes the step again. It is cached, but its states alone do not identify it. */
   traffic(before: ServerState, { message, choice, now }: RoleStimulus, given: NodeContext): ServerTraffic {
     const context: NodeContext = Object.create(given, { now: { value: now } })
-    const options = [...this.freeSteps(before, context), ...this.timeouts(before, context)]
-    const { edge } =
+    const options =
       message === undefined
-        ? options.find(([label]) => label === choice)![1]()
-        : this.begin(before, context).receive(message as ServerMessage)
+        ? [...this.freeSteps(before, context), ...this.timeouts(before, context)].filter(([label]) =>
+            choice!.startsWith(label),
+          )
+        : [this.arrival(before, message as ServerMessage, context)]
+    const { edge } = this.stepsOf(options, context).find(([label]) => choice === null || label === choice)![1]
     const server = context.self as NodeId
     if (edge === undefined) return { server }
     const graph = this.graphOf(context)

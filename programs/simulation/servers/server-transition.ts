@@ -39,6 +39,8 @@ export class ServerTransition {
     private readonly graph: ServerGraph,
     private readonly state: ServerState,
     private readonly nowMs: () => number,
+    /** The time of a request that runs later than the start of its tick. */
+    private readonly atMs?: number,
   ) {
     this.table = new ConnectionTable(state.connections)
     this.before = graph.vertexOf(state.vertex)
@@ -72,7 +74,14 @@ export class ServerTransition {
     }
     connection.isBusy = true
     delete connection.opening
-    return this.take({ kind: 'request', connection: name, bytes, ...(opening !== undefined && { opening }) })
+    const { atMs } = this
+    return this.take({
+      kind: 'request',
+      connection: name,
+      bytes,
+      ...(opening !== undefined && { opening }),
+      ...(atMs !== undefined && { atMs }),
+    })
   }
 
   act(id: string): this {

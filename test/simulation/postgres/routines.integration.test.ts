@@ -158,6 +158,17 @@ test('a result says that the idle timeout of the database never fires', async ({
   expect(await notesOn(idle, ['select 1'])).toContain('never ends a session for being idle')
 })
 
+test('a result names a compiled function that may be random, also in a default', async () => {
+  const setup = "create extension pgcrypto; create table secrets (text bytea default pgp_sym_encrypt('a', 'b'))"
+  const server = postgres({ setup })
+  expect(await notesOn(server, ['insert into secrets default values'])).toContain(
+    'declares pgp_sym_encrypt(), in the definition of secrets, as volatile',
+  )
+  expect(
+    await notesOn(server, ["select gen_random_bytes(2), digest('a', 'md5'), random(), pg_try_advisory_lock(1)"]),
+  ).not.toContain('as volatile')
+})
+
 test('a limit on connections is refused by name', () => {
   const limited = scriptSimulation(postgres({ setup: 'create role app connection limit 1' }))
   const config = { scripts: [['select 1'], ['select 2']], connection: { user: 'app' } }

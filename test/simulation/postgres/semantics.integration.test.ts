@@ -6,7 +6,14 @@ import { describe as describeEvent, EVENT, kindOf, type State, System } from '..
 import { postgres } from '../../../programs/simulation/index.js'
 import { some } from '../../thorough.js'
 import { reachableStates } from '../inline-program.js'
-import { type ScriptOutcome, type SqlScripts, scriptOutcomes, scriptSimulation, scriptViews } from './scripts.js'
+import {
+  majorVersion,
+  type ScriptOutcome,
+  type SqlScripts,
+  scriptOutcomes,
+  scriptSimulation,
+  scriptViews,
+} from './scripts.js'
 
 const db = postgres({
   setup: `create table t (id int primary key, n int); insert into t values (1, 0), (2, 0);
@@ -231,6 +238,22 @@ describe('the clock and random values', () => {
     expect(outcomes([[`select now() > date_trunc('milliseconds', now())`]])).toEqual(['true'])
   })
 
+  test.for([
+    [
+      16,
+      'select abs(avg(random_normal(5)) - 5) < 0.3, abs(stddev(random_normal(stddev => 2)) - 2) < 0.4 as wide',
+      'true:true',
+    ],
+    [17, "select string_agg(distinct random(-1, max => 1)::text, ' ')", '-1 0 1'],
+    [17, "select string_agg(distinct random(0.1, 0.3)::text, ' ')", '0.1 0.2 0.3'],
+    [17, 'select count(distinct random(-9223372036854775807, 9223372036854775807))', '200'],
+    [17, 'select min(random(2, 1))', '22023'],
+    [18, "select min(uuid_extract_timestamp(uuidv7('1 day')))::date::text", '2024-01-02'],
+  ] as const)('from version %i, %s draws from the fixed stream', ([version, select, expected], { skip }) => {
+    skip(majorVersion() < version, `needs PostgreSQL ${version}`)
+    expect(outcomes([[`${select} from generate_series(1, 200)`]])).toEqual([expected])
+  })
+
   test('random values are distinct, and equal in every replay', () => {
     const draws = ['select gen_random_uuid()', 'begin', 'select random()', 'rollback', 'select gen_random_uuid()']
     const [only, ...others] = outcomes([draws, ['select 1']])
@@ -271,6 +294,8 @@ test.each([
   ['do $$ begin perform xmin from t; end $$', /xmin is not supported .* except directly in a statement/],
   ['create role eve', /CREATE ROLE .* is not supported/],
   ["begin; prepare transaction 'x'", /PREPARE TRANSACTION .* is not supported/],
+  ['select * from t tablesample system (50)', /tablesample is not supported.*REPEATABLE/],
+  ['select array_shuffle(array[1, 2])', /array_shuffle is not supported/],
   ['begin read only; select random()', /a random value in a read-only transaction is not supported/],
   ['drop table log', /the query watch.log fails: relation "log" does not exist/],
 ])('%s is refused, and the server is usable afterwards', (sql, message) => {

@@ -23,6 +23,8 @@ export const ASSUMPTIONS = {
     "left the types that the program created out of a driver's list of types, so their values, even arrays, arrive as text; to avoid that, create them in setup",
   rounded: (query: string) =>
     `gave properties a decimal of watch.${query} rounded to a JavaScript number, so different values may look equal; to be exact, compare or add them in the query, or select them as text`,
+  varying: (call: string) =>
+    `declares ${call} as volatile, and Faultline does not control its result. If that is random, the verdict covers only the values that it returned, and may differ between checks`,
   undivided: (routine: string) =>
     `ran ${routine} without interruption, so races before and between its statements were not explored. Only bodies in PL/pgSQL, and quoted bodies in SQL, are interleaved`,
   implicitCall: (routine: string) =>

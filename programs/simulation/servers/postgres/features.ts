@@ -23,6 +23,8 @@ const REFUSED_COMMANDS: readonly (readonly [RegExp, string])[] = [
 const REFUSED_NAMES: readonly (readonly [RegExp, string])[] = [
   [/\b(txid_status|pg_xact_\w+|pg_export_snapshot|pg_current_wal_\w+)\s*\(/, VARYING],
   [/\b(inet_(?:client|server)_port|pg_postmaster_start_time|gen_salt|uuid_generate_v1\w*)\s*\(/, VARYING],
+  [/\b(array_shuffle|array_sample|normal_rand)\s*\(/, `${VARYING}; use random(), as in ORDER BY random()`],
+  [/\b(tablesample)\b(?!.*\brepeatable\s*\()/s, `${VARYING}; add REPEATABLE (1), or use ORDER BY random()`],
   [/\b(pg_stat_activity|pg_locks|pg_stat_(?:user|all)_\w+)\b/, VARYING],
   [/\b(xmax)\b(?![\s)]*(?:::\s*\w+[\s)]*)*(?:=|<>|!=|>)\s*(?:0|'0?'))/, `${VARYING}; compare it with 0 in SQL`],
   [/\b(pg_(?:terminate|cancel)_backend)\s*\(/, 'break connections with the fault callFailure'],
@@ -119,15 +121,20 @@ export class SchemaFeatures {
   private readonly hasAdvancingClock: boolean
   private readonly clock: UseFinder
   private readonly rewritten: UseFinder
+  private readonly varying: UseFinder
   private readonly refused: readonly (readonly [UseFinder, string])[]
   private readonly accepted = new WeakSet<PostgresStatement>()
   private readonly definitions = new Map<string, SchemaDefinition[]>()
   private readonly reached = new WeakMap<PostgresStatement, readonly SchemaDefinition[]>()
 
-  /** `undivided` names the routines whose statements are not interleaved. */
+  /**
+   * @param undivided the routines whose statements are not interleaved
+   * @param varying the functions whose result may differ between replays
+   */
   constructor(
     given: readonly SchemaDefinition[],
     private readonly undivided: ReadonlySet<string> = new Set(),
+    varying: readonly string[] = [],
   ) {
     const definitions = given.map((each) => ({ ...each, name: each.name.toLowerCase(), text: each.text.toLowerCase() }))
     for (const each of definitions) this.definitions.set(each.name, [...(this.definitions.get(each.name) ?? []), each])
@@ -143,6 +150,7 @@ export class SchemaFeatures {
     this.hasAdvancingClock = isUsed(ADVANCING_CLOCK)
     this.clock = new UseFinder(new RegExp(`${CLOCK_FUNCTION.source}|${CLOCK_CONSTANT.source}`), definitions)
     this.rewritten = new UseFinder(REWRITTEN_NAME, definitions)
+    this.varying = new UseFinder(new RegExp(`\\b((?:${varying.join('|') || '(?!)'})\\s*\\()`), definitions)
     this.refused = REFUSED_NAMES.map(([pattern, reason]) => [new UseFinder(pattern, definitions), reason])
   }
 
@@ -153,6 +161,10 @@ export class SchemaFeatures {
   /** Names what makes the statement depend on the clock, if anything does. */
   clockUseOf({ sql, code }: PostgresStatement): string | undefined {
     return this.clock.find(code) ?? CLOCK_CONSTANT.exec(sql)?.[1]
+  }
+
+  varyingCallOf({ code }: PostgresStatement): string | undefined {
+    return this.varying.find(code)
   }
 
   /** Whether the time may be read as it passes within a transaction. */

@@ -20,14 +20,35 @@ const FROZEN_XID = 2
 const DRAW = `${OWN_SCHEMA}.draw()`
 const DRAW_COUNT = `coalesce(pg_sequence_last_value('${OWN_SCHEMA}.draws'), 0)`
 /** The count keeps those of one millisecond in order. */
-const TIMED_UUID = `(lpad(to_hex(floor(extract(epoch from clock_timestamp()) * 1000)::int8), 12, '0')
+const timedUuid = (time: string): string => `(lpad(to_hex(floor(extract(epoch from ${time}) * 1000)::int8), 12, '0')
   || '7' || lpad(to_hex(${DRAW_COUNT} % 4096), 3, '0') || '8' || left(${DRAW}, 15))::uuid`
 const RANDOM_UUID = `overlay(overlay(${DRAW} placing '4' from 13) placing '8' from 17)::uuid`
 
 /** Built-in functions are called by id, so a replacement needs a new one. */
 const replaceBuiltIn = (name: string, type: string, body: string, volatility = 'volatile', parameter = ''): string => `
-  alter function pg_catalog.${name}(${parameter}) rename to original_${name};
+  alter function pg_catalog.${name}(${parameter.replace(/ default \d+/g, '')}) rename to original_${name};
   create function pg_catalog.${name}(${parameter}) returns ${type} language sql ${volatility} as $$ select ${body} $$;`
+
+/** The original handles a range with one value or none, so that its errors stay. */
+const randomInRange = (type: string): string =>
+  replaceBuiltIn(
+    'random',
+    type,
+    `case when min < max then (select round(min + floor(random()::numeric * ((max::numeric - min) * unit + 1)) / unit, digits)
+       from greatest(scale(min::numeric), scale(max::numeric)) as digits, power(10::numeric, digits) as unit)::${type}
+     else original_random(min, max) end`,
+    'strict',
+    `min ${type}, max ${type}`,
+  )
+
+/** The Box-Muller transform. */
+const RANDOM_NORMAL = 'mean + stddev * sqrt(-2 * ln(1 - random())) * cos(2 * pi() * random())'
+
+const sinceVersion = (major: number, ...statements: string[]): string => `
+  do $version$ begin
+    if current_setting('server_version_num')::int >= ${major}0000 then ${statements.join('')}
+    end if;
+  end $version$;`
 
 const translateIds = (name: string, type: string): string =>
   replaceBuiltIn(name, type, `${OWN_SCHEMA}.translate_xids(original_${name}()::text)::${type}`, 'stable')
@@ -87,12 +108,14 @@ export const BEFORE_SETUP = `
   end $$;
   ${replaceBuiltIn('gen_random_uuid', 'uuid', RANDOM_UUID)}
   ${replaceBuiltIn('random', 'float8', `('x' || left(${DRAW}, 13))::bit(52)::int8::float8 / 2::float8 ^ 52`)}
-  do $version$ begin
-    if to_regprocedure('pg_catalog.uuidv7()') is not null then
-      ${replaceBuiltIn('uuidv4', 'uuid', RANDOM_UUID)}
-      ${replaceBuiltIn('uuidv7', 'uuid', TIMED_UUID)}
-    end if;
-  end $version$;
+  ${sinceVersion(16, replaceBuiltIn('random_normal', 'float8', RANDOM_NORMAL, 'strict', 'mean float8 default 0, stddev float8 default 1'))}
+  ${sinceVersion(17, ...['int4', 'int8', 'numeric'].map(randomInRange))}
+  ${sinceVersion(
+    18,
+    replaceBuiltIn('uuidv4', 'uuid', RANDOM_UUID),
+    replaceBuiltIn('uuidv7', 'uuid', timedUuid('clock_timestamp()')),
+    replaceBuiltIn('uuidv7', 'uuid', timedUuid('clock_timestamp() + shift'), 'strict', 'shift interval'),
+  )}
   ${IDS}
   ${PREEMPTION}
 

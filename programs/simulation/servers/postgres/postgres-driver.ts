@@ -194,6 +194,8 @@ export class PostgresDriver implements ServerDriver {
       const { code } = statement
       features.expectSupported(statement)
       this.progress.isTimedByStep ||= features.readsAdvancingClock(statement)
+      const varying = features.varyingCallOf(statement)
+      if (varying !== undefined) log.assumptions.add(ASSUMPTIONS.varying(varying))
       for (const name of features.undividedRoutinesOf(statement))
         log.assumptions.add(ASSUMPTIONS.undivided(`${name}()`))
       if (/^do\b/.test(code) && !isInstrumentedBlock(statement))

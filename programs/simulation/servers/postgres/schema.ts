@@ -58,6 +58,14 @@ const IMPLICIT_CALLEES_QUERY = `select distinct proname from ${ROUTINES} and pro
     union all select refobjid from pg_constraint c join pg_depend on classid = c.tableoid and objid = c.oid where contypid <> 0
   ) order by 1`
 
+/** Compiled functions that are volatile, apart from those that are known to be repeatable or that Faultline replaces. */
+const VARYING_QUERY = `select distinct lower(proname) from pg_proc p join pg_language l on l.oid = prolang
+  where provolatile = 'v' and lanname in ('c', 'internal') and proname ~ '^\\w+$'
+    and prorettype not in ('trigger'::regtype, 'void'::regtype) and 'internal'::regtype <> all (proargtypes)
+    and proname !~ '^(original_|binary_upgrade_|pg_try_advisory_|pg_advisory_|pg_partition_|ts_|query_to_|cursor_to_)'
+    and proname !~ '^((next|curr|last|set)val|set_config|clock_timestamp|timeofday|current_query|pg_is_in_recovery|pg_sequence_last_value)$'
+  order by 1`
+
 const DEFINITIONS_QUERY = `
   select proname, coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)) || ' ' || coalesce(pg_get_expr(proargdefaults, 0), ''), 'body'
     from ${ROUTINES}
@@ -122,6 +130,7 @@ export async function readSchema(monitor: Backend): Promise<DatabaseSchema> {
   )
   const { callees, undivided } = await instrumentRoutines(monitor)
   const definitions = await monitor.run(DEFINITIONS_QUERY)
+  const varying = await monitor.run(VARYING_QUERY)
   const implicitCallees = callees.size === 0 ? [] : await monitor.run(IMPLICIT_CALLEES_QUERY)
   const [isOpaque, hasRowSecurity] = (await monitor.run(`${OPAQUE_QUERY}, ${HAS_ROW_SECURITY}`))[0]!
   return {
@@ -132,6 +141,7 @@ export async function readSchema(monitor: Backend): Promise<DatabaseSchema> {
     features: new SchemaFeatures(
       definitions.map(([name, text, kind]) => ({ name, text, kind }) as SchemaDefinition),
       undivided,
+      varying.map(([name]) => name!),
     ),
     callees,
     implicitCallees: implicitCallees.map(([name]) => name!),

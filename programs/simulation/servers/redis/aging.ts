@@ -15,7 +15,7 @@ export type Aging = {
   readonly idlings: readonly Idling[]
   /** The known order of the deadlines. Empty with a clock, which orders them by time. */
   readonly order: DeadlineOrder
-  /** With a clock, the time to which an expiry has moved the server within its tick, or else 0. */
+  /** With a clock, the time to which an expiry or a delayed request has moved the server within its tick, or else 0. */
   readonly reachedMs: number
 }
 

@@ -24,6 +24,20 @@ export function expectSupported(name: string): void {
   if (reason !== undefined) throw refusedCommand(name, reason)
 }
 
+/** For a command that has blocked. */
+export function expectWakeable([name = '', ...args]: readonly string[]): void {
+  // The group and the consumer come first, and may have any name.
+  const options = args.slice(
+    3,
+    args.findIndex((word, i) => i >= 3 && /^streams$/i.test(word)),
+  )
+  if (/^xreadgroup$/i.test(name) && options.some((word) => /^claim$/i.test(word)))
+    throw refusedCommand(
+      'XREADGROUP … BLOCK … CLAIM',
+      'the server ends its wait by a timer of its own. Claim in a call without BLOCK',
+    )
+}
+
 /** Whether the effect or the reply may depend on the time. The arguments of a command in a script are unknown. */
 export function dependsOnClock(name: string, args: readonly string[] | undefined): boolean {
   if (name === 'SET') return args?.slice(2).some((word) => /^[EP]X(AT)?$/i.test(word)) ?? false

@@ -49,6 +49,29 @@ export class DeadlineWrites {
     this.renewed.add(id)
   }
 
+  /**
+   * With a clock, a step runs at the earliest possible time, `nowMs`. Returns the later times from which a deadline that it
+   * may have started would come after that of another key.
+   */
+  reorderingTimes(before: readonly Expiry[], expiries: readonly Expiry[], nowMs: number): number[] {
+    const { isStarted, mayBeStarted } = this.startsSince(before)
+    const times = expiries
+      .filter(mayBeStarted)
+      .flatMap((started) =>
+        expiries
+          .filter((other) => other !== started && !isStarted(other) && other.atMs >= started.atMs)
+          .map((other) => nowMs + other.atMs - started.atMs + 1),
+      )
+    return [...new Set(times)].sort((a, b) => a - b)
+  }
+
+  private startsSince(before: readonly Expiry[]) {
+    const previousMs = new Map(before.map(({ id, atMs }) => [id, atMs]))
+    const isStarted = ({ id, atMs }: Deadline) => this.renewed.has(id) || previousMs.get(id) !== atMs
+    const mayBeStarted = (expiry: Expiry) => this.mayRenewAll || this.mayRenew.has(expiry.key) || isStarted(expiry)
+    return { isStarted, mayBeStarted }
+  }
+
   /** `waits` are the timeouts of blocked commands. They may be late, so nothing is certain to come after them. */
   orderAfter(
     before: { readonly expiries: readonly Expiry[]; readonly order: DeadlineOrder },
@@ -56,9 +79,7 @@ export class DeadlineWrites {
     waits: readonly Deadline[],
   ): DeadlineOrder {
     if (this.hasAbsolute) return {}
-    const previousMs = new Map(before.expiries.map(({ id, atMs }) => [id, atMs]))
-    const isStarted = ({ id, atMs }: Deadline) => this.renewed.has(id) || previousMs.get(id) !== atMs
-    const mayBeStarted = (expiry: Expiry) => this.mayRenewAll || this.mayRenew.has(expiry.key) || isStarted(expiry)
+    const { isStarted, mayBeStarted } = this.startsSince(before.expiries)
     const relative = expiries.filter((expiry) => isStarted(expiry) || expiry.id in before.order)
     // Equal durations that start in one step may end a millisecond apart, in either order.
     const startedNow = ({ atMs }: Deadline) =>

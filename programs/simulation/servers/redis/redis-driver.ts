@@ -6,7 +6,7 @@ import { parseResp, parseRespValues, wordsOfCommand } from '../../guest/environm
 import { missingClock, type ServerClock } from '../clock.js'
 import type { ServerAction, ServerContents, ServerDriver, ServerEffects, ServerInput, ServerStep } from '../driver.js'
 import { type Aging, agingActions, agingOf } from './aging.js'
-import { expectSupported, refusedCommand } from './command-rules.js'
+import { expectSupported, expectWakeable, refusedCommand } from './command-rules.js'
 import type { Expiry } from './deadline-order.js'
 import type { Fixture } from './fixture.js'
 import { contentsOfKeyspace, isLargeHash, keyspaceText, readKeyspace } from './keyspace.js'
@@ -107,7 +107,9 @@ export class RedisDriver implements ServerDriver {
     record.readsClock = expiries.length > 0 || reachedMs > 0
     const chosen = input.kind === 'action' ? input.id : ''
     const chosenMs = this.isTimed ? expiries.find(({ id }) => id === chosen)?.atMs : undefined
-    this.setTime(Math.max(input.nowMs, reachedMs, chosenMs ?? 0))
+    const delayedMs = input.kind === 'request' ? input.atMs : undefined
+    this.setTime(Math.max(input.nowMs, reachedMs, chosenMs ?? delayedMs ?? 0))
+    if (delayedMs !== undefined) record.activity.push({ connection: '', text: `the time is ${delayedMs} ms` })
     const expiring = expiries.filter(
       ({ id, atMs }) => atMs <= this.nowMs || id === chosen || order[chosen]?.includes(id),
     )
@@ -153,6 +155,7 @@ export class RedisDriver implements ServerDriver {
       const reply = await this.run(session, session.translate(words), record)
       if (reply === undefined) {
         if (commands.length > 1) throw refusedCommand(words[0]!, 'it blocks after a MULTI that failed')
+        expectWakeable(words)
         await this.noteWait(connection, session, record)
         record.activity.push({ connection, text, outcome: 'waits' })
         return
@@ -249,6 +252,9 @@ export class RedisDriver implements ServerDriver {
     const { expiries, idlings } = agingOf(entries)
     const waits = this.timeouts().map(({ id, dueMs }) => ({ id, atMs: dueMs! }))
     const order = this.isTimed ? {} : record.deadlineWrites.orderAfter(this.aging, expiries, waits)
+    const laterTimesMs = this.isTimed
+      ? record.deadlineWrites.reorderingTimes(this.aging.expiries, expiries, this.nowMs)
+      : []
     const reachedMs = this.nowMs > tickStartMs ? this.nowMs : 0
     this.aging = { expiries, idlings, order, reachedMs }
     if (expiries.length > 0 && this.clock === undefined)
@@ -285,6 +291,7 @@ export class RedisDriver implements ServerDriver {
       assumptions: [...assumptions],
       untimedAssumptions: [...untimedAssumptions],
       ...(record.expiredRows.length > 0 && { expiredRows: record.expiredRows }),
+      ...(laterTimesMs.length > 0 && { laterTimesMs }),
       memo: this.aging,
     }
   }
