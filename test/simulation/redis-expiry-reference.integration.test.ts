@@ -5,7 +5,7 @@ import { tries } from '../thorough.js'
 import { outcomesOf } from './redis-scripts.js'
 
 const KEYS = ['a', 'b', 'c']
-const CLOCK = { horizon: 3, tickMs: 8 }
+const CLOCK = { horizon: 1, tickMs: 20 }
 const END_MS = (CLOCK.horizon + 1) * CLOCK.tickMs
 
 const writeOf = (isRenewal: fc.Arbitrary<boolean>) =>
@@ -17,26 +17,33 @@ const scripts = fc.sample(fc.tuple(writeOf(fc.constant(false)), writeOf(fc.const
 })
 type Write = (typeof scripts)[number][number]
 
+/** Each outcome lists the keys that are alive before each write, and at the end. */
 function survivorsOf([write, ...rest]: readonly Write[], fromMs = 0, deadlines: Record<string, number> = {}): string[] {
   const outcomes = new Set<string>()
   for (let nowMs = fromMs; nowMs < END_MS; nowMs++) {
-    const isAlive = (key: string) => (deadlines[key] ?? 0) > nowMs
-    if (write === undefined) outcomes.add(KEYS.filter(isAlive).join(''))
+    const alive = KEYS.filter((key) => (deadlines[key] ?? 0) > nowMs).join('')
+    if (write === undefined) outcomes.add(alive)
     else {
-      const next =
-        write.isRenewal && !isAlive(write.key) ? deadlines : { ...deadlines, [write.key]: nowMs + write.ttlMs }
-      for (const outcome of survivorsOf(rest, nowMs, next)) outcomes.add(outcome)
+      const isIgnored = write.isRenewal && !alive.includes(write.key)
+      const next = isIgnored ? deadlines : { ...deadlines, [write.key]: nowMs + write.ttlMs }
+      for (const later of survivorsOf(rest, nowMs, next)) outcomes.add(`${alive}/${later}`)
     }
   }
   return [...outcomes].sort()
 }
 
+const READ = `MGET|${KEYS.join('|')}`
 const commandOf = ({ isRenewal, key, ttlMs }: Write) =>
   isRenewal ? `PEXPIRE|${key}|${ttlMs}` : `SET|${key}|${key}|PX|${ttlMs}`
 
 test.each(scripts.map((writes) => [writes.map(commandOf), writes] as const))('%j', (commands, writes) => {
-  const survivors = outcomesOf([[[...commands, `MGET|${KEYS.join('|')}`]]], { clock: CLOCK }).map((bytes) =>
-    bytes.slice(bytes.lastIndexOf('*')).replace(/[^abc]/g, ''),
+  const script = [...commands.flatMap((command) => ['MULTI', READ, command, 'EXEC']), READ]
+  const survivors = outcomesOf([[script]], { clock: CLOCK }).map((bytes) =>
+    bytes
+      .split(`*${KEYS.length}`)
+      .slice(1)
+      .map((reply) => reply.replace(/[^abc]/g, ''))
+      .join('/'),
   )
   expect([...new Set(survivors)].sort()).toEqual(survivorsOf(writes))
 })

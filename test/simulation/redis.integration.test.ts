@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { TestRandom } from '../../checkers/testing/random.js'
 import { redis } from '../../programs/simulation/index.js'
+import { expectWakeable } from '../../programs/simulation/servers/redis/command-rules.js'
 import { RespLink } from '../../programs/simulation/servers/redis/resp-link.js'
 import { finallyHolds } from '../../properties/index.js'
 import { RedisProcess, Supervisor, startOnFreePort } from '../../systems/servers/index.js'
@@ -168,6 +169,15 @@ test.each([
   ['JSON.GET|k', /JSON.GET is not simulated: Redis .* does not have it/],
 ])('%s is refused by name', (command, message) => {
   expect(() => outcomesOf([[[command]]])).toThrow(message)
+})
+
+test('a read of a group that blocks with CLAIM is refused, but not one of a consumer with that name', () => {
+  const read =
+    (consumer: string, ...options: string[]) =>
+    () =>
+      expectWakeable(['XREADGROUP', 'GROUP', 'g', consumer, 'BLOCK', '0', ...options, 'STREAMS', 'claim', '>'])
+  expect(read('c', 'claim', '1000')).toThrow('BLOCK … CLAIM is not simulated')
+  expect(read('claim')).not.toThrow()
 })
 
 test('watch reads typed values, and must not write', () => {

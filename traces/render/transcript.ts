@@ -58,14 +58,14 @@ class Transcript {
     if (starts !== undefined) this.running.set(starts, this.queued.get(starts)?.shift())
     const prefix = this.hasSeveralServers ? `${server}: ` : ''
     const changes = rows.map((text) => plain(text, 'strong'))
+    const own = starts ?? statements[0]?.connection
     const lines = statements.map(({ connection, text, outcome }, i): TranscriptLine => {
       const result = outcome === undefined ? [] : [plain(`→ ${outcome}`, 'message')]
       const beside = i === statements.length - 1 && changes.length === 1 ? [phrase('·', 'dim'), changes.pop()!] : []
-      const isOwn = i === 0 || connection === statements[0]!.connection
       return {
         connection,
         phrases: [plain(prefix + text), ...result, ...beside],
-        source: isOwn ? this.running.get(connection) : undefined,
+        source: connection === own ? this.running.get(connection) : undefined,
       }
     })
     return [...lines, ...changes.map((change) => ({ connection: '', phrases: [change] }))]

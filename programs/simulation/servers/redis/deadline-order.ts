@@ -50,19 +50,20 @@ export class DeadlineWrites {
   }
 
   /**
-   * With a clock, a step runs at the earliest possible time, `nowMs`. Returns the later times from which a deadline that it
-   * may have started would come after that of another key.
+   * With a clock, a step runs at the earliest possible time, `nowMs`. If it may have started a deadline beside others, returns
+   * the later times at which that would pass each of them. The last moment before the next expiry serves to pass future ones.
    */
   reorderingTimes(before: readonly Expiry[], expiries: readonly Expiry[], nowMs: number): number[] {
     const { isStarted, mayBeStarted } = this.startsSince(before)
+    const nextMs = before.find(({ atMs }) => atMs > nowMs)?.atMs ?? nowMs
     const times = expiries
       .filter(mayBeStarted)
       .flatMap((started) =>
         expiries
-          .filter((other) => other !== started && !isStarted(other) && other.atMs >= started.atMs)
-          .map((other) => nowMs + other.atMs - started.atMs + 1),
+          .filter((other) => other !== started && !isStarted(other))
+          .flatMap((other) => [nowMs + other.atMs - started.atMs + 1, nextMs - 1]),
       )
-    return [...new Set(times)].sort((a, b) => a - b)
+    return [...new Set(times)].filter((atMs) => atMs > nowMs).sort((a, b) => a - b)
   }
 
   private startsSince(before: readonly Expiry[]) {
