@@ -26,7 +26,9 @@ function describeDifference(first: ServerEffects, second: ServerEffects): string
   const index = first.activity.findIndex(({ outcome }, i) => outcome !== second.activity[i]?.outcome)
   const { text = 'a request', outcome } = first.activity.at(index) ?? {}
   const results =
-    index < 0 ? 'two different replies' : `first ${outcome}, and then ${second.activity[index]?.outcome ?? 'nothing'}`
+    index < 0
+      ? 'two different replies'
+      : `first ${outcome ?? 'no result'}, and then ${second.activity[index]?.outcome ?? 'nothing'}`
   return `the server is not deterministic: after the same inputs, ${text} gave ${results}. Avoid results that depend on process ids, object ids, statistics or unseeded randomness`
 }
 

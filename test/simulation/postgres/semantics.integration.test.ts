@@ -81,6 +81,11 @@ describe('the choices of the search', () => {
     ])
   })
 
+  test('an index that is built concurrently leaves nothing behind in other runs, if it waits or fails', () => {
+    const build = 'create unique index concurrently by_n on t (n)'
+    expect(outcomes([[build], ['update t set n = 1 where id = 1']], lastResults)).toEqual(['23505 | 1', 'CREATE | 1'])
+  })
+
   test('a lock timeout can end a wait', () => {
     const scripts = [
       ['begin', bump(1), 'commit'],

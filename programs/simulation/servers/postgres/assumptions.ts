@@ -7,7 +7,7 @@ export const ASSUMPTIONS = {
   always:
     'runs each SQL statement without interruption until it ends or waits for a lock, so races inside one statement were not explored; a query without ORDER BY returns one order; text sorts by code point (collation C)',
   clock:
-    'has a clock that shows the simulated time plus 1 ms for each transaction, so ties between timestamps were not explored, and it runs ahead of Date.now(). Later times were not reached: a lease or deadline in SQL expires only if the option clock covers it',
+    'has a clock that shows the simulated time plus 1 ms for each transaction, so ties between timestamps were not explored, nor a statement outside a transaction that reads now() and is then overtaken. It runs ahead of Date.now(). Later times were not reached: a lease or deadline in SQL expires only if the option clock covers it',
   tie: 'gave the same now() to the transactions that were open when a statement first read its clock',
   timedWatch:
     'runs the queries of watch only at its own steps, so properties did not see what time alone changes in them',

@@ -277,6 +277,11 @@ export const usesSessionLock = ({ code }: PostgresStatement): boolean => SESSION
 export const definesCustomSetting = ({ code }: PostgresStatement): boolean =>
   CUSTOM_SETTING.test(code) || settingNamesIn(code).length > 0
 
-/** Whether it changes statistics, storage or catalogs without firing an event trigger. */
+/**
+ * Whether it changes statistics, storage or catalogs without firing an event trigger. A `CONCURRENTLY` command commits its
+ * first changes early, so they stay if it waits or fails.
+ */
 export const changesStorage = ({ code }: PostgresStatement): boolean =>
-  /^(analy[sz]e|vacuum|cluster|reindex|reassign owned)\b|\b(update|insert into|delete from) +pg_catalog\b/.test(code)
+  /^(analy[sz]e|vacuum|cluster|reindex|reassign owned|(create|drop|alter)\b.*\bconcurrently)\b|\b(update|insert into|delete from) +pg_catalog\b/.test(
+    code,
+  )
