@@ -11,7 +11,7 @@ export type ServerEvent =
       readonly connection: string
       readonly bytes: string
       readonly opening?: string
-      /** One of the `laterTimesMs` of the same request. */
+      /** Delays the request to this time within its tick. Chosen from `ServerStep.laterTimesMs`. */
       readonly atMs?: number
     }
   /** The client has closed these connections, or has crashed. Some may be unknown to the driver. */
@@ -74,7 +74,7 @@ export interface ServerStep extends ServerEffects {
   readonly fingerprint?: string | undefined
   /** Whether `nowMs` may have affected the step, or the state after it. */
   readonly readsClock: boolean
-  /** Later times at which the request would give another order of deadlines. The search tries those within the tick. */
+  /** Alternative execution times that may reorder key expiries. Only those within the current tick are explored. */
   readonly laterTimesMs?: readonly number[]
   /** Set if a request affects only its own connection, and commutes with every input of the others. */
   readonly isLocal?: boolean

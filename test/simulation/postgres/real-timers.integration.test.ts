@@ -51,7 +51,7 @@ test("the database's idle_session_timeout ends no session, spare connection or i
   const refused = tryLock(locked.to, 'b')
   expect(refused.step.activity[0]!.outcome).toBe("(granted: 'f')")
 
-  // A reset leaves a spare connection.
+  // Branching from the initial state resets the server, which returns one connection to the idle pool.
   const other = send(graph.initial, 'a', 'begin')
   await outlastTimeout()
   expect(tryLock(other.to, 'b').step.activity[0]!.outcome).toContain("granted: 't'")

@@ -78,7 +78,7 @@ async function play(scripts: string[][], decide: (options: number[]) => number):
           ({ rows, fields, command }) =>
             fields.length > 0 ? rows.map((row) => Object.values(row).join(':')).join('+') : command,
           async ({ code }) => {
-            // The server sends an error before it frees the transaction's locks, so wait for one more reply.
+            // ErrorResponse is sent before locks are released. An empty query waits until the abort has completed.
             await clients[i]!.query('')
             return code === '57014' ? '40P01' : code
           },

@@ -169,6 +169,16 @@ test('a result names a compiled function that may be random, also in a default',
   ).not.toContain('as volatile')
 })
 
+test('a result names what may be random in setup and in watch', async () => {
+  const setup =
+    "create extension pgcrypto; select gen_salt('md5'); create table sample as select relname from pg_class tablesample system (1)"
+  const notes = await notesOn(postgres({ setup, watch: { size: "select length(pgp_sym_encrypt('a', 'b'))" } }), [
+    'select 1',
+  ])
+  for (const name of ['gen_salt()', 'tablesample', 'pgp_sym_encrypt()'])
+    expect(notes).toContain(`declares ${name} as volatile`)
+})
+
 test('a limit on connections is refused by name', () => {
   const limited = scriptSimulation(postgres({ setup: 'create role app connection limit 1' }))
   const config = { scripts: [['select 1'], ['select 2']], connection: { user: 'app' } }

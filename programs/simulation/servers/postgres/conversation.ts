@@ -113,7 +113,7 @@ export class Conversation {
       }
       if (frame.type === 'Q' && !this.isSkipping) reply.push(...(yield* this.simple(frame, isDivisible)))
     }
-    // The server sends an error before it frees the locks. A Sync that the client does not see waits for that.
+    // ErrorResponse is sent before locks are released. Send an internal Sync to wait until the abort has completed.
     if (this.isSkipping && hasError(reply)) reply.push(...withoutReady(yield untilReady(SYNC)))
     if (!this.isInTransaction) {
       this.state.afterTransaction(hasError(reply))

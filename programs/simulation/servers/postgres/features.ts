@@ -6,6 +6,7 @@ import { type TimeoutChange, timeoutChangesIn } from './timeouts.js'
 const SHARED = 'its effect would outlast a run; put it in setup'
 const VARYING = 'its result differs between replays'
 const OUTSIDE = 'it reaches outside the private server'
+const UNSEEDED_SAMPLE = /\b(tablesample)\b(?!.*\brepeatable\s*\()/s
 
 /** By the start of a statement, or of one in a `DO` block. */
 const REFUSED_COMMANDS: readonly (readonly [RegExp, string])[] = [
@@ -24,7 +25,7 @@ const REFUSED_NAMES: readonly (readonly [RegExp, string])[] = [
   [/\b(txid_status|pg_xact_\w+|pg_export_snapshot|pg_current_wal_\w+)\s*\(/, VARYING],
   [/\b(inet_(?:client|server)_port|pg_postmaster_start_time|gen_salt|uuid_generate_v1\w*)\s*\(/, VARYING],
   [/\b(array_shuffle|array_sample|normal_rand)\s*\(/, `${VARYING}; use random(), as in ORDER BY random()`],
-  [/\b(tablesample)\b(?!.*\brepeatable\s*\()/s, `${VARYING}; add REPEATABLE (1), or use ORDER BY random()`],
+  [UNSEEDED_SAMPLE, `${VARYING}; add REPEATABLE (1), or use ORDER BY random()`],
   [/\b(pg_stat_activity|pg_locks|pg_stat_(?:user|all)_\w+)\b/, VARYING],
   [/\b(xmax)\b(?![\s)]*(?:::\s*\w+[\s)]*)*(?:=|<>|!=|>)\s*(?:0|'0?'))/, `${VARYING}; compare it with 0 in SQL`],
   [/\b(pg_(?:terminate|cancel)_backend)\s*\(/, 'break connections with the fault callFailure'],
@@ -164,7 +165,7 @@ export class SchemaFeatures {
   }
 
   varyingCallOf({ code }: PostgresStatement): string | undefined {
-    return this.varying.find(code)
+    return this.varying.find(code) ?? UNSEEDED_SAMPLE.exec(code)?.[1]
   }
 
   /** Whether the time may be read as it passes within a transaction. */

@@ -29,7 +29,7 @@ const replaceBuiltIn = (name: string, type: string, body: string, volatility = '
   alter function pg_catalog.${name}(${parameter.replace(/ default \d+/g, '')}) rename to original_${name};
   create function pg_catalog.${name}(${parameter}) returns ${type} language sql ${volatility} as $$ select ${body} $$;`
 
-/** The original handles a range with one value or none, so that its errors stay. */
+/** Seeded `random(min, max)`. Delegates to the built-in when min >= max, to preserve its error for an invalid range. */
 const randomInRange = (type: string): string =>
   replaceBuiltIn(
     'random',

@@ -16,7 +16,7 @@ export const realTimeout = (): ServerRefusal =>
 export const isTimeoutError = ({ R: routine, C: code }: ErrorFields, isCancelled: boolean): boolean =>
   routine === 'ProcessInterrupts' && !(isCancelled && code === '57014')
 
-/** True from half the timeout on, since the server then frees the session's locks without a step of the session. */
+/** Treats a timeout as expired at half its duration, as a safety margin: a terminated session releases its locks silently. */
 export const isNearExpiry = (timeoutMs: number | undefined, startedAt: number): boolean =>
   2 * (performance.now() - startedAt) >= (timeoutMs || Infinity)
 
@@ -32,7 +32,7 @@ export class RealTimers {
     this.begunAt = performance.now()
   }
 
-  /** Judges by the elapsed time, because a routine may catch and hide the timeout's error. */
+  /** Uses elapsed time rather than the error, which a PL/pgSQL exception handler may swallow. */
   mayHaveEndedWait({ lock, statement }: TimeoutSettings): boolean {
     return performance.now() - this.sentAt >= Math.min(lock || Infinity, statement || Infinity)
   }

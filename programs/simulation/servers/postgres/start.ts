@@ -9,6 +9,7 @@ import type { ServerHost } from '../host.js'
 import { ASSUMPTIONS } from './assumptions.js'
 import { Backend } from './backend.js'
 import { DATABASE_NAME, Database, openAdmin, SUPERUSER } from './database.js'
+import type { SchemaFeatures } from './features.js'
 import { BEFORE_SETUP } from './instrumentation.js'
 import { possibleReverseMarkersIn } from './migrations.js'
 import { DatabaseObserver } from './observer.js'
@@ -68,7 +69,7 @@ class SimulationServer extends PostgresqlProcess {
 }
 
 /** Notes each marker once, since all migrations of a project use the same one. */
-function assumptionsOf(setup: readonly SetupStep[]): string[] {
+function reverseMarkerNotesOf(setup: readonly SetupStep[]): string[] {
   const notes = new Map<string, string>()
   for (const step of setup) {
     if (!('sql' in step)) continue
@@ -76,6 +77,19 @@ function assumptionsOf(setup: readonly SetupStep[]): string[] {
       if (!notes.has(marker)) notes.set(marker, ASSUMPTIONS.possibleReverse(marker, step.source))
   }
   return [...notes.values()]
+}
+
+/** A definition calls nothing until it is used. */
+const EVALUATES =
+  /^(insert|update|delete|merge|with|select|call|do|alter table)\b|^create (\w+ )?(table|materialized view) [^(]*\bas\b/
+
+function varyingCallNotesOf({ setup, watch }: PostgresSpec, features: SchemaFeatures): string[] {
+  const seeding = setup
+    .flatMap((step) => ('sql' in step ? splitQuery(step.sql) : []))
+    .filter(({ code }) => EVALUATES.test(code))
+  return [...seeding, ...Object.values(watch).flatMap(splitQuery)]
+    .flatMap((statement) => features.varyingCallOf(statement) ?? [])
+    .map(ASSUMPTIONS.varying)
 }
 
 export async function startPostgres(
@@ -114,7 +128,7 @@ export async function startPostgres(
     .find(Boolean)
   if (clockUse !== undefined && clock === undefined) throw missingClock(clockUse)
   const driver = await PostgresDriver.create(
-    assumptionsOf(setup),
+    [...reverseMarkerNotesOf(setup), ...varyingCallNotesOf({ setup, watch }, database.schema.features)],
     `PostgreSQL ${version}`,
     database,
     observer,

@@ -24,7 +24,7 @@ export function expectSupported(name: string): void {
   if (reason !== undefined) throw refusedCommand(name, reason)
 }
 
-/** For a command that has blocked. */
+/** Rejects a blocked command that only a real-time timer of the server could wake. @throws ServerRefusal */
 export function expectWakeable([name = '', ...args]: readonly string[]): void {
   // The group and the consumer come first, and may have any name.
   const options = args.slice(
