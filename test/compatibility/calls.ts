@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { gunzipSync } from 'node:zlib'
 import { V8_FLAGS } from '../v8-flags.js'
 import type { TypeGraph } from './types.js'
 
@@ -14,7 +15,10 @@ export interface Snapshot {
   readonly names: string[]
   /** The flags in each command's help. */
   readonly flags: Record<string, string[]>
-  /** A program from `init` with a bug added, its saved failures, traces and recorded histories. */
+  /**
+   * Programs, including `model.ts` from `init` with a bug added, and what the release stored for them: `.faultline/`,
+   * `traces/`, `histories/`, and `real-code-traces/` for those that need a server or another language.
+   */
   readonly files: Record<string, string>
   readonly types: TypeGraph
   /** Command lines that end in the parser, with its message. They show each flag's arity and sample values. */
@@ -23,6 +27,11 @@ export interface Snapshot {
   readonly options: [callee: string, name: string, value: unknown][]
   /** The exit code and the JSON fields of each command line. */
   readonly commands: Record<string, string[]>
+}
+
+export function readSnapshot(release: string): Snapshot {
+  const packed = readFileSync(new URL(`./releases/${release}.json.gz`, import.meta.url))
+  return JSON.parse(gunzipSync(packed).toString())
 }
 
 export interface Reply {

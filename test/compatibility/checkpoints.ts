@@ -1,4 +1,4 @@
-/** Checkpoints of release f06a05a, and `versioned` of 87eb26f. */
+/** Checkpoints of release f06a05a; `versioned` and `simulation` are of 87eb26f, and `checkout` of 0846deb. */
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 

@@ -1,7 +1,5 @@
 /** Checks an installed package against the snapshots that the releases wrote. `test/package/` makes the installations. */
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import { beforeAll, describe, expect, test } from 'vitest'
 import {
   callPackage,
@@ -9,6 +7,7 @@ import {
   INPUTS,
   parserMessage,
   type Reply,
+  readSnapshot,
   rejectsOnlyTheUnknownOption,
   type Snapshot,
   unpack,
@@ -16,10 +15,9 @@ import {
 import { checkpointFiles, RESUMED, resumeCommand } from './checkpoints.js'
 import type { Declarations } from './types.js'
 
-const RELEASES = ['2f4cb7e', 'f06a05a', '87eb26f'].map((release) => {
-  const packed = readFileSync(new URL(`./releases/${release}.json.gz`, import.meta.url))
-  return [release, JSON.parse(gunzipSync(packed).toString()) as Snapshot] as const
-})
+const RELEASES = ['2f4cb7e', 'f06a05a', '87eb26f', '0846deb'].map(
+  (release) => [release, readSnapshot(release)] as const,
+)
 
 /** Differences between the releases themselves, in values that only Faultline constructs. */
 const RELEASED_CHANGES =
@@ -30,7 +28,7 @@ const SETUP_MS = 900_000
 
 export function expectReleasedTypes(declarations: Declarations): void {
   for (const [release, { types }] of RELEASES) {
-    const isKnown = (change: string) => release !== '87eb26f' && RELEASED_CHANGES.test(change)
+    const isKnown = (change: string) => ['2f4cb7e', 'f06a05a'].includes(release) && RELEASED_CHANGES.test(change)
     expect
       .soft(
         declarations.breaks(types).filter((change) => !isKnown(change)),

@@ -1,14 +1,16 @@
 /**
- * Adds the declarations, flags, library options and JSON fields of a release to its snapshot. Run it once per release:
+ * Writes the snapshot of a release. Run it once per release:
  *
- *     npx tsx test/compatibility/write-snapshot.ts <release> <its built checkout> <folder of TypeScript 5.6>
+ *     npx tsx test/compatibility/write-snapshot.ts <release> <its built checkout> <folder of TypeScript 5.6> <project>
+ *
+ * The project is a folder of programs, and of the data that the release stored for them: see `Snapshot.files`.
  */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { gunzipSync, gzipSync } from 'node:zlib'
+import { gzipSync } from 'node:zlib'
 import {
   callPackage,
   factsOf,
@@ -48,6 +50,7 @@ const COMMANDS = [
   'claims n-19',
   'systems dns',
   'init project',
+  'mutate two-phase-commit --quick --config willing --only prepare --workers 1',
 ].map((command) => `${command} --json`)
 
 /** Candidate values by flag, or else by placeholder. */
@@ -97,10 +100,9 @@ const OPTION_VALUES: Record<string, unknown[]> = {
   '()': ['<function>'],
 }
 
-const [release, checkout, compiler] = process.argv.slice(2) as [string, string, string]
+const [release, checkout, compiler, project] = process.argv.slice(2) as [string, string, string, string]
 const home = resolve(checkout)
 const file = new URL(`./releases/${release}.json.gz`, import.meta.url)
-const snapshot: Snapshot = JSON.parse(gunzipSync(readFileSync(file)).toString())
 const scratch = mkdtempSync(join(tmpdir(), 'faultline-snapshot-'))
 const cwd = unpack(scratch, INPUTS)
 
@@ -112,10 +114,15 @@ function run(argv: string[]): Reply {
   return { code: status!, stdout, stderr }
 }
 
+/** The main help has several lists of commands, each under a heading. */
+function subcommandsIn(help: string): string[] {
+  const lists = help.includes('[command]') ? help.split(/\n\n/).filter((part) => !/^(Examples|Usage)/.test(part)) : []
+  return lists.flatMap((list) => list.match(/(?<=^ {2})(?!help)[a-z]+(?= )/gm) ?? [])
+}
+
 function probesOf(command: string[]): string[][] {
   const { stdout } = run([...command, '--help'])
   const mandatory = command.includes('convert') ? ['--to', 'jsonl'] : []
-  const subcommands = [...(stdout.split(/^Commands:$/m)[1] ?? '').matchAll(/^ {2}(?!help)([a-z]+) /gm)]
   const probes = [...stdout.matchAll(/^ {2}(?:-\w, )?(--(?!help|version)[a-z-]+)(?: (<.*?>))?/gm)].flatMap(
     ([, flag, value]) => {
       if (value === undefined) return [[flag!, '--no-such-flag']]
@@ -125,8 +132,33 @@ function probesOf(command: string[]): string[][] {
   )
   return [
     ...probes.map((probe) => [...command, ...mandatory, ...probe]),
-    ...subcommands.flatMap(([, name]) => probesOf([...command, name!])),
+    ...subcommandsIn(stdout).flatMap((name) => probesOf([...command, name])),
   ]
+}
+
+function flagsOf(command: string[]): [string, string[]][] {
+  const { stdout } = run([...command, '--help'])
+  const own: [string, string[]] = [command.join(' '), [...new Set(stdout.match(/(?<=^ {2}(-\w, )?)--[a-z-]+/gm))]]
+  return [own, ...subcommandsIn(stdout).flatMap((name) => flagsOf([...command, name]))]
+}
+
+async function recordExports(): Promise<Snapshot['exports']> {
+  const { exports } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'))
+  const models = readdirSync(join(home, 'dist/models')).filter((name) =>
+    existsSync(join(home, 'dist/models', name, 'index.js')),
+  )
+  // Vitest's adapter loads only inside Vitest. The declarations cover it.
+  const paths = Object.keys(exports).filter((path) => !/\*|\.json$|vitest/.test(path))
+  const specifiers = [...paths, ...models.map((name) => `./models/${name}`)].map((path) => `faultline${path.slice(1)}`)
+  const calls = specifiers.map((specifier) => ({ type: 'exports', specifier }))
+  const replies = await callPackage<string[]>(home, scratch, calls)
+  return Object.fromEntries(specifiers.map((specifier, i) => [specifier, replies[i]!]))
+}
+
+function readProject(): Snapshot['files'] {
+  const paths = readdirSync(project, { recursive: true, encoding: 'utf8' }).sort()
+  const files = paths.filter((path) => statSync(join(project, path)).isFile())
+  return Object.fromEntries(files.map((path) => [path, readFileSync(join(project, path), 'utf8')]))
 }
 
 async function recordProbes(): Promise<Snapshot['probes']> {
@@ -170,6 +202,15 @@ const commands = Object.fromEntries(
 )
 for (const [command, { code, stderr }] of results)
   if (code > 2) console.log(`Left out: ${command}: ${stderr.split('\n')[0]}`)
-const added = { types, probes: await recordProbes(), options: await recordOptions(types), commands }
-writeFileSync(file, gzipSync(JSON.stringify({ ...snapshot, ...added }), { level: 9 }))
+const snapshot: Snapshot = {
+  exports: await recordExports(),
+  names: (await callPackage<string[]>(home, scratch, [{ type: 'catalogue' }]))[0]!,
+  flags: Object.fromEntries(flagsOf([]).slice(1)),
+  files: readProject(),
+  types,
+  probes: await recordProbes(),
+  options: await recordOptions(types),
+  commands,
+}
+writeFileSync(file, gzipSync(JSON.stringify(snapshot), { level: 9 }))
 rmSync(scratch, { recursive: true })
