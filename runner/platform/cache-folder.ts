@@ -1,7 +1,17 @@
-/** The folder in which compiled code is kept between processes. */
-import { lstatSync, mkdirSync } from 'node:fs'
+/** Keeps compiled code between processes, in a folder of bounded size. Any failure of the cache only costs time. */
+import { createHash } from 'node:crypto'
+import { lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+
+const CACHE_BYTES_MAX = 256 << 20
+/** Minimum size charged for a file, which also bounds the number of files. */
+const FILE_BYTES_MIN = 32 << 10
+/** A thread checks the size of the folder at its first write, and again whenever it has written this much. */
+const EVICTION_INTERVAL_BYTES = 16 << 20
+const CHECKSUM_BYTES = 32
+
+let bytesUntilEviction = 0
 
 /** Cached code is executed, so a folder that another user can write to is not used. */
 export function cacheFolder(): string | undefined {
@@ -13,5 +23,52 @@ export function cacheFolder(): string | undefined {
     return user === undefined || (uid === user && (mode & 0o077) === 0) ? folder : undefined
   } catch {
     return undefined
+  }
+}
+
+const checksumOf = (content: Buffer): Buffer => createHash('sha256').update(content).digest()
+
+/** Returns undefined if the file is missing or damaged. V8 does not validate bytecode, and aborts on a damaged block. */
+export function readCacheFile(folder: string, name: string): Buffer | undefined {
+  try {
+    const stored = readFileSync(join(folder, name))
+    const content = stored.subarray(0, -CHECKSUM_BYTES)
+    return checksumOf(content).equals(stored.subarray(-CHECKSUM_BYTES)) ? content : undefined
+  } catch {
+    return undefined
+  }
+}
+
+export function writeCacheFile(folder: string, name: string, content: Buffer): void {
+  if (content.length > CACHE_BYTES_MAX / 2) return
+  const temporary = join(folder, `${name}.${process.pid}-${process.hrtime.bigint()}`)
+  try {
+    const bytes = Math.max(content.length + CHECKSUM_BYTES, FILE_BYTES_MIN)
+    if (bytes > bytesUntilEviction) {
+      bytesUntilEviction = Math.max(bytes, EVICTION_INTERVAL_BYTES)
+      evictLeastRecentlyUsed(folder, CACHE_BYTES_MAX - bytesUntilEviction)
+    }
+    bytesUntilEviction -= bytes
+    writeFileSync(temporary, Buffer.concat([content, checksumOf(content)]), { flag: 'wx' })
+    renameSync(temporary, join(folder, name))
+  } catch {
+    try {
+      rmSync(temporary, { force: true })
+    } catch {}
+  }
+}
+
+/** Also removes the files of other versions, and those that a killed process left half-written. */
+function evictLeastRecentlyUsed(folder: string, bytesMax: number): void {
+  const files = readdirSync(folder).flatMap((name) => {
+    const path = join(folder, name)
+    const status = lstatSync(path, { throwIfNoEntry: false })
+    if (!status?.isFile()) return []
+    return { path, bytes: Math.max(status.size, FILE_BYTES_MIN), usedMs: Math.max(status.atimeMs, status.mtimeMs) }
+  })
+  let keptBytes = 0
+  for (const { path, bytes } of files.sort((a, b) => b.usedMs - a.usedMs)) {
+    keptBytes += bytes
+    if (keptBytes > bytesMax) rmSync(path, { force: true })
   }
 }

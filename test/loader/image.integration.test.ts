@@ -1,4 +1,5 @@
 /** The command line runs from the image, with a code cache, and loads simple models without module hooks. */
+import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -40,7 +41,7 @@ test('a missing export is reported with the specifier as it was written', async 
   expect((await faultline('list a.ts', { cwd })).stderr).toContain("'./b.js' does not provide an export named 'absent'")
 })
 
-test('the code cache is written once, and replaced if it is truncated or belongs to another build', async () => {
+test('the code cache is written once, and replaced if it is damaged or belongs to another build', async () => {
   const temporary = folder()
   const list = () => faultline('list wallet', { env: { TMPDIR: temporary } })
   const { stdout } = await list()
@@ -50,10 +51,14 @@ test('the code cache is written once, and replaced if it is truncated or belongs
   expect((await list()).stdout).toBe(stdout)
   expect(statSync(file).ino).toBe(ino)
   const text = readFileSync(file, 'latin1')
-  for (const damaged of ['', text.slice(0, size / 4), text.replace('"digest":"', '"digest":"other')]) {
+  const zeroed = text.slice(0, 8192) + '\0'.repeat(4096) + text.slice(12_288)
+  const otherBuild = Buffer.from(text.slice(0, -32).replace('"digest":"', '"digest":"other'), 'latin1')
+  const withChecksum = Buffer.concat([otherBuild, createHash('sha256').update(otherBuild).digest()]).toString('latin1')
+  for (const damaged of ['', text.slice(0, size / 4), zeroed, withChecksum]) {
     writeFileSync(file, damaged, 'latin1')
     expect(await list()).toMatchObject({ code: 0, stdout })
     expect(readFileSync(file, 'latin1').split('\n', 1)).toEqual(text.split('\n', 1))
+    expect(readFileSync(file, 'latin1') === damaged).toBe(false)
     expect(statSync(file).size).toBeGreaterThan(size / 2)
   }
 })

@@ -1,10 +1,7 @@
 /** Keeps the results of compilers between threads and processes. Starting a compiler takes longer than most checks. */
 
-import { createHash, randomUUID } from 'node:crypto'
-
-import { readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { cacheFolder } from '../../platform/cache-folder.js'
+import { createHash } from 'node:crypto'
+import { cacheFolder, readCacheFile, writeCacheFile } from '../../platform/cache-folder.js'
 import { fileFingerprint, statOf } from '../../platform/file-status.js'
 import { ownImage } from '../../platform/image/index.js'
 
@@ -20,46 +17,28 @@ interface Entry<T> {
 }
 
 /** Increase it when the same key comes to stand for another value. */
-const FORMAT = 1
+const FORMAT = 2
 
 /** `key` and the value must survive JSON. Without a usable cache folder, the value is computed each time. */
 export function cachedOnDisk<T>(key: unknown, compute: () => Computed<T>): T {
   const folder = cacheFolder()
   if (folder === undefined) return compute().value
-  const file = join(
-    folder,
-    `${createHash('sha256')
-      .update(JSON.stringify([FORMAT, key]))
-      .digest('hex')}.json`,
-  )
-  const known = readEntry<T>(file)
+  const name = createHash('sha256')
+    .update(JSON.stringify([FORMAT, key]))
+    .digest('hex')
+  const stored = readCacheFile(folder, name)
+  const known = stored && (JSON.parse(stored.toString()) as Entry<T>)
   if (known?.stamps.every(([dependency, stamp]) => fileFingerprint(dependency) === stamp)) return known.value
   const start = Date.now()
   const { value, dependencies = [] } = compute()
   // A file that was edited meanwhile may have been read in either state.
-  if (dependencies.every((dependency) => (statOf(dependency)?.ctimeMs ?? 0) < start))
-    writeEntry(file, { value, stamps: dependencies.map((dependency) => [dependency, fileFingerprint(dependency)]) })
+  if (dependencies.every((dependency) => (statOf(dependency)?.ctimeMs ?? 0) < start)) {
+    const entry: Entry<T> = { value, stamps: dependencies.map((file) => [file, fileFingerprint(file)]) }
+    writeCacheFile(folder, name, Buffer.from(JSON.stringify(entry)))
+  }
   return value
 }
 
 /** For a value that Faultline's own code computes. Only a build with a digest can tell whether that code has changed. */
 export const cachedPerBuild = <T>(key: unknown, compute: () => T): T =>
   ownImage ? cachedOnDisk([ownImage.digest, key], () => ({ value: compute() })) : compute()
-
-function readEntry<T>(file: string): Entry<T> | undefined {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8')) as Entry<T>
-  } catch {
-    return undefined
-  }
-}
-
-function writeEntry<T>(file: string, entry: Entry<T>): void {
-  const temporary = `${file}.${randomUUID()}`
-  try {
-    writeFileSync(temporary, JSON.stringify(entry))
-    renameSync(temporary, file)
-  } catch {
-    // A full or read-only disk only costs time.
-  }
-}
