@@ -14,6 +14,7 @@ export { findExecutable } from './executable.js'
 export { fileNamePart, firstUnusedName, relativeTo, traceName, uniqueNamer } from './file-names.js'
 export { findInAncestors, realPathOrSelf, statOf } from './file-status.js'
 export { createText, expectWritableFolder, inBatches, makeFolder, readText, writePieces, writeText } from './files.js'
+export { expectNodeInternals } from './node-internals.js'
 export { DIGESTS, isBuilt, OWN_FOLDER, PACKAGE, PARTS, programUrl, TEMPLATE, VIEWER } from './package-paths.js'
 export {
   createRedactor,

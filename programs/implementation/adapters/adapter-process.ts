@@ -4,7 +4,7 @@ import { readSync, writeSync } from 'node:fs'
 import type { Socket } from 'node:net'
 import { StringDecoder } from 'node:string_decoder'
 import { fileURLToPath } from 'node:url'
-import { programUrl } from '../../../runner/platform/index.js'
+import { expectNodeInternals, programUrl } from '../../../runner/platform/index.js'
 import { CONTROL_FD, type ExitReport, TICK } from './supervision.js'
 
 export interface Command {
@@ -45,6 +45,12 @@ export class AdapterProcess {
     this.output = child.stdout as RawSocket
     this.control = child.stdio[CONTROL_FD] as RawSocket
     for (const socket of [this.input, this.output, this.control]) socket.on('error', () => {}).unref()
+    try {
+      for (const socket of [this.input, this.output, this.control]) expectRawSocket(socket)
+    } catch (error) {
+      this.release()
+      throw error
+    }
     for (const socket of [this.output, this.control]) {
       socket._handle?.readStop()
       socket._handle?.setBlocking(true)
@@ -95,6 +101,15 @@ export class AdapterProcess {
   release(): void {
     for (const socket of [this.input, this.output, this.control]) socket.destroy()
   }
+}
+
+export function expectRawSocket({ _handle: handle }: RawSocket): void {
+  if (handle === null) return
+  expectNodeInternals('run an adapter process', {
+    'socket._handle.fd': handle?.fd >= 0,
+    'socket._handle.readStop': typeof handle?.readStop === 'function',
+    'socket._handle.setBlocking': typeof handle?.setBlocking === 'function',
+  })
 }
 
 const TICK_BYTE = TICK.charCodeAt(0)

@@ -10,6 +10,8 @@ export type Scope = Readonly<Record<string, unknown>>
 const exchange: { closure?: object; scopes?: ArrayLike<{ description: string; object: Scope }> } = {}
 let inspector: { session: import('node:inspector').Session; objectId: string } | undefined
 
+let areScopesReadable: boolean | undefined
+
 let inspected = 0
 /** The inspector holds on to the objects that it has seen until they are released. */
 const RELEASE_INTERVAL = 32
@@ -48,6 +50,22 @@ function connect(): NonNullable<typeof inspector> {
 
 /** Returns copies of the scopes of a function, innermost first, without the global ones, which are the sandbox's. */
 export function scopesOf(closure: object): Scope[] {
+  areScopesReadable ??= readsKnownVariable()
+  if (!areScopesReadable) throw new Opaque()
+  return readScopes(closure)
+}
+
+/** `[[Scopes]]` is private to V8. If its layout changed, variables could be missed and different states would merge. */
+function readsKnownVariable(): boolean {
+  const marker = {}
+  try {
+    return Object.values(readScopes(() => marker)[0]!).includes(marker)
+  } catch {
+    return false
+  }
+}
+
+function readScopes(closure: object): Scope[] {
   inspector ??= connect()
   const { session, objectId } = inspector
   const objectGroup = 'faultline'

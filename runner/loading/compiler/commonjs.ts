@@ -4,6 +4,7 @@ import Module, { createRequire } from 'node:module'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isModuleNamespaceObject } from 'node:util/types'
 import { ownImage } from '../../platform/image/index.js'
+import { expectNodeInternals } from '../../platform/node-internals.js'
 import { PACKAGE } from '../../platform/package-paths.js'
 import { transformCode } from './esbuild.js'
 import { imageModuleOf } from './image-facade.js'
@@ -48,6 +49,11 @@ export function installRequireHooks(graph: ModuleGraph): void {
   const global = globalThis as Record<symbol, unknown>
   global[Symbol.for(RUNTIME_KEY)] ??= runtime
   const loader = Module as unknown as CommonJsLoader
+  expectNodeInternals('load a model file', {
+    'Module._resolveFilename': typeof loader._resolveFilename === 'function',
+    'Module._extensions': typeof loader._extensions?.['.js'] === 'function',
+    'Module.prototype._compile': '_compile' in Module.prototype,
+  })
   const resolveFilename = loader._resolveFilename.bind(loader)
   loader._resolveFilename = (request, parent, ...rest) => {
     // The option `paths` of `require.resolve` replaces the importer.

@@ -1,7 +1,7 @@
 /** Lets this thread import a user's TypeScript and JavaScript files. */
 
 import { readFileSync, realpathSync } from 'node:fs'
-import Module from 'node:module'
+import Module, { createRequire } from 'node:module'
 import { dirname } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { UPGRADE_IMMUTABLE } from '../../../kernel/value/index.js'
@@ -69,8 +69,7 @@ export async function importSource(path: string): Promise<ModuleExports> {
     throw error
   }
   // Only running a CommonJS file tells all the names that it exports.
-  const isRequired =
-    !('bun' in process.versions) && isCompiled(file) && file in (Module as unknown as { _cache: object })._cache
+  const isRequired = !('bun' in process.versions) && isCompiled(file) && file in createRequire(file).cache
   return isRequired ? requireEntry(file) : exports
 }
 
