@@ -60,6 +60,8 @@ test.runIf(process.platform === 'linux')('counts the CPU time of a process that 
 test("the README's figures are those of RESULTS.md", () => {
   const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
   expect(withFigures(readme, sectionText)).toBe(readme)
-  const recorded = (name: string) => (name === 'stateright-full' ? '| CPU time | 5 | 0.1 | 0.2 | 0.3 |' : '')
-  expect(withFigures(readme, recorded)).toContain('---|\n| 5 large searches | Stateright | 0.1 to 0.3 | 0.2 |\n\n')
+  const table = (...ratios: number[]) =>
+    `| search | Faultline, s CPU | ratio | MiB |\n| --- |\n${ratios.map((ratio) => `| a | 9 | ${ratio} | 9 |\n`).join('')}`
+  const recorded = (name: string) => ({ 'stateright-full': table(0.2, 0.1), 'stateright-long': table(0.3) })[name] ?? ''
+  expect(withFigures(readme, recorded)).toContain('---|\n| 3 large searches | Stateright | 0.1 to 0.3 | 0.2 |\n\n')
 })
