@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Plugin } from 'vitest/config'
+import { globsOf } from './test/areas.js'
 import { boundImports } from './test/bound-imports.js'
 import { GroupSequencer, groupedForks } from './test/scheduling.js'
 import { V8_FLAGS } from './test/v8-flags.js'
@@ -9,7 +10,17 @@ import { V8_FLAGS } from './test/v8-flags.js'
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 const paths: Record<string, [string]> = JSON.parse(readFileSync(at('tsconfig.json'), 'utf8')).compilerOptions.paths
 
-const INTEGRATION = '**/*.integration.test.ts'
+const INTEGRATION = '*.integration.test.ts'
+
+/** The modes `unit` and `integration` select one tier. Any other mode includes both, so `vitest run FILE` finds any file. */
+function filesOf(mode: string): { include: string[]; exclude: string[] } {
+  const { include, exclude } = globsOf(
+    process.env.FAULTLINE_TEST_AREA,
+    mode === 'integration' ? INTEGRATION : '*.test.ts',
+  )
+  const otherTier = mode === 'unit' ? [`**/${INTEGRATION}`] : []
+  return { include, exclude: ['node_modules/**', 'dist/**', 'dist-*/**', ...otherTier, ...exclude] }
+}
 
 /** The mode is part of the key of Vitest's module cache. Here it only selects files, so the tiers can share the cache. */
 const sharedCache: Plugin = {
@@ -17,7 +28,6 @@ const sharedCache: Plugin = {
   configResolved: (config) => void Object.assign(config, { mode: 'test' }),
 }
 
-// The modes `unit` and `integration` select one tier. Any other mode includes both, so `vitest run FILE` finds any file.
 export default defineConfig(({ mode }) => ({
   plugins: [boundImports, sharedCache],
   resolve: {
@@ -28,8 +38,7 @@ export default defineConfig(({ mode }) => ({
     })),
   },
   test: {
-    include: [mode === 'integration' ? INTEGRATION : '**/*.test.ts'],
-    exclude: ['node_modules/**', 'dist/**', 'dist-*/**', ...(mode === 'unit' ? [INTEGRATION] : [])],
+    ...filesOf(mode),
     // Reloading the protocols and checkers for each file would take longer than most tests.
     isolate: false,
     pool: groupedForks,

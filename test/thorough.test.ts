@@ -1,4 +1,4 @@
-/** Rotation must not leave any case permanently untested. */
+/** Every case must be reachable with some value of FAULTLINE_TEST_SEED. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { subsample } from './thorough.js'

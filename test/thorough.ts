@@ -1,9 +1,11 @@
-/** Sample sizes and rotating subsamples. `npm run test:thorough` uses the larger sizes and every case. */
+/** Sample sizes and fixed subsamples. `npm run test:thorough` uses the larger sizes and every case. */
 
 export const isThorough = process.env.FAULTLINE_THOROUGH !== undefined
 
-/** A whole number, or `all`. Chosen and printed by test/global-setup.ts. */
-const seed = process.env.FAULTLINE_TEST_SEED ?? '0'
+/** Selects the subsamples. `.ci/run` always uses the default, so that a result does not depend on the commit. */
+const seed = process.env.FAULTLINE_TEST_SEED || '0'
+if (!/^(\d{1,15}|all)$/.test(seed))
+  throw new Error(`expected FAULTLINE_TEST_SEED to be "all" or a whole number of at most 15 digits, got ${seed}`)
 
 /** Returns the number of random examples for the current mode. */
 export const tries = (usually: number, thoroughly: number): number => (isThorough ? thoroughly : usually)

@@ -3,16 +3,17 @@ on: [push, pull_request]
 permissions:
   contents: read
 jobs:
-  all:
+  areas:
     # Linux only, because `.ci/run` installs servers with apt-get. The conformance data is not part of the repository,
-    # so this job reports those tests as not run.
-    name: Types, lint, unit and integration tests without conformance data (Node ${{ matrix.node }})
+    # so `real-systems` reports those tests as not run.
+    name: ${{ matrix.area }} (Node ${{ matrix.node }})
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         node: [20, 24]
+        area: [static, package, pages, real-code, real-systems, catalogue, searches, commands]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -23,7 +24,7 @@ jobs:
         with:
           go-version-file: examples/implementation/etcd/go.mod
           cache-dependency-path: examples/implementation/etcd/go.sum
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.area }}
   platforms:
     name: Installed package (${{ matrix.os }}, Node ${{ matrix.node }})
     runs-on: ${{ matrix.os }}

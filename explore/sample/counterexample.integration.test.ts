@@ -10,7 +10,7 @@ import { Judge } from '../judge.js'
 import { buildCounterexample } from './counterexample.js'
 import { Sampler } from './sampler.js'
 
-/** One planted bug of each protocol, in rotation. */
+/** One planted bug of each protocol. */
 const bugs = catalogue
   .flatMap((suite) => {
     const tried = some(suite.variants, suite.variants.length)

@@ -1,4 +1,4 @@
-/** Compares symbolic with explicit search on a rotating share of the catalogue's recorded searches, without symmetry. */
+/** Compares symbolic with explicit search on a share of the catalogue's recorded searches, without symmetry. */
 import { expect, test } from 'vitest'
 import { exhaustiveSystem } from '../../properties/exhaustive.js'
 import { catalogue } from '../../properties/index.js'
