@@ -22,7 +22,7 @@ function expectAsDeclared(suite: Suite, config: object): void {
 
 /**
  * Each property holds or is refuted as the suite declares. Thorough mode adds random configurations, and random runs.
- * The shortest counterexamples of planted bugs are proved in `explore/exhaust/agreement.test.ts`.
+ * The shortest counterexamples of planted bugs are proved in `explore/exhaust/agreement.integration.test.ts`.
  */
 export function describeDecided(suite: Suite): void {
   const { protocol } = suite

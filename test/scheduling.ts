@@ -35,6 +35,9 @@ export const LONG_FILES = [
   'properties/kafka-replication/suite',
   'explore/sample/counterexample',
   'properties/raft-combined/combinations',
+  'properties/raft-combined/suite',
+  'explore/exhaust/agreement',
+  'explore/engine/cluster/model',
   'systems/audit/command/decide',
   // These mostly wait for other processes.
   'test/simulation/postgres/published-bugs',

@@ -1,6 +1,6 @@
 /**
- * Every planted bug is caught in `npm test`. explore/exhaust/agreement.test.ts finds those with a small exhaustive
- * search, and this file finds the others by random runs.
+ * Every planted bug is caught. explore/exhaust/agreement.integration.test.ts finds those with a small exhaustive search,
+ * and this file finds the others by random runs.
  */
 import { expect, test } from 'vitest'
 import { Sampler } from '../explore/sample/sampler.js'
