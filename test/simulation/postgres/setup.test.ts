@@ -1,24 +1,16 @@
 /** The files of `setup`, and the reading of SQL text. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { SchemaFeatures } from '../../../programs/simulation/servers/postgres/features.js'
-import { possibleReverseMarkersIn } from '../../../programs/simulation/servers/postgres/migrations.js'
-import { resolveSetup } from '../../../programs/simulation/servers/postgres/setup.js'
+import { resolveSetup } from '../../../programs/simulation/servers/postgres/setup/resolve.js'
+import { possibleReverseMarkersIn } from '../../../programs/simulation/servers/postgres/setup/reverse.js'
 import { splitQuery } from '../../../programs/simulation/servers/postgres/statements.js'
 import { describeRowChanges, ROW_WORDING } from '../../../programs/simulation/servers/row-changes.js'
+import { writeFolder } from './write-folder.js'
 
-function migrationsOf(files: Record<string, string | Buffer>): string[] {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-migrations-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true })
-    writeFileSync(join(folder, name), text)
-  }
-  return resolveSetup(pathToFileURL(folder)).map((step) => ('sql' in step ? step.sql.trim() : step.command))
-}
+const migrationsOf = (files: Record<string, string | Buffer>): string[] =>
+  resolveSetup(writeFolder(files))
+    .flatMap((step) => ('migrations' in step ? step.migrations : []))
+    .map(({ queries }) => queries.join(';').trim())
 
 test.each([
   ['numbers', { '10_c.sql': 'c', '2_b.up.sql': 'b', '2_b.down.sql': 'x', '1_a.sql': '\ufeffa\n-- migrate:down\nx' }],

@@ -41,6 +41,14 @@ export const ASSUMPTIONS = {
     `ran the user "${user}" as the superuser, which bypasses row-level security; to apply the policies, create that role in setup`,
   possibleReverse: (marker: string, source: string) =>
     `ran the SQL after the comment "${abbreviate(marker, STATEMENT_WIDTH_MAX)}" in ${source}. If that SQL reverses a migration, the wrong schema was checked: start it with the line -- migrate:down`,
+  skippedMigrations: (tool: string, source: string, count: number) =>
+    `did not run ${source}${count > 1 ? ` and ${count - 1} more` : ''}, since ${tool} does not. To run a file anyway, add its URL to setup`,
+  numericOrder: (first: string, second: string) =>
+    `ran ${first} before ${second}, since the folder identifies no migration tool. If yours sorts names as text, list the files in its order`,
+  localSetting: (source: string) =>
+    `applied the SET LOCAL of ${source} to the rest of that file, if it could run in one transaction. psql would ignore it; to be explicit, add BEGIN and COMMIT`,
+  resetSetting: (setting: string, source: string) =>
+    `reset the ${setting} that ${source} sets before it ran the next file. If your tool keeps it, set it in each file`,
   absentDatabase: (name: string) =>
     `has no database "${name}" in its catalogue, so a query that looks for that name, or for its tables, finds nothing; give the program the database name faultline`,
   severalRows: (sql: string) =>

@@ -4,7 +4,7 @@ import { Declaration } from '../../../../kernel/guards/index.js'
 import { type Json, ModelError } from '../../../../kernel/index.js'
 import { findPostgresqlTool } from '../../../../systems/servers/index.js'
 import { type ServerRole, serverRole } from '../role.js'
-import { type PostgresSetup, resolveSetup } from './setup.js'
+import { type PostgresSetup, resolveSetup } from './setup/resolve.js'
 
 const MAJOR_VERSION_MIN = 13
 

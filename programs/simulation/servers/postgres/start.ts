@@ -11,11 +11,11 @@ import { Backend } from './backend.js'
 import { DATABASE_NAME, Database, openAdmin, SUPERUSER } from './database.js'
 import type { SchemaFeatures } from './features.js'
 import { BEFORE_SETUP } from './instrumentation.js'
-import { possibleReverseMarkersIn } from './migrations.js'
 import { DatabaseObserver } from './observer.js'
 import { PostgresDriver } from './postgres-driver.js'
-import { runSetup } from './run-setup.js'
-import type { SetupStep } from './setup.js'
+import { possibleReverseMarkersIn } from './setup/reverse.js'
+import { runSetup } from './setup/run.js'
+import type { SetupStep, SqlStep } from './setup/steps.js'
 import { splitQuery } from './statements.js'
 
 export interface PostgresSpec {
@@ -68,15 +68,16 @@ class SimulationServer extends PostgresqlProcess {
   }
 }
 
-/** Notes each marker once, since all migrations of a project use the same one. */
-function reverseMarkerNotesOf(setup: readonly SetupStep[]): string[] {
-  const notes = new Map<string, string>()
-  for (const step of setup) {
-    if (!('sql' in step)) continue
-    for (const marker of possibleReverseMarkersIn(step.sql))
-      if (!notes.has(marker)) notes.set(marker, ASSUMPTIONS.possibleReverse(marker, step.source))
-  }
-  return [...notes.values()]
+const sqlStepsOf = (setup: readonly SetupStep[]): SqlStep[] => setup.filter((step) => 'migrations' in step)
+
+/** Notes each reverse marker once, since all migrations of a project use the same one. A tool's own markers are known. */
+function setupNotesOf(setup: readonly SetupStep[]): string[] {
+  const steps = sqlStepsOf(setup)
+  const markerNotes = new Map<string, string>()
+  for (const { queries, source } of steps.flatMap(({ tool, migrations }) => (tool === undefined ? migrations : [])))
+    for (const marker of queries.flatMap(possibleReverseMarkersIn))
+      if (!markerNotes.has(marker)) markerNotes.set(marker, ASSUMPTIONS.possibleReverse(marker, source))
+  return [...steps.flatMap(({ notes }) => notes), ...markerNotes.values()]
 }
 
 /** A definition calls nothing until it is used. */
@@ -84,8 +85,9 @@ const EVALUATES =
   /^(insert|update|delete|merge|with|select|call|do|alter table)\b|^create (\w+ )?(table|materialized view) [^(]*\bas\b/
 
 function varyingCallNotesOf({ setup, watch }: PostgresSpec, features: SchemaFeatures): string[] {
-  const seeding = setup
-    .flatMap((step) => ('sql' in step ? splitQuery(step.sql) : []))
+  const seeding = sqlStepsOf(setup)
+    .flatMap(({ migrations }) => migrations)
+    .flatMap(({ queries }) => queries.flatMap(splitQuery))
     .filter(({ code }) => EVALUATES.test(code))
   return [...seeding, ...Object.values(watch).flatMap(splitQuery)]
     .flatMap((statement) => features.varyingCallOf(statement) ?? [])
@@ -128,7 +130,7 @@ export async function startPostgres(
     .find(Boolean)
   if (clockUse !== undefined && clock === undefined) throw missingClock(clockUse)
   const driver = await PostgresDriver.create(
-    [...reverseMarkerNotesOf(setup), ...varyingCallNotesOf({ setup, watch }, database.schema.features)],
+    [...setupNotesOf(setup), ...varyingCallNotesOf({ setup, watch }, database.schema.features)],
     `PostgreSQL ${version}`,
     database,
     observer,

@@ -1,7 +1,7 @@
-/** Filters out down migrations. Ambiguous input is refused, since a wrong guess would check a different schema. */
+/** Filters out down migrations by common conventions. Ambiguous input is refused, since a wrong guess would check a different schema. */
 import { basename, dirname } from 'node:path'
-import { ModelError } from '../../../../kernel/index.js'
-import { splitQuery, tokensOf } from './statements.js'
+import { ModelError } from '../../../../../kernel/index.js'
+import { splitQuery, tokensOf } from '../statements.js'
 
 /** A whole part of the path, as with golang-migrate, Diesel, sqlx and Postgrator, or Flyway's prefix. */
 const REVERSE_FILE = /(^|[/\\.])(down|undo|rollback|revert)[/\\.]|(^|[/\\])U\d[\d._]*__[^/\\]*$/i
@@ -20,7 +20,7 @@ const REVERSE_WORD = /(?<![a-z])(downs?|(down|back)(grade|wards?)|teardown|undo|
 
 const versionOf = (path: string): string => `${dirname(path)} ${/^V?(\d[\d._-]*)?/.exec(basename(path))![0]}`
 
-const isNamedReverse = (path: string): boolean => REVERSE_FILE.test(path) && !FORWARD_FILE.test(path)
+export const isNamedReverse = (path: string): boolean => REVERSE_FILE.test(path) && !FORWARD_FILE.test(path)
 
 /** What a migration shares with its reverse: the version, or else the path without its direction. */
 const identityOf = (path: string): string =>
@@ -50,6 +50,8 @@ function isReverse(name: string, names: readonly string[]): boolean {
 export const forwardMigrationsOf = (names: readonly string[]): string[] =>
   names.filter((name) => !isReverse(name, names))
 
+const hasSql = (section: { readonly text: string }): boolean => splitQuery(section.text).length > 0
+
 function sectionsOf(text: string, marker: RegExp): { readonly isReverse: boolean; readonly text: string }[] {
   const marks = [...text.matchAll(marker)]
   return [
@@ -61,12 +63,20 @@ function sectionsOf(text: string, marker: RegExp): { readonly isReverse: boolean
   ]
 }
 
+/** Whether the text has SQL that the markers of some tool declare as a reverse. */
+export function hasReverseSection(text: string): boolean {
+  const directionsOf = (marker: RegExp): boolean[] =>
+    sectionsOf(text, marker)
+      .slice(1)
+      .flatMap((section) => (hasSql(section) ? section.isReverse : []))
+  return directionsOf(DIRECTIVE).includes(true) || new Set(directionsOf(HEADING)).size > 1
+}
+
 /** Returns the text without the sections that reverse it. */
 export function forwardSqlOf(text: string, source: string): string {
   const hasDirectives = text.search(DIRECTIVE) >= 0
   const sections = sectionsOf(text, hasDirectives ? DIRECTIVE : HEADING)
   const [preamble, ...marked] = sections
-  const hasSql = (section: { text: string }) => splitQuery(section.text).length > 0
   const forward = sections.flatMap((section) => (section.isReverse ? [] : section.text)).join('')
   if (hasDirectives || !marked.some((section) => section.isReverse && hasSql(section))) return forward
   if (marked.some((section) => !section.isReverse && hasSql(section))) return forward

@@ -1,0 +1,151 @@
+/** The tools that comments in their SQL files identify. */
+import { readdirSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { splitQuery } from '../statements.js'
+import type { MigrationFolder } from './folder.js'
+import { byLeadingNumber, orderMigrations } from './order.js'
+import { forwardMigrationsOf, forwardSqlOf } from './reverse.js'
+import { expectAbsent, hasMarker, type MigrationTool, sessionPerFile } from './tool.js'
+
+const TOP_LEVEL = /^[^/]*\.sql$/
+const STARTS_WITH_NUMBER = /^\d[^/]*\.sql$/
+const NUMBERED = /^\d+_[^/]*\.sql$/
+
+interface UpSection {
+  /** The SQL above the first marker. */
+  readonly preamble: string
+  /** The rest of the marker's line. */
+  readonly options: string
+  readonly sql: string
+}
+
+/** `marker` captures the direction and the options. */
+function upSectionOf(folder: MigrationFolder, name: string, marker: RegExp, example: string): UpSection {
+  const [preamble, ...parts] = folder.read(name).split(marker)
+  const ups = parts.flatMap((part, i) => (i % 3 === 0 && part.toLowerCase() === 'up' ? i : []))
+  if (ups.length !== 1)
+    throw folder.refusal(name, `has ${ups.length} lines "${example}", but its migration tool needs one`, 'Correct it')
+  return { preamble: preamble!, options: parts[ups[0]! + 1]!, sql: parts[ups[0]! + 2]! }
+}
+
+/** Depending on the tool and its version, SQL above the marker is skipped or is an error. */
+function expectNoPreamble(folder: MigrationFolder, name: string, { preamble }: UpSection): void {
+  if (splitQuery(preamble).length > 0)
+    throw folder.refusal(name, 'has SQL above its first marker, which its migration tool does not run', 'Move it below')
+}
+
+/** Each statement is a query, and so is each block between `StatementBegin` and `StatementEnd`. */
+const queriesOf = (sql: string): string[] =>
+  sql
+    .split(/^--\s*\+\w+ Statement(?:Begin|End)\b.*/im)
+    .flatMap((part, i) => (i % 2 === 1 ? part : splitQuery(part).map((statement) => statement.sql)))
+
+export const DBMATE: MigrationTool = {
+  name: 'dbmate',
+  recognizes: (folder) => hasMarker(folder, STARTS_WITH_NUMBER, /^--\s*migrate:up\b/m),
+  list: (folder) => [folder.matching(STARTS_WITH_NUMBER)],
+  parse(folder, name) {
+    const up = upSectionOf(folder, name, /^--\s*migrate:(up|down)\b(.*)/m, '-- migrate:up')
+    expectNoPreamble(folder, name, up)
+    return { queries: [up.sql], transaction: /\btransaction:false\b/.test(up.options) ? 'implicit' : 'explicit' }
+  },
+}
+
+export const GOOSE: MigrationTool = {
+  name: 'goose',
+  recognizes: (folder) => hasMarker(folder, NUMBERED, /^--\s*\+goose\s+up\b/im),
+  list: (folder) => [byLeadingNumber(folder.matching(NUMBERED))],
+  parse(folder, name) {
+    expectAbsent(folder, name, /^--\s*\+goose\s+envsub on/im)
+    const up = upSectionOf(folder, name, /^--\s*\+goose\s+(up|down)\b(.*)/im, '-- +goose Up')
+    expectNoPreamble(folder, name, up)
+    const isDisabled = /^--\s*\+goose\s+no transaction/im.test(folder.read(name))
+    return { queries: queriesOf(up.sql), transaction: isDisabled ? 'implicit' : 'explicit' }
+  },
+}
+
+export const SQL_MIGRATE: MigrationTool = {
+  name: 'sql-migrate',
+  recognizes: (folder) => hasMarker(folder, TOP_LEVEL, /^-- \+migrate Up\b/m),
+  list: (folder) => [byLeadingNumber(folder.matching(TOP_LEVEL))],
+  parse(folder, name) {
+    const { options, sql } = upSectionOf(folder, name, /^-- \+migrate (Up|Down)\b(.*)/m, '-- +migrate Up')
+    return { queries: queriesOf(sql), transaction: /\bnotransaction\b/.test(options) ? 'implicit' : 'explicit' }
+  },
+}
+
+const UP_HEADING = /^\s*--[\s-]*up\s+migration/im
+
+/** Hand-written runners use its headings too, so a file that cannot run in a transaction runs without one. */
+export const NODE_PG_MIGRATE: MigrationTool = {
+  name: 'node-pg-migrate',
+  recognizes: (folder) => hasMarker(folder, STARTS_WITH_NUMBER, /^-- Up Migration\r?$/m),
+  list: (folder) => [byLeadingNumber(forwardMigrationsOf(folder.matching(/^[^./][^/]*\.sql$/)))],
+  parse(folder, name) {
+    const text = folder.read(name)
+    if (!UP_HEADING.test(text)) return { queries: [forwardSqlOf(text, folder.sourceOf(name))], transaction: 'implicit' }
+    const up = upSectionOf(folder, name, /^\s*--[\s-]*(up|down)\s+migration(.*)/im, '-- Up Migration')
+    expectNoPreamble(folder, name, up)
+    return { queries: [up.sql], transaction: 'implicit' }
+  },
+  sharesTransaction: true,
+}
+
+export const TERN: MigrationTool = {
+  name: 'tern',
+  recognizes: (folder) => hasMarker(folder, NUMBERED, /^---- (create above \/ drop below|tern: disable-tx) ----/m),
+  list: (folder) => sessionPerFile(byLeadingNumber(folder.matching(NUMBERED))),
+  parse(folder, name) {
+    const sql = folder.read(name).split('---- create above / drop below ----')[0]!
+    // An array constant such as '{{1,2}}' is not a template.
+    expectAbsent(folder, name, /\{\{-?\s*(\.|\$|[a-z]+ ).*?\}\}/, sql)
+    return { queries: [sql], transaction: /^---- tern: disable-tx ----/m.test(sql) ? 'none' : 'explicit' }
+  },
+}
+
+export const MYBATIS: MigrationTool = {
+  name: 'MyBatis Migrations',
+  recognizes: (folder) => hasMarker(folder, NUMBERED, /^--\s*\/\/\s*@UNDO/im),
+  list: (folder) => sessionPerFile(folder.matching(NUMBERED)),
+  parse(folder, name) {
+    const sql = forwardSqlOf(folder.read(name), folder.sourceOf(name))
+    expectAbsent(folder, name, /\$\{[\w.]+\}|@DELIMITER/, sql)
+    return { queries: [sql], transaction: 'implicit' }
+  },
+  mayKeepSettings: true,
+}
+
+/** A changelog in the folder, or one in its parent that refers to it. */
+function changelogOf(folder: MigrationFolder): string | undefined {
+  const isChangelog = (name: string): boolean =>
+    /(changelog|master)[^/]*\.(xml|ya?ml|json)$/i.test(name) && folder.read(name).includes('databaseChangeLog')
+  if (!folder.isWhole) return undefined
+  const siblings = readdirSync(join(folder.path, '..')).map((name) => `../${name}`)
+  return (
+    folder.names.find(isChangelog) ??
+    siblings.find((name) => isChangelog(name) && folder.read(name).includes(basename(folder.path)))
+  )
+}
+
+/** Only formatted SQL whose changesets always run. A changelog may choose any files, in any order. */
+export const LIQUIBASE: MigrationTool = {
+  name: 'Liquibase',
+  recognizes: (folder) =>
+    changelogOf(folder) !== undefined || hasMarker(folder, /\.sql$/, /^--\s*liquibase formatted sql/im),
+  list(folder) {
+    const changelog = changelogOf(folder)
+    if (changelog !== undefined) throw folder.refusal(changelog, 'is a Liquibase changelog, which decides what runs')
+    const names = orderMigrations(forwardMigrationsOf(folder.sqlNames))
+    const moved = names.find((name, i) => i > 0 && name < names[i - 1]!)
+    if (moved === undefined) return sessionPerFile(names)
+    throw folder.refusal(moved, "has a position that only Liquibase's changelog determines", 'List the files in order')
+  },
+  parse(folder, name) {
+    expectAbsent(folder, name, /^--\s*(precondition|property|include|ignoreLines)\S*|\$\{[\w.]+\}/im)
+    const attributes = folder.read(name).match(/^--\s*changeset\s+\S+.*/gim) ?? []
+    const conditional = /\s(context\w*|labels|dbms(?!:postgresql(\s|$))|ignore|runWith|runOrder|runInTransaction):\S+/i
+    expectAbsent(folder, name, conditional, attributes.join('\n'))
+    return { queries: folder.read(name).split(/^--\s*changeset\s.*/im), transaction: 'implicit' }
+  },
+  mayKeepSettings: true,
+}

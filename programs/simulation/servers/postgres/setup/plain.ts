@@ -1,0 +1,72 @@
+/** SQL that identifies no migration tool. Tools disagree on order and scope, so a note states each choice that matters. */
+import { ASSUMPTIONS } from '../assumptions.js'
+import { beginsTransaction, type PostgresStatement, splitQuery } from '../statements.js'
+import type { MigrationFolder } from './folder.js'
+import { orderMigrations } from './order.js'
+import { forwardMigrationsOf, forwardSqlOf } from './reverse.js'
+import type { SqlStep } from './steps.js'
+
+/** The settings that decide where objects are created, and who owns them. */
+const SESSION_SETTINGS = {
+  search_path: /^(re)?set (session )?(search_path|schema)\b/,
+  role: /^(re)?set (session )?(role|authorization)\b/,
+}
+
+/** Timeouts and memory limits do not affect the resulting schema. */
+const setsLocally = ({ code, sql }: PostgresStatement): boolean =>
+  /^set local (?!\w*(_timeout|_mem|_messages)\b)/.test(code) ||
+  (/^select .*\bset_config ?\(.*, ?true ?\)/.test(code) && !/_timeout'/i.test(sql))
+
+/** Whether the text has another effect in a transaction than without one, although it may succeed in both. */
+export function dependsOnTransaction(sql: string): boolean {
+  const statements = splitQuery(sql)
+  return !statements.some(beginsTransaction) && statements.some(setsLocally)
+}
+
+export function plainStep(sql: string, source: string): SqlStep {
+  const transaction = splitQuery(sql).some(beginsTransaction) ? 'none' : 'implicit'
+  const notes = dependsOnTransaction(sql) ? [ASSUMPTIONS.localSetting(source)] : []
+  return { migrations: [{ source, queries: [sql], transaction }], notes }
+}
+
+export function plainFileStep(folder: MigrationFolder, name: string): SqlStep {
+  const source = folder.sourceOf(name)
+  return plainStep(forwardSqlOf(folder.read(name), source), source)
+}
+
+/** Notes a setting that one step leaves changed, and that a later step would inherit in a shared session. */
+export function resetSettingNotesOf(steps: readonly SqlStep[]): string[] {
+  const migrations = steps.flatMap((step) => step.migrations)
+  return Object.entries(SESSION_SETTINGS).flatMap(([setting, pattern]) => {
+    const lastChanges = migrations.map(({ queries }) =>
+      queries.flatMap(splitQuery).findLast(({ code }) => pattern.test(code)),
+    )
+    const index = lastChanges.findIndex(
+      (change, i) =>
+        change !== undefined &&
+        !/^reset|\b(default|none|(to|=) ?public)$/.test(change.code) &&
+        i + 1 < migrations.length &&
+        lastChanges[i + 1] === undefined,
+    )
+    return index < 0 ? [] : ASSUMPTIONS.resetSetting(setting, migrations[index]!.source)
+  })
+}
+
+function orderNotesOf(folder: MigrationFolder, names: readonly string[]): string[] {
+  // The name of a subfolder that only groups files is not part of the order.
+  const groupOf = (name: string): string => /^\D[^/]*\//.exec(name)?.[0] ?? ''
+  const i = names.findIndex((name, i) => i > 0 && groupOf(name) === groupOf(names[i - 1]!) && name < names[i - 1]!)
+  return i < 0 ? [] : [ASSUMPTIONS.numericOrder(folder.sourceOf(names[i - 1]!), names[i]!)]
+}
+
+/** Runs the forward migrations by version, each in a session and a transaction of its own. */
+export function plainFolderSteps(folder: MigrationFolder): SqlStep[] {
+  const names = orderMigrations(forwardMigrationsOf(folder.sqlNames))
+  const steps = names.map((name) => plainFileStep(folder, name))
+  const notes = [
+    ...orderNotesOf(folder, names),
+    ...resetSettingNotesOf(steps),
+    ...steps.flatMap((step) => step.notes).slice(0, 1),
+  ]
+  return steps.map((step, i) => ({ ...step, notes: i === 0 ? notes : [] }))
+}

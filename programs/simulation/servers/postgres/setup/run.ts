@@ -1,0 +1,59 @@
+/** Runs the steps of `setup` on the private server. */
+import { resolve } from 'node:path'
+import { LOOPBACK, type Supervisor } from '../../../../../systems/servers/index.js'
+import { ServerRefusal } from '../../driver.js'
+import type { Backend, PostgresAddress } from '../backend.js'
+import { DATABASE_NAME, SUPERUSER } from '../database.js'
+import { SqlRunner } from './sql-runner.js'
+import type { SetupStep } from './steps.js'
+
+/** Variables that could lead a migration tool to another server. */
+const CONNECTION_VARIABLE = /^PG|^POSTGRES|^DB_|DATABASE|^DIRECT_URL$/i
+
+export async function runSetup(
+  steps: readonly SetupStep[],
+  address: PostgresAddress,
+  backend: Backend,
+  supervisor: Supervisor,
+  hasClock: boolean,
+): Promise<void> {
+  for (const step of steps)
+    if ('migrations' in step) await new SqlRunner(step, backend, hasClock).run()
+    else await runCommand(step.command, step.cwd, address, backend, supervisor)
+}
+
+async function runCommand(
+  command: string,
+  cwd: string,
+  { port, password }: PostgresAddress,
+  backend: Backend,
+  supervisor: Supervisor,
+): Promise<void> {
+  const inherited = Object.entries(process.env).filter(([name]) => !CONNECTION_VARIABLE.test(name))
+  const url = `postgresql://${SUPERUSER}:${password}@${LOOPBACK}:${port}/${DATABASE_NAME}`
+  const env = {
+    ...(Object.fromEntries(inherited) as Record<string, string>),
+    PATH: `${resolve(cwd, 'node_modules/.bin')}:${process.env.PATH}`,
+    DATABASE_URL: url,
+    DIRECT_URL: url,
+    POSTGRES_URL: url,
+    PGHOST: LOOPBACK,
+    PGPORT: String(port),
+    PGUSER: SUPERUSER,
+    PGPASSWORD: password,
+    PGDATABASE: DATABASE_NAME,
+    // Go's lib/pq, which dbmate and golang-migrate use, requires TLS by default.
+    PGSSLMODE: 'disable',
+  }
+  const horizon = async () => String(await backend.run('select pg_snapshot_xmax(pg_current_snapshot())'))
+  const before = await horizon()
+  await supervisor.run({ command: ['/bin/sh', '-c', command], cwd: resolve(cwd), env }).catch((error: Error) => {
+    throw new ServerRefusal(
+      error.message.replace(/^sh failed/, `the setup command "${command}" failed`).replaceAll(password, '***'),
+    )
+  })
+  if ((await horizon()) === before)
+    throw new ServerRefusal(
+      `the setup command "${command}" wrote nothing to the private server. It must take its connection from DATABASE_URL or from PGHOST, PGPORT, PGUSER, PGPASSWORD and PGDATABASE`,
+    )
+}

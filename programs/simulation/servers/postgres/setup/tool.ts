@@ -1,0 +1,35 @@
+/** What Faultline knows about a migration tool. It follows the tool's defaults, on an empty database. */
+import type { MigrationFolder } from './folder.js'
+import type { Script } from './steps.js'
+
+export interface MigrationTool {
+  readonly name: string
+  recognizes(folder: MigrationFolder): boolean
+  /** The files that it runs, in order, grouped by database session. */
+  list(folder: MigrationFolder): string[][]
+  /** Throws for a file that uses a feature which Faultline cannot follow. */
+  parse(folder: MigrationFolder, name: string): Script
+  readonly sharesTransaction?: boolean
+  /** SQL with which it resets the session after each file. */
+  readonly afterEach?: string
+  /** Whether it may keep settings between files, although `list` gives each its own session. */
+  readonly mayKeepSettings?: boolean
+}
+
+export const sessionPerFile = (names: readonly string[]): string[][] => names.map((name) => [name])
+
+/** Whether a file whose path matches has the marker. */
+export const hasMarker = (folder: MigrationFolder, path: RegExp, marker: RegExp): boolean =>
+  folder.matching(path).some((name) => marker.test(folder.read(name)))
+
+/** Refuses a file in which `feature` matches. */
+export function expectAbsent(folder: MigrationFolder, name: string, feature: RegExp, text = folder.read(name)): void {
+  const use = feature.exec(text)?.[0].trim()
+  if (use !== undefined) throw folder.refusal(name, `uses ${use}, which only its migration tool can interpret`)
+}
+
+/** The whole file as one query. */
+export const oneQuery = (folder: MigrationFolder, name: string): Script => ({
+  queries: [folder.read(name)],
+  transaction: 'implicit',
+})
