@@ -105,6 +105,7 @@ test.each<[Files, RegExp]>([
   [{ '1_a.up.sql': 'a', '1_a.down.sql': 'x', 'seed.sql': 'x', 'test.sql': 'x' }, /^did not run \S*seed.sql and 1 more/],
   [{ '09.sql': "set local lock_timeout = '1s'; a", '10.sql': 'begin; set local role web; b; commit' }, /^$/],
   [{ '1.sql': 'set role web; a; reset role', '2.sql': 'set search_path = a', '3.sql': 'set search_path = b' }, /^$/],
+  [{ '1.sql': `${LIQUIBASE}\na` }, /found no changelog/],
   [{ 'users/1.sql': 'a', 'orders/2.sql': 'b' }, /^$/],
 ])('the notes on %j match %s', (files, notes) => {
   const steps = stepsOf(files)

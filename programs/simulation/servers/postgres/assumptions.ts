@@ -43,6 +43,8 @@ export const ASSUMPTIONS = {
     `ran the SQL after the comment "${abbreviate(marker, STATEMENT_WIDTH_MAX)}" in ${source}. If that SQL reverses a migration, the wrong schema was checked: start it with the line -- migrate:down`,
   skippedMigrations: (tool: string, source: string, count: number) =>
     `did not run ${source}${count > 1 ? ` and ${count - 1} more` : ''}, since ${tool} does not. To run a file anyway, add its URL to setup`,
+  noChangelog:
+    'ran all Liquibase files of a folder by name, and found no changelog beside them. If yours lists other files or another order, list their URLs in setup',
   numericOrder: (first: string, second: string) =>
     `ran ${first} before ${second}, since the folder identifies no migration tool. If yours sorts names as text, list the files in its order`,
   localSetting: (source: string) =>

@@ -1,6 +1,7 @@
 /** The tools that comments in their SQL files identify. */
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { ASSUMPTIONS } from '../assumptions.js'
 import { splitQuery } from '../statements.js'
 import type { MigrationFolder } from './folder.js'
 import { byLeadingNumber, orderMigrations } from './order.js'
@@ -117,14 +118,14 @@ export const MYBATIS: MigrationTool = {
 
 /** A changelog in the folder, or one in its parent that refers to it. */
 function changelogOf(folder: MigrationFolder): string | undefined {
-  const isChangelog = (name: string): boolean =>
-    /(changelog|master)[^/]*\.(xml|ya?ml|json)$/i.test(name) && folder.read(name).includes('databaseChangeLog')
   if (!folder.isWhole) return undefined
   const siblings = readdirSync(join(folder.path, '..')).map((name) => `../${name}`)
-  return (
-    folder.names.find(isChangelog) ??
-    siblings.find((name) => isChangelog(name) && folder.read(name).includes(basename(folder.path)))
-  )
+  return [...folder.names, ...siblings.sort()].find((name) => {
+    if (!/(changelog|master)[^/]*\.(xml|ya?ml|json)$/i.test(name)) return false
+    // An unrelated file may have any encoding.
+    const bytes = readFileSync(join(folder.path, name))
+    return bytes.includes('databaseChangeLog') && (!name.startsWith('../') || bytes.includes(basename(folder.path)))
+  })
 }
 
 /** Only formatted SQL whose changesets always run. A changelog may choose any files, in any order. */
@@ -148,4 +149,5 @@ export const LIQUIBASE: MigrationTool = {
     return { queries: folder.read(name).split(/^--\s*changeset\s.*/im), transaction: 'implicit' }
   },
   mayKeepSettings: true,
+  assumption: ASSUMPTIONS.noChangelog,
 }

@@ -63,6 +63,7 @@ function toolSteps(tool: MigrationTool, folder: MigrationFolder): SqlStep[] {
   const { notes } = steps[0]!
   if (skipped.length > 0)
     notes.push(ASSUMPTIONS.skippedMigrations(tool.name, folder.sourceOf(skipped[0]!), skipped.length))
+  if (tool.assumption !== undefined) notes.push(tool.assumption)
   if (tool.mayKeepSettings) notes.push(...resetSettingNotesOf(steps))
   return steps
 }

@@ -14,6 +14,8 @@ export interface MigrationTool {
   readonly afterEach?: string
   /** Whether it may keep settings between files, although `list` gives each its own session. */
   readonly mayKeepSettings?: boolean
+  /** A note for every folder of this tool. */
+  readonly assumption?: string
 }
 
 export const sessionPerFile = (names: readonly string[]): string[][] => names.map((name) => [name])
