@@ -3,7 +3,7 @@ import { basename, dirname } from 'node:path'
 import type { MigrationFolder } from './folder.js'
 import { byLeadingNumber, sortedBy } from './order.js'
 import { dependsOnTransaction } from './plain.js'
-import type { Script } from './steps.js'
+import type { MigrationScript } from './steps.js'
 import { expectAbsent, type MigrationTool, oneQuery, sessionPerFile } from './tool.js'
 
 const JOURNAL = 'meta/_journal.json'
@@ -117,7 +117,7 @@ export const DIESEL: MigrationTool = {
       .matching(DIESEL_FILE)
       .some((name) => /^\d{4}-\d\d-\d\d-\d{6}|_diesel_initial_setup\//.test(name) || folder.exists('../diesel.toml')),
   list: (folder) => [sortedBy(folder.matching(DIESEL_FILE), (name) => name.split(/[_/]/)[0]!.replaceAll('-', ''))],
-  parse(folder, name): Script {
+  parse(folder, name): MigrationScript {
     const metadata = `${dirname(name)}/metadata.toml`
     const isDisabled = folder.exists(metadata) && !/^\s*run_in_transaction\s*=\s*true/m.test(folder.read(metadata))
     return { queries: [folder.read(name)], transaction: isDisabled ? 'implicit' : 'explicit' }

@@ -8,12 +8,12 @@
 export type TransactionScope = 'explicit' | 'implicit' | 'none'
 
 /** A file, divided into the queries that its tool sends. A query may have several statements. */
-export interface Script {
+export interface MigrationScript {
   readonly queries: readonly string[]
   readonly transaction: TransactionScope
 }
 
-export interface Migration extends Script {
+export interface Migration extends MigrationScript {
   readonly source: string
 }
 

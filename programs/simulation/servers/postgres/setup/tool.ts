@@ -1,6 +1,6 @@
 /** What Faultline knows about a migration tool. It follows the tool's defaults, on an empty database. */
 import type { MigrationFolder } from './folder.js'
-import type { Script } from './steps.js'
+import type { MigrationScript } from './steps.js'
 
 export interface MigrationTool {
   readonly name: string
@@ -8,7 +8,7 @@ export interface MigrationTool {
   /** The files that it runs, in order, grouped by database session. */
   list(folder: MigrationFolder): string[][]
   /** Throws for a file that uses a feature which Faultline cannot follow. */
-  parse(folder: MigrationFolder, name: string): Script
+  parse(folder: MigrationFolder, name: string): MigrationScript
   readonly sharesTransaction?: boolean
   /** SQL with which it resets the session after each file. */
   readonly afterEach?: string
@@ -31,7 +31,7 @@ export function expectAbsent(folder: MigrationFolder, name: string, feature: Reg
 }
 
 /** The whole file as one query. */
-export const oneQuery = (folder: MigrationFolder, name: string): Script => ({
+export const oneQuery = (folder: MigrationFolder, name: string): MigrationScript => ({
   queries: [folder.read(name)],
   transaction: 'implicit',
 })
