@@ -52,5 +52,6 @@ export function postgres<Rows = Record<never, never>>(
     Object.values(watch).some((query) => typeof query !== 'string')
   )
     throw new ModelError('postgres', `expected watch to map names to queries, got ${JSON.stringify(watch)}`)
-  return serverRole({ kind: 'postgres', options: { setup: resolveSetup(setup), watch } as Json }, installedVersion)
+  const spec: unknown = { setup: resolveSetup(setup), watch }
+  return serverRole({ kind: 'postgres', options: spec as Json }, installedVersion)
 }
