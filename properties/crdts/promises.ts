@@ -8,6 +8,7 @@ import { type HistoryEvent, sameValue, showValue } from '../../checkers/history/
 import type { HistoryChecker, Naming } from '../../checkers/index.js'
 import type { Json, NodeId, OpId } from '../../kernel/index.js'
 import type { Accepted } from '../../models/crdts/index.js'
+import { hiddenDifference } from '../differences.js'
 import { always, finallyHolds, forEachNode, forEachPair, type Property, type PropertyOptions } from '../property.js'
 import type { CrdtConfig } from './conditions.js'
 import { expectedRead } from './meaning.js'
@@ -58,6 +59,12 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
   const shownAt = (view: View, id: NodeId) => shown(view.stateOf(id), view)
   const valuesText = (view: View, ids: readonly NodeId[]) =>
     ids.map((id) => `${id} shows ${showValue(shownAt(view, id))}`).join(', ')
+  /** Equal values can hide different metadata, such as the tags of a set. */
+  const contentDifference = (view: View, ids: readonly NodeId[]) =>
+    hiddenDifference(
+      'content',
+      ids.map((id) => ({ id, compared: view.stateOf(id).content, shown: showValue(shownAt(view, id)) })),
+    )
 
   // Cached by identity: replica states and observer states are immutable.
   const known = new WeakMap<object, WeakMap<object, Record<NodeId, readonly Accepted[]>>>()
@@ -113,9 +120,14 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
             ids
               .slice(i + 1)
               .filter((b) => !agree(view.stateOf(a), view.stateOf(b), view, [a, b]))
-              .map(
-                (b) => `${a} and ${b} both have ${updatesText(receivedBy(a, view))}, but ${valuesText(view, [a, b])}.`,
-              ),
+              .flatMap((b) => {
+                const difference = contentDifference(view, [a, b])
+                const received = `${a} and ${b} both have ${updatesText(receivedBy(a, view))}`
+                return [
+                  `${received}, ${difference.length === 0 ? 'but' : 'and'} ${valuesText(view, [a, b])}.`,
+                  ...difference,
+                ]
+              }),
           ),
         ...options,
       },
@@ -132,7 +144,12 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
       },
       {
         title: 'all replicas eventually hold the same',
-        explain: (view) => `In the quiescent state, ${valuesText(view, live(view))}.`,
+        explain: (view) => {
+          const ids = live(view)
+          const [difference] = contentDifference(view, ids)
+          if (difference === undefined) return `In the quiescent state, ${valuesText(view, ids)}.`
+          return [difference, `The state is quiescent, and every replica shows ${showValue(shownAt(view, ids[0]!))}.`]
+        },
         ...options,
       },
     )

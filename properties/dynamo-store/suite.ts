@@ -8,6 +8,7 @@ import * as model from '../../models/dynamo-store/index.js'
 import { dynamoStore, unionOf, type Versions } from '../../models/dynamo-store/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
+import { hiddenDifference } from '../differences.js'
 import { always, finallyHolds, history, none, sometimes } from '../property.js'
 import { canReadWritten } from '../workload.js'
 import {
@@ -101,7 +102,10 @@ const converged = finallyHolds<View>(
       if (usesFallbackNodes(config)) return faults.crash ? null : undefined
       return 'without anti-entropy, a lost copy is never retransmitted'
     },
-    explain: (view) => homes(view).map(({ id, versions }) => `${id} holds ${versionsText(versions)}.`),
+    explain: (view) => {
+      const nodes = homes(view).map(({ id, versions }) => ({ id, compared: versions, shown: versionsText(versions) }))
+      return [...nodes.map(({ id, shown }) => `${id} holds ${shown}.`), ...hiddenDifference('versions', nodes)]
+    },
   },
 )
 

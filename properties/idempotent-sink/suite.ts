@@ -5,6 +5,8 @@ import { idempotentSink } from '../../models/idempotent-sink/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { everyClientGetsResponse } from '../client-responses.js'
+import { differencesBetween } from '../differences.js'
+import type { Past } from '../past.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
 import {
   consumerFinishes,
@@ -50,6 +52,15 @@ const lostOrders = (view: View) => {
 const lastAcknowledged = ({ history }: View) =>
   Math.max(0, ...history.filter(({ type, f }) => type === 'ok' && f === 'report').map(({ value }) => Number(value)))
 
+/** Describes the step in which `name` last changed the sink, which is what the ledger counts as an effect. */
+function lastEffectText(name: string, view: View, past: Past<View>): string {
+  const effectsIn = ({ observers }: View) => observers.ledger.get(name)?.effects
+  const step = past.since((then) => effectsIn(then) === effectsIn(view))
+  const changes = differencesBetween(past.view(step - 1).nodes.sink[0], past.view(step).nodes.sink[0])
+  const texts = changes.map(({ path, left, right }) => `${path.join('.')} from ${left} to ${right}`)
+  return `The repeated delivery of ${name} ${past.at(step)} changed ${texts.join(', and ')}.`
+}
+
 const atMostOnce = always<View>(
   'nothing takes effect twice',
   (view) => withEffects(view, (effects) => effects > 1).length === 0,
@@ -57,7 +68,8 @@ const atMostOnce = always<View>(
     title: 'no order or run is applied to the sink twice',
     explain: (view, past) => {
       const { orders, dailyCount } = view.nodes.sink[0]!
-      const descriptions = withEffects(view, (effects) => effects > 1).map((name) => {
+      const repeated = withEffects(view, (effects) => effects > 1)
+      const descriptions = repeated.map((name) => {
         const { attempts, effects } = view.observers.ledger.get(name)!
         return `${name} was delivered to the sink ${attempts} times and took effect ${effects} times.`
       })
@@ -66,6 +78,9 @@ const atMostOnce = always<View>(
         const expiry = past.since(({ nodes }) => nodes.sink[0]!.inbox?.isEmpty() === true)
         if (expiry > 0) descriptions.push(`The sink's idempotency keys were deleted ${past.at(expiry)}.`)
       }
+      const applied = withEffects(view, (effects) => effects > 0).length
+      const showsRepeat = (view.config.table === 'orders' ? orders.size : dailyCount) > applied
+      if (!showsRepeat) return [...descriptions, ...repeated.map((name) => lastEffectText(name, view, past))]
       return view.config.table === 'orders'
         ? [...descriptions, `The table has a row for each of ${orders.join(', ')}.`]
         : [

@@ -8,6 +8,7 @@ import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/multi-leader/index.js'
 import { multiLeader } from '../../models/multi-leader/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
+import { hiddenDifference } from '../differences.js'
 import { operationSpans } from '../operations.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
 import { answersLocally } from '../responses.js'
@@ -39,11 +40,12 @@ const liveLeaders = ({ nodes, ids, isUp }: View) =>
     return [{ id, leader: nodes.leader[i]!, rows }]
   })
 
-const explainRows = (view: View) =>
-  liveLeaders(view).map(({ id, rows }) => {
-    const each = [...rows.sortBy((_, key) => key)].map(([key, values]) => `${key} = ${values.join(' and ')}`)
-    return `${id} holds ${each.length === 0 ? 'nothing' : each.join(', ')}.`
-  })
+function rowsText(rows: ReturnType<typeof liveLeaders>[number]['rows']): string {
+  const each = [...rows.sortBy((_, key) => key)].map(([key, values]) => `${key} = ${values.join(' and ')}`)
+  return each.length === 0 ? 'nothing' : each.join(', ')
+}
+
+const explainRows = (view: View) => liveLeaders(view).map(({ id, rows }) => `${id} holds ${rowsText(rows)}.`)
 
 const operations = (view: View) => operationSpans(view).map((span) => ({ ...span, key: String(span.key ?? 'cart') }))
 
@@ -148,7 +150,13 @@ const converged = finallyHolds<View>(
         ? 'a leader in the ring is down, so its successor receives no changes'
         : undefined
     },
-    explain: explainRows,
+    explain: (view) => [
+      ...explainRows(view),
+      ...hiddenDifference(
+        'rows',
+        liveLeaders(view).map(({ id, leader, rows }) => ({ id, compared: leader.rows, shown: rowsText(rows) })),
+      ),
+    ],
   },
 )
 

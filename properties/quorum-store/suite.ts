@@ -8,6 +8,7 @@ import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/quorum-store/index.js'
 import { type Copy, quorumStore } from '../../models/quorum-store/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
+import { hiddenDifference } from '../differences.js'
 import { countPending, explainBlocked } from '../operations.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
 import { canReadWritten } from '../workload.js'
@@ -144,11 +145,15 @@ const converged = finallyHolds<View>(
       if (reads === 'repair') return loss === 1 && !faults.crash ? undefined : null
       return 'a lost copy is never retransmitted'
     },
-    explain: (view) =>
-      view.ids.replica.map((id, i) => {
-        const copies = view.nodes.replica[i]!.copies.sortBy((_, key) => key)
-        return `${id} holds ${copies.isEmpty() ? 'nothing' : copies.map(({ value }, key) => `${key}=${value}`).join(', ')}.`
-      }),
+    explain: (view) => {
+      const nodes = view.ids.replica.map((id, i) => {
+        const { copies } = view.nodes.replica[i]!
+        const values = copies.sortBy((_, key) => key).map(({ value }, key) => `${key}=${value}`)
+        return { id, compared: copies, shown: values.isEmpty() ? 'nothing' : values.join(', ') }
+      })
+      const live = nodes.filter(({ id }) => view.isUp(id))
+      return [...nodes.map(({ id, shown }) => `${id} holds ${shown}.`), ...hiddenDifference('copies', live)]
+    },
   },
 )
 
