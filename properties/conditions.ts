@@ -73,15 +73,13 @@ function computedOnce<Owner extends object, Name extends keyof Owner>(
   name: Name,
   compute: () => Owner[Name],
 ): void {
-  const define = (more: PropertyDescriptor) =>
-    Object.defineProperty(owner, name, { enumerable: true, configurable: true, ...more })
-  define({
-    get: () => {
-      const value = compute()
-      define({ value })
-      return value
-    },
-  })
+  // The value is cached in the closure, because a suite copies the getter to another object.
+  let cached: { readonly value: Owner[Name] } | undefined
+  const get = (): Owner[Name] => {
+    cached ??= { value: compute() }
+    return cached.value
+  }
+  Object.defineProperty(owner, name, { enumerable: true, configurable: true, get })
 }
 
 /** Returns the name of a configuration that is given by name or by fields, or `undefined` if it equals no named one. */

@@ -7,6 +7,7 @@ export { type Exhaustive, exhaustiveSystem, type SearchCounts } from './exhausti
 export type { Fairness, LivenessKind, LivenessProperty, RelativeView } from './liveness.js'
 export { ofMachine, propertyFor, suiteOf } from './machine-protocol.js'
 export { suiteWarnings } from './options.js'
+export { inheritedFrom, isInheritedByChangedCode, replacedRules, withProtocol } from './origin.js'
 export type { Past } from './past.js'
 export { NAME_CAUSE } from './phrases.js'
 export type { Expectation, PropertyKind, StateProperty } from './property.js'

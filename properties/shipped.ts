@@ -5,7 +5,8 @@ import type { AnyProperty, Property } from './property.js'
 import { actorSpecs } from './specs/index.js'
 
 /**
- * Returns the named properties of a shipped protocol, or all of them if no name is given.
+ * Returns the named properties of a shipped protocol, or all of them if no name is given. Their expected violations
+ * excuse only the counterexamples that the shipped protocol has too.
  *
  *     suite(myRaft, propertiesOf(raft, 'election safety'))
  * @throws ModelError if the protocol is not shipped, or has no property of a given name

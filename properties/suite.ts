@@ -16,6 +16,7 @@ import { fileCalling } from './caller.js'
 import { nameOfConfig, withConfigNames } from './conditions.js'
 import { type Exhaustive, type ExhaustiveOptions, exhaustiveOf, exhaustiveSystem } from './exhaustive.js'
 import { declareSuite, expectProperties } from './options.js'
+import { bindProperty } from './origin.js'
 import type { AnyProperty, Expectation, Property } from './property.js'
 import type { ScenarioOptions } from './scenarios.js'
 
@@ -101,7 +102,7 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
   const given = properties as unknown as readonly AnyProperty[]
   const builtIn = (erased.definition.runtime?.properties ?? []) as readonly AnyProperty[]
   const known = [...given, ...builtIn.filter(({ name }) => !given.some((each) => each.name === name))].map((each) =>
-    withConfigNames(each, erased.definition.configs),
+    bindProperty(each, erased, (property) => withConfigNames(property, erased.definition.configs)),
   )
   const made: Suite = {
     protocol: erased,

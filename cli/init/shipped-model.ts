@@ -43,5 +43,7 @@ npx faultline mutate ${name}.check.ts
 \`\`\`
 
 With \`--expected\`, the violations that the suite declares for its weaker configurations do not fail the check.
+These \`refuted\` and \`only\` options are now yours, and describe the model as it was copied. Review them when you change
+it: one that is out of date can excuse a new bug.
 \`mutate\` lists changes to the model that no property would notice.
 `

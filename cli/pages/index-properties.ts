@@ -9,6 +9,7 @@ import { holdsInAllStates, type TargetOutcome, violatingProperty } from '../../r
 import { constraintQualifier, livenessScope } from '../../runner/check/wording/index.js'
 import { configName, expectedViolationReason } from '../../runner/loading/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
+import { inheritedNote } from '../text/expectations.js'
 import { escaped, isolatedHtml } from './html.js'
 
 /** A link to the page of a run, relative to the index. */
@@ -94,22 +95,32 @@ function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean): str
     html: (some: readonly PropertyInConfig[]) => string,
   ) => (some.length === 0 ? [] : [verdictLine(tone, word, html(some))])
   return [
-    ...lineFor('bad', 'violated', violated, (some) => `in ${configLinks(some)}`),
-    ...lineFor('bad', 'holds', held, (some) => `${boundsOf(some)}, but was expected not to`),
+    ...lineFor('bad', 'violated', violated, (some) => `in ${configLinks(some)}${inheritedNotes(some)}`),
+    ...lineFor('bad', 'holds', held, (some) => `${boundsOf(some)}, but was expected not to${reasonsOf(some)}`),
     ...(cases[0]!.property.kind === 'sometimes'
       ? lineFor('good', 'happens', valid, (some) => reachedIn(some, cases))
-      : lineFor('good', 'holds', valid, boundsOf)),
+      : lineFor('good', 'holds', valid, (some) => boundsOf(some) + inheritedNotes(some))),
     ...[...groupRefutedByReason(refuted, isLevel)].map(([because, some]) =>
       verdictLine(
         'known',
         'does not hold',
-        `in ${configLinks(some)}, as expected${because === '' ? '' : `: ${isolatedHtml(because)}`}`,
+        `in ${configLinks(some)}, as expected${inheritedNotes(some)}${because === '' ? '' : `: ${isolatedHtml(because)}`}`,
       ),
     ),
     ...[...groupUnknownByReason(cases)].map(([reason, some]) =>
       verdictLine('open', 'unknown', `in ${configsOf(some)}: ${isolatedHtml(reason)}`),
     ),
   ].join('')
+}
+
+const inheritedNotes = (cases: readonly PropertyInConfig[]): string =>
+  [...new Set(cases.map(({ property }) => inheritedNote(property)))]
+    .map((note) => note && ` ${isolatedHtml(note.trim())}`)
+    .join('')
+
+function reasonsOf(cases: readonly PropertyInConfig[]): string {
+  const reasons = [...groupRefutedByReason(cases, false).keys()].filter((because) => because !== '')
+  return reasons.length === 0 ? '' : `: ${isolatedHtml(reasons.join('; '))}`
 }
 
 function groupBy(

@@ -36,6 +36,7 @@ import {
   spentBudgetsLine,
   wrappedLine,
 } from './coverage-text.js'
+import { missingViolationText } from './expectations.js'
 import type { Style } from './style.js'
 import { diagramsText, isRefused, symbolicPhrases } from './symbolic-text.js'
 import { wrapForTerminal } from './wrap.js'
@@ -70,7 +71,10 @@ export function exhaustText(
 }
 
 /** Describes the verdict of a property. */
-export function exhaustVerdictText(property: Property, outcome: ExhaustOutcome): string {
+export const exhaustVerdictText = (property: Property, outcome: ExhaustOutcome): string =>
+  findingText(property, outcome) + missingViolationText(property, outcome)
+
+function findingText(property: Property, outcome: ExhaustOutcome): string {
   const { kind, verdict, reason, length, upTo } = property
   if (verdict === 'unknown') return `unknown: ${reason}`
   if (verdict === 'invalid') return violatedText(property, outcome) + expectedText(property, outcome)

@@ -1,7 +1,10 @@
-/** Summarises the expected results of a protocol in one configuration, collapsing the levels of a lattice. */
+/** Words for expectations: those of a configuration, with the levels of a lattice collapsed, and those of one verdict. */
 
+import type { PropertyVerdict } from '../../explore/index.js'
 import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
 import { levelsAmong, type Strongest, strongestOf } from '../../properties/lattices/index.js'
+import { inheritedText } from '../../runner/counterexamples/index.js'
+import { expectedViolationReason, type Target } from '../../runner/loading/index.js'
 
 export interface ExpectedSummary {
   /** The strongest levels that are expected to hold, if the suite checks any. */
@@ -37,3 +40,14 @@ const STRONGEST_LEVELS = ['linearizable', 'strict-serializable']
 
 export const holdsAtEveryLevel = ({ levels }: Strongest): boolean =>
   levels.some((level) => STRONGEST_LEVELS.includes(level))
+
+/** Example: ` (inherited from quorum-store)`. Empty if the expectation is the suite's own. */
+export const inheritedNote = ({ inherited }: Pick<PropertyVerdict, 'inherited'>): string =>
+  inherited === undefined ? '' : ` (${inheritedText(inherited)})`
+
+/** For a property that holds: the violation that its suite expects or inherits, if any. */
+export function missingViolationText(property: PropertyVerdict, { target }: { readonly target: Target }): string {
+  if (property.verdict !== 'valid') return ''
+  const because = expectedViolationReason(target, property)
+  return because === undefined ? inheritedNote(property) : `, but the suite expects a violation: ${because}`
+}

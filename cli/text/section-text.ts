@@ -23,6 +23,7 @@ import {
   type TargetFindings,
   unexpectedRuns,
 } from './counterexample-text.js'
+import { inheritedNote } from './expectations.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
 import type { Style } from './style.js'
 
@@ -181,20 +182,21 @@ function outcomeText(outcome: TargetOutcome, { colors }: Style, withReasons: boo
   const parts = [...listed.filter((each) => !isViolated(each)), ...listed.filter(isViolated)].flatMap((property) => {
     const { name, verdict, expected: wanted, reason } = property
     const title = propertyTitle(property)
-    const because = withReasons ? expectedViolationReason(target, property) : undefined
+    const because = withReasons || verdict === 'valid' ? expectedViolationReason(target, property) : undefined
+    const why = `${inheritedNote(property)}${because === undefined ? '' : `: ${because}`}`
     if (isSkippedByBail(property)) return []
     if (verdict === 'unknown') return [`'${title}' undecided: ${reason}`]
     if (verdict === 'invalid')
       return [
-        `'${title}' ${wanted === 'refuted' ? 'refuted, as expected,' : colors.bold('VIOLATED')} in ${lengthOf(name)} (${runSourceText(outcome, property)})${thrownText(property)}${because === undefined ? '' : `: ${because}`}`,
+        `'${title}' ${wanted === 'refuted' ? 'refuted, as expected,' : colors.bold('VIOLATED')} in ${lengthOf(name)} (${runSourceText(outcome, property)})${thrownText(property)}${why}`,
       ]
     if (isLiveness(property))
       return [
-        `'${title}' ${wanted === 'refuted' ? 'was expected to be refuted, but ' : ''}holds ${livenessScope(property)}`,
+        `'${title}' ${wanted === 'refuted' ? 'was expected to be refuted, but ' : ''}holds ${livenessScope(property)}${why}`,
       ]
-    return wanted === 'refuted'
-      ? [`'${title}' was expected to be refuted, but holds up to ${count(outcome.runs, 'run')}`]
-      : []
+    if (wanted === 'refuted')
+      return [`'${title}' was expected to be refuted, but holds up to ${count(outcome.runs, 'run')}${why}`]
+    return property.inherited === undefined ? [] : [`'${title}' holds${why}`]
   })
   const sampled = properties.filter((property) => !isLiveness(property))
   const skipped = properties.filter(isSkippedByBail).length
@@ -211,5 +213,6 @@ function levelsText({ properties, counterexamples }: TargetOutcome, levels: read
   if (strongest === undefined) return []
   const trace = levels.map(({ name }) => counterexamples.get(name)).find((found) => found !== undefined)
   const above = trace === undefined ? '' : ` (stronger levels are refuted in ${count(trace.steps.length, 'step')})`
-  return [`strongest ${strongest.lattice} ${strongest.levels.join(', ') || 'none'}, as expected${above}`]
+  const inherited = [...new Set(levels.map(inheritedNote))].join('')
+  return [`strongest ${strongest.lattice} ${strongest.levels.join(', ') || 'none'}, as expected${above}${inherited}`]
 }

@@ -1,7 +1,7 @@
 /** Turns the remedies that a property declares into advice on one of its counterexamples. */
 import { modelKind } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { expectationIn } from '../../properties/internal.js'
+import { expectationIn, isInheritedByChangedCode } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { Rechecker } from './recheck.js'
 import type { RejectedRemedy, RemedyAdvice } from './result.js'
@@ -54,11 +54,12 @@ function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace):
 
   const expected = expectationIn(suite, property, scenario.config)?.expected
   // A limitation explains the violations that the suite foresees. It would misattribute any other one.
-  const isUnexpected = expected === 'holds' && property.refuted !== undefined
+  const isUnexpected =
+    (expected === 'holds' && property.refuted !== undefined) || isInheritedByChangedCode(suite, property)
   const { limitation } = property
   const why = isUnexpected ? undefined : typeof limitation === 'function' ? limitation(config as never) : limitation
   if (why === undefined && tried.length === 0)
-    return expected === 'refuted' && modelKind(suite.protocol).hasVariants
+    return expected === 'refuted' && !isUnexpected && modelKind(suite.protocol).hasVariants
       ? { status: 'none', text: 'The suite declares no remedy for this configuration.', rejected }
       : undefined
   const lead = `No known setting fixes this${why === undefined ? '' : `: ${why.replace(/\.$/, '')}`}.`

@@ -8,6 +8,7 @@ import type { Expectation, PropertyKind } from '../../properties/internal.js'
 import { traceProperty } from '../../traces/index.js'
 import { type Activity, mergeActivities } from '../coverage/activity.js'
 import { Coverage } from '../coverage/coverage.js'
+import type { InheritedExpectation } from '../inherited/result.js'
 import { noProgressVerdict } from '../progress/index.js'
 import { undecidedWaitOf } from '../undecided-wait.js'
 import { type UnknownCause, unknownVerdict } from '../unknown-cause.js'
@@ -20,6 +21,8 @@ export interface PropertyVerdict {
   readonly verdict: Verdict
   /** `null` if nothing is expected: for a planted bug, every property except the one that must catch it. */
   readonly expected: Expectation | null
+  /** Present if the suite inherits an expected violation from another protocol. `expected` takes its status into account. */
+  readonly inherited?: InheritedExpectation
   /** Always set for `unknown`. For a violation, the error that the property threw, if any. */
   readonly reason?: string
   /** Why the verdict is `unknown`. */

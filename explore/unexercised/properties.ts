@@ -2,7 +2,14 @@
 import { declarationOf } from '../../kernel/guards/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
-import { type Exhaustive, exhaustiveProperties, nameOfConfig } from '../../properties/internal.js'
+import {
+  type Exhaustive,
+  exhaustiveProperties,
+  inheritedFrom,
+  isInheritedByChangedCode,
+  nameOfConfig,
+  replacedRules,
+} from '../../properties/internal.js'
 import { propertyTitle } from '../../traces/index.js'
 import { namesText, type Unexercised } from './unexercised.js'
 
@@ -27,7 +34,7 @@ export function excludedProperties(
   const unforeseen = inapplicable.filter((property) => !isConfigChosenByAuthor(suite, property, isNamed))
   const byOnly = 'an `only` condition excludes this configuration'
   return [
-    ...entryFor(unforeseen, 'warning', byOnly),
+    ...entryFor(unforeseen, 'warning', byOnly + staleConditionText(suite, unforeseen)),
     ...entryFor(
       inapplicable.filter((property) => !unforeseen.includes(property)),
       'info',
@@ -35,6 +42,13 @@ export function excludedProperties(
     ),
     ...entryFor(omitted, isShipped(suite.protocol) ? 'info' : 'warning', "listed in this search's `without`"),
   ]
+}
+
+/** A condition may read fields of the configuration that a replaced rule no longer uses. */
+function staleConditionText(suite: Suite, properties: readonly AnyProperty[]): string {
+  const origins = properties.flatMap((property) => inheritedFrom(suite, property) ?? [])
+  const rules = [...new Set(origins.flatMap((origin) => replacedRules(origin, suite.protocol)))]
+  return rules.length === 0 ? '' : `; it assumes the original ${namesText('rule', 'rules', rules)}`
 }
 
 export const propertiesNotInCheckpoint = (properties: readonly AnyProperty[]): Unexercised[] =>
@@ -47,7 +61,7 @@ export const propertiesNotInCheckpoint = (properties: readonly AnyProperty[]): U
 function isConfigChosenByAuthor(suite: Suite, property: AnyProperty, isNamed: boolean): boolean {
   // A property of an installed package has no location.
   const isForeign = isShipped(predicateOf(property)) || declarationOf(property)?.location === undefined
-  const isInherited = isForeign && !isShipped(suite.protocol)
+  const isInherited = (isForeign && !isShipped(suite.protocol)) || isInheritedByChangedCode(suite, property)
   if (property.kind === 'sometimes') return !isInherited || property.only?.length !== 0
   return isNamed && !isInherited
 }

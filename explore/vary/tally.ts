@@ -83,11 +83,15 @@ function categoryOf(result: ScenarioResult): Category {
   return outcomes.includes('held') ? 'passed' : 'vacuous'
 }
 
-/** `interrupted` is the reason why fewer scenarios were checked than requested, if so. */
+/**
+ * `interrupted` is the reason why fewer scenarios were checked than requested, if so. `unverified` are the properties whose
+ * expectations were written for other code. Scenarios yield no counterexamples to compare with it, so they excuse nothing.
+ */
 export function summariseScenarios(
   properties: readonly AnyProperty[],
   results: readonly ScenarioResult[],
   interrupted?: string,
+  unverified: readonly AnyProperty[] = [],
 ): ScenarioSummary {
   const accepted = results.filter(({ rejection }) => rejection === undefined)
   const categories = results.map(categoryOf)
@@ -103,7 +107,7 @@ export function summariseScenarios(
     rejected: total('rejected'),
     failed: total('failed'),
   }
-  const tallied = properties.map((property) => tallyProperty(property, results))
+  const tallied = properties.map((property) => tallyProperty(property, results, unverified.includes(property)))
   const isViolated = tallied.some(({ status }) => status === 'violated')
   const reason = isViolated ? undefined : (interrupted ?? whyUnknown(counts, tallied))
   const firstRejection = results.find(({ rejection }) => rejection !== undefined)?.rejection
@@ -132,7 +136,11 @@ function whyUnknown(counts: ScenarioCounts, properties: readonly VariedProperty[
   return undefined
 }
 
-function tallyProperty(property: AnyProperty, results: readonly ScenarioResult[]): VariedProperty {
+function tallyProperty(
+  property: AnyProperty,
+  results: readonly ScenarioResult[],
+  isUnverified: boolean,
+): VariedProperty {
   const found = results.flatMap(({ scenario, verdicts }) =>
     verdicts
       .filter(({ name }) => name === property.name)
@@ -155,6 +163,12 @@ function tallyProperty(property: AnyProperty, results: readonly ScenarioResult[]
   if (isLiveness(property)) return conclude('skipped', 'liveness needs a search')
   if (found.length === 0) return conclude('skipped', 'it applied to no scenario')
   if (withOutcome('violated').length > 0) return conclude('violated')
+  const excused = found.find(({ outcome }) => outcome === 'refuted' || outcome === 'undeclared')
+  if (isUnverified && excused !== undefined) {
+    const advice = 'check that configuration with --config, or give the property its own `refuted`'
+    const config = JSON.stringify(excused.scenario.config)
+    return conclude('unknown', `violated with config ${config}, which only an inherited expectation excuses; ${advice}`)
+  }
   // A `refuted` function that returns null allows a violation on purpose. A list of names merely cannot cover it.
   if (tally.undeclared > 0 && property.refutedBecause === undefined) {
     const config = JSON.stringify(withOutcome('undeclared')[0]!.scenario.config)

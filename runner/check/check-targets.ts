@@ -2,6 +2,7 @@
 
 import type { BatchResult } from '../../explore/index.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
+import { settleInherited } from '../counterexamples/inherited.js'
 import type { Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -167,11 +168,11 @@ export async function checkTarget(
   )
   const hasBailed = ({ properties }: TargetOutcome): boolean => plan.bail === true && hasUnexpectedViolation(properties)
   const decided = reruns ? mergeReproducedFailures(sampled, target, reruns) : sampled
-  await onViolations?.(decided)
+  await onViolations?.(settleInherited(decided))
   const guided = hasBailed(decided) ? decided : await guideTarget(pool, decided, plan, stop, onGuided)
-  await onViolations?.(guided)
+  await onViolations?.(settleInherited(guided))
   const checked = hasBailed(guided)
     ? concludeBailed(await checkLiveness(pool, guided, plan, BAIL_STOP))
     : await findLassos(pool, await checkLiveness(pool, guided, plan, stop), plan, stop, onGuided)
-  return concludeMissingTool(concludeCheck(checked, plan.faults))
+  return concludeMissingTool(concludeCheck(concludeTarget(settleInherited(checked)), plan.faults))
 }

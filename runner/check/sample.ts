@@ -14,6 +14,7 @@ import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { levelsAmong } from '../../properties/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
+import { needsComparison } from '../counterexamples/inherited.js'
 import { expected, type Target } from '../loading/targets.js'
 import { type WireTarget, wireTarget } from '../loading/wire-target.js'
 import { warn } from '../platform/environment.js'
@@ -182,12 +183,13 @@ function selectForShrinking({ target, plan }: Sampling, properties: readonly Pro
   const violated = properties.filter(
     ({ verdict, cause, run }) => verdict === 'invalid' || (cause === 'no-progress' && run !== undefined),
   )
-  if (plan.expectationsOnly) return violated.filter(({ expected }) => expected === 'holds')
+  if (plan.expectationsOnly)
+    return violated.filter(({ name, expected }) => expected === 'holds' || needsComparison(target, name))
   if (!plan.untilCaught) return violated
   if (target.caughtBy !== null) return violated.filter(({ name }) => name === target.caughtBy)
   // A run that refutes a level also refutes the stronger ones.
   const levels = levelsAmong(properties).filter((level) => violated.includes(level) && level.expected === 'refuted')
-  return violated.filter((property) => !levels.slice(1).includes(property))
+  return violated.filter((property) => !levels.slice(1).includes(property) || needsComparison(target, property.name))
 }
 
 /** Returns a function that shrinks the violation of a random run, once for each property. */

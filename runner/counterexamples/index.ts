@@ -1,6 +1,7 @@
 /** Replays, shrinks, annotates and saves counterexamples. */
 export type { AdviceFilter, AdvisedOutcome } from './advice.js'
 export { parseForeignTrace } from './foreign-traces.js'
+export { inheritedText } from './inherited.js'
 export { modelOf, propertyOf, protocolOfTrace, replayOnModel, type TracedModel } from './model-of-trace.js'
 export { counterexampleNotes, notesOnTrace } from './notes.js'
 export { REPLAY_OPTIONS, SHRINK_OPTIONS, type ShrinkFlags } from './options.js'

@@ -10,6 +10,7 @@ import type { Note } from '../../traces/render/index.js'
 import { expectedViolationReason, type Target } from '../loading/targets.js'
 import { runWithWatchdog } from '../workers/watchdog.js'
 import { adviseAll, restoreSetting } from './advice-worker.js'
+import { inheritedExpectation, inheritedText } from './inherited.js'
 import type { TracedModel } from './model-of-trace.js'
 
 type Model = Pick<Target, 'suite' | 'protocol'>
@@ -17,12 +18,23 @@ type Model = Pick<Target, 'suite' | 'protocol'>
 /** Builds the notes for a counterexample of `target`. `advice` is the runner's result for the violated property. */
 export function counterexampleNotes(target: Target, trace: Trace, advice?: RemedyAdvice): Note[] {
   if (target.protocol !== target.suite.protocol) return notesOnBug(target, trace)
-  const because = expectedViolationReason(target, trace.property)
   return [
-    ...(because === undefined ? [] : [{ label: 'EXPECTED', text: because }]),
+    ...expectationNote(target, trace),
     ...(advice === undefined ? [] : [{ label: 'CHANGE', text: advice.text }]),
     ...settingsNote(target, trace),
   ]
+}
+
+function expectationNote(target: Target, trace: Trace): Note[] {
+  const { name } = trace.property
+  const inherited = inheritedExpectation(target, name, trace.verdict === undefined ? 'invalid' : 'unknown', trace)
+  if (inherited?.status === 'lapsed')
+    return [
+      { label: 'NEW', text: `${inheritedText(inherited)}. If it is intended, give the property its own \`refuted\`` },
+    ]
+  const because = expectedViolationReason(target, { name })
+  if (because === undefined) return []
+  return [{ label: 'EXPECTED', text: inherited === undefined ? because : `${because} (${inheritedText(inherited)})` }]
 }
 
 /** Builds the notes for a trace file. Files store no advice, so the remedies are rechecked against the current model. */

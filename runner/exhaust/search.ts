@@ -13,6 +13,7 @@ import type { Unexercised } from '../../explore/unexercised/index.js'
 import type { Trace } from '../../traces/index.js'
 import { missingToolOf, summariseTarget } from '../check/target-outcome.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
+import { settleInherited } from '../counterexamples/inherited.js'
 import { expected, type Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
 import { awaitJob } from '../workers/deadline.js'
@@ -59,7 +60,7 @@ export async function exhaustTarget(
     stop,
     onProgress,
   )
-  const properties = target.properties.map((property) =>
+  const verdicts = target.properties.map((property) =>
     exhaustVerdictOf(
       property,
       report,
@@ -67,6 +68,7 @@ export async function exhaustTarget(
       interrupted,
     ),
   )
+  const { properties } = settleInherited({ target, properties: verdicts, counterexamples })
   return {
     target,
     ...summariseTarget(target, properties),

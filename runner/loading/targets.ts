@@ -1,6 +1,7 @@
 /** Resolves target names to protocols in configurations. */
 
 import { resolve } from 'node:path'
+import type { PropertyVerdict } from '../../explore/index.js'
 import { shownNames } from '../../kernel/base/index.js'
 import { formatWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, protocolName, settingNames, settingsToFields } from '../../kernel/index.js'
@@ -55,12 +56,17 @@ export function expected(target: Target, property: AnyProperty): Expectation | n
 }
 
 /** Returns the suite's reason for expecting a violation, if it expects one. */
-export function expectedViolationReason(target: Target, { name }: { name: string }): string | undefined {
+export function expectedViolationReason(
+  target: Target,
+  { name, inherited }: Pick<PropertyVerdict, 'name' | 'inherited'>,
+): string | undefined {
+  if (inherited !== undefined && inherited.status !== 'applies') return undefined
   const property = target.suite.properties.find((known) => known.name === name)
   return target.caughtBy === null && property ? expectationAt(target, property)?.because : undefined
 }
 
-const expectationAt = ({ suite, config, exhaustive }: Target, property: AnyProperty): Expected =>
+/** The suite's declaration for the unmodified protocol. */
+export const expectationAt = ({ suite, config, exhaustive }: Target, property: AnyProperty): Expected =>
   exhaustive === undefined ? expectationIn(suite, property, config) : exhaustiveExpectation(suite, property, exhaustive)
 
 /** The suites of a file by export name, or the shipped ones if `file` is null. Machines appear as protocols. */

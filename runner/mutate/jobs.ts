@@ -11,6 +11,7 @@ import {
 } from '../../explore/mutation/index.js'
 import { catchModelError, ModelError, type SystemOptions } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
+import { withProtocol } from '../../properties/internal.js'
 import type { ProtocolReference } from '../loading/find-protocol.js'
 import { suitesOf } from '../loading/targets.js'
 import { type JobHandler, WorkerLost } from '../workers/executor.js'
@@ -84,7 +85,7 @@ async function answerWithWatchdog(suite: Suite, job: MutationJob, stop: Stop, li
       throw error
     }
   })
-  const result = await answer({ ...suite, protocol }, job, stop)
+  const result = await answer(withProtocol(suite, protocol), job, stop)
   if (timeout !== undefined) throw new WorkerLost(TIME_LIMIT_REASON)
   return result
 }

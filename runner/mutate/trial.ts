@@ -2,6 +2,7 @@
 import type { PropertyVerdict } from '../../explore/index.js'
 import { type AnyProtocol, type Budgets, ModelError, protocolName } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, type Suite } from '../../properties/index.js'
+import { inheritedFrom, withProtocol } from '../../properties/internal.js'
 import { checkTarget } from '../check/check-targets.js'
 import { CHECK_OPTIONS } from '../check/options.js'
 import { checkPlan, type SamplingPlan } from '../check/plan.js'
@@ -15,14 +16,15 @@ import { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
 /**
- * The budgets of a trial. Except for `shallow`, the runs of a trial are a prefix of those of the default check.
+ * The budgets of a trial. Except for `shallow` and `retrial`, the runs of a trial are a prefix of those of the default check.
  * - `shallow`: only invariants, on short runs. It terminates even if the states of a mutant grow with every step.
  * - `screen`: a few runs, without a search.
  * - `neighbour`: more runs and a small search, for a configuration outside the suite.
+ * - `retrial`: a few short runs and a small search, for the other properties of a mutant that was caught.
  * - `search`: for a small configuration, searches with the state limit of the default check.
  * - `sample` and `deep`: for a large configuration, increasing fractions of the default check.
  */
-export type Effort = 'shallow' | 'screen' | 'neighbour' | 'search' | 'sample' | 'deep' | 'default'
+export type Effort = 'shallow' | 'screen' | 'neighbour' | 'retrial' | 'search' | 'sample' | 'deep' | 'default'
 
 export interface TrialSetting {
   /** The name of a configuration, or JSON fields that replace those of the first configuration. */
@@ -75,6 +77,8 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
       return reduced(40, 0)
     case 'neighbour':
       return { ...reduced(100, 1_000), skipsRestrictions: true }
+    case 'retrial':
+      return { ...reduced(20, 500), depth: 60, skipsRestrictions: true }
     case 'search':
       return { ...reduced(100, SEARCH_STATES), skipsRestrictions: true }
     case 'sample':
@@ -89,16 +93,20 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
 /** Runs in the calling thread, with `protocol` in place of the suite's. */
 export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequest, stop: Stop): Promise<TrialResult> {
   const { config, faults, effort, seed, properties: names } = request
-  const inMemory = { suite: { ...suite, protocol, variants: [] }, file: null }
+  const inMemory = { suite: { ...withProtocol(suite, protocol), variants: [] }, file: null }
   return withEnvironment({ inProcess: true, inMemory }, () =>
     new WorkerPool(1, undefined).use(async (pool) => {
       pool.observe(stop)
-      // Skip shrinking, which cannot change a verdict.
+      // Shrinking cannot change a result, unless the counterexample decides whether an inherited expectation applies.
+      const inheriting = suite.properties.filter((each) => inheritedFrom(suite, each)).map(({ name }) => name)
       pool.intercept((job, execute) =>
-        job.type === 'counterexample' ? Promise.resolve(undefined as unknown as JobAnswer) : execute(),
+        job.type === 'counterexample' && !inheriting.includes(job.request.property)
+          ? Promise.resolve(undefined as unknown as JobAnswer)
+          : execute(),
       )
       // In a neighbour, the original may violate some properties, and the others are still of interest.
-      const flags = { config, seed, bail: effort !== 'neighbour', database: false, ...(faults && { faults }) }
+      const bail = effort !== 'neighbour' && effort !== 'retrial'
+      const flags = { config, seed, bail, database: false, ...(faults && { faults }) }
       const given = { ...withDefaults(CHECK_OPTIONS, flags), expectationsOnly: true }
       const { groups, sampling } = await checkPlan([protocolName(protocol)], given)
       const whole = groups[0]!.targets[0]!
@@ -149,14 +157,15 @@ function isDecided(property: PropertyVerdict, { searched, isLivenessComplete, ta
 export const isAsExpected = ({ verdict, expected }: TrialProperty): boolean =>
   expected === null ? verdict !== 'unknown' : verdict === (expected === 'holds' ? 'valid' : 'invalid')
 
-/**
- * Returns a property that should hold, but is violated or stalls. A property without an expectation counts only if it is
- * valid in `original`.
- */
-export const findViolation = ({ properties }: TrialResult, original?: TrialResult): TrialProperty | undefined =>
-  properties.find(({ name, kind, verdict, expected, cause }) => {
-    if (kind === 'sometimes' || (verdict !== 'invalid' && cause !== 'no-progress')) return false
-    if (original === undefined) return expected === 'holds'
-    const before = original.properties.find((each) => each.name === name)
-    return expected === 'holds' || (expected === null && before?.verdict === 'valid')
-  })
+/** Whether a violation of the property is a catch. Without an expectation, it must be valid in `original`. */
+export const mustHold = ({ name, kind, expected }: TrialProperty, original?: TrialResult): boolean =>
+  kind !== 'sometimes' &&
+  (expected === 'holds' ||
+    (expected === null && original?.properties.find((each) => each.name === name)?.verdict === 'valid'))
+
+/** Returns the properties that must hold, but are violated or stall. */
+export const findViolations = ({ properties }: TrialResult, original?: TrialResult): TrialProperty[] =>
+  properties.filter((each) => (each.verdict === 'invalid' || each.cause === 'no-progress') && mustHold(each, original))
+
+export const findViolation = (trial: TrialResult, original?: TrialResult): TrialProperty | undefined =>
+  findViolations(trial, original)[0]

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { check } from '../../api/check.js'
 import { applyMutant, CallRecorder, mutantId } from '../../explore/mutation/index.js'
 import { catalogue } from '../../properties/catalogue.js'
+import { withProtocol } from '../../properties/internal.js'
 import type { MutateOutput } from '../../runner/mutate/index.js'
 import { isThorough, some } from '../thorough.js'
 import { faultline } from './run.js'
@@ -35,7 +36,7 @@ test.each(SMALL)(
     const { mutants, configs } = await expectStrictPass(name)
     const suite = { ...catalogue.find(({ protocol }) => protocol.name === name)!, variants: [] }
     const recorder = new CallRecorder(suite.protocol)
-    await check({ ...suite, protocol: recorder.protocol }, { runs: 400, states: 0 })
+    await check(withProtocol(suite, recorder.protocol), { runs: 400, states: 0 })
     const byId = new Map(recorder.mutants({ crash: 1 }).map((mutant) => [mutantId(mutant), mutant]))
     const cases = mutants
       .filter(({ status }) => status === 'accepted')
@@ -43,7 +44,7 @@ test.each(SMALL)(
     // A default check takes seconds, so only the thorough tier has all cases.
     for (const { id, config } of some(cases, cases.length)) {
       const protocol = applyMutant(suite.protocol, byId.get(id)!)
-      expect((await check({ ...suite, protocol }, { config })).asExpected, `${id} in ${config}`).toBe(true)
+      expect((await check(withProtocol(suite, protocol), { config })).asExpected, `${id} in ${config}`).toBe(true)
     }
   },
   HANG_MS,

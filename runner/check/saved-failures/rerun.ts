@@ -2,6 +2,7 @@
 
 import { budgetsJson } from '../../../kernel/system/index.js'
 import type { Trace } from '../../../traces/index.js'
+import { needsComparison } from '../../counterexamples/inherited.js'
 import { expected as expectationFor, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { currentEnvironment } from '../../platform/environment.js'
@@ -69,7 +70,8 @@ async function rerun(
   const { file, trace: saved } = entry
   const common = { entry, file, property: saved.property.name }
   const property = target.properties.find(({ name }) => name === common.property)!
-  if (expectationFor(target, property) !== 'holds') return { ...common, status: 'expected' }
+  if (expectationFor(target, property) !== 'holds' && !needsComparison(target, property.name))
+    return { ...common, status: 'expected' }
   let unproved: Answers['rerun'] | undefined
   const request = { property: property.name, saved, proofStates: options.proofStates }
   const job = pool.run({ type: 'rerun', target: wireTarget(target, options.faults), request }, (result) => {

@@ -7,6 +7,7 @@ import {
   type ShrunkScenario,
   summariseScenarios,
 } from '../../../explore/vary/index.js'
+import { needsComparison } from '../../counterexamples/inherited.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
@@ -53,7 +54,8 @@ export async function varyScenarios(
   const { start } = plan
   const stopped = await consumeBatches({ start, runs: plan.scenarios, window: pool.size, begin, take }, stop)
   const interrupted = results.at(-1)?.missingTool ?? stopped
-  const summary = summariseScenarios(target.properties, results, interrupted)
+  const unverified = target.properties.filter(({ name }) => needsComparison(target, name))
+  const summary = summariseScenarios(target.properties, results, interrupted, unverified)
   const failed = results.find(hasFailed)
   if (failed === undefined) return { target, summary, interrupted }
   const index = start + results.indexOf(failed)

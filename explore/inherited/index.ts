@@ -1,0 +1,3 @@
+/** Decides whether an expectation that a suite inherits from another protocol excuses a counterexample. */
+export { compareWithOrigin, type OriginComparison } from './compare.js'
+export type { InheritedExpectation } from './result.js'

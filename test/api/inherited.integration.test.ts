@@ -1,0 +1,138 @@
+/** An inherited expectation excuses only the violations that the original protocol has too, and requires none. */
+import { Record } from 'immutable'
+import { expect, test } from 'vitest'
+import { check } from '../../api/check.js'
+import { exhaust } from '../../api/exhaust.js'
+import { mutate } from '../../api/mutate.js'
+import { wrapAllHandlers } from '../../explore/mutation/index.js'
+import { type ViewOf, vocabulary } from '../../kernel/index.js'
+import { always, catalogue, finallyHolds, propertiesFor, type Suite, suite } from '../../properties/index.js'
+import { some } from '../thorough.js'
+
+interface Orders {
+  role: 'shop' | 'bank'
+  message: { type: 'charge' } | { type: 'audit' }
+  config: { deduplicates: boolean }
+  rules: { amount: number; auditLimit: number }
+}
+const { role, extend, next, send, protocol, variant } = vocabulary<Orders>()
+
+const Bank = Record({ charged: 0, audits: 0 })
+const bank = role({
+  init: () => Bank(),
+  receive: {
+    charge: (state, _, { config, rules }) =>
+      next(config.deduplicates && state.charged > 0 ? state : state.set('charged', state.charged + rules.amount)),
+    audit: (state, _, { rules }) => next(state.set('audits', Math.min(state.audits + 1, rules.auditLimit))),
+  },
+})
+const orders = protocol({
+  name: 'orders',
+  roles: {
+    shop: role({ init: () => next(Record({})(), send('bank', { type: 'charge' }), send('bank', { type: 'audit' })) }),
+    bank,
+  },
+  rules: { amount: 1, auditLimit: 1 },
+  cluster: () => ({ shop: 1, bank: 1 }),
+  configs: { naive: { deduplicates: false } },
+  workload: () => [],
+  faults: { duplication: 1 },
+})
+type View = ViewOf<typeof orders>
+const original = suite(orders, [
+  always<View>('charged once', ({ nodes }) => nodes.bank[0]!.charged <= 1, {
+    refuted: ({ deduplicates }) => (deduplicates ? undefined : 'a duplicate is charged again'),
+  }),
+])
+const reusing = (changed: typeof orders): Suite => suite(changed, original.properties as never)
+const charging = (name: string, total: (charged: number) => number, base = orders) =>
+  variant(base, name, { bank: { receive: { charge: (state) => next(state.update('charged', total)) } } })
+
+const otherAudit = variant(orders, 'other-audit', { rules: { auditLimit: 2 } })
+const doubled = charging('doubled', (charged) => charged + 2)
+const doubledRole = extend(bank, { receive: { charge: (state) => next(state.set('charged', 2)) } })
+const rewritten = charging('rewritten', (charged) => charged + 1)
+
+test.each<[string, Suite, string, boolean]>([
+  ['a rule that the violation reads', reusing(variant(orders, 'double', { rules: { amount: 2 } })), 'lapsed', false],
+  ['a rule that it does not read', reusing(otherAudit), 'applies', true],
+  ['a handler with a bug', reusing(doubled), 'lapsed', false],
+  ['a handler that keeps the anomaly', reusing(rewritten), 'applies', true],
+  ['a handler that removes the anomaly', reusing(charging('fixed', () => 1)), 'not-violated', true],
+  ['a bug in a variant of a variant', reusing(charging('both', (n) => n + 2, otherAudit)), 'lapsed', false],
+  ['a bug in a suite of a suite', suite(doubled, reusing(otherAudit).properties as never), 'lapsed', false],
+  ['a bug in a spread suite', { ...original, protocol: doubled as never }, 'lapsed', false],
+  [
+    'a whole role with a bug',
+    reusing(protocol({ ...orders.definition, roles: { ...orders.definition.roles, bank: doubledRole } })),
+    'lapsed',
+    false,
+  ],
+  ['only the name', reusing(protocol({ ...orders.definition, name: 'renamed' })), 'applies', true],
+])('replacing %s', async (_, changed, status, asExpected) => {
+  const inherited = { from: 'orders', status, because: 'a duplicate is charged again' }
+  const checked = await check(changed, { runs: 50 })
+  expect(checked.targets[0]!.properties[0]!.inherited).toMatchObject(inherited)
+  expect([checked.asExpected, (await exhaust(changed)).asExpected]).toEqual([asExpected, asExpected])
+})
+
+test('an expectation that the variant states itself is its own, and must be met', async () => {
+  const restated = original.properties.map((each) => ({ ...each, refuted: { naive: 'the fee is double' } }))
+  const { targets, asExpected } = await check(suite(doubled, restated as never), { runs: 50 })
+  expect([asExpected, targets[0]!.properties[0]!.because]).toEqual([true, 'the fee is double'])
+  expect(targets[0]!.properties[0]).not.toHaveProperty('inherited')
+  const fixed = charging('fixed', () => 1)
+  expect((await check(suite(fixed, restated as never), { runs: 50 })).asExpected).toBe(false)
+})
+
+test('the original must violate the property on the schedule, and not merely follow it', async () => {
+  const ends = finallyHolds<View>('charged once in the end', ({ nodes }) => nodes.bank[0]!.charged === 1, {
+    refuted: { naive: 'a duplicate is charged again' },
+  })
+  const ignoring = suite(
+    charging('ignoring', () => 0),
+    suite(orders, [ends]).properties as never,
+  )
+  expect((await check(ignoring, { runs: 50 })).targets[0]!.properties[0]!.inherited?.status).toBe('lapsed')
+})
+
+test('an inherited outcome that is unknown excuses no new violation', async () => {
+  const unsure = suite(orders, [
+    always<View>('charged once', ({ nodes }) => nodes.bank[0]!.charged <= 1, { refuted: () => null }),
+  ])
+  const options = { runs: 50, config: { deduplicates: true } }
+  expect((await check(suite(doubled, unsure.properties as never), options)).asExpected).toBe(false)
+})
+
+test('generated scenarios do not pass on an inherited excuse', async () => {
+  const { varied } = await check(reusing(doubled), { vary: true, scenarios: 1, config: 'naive', runs: 20 })
+  expect(varied![0]!.properties[0]).toMatchObject({ status: 'unknown', reason: expect.stringContaining('inherited') })
+})
+
+test('mutate refuses a variant whose bug an inherited expectation covered, and accepts a known anomaly', async () => {
+  expect((await mutate(reusing(doubled), { quick: true })).reason).toContain("'charged once' is violated")
+  const kept = await mutate(reusing(rewritten), { quick: true })
+  expect([kept.verdict, kept.counts.violation]).toEqual(['valid', 0])
+})
+
+const knownViolations = catalogue.flatMap((shipped) =>
+  Object.keys(shipped.protocol.definition.configs)
+    .flatMap((config) =>
+      propertiesFor(shipped, config).flatMap(({ name, kind, refuted }) =>
+        refuted?.[config] === undefined ? [] : [{ model: shipped.protocol.name, shipped, config, name, kind }],
+      ),
+    )
+    .filter(({ kind }, i, all) => all.findIndex((each) => each.kind === kind) === i),
+)
+
+test.each(some(knownViolations, 20))('equivalent code inherits $name of $model in $config', async (known) => {
+  const { shipped, config, name, model } = known
+  const wrapped = wrapAllHandlers(
+    shipped.protocol,
+    (_, __, handler) =>
+      (...args) =>
+        handler(...args),
+  )
+  const { targets } = await check({ ...shipped, protocol: wrapped, variants: [] }, { config, property: name })
+  expect(targets[0]!.properties[0]).toMatchObject({ verdict: 'invalid', inherited: { from: model, status: 'applies' } })
+})
