@@ -13,7 +13,7 @@ import type { MutantOutput } from './result.js'
 import { JobAborted, type TimedPool } from './timed-pool.js'
 import {
   type Effort,
-  findViolation,
+  findViolations,
   isAsExpected,
   type TrialProperty,
   type TrialResult,
@@ -50,6 +50,8 @@ export class MutantCheck {
   decision: Decision | undefined
   /** Set if a limit left a property undecided in a default check. The mutant is then neither caught nor a survivor. */
   inconclusive: Required<Pick<Decision, 'config' | 'property' | 'reason'>> | undefined
+  /** The properties that it was seen to violate. Its check ends at the first trial that violates one. */
+  readonly violated: string[] = []
   readonly comparisons: { readonly config: string; readonly comparison: OutcomeComparison }[] = []
   /** The configurations in which a default check might still catch it. */
   readonly #open: Set<ConfigBaseline>
@@ -190,7 +192,9 @@ export class MutantCheck {
     const { config } = baseline
     this.#config = config
     const trial = await this.trial({ config }, effort, scale * reference.cpuMs, properties)
-    const violated = findViolation(trial, reference)
+    const violations = findViolations(trial, reference)
+    this.violated.push(...violations.map(({ name }) => name))
+    const [violated] = violations
     if (violated !== undefined)
       this.decision = {
         status: 'violation',

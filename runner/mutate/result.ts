@@ -30,6 +30,18 @@ export interface MutateOutput {
   readonly uncalledHandlers: readonly string[]
   /** Handlers that were never called, and the suite's reason for accepting that. */
   readonly acceptedHandlers: readonly { readonly handler: string; readonly reason: string }[]
+  /**
+   * The properties that must hold in some configuration, and that no mutant was seen to violate there. A mutant that another
+   * property caught gets at most a short check of them. Absent with `only`, without mutants, or if the command was stopped.
+   */
+  readonly unviolatedProperties?: readonly UnviolatedProperty[]
+}
+
+export interface UnviolatedProperty {
+  readonly name: string
+  readonly title?: string
+  /** A planted bug that the suite declares this property to catch. `check` verifies that; `mutate` does not. */
+  readonly plantedBug?: string
 }
 
 export interface MutatedConfig {

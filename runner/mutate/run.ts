@@ -3,6 +3,7 @@ import type { Verdict } from '../../checkers/index.js'
 import type { RunProgress } from '../options/types.js'
 import { UsageError } from '../platform/errors.js'
 import { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
 import { withinLimit } from '../workers/within-limit.js'
 import { uncalledHandlerId } from './acceptance.js'
 import { MutantCheck, type MutationContext } from './mutant-check.js'
@@ -21,6 +22,7 @@ import type { MutantStatus, MutateOutput } from './result.js'
 import { JobAborted, TimedPool } from './timed-pool.js'
 import { describeMutant, groupSurvivors } from './triage.js'
 import { isAsExpected } from './trial.js'
+import { findUnviolated } from './unviolated.js'
 
 export interface MutationProgress extends RunProgress {
   readonly phase: 'original' | 'mutants' | 'survivors' | 'neighbours'
@@ -29,11 +31,20 @@ export interface MutationProgress extends RunProgress {
 type ProgressListener = (progress: MutationProgress) => void
 type Findings = Pick<
   MutateOutput,
-  'configs' | 'mutants' | 'groups' | 'unusedAcceptances' | 'uncalledHandlers' | 'acceptedHandlers' | 'reason'
+  | 'configs'
+  | 'mutants'
+  | 'groups'
+  | 'unusedAcceptances'
+  | 'uncalledHandlers'
+  | 'acceptedHandlers'
+  | 'unviolatedProperties'
+  | 'reason'
 >
 
 /** Budgets of the long trials, in the units of `estimatedCost`. Each is divided equally among the mutants that need it. */
 const BUDGET = { original: 20, survivors: 240, neighbours: 10 }
+/** The properties that no mutant has violated get one further trial per mutant, and at least this many in all. */
+const RETRIALS_MIN = 32
 const TIME_LIMIT = { baseMs: 10_000, factor: 10 }
 const STATUSES: readonly MutantStatus[] = [
   'violation',
@@ -60,7 +71,7 @@ export function runMutate(word: string, flags: MutateFlags, onProgress: Progress
     withinLimit(loader, [word], flags, makePlan, async (plan, stop) => {
       const pool = new TimedPool(flags.workers, flags.memoryLimit, plan.target.reference, stop)
       try {
-        const findings = await mutateSuite(plan, flags, pool, onProgress)
+        const findings = await mutateSuite(plan, flags, pool, stop, onProgress)
         return outputOf(plan, flags, findings, verdictOf(findings, flags, stop.reason() !== undefined))
       } catch (error) {
         if (error instanceof JobAborted)
@@ -84,6 +95,7 @@ async function mutateSuite(
   plan: MutationPlan,
   flags: MutateFlags,
   pool: TimedPool,
+  stop: Stop,
   onProgress: ProgressListener,
 ): Promise<Findings> {
   const { seed, quick, thorough, mutantTimeLimit } = flags
@@ -131,6 +143,12 @@ async function mutateSuite(
     const neighbour = neighbours[survivors.indexOf(checks[i]!)]
     return neighbour === undefined ? mutant : { ...mutant, neighbour }
   })
+  const violated = [...checks.flatMap((check) => check.violated), ...neighbours.flatMap((each) => each?.property ?? [])]
+  const retrialsMax = thorough ? Infinity : Math.max(RETRIALS_MIN, checks.length)
+  const unviolatedProperties =
+    flags.only === undefined && checks.length > 0
+      ? await findUnviolated(plan.target.suite, checks, context, violated, retrialsMax)
+      : undefined
   const isUnconfirmed = quick && trials.some(({ properties }) => !properties.every(isAsExpected))
   const reason =
     mutants.length === 0
@@ -154,6 +172,7 @@ async function mutateSuite(
       (id) => flags.config === undefined && isSelected(id, flags),
     ),
     ...classifyUncalled(uncalled, plan, flags),
+    ...(unviolatedProperties && stop.reason() === undefined && { unviolatedProperties }),
   }
 }
 

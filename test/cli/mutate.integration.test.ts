@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { mutate } from '../../api/mutate.js'
 import type { MutateOutput } from '../../runner/mutate/index.js'
 import { isThorough } from '../thorough.js'
-import { beating, calledAccepted, looping, reviewed, uncalled, uncalledAccepted } from './models/mutated.js'
+import { beating, calledAccepted, looping, padded, reviewed, uncalled, uncalledAccepted } from './models/mutated.js'
 import { faultline, folder } from './run.js'
 
 const FILE = fileURLToPath(new URL('./models/mutated.ts', import.meta.url))
@@ -184,4 +184,11 @@ test.each([
 ])('refuses %j', async (words, message) => {
   const { code, stderr } = await faultline(['mutate', ...words])
   expect([code, stderr]).toEqual([254, expect.stringContaining(message)])
+})
+
+test('lists the properties that no mutant violates, but not those that an earlier violation hid', async () => {
+  const { unviolatedProperties, mutants } = await mutate(padded, { quick: true })
+  expect(mutants.map(({ property }) => property)).not.toContain('an acknowledged addition is stored in the end')
+  expect(unviolatedProperties?.map(({ name }) => name)).toEqual(['added at most once', 'the total is not negative'])
+  expect(await mutate(padded, { quick: true, only: 'volatile' })).not.toHaveProperty('unviolatedProperties')
 })

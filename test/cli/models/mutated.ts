@@ -258,3 +258,12 @@ const heartbeat = protocol({
 export const beating = suite(heartbeat, [
   eventually<ViewOf<typeof heartbeat>>('it is heard', ({ nodes }) => nodes.store[0]!.isHeard),
 ])
+export const padded = suite(counter, [
+  ...all,
+  always<View>('the total is not negative', ({ nodes }) => nodes.store[0]!.total >= 0),
+  always<View>('nothing is added', ({ nodes }) => nodes.store[0]!.total === 0, { refuted: { default: 'it adds' } }),
+  finallyHolds<View>(
+    'an acknowledged addition is stored in the end',
+    ({ nodes, history }) => nodes.store[0]!.total > 0 || history.every(({ type }) => type !== 'ok'),
+  ),
+])
