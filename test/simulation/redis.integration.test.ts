@@ -3,6 +3,7 @@ import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { TestRandom } from '../../checkers/testing/random.js'
+import { parseRespValues } from '../../programs/simulation/guest/environment/resp.js'
 import { redis } from '../../programs/simulation/index.js'
 import { expectWakeable } from '../../programs/simulation/servers/redis/command-rules.js'
 import { RespLink } from '../../programs/simulation/servers/redis/resp-link.js'
@@ -81,6 +82,63 @@ describe('generated commands have the outcomes of a plain script that plays ever
     const scripts = [commands[0]!.map((line) => [line]), [commands[1]!]]
     expect(outcomesOf(scripts)).toEqual(await playEveryOrder(commands))
   })
+
+  /** Each has one possible reply, after `SETUP`: no collection has two members. */
+  // biome-ignore format: a table
+  const REPLACED = [
+    ...['SPOP', 'SRANDMEMBER'].flatMap((name) =>
+      ['one', 'one|0', 'one|1', 'one|5', 'one|-2', 'none', 'none|1', 'none|-1', 'text', 'text|1', 'text|x', 'one|1.0', 'one|0x1',
+        'one|', 'one|1|1', 'one|99999999999999999999'].map((args) => `${name}|${args}`)),
+    'SPOP', 'SRANDMEMBER', 'SMEMBERS|one', 'SMEMBERS|none', 'SMEMBERS|text', 'SINTER|one|one', 'SUNION|one|none', 'SDIFF|one|none',
+    'KEYS|o*', 'KEYS', 'SCAN|0|MATCH|o*|COUNT|99', 'SCAN|0|TYPE|hash|COUNT|99', 'SCAN', 'SCAN|x', 'SCAN|0|COUNT|0', 'SCAN|0|MATCH',
+    'SSCAN|one|0', 'SSCAN|none|0', 'SSCAN|text|0', 'SSCAN|one', 'HSCAN|hash|0', 'ZSCAN|scores|0', 'TIME|1',
+    'SORT|one|BY|nosort|GET|#|GET|none*', 'SORT|one|BY|nosort|STORE|copy', 'SORT|text|BY|nosort',
+  ]
+  const SETUP = ['SADD|one|a', 'SET|text|t', 'HSET|hash|f|v', 'ZADD|scores|1.5|m']
+  /** Tells `nil` from `false`, and a set from a list. */
+  const inScript = (protocol: number) => (command: string) => [
+    `EVAL|redis.setresp(${protocol}) local reply = redis.pcall(unpack(ARGV)) return { type(reply), cjson.encode(reply) }|0|${command}`,
+  ]
+
+  test.each<[string, (command: string) => string[]]>([
+    ['alone', (command) => [command]],
+    ['in a transaction', (command) => ['MULTI', command, 'EXEC']],
+    ['in a script with RESP2', inScript(2)],
+    ['in a script with RESP3', inScript(3)],
+  ])('and so has a replaced command %s', async (_, linesOf) => {
+    // The reply to SADD shows whether the member was removed.
+    const lines = REPLACED.flatMap((command) => [...linesOf(command), 'SADD|one|a'])
+    for (const protocol of [2, 3]) {
+      const commands = [`HELLO|${protocol}`, ...SETUP, ...lines]
+      const [simulated, real] = [outcomesOf([commands.map((line) => [line])]), await playEveryOrder([commands])].map(
+        ([bytes]) => parseRespValues(bytes!).map(({ start, end }, i) => `${commands[i]} ${bytes!.slice(start, end)}`),
+      )
+      // The reply to HELLO has the id of the connection.
+      expect(simulated!.slice(1)).toEqual(real!.slice(1))
+    }
+  })
+
+  test('and so has a replaced command on a subscribed connection', async () => {
+    const commands = ['SUBSCRIBE|c', 'SPOP|s', 'TIME', 'INFO']
+    expect(outcomesOf([[commands]])).toEqual(await playEveryOrder([commands]))
+  })
+})
+
+test('a script with RESP3 reads and pops a set in one order', () => {
+  const members = Array.from({ length: 30 }, (_, i) => `m${i}`)
+  const script =
+    "redis.setresp(3) return { redis.call('spop', 's'), redis.call('smembers', 's'), redis.call('spop', 's', 1) }"
+  const [first, second] = [members, members.toReversed()].map((added) =>
+    wordsIn([[[`SADD|s|${added.join('|')}`, `EVAL|${script}|0`]]]),
+  )
+  expect(first).toEqual([expect.stringMatching(/^30 m0 (m\d+ ){29}m1$/)])
+  expect(second).toEqual(first)
+})
+
+test('SPOP is refused if a subscriber would be notified of another command', () => {
+  const roles = { cache: redis({ setup: ['CONFIG SET notify-keyspace-events Es', 'SADD s a'] }) }
+  expect(wordsIn([[['SPOP|s']]], { roles })).toEqual(['a'])
+  expect(() => wordsIn([[['PSUBSCRIBE|*']], [['SPOP|s']]], { roles })).toThrow('SPOP is not simulated')
 })
 
 test('a write between WATCH and EXEC aborts the transaction, even if it leaves the same value', () => {

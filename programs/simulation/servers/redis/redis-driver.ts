@@ -265,6 +265,12 @@ export class RedisDriver implements ServerDriver {
       assumptions.add('keeps the fields of a large hash in the order of their insertion; other orders are not explored')
     const [setting] = await this.pool.control.ask(['CONFIG', 'GET', NOTIFICATION_SETTING])
     const notifications = setting!.items![1]!.text!
+    const hasSubscribers = this.pool.sorted().some(([, { isSubscribed }]) => isSubscribed)
+    if (commandNames.has('SPOP') && /[sA]/.test(notifications) && hasSubscribers)
+      throw refusedCommand(
+        'SPOP',
+        `subscribers would be notified of srem. Leave the events of sets out of ${NOTIFICATION_SETTING}`,
+      )
     const sessions = await this.describeSessions()
     const data = await this.fixture.watch()
     const { showsTime } = this.fixture

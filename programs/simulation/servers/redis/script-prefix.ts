@@ -44,24 +44,41 @@ const SCAN = `local function scan(call, name, words)
   return { string.format('%d', stop or 0), page }
 end`
 
+/** After `redis.setresp(3)`, a set is `{ set = { member = true } }`. Its order then follows from that of insertion. */
+const SETS = `local function sortedMembers(reply)
+  local members = reply.set and {} or reply
+  for member in pairs(reply.set or {}) do table.insert(members, member) end
+  table.sort(members)
+  return members
+end
+local function shapedLike(reply, members)
+  if not reply.set then return members end
+  local set = {}
+  for _, member in ipairs(members) do set[member] = true end
+  return { set = set }
+end`
+
+/** The real command, on a key that does not exist, checks the other arguments and shows the shape of the reply. */
 const SMALLEST_MEMBERS = `local function smallestMembers(call, name, ...)
   local _, key, count = ...
-  local probe = call(name, key, 0)
-  if probe.err then return probe end
-  local wanted = count == nil and 1 or tonumber(count)
-  if wanted == nil or wanted % 1 ~= 0 or (wanted < 0 and name == 'spop') then return call(...) end
-  local members, taken = call('smembers', key), {}
-  table.sort(members)
+  if key == nil then return call(...) end
+  local empty = call(name, 'faultline:absent', select(3, ...))
+  if empty and empty.err then return empty end
+  local all = call('smembers', key)
+  if all.err then return all end
+  local members, wanted, taken = sortedMembers(all), tonumber(count or 1), {}
   for i = 1, #members == 0 and 0 or wanted < 0 and -wanted or math.min(wanted, #members) do
     taken[i] = members[(i - 1) % #members + 1]
     if name == 'spop' then call('srem', key, taken[i]) end
   end
-  return count ~= nil and taken or taken[1] or false
+  if count ~= nil then return shapedLike(empty, taken) end
+  return taken[1] or empty
 end`
 
 /** One line, so that the line numbers of a script stay. Valkey also has the name `server` for `redis`. */
 export const SCRIPT_PREFIX = `local redis = (function(real)
   ${SCAN}
+  ${SETS}
   ${SMALLEST_MEMBERS}
   local sorted = { keys = true, smembers = true, sinter = true, sunion = true, sdiff = true }
   local function wrap(call)
@@ -69,8 +86,7 @@ export const SCRIPT_PREFIX = `local redis = (function(real)
       local name = string.lower(tostring((...)))
       if sorted[name] then
         local reply = call(...)
-        table.sort(reply)
-        return reply
+        return shapedLike(reply, sortedMembers(reply))
       elseif string.find(name, '^[hsz]?scan$') then
         return scan(call, name, { ... })
       elseif name == 'spop' or name == 'srandmember' then

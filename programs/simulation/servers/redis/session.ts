@@ -64,7 +64,10 @@ export class RedisSession {
   }
 
   translate(words: readonly string[]): Translation {
-    return translateCommand(words, this.context, this.protocol)
+    const command = translateCommand(words, this.context, this.protocol)
+    // A subscribed connection of RESP2 rejects every replaced command but QUIT, with an error that names it.
+    const isRejected = this.isSubscribed && this.protocol === 2 && command.name !== 'QUIT'
+    return isRejected ? { name: command.name, original: words, sent: words } : command
   }
 
   /** Returns the reply for the client, or `undefined` if the command blocks. */

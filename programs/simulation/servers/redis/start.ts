@@ -58,8 +58,9 @@ export async function startRedis(spec: RedisSpec, { supervisor, clock, isTimed }
   clock?.unlinkSharedMemory(Number(/^process_id:(\d+)/m.exec(info!.text!)![1]))
   const commands = new Map(
     table!.items!.map(({ items }) => {
-      const [name, , flags] = items!
-      return [name!.text!.toUpperCase(), { isReadOnly: flags!.items!.some(({ text }) => text === 'readonly') }]
+      const [name, arity, flags] = items!
+      const isReadOnly = flags!.items!.some(({ text }) => text === 'readonly')
+      return [name!.text!.toUpperCase(), { isReadOnly, arity: Number(arity!.text) }]
     }),
   )
   const context = { scripts: new ScriptTable(), version, commands }

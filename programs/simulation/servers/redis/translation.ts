@@ -26,8 +26,8 @@ export interface Translation {
 export interface TranslationContext {
   readonly scripts: ScriptTable
   readonly version: string
-  /** The commands that the server has. */
-  readonly commands: ReadonlyMap<string, { readonly isReadOnly: boolean }>
+  /** The commands that the server has. A negative arity is the least number of words. */
+  readonly commands: ReadonlyMap<string, { readonly isReadOnly: boolean; readonly arity: number }>
 }
 
 export const NOTIFICATION_SETTING = 'notify-keyspace-events'
@@ -37,6 +37,9 @@ function sortMembers(reply: string): string {
   const sorted = items.toSorted((a, b) => (a.text! < b.text! ? -1 : 1))
   return reply.slice(0, items[0]?.start) + sorted.map((item) => reply.slice(item.start, item.end)).join('')
 }
+
+/** A script returns a list where the command returns a set. */
+const asSet = (reply: string): string => reply.replace(/^\*/, '~')
 
 type Change = Partial<Pick<Translation, 'sent' | 'convert' | 'timeoutMs'>>
 
@@ -61,6 +64,9 @@ function changeOf(words: readonly string[], name: string, context: TranslationCo
   if (name === 'QUIT') return { sent: ['PING'], convert: () => '+OK\r\n' }
   if (!context.commands.has(name))
     throw refusedCommand(name, `Redis ${context.version}, the installed server, does not have it`)
+  const { arity } = context.commands.get(name)!
+  // The server rejects it at once, which also aborts an open transaction.
+  if (arity < 0 ? words.length < -arity : words.length !== arity) return {}
   if (name === 'CLIENT' && subcommand !== 'GETNAME')
     throw refusedCommand(`CLIENT ${subcommand}`, 'only SETNAME, GETNAME and SETINFO are')
   if (name === 'CONFIG') {
@@ -77,7 +83,10 @@ function changeOf(words: readonly string[], name: string, context: TranslationCo
     throw refusedCommand(`${name} BY … ALPHA`, 'members with equal weights come in a random order. Sort in the program')
   // In a script, the server itself sorts a set for `BY nosort`.
   if (isRandomMember(name) || isScan(name) || name === 'TIME' || sortPattern?.includes('*') === false)
-    return { sent: ['EVAL', COMMAND_SCRIPT, '0', ...words] }
+    return {
+      sent: ['EVAL', COMMAND_SCRIPT, '0', ...words],
+      ...(name === 'SPOP' && protocol === 3 && { convert: asSet }),
+    }
   if (isUnordered(name) || (name === 'PUBSUB' && subcommand.endsWith('CHANNELS'))) return { convert: sortMembers }
   const timeout = timeoutOf(name, words)
   if (timeout === undefined) return {}
