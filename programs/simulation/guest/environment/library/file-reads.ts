@@ -2,58 +2,71 @@
 
 import type { FileEntry } from '../boundary.js'
 import { refuseUse, running } from '../core.js'
+import { Dirent, Stats } from './file-stats.js'
 
 type Existing = Exclude<FileEntry, { kind: 'missing' }>
-type Options = { encoding?: BufferEncoding | null; withFileTypes?: boolean; recursive?: boolean }
+type Options = {
+  encoding?: BufferEncoding | 'buffer' | null
+  withFileTypes?: boolean
+  recursive?: boolean
+  bigint?: boolean
+  /** The second argument of `access`. */
+  mode?: number
+}
 type Read = (entry: Existing, path: string, options: Options) => unknown
 
-const EPOCH_MS = Date.UTC(2024, 0, 1)
+const ERRORS = {
+  ENOENT: [-2, 'no such file or directory'],
+  EACCES: [-13, 'permission denied'],
+  ENOTDIR: [-20, 'not a directory'],
+  EISDIR: [-21, 'illegal operation on a directory'],
+} as const
+const X_OK = 1
 
-function fail(code: string, description: string, path: string): never {
-  throw Object.assign(new Error(`${code}: ${description} '${path}'`), { code, path })
+export function throwFileError(code: keyof typeof ERRORS, syscall: string, path?: string): never {
+  const [errno, description] = ERRORS[code]
+  const error = new Error(`${code}: ${description}, ${syscall}${path === undefined ? '' : ` '${path}'`}`)
+  throw Object.assign(error, { errno, code, syscall }, path !== undefined && { path })
 }
 
-const typeTests = (kind: string | undefined) => ({
-  isFile: () => kind === 'file',
-  isDirectory: () => kind === 'folder',
-  isSymbolicLink: () => false,
-  isFIFO: () => false,
-  isSocket: () => false,
-  isBlockDevice: () => false,
-  isCharacterDevice: () => false,
-})
+const absolutePathOf = (path: string): string => require('./path.js').pathModule.resolve(path)
 
-const stat: Read = (entry) => ({
-  ...typeTests(entry.kind),
-  size: entry.kind === 'file' ? entry.bytes.length : 0,
-  mode: entry.kind === 'file' ? 0o100444 : 0o40555,
-  mtime: new Date(EPOCH_MS),
-  mtimeMs: EPOCH_MS,
-})
+function encodeName(name: string, { encoding }: Options): string | Uint8Array {
+  if (!encoding) return name
+  return encoding === 'buffer' ? Buffer.from(name) : Buffer.from(name).toString(encoding)
+}
 
-const readFile: Read = (entry, path, { encoding }) => {
-  if (entry.kind !== 'file') return fail('EISDIR', 'illegal operation on a directory, read', path)
+const stat: Read = (entry, path, { bigint }) => new Stats(entry, absolutePathOf(path), bigint === true)
+
+const access: Read = (entry, path, { mode = 0 }) =>
+  mode & X_OK && entry.kind === 'file' ? throwFileError('EACCES', 'access', path) : undefined
+
+const readFile: Read = (entry, _, { encoding }) => {
+  if (entry.kind !== 'file') return throwFileError('EISDIR', 'read')
   const bytes = Buffer.from(entry.bytes, 'latin1')
-  return encoding ? bytes.toString(encoding) : bytes
+  return encoding ? bytes.toString(encoding as BufferEncoding) : bytes
 }
 
-const readdir: Read = (entry, path, options) => {
-  if (entry.kind !== 'folder') return fail('ENOTDIR', 'not a directory, scandir', path)
+/** `prefix` is the path from the folder that the program lists. */
+function listFolder(entry: Existing, path: string, options: Options, prefix = ''): unknown[] {
+  if (entry.kind !== 'folder') return throwFileError('ENOTDIR', 'scandir', path)
   if (entry.names === undefined) return refuseUse(`listing the folder ${path} is not simulated`, 'fs')
   return [...entry.names].flatMap((name) => {
     const child = running.host.readFile(`${path}/${name}`) ?? { kind: 'missing' }
-    const own = options.withFileTypes ? { name, path, parentPath: path, ...typeTests(child.kind) } : name
-    const below = options.recursive && child.kind === 'folder' ? (readdir(child, `${path}/${name}`, options) as []) : []
-    return [own, ...below.map((each) => (options.withFileTypes ? each : `${name}/${each}`))]
+    const own = options.withFileTypes
+      ? new Dirent(child.kind, encodeName(name, options), path)
+      : encodeName(prefix + name, options)
+    const descends = options.recursive && child.kind === 'folder'
+    return [own, ...(descends ? listFolder(child, `${path}/${name}`, options, `${prefix}${name}/`) : [])]
   })
 }
 
 /** By the name of the function. */
 export const FILE_READS: Readonly<Record<string, Read>> = {
-  access: () => undefined,
+  access,
   lstat: stat,
-  readdir,
+  readdir: listFolder,
   readFile,
-  realpath: (_, path) => require('./path.js').pathModule.resolve(path),
+  realpath: (_, path, options) => encodeName(absolutePathOf(path), options),
   stat,
 }

@@ -5,7 +5,8 @@
 import type { FileEntry } from '../boundary.js'
 import { addStandIns, captureFrames, finishInPool, refuseApi, refuseUse, running } from '../core.js'
 import { hostModule } from './bridge.js'
-import { FILE_READS } from './file-reads.js'
+import { FILE_READS, throwFileError } from './file-reads.js'
+import { Dirent, Stats } from './file-stats.js'
 import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
 type Options = string | number | { flag?: string | number; throwIfNoEntry?: boolean } | undefined
@@ -51,6 +52,7 @@ function reading(name: string, syscall: string, api: string): (path: unknown, op
     const { text, entry } = lookUp(api, path)
     if (entry.kind !== 'missing') {
       const read = FILE_READS[name] ?? refuseApi(api, 'fs')
+      if (typeof options === 'number') return read(entry, text, { mode: options })
       return read(
         entry,
         text,
@@ -58,8 +60,7 @@ function reading(name: string, syscall: string, api: string): (path: unknown, op
       )
     }
     if (fields?.throwIfNoEntry === false && api.endsWith('statSync')) return undefined
-    const error = new Error(`ENOENT: no such file or directory, ${syscall} '${text}'`)
-    throw Object.assign(error, { errno: -2, code: 'ENOENT', syscall, path: text })
+    return throwFileError('ENOENT', syscall, text)
   }
 }
 
@@ -72,12 +73,15 @@ const finisherFor = (path: unknown) => (isInPackage(path) ? finishInStep : finis
 /** Loggers write to the standard streams by their descriptors. The output is discarded. */
 function writeOutput(api: string, fd: unknown, data: string | Uint8Array, offset?: unknown, length?: unknown): number {
   if (fd !== 1 && fd !== 2) refuseApi(api, 'fs')
+  running.node.reportLogged(data, false)
   if (typeof data === 'string') return Buffer.byteLength(data)
   return typeof length === 'number' ? length : data.byteLength - (typeof offset === 'number' ? offset : 0)
 }
 
 const promises: Record<string, unknown> = {}
 const members: Record<string, unknown> = {
+  Dirent,
+  Stats,
   existsSync: (path: unknown) => exists('fs.existsSync', path),
   writeSync: writeOutput.bind(undefined, 'fs.writeSync'),
   write: withCallback(writeOutput.bind(undefined, 'fs.write')),

@@ -1,5 +1,5 @@
 /** `node:os` of a machine that is the same everywhere: a Linux container with one processor. */
-import { perNode, running } from '../core.js'
+import { perNode, refuseApi, running } from '../core.js'
 
 export const osModule = {
   EOL: '\n',
@@ -16,6 +16,9 @@ export const osModule = {
   release: () => '6.0.0',
   tmpdir: () => '/tmp',
   type: () => 'Linux',
-  userInfo: () => ({ uid: 1000, gid: 1000, username: 'node', homedir: '/', shell: null }),
+  userInfo: (options?: { encoding?: string }) =>
+    /^utf-?8$/i.test(options?.encoding ?? 'utf8')
+      ? { uid: 1000, gid: 1000, username: 'node', homedir: '/', shell: null }
+      : refuseApi('os.userInfo with an encoding', 'os'),
   version: () => '#1 SMP',
 }

@@ -1,6 +1,7 @@
 /** A `process` that is the same on every machine. */
 import type * as NodeModule from 'node:module'
-import { createRefusingStub, nextTick, perNode, refuseApi, running } from '../core.js'
+import type * as NodeStream from 'node:stream'
+import { addStandIns, createRefusingStub, lazyMember, nextTick, perNode, refuseApi, running } from '../core.js'
 import { hostModule } from './bridge.js'
 import { ENV_PROPERTY } from './variables.js'
 
@@ -35,16 +36,61 @@ const LISTENER_METHODS = {
   emit: () => false,
 }
 
-const discardingStream = (fd: number) => ({
-  ...LISTENER_METHODS,
-  fd,
-  isTTY: false,
-  write(...args: unknown[]): boolean {
-    const callback = args.at(-1)
-    if (typeof callback === 'function') nextTick(callback as () => void)
-    return true
-  },
-})
+function write(...args: unknown[]): boolean {
+  running.node.reportLogged(args[0], false)
+  const callback = args.at(-1)
+  if (typeof callback === 'function') nextTick(callback as () => void)
+  return true
+}
+
+/** A pipe that accepts everything at once, and stays open. */
+function discardingStream(name: string, fd: number): object {
+  const stream = {
+    ...LISTENER_METHODS,
+    fd,
+    isTTY: false,
+    closed: false,
+    destroyed: false,
+    errored: null,
+    writable: true,
+    writableAborted: false,
+    writableCorked: 0,
+    writableEnded: false,
+    writableFinished: false,
+    writableHighWaterMark: 16_384,
+    writableLength: 0,
+    writableNeedDrain: false,
+    writableObjectMode: false,
+    write,
+    end(...args: unknown[]): unknown {
+      write(...args)
+      return this
+    },
+    cork(): void {},
+    uncork(): void {},
+    destroy: ignoreListener,
+    setDefaultEncoding: ignoreListener,
+  }
+  return addStandIns(stream, hostModule<typeof NodeStream>('stream').Writable.prototype, `process.${name}`)
+}
+
+/** The components are those of a release of Node 20. */
+// biome-ignore format: a table
+const VERSIONS = {
+  node: '20.19.0', acorn: '8.16.0', ada: '2.9.2', ares: '1.34.6', brotli: '1.1.0', cjs_module_lexer: '2.2.0', cldr: '48.0',
+  icu: '78.2', llhttp: '9.3.1', modules: '115', napi: '9', nghttp2: '1.61.0', openssl: '3.0.19', simdutf: '6.4.2', tz: '2025c',
+  undici: '6.24.1', unicode: '17.0', uv: '1.46.0', uvwasi: '0.0.23', v8: '11.3.244.8-node.38', zlib: '1.3.1-e00f703',
+}
+const DOWNLOADS = 'https://nodejs.org/download/release/v20.19.0/node-v20.19.0'
+
+/** The options with which Node was built describe the host. */
+function buildConfig(): object {
+  const { target_defaults, variables } = hostModule<NodeJS.Process>('process').config
+  return {
+    target_defaults: addStandIns({}, target_defaults, 'process.config.target_defaults'),
+    variables: addStandIns({}, variables, 'process.config.variables'),
+  }
+}
 
 /** Older packages look here for Node's type tests and its terminal class while they load. */
 function binding(name: string): unknown {
@@ -62,26 +108,37 @@ export const process = {
   execPath: '/usr/bin/node',
   exitCode: undefined,
   ppid: 1,
-  config: { target_defaults: {}, variables: {} },
   domain: null,
   sourceMapsEnabled: false,
-  features: { inspector: false, debug: false, uv: true, ipv6: true, tls: true, typescript: false },
+  features: {
+    inspector: false,
+    debug: false,
+    uv: true,
+    ipv6: true,
+    tls: true,
+    tls_alpn: true,
+    tls_sni: true,
+    tls_ocsp: true,
+    cached_builtins: true,
+    require_module: true,
+    typescript: false,
+  },
   title: 'node',
   platform: 'linux',
   arch: 'x64',
-  release: { name: 'node' },
+  release: { name: 'node', lts: 'Iron', sourceUrl: `${DOWNLOADS}.tar.gz`, headersUrl: `${DOWNLOADS}-headers.tar.gz` },
   version: 'v20.19.0',
-  versions: { node: '20.19.0' },
+  versions: VERSIONS,
   get pid(): number {
     return pid()
   },
-  stdout: discardingStream(1),
-  stderr: discardingStream(2),
+  stdout: discardingStream('stdout', 1),
+  stderr: discardingStream('stderr', 2),
   nextTick,
   hrtime,
   uptime: () => running.node.uptime() / 1000,
   cwd: () => '/',
-  emitWarning(): void {},
+  emitWarning: (warning: unknown): void => running.node.reportLogged(warning, false),
   getBuiltinModule: (id: string): unknown =>
     hostModule<typeof NodeModule>('module').isBuiltin(id) ? require(id) : undefined,
   binding,
@@ -95,6 +152,7 @@ export const process = {
 }
 
 Object.defineProperty(process, 'env', ENV_PROPERTY)
+Object.defineProperty(process, 'config', lazyMember('config', 'process.config', true, buildConfig))
 
 // The host's `process` cannot serve as the list: its members depend on how it was started.
 const REFUSED_FUNCTIONS = `abort assert availableMemory chdir constrainedMemory cpuUsage dlopen exit getActiveResourcesInfo
