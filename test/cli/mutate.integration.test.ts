@@ -189,6 +189,6 @@ test.each([
 test('lists the properties that no mutant violates, but not those that an earlier violation hid', async () => {
   const { unviolatedProperties, mutants } = await mutate(padded, { quick: true })
   expect(mutants.map(({ property }) => property)).not.toContain('an acknowledged addition is stored in the end')
-  expect(unviolatedProperties?.map(({ name }) => name)).toEqual(['added at most once', 'the total is not negative'])
+  expect(unviolatedProperties?.map(({ name }) => name)).toEqual(['the total is not negative'])
   expect(await mutate(padded, { quick: true, only: 'volatile' })).not.toHaveProperty('unviolatedProperties')
 })

@@ -1,0 +1,14 @@
+/** The report of `check` says what became of an expectation that a variant inherits from a shipped suite. */
+import { expect, test } from 'vitest'
+import { model, quickly } from './run.js'
+
+test.each([
+  ['unchanged', 0, 'as expected (inherited from quorum-store): R + W = 2'],
+  ['tooFew', 1, 'does not apply: this counterexample depends on the replaced rule writeQuorum'],
+  ['corrected', 0, '(the known violation of quorum-store was not found)'],
+  ['restated', 1, 'but the suite expects a violation: reads may be stale'],
+])('the suite %s exits with %i', async (name, code, text) => {
+  const ended = await quickly(['check', `${model('inheriting.ts')}/${name}`, '--expected', '--runs', '100'])
+  expect(ended.stdout).toContain(text)
+  expect(ended.code).toBe(code)
+})

@@ -1,0 +1,23 @@
+/** Variants of a store without intersecting quorums, whose shipped suite expects it not to be linearizable. */
+import { suite, vocabularyOf } from 'faultline'
+import { quorumStore } from 'faultline/models/quorum-store'
+import { propertiesOf } from 'faultline/properties'
+
+const { protocol, variant } = vocabularyOf(quorumStore)
+const write = { f: 'write', key: 'x', value: 1 } as const
+const clients = [[write, { f: 'read', key: 'x' }]] as const
+const weak = protocol({
+  ...quorumStore.definition,
+  name: 'weak',
+  configs: { one: { ...quorumStore.definition.configs.abd!, readQuorum: 1, writeQuorum: 1, clients } },
+})
+const writingTo = (name: string, quorum: number) => variant(weak, name, { rules: { writeQuorum: () => quorum } })
+const properties = propertiesOf(quorumStore, 'linearizable')
+
+export const unchanged = suite(weak, properties)
+export const tooFew = suite(writingTo('too-few', 2), properties)
+export const corrected = suite(writingTo('to-all', 3), properties)
+export const restated = suite(
+  writingTo('restated', 3),
+  properties.map((property) => ({ ...property, refuted: { one: 'reads may be stale' } })),
+)
