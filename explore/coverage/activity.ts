@@ -8,6 +8,7 @@ import {
   stimulusKind,
   stimulusOperand,
 } from '../../kernel/system/index.js'
+import { mergeRouteActivities, type RouteActivity, routeActivityOf } from './route-activity.js'
 import {
   type FailedStatement,
   mergeStatementActivities,
@@ -19,6 +20,8 @@ export interface OperationError {
   /** The operation's `f`. */
   readonly operation: string
   readonly message: string
+  /** Set if a program returned the failure as its result, which `message` then quotes. */
+  readonly isReturned?: true
   /** The number of reactions that produced it. It only ranks errors. */
   readonly count: number
 }
@@ -33,7 +36,7 @@ export interface Activity {
   /** Roles with a node that sent a message. */
   readonly senders: readonly string[]
   readonly invoked: readonly string[]
-  /** The `f` of the operations that ended with `ok`. */
+  /** The `f` of the operations that ended with `ok`, and not with a result of a program that reports a failure. */
   readonly succeeded: readonly string[]
   /** Only for an `f` that never succeeded. A crash or a client that gives up is no error of the operation. */
   readonly errors: readonly OperationError[]
@@ -41,6 +44,8 @@ export interface Activity {
   readonly hasWaited: boolean
   /** Absent if no real server took a step. */
   readonly servers?: StatementActivity
+  /** Absent if no program answered an HTTP request. */
+  readonly routes?: RouteActivity
 }
 
 const INPUTS: readonly number[] = [STIMULUS.receive, STIMULUS.timeout, STIMULUS.invoke]
@@ -52,21 +57,25 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
   const senders = new Set<string>()
   const errors: OperationError[] = []
   const servers: StatementActivity[] = []
+  const routes: RouteActivity[] = []
   let hasMessages = false
   let hasWaited = false
   const add = (reaction: Reaction): void => {
-    const { before, stimulus, sends, completions } = reaction
+    const { before, stimulus, sends, completions, results } = reaction
     if (!locals.isUp(before) && stimulusKind(stimulus) !== STIMULUS.restart) return
     hasMessages ||= sends.length > 0
     hasWaited ||= leavesOperationWaiting(system, reaction)
     const { role, definition } = cluster.nodes[locals.nodeOf(before)]!
     if (definition.runtime?.isServer) servers.push(...statementActivityOf(system, reaction))
+    for (const { route, failure } of results?.routes ?? []) routes.push(routeActivityOf(role, route, failure))
     if (sends.length > 0) senders.add(role)
     if (sends.length > 0 || INPUTS.includes(stimulusKind(stimulus))) roles.add(role)
     if (stimulusKind(stimulus) === STIMULUS.invoke) invoked.add(reactions.operations[stimulusOperand(stimulus)]!.id)
     for (const { operation, type, error } of completions) {
-      const { f } = reactions.operations[operation]!
-      if (type === 'ok') succeeded.add(f)
+      const { id, f } = reactions.operations[operation]!
+      const returned = results?.returnedFailures[id]
+      if (returned !== undefined) errors.push({ operation: f, message: returned, isReturned: true, count: 1 })
+      else if (type === 'ok') succeeded.add(f)
       else if (!succeeded.has(f)) errors.push({ operation: f, message: error ?? type, count: 1 })
     }
   }
@@ -74,7 +83,8 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
   for (const id of taken) add(reactions.reaction(id))
   const lists = { roles: [...roles], senders: [...senders], invoked: [...invoked], succeeded: [...succeeded] }
   const atServers = servers.length > 0 && { servers: mergeStatementActivities(servers) }
-  return mergeActivities([{ budgets, hasMessages, hasWaited, errors, ...lists, ...atServers }])!
+  const atRoutes = routes.length > 0 && { routes: mergeRouteActivities(routes) }
+  return mergeActivities([{ budgets, hasMessages, hasWaited, errors, ...lists, ...atServers, ...atRoutes }])!
 }
 
 function statementActivityOf({ cluster, locals, messages }: System, reaction: Reaction): StatementActivity[] {
@@ -135,10 +145,11 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
     [...new Set(all.flatMap(listOf))].sort()
   const succeeded = union((each) => each.succeeded)
   const servers = all.flatMap((each) => each.servers ?? [])
+  const routes = all.flatMap((each) => each.routes ?? [])
   const errors = new Map<string, OperationError>()
   for (const error of all.flatMap((each) => each.errors)) {
     if (succeeded.includes(error.operation)) continue
-    const key = JSON.stringify([error.operation, error.message])
+    const key = JSON.stringify([error.operation, error.message, error.isReturned])
     errors.set(key, { ...error, count: error.count + (errors.get(key)?.count ?? 0) })
   }
   return {
@@ -151,5 +162,6 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
     errors: [...errors.keys()].sort().map((key) => errors.get(key)!),
     hasWaited: all.some((each) => each.hasWaited),
     ...(servers.length > 0 && { servers: mergeStatementActivities(servers) }),
+    ...(routes.length > 0 && { routes: mergeRouteActivities(routes) }),
   }
 }

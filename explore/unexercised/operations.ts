@@ -1,11 +1,9 @@
-/** Finds the operations that never began, succeeded or overlapped, and the roles of real code that stayed idle. */
+/** Finds the operations that never began or overlapped, and the roles of real code that stayed idle. */
 import { implementationOf } from '../../kernel/index.js'
 import type { Cluster } from '../../kernel/system/index.js'
-import type { OperationError } from '../coverage/activity.js'
+import { neverSucceeded } from './failures.js'
 import { unexercisedStatements } from './statements.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
-
-const QUOTED_ERRORS_MAX = 3
 
 export function unexercisedOperations(cluster: Cluster, observations: ObservedActivity): Unexercised[] {
   const common = [...neverSucceeded(cluster, observations), ...neverInvoked(cluster, observations)]
@@ -20,45 +18,6 @@ export function unexercisedOperations(cluster: Cluster, observations: ObservedAc
     ...neverOverlapped(cluster, observations),
     ...idleRoles(cluster, observations),
   ]
-}
-
-/**
- * A program that throws skips the code after that line, unlike a model, whose every `fail` was written on purpose. A model
- * also need not answer its operations.
- */
-function neverSucceeded({ clients, protocol }: Cluster, observations: ObservedActivity): Unexercised[] {
-  const { invoked, succeeded, errors } = observations.activity
-  const isSimulation = protocol.definition.runtime !== undefined
-  const begun = clients.flat().filter(({ id }) => invoked.includes(id))
-  const names = [...new Set(begun.map(({ f }) => f))].filter((f) => !succeeded.includes(f))
-  if (names.length === 0) return []
-  const common = { kind: 'operation', status: observedStatus(observations) } as const
-  const scope = scopeText(observations)
-  if (succeeded.length === 0 && errors.length > 0) {
-    const message = `no operation succeeded ${scope}: ${errorsText(errors)}`
-    return [{ ...common, names, severity: isSimulation ? 'vacuous' : 'warning', message }]
-  }
-  if (succeeded.length === 0 && implementationOf(protocol.definition) !== undefined) {
-    const message = `no operation returned ${scope}; the adapter responds in the done of a reply`
-    return [{ ...common, names, severity: 'vacuous', message }]
-  }
-  return names.map((name) => {
-    const own = errors.filter(({ operation }) => operation === name)
-    const message =
-      own.length === 0
-        ? `operation ${name} did not return ${scope}`
-        : `operation ${name} did not succeed ${scope}: ${errorsText(own)}`
-    return { ...common, names: [name], severity: isSimulation ? 'warning' : 'info', message }
-  })
-}
-
-/** Quotes the most frequent errors first, because those of injected faults are rarer. */
-function errorsText(errors: readonly OperationError[]): string {
-  const quoted = errors
-    .toSorted((a, b) => b.count - a.count)
-    .slice(0, QUOTED_ERRORS_MAX)
-    .map(({ operation, message }) => `${operation} failed with ${JSON.stringify(message)}`)
-  return [...quoted, ...(errors.length > quoted.length ? [`and ${errors.length - quoted.length} more`] : [])].join(', ')
 }
 
 function neverInvoked({ clients }: Cluster, observations: ObservedActivity): Unexercised[] {

@@ -5,8 +5,8 @@ import { unknownVerdict } from '../unknown-cause.js'
 
 export interface Unexercised {
   /** `concurrency`: no two operations of a simulation overlapped. */
-  readonly kind: 'fault' | 'property' | 'operation' | 'concurrency' | 'role' | 'statement'
-  /** Names of the faults, properties, operations or roles, or the statements that failed on a real server. */
+  readonly kind: 'fault' | 'property' | 'operation' | 'route' | 'concurrency' | 'role' | 'statement'
+  /** Names of the faults, properties, operations, HTTP routes or roles, or the statements that failed on a real server. */
   readonly names: readonly string[]
   /**
    * `impossible`: it happens in no reachable state. `unobserved`: it did not happen in the runs or states that were

@@ -11,6 +11,7 @@ import { type Cluster, protocolName } from './cluster.js'
 import { completionOf } from './completions.js'
 import { checkDurable, FLAG, type Locals } from './locals.js'
 import type { Messages } from './messages.js'
+import type { WithProgramResults } from './program-results.js'
 import type { Timer } from './timers.js'
 
 /** The kinds of input to a node. A stimulus packs its kind with an operand: an envelope, a timer or an operation. */
@@ -43,7 +44,7 @@ export interface Completion {
 }
 
 /** One reaction of a node to a stimulus. `before` and `after` are local state ids. */
-export interface Reaction {
+export interface Reaction extends WithProgramResults {
   readonly before: number
   readonly stimulus: number
   readonly after: number
@@ -284,7 +285,8 @@ export class Reactions {
     alternative: number,
     location: string,
   ): Reaction {
-    const [choice, { state, effects }] = options[alternative]!
+    const [choice, transition] = options[alternative]!
+    const { state, effects, results } = transition as Transition<unknown> & WithProgramResults
     const node = this.locals.nodeOf(before)
     const kind = stimulusKind(stimulus)
     const sends: number[] = []
@@ -340,7 +342,8 @@ export class Reactions {
     const after = isUnchanged
       ? this.locals.withTimers(before, timers, flags)
       : this.locals.idOf(node, state, timers, flags, location, disk)
-    return { before, stimulus, after, sends, completions, choice, alternative, alternatives: options.length }
+    const reaction = { before, stimulus, after, sends, completions, choice, alternative, alternatives: options.length }
+    return results === undefined ? reaction : { ...reaction, results }
   }
 
   #receiver({ to }: Extract<ErasedEffect, { effect: 'send' }>, location: string): number {

@@ -19,6 +19,7 @@ import {
 } from '../../kernel/index.js'
 import { describeValue } from '../../kernel/value/index.js'
 import type { Property } from '../../properties/index.js'
+import { expectedFailuresOf } from '../shared/index.js'
 import { driverOf } from './adapters/adapter.js'
 import { agreesWithModel, raisesNoException, takesPart } from './checks.js'
 import { type HostContext, ImplementationHost } from './events/host.js'
@@ -36,7 +37,7 @@ const STEP_COST = 10
 type AnyOptions = ImplementationOptions<VocabularyShape>
 type ErasedEntry = ErasedMapping & { adapter?: unknown; assumes?: readonly string[]; value?: ExpectedValue }
 
-const OPTIONS = optionNames<AnyOptions>({ name: 0, configs: 0, faults: 0, bounds: 0, network: 0 })
+const OPTIONS = optionNames<AnyOptions>({ name: 0, configs: 0, faults: 0, bounds: 0, network: 0, checks: 0 })
 const COMPARISON_OPTIONS = optionNames<RoleComparison<VocabularyShape, unknown>>({ adapter: 0, value: 0, assumes: 0 })
 // biome-ignore format: a list of names
 const IMPLEMENTATION_OPTIONS = optionNames<RoleImplementation<VocabularyShape, unknown, unknown>>({
@@ -137,7 +138,7 @@ function derive(
       'expected a protocol whose roles are all modelled, as made by protocol({ … })',
     )
   const { name = `${model.name}-implementation`, configs = base.configs, faults, bounds, network } = options
-  declaration.checkOptions(name, options, OPTIONS)
+  declaration.checkOptions(name, options, OPTIONS).checkOptions(`${name}: checks`, options.checks, ['expectedFailures'])
   const realRoles = Object.keys(entries ?? {})
   const known = Object.keys(base.roles)
   const unknown = realRoles.length === 0 ? 'none' : realRoles.find((role) => !known.includes(role))
@@ -177,6 +178,7 @@ function derive(
     sourceFolder: '.',
     properties: [...mode.properties(realRoles), raisesNoException(realRoles), ...realRoles.map(takesPart)],
     storedSteps: (context: HostContext) => settings.reduce((sum, { host }) => sum + host.storedSteps(context), 0),
+    expectedFailures: expectedFailuresOf(name, options.checks?.expectedFailures, configs),
     describeTick: () => [],
     areTimersIdle: () => true,
     implementation: {

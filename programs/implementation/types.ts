@@ -56,4 +56,8 @@ export interface ImplementationOptions<V extends VocabularyShape, Config extends
   readonly faults?: Faults | ((config: NoInfer<Config>) => Faults)
   readonly bounds?: Bounds | ((config: NoInfer<Config>) => Bounds)
   readonly network?: Network
+  readonly checks?: {
+    /** The operations that need not succeed. Any other that only fails makes a pass `unknown`. */
+    readonly expectedFailures?: readonly string[] | ((config: NoInfer<Config>) => readonly string[])
+  }
 }

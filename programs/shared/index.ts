@@ -1,4 +1,5 @@
 /** What simulations and implementations share. */
 
+export { expectedFailuresOf } from './expected-failures.js'
 export { limitHeapGrowth } from './heap-growth.js'
 export { firstDivergence, HistoryTree, historyKeyOf, type RecordedInput, stepsUpTo } from './history-tree.js'

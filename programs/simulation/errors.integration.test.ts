@@ -33,10 +33,21 @@ test.each([
   ['try { missing() } catch (err) { console.warn({ err }) }', 'violation'],
   ["throw new Error('failed', { cause: new TypeError('bad input') })", 'nothing'],
   ["console.log(new TypeError('bad input'), { get a() { throw 1 } })", 'nothing'],
-  ["return new Error('declined')", 'note'],
-  ['return { ok: false }', 'note'],
-  ['return { status: 503 }', 'note'],
-  ['return { status: 200, error: null }', 'nothing'],
+  ["try { null.a } catch (error) { console.log('failed: ' + error.message) }", 'violation'],
+  ['try { null.a } catch ({ message }) { console.info({ message }) } finally { console.log(1) }', 'violation'],
+  ['try { ({})["a"]() } catch (error) { process.stdout.write(JSON.stringify([error.stack])) }', 'violation'],
+  ['try { missing() } catch (error) { process.stderr.write(Buffer.from(String(error))) }', 'violation'],
+  ["try { missing() } catch (error) { process.getBuiltinModule('fs').writeSync(1, error.message) }", 'violation'],
+  ["try { missing() } catch (error) { await call('db', 'get'); console.log(error.message) }", 'violation'],
+  ['await (async () => missing())().catch((error) => console.log(error.message))', 'violation'],
+  ['console.log((await Promise.allSettled([(async () => missing())()]))[0].reason.message)', 'violation'],
+  ["try { missing() } catch (error) { throw new Error('failed: ' + error.message) }", 'violation'],
+  ["try { missing() } catch (error) { await call('db', 'get', error.message) }", 'violation'],
+  ['try { missing() } catch (error) { console.log(JSON.stringify({ error })) }', 'violation'],
+  ["try { missing() } catch { console.log('using the fallback') }", 'nothing'],
+  ["console.log('missing is not defined')", 'nothing'],
+  ["try { JSON.parse('{') } catch (error) { console.log(error.message) }", 'nothing'],
+  ["await fetch('http://db/').catch((error) => console.log(error.stack))", 'nothing'],
   ["throw new TypeError('x is not a function')", 'note'],
   ["throw structuredClone(new TypeError('on purpose'))", 'note'],
   ["throw TypeError('x is not a function')", 'note'],
@@ -51,12 +62,6 @@ test.each([
   ['try { null.a } catch {}', 'nothing'],
 ])('%s: %s', (body, outcome) => {
   expect(outcomeOf(body)).toBe(outcome)
-})
-
-test('an operation that sometimes succeeds may return errors', () => {
-  const program = programWith("return (globalThis.count = (globalThis.count ?? 0) + 1) > 1 ? 1 : new Error('busy')")
-  const workload = [[{ f: 'run' }, { f: 'run' }]]
-  expect(searchSimulation(simulateSource(program, { ...OPTIONS, workload })).notes).toEqual([])
 })
 
 test('a programming error that is not checked still gets a note', () => {

@@ -86,7 +86,13 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
    * that the engine raises in a method only rejects the call, and a statement that fails on a real server only
    * gets a warning.
    */
-  readonly checks?: { readonly hangs?: boolean; readonly uncaught?: boolean; readonly programmingErrors?: boolean }
+  readonly checks?: {
+    readonly hangs?: boolean
+    readonly uncaught?: boolean
+    readonly programmingErrors?: boolean
+    /** The operations and HTTP routes, such as `'POST /orders/:id'`, that need not succeed. Any other makes a pass `unknown`. */
+    readonly expectedFailures?: PerConfig<NoInfer<Config>, readonly string[]>
+  }
   /** Timers count as idle if they change nothing in this many firings. Default: 10. */
   readonly idleRounds?: number
   /** The default budgets of `check` are those of a pure protocol divided by this number. Default: 20. */

@@ -132,12 +132,26 @@ export interface WireEffect {
 }
 
 export interface WireDefect {
-  /** The method that threw it; `undefined` if the program logged it. */
-  readonly method: string | undefined
+  /** What the node does with the error. `reports` puts its message into a result, a message, `disk` or `show`. */
+  readonly exposure: 'throws' | 'logs' | 'serialises' | 'reports' | 'answers with status 500'
+  /** The method that threw or returned it. */
+  readonly method?: string | undefined
   readonly message: string
   readonly site?: string | undefined
   /** Whether the engine raised it, so that it cannot be a deliberate failure. */
   readonly isCertain: boolean
+}
+
+/** The node's answer to an HTTP request of another node, or of its own code. */
+export interface WireHttpReply {
+  readonly method: string
+  readonly path: string
+  /** The pattern that the path matches, if the role is a router that lists its routes. */
+  readonly pattern?: string | undefined
+  /** Absent if the handler threw. */
+  readonly status?: number | undefined
+  /** The start of the body, or else the handler's error. */
+  readonly text: string
 }
 
 export interface NodeOutput {
@@ -161,6 +175,8 @@ export interface NodeOutput {
   readonly uncaught?: { readonly message: string; readonly site?: string | undefined } | undefined
   /** The first certain defect of this step, or else the first likely one. */
   readonly defect?: WireDefect | undefined
+  /** Absent if there are none. */
+  readonly httpReplies?: readonly WireHttpReply[] | undefined
   /** The time at which the wall clock resumes after a crash, in milliseconds from its origin. Absent if it was not read. */
   readonly resumeMs?: number | undefined
   /** Whether the step depends on the time. */

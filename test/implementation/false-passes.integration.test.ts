@@ -107,6 +107,16 @@ describe('a hosted role', () => {
     expect(await search(adapterWith(() => reply))).toMatch(/^(invalid|unknown) /)
   })
 
+  test('does not pass if an operation always fails, unless that is declared', async () => {
+    const adapter = adapterWith((event) =>
+      event.type === 'invoke' ? { done: [{ id: event.operation.id, error: 'read-only' }] } : {},
+    )
+    expect(await search(adapter)).toMatch(/^unknown .*write failed with .*read-only.*expectedFailures: \['write'\]/)
+    const replica = { adapter, state: (real: { value: number }) => real, timers: () => ['gossip' as const] }
+    const declared = implemented(gossip, { replica }, { checks: { expectedFailures: ['write'] } })
+    expect((await exhaust(suite(declared, [monotonic]))).verdict).toBe('valid')
+  })
+
   test('does not pass if the timer that sends is never offered', async () => {
     expect(await search(undefined, undefined, { timers: () => [] })).toMatch(/^unknown .*role replica sent no message/)
   })

@@ -50,10 +50,10 @@ describe.each([
       expect(reason).toMatch(/^vacuous: no operation succeeded .*ship failed with "CARRIER_URL is not set"/)
   })
 
-  test('warns about one kind of operation that always throws', async () => {
+  test('is unknown if one kind of operation always throws', async () => {
     expect(await run(suiteFor(['ship', 'visit']))).toMatchObject({
-      verdict: 'valid',
-      unexercised: [{ names: ['ship'], severity: 'warning', message: expect.stringContaining('CARRIER_URL') }],
+      verdict: 'unknown',
+      unexercised: [{ names: ['ship'], severity: 'vacuous', message: expect.stringContaining('CARRIER_URL') }],
     })
   })
 

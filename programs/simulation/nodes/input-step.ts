@@ -1,6 +1,6 @@
 /** One input of a node with its output: a vertex of the tree of input histories. */
 import { stepsUpTo } from '../../shared/index.js'
-import type { NodeOutput, WireConnection, WireMessage, WireRequest, WireTimer } from '../wire.js'
+import type { NodeOutput, WireConnection, WireHttpReply, WireMessage, WireRequest, WireTimer } from '../wire.js'
 import { TimerOrder } from './timer-order.js'
 
 /** The part of a step that no crash can divide: one message, one completion, or the disk writes between two of them. */
@@ -42,6 +42,7 @@ export class InputStep {
   /** The first uncaught error of this step, with its source line. */
   readonly uncaught: string | undefined
   readonly defect: NodeOutput['defect']
+  readonly httpReplies: readonly WireHttpReply[]
   readonly resumeMs: number | undefined
   readonly readsClock: boolean
   readonly drawsRandom: boolean
@@ -73,6 +74,7 @@ export class InputStep {
     this.methods = output.methods
     this.uncaught = uncaught && `${uncaught.message}${uncaught.site === undefined ? '' : ` (${uncaught.site})`}`
     this.defect = output.defect
+    this.httpReplies = output.httpReplies ?? NONE
     this.resumeMs = output.resumeMs
     this.readsClock = output.readsClock === true
     this.drawsRandom = output.drawsRandom === true

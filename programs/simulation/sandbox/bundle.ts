@@ -1,5 +1,4 @@
 /** Bundles a program and its dependencies into one CommonJS module. */
-import { createHash } from 'node:crypto'
 import { existsSync, realpathSync } from 'node:fs'
 import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
@@ -23,8 +22,6 @@ export interface ProgramBundle extends InstrumentedCode {
   /** The import graph, by path relative to the folder of the entry file. */
   readonly modules: Metafile['inputs']
   readonly files: readonly string[]
-  /** The SHA-256 digest of `code`, in hexadecimal. */
-  readonly digest: string
 }
 
 const RESOLUTION = {
@@ -129,7 +126,6 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
       externals,
       modules: metafile.inputs,
       files,
-      digest: createHash('sha256').update(instrumented.code).digest('hex'),
     }
   } catch (error) {
     if (error instanceof SyntaxError)

@@ -2,7 +2,6 @@
  * Recognises the checkpoints of the first release with simulations. They identify a program by the digest of its bundle,
  * and today's bundles differ for the same sources. The options here are part of that format, and must never change.
  */
-import { hash } from 'node:crypto'
 import { isBuiltin } from 'node:module'
 import type { BuildFailure } from 'esbuild'
 import { buildOnce } from '../../../runner/loading/compiler/index.js'
@@ -45,7 +44,7 @@ export function formerDigestOf({ folder, entry }: ProgramBundle, alias: Aliases)
       sourcesContent: false,
     })
     const textOf = (ending: string) => outputFiles.find(({ path }) => path.endsWith(ending))!.text
-    return hash('sha256', instrument(textOf('.js'), textOf('.js.map')).code)
+    return instrument(textOf('.js'), textOf('.js.map')).digest
   } catch (error) {
     if (error instanceof SyntaxError || (error as Partial<BuildFailure>).errors !== undefined) return undefined
     throw error

@@ -1,28 +1,36 @@
 /**
  * Adds a countdown to every loop and function of a bundle, through which the watchdog can end a step. The `timeout` of
  * `node:vm` needs no instrumentation, but starts a thread for each call, which takes longer than most steps.
- * Also shows the operands of asynchronous `yield*` to the detection of unhandled rejections.
+ * Also shows the operands of asynchronous `yield*` to the detection of unhandled rejections, and each caught error to that
+ * of programming errors.
  */
+import { hash } from 'node:crypto'
 import { decode, encode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
 import { type AnyNode, type Class, parse } from 'acorn'
 import { cachedPerBuild } from '../../../runner/loading/compiler/index.js'
-import { DELEGATE_GLOBAL } from '../guest/environment/boundary.js'
+import { CAUGHT_GLOBAL, DELEGATE_GLOBAL } from '../guest/environment/boundary.js'
 import { isNode, mutableNamesOf } from './mutable-names.js'
 
 /** Declares the countdown and the function that renews it, for all scripts of a context. */
 export const COUNTDOWN_DECLARATION =
   'let __countdown = 0, __poll; (poll) => { __poll = () => { __countdown = poll() } }'
 const CHECK = '--__countdown<0&&__poll()'
+/** Precedes a `catch` clause, which may have a pattern or no binding, and passes the error on to it. */
+const OUTER_CATCH = `catch(__error){try{${CAUGHT_GLOBAL}(__error);throw __error}`
 
 interface Insertion {
   readonly offset: number
   /** Never contains a line break. */
   readonly text: string
+  /** Set if it is left out of the digest, which stored checkpoints hold. */
+  readonly isOutsideDigest?: true
 }
 
 export interface InstrumentedCode {
   readonly code: string
   readonly sourceMap: string
+  /** Identifies the program: a SHA-256 digest, in hexadecimal. */
+  readonly digest: string
   /** Whether the program may run code that has no countdown: WebAssembly, or JavaScript that it generates. */
   readonly hasOpaqueCode: boolean
   /** The names of the variables that may be reassigned, apart from assignments in generated code. */
@@ -87,11 +95,13 @@ function addInstrumentation(original: string, sourceMap: string): InstrumentedCo
     else if (isBody) insertions.push({ offset: node.start + 1, text: `${CHECK};` })
     const isDelegate = isInAsync && parent.type === 'YieldExpression' && parent.delegate
     if (isDelegate) insertions.push({ offset: node.start, text: `${DELEGATE_GLOBAL}(` })
+    if (node.type === 'CatchClause') insertions.push({ offset: node.start, text: OUTER_CATCH, isOutsideDigest: true })
     const isAsync = 'async' in node ? node.async : isInAsync
     for (const value of Object.values(node))
       if (Array.isArray(value)) {
         for (const child of value) if (isNode(child)) visit(child, node, isAsync)
       } else if (isNode(value)) visit(value, node, isAsync)
+    if (node.type === 'CatchClause') insertions.push({ offset: node.end, text: '}', isOutsideDigest: true })
     if (isDelegate) insertions.push({ offset: node.end, text: ')' })
     if (isWrapped) insertions.push({ offset: node.end, text: isLoop ? '}' : ')' })
   }
@@ -99,14 +109,20 @@ function addInstrumentation(original: string, sourceMap: string): InstrumentedCo
   const program = parse(original, { ecmaVersion: 'latest', sourceType: 'commonjs', preserveParens: true })
   visit(program, program, false)
   insertions.sort((a, b) => a.offset - b.offset)
-  const pieces = insertions.map(({ offset, text }, i) => original.slice(insertions[i - 1]?.offset ?? 0, offset) + text)
+  const digested = insertions.filter(({ isOutsideDigest }) => !isOutsideDigest)
   shiftColumns(lines, lineStarts, insertions)
   return {
-    code: pieces.join('') + original.slice(insertions.at(-1)?.offset ?? 0),
+    code: withInsertions(original, insertions),
+    digest: hash('sha256', withInsertions(original, digested)),
     hasOpaqueCode,
     mutableNames: mutableNamesOf(program),
     sourceMap: JSON.stringify({ ...map, mappings: encode(lines) }),
   }
+}
+
+function withInsertions(original: string, insertions: readonly Insertion[]): string {
+  const pieces = insertions.map(({ offset, text }, i) => original.slice(insertions[i - 1]?.offset ?? 0, offset) + text)
+  return pieces.join('') + original.slice(insertions.at(-1)?.offset ?? 0)
 }
 
 /** Adjusts `lines` in place. `insertions` are in order of offset. */

@@ -1,5 +1,6 @@
 /** Instruments a bundle so that it reports every value on which its control flow can depend. */
 import { type AnyNode, parse } from 'acorn'
+import { CAUGHT_GLOBAL } from '../guest/environment/boundary.js'
 import { isNode } from './mutable-names.js'
 
 /** Declares the observer for all scripts of a context. A `for…of` loop reports its position, which no variable holds. */
@@ -35,13 +36,14 @@ function isOperand(node: AnyNode, parent: AnyNode, key: string): boolean {
   return parent.type !== 'MemberExpression' || key === 'object' || parent.computed
 }
 
-/** `code` already has its countdowns, which are not observed. Line numbers do not change. */
+/** `code` already has its countdowns and reports of caught errors, which are not observed. Line numbers do not change. */
 export function observeValues(code: string): string {
   const insertions: [offset: number, text: string][] = []
 
   /** `linkOf` is set if `node` is a leading part, such as `a?.b`, of an optional chain or of the class in a `new`. */
   function visit(node: AnyNode, parent: AnyNode, key: string, linkOf?: 'chain' | 'new'): void {
     if (node.type === 'LogicalExpression' && code.startsWith('--__countdown', node.start)) return
+    if (node.type === 'CallExpression' && code.startsWith(`${CAUGHT_GLOBAL}(`, node.start)) return
     // A call around a link of `a?.b.c` would end the short circuit, and one in `new a.B()` would become the class.
     const isLink = linkOf === 'new' || (linkOf === 'chain' && /^(Call|Member)Expression$/.test(node.type))
     const isObserved = !isLink && (CREATIONS.test(node.type) || isOperand(node, parent, key))

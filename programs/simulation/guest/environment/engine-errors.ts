@@ -14,7 +14,7 @@ export function markConstructed<T extends object>(error: T): T {
 }
 
 /** Other errors of the engine, such as those of `JSON.parse` and `BigInt`, usually report bad data. */
-export function isProgrammingError(error: unknown): boolean {
+export function isProgrammingError(error: unknown): error is Error {
   if (!(error instanceof Error) || constructed.has(error)) return false
   if (error instanceof RangeError) return error.message === STACK_OVERFLOW
   return DEFECT_CLASSES.some(({ prototype }) => Object.getPrototypeOf(error) === prototype)

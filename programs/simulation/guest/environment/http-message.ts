@@ -10,10 +10,12 @@ interface HttpContent {
   readonly body: string | Uint8Array | null
 }
 
-export interface HttpRequestData extends HttpContent {
+export interface HttpRequestLine {
   readonly method: string
   readonly url: string
 }
+
+export interface HttpRequestData extends HttpRequestLine, HttpContent {}
 
 export interface HttpResponseData extends HttpContent {
   readonly status: number

@@ -1,5 +1,5 @@
 /** Installs the deterministic globals in the context, and implements the guest's side of a step. */
-import type { Guest, Host, NodeInstance } from './boundary.js'
+import { CAUGHT_GLOBAL, type Guest, type Host, type NodeInstance } from './boundary.js'
 import { type BuiltInChange, redoBuiltInChanges, snapshotBuiltIns, undoBuiltInChanges } from './built-ins.js'
 import { installDate } from './date.js'
 import { replaceEngineApis } from './engine-apis.js'
@@ -33,10 +33,13 @@ function installGlobals(): void {
   guardLegacyRegExp(running.host.usesLegacyRegExp)
   installLibraryGlobals()
   Math.random = randomFraction
-  for (const level of ['debug', 'error', 'info', 'log', 'warn'] as const)
+  for (const level of ['debug', 'dir', 'error', 'info', 'log', 'table', 'trace', 'warn'] as const)
     console[level] = (...values) => {
       for (const value of values) running.node.reportLogged(value, level === 'error')
     }
+  Object.defineProperty(globalThis, CAUGHT_GLOBAL, {
+    value: (error: unknown) => running.node.reportCaught(error, 'clause'),
+  })
   Object.assign(globalThis, TIMER_FUNCTIONS, { global: globalThis, queueMicrotask: enqueueMicrotask })
   snapshotBuiltIns({ 'a timer': Object.create(Timeout.prototype) })
 }

@@ -14,7 +14,9 @@ function createLoadingPort(node: NodePort): NodePort {
   return Object.assign(Object.create(node), {
     now: () => Date.UTC(2024, 0, 1),
     uptime: () => 0,
+    reportCaught() {},
     reportLogged() {},
+    reportReply() {},
     randomUint32: createRandomStream('shared modules'),
     setTimer: refuse('set a timer'),
     call: refuse('call a node'),

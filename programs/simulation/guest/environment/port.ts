@@ -1,5 +1,6 @@
 /** The interface through which the environment reaches the running node. */
 import type { ServerEndpoint } from '../../wire.js'
+import type { HttpRequestLine } from './http-message.js'
 
 export interface TimerRequest {
   readonly callback: () => void
@@ -50,8 +51,12 @@ export interface NodePort {
   /** Returns `undefined` if a fault refuses the connection. */
   connect(to: string, address: string, listener: ConnectionListener): ClientConnection | undefined
   reportUncaught(error: unknown): void
-  /** Receives each argument of `console.error`, to which frameworks pass the errors that they catch. */
+  /** Receives each value that a `catch` clause or the handler of a rejection is about to get. */
+  reportCaught(error: unknown, by: 'clause' | 'handler'): void
+  /** Receives each argument of `console`, and what is written to the standard streams. */
   reportLogged(value: unknown, isErrorLevel: boolean): void
+  /** Receives the reply to a request that the program has passed to a router of its own. */
+  reportReply(request: HttpRequestLine, status: number, body: string): void
 }
 
 export interface SteppedNode extends NodePort {

@@ -86,15 +86,25 @@ export const PROMISE_HOOKS: PromiseHookSet = {
   },
 }
 
+type RejectionHandler = (reason: unknown) => unknown
+
+function reportingReason(handler: RejectionHandler | undefined): RejectionHandler | undefined {
+  if (typeof handler !== 'function') return undefined
+  return (reason) => {
+    running.node.reportCaught(reason, 'handler')
+    return handler(reason)
+  }
+}
+
 /** The hooks report no parent for `then` on a subclass, so `then` records its own use. */
 export function installPromiseTracking(): void {
   const patch = {
     // biome-ignore lint/suspicious/noThenProperty: replaces the built-in method
-    then(this: Promise<unknown>, onFulfilled?: () => unknown, onRejected?: () => unknown) {
+    then(this: Promise<unknown>, onFulfilled?: () => unknown, onRejected?: RejectionHandler) {
       const outer = creator
       creator = 'then'
       try {
-        const derived = nativeThen.call(this, onFulfilled, onRejected)
+        const derived = nativeThen.call(this, onFulfilled, reportingReason(onRejected))
         recordOf(this).handlerCount++
         return derived
       } finally {

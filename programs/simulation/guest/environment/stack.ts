@@ -69,8 +69,18 @@ export function callingPackage(): string | undefined {
 
 const isUserFile = (file: string): boolean => !file.includes('node_modules/')
 
+/** The lines at which `error` was created, innermost first. */
+function linesOfError(error: unknown): string[] {
+  if (!(error instanceof Error) || typeof error.stack !== 'string') return []
+  return Array.from(error.stack.matchAll(/^ {4}at (.+:\d+)$/gm), (match) => match[1]!)
+}
+
 /** The innermost line outside node_modules at which `error` was created. */
-export function siteOfError(error: unknown): string | undefined {
-  if (!(error instanceof Error) || typeof error.stack !== 'string') return undefined
-  return Array.from(error.stack.matchAll(/^ {4}at (.+:\d+)$/gm), (match) => match[1]!).find(isUserFile)
+export const siteOfError = (error: unknown): string | undefined => linesOfError(error).find(isUserFile)
+
+/** Whether the running code is a file of a package, and `error` has reached it without leaving a frame of the user's code. */
+export function isConfinedToPackages(error: Error): boolean {
+  const catcher = captureFrames()[0]?.file
+  const first = linesOfError(error).find((line) => isUserFile(line) || line.startsWith(`${catcher}:`))
+  return first !== undefined && !isUserFile(first)
 }

@@ -14,21 +14,30 @@ export const isFailedAssertion = (error: unknown): boolean => error instanceof E
 /** Bounds the cost for a large result. */
 const INSPECTED_OBJECTS_MAX = 100
 
-/** Returns the errors that a value is or holds, as in a `cause` or in `{ ok: false, error }`, outermost first. Calls no getter. */
-export function collectErrors(value: unknown): Error[] {
-  if (typeof value !== 'object' || value === null) return []
+/**
+ * Returns the errors and the strings that a value is or holds, as in a `cause` or in `{ ok: false, error }`, outermost
+ * first. Calls no getter.
+ */
+export function contentsOf(value: unknown): { errors: Error[]; strings: string[] } {
+  if (typeof value !== 'object' || value === null)
+    return { errors: [], strings: typeof value === 'string' ? [value] : [] }
   const objects = new Set<object>([value])
+  const strings: string[] = []
   for (const object of objects) {
     const isContainer =
-      object instanceof Error || Array.isArray(object) || Object.getPrototypeOf(object) === Object.prototype
+      object instanceof Error ||
+      Array.isArray(object) ||
+      [Object.prototype, null].includes(Object.getPrototypeOf(object))
     if (!isContainer) continue
     for (const key of Object.getOwnPropertyNames(object)) {
-      // Reading the stack would format it.
-      const field: unknown = key === 'stack' ? undefined : Object.getOwnPropertyDescriptor(object, key)?.value
-      if (typeof field === 'object' && field !== null && objects.size < INSPECTED_OBJECTS_MAX) objects.add(field)
+      // Reading the stack of an error would format it.
+      if (key === 'stack' && object instanceof Error) continue
+      const field: unknown = Object.getOwnPropertyDescriptor(object, key)?.value
+      if (typeof field === 'string') strings.push(field)
+      else if (typeof field === 'object' && field !== null && objects.size < INSPECTED_OBJECTS_MAX) objects.add(field)
     }
   }
-  return [...objects].filter((object) => object instanceof Error)
+  return { errors: [...objects].filter((object) => object instanceof Error), strings }
 }
 
 /**

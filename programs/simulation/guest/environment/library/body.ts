@@ -58,6 +58,11 @@ export class BodyContent {
     return this.#content
   }
 
+  /** The text, without consuming it. Empty for a stream. */
+  peek(): string {
+    return this.#content instanceof Uint8Array ? new TextDecoder().decode(this.#content) : ''
+  }
+
   /** Consumes the body. The result is a promise only for a stream. */
   read(): Uint8Array | Promise<Uint8Array> {
     const content = this.#take()

@@ -5,10 +5,11 @@ import type { AbortSignal } from './abort.js'
 import { CONTENT } from './body.js'
 import { Headers } from './headers.js'
 import {
+  createRequest,
   NULL_BODY_STATUSES,
   PROVENANCE,
   REDIRECT_STATUSES,
-  Request,
+  type Request,
   type RequestOptions,
   Response,
 } from './http-classes.js'
@@ -68,7 +69,7 @@ function redirected(request: HttpRequestData, status: number, location: string):
 const withoutFragment = (url: string): string => url.replace(/#.*/, '')
 
 export async function fetch(input: unknown, options?: RequestOptions): Promise<Response> {
-  const { url, method, headers, signal, redirect, [CONTENT]: content } = new Request(input, options)
+  const { url, method, headers, signal, redirect, [CONTENT]: content } = createRequest(input, options)
   // Awaiting only a stream keeps the caller on the stack, which gives the call its source line.
   const bytes = content?.read()
   const body = toWireBody(bytes instanceof Promise ? await bytes : bytes)
@@ -96,7 +97,7 @@ export async function serveRequest(data: HttpRequestData, handle: (request: Requ
   const headers = new Headers(data.headers)
   headers.set('host', new URL(data.url).host)
   if (body !== null) headers.set('content-length', String(body.length))
-  const response = await handle(new Request(data.url, { method: data.method, headers, body }))
+  const response = await handle(createRequest(data.url, { method: data.method, headers, body }))
   if (!(response instanceof Response)) return refuseUse('expected the method fetch of a node to return a Response')
   if (response.type === 'error') throw new Error('the server closed the connection')
   const { status, statusText } = response

@@ -1,4 +1,6 @@
 /** `Request` and `Response`. Their fields are private, as in Node, so that spreading one copies nothing. */
+import { callingPackage, runInContext, running } from '../core.js'
+import type { HttpRequestLine } from '../http-message.js'
 import { AbortSignal } from './abort.js'
 import { BodyContent, BodyOwner, CONTENT } from './body.js'
 import { Headers, type HeadersSource } from './headers.js'
@@ -20,6 +22,12 @@ interface ResponseOptions {
 
 export const REDIRECT_STATUSES: readonly number[] = [301, 302, 303, 307, 308]
 export const NULL_BODY_STATUSES: readonly number[] = [101, 204, 205, 304]
+
+/**
+ * The key of the latest `Request` in an async context. A program may pass a request straight to its router, as Hono's
+ * `app.request` does; the responses created in that context then answer it.
+ */
+const LATEST_REQUEST = {}
 
 function setContent(message: Request | Response, content: BodyContent | null): void {
   message[CONTENT] = content
@@ -60,6 +68,7 @@ export class Request extends BodyOwner {
     if (content !== null && (this.#method === 'GET' || this.#method === 'HEAD'))
       throw new TypeError('Request with GET/HEAD method cannot have body.')
     setContent(this, content)
+    running.context = new Map(running.context).set(LATEST_REQUEST, { method: this.#method, url: this.#url })
   }
 
   get url(): string {
@@ -88,11 +97,15 @@ export class Request extends BodyOwner {
 
   clone(): Request {
     const { method, headers, signal, redirect } = this
-    const copy = new Request(this.#url, { method, headers, signal, redirect })
+    const copy = createRequest(this.#url, { method, headers, signal, redirect })
     copy[CONTENT] = this[CONTENT]?.clone() ?? null
     return copy
   }
 }
+
+/** Creates a request of the environment itself, which leaves the async context as it is. */
+export const createRequest = (input: unknown, options?: RequestOptions): Request =>
+  runInContext(running.context, () => new Request(input, options))
 
 /** The key of the fields of a response that only `fetch` and `Response.error` set. */
 export const PROVENANCE = Symbol('provenance')
@@ -100,7 +113,9 @@ export const PROVENANCE = Symbol('provenance')
 export class Response extends BodyOwner {
   readonly #status: number
   readonly #statusText: string
-  readonly #headers: Headers;
+  readonly #headers: Headers
+  /** Cleared once the response has been reported. */
+  #request = running.context?.get(LATEST_REQUEST) as HttpRequestLine | undefined;
   [PROVENANCE] = { type: 'default', url: '', redirected: false }
 
   constructor(body?: unknown, options?: ResponseOptions | null) {
@@ -134,7 +149,20 @@ export class Response extends BodyOwner {
     return Object.assign(new Response(), { [PROVENANCE]: { type: 'error', url: '', redirected: false } })
   }
 
+  /** Routers also create responses that they never return, so only one that the user's code reads is a reply. */
+  #reportRead(): void {
+    if (this.#request === undefined || this.type !== 'default' || callingPackage() !== undefined) return
+    running.node.reportReply(this.#request, this.#status, this[CONTENT]?.peek() ?? '')
+    this.#request = undefined
+  }
+
+  override bytes(): Promise<Uint8Array> {
+    this.#reportRead()
+    return super.bytes()
+  }
+
   get status(): number {
+    this.#reportRead()
     return this.type === 'error' ? 0 : this.#status
   }
 
