@@ -46,7 +46,7 @@ import { type AnySystem, system } from './system.js'
 export const kafka = system({
   name: 'kafka',
   title: 'Apache Kafka',
-  versions: { oldest: '0.11', newest: '4.2' },
+  versions: { oldest: '0.11', newest: '4.2', changes: ['3.7', '4.2'] },
   settings: kafkaSettings,
   files:
     'properties of brokers, one topic, producers and consumers, also as JSON, YAML or TOML; what kafka-topics, kafka-configs ' +
@@ -59,7 +59,7 @@ export const kafka = system({
 export const flink = system({
   name: 'flink',
   title: 'Apache Flink',
-  versions: { oldest: '1.14', newest: '2.3' },
+  versions: { oldest: '1.14', newest: '2.3', changes: ['1.17', '1.20', '2.0'] },
   settings: flinkSettings,
   files:
     'config.yaml or flink-conf.yaml, also inside a compose file, ConfigMap or FlinkDeployment; ' +
@@ -76,7 +76,7 @@ export const flink = system({
 export const postgresql = system({
   name: 'postgresql',
   title: 'PostgreSQL',
-  versions: { oldest: '9.6', newest: '18' },
+  versions: { oldest: '9.6', newest: '18', changes: ['18'] },
   settings: postgresqlSettings,
   files:
     'postgresql.conf and postgresql.auto.conf of primary and standby, what SHOW ALL prints, a file of connection URIs',
@@ -97,7 +97,7 @@ export const cassandra = system({
 export const mysql = system({
   name: 'mysql',
   title: 'MySQL',
-  versions: { oldest: '5.7', newest: '9.5' },
+  versions: { oldest: '5.7', newest: '9.5', changes: ['8.0.26'] },
   settings: mysqlSettings,
   files: 'my.cnf or my.ini of the source, or what SHOW VARIABLES prints',
   promises: mysqlPromises,

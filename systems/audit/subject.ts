@@ -83,8 +83,10 @@ export interface SubjectScope {
 /** A configuration that gets its own verdicts: a server, combined with at most one topic or table and one client. */
 export interface AuditSubject {
   readonly setup: Setup
-  /** `named`: on the command line. `newest`: assumed for lack of evidence. Otherwise the line that states it. */
+  /** `named`: on the command line. `newest`: not stated, so the newest plausible one. Otherwise the line that states it. */
   readonly versionSource: 'named' | 'newest' | SettingLocation
+  /** The same files as other plausible versions read them, oldest first. A verdict must hold for these too. */
+  readonly alternatives: readonly VersionedSettings[]
   /** For example `topic orders, client billing`. Unique within a system; may be empty for its only subject. */
   readonly label: string
   readonly scopes: readonly SubjectScope[]
@@ -107,6 +109,8 @@ export interface AuditSubject {
   /** By promise name: assumptions made while reading, in addition to the system's own. */
   readonly assumptions: Readonly<Record<string, readonly string[]>>
 }
+
+export type VersionedSettings = Pick<AuditSubject, 'setup' | 'undecided' | 'hazards'>
 
 /** A file in an audited folder that contributed to no subject. */
 export interface SkippedFile {

@@ -12,7 +12,12 @@ export interface SettingsFile {
 export interface RealSystem<S extends Settings = Settings> {
   readonly name: string
   readonly title: string
-  readonly versions: { readonly oldest: string; readonly newest: string }
+  readonly versions: {
+    readonly oldest: string
+    readonly newest: string
+    /** Versions at which a reader or a promise behaves differently. Those in `settings` need not be repeated. */
+    readonly changes?: readonly string[]
+  }
   readonly settings: S
   /** Description of the accepted files, for help texts. */
   readonly files: string

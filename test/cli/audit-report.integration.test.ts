@@ -28,7 +28,7 @@ test('subjects with the same finding are printed once, under their system', asyn
   expect(code).toBe(1)
   expect(stdout).toMatch(/FOR +topic clicks; topic views\n +BROKEN/)
   expect(stdout).toMatch(/FOR +topic audit\n +HOLDS/)
-  expect(stdout).toMatch(/^MySQL [\d.]+, my\.cnf: 1 of 1 promise holds/m)
+  expect(stdout).toMatch(/^MySQL, my\.cnf: 1 of 1 promise holds/m)
   expect(stdout).toMatch(/DEFAULTS +sync_binlog=1/)
   expect(stdout).toContain('Files used: my.cnf.')
 })

@@ -7,7 +7,7 @@ import { collectFromSubjects, partitionByKey } from './groups.js'
 import type { AuditPlan } from './plan.js'
 import type { AuditedPromiseOutput, AuditedSetupOutput, AuditOutput } from './result.js'
 import { type AuditedPromise, concludeAudit } from './run.js'
-import { describeAuditBounds, describeRepairCost, isBoundedPass, listAssumptions } from './wording.js'
+import { describeAuditBounds, describeRepairCost, isBoundedPass, listAssumptions, listHazards } from './wording.js'
 
 export function auditJson(plan: AuditPlan, audited: readonly AuditedPromise[]): AuditOutput {
   const { subjects } = plan
@@ -74,6 +74,7 @@ function promiseJson(audited: AuditedPromise): AuditedPromiseOutput {
   const { name, text, settings, mitigation } = promise
   const { values, origins } = subject.setup
   const { verdict, reason, question, trace } = answer
+  const hazards = listHazards(audited)
   return {
     name,
     text,
@@ -82,7 +83,7 @@ function promiseJson(audited: AuditedPromise): AuditedPromiseOutput {
     selected: isSelected,
     verdict,
     ...(reason !== undefined && { reason }),
-    ...(name in subject.hazards && { hazards: subject.hazards[name]! }),
+    ...(hazards.length > 0 && { hazards }),
     ...(question && {
       protocol: question.protocol,
       config: question.config,

@@ -18,6 +18,7 @@ import { type AuditAnswer, undecided } from './answer.js'
 import type { AuditPlan } from './plan.js'
 import { decideInPool } from './pool.js'
 import { type AnswerAfterChange, assessChange, findChange, type PromiseOracle, type Repair } from './repair.js'
+import { appliesTo, undecidedByVersion } from './version-dependence.js'
 
 export interface AuditedPromise {
   readonly subject: AuditSubject
@@ -94,12 +95,10 @@ export class Auditor {
   ): Promise<AuditedPromise[]> {
     const audited = await Promise.all(
       subject.setup.system.promises.map(async (promise): Promise<AuditedPromise> => {
-        const applies = promise.name in subject.undecided || whyInapplicable(promise, subject.setup) === undefined
         const isSelected = promise.name === show || isRequired(this.plan, subject, promise)
+        const applies = [subject, ...subject.alternatives].some((settings) => appliesTo(promise, settings))
         const omission = (!this.plan.required && subject.omissions[promise.name]?.join('; ')) || NOT_REQUIRED
-        const modelled = await (isSelected || !applies ? this.#ask(promise, subject) : undecided(omission))
-        const hazards = subject.hazards[promise.name]
-        const answer = modelled.verdict === 'valid' && hazards ? undecided(hazards.join('; ')) : modelled
+        const answer = isSelected || !applies ? await this.#answerInAllVersions(promise, subject) : undecided(omission)
         onDecided()
         return { subject, promise, applies, isSelected, answer }
       }),
@@ -118,6 +117,30 @@ export class Auditor {
         return broken.includes(promise) ? { ...each, repair: this.#explainNoChange(promise) } : each
       }),
     )
+  }
+
+  /** Stops at the first version with another verdict. Versions in which the promise does not apply have none. */
+  async #answerInAllVersions(promise: AnyPromise, subject: AuditSubject): Promise<AuditAnswer> {
+    const answer = await this.#answer(promise, subject)
+    const outcome = appliesTo(promise, subject) ? answer.verdict : 'inapplicable'
+    let weakest = answer
+    for (const settings of subject.alternatives.filter((each) => appliesTo(promise, each))) {
+      const other = await this.#answer(promise, { ...subject, ...settings })
+      if (other.verdict !== (outcome === 'inapplicable' ? 'valid' : outcome)) {
+        // A search that was cut short says nothing about its version.
+        const stopped = this.stop.reason()
+        return stopped ? undecided(stopped) : undecidedByVersion(subject.setup, outcome, settings.setup, other.verdict)
+      }
+      if (other.verdict === 'valid' && (weakest.verdict !== 'valid' || (weakest.isComplete && !other.isComplete)))
+        weakest = other
+    }
+    return weakest
+  }
+
+  async #answer(promise: AnyPromise, subject: AuditSubject): Promise<AuditAnswer> {
+    const modelled = await this.#ask(promise, subject)
+    const hazards = subject.hazards[promise.name]
+    return modelled.verdict === 'valid' && hazards ? undecided(hazards.join('; ')) : modelled
   }
 
   #explainNoChange({ settings }: AnyPromise): string {
@@ -167,16 +190,18 @@ export function concludeAudit(plan: AuditPlan, audited: readonly AuditedPromise[
 }
 
 /** Covers everything that verdicts and changes depend on; names and file positions affect only the advice. */
-const configurationKey = ({ setup, undecided: reasons, hazards, omissions, scopes }: AuditSubject): string =>
+const configurationKey = (subject: AuditSubject): string =>
   JSON.stringify([
-    setup.system.name,
-    setup.version,
-    setup.values,
-    Object.keys(setup.values).filter((name) => setup.origins[name] !== 'default'),
-    reasons,
-    hazards,
-    omissions,
-    scopes.map(({ kind }) => kind),
+    subject.setup.system.name,
+    [subject, ...subject.alternatives].map(({ setup, undecided: reasons, hazards }) => [
+      setup.version,
+      setup.values,
+      Object.keys(setup.values).filter((name) => setup.origins[name] !== 'default'),
+      reasons,
+      hazards,
+    ]),
+    subject.omissions,
+    subject.scopes.map(({ kind }) => kind),
   ])
 
 function deferToControllers(audited: AuditedPromise, _: number, all: readonly AuditedPromise[]): AuditedPromise {

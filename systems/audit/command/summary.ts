@@ -34,12 +34,14 @@ export function summarizeVerdicts(audited: readonly AuditedPromise[]): string {
 }
 
 export const describeDetection = ({ subjects }: AuditSection): string[] =>
-  collectFromSubjects(subjects, ({ setup: { system, version }, versionSource: source }) => {
+  collectFromSubjects(subjects, ({ setup: { system, version }, versionSource: source, alternatives }) => {
     const { newest } = system.versions
     const release = version.split('.').slice(0, newest.split('.').length).join('.')
     return [
       ...(source === 'newest'
-        ? [`The newest known version is assumed; name another as ${system.name}@<version>.`]
+        ? [
+            `No version is stated, so verdicts cover ${alternatives[0]?.setup.version ?? version} to ${version}. Defaults and changes are those of ${version}; name yours as ${system.name}@<version>.`,
+          ]
         : []),
       ...(typeof source === 'object' ? [`The version is taken from ${source.file}:${source.line}.`] : []),
       ...(isVersionAtLeast(newest, release)

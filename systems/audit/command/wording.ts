@@ -42,7 +42,8 @@ export function describeFinding(audited: AuditedPromise, atMost = '≤'): Findin
   ].filter(({ text }) => text !== '')
 }
 
-function describeRepair({ subject, promise, repair }: AuditedPromise): FindingRow[] {
+function describeRepair(audited: AuditedPromise): FindingRow[] {
+  const { subject, promise, repair } = audited
   if (repair === undefined) return []
   if (typeof repair === 'string')
     return [
@@ -50,7 +51,7 @@ function describeRepair({ subject, promise, repair }: AuditedPromise): FindingRo
       { label: '', text: promise.mitigation ?? '' },
     ]
   const { change, answer, advice } = repair
-  const condition = promise.name in subject.hazards ? ', once the problem under ALSO is fixed too' : ''
+  const condition = listHazards(audited).length > 0 ? ', once the problem under ALSO is fixed too' : ''
   return [
     {
       label: 'change',
@@ -104,9 +105,12 @@ export function listAssumptions({ promise, subject }: AuditedPromise): string[] 
   return [...(subject.assumptions[promise.name] ?? []), ...(caveat === undefined ? [] : [caveat]), ...promise.assumes]
 }
 
-/** Returns the causes of loss that remain after a change of settings. */
-export const listHazards = ({ promise, subject }: AuditedPromise): readonly string[] =>
-  subject.hazards[promise.name] ?? []
+/** Returns the causes of loss that remain after a change of settings, unless some plausible version has none. */
+export const listHazards = ({
+  promise: { name },
+  subject: { hazards, alternatives },
+}: AuditedPromise): readonly string[] =>
+  alternatives.every((other) => name in other.hazards) ? (hazards[name] ?? []) : []
 
 /** Omits the model's last changed fields, which mean nothing to an operator. */
 export function describeViolation(trace: Trace): string {

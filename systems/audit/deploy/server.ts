@@ -31,7 +31,7 @@ export interface ServerProfile {
   /** Promises that need the data directory to survive a restart. */
   readonly durablePromises: readonly string[]
   /** Returns the directory to which the image writes unless a setting names another. */
-  readonly dataFolder: (server: DeployedServer) => string
+  readonly dataFolder: (server: DeployedServer, version: string) => string
   /** Promises that are about replicas, and a pattern for `name=value` that shows that a server has some. */
   readonly replication?: { readonly promises: readonly string[]; readonly evidence: RegExp }
 }
@@ -66,10 +66,12 @@ export function describeDocument(root: ConfigNode, name: string, platform: Deplo
   return { ...settings, product: '', tag: undefined, name, platform, root, file: root.file, line: root.line }
 }
 
+/** A tag that depends on a variable is unknown, whatever its fallback, and is returned as empty. */
 export function parseImage(image: string): { readonly repository: string; readonly tag: string } {
   const name = applyFallbacks(image).replace(/@sha.*|\$\{[^}]*\}/g, '')
   const [, repository = '', tag = ''] = /^(.*?)(?::([^:/]*))?$/s.exec(name) ?? []
-  return { repository, tag }
+  const written = image.replace(/@sha.*/, '').replace(/\$\{[^}]*\}/g, '$')
+  return { repository, tag: /:\d+(\.\d+)*-[^/]*$|:[^:/$]*$/.test(written) ? tag : '' }
 }
 
 /** Options that are known to be followed by a value. After any other, a variable may hold further options. */
@@ -103,6 +105,9 @@ const STARTED_BY_SCRIPT = 'a mounted script starts the server: pass the settings
 const UNCLASSIFIED = 'its command may start a server: pass the settings of the running server, or use --exclude'
 const NO_VOLUMES = 'an image does not show its volumes: name this file to assume a persistent one, or use --exclude'
 const KNOWN_PUBLISHER = /^[^/]*$|(^|\/)(library|bitnami\w*|confluentinc|apache|valkey)\//
+/** Other publishers whose tags give the product's version, and a registry's copy of an official image. Any other image may count its own releases. */
+const VERSIONED_IMAGE =
+  /(^|\/)(percona|postgis|pgvector|timescale|citusdata|zalando|cloudnative-pg|crunchydata|strimzi|wurstmeister|mysql|mariadb|mongodb|redis)\/|^[^/]*[.:][^/]*\/[^/]+$/
 /** These images load a configuration file only if the command names it, or if it is in PostgreSQL's data directory. */
 const NEEDS_NAMED_CONFIG = /^((docker\.io\/)?(library\/)?(redis|mongo|postgres)|valkey\/valkey)$/
 
@@ -139,6 +144,7 @@ export function readContainerServer(
           }),
     )
   const { name, file, line, replicas } = unit
+  const hasVersionTag = isProduct && (KNOWN_PUBLISHER.test(repository) || VERSIONED_IMAGE.test(repository))
   return {
     name,
     file,
@@ -146,7 +152,7 @@ export function readContainerServer(
     replicas,
     platform: unit.platform!,
     product: repository,
-    tag: isProduct || /^\d+\.\d+\.\d+-scala/.test(tag) ? { ...unit.image!, text: tag } : undefined,
+    tag: hasVersionTag || /^\d+\.\d+\.\d+-scala/.test(tag) ? { ...unit.image!, text: tag } : undefined,
     env: [...unit.env],
     args,
     texts,

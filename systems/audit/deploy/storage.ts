@@ -13,9 +13,13 @@ const DATA_KEY = /^(dir|datadir|data_directory|(storage\.)?dbpath|log\.dirs?|PGD
 const LOG_KEY = /^((commitlog|innodb_undo)_directory|innodb_(data|log_group)_home_dir|POSTGRES_INITDB_(WAL|XLOG)DIR)$/
 /** Paths in options and statements that move the WAL, the binary log or a tablespace. */
 const MOVED_PATH = /(?<=(?:--(?:wal|xlog)dir|-X|log[-_]bin|\bLOCATION|\blocation)[ =']{1,4})\/[^\s'";]+/g
+const NOT_PERSISTENT = 'the data is not on a persistent volume'
 const SHARED_MEMORY: ContainerVolume = { path: '/dev/shm', kind: 'volatile' }
 
 const isInside = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/*$/, '/'))
+
+/** Removes the subdirectory in which PostgreSQL's image keeps each major version. */
+const layoutOf = (folder: string): string => folder.replace(/\/\d+\/docker$/, '')
 
 export const volatileStorageNote = (
   location: SettingLocation,
@@ -23,7 +27,7 @@ export const volatileStorageNote = (
   folder?: string,
 ): ConfigEntry =>
   noteAt(location, {
-    hazard: `the data is not on a persistent volume${folder === undefined ? '' : `: the server writes to ${folder}`}`,
+    hazard: `${NOT_PERSISTENT}${folder === undefined ? '' : `: the server writes to ${folder}`}`,
     promises,
   })
 
@@ -39,17 +43,39 @@ export const findDataInMemory = (entries: readonly ConfigEntry[], promises: read
     .filter(({ text }) => isInside(text, SHARED_MEMORY.path))
     .map((entry) => volatileStorageNote(entry, promises))
 
-/** Checks that each directory with data lies on a persistent volume. `entries` are the server's settings. */
+/**
+ * Checks that each directory with data lies on a persistent volume. `entries` are the server's settings.
+ * `versions` must include one for each directory that the image may use.
+ */
 export function checkVolumes(
   server: DeployedServer,
   entries: readonly ConfigEntry[],
   profile: ServerProfile,
+  versions: readonly string[],
+): ConfigEntry[] {
+  // The image's own directory depends on the version, which is chosen later.
+  const folderIn = (version: string): string => profile.dataFolder(server, version)
+  const folders = new Map(versions.map(folderIn).map((folder) => [layoutOf(folder), folder]))
+  return [...folders.values()].flatMap((folder) =>
+    checkFolders(server, entries, profile, folder).map((note) => ({
+      ...note,
+      ...(folders.size > 1 && note.hazard !== undefined && { hazardInAnyVersion: NOT_PERSISTENT }),
+      appliesIn: (version: string) => layoutOf(folderIn(version)) === layoutOf(folder),
+    })),
+  )
+}
+
+function checkFolders(
+  server: DeployedServer,
+  entries: readonly ConfigEntry[],
+  profile: ServerProfile,
+  imageFolder: string,
 ): ConfigEntry[] {
   const { container, product, env, args, platform } = server
   const promises = profile.durablePromises
   if (container === undefined || platform === 'dockerfile') return findDataInMemory(entries, promises)
   const bitnami = /bitnami\w*\/([a-z]+)/.exec(product)?.[1]
-  const standard = bitnami ? `/bitnami/${bitnami}/data` : profile.dataFolder(server)
+  const standard = bitnami ? `/bitnami/${bitnami}/data` : imageFolder
   const isDataArgument = ({ text }: ShellWord, i: number): boolean => /^-D |^-h \//.test(`${args[i - 1]?.text} ${text}`)
   const stated = findStatedFolders([
     ...env.map((node) => ({
@@ -69,10 +95,12 @@ export function checkVolumes(
       .flatMap(({ text }) => applyFallbacks(text).split(/, */))
       .map((path) => (/^[/$]/.test(path) ? path : standard)),
   ]
-  // Official images declare a volume, which hides one that is mounted above it.
-  const declared: ContainerVolume[] = /^(docker\.io\/)?(library\/)?\w+$/.test(product)
-    ? [{ path: standard.replace(/\/\d+\/docker$/, ''), kind: 'anonymous' }]
-    : []
+  // Official images declare a volume, which derived images inherit. It hides one that is mounted above it.
+  const isDerived = !bitnami && env.some(({ key }) => profile.setupVariable?.test(key))
+  const declared: ContainerVolume[] =
+    isDerived || /^(docker\.io\/)?(library\/)?\w+$/.test(product)
+      ? [{ path: layoutOf(standard), kind: 'anonymous' }]
+      : []
   const volumes = [SHARED_MEMORY, ...declared, ...container.volumes].sort(
     (a, b) => a.path.replace(/\/$/, '').length - b.path.replace(/\/$/, '').length,
   )

@@ -29,6 +29,8 @@ export interface SettingLine {
   readonly unsupported?: string
   /** A condition outside the models that can only cause more losses. It makes a pass undecided and leaves a violation standing. */
   readonly hazard?: string
+  /** Replaces `hazard` if the version is not known, because that names a directory of one version. */
+  readonly hazardInAnyVersion?: string
   /** Reason to check a promise only on request. */
   readonly omission?: string
   /** Promises that `assumption`, `unsupported`, `hazard` or `omission` concerns. Default: all. */

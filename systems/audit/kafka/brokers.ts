@@ -14,9 +14,16 @@ import {
 } from '../files/entry.js'
 import { filterNearest } from '../files/file-set.js'
 import { readFlatSettings } from '../files/properties.js'
-import { readAssignmentOptions, type ShellWord } from '../files/shell.js'
+import { readAssignmentOptions } from '../files/shell.js'
 import { nodeToEntry, selectNode, selectText } from '../files/tree.js'
-import { addEntries, type ConfigPart, createServerPart, markAmbiguous, parseVersionTag } from '../reading/reader.js'
+import {
+  addEntries,
+  type ConfigPart,
+  createServerPart,
+  markAmbiguous,
+  parseVersionTag,
+  type StatedVersion,
+} from '../reading/reader.js'
 import { isVersionAtLeast } from '../setting.js'
 import { checkQuorum } from './hazards.js'
 import { isBrokerSetting, toBrokerEntries, toKafkaName } from './names.js'
@@ -31,7 +38,9 @@ const CONFLUENT: Readonly<Record<string, readonly [number, number]>> = {
   8: [4, 0],
 }
 
-function readVersion({ tag: word, product }: DeployedServer): ShellWord | undefined {
+const WITH_ZOOKEEPER = { to: '3.9' }
+
+function readVersion({ tag: word, product }: DeployedServer): StatedVersion | undefined {
   if (word === undefined || /debezium/.test(product)) return undefined
   const version = parseVersionTag(
     { ...word, text: word.text.replace(/^2\.1[1-3]-|^.*kafka-/, '') },
@@ -40,7 +49,10 @@ function readVersion({ tag: word, product }: DeployedServer): ShellWord | undefi
   if (version === undefined || !/confluent|cp-/.test(product)) return version
   const [major = '', minor = '0', patch = '0'] = version.text.split('.')
   const base = CONFLUENT[major]
-  if (base === undefined) return Number(major) > 8 ? undefined : { ...version, text: minor === '3' ? '0.11' : '0.10' }
+  if (base === undefined)
+    return Number(major) > 8 ? undefined : { ...version, series: undefined, text: minor === '3' ? '0.11' : '0.10' }
+  // A major version of Confluent Platform spans several of Kafka.
+  if (version.series !== undefined) return undefined
   // The producer's idempotence default was broken in 3.0.0 and 3.1.0, which the first patch releases of 7.0 and 7.1 contain.
   return {
     ...version,
@@ -48,10 +60,10 @@ function readVersion({ tag: word, product }: DeployedServer): ShellWord | undefi
   }
 }
 
-/** Kafka 4.0 removed ZooKeeper, so a broker that uses it runs 3.9 at most. */
-export function inferZooKeeperVersion(entries: readonly ConfigEntry[]): ShellWord | undefined {
-  const connect = findEffective(entries, 'zookeeper.connect')
-  return connect && { file: connect.file, line: connect.line, text: '3.9' }
+/** Kafka 4.0 removed ZooKeeper, and 2.8 introduced KRaft. */
+export function inferVersionRange(entries: readonly ConfigEntry[]): ConfigPart['versionRange'] {
+  if (findEffective(entries, 'zookeeper.connect')) return WITH_ZOOKEEPER
+  return findEffective(entries, 'process.roles') && { from: '2.8' }
 }
 
 function readMskDefaults(server: DeployedServer): ConfigEntry[] {
@@ -135,8 +147,6 @@ function readNode(server: DeployedServer): ConfigPart {
       : [ignoreEntry(entry)],
   )
   const platform = server.platform === 'terraform' ? 'msk' : server.platform
-  const zookeeper = selectNode(root, 'zookeeper')
-  const inferred = zookeeper ? { ...zookeeper, text: '3.9' } : inferZooKeeperVersion(entries)
   const metadata = selectNode(root, 'kafka.metadataVersion')
   const lacks = (since: string, feature: string): ConfigEntry[] =>
     metadata?.text !== undefined && !isVersionAtLeast(metadata.text.split('-')[0]!, since)
@@ -149,7 +159,8 @@ function readNode(server: DeployedServer): ConfigPart {
   ]
   return createServerPart(server, [...defaults, ...entries], {
     platform,
-    version: readVersion(server) ?? inferred,
+    version: readVersion(server),
+    versionRange: selectNode(root, 'zookeeper') ? WITH_ZOOKEEPER : inferVersionRange(entries),
     replicas: server.replicas ?? (Number(selectText(root, 'number_of_broker_nodes')) || undefined),
   })
 }

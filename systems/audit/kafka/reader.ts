@@ -10,7 +10,7 @@ import { splitCommand } from '../files/shell.js'
 import { applyFallbacks, parseText } from '../files/text.js'
 import { childNode, selectChildren, selectNode, selectText } from '../files/tree.js'
 import { addEntries, type ConfigPart, createPart, type ReadContext, type SystemReader } from '../reading/reader.js'
-import { findMissingController, inferZooKeeperVersion, linkBrokers, readBroker } from './brokers.js'
+import { findMissingController, inferVersionRange, linkBrokers, readBroker } from './brokers.js'
 import { CLIENT_ALIASES, CONSUMER_SETTINGS, PRODUCER_SETTINGS } from './client-libraries.js'
 import { inheritWorkers, readKafkaClients } from './clients.js'
 import { type KafkaEntry, parseDescribeOutput, RANKS } from './describe.js'
@@ -98,7 +98,7 @@ function readKeys(unit: ConfigUnit, written: readonly ConfigEntry[], { files, is
   if (files.isDiscovered(unit.file) && !isOwn) return clients
   const id = (findEffective(entries, 'node.id') ?? findEffective(entries, 'broker.id'))?.text
   return [
-    createPart(unit, 'server', entries.flatMap(toBrokerEntries), { id, version: inferZooKeeperVersion(entries) }),
+    createPart(unit, 'server', entries.flatMap(toBrokerEntries), { id, versionRange: inferVersionRange(entries) }),
     ...clients,
   ]
 }

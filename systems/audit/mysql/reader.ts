@@ -112,11 +112,20 @@ const clusterNotes = (location: SettingLocation, topology: string): ConfigEntry[
   }),
 ]
 
+/** Leaves out the versions in which a stated setting does not exist or has no effect. */
+function inferVersionRange(entries: readonly ConfigEntry[]): ConfigPart['versionRange'] {
+  const states = (prefix: string): boolean =>
+    entries.some(({ name, isIgnored }) => name.startsWith(prefix) && !isIgnored)
+  if (states('rpl_semi_sync_source_')) return { from: '8.0.26' }
+  // Before 8.0 there is no binary log to sync unless it is enabled.
+  return states('sync_binlog') && !states('log_bin') ? { from: '8.0' } : undefined
+}
+
 /** MariaDB has the variable names of MySQL 5.7, with different defaults. */
 function adaptToProduct(part: ConfigPart, isMariadb: boolean): ConfigPart {
   const release = isMariadb ? (part.version?.text ?? '') : undefined
   const entries = part.entries.map((entry) => applyGroup(entry, release))
-  if (!isMariadb) return { ...part, entries }
+  if (!isMariadb) return { ...part, entries, versionRange: inferVersionRange(entries) }
   const defaults = productDefaults(part, 'MariaDB', {
     sync_binlog: 0,
     log_bin: 'OFF',
@@ -124,7 +133,7 @@ function adaptToProduct(part: ConfigPart, isMariadb: boolean): ConfigPart {
   })
   return {
     ...part,
-    version: { file: part.file, line: part.line, ...part.version, text: '5.7' },
+    version: { file: part.file, line: part.line, ...part.version, text: '5.7', series: undefined },
     title: `MariaDB ${release}`.trim(),
     entries: [
       ...defaults,

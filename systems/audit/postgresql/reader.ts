@@ -21,6 +21,7 @@ import {
 } from '../reading/reader.js'
 import { demoteReplicas } from '../reading/replicas.js'
 import { findUnsafeTables } from '../reading/tables.js'
+import { isVersionAtLeast } from '../setting.js'
 import { parseConf } from './conf.js'
 import { readBitnamiPostgresql, readManaged } from './managers.js'
 import { postgresqlSettings } from './settings.js'
@@ -228,14 +229,11 @@ function complete(entries: readonly ConfigEntry[], parts: readonly ConfigPart[])
 }
 
 /** Since version 18, the official image has a directory for each major version. */
-function dataFolder({ product, tag }: DeployedServer): string {
+function dataFolder({ product }: DeployedServer, version: string): string {
   // These images have another layout, so their directory must be stated.
   if (/spilo|timescaledb-ha/.test(product)) return '$PGDATA'
-  const major = /(?:^|pg)(\d+)/.exec(
-    /timescale|pgvector/.test(product) ? (/pg\d+/.exec(tag?.text ?? '')?.[0] ?? '') : (tag?.text ?? ''),
-  )?.[1]
-  // A tag without a version follows the newest release.
-  return `/var/lib/postgresql/${Number(major) < 18 ? 'data' : `${major ?? 18}/docker`}`
+  if (!isVersionAtLeast(version, '18')) return '/var/lib/postgresql/data'
+  return `/var/lib/postgresql/${version.split('.')[0]}/docker`
 }
 
 export const postgresqlReader: SystemReader = {

@@ -14,6 +14,7 @@ import { readerOf } from '../registry.js'
 import type { AnySystem } from '../system.js'
 import { addEntries, type ConfigPart, createServerPart, indexSettingNames, type ReadContext } from './reader.js'
 import { findUnread, listKeys } from './unread.js'
+import { changesOf } from './versions.js'
 
 export interface FileReading {
   readonly system: AnySystem
@@ -41,8 +42,9 @@ function readDeployed(system: AnySystem, server: DeployedServer, files: ConfigFi
   const unread = findUnread(system, [...(container ? listUnitKeys(container) : pairs), ...keys], parts)
   return parts.flatMap((part) => {
     if (part.role !== 'server') return [part]
+    const versions = [...changesOf(system), ...(part.version ? [part.version.text] : [])]
     if (container?.purpose !== 'patch')
-      return [addEntries(part, [...unread, ...checkVolumes(server, part.entries, profile!)])]
+      return [addEntries(part, [...unread, ...checkVolumes(server, part.entries, profile!, versions)])]
     // A patch shows neither the other settings nor the volumes. It matters only if it changes one of them.
     const isChanged = container.volumes.length > 0 || args.some(({ text }) => text.startsWith('-'))
     const isRelevant = [...part.entries, ...unread].some(

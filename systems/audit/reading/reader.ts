@@ -17,6 +17,11 @@ import type { DeploymentPlatform, SettingLocation, SubjectScope } from '../subje
  */
 export type PartRole = 'server' | 'overlay' | 'data' | 'client' | 'producer' | 'consumer' | 'ignored'
 
+export interface StatedVersion extends ShellWord {
+  /** The major version, if only that is stated. Any of its releases may then be running. */
+  readonly series?: string | undefined
+}
+
 /** The settings of one server, topic, table or client. */
 export interface ConfigPart extends SettingLocation {
   readonly role: PartRole
@@ -29,7 +34,9 @@ export interface ConfigPart extends SettingLocation {
   readonly parent?: string | undefined
   readonly namespace?: string | undefined
   readonly platform?: DeploymentPlatform | undefined
-  readonly version?: ShellWord | undefined
+  readonly version?: StatedVersion | undefined
+  /** Limits on the version that follow from the configuration. They count only if no version is stated. */
+  readonly versionRange?: { readonly from?: string; readonly to?: string } | undefined
   /** Product and version, if the server is judged as another product. */
   readonly title?: string
   /** Number of servers that the part describes, if known. */
@@ -108,14 +115,14 @@ export const createServerPart = (
 export function parseVersionTag(
   tag: ShellWord | undefined,
   latestMinor: Readonly<Record<string, string>> = {},
-): ShellWord | undefined {
+): StatedVersion | undefined {
   const version = /^(?:v|(?:aurora-)?(?:mysql|postgres(?:ql)?|redis|valkey)_?)?(\d{1,2}(?:[._]\d+){0,2})(?![\da-z])/i
     .exec(tag?.text ?? '')?.[1]
     ?.replaceAll('_', '.')
   // A tag such as v14 counts builds of the image.
   return version === undefined || /^v\d+$/.test(tag!.text)
     ? undefined
-    : { ...tag!, text: latestMinor[version] ?? version }
+    : { ...tag!, text: latestMinor[version] ?? version, ...(/^\d+$/.test(version) && { series: version }) }
 }
 
 export const indexSettingNames = (settings: Settings): ReadonlyMap<string, string> =>

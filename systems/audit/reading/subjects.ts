@@ -6,12 +6,13 @@ import type { ConfigFileSet } from '../files/file-set.js'
 import { SettingsError } from '../files/limits.js'
 import { readerOf } from '../registry.js'
 import { isVersionAtLeast } from '../setting.js'
-import type { AuditSubject, SubjectScope } from '../subject.js'
+import type { AuditSubject, Setup, SubjectScope } from '../subject.js'
 import type { AnySystem } from '../system.js'
 import { combineParts } from './combine.js'
 import { type ConfigPart, indexSettingNames, nameServer } from './reader.js'
 import { markSingleServers } from './replicas.js'
-import { SettingsResolver } from './resolve.js'
+import { type ResolvedSettings, SettingsResolver } from './resolve.js'
+import { chooseVersion } from './versions.js'
 
 export interface SubjectRequest {
   readonly system: AnySystem
@@ -41,7 +42,12 @@ export function buildSubjects(parts: readonly ConfigPart[], request: SubjectRequ
 
   const subjects = combinations.map((combination): AuditSubject => {
     const used = filesOf(combination)
-    const { version, versionSource, notes } = chooseVersion(combination, request)
+    const { version, versionText, versionSource, others, ...choice } = chooseVersion(
+      combination,
+      system,
+      request.version,
+    )
+    const notes = [...choice.notes]
     const [first] = combination
     if (first !== undefined && first.role !== 'server') {
       notes.push(noteAt(first, { assumption: "the server's configuration was not given, so its defaults apply" }))
@@ -55,10 +61,12 @@ export function buildSubjects(parts: readonly ConfigPart[], request: SubjectRequ
       ...notes,
       ...assumed,
     ]
-    const { errors, ...resolved } = new SettingsResolver(system, reader, version).resolve([
-      ...entries,
-      ...(reader.complete?.(entries, combination) ?? []),
-    ])
+    const complete = [...entries, ...(reader.complete?.(entries, combination) ?? [])].map((entry) =>
+      versionSource === 'newest' && entry.hazardInAnyVersion ? { ...entry, hazard: entry.hazardInAnyVersion } : entry,
+    )
+    const resolveIn = (each: string) => new SettingsResolver(system, reader, each).resolve(complete)
+    const { errors, ...resolved } = resolveIn(version)
+    const alternatives = others.map(resolveIn).filter((other) => isPlausible(other, resolved.setup, errors))
     // Among several subjects an invalid one is undecided, so that the others are still reported.
     const isAlone = request.isOnlySystem && combinations.length === 1
     const fatal = errors.find(
@@ -74,9 +82,10 @@ export function buildSubjects(parts: readonly ConfigPart[], request: SubjectRequ
     return {
       ...resolved,
       versionSource,
+      alternatives,
       scopes,
       label,
-      title: first?.title ?? `${system.title} ${version}`,
+      title: first?.title ?? `${system.title} ${versionText}`.trim(),
       ...(first?.role === 'server' && { server: nameServer(first) }),
       controllers: first?.controllers?.map(nameServer),
       files: used,
@@ -118,28 +127,15 @@ function disambiguate(
   })
 }
 
-function chooseVersion(
-  parts: readonly ConfigPart[],
-  { system, version: named }: SubjectRequest,
-): Pick<AuditSubject, 'versionSource'> & { version: string; notes: ConfigEntry[] } {
-  const stated = parts.find((part) => part.version)?.version
-  const { oldest, newest } = system.versions
-  if (stated === undefined)
-    return { version: named ?? newest, versionSource: named === undefined ? 'newest' : 'named', notes: [] }
-  const { text, file, line } = stated
-  if (named !== undefined) {
-    const agrees = `${text}.`.startsWith(`${named}.`) || named.startsWith(`${text}.`)
-    const note = `the version is ${named} as named, although the file indicates ${text}`
-    return {
-      version: named,
-      versionSource: 'named',
-      notes: agrees ? [] : [noteAt(stated, { remark: note }), noteAt(stated, { assumption: note })],
-    }
-  }
-  const unsupported = `version ${text} is older than ${oldest}, the oldest known: name ${system.name}@${oldest} to use its defaults`
-  return {
-    version: text,
-    versionSource: { file, line },
-    notes: isVersionAtLeast(text, oldest) ? [] : [noteAt(stated, { unsupported })],
-  }
+/** The files are not meant for a version that would refuse them, or that lacks a setting which they state. */
+function isPlausible(
+  { setup, errors }: ResolvedSettings,
+  { origins }: Setup,
+  commonErrors: readonly string[],
+): boolean {
+  const lacksSetting = Object.entries(setup.system.settings).some(
+    ([name, { since }]) =>
+      since !== undefined && origins[name] !== 'default' && !isVersionAtLeast(setup.version, since),
+  )
+  return !lacksSetting && (errors.length === 0 || commonErrors.length > 0)
 }

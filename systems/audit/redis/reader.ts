@@ -133,7 +133,11 @@ function readServer(server: DeployedServer, files: ConfigFileSet): ConfigPart[] 
     followsPrimary(entries) ||
     env.some(({ key, text = '' }) => key.endsWith('REPLICATION_MODE') && /slave|replica/.test(text))
   const version = parseVersionTag(server.tag, { 3: '3.2', 6: '6.2', 7: '7.4' })
-  const valkey = product.includes('valkey') && { title: `Valkey ${version?.text ?? ''}`.trim() }
+  const valkey = product.includes('valkey') && {
+    title: `Valkey ${version?.series ?? version?.text ?? ''}`.trim(),
+    // Valkey was forked from Redis 7.2.
+    versionRange: { from: '7.2' },
+  }
   return [createServerPart(server, accumulateSaves(entries), { isReplica, version, ...valkey })]
 }
 
