@@ -31,8 +31,16 @@ test('accepts any checker', () => {
     { process: 0, type: 'invoke', f: 'read' },
     { process: 0, type: 'ok', f: 'read', value: null },
   ]
-  expect(stale.slice(0, 2)).toSatisfyChecker(linearizable(register()))
+  expect([...stale.slice(2), ...stale.slice(0, 2)]).toSatisfyChecker(linearizable(register()))
   expect(() => expect(stale).toSatisfyChecker(linearizable(register()))).toThrow('which it is not')
+})
+
+test('a history that could not have failed fails both the matcher and its negation', () => {
+  const blind = txn(0, ['w', 'x', 1])
+  expect(() => expect(blind).toBeIsolated('serializable')).toThrow('vacuous: no committed transaction read')
+  expect(() => expect(blind).not.toBeIsolated('serializable')).toThrow('vacuous')
+  const acceptsAll = { name: 'anything', check: () => ({ verdict: 'valid' }) as const }
+  expect(() => expect(blind.slice(0, 1)).toSatisfyChecker(acceptsAll)).toThrow('vacuous: no operation succeeded')
 })
 
 test('unknown fails both the matcher and its negation', () => {

@@ -9,6 +9,7 @@ import type { History } from './history/index.js'
 import { explainIsolation } from './isolation/explanation/index.js'
 import { checkHistory, type IsolationOptions, type Transactional } from './isolation/index.js'
 import type { IsolationLevel } from './isolation/levels/index.js'
+import { vacuityOf, vacuousResult } from './vacuity.js'
 import type { CheckResult, Evidence, HistoryChecker } from './verdict.js'
 
 export interface MatcherResult {
@@ -17,20 +18,33 @@ export interface MatcherResult {
 }
 
 export const historyMatchers = {
-  /** Passes if the isolation level holds. Throws if the verdict is `unknown`. */
+  /** Passes if the isolation level holds. Throws if the verdict is `unknown`, or the history could not have failed. */
   toBeIsolated(received: Transactional, level: IsolationLevel, options: IsolationOptions = {}): MatcherResult {
     const result = checkHistory(received, level, options)
-    return outcome(level, result, result.evidence === undefined ? [] : explainIsolation(result.evidence))
+    return outcome(
+      level,
+      concluded(result, received),
+      result.evidence === undefined ? [] : explainIsolation(result.evidence),
+    )
   },
-  /** Passes if the checker accepts the history. Throws if the verdict is `unknown`. */
+  /** Passes if the checker accepts the history. Throws if the verdict is `unknown`, or the history could not have failed. */
   toSatisfyChecker(received: History, checker: HistoryChecker): MatcherResult {
     const result = checker.check(received)
     return outcome(
       checker.name,
-      result,
+      concluded(result, received),
       result.evidence === undefined ? [] : (checker.explain?.(result.evidence) ?? []),
     )
   },
+}
+
+function concluded(result: CheckResult, history: Transactional): CheckResult {
+  const hasSuccess =
+    'kind' in history
+      ? history.transactions.some(({ status }) => status === 'committed')
+      : history.some(({ type }) => type === 'ok')
+  const vacuity = vacuityOf(result, hasSuccess)
+  return vacuity === undefined ? result : vacuousResult(vacuity)
 }
 
 /** Throws for `unknown`, which neither the matcher nor its negation may pass. */

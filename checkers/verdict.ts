@@ -32,7 +32,7 @@ export type CheckResult<E extends Evidence = Evidence> =
       readonly evidence?: E
       /** The algorithm used, such as `search` or `zones`, if the checker has several. They differ only in speed. */
       readonly algorithm?: string
-      /** Reason why the history could not have failed. A vacuous pass proves nothing. */
+      /** Reason why the history could not have failed. A vacuous pass proves nothing: commands and matchers report it as `unknown`. */
       readonly vacuous?: string
     }
   | {

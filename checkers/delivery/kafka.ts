@@ -5,6 +5,7 @@
  * - `moved`: a partition has two messages at one offset, or one message at two;
  * - `lost`: a committed message was never polled, but a later one in its partition was;
  * - `unseen`: a committed message was never polled, and afterwards a consumer of its partition ended with an empty poll;
+ * - `vanished`: after a seek to the beginning, the log ended before a message that had been polled;
  * - `circular`: transactions each polled a message of the next, in a cycle (G1c);
  * - `uncommitted`: a transaction polled its own uncommitted send;
  * - `backwards`: a client's polled offsets did not increase, or its sent offsets decreased;
@@ -13,7 +14,7 @@
  * A message is committed if it was acknowledged, or if another send of its operation was polled. Poll order is always
  * checked within an operation, and across operations unless clients subscribe, since a rebalance can happen at any time. A
  * failed operation leaves the position where it was, but what it polled is checked. After `assign` a consumer may go back,
- * and it may start a new partition anywhere: seeks are not recorded.
+ * and it may start a new partition anywhere, unless it seeks to the beginning (`kafka-seeks.ts`).
  *
  * An unpolled message makes the verdict `unknown` if a poll with an unknown result may have received it, or if the
  * consumers stopped early. Source: `jepsen.tests.kafka`, without write-write dependencies. Unlike Jepsen, it allows
@@ -34,6 +35,7 @@ import {
   tallyChecker,
 } from '../tally/index.js'
 import { LossClassifier } from './kafka-losses.js'
+import { findMissedMessages } from './kafka-seeks.js'
 import { sortByCompletion } from './messages.js'
 import { type ObservedMessage, Partitions, partitionKey, type TopicPartition } from './partitions.js'
 
@@ -72,6 +74,11 @@ const phrases: FindingPhrases = {
     'committed and never polled, though a consumer read to the end',
     (location, send, poll) =>
       `${send} put ${location}, which was never polled, although a consumer ended later with ${poll}`,
+  ),
+  vanished: phrase(
+    'gone after a seek to the beginning',
+    (location, earlier, poll) =>
+      `${earlier} got ${location}, but a consumer that reread the log ended without it, with ${poll}`,
   ),
   circular: phrase(
     'polled in a cycle of transactions (G1c)',
@@ -124,12 +131,22 @@ function judge(operations: readonly Operation[], history: History): ObjectResult
   findInconsistentOffsets(partitions, findings)
   findOrderViolations(operations, partitions, findings)
   findCycle(operations, partitions, findings)
+  let maybeExpired = 0
+  for (const { status, partition, message, poll } of findMissedMessages(operations, history, partitions)) {
+    if (status === 'maybe-expired') maybeExpired += 1
+    else if (status === 'vanished') add(findings, status, partition, message, poll)
+    else add(findings, status, partition, { ...message, operation: poll }, message.operation)
+  }
   const { 'maybe-polled': maybePolled, 'not-drained': notDrained } = undecided
   const notPolled = (count: number) => `${plural(count, 'acknowledged message', 'was')} not polled`
   if (maybePolled > 0)
     return { counts, findings, unknown: `${notPolled(maybePolled)}, unless by a poll with an unknown outcome` }
   if (notDrained > 0)
     return { counts, findings, unknown: `${notPolled(notDrained)}, and no consumer went on until a poll was empty` }
+  if (maybeExpired > 0) {
+    const missing = `${plural(maybeExpired, 'polled message', 'was')} not found after a seek to the beginning`
+    return { counts, findings, unknown: `${missing}: lost, unless retention or compaction deleted them` }
+  }
   return counts.polled === 0 ? { counts, findings, vacuous: 'no message was polled' } : { counts, findings }
 }
 

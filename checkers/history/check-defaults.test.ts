@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { initialOf } from '../../kernel/base/value.js'
-import { assumptionsOf, defaultCheckFor, isTransactional } from './check-defaults.js'
+import { defaultCheckFor, isTransactional, nilReadNotes } from './check-defaults.js'
+import { findInitialValues } from './initial-values.js'
 import { readHistory, readRecorded } from './read.js'
 
 const event = (process: number, type: string, f: string, value = 'nil') =>
@@ -35,24 +36,22 @@ describe('the default check', () => {
 })
 
 describe('assumptions about initial values and nil', () => {
-  const described = (text: string, given = { initial: false, nil: false }) => {
+  const described = (text: string) => {
     const recorded = readHistory(text)
-    return assumptionsOf(recorded, recorded.defaults, given)
+    return [findInitialValues(recorded)?.value, ...nilReadNotes(recorded, recorded.defaults)]
   }
 
   test('are reported if an unwritten value is read, or a nil read is ignored', () => {
-    const text = done('read', 'nil', '0') + done('write', '1') + done('read', 'nil')
-    expect(described(text)).toEqual([
-      "registers hold nil at first; 0 was read, and never written (if it was there, judge with --initial '0')",
+    expect(described(done('read', 'nil', '0') + done('write', '1') + done('read', 'nil'))).toEqual([
+      0,
       'a read of nil says nothing here (if nothing was there, judge with --nil absent)',
     ])
-    expect(described(text, { initial: true, nil: true })).toEqual([])
   })
 
   test('are not reported if they cannot affect the verdict', () => {
-    expect(described(done('write', '1') + done('read', 'nil', '1'))).toEqual([])
-    expect(described(done('cas', '[nil 1]') + done('cas', '[1 2]') + done('read', 'nil', '2'))).toEqual([])
-    expect(described(done('enqueue', '1') + done('dequeue', 'nil', '2'))).toEqual([])
+    expect(described(done('write', '1') + done('read', 'nil', '1'))).toEqual([undefined])
+    expect(described(done('cas', '[nil 1]') + done('cas', '[1 2]') + done('read', 'nil', '2'))).toEqual([undefined])
+    expect(described(done('enqueue', '1') + done('dequeue', 'nil', '2'))).toEqual([undefined])
   })
 
   test('may differ per key', () => {

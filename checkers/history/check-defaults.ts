@@ -1,6 +1,6 @@
 /** Chooses the default check for a history, and reports the assumptions made about missing settings. */
 
-import { showValue, type Value, valueKey } from '../../kernel/base/index.js'
+import type { Value } from '../../kernel/base/index.js'
 import { HistoryError } from './error.js'
 import { operationNames } from './formats/fields.js'
 import type { FormatDefaults, Recorded, RecordedHistory } from './recorded.js'
@@ -117,46 +117,8 @@ function found(table: EventTable): readonly number[] {
 
 const REGISTERS = ['register', 'cas-register', 'kv']
 
-/**
- * Describes the assumed initial value and meaning of nil, if the user did not set them and the verdict may depend on
- * them. O(events).
- */
-export function assumptionsOf(
-  { table }: RecordedHistory,
-  { model, initial = null, nil = 'absent' }: FormatDefaults,
-  given: { readonly initial: boolean; readonly nil: boolean },
-): readonly string[] {
-  if (model === undefined || !REGISTERS.includes(model)) return []
-  const notes: string[] = []
-  const unwritten = given.initial || initial !== null ? undefined : findUnwrittenValue(table)
-  if (unwritten !== undefined) {
-    const value = showValue(unwritten)
-    notes.push(
-      `registers hold nil at first; ${value} was read, and never written (if it was there, judge with --initial '${valueKey(unwritten)}')`,
-    )
-  }
-  if (!given.nil && nil === 'wildcard' && hasNilRead(table)) {
-    notes.push('a read of nil says nothing here (if nothing was there, judge with --nil absent)')
-  }
-  return notes
-}
-
-/** Finds a value that was read but never written. This cannot be determined for appended values. */
-function findUnwrittenValue(table: EventTable): Value | undefined {
-  const { types, names, values, length } = table
-  const [read, get, cas, append] = ['read', 'get', 'cas', 'append'].map((name) => table.codeOf(name))
-  const written = new Set<number>()
-  for (let at = 0; at < length; at += 1) {
-    if (names[at] === append) return undefined
-    if (types[at] === INVOKE && names[at] !== read && names[at] !== get) written.add(values[at]!)
-  }
-  const isSwap = names.subarray(0, length).includes(cas!)
-  const unknown = found(table).filter((code) => code !== ABSENT && (isSwap || !written.has(code)))
-  const keys = new Set<string>()
-  for (const code of unknown.length === 0 ? [] : written) {
-    const value = code === ABSENT ? null : table.valueOf(code)
-    keys.add(valueKey(value))
-    if (isSwap && Array.isArray(value)) keys.add(valueKey(value[1] ?? null))
-  }
-  return unknown.map((code) => table.valueOf(code)).find((value) => value !== null && !keys.has(valueKey(value)))
+/** Notes that reads of nil are ignored, if there are any. O(events). */
+export function nilReadNotes({ table }: RecordedHistory, { model = '', nil }: FormatDefaults): readonly string[] {
+  if (!REGISTERS.includes(model) || nil !== 'wildcard' || !hasNilRead(table)) return []
+  return ['a read of nil says nothing here (if nothing was there, judge with --nil absent)']
 }

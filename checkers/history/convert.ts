@@ -115,7 +115,8 @@ function describeChangedSettings({ defaults, format, table }: RecordedHistory): 
   if (model !== undefined && model !== read.model && !(model === 'register' && read.model === 'cas-register')) {
     lost.push(`the specification that fits ${format} (judge with --model ${model})`)
   }
-  if (defaults.unmodelled !== undefined) lost.push(`that no verdict is reliable: ${defaults.unmodelled}`)
+  const doubt = defaults.ambiguousOutcome ?? defaults.unmodelled
+  if (doubt !== undefined) lost.push(`that no verdict is reliable: ${doubt}`)
   if (defaults.recording !== undefined)
     lost.push('the settings of the recording, and the test that enough of it succeeded')
   if (defaults.stopped !== undefined) lost.push(`that the recording is incomplete: ${defaults.stopped}`)

@@ -1,5 +1,5 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
-export { assumptionsOf, defaultCheckFor, isTransactional, lineOfPredicateRead } from './check-defaults.js'
+export { defaultCheckFor, isTransactional, lineOfPredicateRead, nilReadNotes } from './check-defaults.js'
 export {
   edgeSentences,
   explainWithCitations,
@@ -10,6 +10,7 @@ export {
 } from './citations.js'
 export { isNemesis, isNumberingNote } from './clients.js'
 export { convertHistory, writtenFormats } from './convert.js'
+export { findInitialValues } from './initial-values.js'
 export { readRecorded } from './read.js'
 export { Collector, type Recorded } from './recorded.js'
 export { peek, sourceLocation } from './source.js'

@@ -4,6 +4,7 @@ import { type EventType, type History, type HistoryEvent, type Value, valueKey }
 import { ClientNumbers, numberClients } from './clients.js'
 import { HistoryError } from './error.js'
 import type { EdnValues } from './formats/edn-value.js'
+import { describeConflict, type ReadOutcome } from './formats/outcome-conflicts.js'
 import { pairOperations } from './operation.js'
 import { isPaired } from './paired.js'
 import { type Source, sourceLocation } from './source.js'
@@ -42,6 +43,8 @@ export interface FormatDefaults {
   readonly realTime?: boolean
   /** Why the built-in specifications cannot decide this history. The verdict is then unknown. */
   readonly unmodelled?: string
+  /** Why it is open how some operation ended. The verdict is then unknown, with any specification. */
+  readonly ambiguousOutcome?: string
   /** Set when one client's operations were spread over several processes, so that only real time orders them. */
   readonly splitClients?: boolean
 }
@@ -109,6 +112,7 @@ export class Collector {
   edn?: EdnValues
   readonly #clients = new ClientNumbers()
   #hasNames = false
+  #outcomeConflict: string | undefined
   #index = -1
   #time = Number.NEGATIVE_INFINITY
 
@@ -141,6 +145,11 @@ export class Collector {
     else this.table.add({ process: 0, ...event }, line, client)
     this.#hasNames ||= typeof client === 'string'
     return true
+  }
+
+  /** Call it with the fields of each client's event. The first that contradicts its outcome leaves the history undecided. */
+  verifyOutcome(fields: Iterable<readonly [string, Value]>, completion: ReadOutcome): void {
+    this.#outcomeConflict ??= describeConflict(fields, completion)
   }
 
   annotate(annotation: Omit<Annotation, 'position'>): void {
@@ -202,7 +211,7 @@ export class Collector {
       operations: operations ?? 0,
       lines: table.lines.subarray(0, table.length),
       annotations,
-      defaults: defaultsOf(table),
+      defaults: { ...(this.#outcomeConflict && { ambiguousOutcome: this.#outcomeConflict }), ...defaultsOf(table) },
       notes,
       ...(this.edn === undefined ? {} : { edn: this.edn }),
     }

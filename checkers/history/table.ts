@@ -31,7 +31,9 @@ export class EventTable {
   times?: Float64Array
   nodes?: Int32Array
   errors?: Int32Array
+  /** Positions of the events with the marks `final` and `seekToBeginning`. */
   finals = new Set<number>()
+  seeks = new Set<number>()
   readonly #pool: Value[] = []
   readonly #texts = new Map<string, number>()
   /** Codes by serialised value. */
@@ -55,6 +57,7 @@ export class EventTable {
     )
     this.setTime(time)
     if (event.final) this.finals.add(this.length - 1)
+    if (event.seekToBeginning) this.seeks.add(this.length - 1)
   }
 
   /** Appends an event from its field codes. Call `setTime` afterwards if it has a time. */
@@ -107,7 +110,10 @@ export class EventTable {
     for (const column of [types, processes, names, values, lines, keys, times, nodes, errors])
       column?.copyWithin(0, before, this.length)
     this.length = order.length
-    if (this.finals.size > 0) this.finals = new Set([...order.keys()].filter((at) => this.finals.has(order[at]!)))
+    const moved = (marks: Set<number>) =>
+      marks.size === 0 ? marks : new Set([...order.keys()].filter((at) => marks.has(order[at]!)))
+    this.finals = moved(this.finals)
+    this.seeks = moved(this.seeks)
   }
 
   /** Sets the time of the last event. NaN means no time. */
@@ -157,6 +163,7 @@ export class EventTable {
     const error = this.errors?.[at] ?? ABSENT
     if (error !== ABSENT) event.error = this.valueOf(error) as string
     if (this.finals.size > 0 && this.finals.has(at)) event.final = true
+    if (this.seeks.size > 0 && this.seeks.has(at)) event.seekToBeginning = true
     return event
   }
 

@@ -4,7 +4,8 @@
  * makes these reads on the primary after every write has returned, so such a write is lost. Findings:
  *
  * - `lost-append`: the final list or set lacks an acknowledged element;
- * - `lost-write`: a register ends empty, or with a value whose write had returned before this one began.
+ * - `lost-write`: a register ends empty, or with a value whose write had returned before this one began;
+ * - `unexpected`: a final read has a value that was never written, or only by an operation that failed.
  *
  * A lost write to a register that was overwritten later leaves no evidence here.
  */
@@ -21,6 +22,7 @@ import {
   type ObjectResult,
   plural,
   tallyChecker,
+  unexpectedSentence,
 } from '../tally/index.js'
 
 const lost = (noun: string): FindingPhrase => ({
@@ -28,12 +30,17 @@ const lost = (noun: string): FindingPhrase => ({
   ...lostSentences,
 })
 
+const unexpected: FindingPhrase = {
+  reason: listingReason('value', 'in a final read without a write that could have succeeded', 'was'),
+  sentence: unexpectedSentence('found', 'written'),
+}
+
 /** O(operations and elements of the final reads). */
 export const durability = () =>
   tallyChecker({
     name: 'durable',
     isKeyed: false,
-    phrases: { 'lost-append': lost('append'), 'lost-write': lost('write') },
+    phrases: { 'lost-append': lost('append'), 'lost-write': lost('write'), unexpected },
     prepare: (_, history) => (operations) => judge(operations, history),
   })
 
@@ -46,6 +53,8 @@ interface KeyAccesses {
   readonly key: Value
   readonly appends: Access[]
   readonly writes: Access[]
+  /** Appends and writes that had no effect. */
+  readonly failed: Access[]
   finalRead?: Access
 }
 
@@ -53,7 +62,8 @@ function judge(operations: readonly Operation[], history: History): ObjectResult
   const findings = new Findings()
   const counts = { acknowledged: 0, lost: 0, keys: 0, keysWithLosses: 0 }
   let unread = 0
-  for (const { key, appends, writes, finalRead } of accessesByKey(operations, history)) {
+  for (const accesses of accessesByKey(operations, history)) {
+    const { key, appends, writes, finalRead } = accesses
     const acknowledged = [...appends, ...writes].filter(({ operation }) => operation.status === 'ok').length
     counts.acknowledged += acknowledged
     counts.keys += 1
@@ -68,40 +78,39 @@ function judge(operations: readonly Operation[], history: History): ObjectResult
     counts.lost += missing.length
     counts.keysWithLosses += Math.sign(missing.length)
     const read = mentionOf(finalRead.operation, `read(${showValue(key)})→${showValue(finalRead.value)}`)
-    for (const { operation, value } of missing)
-      findings.add(what, () => ({
-        value,
-        operations: [
-          mentionOf(operation, operation.f === 'txn' ? `append(${showValue(key)}, ${showValue(value)})` : undefined),
-          read,
-        ],
-      }))
+    const mention = ({ operation, value }: Access) =>
+      mentionOf(operation, operation.f === 'txn' ? `append(${showValue(key)}, ${showValue(value)})` : undefined)
+    for (const write of missing) findings.add(what, () => ({ value: write.value, operations: [mention(write), read] }))
+    for (const value of unexpectedValues(accesses, finalRead))
+      findings.add('unexpected', () => {
+        const attempt = accesses.failed.find((each) => sameValue(each.value, value))
+        return { value, operations: attempt === undefined ? [read] : [read, mention(attempt)] }
+      })
   }
   return unread === 0
     ? { counts, findings }
     : { counts, findings, unknown: `${plural(unread, 'key', 'has')} no final read` }
 }
 
-/** Leaves out operations that failed. */
 function accessesByKey(operations: readonly Operation[], history: History): readonly KeyAccesses[] {
   const keys = new Numbering()
   const all: KeyAccesses[] = []
-  const at = (key: Value = null): KeyAccesses => (all[keys.of(key)] ??= { key, appends: [], writes: [] })
+  const at = (key: Value = null): KeyAccesses => (all[keys.of(key)] ??= { key, appends: [], writes: [], failed: [] })
   for (const operation of operations) {
     const { f, key, input, output = null, status } = operation
-    if (status === 'fail') continue
+    const hasFailed = status === 'fail' || (f === 'cas' && output === false)
+    const add = (kind: 'appends' | 'writes', to: Value | undefined, value: Value) =>
+      at(to)[hasFailed ? 'failed' : kind].push({ operation, value })
     const isFinal = status === 'ok' && isMarkedFinal(operation, history)
     const steps = isFinal ? output : input
     if (f === 'txn' && isTransaction(steps)) {
       for (const step of steps) {
-        const access = { operation, value: step[2] }
-        if (accessTypeOf(step) === 'append') at(step[1]).appends.push(access)
-        else if (isFinal) at(step[1]).finalRead = access
+        if (accessTypeOf(step) === 'append') add('appends', step[1], step[2])
+        else if (isFinal) at(step[1]).finalRead = { operation, value: step[2] }
       }
-    } else if (f === 'add') at(key).appends.push({ operation, value: input })
-    else if (f === 'write') at(key).writes.push({ operation, value: input })
-    else if (f === 'cas' && output !== false && Array.isArray(input))
-      at(key).writes.push({ operation, value: input[1] })
+    } else if (f === 'add') add('appends', key, input)
+    else if (f === 'write') add('writes', key, input)
+    else if (f === 'cas' && Array.isArray(input)) add('writes', key, input[1])
     else if (isFinal) at(key).finalRead = { operation, value: output }
   }
   return all
@@ -109,6 +118,13 @@ function accessesByKey(operations: readonly Operation[], history: History): read
 
 const isAcknowledgedBefore = ({ status, completed }: Operation, later: Operation): boolean =>
   status === 'ok' && completed! < later.invoked
+
+/** The recorder's registers hold numbers, so a list is a collection of appended values. */
+function unexpectedValues({ appends, writes }: KeyAccesses, { value }: Access): readonly Value[] {
+  const written = new Set([...appends, ...writes].map((access) => valueKey(access.value)))
+  const found: readonly Value[] = Array.isArray(value) ? value : value === null ? [] : [value]
+  return found.filter((each) => !written.has(valueKey(each)))
+}
 
 function lostAppends(appends: readonly Access[], read: Access): readonly Access[] {
   const found = new Set(Array.isArray(read.value) ? read.value.map(valueKey) : [])

@@ -40,7 +40,7 @@ export function historyVerdictText(outcome: FileOutcome): string {
   if (outcome.error !== undefined) return `not judged: ${outcome.error}`
   if (result.verdict === 'invalid') return `not ${checker}`
   if (result.verdict === 'unknown') return `unknown: ${'reason' in result ? result.reason : ''}`
-  return `${checker}${'vacuous' in result && result.vacuous !== undefined ? `, but vacuous: ${result.vacuous}` : ''}`
+  return checker
 }
 
 export function historyFacts(outcome: FileOutcome): string[] {

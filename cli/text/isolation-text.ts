@@ -30,13 +30,12 @@ export function isolationVerdictText({ checker, result, isolation }: FileOutcome
     const { strongest, levels } = lattice
     const open = undecidedLevels(levels)
     if (open.length > 0) return partialResultText(lattice, open)
-    const vacuous = lattice.vacuous === undefined ? '' : `, but vacuous: ${lattice.vacuous}`
-    if (result.verdict === 'valid') return `every level holds${vacuous}`
+    if (result.verdict === 'valid') return 'every level holds'
     return strongest.length === 0 ? 'no level holds' : `strongest that holds: ${strongest.join(', ')}`
   }
   if (result.verdict === 'unknown') return `unknown: ${result.reason}`
   if (result.verdict === 'invalid') return `not ${checker}`
-  return `${checker}${result.vacuous === undefined ? '' : `, but vacuous: ${result.vacuous}`}`
+  return checker
 }
 
 /** Reports the partial result after a limit was reached. */

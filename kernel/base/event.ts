@@ -28,6 +28,8 @@ export interface HistoryEvent {
   readonly error?: string
   /** Marks a read made after the system had time to converge: `:final? true` in Maelstrom. */
   readonly final?: true
+  /** Marks a Kafka `assign` that rewinds its partitions: `:seek-to-beginning? true` in Jepsen. */
+  readonly seekToBeginning?: true
 }
 
 export type History = readonly HistoryEvent[]

@@ -1,19 +1,20 @@
 /** Keeps a verdict from claiming more than the checker covered. */
-import { pairOperations, type RecordedHistory } from '../../checkers/history/index.js'
+import { pairOperations, type RecordedHistory, showValue, type Value, valueKey } from '../../checkers/history/index.js'
 import type { Recorded } from '../../checkers/history/internal.js'
 import { isMarkedFinal, isTallyEvidence, plural } from '../../checkers/tally/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
 import type { HistoryJudgement, HistoryTask } from './outcome.js'
 import { assessRecording } from './recording-health.js'
 
-/** Returns `unknown` for a history with content that the built-in specifications would misread. */
+/** Returns `unknown` for a history with content that its specification would misread. */
 export function judgeUnmodelled(
   recorded: Recorded,
   checker: string,
   { flags }: HistoryTask,
 ): HistoryJudgement | undefined {
-  if (recorded.kind !== 'events' || (flags.model !== undefined && isModelFile(flags.model))) return undefined
-  const { unmodelled: reason, model = '' } = recorded.defaults
+  if (recorded.kind !== 'events') return undefined
+  const { ambiguousOutcome, unmodelled, model = '' } = recorded.defaults
+  const reason = ambiguousOutcome ?? (isModelFile(flags.model ?? '') ? undefined : unmodelled)
   if (reason === undefined) return undefined
   return {
     checker,
@@ -45,8 +46,8 @@ export function limitToCoverage(
     notes,
     result: { verdict: 'unknown', reason },
   })
-  if (result.verdict === 'valid' && health.problem !== undefined)
-    return unknown(`no violation was found, but ${health.problem}`)
+  const problem = result.verdict === 'valid' ? (health.problem ?? findUnansweredFinalRead(recorded)) : undefined
+  if (problem !== undefined) return unknown(`no violation was found, but ${problem}`)
   if (result.verdict === 'valid' && recorded.defaults.splitClients && !REAL_TIME_CHECKS.includes(checker))
     return unknown(
       `no violation was found, but the order of a client's operations was not checked where one was still open`,
@@ -73,6 +74,18 @@ export const REAL_TIME_CHECKS: readonly string[] = [
   'unique-ids',
   'long-fork',
 ]
+
+/** An earlier read does not replace a final one, so an object whose final reads all failed was not checked. */
+function findUnansweredFinalRead(recorded: RecordedHistory): string | undefined {
+  if (recorded.table.finals.size === 0 || recorded.defaults.recording !== undefined) return undefined
+  const { history } = recorded
+  const finals = pairOperations(history).filter((operation) => isMarkedFinal(operation, history))
+  const keyOf = ({ key = null }: { readonly key?: Value }): string => valueKey(key)
+  const answered = new Set(finals.filter(({ status }) => status === 'ok').map(keyOf))
+  const unanswered = finals.find((read) => !answered.has(keyOf(read)))
+  if (unanswered === undefined) return undefined
+  return `no final read${unanswered.key === undefined ? '' : ` of key ${showValue(unanswered.key)}`} succeeded`
+}
 
 function finalReadNotes(recorded: RecordedHistory, checker: string): readonly string[] {
   const isCounter = checker === 'pn-counter' || checker === 'g-counter'

@@ -8,7 +8,7 @@ import type { HistoryJudgement, HistoryTask } from './outcome.js'
 /** These checkers make the comparison themselves. */
 const CHECKERS_WITH_DURABILITY: readonly string[] = ['set', 'set-full', 'bank']
 
-/** A loss replaces a pass, and is a note beside another violation. Only `record` guarantees that final reads are not stale. */
+/** A wrong final read replaces a pass, and is a note beside another violation. Only `record` guarantees that final reads are not stale. */
 export function withDurability(judged: HistoryJudgement, recorded: Recorded, { flags }: HistoryTask): HistoryJudgement {
   if (recorded.kind !== 'events' || recorded.defaults.recording === undefined) return judged
   const { checker, model, result, notes = [] } = judged
@@ -22,8 +22,9 @@ export function withDurability(judged: HistoryJudgement, recorded: Recorded, { f
   const found = durable.check(recorded.history)
   if (found.verdict === 'valid') return judged
   const lostWrites = found.evidence!.counts.lost!
+  const losses = lostWrites === 0 ? {} : { lostWrites }
   if (result.verdict === 'invalid')
-    return found.verdict === 'invalid' ? { ...judged, lostWrites, notes: [...notes, found.reason] } : judged
+    return found.verdict === 'invalid' ? { ...judged, ...losses, notes: [...notes, found.reason] } : judged
   const { operations } = recorded
   if (found.verdict === 'unknown') {
     const reason = `no violation was found, but durability was not checked: ${found.reason}`
@@ -31,14 +32,15 @@ export function withDurability(judged: HistoryJudgement, recorded: Recorded, { f
       ? { checker, model, operations, notes, result: { verdict: 'unknown', reason } }
       : judged
   }
-  const held = result.verdict === 'valid' ? [`${checker} holds, because it allows the final reads to be stale`] : []
+  const allowed = lostWrites === 0 ? 'reads of aborted writes' : 'the final reads to be stale'
+  const held = result.verdict === 'valid' ? [`${checker} holds, because it allows ${allowed}`] : []
   const explanation = explanationOf(durable as HistoryChecker<Evidence>, found, recorded.lines)
   return {
-    checker: durable.name,
+    checker: lostWrites === 0 ? 'atomic' : durable.name,
     model,
     operations,
     result: found,
-    lostWrites,
+    ...losses,
     ...explanation,
     notes: [...notes, ...held],
   }

@@ -20,7 +20,7 @@ export function historyJson(outcome: FileOutcome, file: string | undefined): His
     ...('reason' in result ? { reason: result.reason } : {}),
     ...(outcome.error === undefined ? {} : { error: outcome.error }),
     ...('algorithm' in result ? { algorithm: result.algorithm } : {}),
-    ...('vacuous' in result ? { vacuous: result.vacuous } : {}),
+    ...(outcome.vacuous === undefined ? {} : { vacuous: outcome.vacuous }),
     ...(outcome.notes === undefined ? {} : { notes: outcome.notes }),
     ...(outcome.lostWrites === undefined ? {} : { lostWrites: outcome.lostWrites }),
     ...(core === undefined ? {} : { why: core.why }),

@@ -10,6 +10,7 @@ import { judgeUnmodelled, limitToCoverage } from './coverage.js'
 import { withDurability } from './durability.js'
 import { checkerOptions, judgeFamily } from './families.js'
 import { ALL, checkNamed, familyChecks, type HistoryFlags, isolationChecks } from './flags.js'
+import { adviseInitialValue } from './initial-value.js'
 import { readSource } from './input.js'
 import { judgeOperations } from './operations.js'
 import {
@@ -20,6 +21,7 @@ import {
   partialJudgement,
 } from './outcome.js'
 import { judgeTransactions } from './transactions.js'
+import { withoutVacuousPass } from './vacuity.js'
 
 /** Returns the full evidence and the parsed history as well, because a page shows more than the outcome. */
 export async function judgeHistoryFile(task: HistoryTask): Promise<JudgedFile> {
@@ -27,9 +29,10 @@ export async function judgeHistoryFile(task: HistoryTask): Promise<JudgedFile> {
   const recorded = readSource(source, flags)
   const begin = performance.now()
   const covered = limitToCoverage(await judgeOrRefuse(recorded, task), recorded, task)
-  const { judge: judgedBy, ...judged } = withDurability(covered, recorded, task)
+  const { judge: judgedBy, ...judged } = withoutVacuousPass(withDurability(covered, recorded, task), recorded)
+  const advice = await adviseInitialValue(covered, recorded, task, (other) => judgeRecorded(recorded, other))
   const seconds = (performance.now() - begin) / 1000
-  const notes = [...source.notes, ...(recorded.notes ?? []), ...(judged.notes ?? [])]
+  const notes = [...source.notes, ...(recorded.notes ?? []), ...advice, ...(judged.notes ?? [])]
   const outcome: FileOutcome = {
     file: source.name,
     format: recorded.format,
@@ -123,7 +126,8 @@ const initialValue = ({ initial }: HistoryFlags) => (initial === undefined ? und
 /** Drops the witness orders of a valid history. They are as large as the history, and only `--json` prints them. */
 export function withoutWitnessOrders(outcome: FileOutcome): FileOutcome {
   const { result, isolation } = outcome
-  if (isolation !== undefined || result.verdict !== 'valid' || result.evidence === undefined) return outcome
+  const hasNoViolation = result.verdict === 'valid' || outcome.vacuous !== undefined
+  if (isolation !== undefined || !hasNoViolation || result.evidence === undefined) return outcome
   const { evidence: _, ...rest } = result
   return { ...outcome, result: rest }
 }

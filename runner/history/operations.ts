@@ -1,6 +1,6 @@
 /** Checks linearizability and sequential consistency against a sequential specification. Runs in a worker. */
 
-import { operationNames } from '../../checkers/history/formats/index.js'
+import { operationNames, reportsFailure } from '../../checkers/history/formats/index.js'
 import {
   type FormatDefaults,
   HistoryError,
@@ -10,7 +10,7 @@ import {
   showValue,
   type Value,
 } from '../../checkers/history/index.js'
-import { ABSENT, assumptionsOf } from '../../checkers/history/internal.js'
+import { ABSENT, nilReadNotes } from '../../checkers/history/internal.js'
 import {
   type Call,
   type CheckResult,
@@ -57,11 +57,10 @@ export async function judgeOperations(
       ? historyCore(recorded, evidence, judge, shouldStop)
       : undefined
   const { operations } = recorded
-  const given = { initial: flags.initial !== undefined, nil: flags.nil !== undefined }
-  const notes = [
-    ...assumptionsOf(recorded, judge.headerDefaults, given),
-    ...ignoredResults(recorded, judge.specification),
-  ]
+  const ignored = ignoredResults(recorded, judge.specification)
+  if (ignored.failure !== undefined)
+    return { checker: check, model: judge.model, operations, result: { verdict: 'unknown', reason: ignored.failure } }
+  const notes = [...(flags.nil === undefined ? nilReadNotes(recorded, judge.headerDefaults) : []), ...ignored.notes]
   return {
     checker: check,
     model: judge.model,
@@ -138,11 +137,17 @@ function missingModelError({ table, file }: RecordedHistory): UsageError {
 
 const [INVOKE, OK] = [0, 1]
 
+interface IgnoredResults {
+  readonly notes: readonly string[]
+  /** Describes an ignored result which says that its operation failed. */
+  readonly failure?: string
+}
+
 /**
  * Returns a note for each kind of operation whose result the specification ignores, with its first occurrence, because
  * the verdict does not cover those results. O(events).
  */
-function ignoredResults({ table, lines }: RecordedHistory, { operations }: SequentialSpecification): readonly string[] {
+function ignoredResults({ table, lines }: RecordedHistory, { operations }: SequentialSpecification): IgnoredResults {
   const { types, names, processes, values, length } = table
   const [open, notes] = [new Map<number, number>(), new Map<number, string>()]
   for (let at = 0; at < length; at += 1) {
@@ -151,14 +156,18 @@ function ignoredResults({ table, lines }: RecordedHistory, { operations }: Seque
     const invoked = open.get(process)
     // Fast path: most operations echo their input.
     if (types[at] !== OK || result === ABSENT || invoked === undefined || result === values[invoked]) continue
-    if (notes.has(name)) continue
+    if (notes.has(name) && !reportsFailure(table.valueOf(result))) continue
     const [{ value: input = null }, { f, value: output = null }] = [table.event(invoked), table.event(at)]
     const operation = Object.hasOwn(operations, f) ? operations[f] : undefined
     if (operation === undefined || output === null || sameValue(input, output)) continue
     if (isResultChecked(operation, { f, input, output, status: 'ok' })) continue
+    if (reportsFailure(output)) {
+      const failure = `${f} (line ${lines[at]}) is ok, but its result ${showValue(output)} says otherwise; mark it as fail if it had no effect, or info if that is unknown`
+      return { notes: [], failure }
+    }
     notes.set(name, `results of ${f} are not judged, such as ${showValue(output)} in line ${lines[at]}`)
   }
-  return [...notes.values()]
+  return { notes: [...notes.values()] }
 }
 
 const isResultChecked = ({ kind, observes }: OperationSpecification<Value>, call: Call): boolean =>

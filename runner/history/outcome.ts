@@ -20,6 +20,8 @@ export interface FileOutcome {
   readonly operations: number
   readonly seconds: number
   readonly result: CheckResult<Evidence>
+  /** Why the history could not have failed. If present, the verdict is `unknown`. */
+  readonly vacuous?: string
   readonly core?: HistoryCore
   /** The explanation, if there is no core to draw. */
   readonly why?: readonly string[]

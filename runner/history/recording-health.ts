@@ -26,8 +26,8 @@ interface Activity {
   lastError: string | undefined
   /** The outcome of the last final read; undefined if there was none. */
   isFinalReadOk: boolean | undefined
-  /** Sets with an acknowledged element and no later read. */
-  readonly unreadSets: Set<Value | undefined>
+  /** Keys that an operation may have written, and that no final read has returned since. */
+  readonly unreadKeys: Set<Value>
   /** For each kind of `essentialOperationName` that was invoked, whether one took effect. */
   readonly essentials: Map<string, boolean>
 }
@@ -45,17 +45,12 @@ export function assessRecording({ table, defaults: { recording, stopped } }: Rec
   const activity: Activity = {
     ...{ invoked: 0, succeeded: 0, hasRead: false, hasWritten: false, hasObserved: false },
     ...{ firstInvokedAt: undefined, lastInvokedAt: 0, lastWrittenAt: 0, lastReadAt: undefined },
-    ...{ lastError: undefined, isFinalReadOk: undefined, unreadSets: new Set(), essentials: new Map() },
+    ...{ lastError: undefined, isFinalReadOk: undefined, unreadKeys: new Set(), essentials: new Map() },
   }
   for (let at = 0; at < table.length; at += 1) addEvent(activity, table.event(at))
-  const isCutShort = stopped === undefined && activity.isFinalReadOk === undefined
-  const notes = [
-    ...recording.notes,
-    ...(isCutShort ? ['the recording ends before its final reads, so durability was not checked'] : []),
-  ]
   return {
     problem: activity.isFinalReadOk === false ? findProblem(activity) : (incomplete ?? findProblem(activity)),
-    notes,
+    notes: recording.notes,
   }
 }
 
@@ -77,11 +72,13 @@ function addEvent(activity: Activity, { type, f, key, value = null, time = 0, er
   }
   const kind = essentialOperationName(f, value)
   if (kind !== undefined && !activity.essentials.get(kind)) activity.essentials.set(kind, type === 'ok')
+  const steps = f === 'txn' && isTransaction(value) ? value : [[f === 'read' ? 'r' : f, key ?? null, value] as const]
+  for (const [name, stepKey] of steps) {
+    if (name !== 'r') activity.unreadKeys.add(stepKey)
+    else if (final && type === 'ok') activity.unreadKeys.delete(stepKey)
+  }
   if (type !== 'ok') return
   if (!final) activity.succeeded += 1
-  if (f === 'add') activity.unreadSets.add(key)
-  if (f === 'read') activity.unreadSets.delete(key)
-  const steps = f === 'txn' && isTransaction(value) ? value : [[f === 'read' ? 'r' : f, null, value] as const]
   for (const [name, , result] of steps) {
     if (name === 'r') {
       // The reads before and after the workload do not count, except for sets, which may have no others.
@@ -102,9 +99,9 @@ function findProblem(activity: Activity): string | undefined {
     return `only ${succeeded} of ${invoked} operations succeeded${cause}`
   if (!activity.hasWritten) return `no write succeeded${cause}`
   if (activity.isFinalReadOk === false) return `the system did not answer the final reads${cause}`
-  if (activity.unreadSets.size > 0) return 'the recording ends before every set was read'
+  if (activity.hasRead && !activity.hasObserved) return 'no read returned a written value'
+  if (activity.unreadKeys.size > 0) return 'the recording ends before its final reads, so durability was not checked'
   if (!activity.hasRead) return `no read succeeded during the workload${cause}`
-  if (!activity.hasObserved) return 'no read returned a written value'
   for (const [kind, hasSucceeded] of activity.essentials) if (!hasSucceeded) return `no ${kind} succeeded${cause}`
   const totalMs = lastInvokedAt - firstInvokedAt
   // Sets may not be read during the workload.

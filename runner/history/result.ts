@@ -23,7 +23,7 @@ export interface HistoryFileOutput extends Partial<IsolationOutput> {
   /** Why the file could not be checked. */
   readonly error?: string
   readonly algorithm?: string
-  /** Why a `valid` verdict says nothing. */
+  /** Why the history could not have failed. The verdict is then `unknown`. */
   readonly vacuous?: string
   /** Assumptions, and input that was skipped. */
   readonly notes?: readonly string[]

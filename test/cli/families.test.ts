@@ -15,7 +15,7 @@ test('a violated session guarantee cites the lines that violate it', async () =>
   expect(stdout).toMatch(/^✗ \S+forgets\.jsonl {2}not read-your-writes {2}2 operations, jsonl, /)
   expect(stdout).toMatch(/line [1-4]/)
   const kept = await quickly(['history', file, '--check', 'monotonic-writes'], { cwd: folder() })
-  expect([kept.code, kept.stdout.includes('vacuous')]).toEqual([0, true])
+  expect([kept.code, kept.stdout.includes('vacuous')]).toEqual([2, true])
 })
 
 test('session guarantees also apply to transactions', async () => {

@@ -45,7 +45,9 @@ test('--initial and --nil change the meaning of a nil read', async () => {
   const file = fileWith(STALE, 'stale.jsonl')
   const nil = ['history', file, '--check', 'linearizable', '--nil']
   const [absent, wildcard] = await Promise.all([quickly([...nil, 'absent']), quickly([...nil, 'wildcard'])])
-  expect([absent.code, wildcard.code]).toEqual([1, 0])
+  expect([absent.code, wildcard.code]).toEqual([1, 2])
+  // As a wildcard, the only read observes nothing.
+  expect(wildcard.stdout).toContain('unknown: vacuous')
 })
 
 test('a search stopped by --time-limit is unknown, with the limit as its reason', async () => {

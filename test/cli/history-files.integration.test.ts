@@ -13,7 +13,9 @@ const found = (value: number) =>
   event(0, 'ok', 'write', 1) +
   event(1, 'invoke', 'read', null) +
   event(1, 'ok', 'read', value)
-const EDN = '{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n'
+const EDN = ['write', 'read']
+  .flatMap((f) => ['invoke', 'ok'].map((type) => `{:process 0, :type :${type}, :f :${f}, :value 1}\n`))
+  .join('')
 
 function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
   const cwd = folder()

@@ -109,8 +109,8 @@ test('a level that needs missing data is unknown, and a history that cannot fail
   ])
   expect(strict.code).toBe(2)
   expect(strict.stdout).toContain('needs real-time order, which this history does not record')
-  expect(vacuous.code).toBe(0)
-  expect(vacuous.stdout).toContain('but vacuous: no committed transaction read anything')
+  expect(vacuous.code).toBe(2)
+  expect(vacuous.stdout).toContain('unknown: vacuous: no committed transaction read anything')
 })
 
 const txn = (type: string, value: string) => `{"process":0,"type":"${type}","f":"txn","value":${value}}\n`

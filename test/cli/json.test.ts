@@ -7,8 +7,10 @@ import schema from '../../traces/trace.schema.json' with { type: 'json' }
 import { type CheckOutput, contract, targetOf } from './contract.js'
 import { faultline, filesIn, fileWith, folder, model, quickly } from './run.js'
 
-const GOOD = '{"process":0,"type":"invoke","f":"write","value":3}\n{"process":0,"type":"ok","f":"write","value":3}\n'
-const BAD = `${GOOD}{"process":1,"type":"invoke","f":"read"}\n{"process":1,"type":"ok","f":"read","value":4}\n`
+const WRITE = '{"process":0,"type":"invoke","f":"write","value":3}\n{"process":0,"type":"ok","f":"write","value":3}\n'
+const reading = (value: number) =>
+  `${WRITE}{"process":1,"type":"invoke","f":"read"}\n{"process":1,"type":"ok","f":"read","value":${value}}\n`
+const [GOOD, BAD] = [reading(3), reading(4)]
 
 test('check keeps its contract for invalid and unknown targets, and each violated property has a trace', async () => {
   const cwd = folder()
@@ -82,7 +84,7 @@ test('history keeps its contract for each file, with evidence for invalid ones',
   const { verdict, files } = contract<{ verdict: string; files: object[] }>(ended, 'history')
   expect(verdict).toBe('invalid')
   expect(files).toMatchObject([
-    { file: good, format: 'jsonl', checker: 'linearizable', verdict: 'valid', operations: 1 },
+    { file: good, format: 'jsonl', checker: 'linearizable', verdict: 'valid', operations: 2 },
     { file: bad, verdict: 'invalid', operations: 2, evidence: { type: 'not-linearizable' } },
   ])
 })

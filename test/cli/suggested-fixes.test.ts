@@ -9,11 +9,11 @@ const called = (f: string, value: unknown) =>
 
 const SWAP = `import { type SequentialSpecification } from 'faultline/checkers'
 export const cell: SequentialSpecification<number> = {
-  name: 'cell', initial: 0, operations: { swap: { kind: 'write', step: (_, { input }) => Number(input) } },
+  name: 'cell', initial: 0, operations: { swap: { kind: 'write', observes: () => true, step: (_, { input }) => Number(input) } },
 }
 `
 const files = {
-  'run.jsonl': called('write', 1),
+  'run.jsonl': called('write', 1) + called('read', 1),
   'swap.jsonl': called('swap', 1),
   'add.jsonl': called('add', 1),
   'sessions.txt': 'w 1 1\n-----\nr 1 1\n',
@@ -59,7 +59,8 @@ test.each<readonly [args: string, message: RegExp, fixed: string]>([
   const cwd = folder()
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text)
   await expectRefused(args, message, { cwd })
-  expect(await quickly(fixed, { cwd })).toMatchObject({ code: 0 })
+  // add.jsonl has no read, which would reveal its model, so it is vacuous.
+  expect(await quickly(fixed, { cwd })).toMatchObject({ code: fixed.includes('add.jsonl') ? 2 : 0 })
 })
 
 test("accepts other tools' names for levels, and notes results that are not checked", async () => {

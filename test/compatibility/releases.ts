@@ -95,7 +95,9 @@ export function describeReleases(title: string, install: () => Promise<string>):
     const lines = Object.entries(snapshot.commands).map(([line, facts]) => ({ line, facts, reply: command(line) }))
     test('command lines keep their exit codes and JSON fields', () => {
       for (const { line, facts, reply } of lines)
-        expect.soft(lacks(factsOf(reply()), facts), `${line}\n${reply().stderr}`).toEqual([])
+        expect
+          .soft(lacks([...factsOf(reply()), ...correctedFacts(line)], facts), `${line}\n${reply().stderr}`)
+          .toEqual([])
     })
 
     const stored = (verb: string, folder: string) =>
@@ -145,6 +147,10 @@ export function describeReleases(title: string, install: () => Promise<string>):
     }
   })
 }
+
+/** good.jsonl has only a write. Releases reported such a vacuous history as valid, and it is unknown. */
+const correctedFacts = (line: string): string[] =>
+  line.startsWith('history good.jsonl') ? ['.files[].verdict = "valid"'] : []
 
 const lacks = (found: readonly string[], released: readonly string[]) =>
   released.filter((name) => !found.includes(name))

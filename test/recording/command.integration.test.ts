@@ -55,14 +55,11 @@ test.each(['SIGINT', 'SIGTERM'] as const)('%s tears down, and reports what was r
   expect(stdout).toContain('no violation was found, but the recording is incomplete: interrupted')
 })
 
-test('after SIGKILL the history can be checked', async () => {
+test('after SIGKILL the history can be checked, and does not pass', async () => {
   const { file, signal } = await signalled(project(), 'SIGKILL')
   expect(signal).toBe('SIGKILL')
-  const { verdict, notes } = await checkLater(file, { check: 'strict-serializable' })
-  expect([verdict, notes]).toEqual([
-    'valid',
-    expect.arrayContaining(['the recording ends before its final reads, so durability was not checked']),
-  ])
+  const { verdict, reason } = await checkLater(file, { check: 'strict-serializable' })
+  expect([verdict, reason]).toEqual(['unknown', expect.stringContaining('the recording ends before its final reads')])
 })
 
 test('a second Ctrl-C during teardown says what is left', async () => {

@@ -124,8 +124,16 @@ test('a write with an unknown outcome may be missing, or may be the one that rem
     })
 })
 
-test('a recording that ends among its final reads does not pass', async () => {
-  const { file, lines } = await recordTrial(memoryAdapter(), { workload: 'list-append', operations: 400 })
+test.each([
+  ['list-append', 'serializable'],
+  ['register', 'linearizable'],
+  ['compare-and-set', 'sequential'],
+  ['set', 'set-full'],
+  ['bank', 'bank'],
+] as const)('%s, checked as %s, does not pass without its last final read', async (workload, check) => {
+  const operations = workload === 'list-append' ? 400 : 100
+  const { file, lines, verdict } = await recordTrial(memoryAdapter(), { workload, check, operations })
+  expect(verdict).toBe('valid')
   writeFileSync(
     file,
     lines
@@ -133,7 +141,18 @@ test('a recording that ends among its final reads does not pass', async () => {
       .map((line) => `${JSON.stringify(line)}\n`)
       .join(''),
   )
-  expect(await checkLater(file)).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('no final read') })
+  expect(await checkLater(file)).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('final read') })
+})
+
+test('a store that never rolls back is not atomic, even as read-uncommitted', async () => {
+  let writes = 0
+  const keepsAborted: Interceptor = (op, apply) =>
+    isBlind(op) && ++writes % 5 === 0 ? apply() && { type: 'fail', error: 'rolled back' } : apply()
+  const options = { workload: 'list-append', check: 'read-uncommitted', operations: 60 } as const
+  const result = await recordTrial(memoryAdapter(keepsAborted), options)
+  expect(result).toMatchObject({ verdict: 'invalid', checker: 'atomic' })
+  expect(result.reason).toMatch(/in a final read without a write that could have succeeded/)
+  expect(result).not.toHaveProperty('lostWrites')
 })
 
 test('set-full reads the sets during the run', async () => {

@@ -81,15 +81,18 @@ test('an invocation is in the file before its operation is sent, and every prefi
   await recordTrial(adapter, { workload: 'list-append', history, operations: 60 })
   expect(unrecorded).toEqual([])
   const text = readFileSync(history, 'utf8')
-  const verdicts = new Set<string>()
-  for (let end = text.indexOf('\n', text.indexOf('invoke')) + 1; end < text.length; end += 601) {
+  const reasons = new Set<string>()
+  for (let end = text.indexOf('\n', text.indexOf('invoke')) + 1; end < text.length - 1; end += 601) {
     writeFileSync(history, text.slice(0, end))
-    const { verdict, notes } = await checkLater(history)
-    if (end < text.indexOf('"final"'))
-      expect(notes).toContain('the recording ends before its final reads, so durability was not checked')
-    verdicts.add(verdict)
+    const { verdict, reason } = await checkLater(history)
+    expect(verdict).toBe('unknown')
+    reasons.add(reason!)
   }
-  expect([...verdicts]).toEqual(['unknown', 'valid'])
+  expect(reasons).toContain(
+    'no violation was found, but the recording ends before its final reads, so durability was not checked',
+  )
+  writeFileSync(history, text)
+  expect((await checkLater(history)).verdict).toBe('valid')
 })
 
 test('a set that was cut off before its final reads is unknown', async () => {
@@ -98,7 +101,7 @@ test('a set that was cut off before its final reads is unknown', async () => {
   writeFileSync(file, text.slice(0, text.indexOf('\n', text.indexOf('\n', text.indexOf('"final"')) + 1) + 1))
   expect(await checkLater(file)).toMatchObject({
     verdict: 'unknown',
-    reason: expect.stringContaining('before every set was read'),
+    reason: expect.stringContaining('ends before its final reads'),
   })
 })
 

@@ -23,6 +23,7 @@ const REQUIRED = (1 << PROCESS) | (1 << TYPE) | (1 << F)
 /** Fields in which nil means absent. In JSON this also applies to the key. */
 const OPTIONAL = (1 << TIME) | (1 << INDEX) | (1 << NODE) | (1 << ERROR)
 const TYPE_BYTES = ['invoke', 'ok', 'fail', 'info'].map(bytesOf)
+const OK = 1
 /** Maximum token length in bytes. Longer values fall back to the text reader. */
 const TOKEN_MAX = 256
 
@@ -103,6 +104,8 @@ export class EventScanner {
       if (bytes[at] === CLOSE_MAP) return false
     }
     if (at >= end || (seen & REQUIRED) !== REQUIRED) return false
+    // The text reader decides whether the error contradicts the type.
+    if (this.type === OK && this.error !== ABSENT) return false
     return this.#blank(bytes, at + 1, end) === end
   }
 

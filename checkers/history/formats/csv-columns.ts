@@ -17,6 +17,7 @@ const names = {
   node: ['node', 'server'],
   error: ['error'],
   final: ['final'],
+  seek: ['seektobeginning'],
 } as const satisfies Readonly<Record<string, readonly string[]>>
 
 export type Column = keyof typeof names

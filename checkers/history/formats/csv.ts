@@ -25,7 +25,8 @@ import { type Column, type CsvHeader, headerOf } from './csv-columns.js'
 import { cellsOf, eachRow } from './csv-rows.js'
 import { findInexactValue } from './fields.js'
 import { parseExact } from './json-object.js'
-import { isOutcomeField, type Outcome, OutcomeReader, Struct, statusNamed } from './outcome-fields.js'
+import { isOutcomeField } from './outcome-conflicts.js'
+import { type Outcome, OutcomeReader, Struct, statusNamed } from './outcome-fields.js'
 import { suggestedModel } from './suggest.js'
 import { isOpenEnd, readOperations, TimedOperations } from './timed.js'
 
@@ -45,6 +46,8 @@ export const csv: HistoryFormat = {
   read: (source, options) => new TableReader(source).read(options),
 }
 
+/** The cells that may say how an operation ended, by title. */
+type Flags = Readonly<Record<string, Value>>
 type Cells = { readonly [column in Column]?: string }
 
 class TableReader {
@@ -84,10 +87,11 @@ class TableReader {
       this.#collector.note(`${this.#titles} ${this.#titles === 1 ? 'row' : 'rows'} above the header left out`)
     return this.#collector.finish((table) => {
       const model = suggestedModel(table)
-      const unmodelled = this.#outcomes.ambiguity
+      const { ambiguity: ambiguousOutcome, resultAmbiguity: unmodelled } = this.#outcomes
       return {
         ...(model === undefined ? {} : { model }),
         ...(unmodelled === undefined ? {} : { unmodelled }),
+        ...(ambiguousOutcome === undefined ? {} : { ambiguousOutcome }),
         ...(this.#operations.hasSplitClients ? { splitClients: true } : {}),
       }
     })
@@ -117,9 +121,10 @@ class TableReader {
     const known: Cells = Object.fromEntries(
       columns.flatMap((column, at) => (column === undefined || (cells[at] ?? '') === '' ? [] : [[column, cells[at]]])),
     )
-    const flags = new Struct(
-      Object.fromEntries(this.#outcomeColumns.map((at) => [titles[at], valueOf(cells[at] || 'nil')])),
-    )
+    const flags: Flags = Object.fromEntries([
+      ...this.#outcomeColumns.map((at) => [titles[at], valueOf(cells[at] || 'nil')]),
+      ...(known.error === undefined ? [] : [['error', valueOf(known.error)]]),
+    ])
     if (columns.includes('start') && columns.includes('end')) this.#operation(row, known, flags)
     else this.#event(row, known, flags)
   }
@@ -133,9 +138,9 @@ class TableReader {
     this.#collector.note(ignored.length === 1 ? `the column ${names} is ignored` : `the columns ${names} are ignored`)
   }
 
-  #outcome(row: SourceLine, cells: Cells, flags: Struct, status: EventType | undefined, isOpen = false): Outcome {
+  #outcome(row: SourceLine, cells: Cells, flags: Flags, status: EventType | undefined, isOpen = false): Outcome {
     const error = cells.error === undefined ? undefined : valueOf(cells.error)
-    return this.#outcomes.take(flags, { f: this.#f(row, cells), line: row.number, status, error, isOpen })
+    return this.#outcomes.take(new Struct(flags), { f: this.#f(row, cells), line: row.number, status, error, isOpen })
   }
 
   #result(row: SourceLine, cells: Cells, { type, ok, exists }: Outcome): Value {
@@ -150,7 +155,7 @@ class TableReader {
     return hasResults ? this.#outcomes.readReturnValue(output ?? null, value, row.number) : written
   }
 
-  #event(row: SourceLine, cells: Cells, flags: Struct): void {
+  #event(row: SourceLine, cells: Cells, flags: Flags): void {
     const type = this.#type(row, cells, 'the type of an event')
     const f = this.#f(row, cells)
     const index = /^\d{1,15}$/.test(cells.index ?? '') ? Number(cells.index) : -1
@@ -167,26 +172,27 @@ class TableReader {
       throw this.#unexpected(row, cells[field as 'index' | 'time']!, expected, hint)
     }
     const outcome = this.#outcome(row, cells, flags, type)
-    this.#collector.take(
+    const value =
+      type === 'invoke' ? (this.#value(row, cells.value ?? cells.input) ?? null) : this.#result(row, cells, outcome)
+    const isClient = this.#collector.take(
       {
         process: this.#value(row, cells.process) ?? 0,
         type,
         f,
-        value:
-          type === 'invoke'
-            ? (this.#value(row, cells.value ?? cells.input) ?? null)
-            : this.#result(row, cells, outcome),
+        value,
         ...this.#key(row, cells),
         ...(time === undefined ? {} : { time }),
         ...(cells.node === undefined ? {} : { node: cells.node }),
         ...(cells.error === undefined ? {} : { error: cells.error }),
         ...(cells.final?.toLowerCase() === 'true' ? { final: true } : {}),
+        ...(cells.seek?.toLowerCase() === 'true' ? { seekToBeginning: true } : {}),
       },
       row.number,
     )
+    if (isClient) this.#collector.verifyOutcome(Object.entries(flags), { f, type, result: value, line: row.number })
   }
 
-  #operation(row: SourceLine, cells: Cells, flags: Struct): void {
+  #operation(row: SourceLine, cells: Cells, flags: Flags): void {
     const f = this.#f(row, cells)
     const status = cells.type === undefined ? undefined : this.#type(row, cells, 'how an operation ended')
     const start = this.#time(row, cells.start)
@@ -201,6 +207,7 @@ class TableReader {
     const process = this.#value(row, cells.process)
     const input = this.#value(row, cells.input ?? (readOperations.includes(f) ? undefined : cells.value))
     const output = this.#result(row, cells, isOpen ? { ...outcome, type: 'info' } : outcome)
+    if (!isOpen) this.#collector.verifyOutcome(Object.entries(flags), { f, type, result: output, line: row.number })
     this.#operations.add({
       ...(process === undefined ? {} : { process }),
       f,

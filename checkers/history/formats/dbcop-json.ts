@@ -18,6 +18,7 @@ import type { HistoryFormat } from '../recorded.js'
 import { allBytes, decodeText, type Source, sourceLocation, UNIT_BYTES_MAX } from '../source.js'
 import type { Access, RecordedTransactions } from '../transactions.js'
 import { DbcopTransactions } from './dbcop-transactions.js'
+import { describeConflict } from './outcome-conflicts.js'
 
 const TRANSACTION = /[\s[\],]*\{\s*"(events|committed|success)"\s*:/.source
 
@@ -42,6 +43,9 @@ function read(source: Source): RecordedTransactions {
       }
       const { events, committed, success = committed } = fieldsOf(transaction)
       if (typeof success !== 'boolean') fail('a transaction with "events" and "committed"', transaction)
+      const completion = { f: 'the transaction', type: success ? 'ok' : 'fail', result: null, line } as const
+      if (describeConflict(Object.entries(fieldsOf(transaction)), completion) !== undefined)
+        fail('a transaction whose other fields agree with "committed"', { ...fieldsOf(transaction), events: '…' })
       const accesses = items(events ?? null).flatMap((event) => accessOf(event) ?? fail(EVENT, event))
       transactions.add(session, success === true, accesses, line)
     }

@@ -4,7 +4,8 @@
  */
 import { isList, showValue, type Value } from '../../../kernel/base/index.js'
 import type { JsonObject } from './json-object.js'
-import { isJsonObject, isZeroValue, type TimedRow } from './timed-json.js'
+import { isZeroValue } from './outcome-conflicts.js'
+import { isJsonObject, type TimedRow } from './timed-json.js'
 
 export interface EtcdCall {
   readonly f: string

@@ -3,11 +3,15 @@ import { distance } from 'fastest-levenshtein'
 import type { Value } from '../../../kernel/base/index.js'
 import { DEPTH_MAX } from '../edn.js'
 import type { EventTable } from '../table.js'
+import { isOutcomeField, plainName } from './outcome-conflicts.js'
 
 export const fieldNames = ['process', 'type', 'f', 'value', 'key', 'time', 'index', 'node', 'error'] as const
 
 /** Spellings of the mark on final reads. */
 export const finalFields: readonly string[] = ['final?', 'final']
+
+/** Matches Jepsen's `seek-to-beginning?` in any spelling. */
+export const isSeekField = (name: string): boolean => plainName(name) === 'seektobeginning'
 
 /** Fields whose absence changes the meaning of an event. */
 const decisive = ['process', 'type', 'f', 'value', 'key'] as const
@@ -20,7 +24,8 @@ export function findMisspeltField(name: string, isPresent: (field: string) => bo
 
 /** Whether an unknown field resembles no known field, regardless of which are present. */
 export function isUnrelatedField(name: string): boolean {
-  return !finalFields.includes(name) && findMisspeltField(name, () => false) === undefined
+  if (finalFields.includes(name) || isSeekField(name) || isOutcomeField(name)) return false
+  return findMisspeltField(name, () => false) === undefined
 }
 
 /** Matches one wrong letter or reordered letters. Short names match too easily, so they may differ only in case. */

@@ -9,7 +9,8 @@ import { isTransaction } from '../steps.js'
 import { eventTypes } from '../table.js'
 import type { Times } from '../time.js'
 import { EdnValues, toDisplayValue } from './edn-value.js'
-import { finalFields, findMisspeltField } from './fields.js'
+import { finalFields, findMisspeltField, isSeekField } from './fields.js'
+import { isOutcomeField } from './outcome-conflicts.js'
 
 export class EventReader {
   /** The first event without a process. */
@@ -79,6 +80,7 @@ export class EventReader {
     if (values.hasSets) collector.table.areListsFresh = true
     const time = this.#timeOf(fields.get('time')?.item, form)
     const [node, error] = [textOf(fields, 'node'), textOf(fields, 'error')]
+    const seeks = [...fields].some(([name, field]) => field.item.value === true && isSeekField(name))
     const event = {
       process: process ?? 0,
       type,
@@ -89,10 +91,13 @@ export class EventReader {
       ...(node === undefined ? {} : { node }),
       ...(error === undefined ? {} : { error }),
       ...(finalFields.some((name) => fields.get(name)?.item.value === true) ? { final: true as const } : {}),
+      ...(seeks ? { seekToBeginning: true as const } : {}),
     }
     const spelled = item && typeof process !== 'number' ? spelling(item, form.text, value!) : undefined
     const isClient = collector.take(event, form.number, spelled)
-    if (isClient) this.#expectName(process !== null, fields, form)
+    if (!isClient) return
+    this.#expectName(process !== null, fields, form)
+    collector.verifyOutcome(outcomeFieldsOf(fields), { f: event.f, type, result: value, line: form.number })
   }
 
   /** An unused value may be anything, such as an exception or an object. */
@@ -139,6 +144,15 @@ function typeOf(fields: FormFields): EventType {
   const type = toDisplayValue(requireField(fields, 'type').item)
   if (eventTypes.includes(type as EventType)) return type as EventType
   throw new EdnError(`one of the types ${eventTypes.join(', ')}`, fields.get('type')!.item.offset)
+}
+
+/** Leaves out `#object[…]`, which is how Clojure prints a reference that is not data. */
+function outcomeFieldsOf(fields: FormFields): (readonly [string, Value])[] {
+  const isReference = ({ value }: EdnAt) =>
+    value !== null && typeof value === 'object' && value.type === 'tagged' && value.tag === 'object'
+  return [...fields].flatMap(([name, { item }]) =>
+    isOutcomeField(name) && !isReference(item) ? [[name, toDisplayValue(item)] as const] : [],
+  )
 }
 
 function displayValueOf(fields: FormFields, name: string): Value | undefined {

@@ -10,7 +10,7 @@
  * a read of nil has an unknown result. A failed operation had no effect (Knossos drops it, even a compare-and-set). The
  * value of an `:ok` completion is authoritative, and invocations may be missing (`completions.ts`). In
  * `jepsen.independent` pairs, the first element is the key. A list of steps without `:f` is a transaction. Other fields
- * (`:exception`, `:op-index`) are ignored, whatever their content.
+ * are ignored, unless they contradict the type (`outcome-conflicts.ts`).
  */
 
 import type { Value } from '../../../kernel/base/index.js'

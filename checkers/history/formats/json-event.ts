@@ -6,7 +6,7 @@ import type { Collector, FormatDefaults } from '../recorded.js'
 import { malformedError, type SourceLine } from '../source.js'
 import { eventTypes } from '../table.js'
 import { isTransaction } from '../transactions.js'
-import { finalFields, findInexactValue, findMisspeltField, isUnrelatedField } from './fields.js'
+import { finalFields, findInexactValue, findMisspeltField, isSeekField, isUnrelatedField } from './fields.js'
 import { type JsonObject, offsetOf, parseExact, parseObject, wrongField } from './json-object.js'
 import { parseSettingsLine, STOP_LINE, WRITER } from './settings-line.js'
 
@@ -82,6 +82,7 @@ export class JsonEvents {
     }
     this.#expectProcess(line, object)
     const { process = null, value, key = null, node, error } = object
+    const fields = Object.entries(object)
     const event: Omit<HistoryEvent, 'process'> = {
       type,
       f,
@@ -91,13 +92,11 @@ export class JsonEvents {
       ...toTextField('node', node),
       ...toTextField('error', error),
       ...(finalFields.some((name) => object[name] === true) ? { final: true } : {}),
+      ...(fields.some(([name, each]) => each === true && isSeekField(name)) ? { seekToBeginning: true } : {}),
     }
-    const { table } = this.collector
-    const events = table.length
-    this.collector.take({ process: process ?? 0, ...event }, line.number)
-    if (typeof process === 'string' && table.length > events) {
-      this.#scanner.registerClient(JSON.stringify(process), process)
-    }
+    if (!this.collector.take({ process: process ?? 0, ...event }, line.number)) return
+    this.collector.verifyOutcome(fields, { f, type, result: value, line: line.number })
+    if (typeof process === 'string') this.#scanner.registerClient(JSON.stringify(process), process)
   }
 
   #exact(text: string): Value {

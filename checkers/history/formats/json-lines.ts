@@ -5,7 +5,8 @@
  *
  * `type` and `f` are required, as is `process` unless there is only one client. `value`, `key`, `time`, `index`, `node`
  * and `error` are optional, and `null` means absent in all but `value`. Extra fields are allowed, but an apparent
- * misspelling of a missing field (`vaule`) is an error, because ignoring it would change the history.
+ * misspelling of a missing field (`vaule`) is an error, because ignoring it would change the history. A field that
+ * contradicts the type leaves the history undecided (`outcome-conflicts.ts`).
  *
  * Line order is authoritative: `index` must increase, and without an index `time` must not decrease. A line from the
  * process "faultline" holds the check settings (`settings-line.ts`).

@@ -32,7 +32,7 @@ export function readJsonOperations(
 ): RecordedHistory {
   const collector = new Collector(jsonOperations.name, whole)
   const operations = new TimedOperations(collector.table)
-  const decoder = new OperationDecoder((note) => collector.note(note))
+  const decoder = new OperationDecoder(collector)
   const emptyResults = new Set<Value>()
   const times = new Times()
   for (const source of sources)
@@ -45,7 +45,9 @@ export function readJsonOperations(
   operations.collect(collector, ties, true)
   return collector.finish((table) => {
     const model = suggestedModel(table)
-    const { unmodelled = decoder.outcomes.ambiguity, hasStructs, reportsAbsence } = decoder
+    const { outcomes, unmodelled = outcomes.resultAmbiguity, hasStructs, reportsAbsence } = decoder
+    // A user's specification receives the undecoded structs, and interprets their flags itself.
+    const ambiguousOutcome = decoder.unmodelled === undefined ? outcomes.ambiguity : undefined
     // A Go model starts at its zero value, unless the history has another way to say that nothing is there.
     const [zero = null] = emptyResults
     const startsAtZero =
@@ -56,6 +58,7 @@ export function readJsonOperations(
       ...(model === undefined ? {} : { model }),
       ...(startsAtZero ? { initial: zero } : {}),
       ...(unmodelled === undefined ? {} : { unmodelled }),
+      ...(ambiguousOutcome === undefined ? {} : { ambiguousOutcome }),
       ...(operations.hasSplitClients ? { splitClients: true } : {}),
     }
   })

@@ -3,6 +3,7 @@
  * structs of its example models (`porcupine_test.go`) and reports any other field as unmodelled.
  */
 import { type EventType, findTypo, showValue, type Value } from '../../../kernel/base/index.js'
+import type { Collector } from '../recorded.js'
 import { findMisspeltField } from './fields.js'
 import type { JsonObject } from './json-object.js'
 import { OutcomeReader, Struct, statusNamed } from './outcome-fields.js'
@@ -32,9 +33,9 @@ export class OperationDecoder {
   /** Whether results have a flag for a missing value. */
   reportsAbsence = false
 
-  readonly outcomes = new OutcomeReader((sentence) => this.note(sentence))
+  readonly outcomes = new OutcomeReader((sentence) => this.collector.note(sentence))
 
-  constructor(readonly note: (sentence: string) => void) {}
+  constructor(private readonly collector: Collector) {}
 
   decode(row: TimedRow): TimedOperation {
     const { cells, start, end, line } = row
@@ -62,6 +63,9 @@ export class OperationDecoder {
     if (request !== outer && this.#hasUnread(row, request, 'input')) input = cells.input!
     if (response !== outer && this.#hasUnread(row, response, 'output')) output = cells.output!
     this.#noteIgnored(row, outer)
+    // `#hasUnread` covers the fields of a nested result.
+    const fields = Object.entries({ ...row.rest, error: cells.error ?? null })
+    if (Number.isFinite(end)) this.collector.verifyOutcome(fields, { f, type, result: output, line })
     const times = { start, end: type === 'invoke' ? Number.POSITIVE_INFINITY : end }
     return { process: cells.process ?? 0, f, ...(key === null ? {} : { key }), input, output, type, ...times, line }
   }
@@ -84,7 +88,7 @@ export class OperationDecoder {
       throw row.error('the name of an operation, such as "op":"get"', op, hint)
     }
     const codes = names.map((each, i) => `${typeof op === 'boolean' ? i === 1 : i} is ${each}`).join(', ')
-    this.note(`operation codes are read as in Porcupine's ${model} model: ${codes}`)
+    this.collector.note(`operation codes are read as in Porcupine's ${model} model: ${codes}`)
     // A write that returns another value suggests that the codes mean something else.
     const { output = null } = row.cells
     const returned = isJsonObject(output) ? new Struct(output).take('value', 'values') : output
@@ -138,7 +142,7 @@ export class OperationDecoder {
     for (const name of unread.keys()) {
       const suggestion = findMisspeltField(name, (field) => field in row.cells) ?? findTypo(name, absent)
       if (suggestion !== undefined) throw row.error(`the field "${suggestion}"`, name, `did you mean "${suggestion}"?`)
-      if (name !== 'metadata') this.note(`${FIELD_NOTE}${showValue(name)} is ignored`)
+      if (name !== 'metadata') this.collector.note(`${FIELD_NOTE}${showValue(name)} is ignored`)
     }
   }
 }

@@ -1,7 +1,7 @@
-/** The fields that say how an operation ended. CSV columns and JSON fields have the same meaning. */
+/** Reads the outcome of a CSV row or a timed JSON operation, which may have a flag or an error in place of a status. */
 import { type EventType, showValue, type Value } from '../../../kernel/base/index.js'
 import { eventTypes } from '../table.js'
-import { isZeroValue } from './timed-json.js'
+import { isError, isSuccess, OUTCOME_NAMES, parseBoolean, plainName } from './outcome-conflicts.js'
 
 /** The fields of an object, by names in any case and with any separators. Tracks which ones were interpreted. */
 export class Struct {
@@ -20,23 +20,6 @@ export class Struct {
     return value
   }
 }
-
-const plainName = (name: string): string => name.toLowerCase().replace(/[\s_-]/g, '')
-
-const NAMES = {
-  ok: ['ok', 'success', 'succeeded', 'successful', 'committed', 'acknowledged', 'acked'],
-  failed: ['failed', 'failure', 'aborted'],
-  exists: ['exists', 'found'],
-  error: ['error', 'err', 'errormessage', 'errormsg', 'errorcode', 'errno', 'exception'],
-  unknown: ['unknown', 'timeout', 'timedout'],
-  code: ['statuscode', 'httpstatus', 'responsecode'],
-} as const
-
-const NO_ERROR = /^"(ok|success|false|no|no error|none|null|nil|<nil>|n\/a|na|nan|-|0|\s*)"$|^2\d\d$/i
-const SUCCESS_CODE = /^(0|2\d\d|ok)$/i
-
-export const isOutcomeField = (name: string): boolean =>
-  Object.values(NAMES).some((names: readonly string[]) => names.includes(plainName(name)))
 
 export interface Outcome {
   readonly type: EventType
@@ -70,7 +53,12 @@ export class OutcomeReader {
 
   constructor(private readonly note: (sentence: string) => void) {}
 
-  /** Why the history cannot be judged. Call it after the last operation. */
+  /** Why the built-in specifications would misread a result. */
+  get resultAmbiguity(): string | undefined {
+    return this.#resultAmbiguity
+  }
+
+  /** Why it is open whether some operation took effect. Call it after the last operation. */
   get ambiguity(): string | undefined {
     const [f, blank] = [...this.#blank].find(([name]) => this.#stated.has(name)) ?? []
     const found =
@@ -81,18 +69,20 @@ export class OutcomeReader {
       (this.#hasSuccess || this.#firstError === undefined
         ? undefined
         : `no operation is without an error, such as ${this.#firstError}`)
-    return found === undefined ? this.#resultAmbiguity : `${found}; give each operation a "status" of ok, fail or info`
+    return found === undefined ? undefined : `${found}; give each operation a "status" of ok, fail or info`
   }
 
   take(fields: Struct, context: OutcomeContext): Outcome {
     const { f, line, status, isOpen } = context
-    const flagName = [...NAMES.ok, ...NAMES.failed].find((name) => fields.unread.has(name))
-    const reported = fields.take(...NAMES.ok) ?? undefined
-    const failed = fields.take(...NAMES.failed) ?? undefined
+    const flagName = [...OUTCOME_NAMES.ok, ...OUTCOME_NAMES.failed].find((name) => fields.unread.has(name))
+    const reported = fields.take(...OUTCOME_NAMES.ok) ?? undefined
+    const failed = fields.take(...OUTCOME_NAMES.failed) ?? undefined
     const ok =
-      flagOf(failed) === true ? false : (flagOf(reported) ?? reported ?? (flagOf(failed) === false ? true : failed))
-    const exists = flagOf(fields.take(...NAMES.exists))
-    const code = fields.take(...NAMES.code) ?? undefined
+      parseBoolean(failed) === true
+        ? false
+        : (parseBoolean(reported) ?? reported ?? (parseBoolean(failed) === false ? true : failed))
+    const exists = parseBoolean(fields.take(...OUTCOME_NAMES.exists))
+    const code = fields.take(...OUTCOME_NAMES.code) ?? undefined
     const type = this.#typeOf(fields, context)
     if (status === 'ok' && isOpen) this.#ambiguity ??= `${f} (line ${line}) has the status ok, but no end time`
     if (type !== 'ok' || isOpen) return { type, ok, exists }
@@ -100,10 +90,10 @@ export class OutcomeReader {
     // Porcupine's struct, which has `exists`, uses `ok` for compare-and-set only.
     if (f !== 'cas' && ok !== undefined && ok !== true && exists === undefined)
       this.#ambiguity ??= `${showValue(reported ?? failed!)} under "${flagName}" on ${f} (line ${line}) is ambiguous`
-    if (code !== undefined && status === undefined && !SUCCESS_CODE.test(String(code)))
+    if (code !== undefined && status === undefined && !isSuccess(code))
       this.#ambiguity ??= `the status code ${showValue(code)} of ${f} (line ${line}) is ambiguous`
     // A false `failed` does not count as a statement, since encoders omit it.
-    const lines = (status ?? code) !== undefined || flagOf(reported) === true ? this.#stated : this.#blank
+    const lines = (status ?? code) !== undefined || parseBoolean(reported) === true ? this.#stated : this.#blank
     if (!lines.has(f) && (lines === this.#stated || ok === undefined)) lines.set(f, line)
     return { type, ok, exists }
   }
@@ -111,7 +101,7 @@ export class OutcomeReader {
   /** Normalises the result of a successful `cas` to whether it swapped. A repeated argument says that it did. */
   readSwapResult(result: Value, line: number): Value {
     if (result === null || typeof result === 'boolean' || Array.isArray(result)) return result
-    const flag = flagOf(result) ?? (/^(ok|success)$/i.test(String(result)) || undefined)
+    const flag = parseBoolean(result) ?? (/^(ok|success)$/i.test(String(result)) || undefined)
     if (flag === undefined)
       this.#resultAmbiguity ??= `the result ${showValue(result)} of cas (line ${line}) is ambiguous; write true if it swapped, and false otherwise`
     else if (typeof result === 'number') this.note('a result of 1 or 0 is read as whether cas swapped')
@@ -132,20 +122,16 @@ export class OutcomeReader {
   }
 
   #typeOf(fields: Struct, { status, error: given, line }: OutcomeContext): EventType {
-    const errors = [given, ...NAMES.error.map((name) => fields.take(name))]
-    const error = errors.find((each) => !isZeroValue(each) && !NO_ERROR.test(showValue(each!)))
-    const isUnknown = NAMES.unknown.map((name) => fields.take(name)).some((value) => flagOf(value) === true)
+    const errors = [given, ...OUTCOME_NAMES.error.map((name) => fields.take(name))]
+    const error = errors.find(isError)
+    const isUnknown = OUTCOME_NAMES.unknown
+      .map((name) => fields.take(name))
+      .some((value) => parseBoolean(value) === true)
     if (status !== undefined || error === undefined) return status ?? (isUnknown ? 'info' : 'ok')
     this.#firstError ??= `${showValue(error)} (line ${line})`
     this.note('an operation with an error and no status may or may not have taken effect')
     return 'info'
   }
-}
-
-/** Databases and spreadsheets export booleans in all of these spellings. */
-function flagOf(value: Value | undefined): boolean | undefined {
-  const text = typeof value === 'object' ? '' : String(value)
-  return /^(true|t|yes|y|1)$/i.test(text) ? true : /^(false|f|no|n|0)$/i.test(text) ? false : undefined
 }
 
 /** Parses a status such as `OK`, `:info` or `timeout`. */

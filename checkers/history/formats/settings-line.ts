@@ -21,6 +21,7 @@ const validators: Readonly<Record<keyof FormatDefaults, (value: Value) => boolea
   definition: (value) => value === 'adya' || value === 'biswas-enea',
   realTime: (value) => typeof value === 'boolean',
   unmodelled: (value) => typeof value === 'string',
+  ambiguousOutcome: (value) => typeof value === 'string',
   splitClients: (value) => typeof value === 'boolean',
   recording: (value) => {
     const { notes } = Object(value) as { notes?: unknown }
@@ -48,6 +49,7 @@ const EXPECTED: Readonly<Record<keyof FormatDefaults, string>> = {
   definition: '"definition" to be "adya" or "biswas-enea"',
   realTime: '"realTime" to be true or false',
   unmodelled: '"unmodelled" to be a text',
+  ambiguousOutcome: '"ambiguousOutcome" to be a text',
   splitClients: '"splitClients" to be true or false',
   recording: '"recording" to be an object with a list of "notes"',
   stopped: '"stopped" to be a text',

@@ -9,6 +9,7 @@ import { type Column, columnsNamed } from './csv-columns.js'
 import { findInexactValue } from './fields.js'
 import { type JsonObject, parseObject } from './json-object.js'
 import { jsonShapeOf, withoutCommentLines, withoutWrapping } from './json-shape.js'
+import { isZeroValue } from './outcome-conflicts.js'
 import { isOpenEnd } from './timed.js'
 
 export interface TimedRow {
@@ -24,11 +25,6 @@ export interface TimedRow {
 
 export const isJsonObject = (value: Value | undefined): value is JsonObject =>
   typeof value === 'object' && value !== null && !isList(value)
-
-/** Whether a value is absent or a zero value, which Go writes for unused fields. */
-export function isZeroValue(value: Value | undefined): boolean {
-  return !value || (typeof value === 'object' && Object.values(value).every(isZeroValue))
-}
 
 /** @throws HistoryError also for a truncated file: operations come in any order, so the lost ones may matter anywhere */
 export function eachTimedRow(given: Source, times: Times, visit: (row: TimedRow) => void): void {

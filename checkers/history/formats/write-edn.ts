@@ -44,6 +44,7 @@ export function ednLine(event: HistoryEvent, index: number, pairs: boolean, valu
     ...(node === undefined ? [] : [`:node ${edn(node)}`]),
     ...(error === undefined ? [] : [`:error ${edn(error)}`]),
     ...(event.final ? [':final? true'] : []),
+    ...(event.seekToBeginning ? [':seek-to-beginning? true'] : []),
   ]
   return `{${fields.join(', ')}}\n`
 }

@@ -15,7 +15,8 @@ export function writeJsonLines(history: History): string {
  * produce equal text.
  * @throws HistoryError for a number that JSON cannot represent exactly
  */
-export function jsonLine({ process, type, f, key, value, time, node, error, final }: HistoryEvent): string {
+export function jsonLine(event: HistoryEvent): string {
+  const { process, type, f, key, value, time, node, error, final, seekToBeginning } = event
   return `${JSON.stringify({
     process,
     type,
@@ -26,6 +27,7 @@ export function jsonLine({ process, type, f, key, value, time, node, error, fina
     ...(node === undefined ? {} : { node }),
     ...(error === undefined ? {} : { error }),
     ...(final ? { final } : {}),
+    ...(seekToBeginning ? { seekToBeginning } : {}),
   })}\n`
 }
 

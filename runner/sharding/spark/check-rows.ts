@@ -61,13 +61,16 @@ export async function checkRows(
     },
   )
   if (isKey && flags.model !== undefined && isModelFile(flags.model)) expectPartitionByKey(judged, plan.used)
-  const outcome = limitToRowCoverage(judged, ordered, isKey ? defaults?.unmodelled : undefined, flags)
-  const { result, checker, model, operations } = outcome
+  const outcome = limitToRowCoverage(judged, ordered, isKey ? defaults : undefined, flags)
+  const { result, checker, model, operations, vacuous } = outcome
   const notes = (outcome.notes ?? []).filter((note) => !isNumberingNote(note))
   const summary: RowsResult = {
-    ...{ verdict: result.verdict, checker, model, operations },
-    ...('reason' in result ? { reason: result.reason } : {}),
-    ...('vacuous' in result ? { vacuous: result.vacuous } : {}),
+    // As in a whole history, an untested key matters only if no key was tested, which `keyTableOf` decides.
+    ...(isKey && vacuous !== undefined
+      ? { verdict: 'valid' }
+      : { verdict: result.verdict, ...('reason' in result ? { reason: result.reason } : {}) }),
+    ...{ checker, model, operations },
+    ...(vacuous === undefined ? {} : { vacuous }),
     ...(ordered.hasTies ? { hasTies: true } : {}),
     ...(notes.length === 0 ? {} : { notes }),
   }
@@ -143,7 +146,7 @@ function expectPartitionByKey({ recorded, judge }: JudgedFile, names: readonly s
 function limitToRowCoverage(
   { outcome, judge }: JudgedFile,
   { hasSplitClients }: OrderedRows,
-  unmodelled: string | undefined,
+  { ambiguousOutcome, unmodelled }: RowPlan['defaults'] = {},
   flags: HistoryFlags,
 ): FileOutcome {
   const { file, format, checker, model, operations, seconds, result } = outcome
@@ -151,6 +154,7 @@ function limitToRowCoverage(
     ...{ file, format, checker, model, operations, seconds },
     result: { verdict: 'unknown', reason },
   })
+  if (ambiguousOutcome !== undefined) return unknown(ambiguousOutcome)
   if (unmodelled !== undefined && !isModelFile(flags.model ?? '')) return unknown(unmodelled)
   const needsClients =
     judge?.specification.usesProcess || (result.verdict === 'valid' && !REAL_TIME_CHECKS.includes(checker))

@@ -1,6 +1,7 @@
 /** Combines the driver's records of `spark history` into a table of verdicts. Field names are a public interface. */
 import { isFieldNote } from '../../../checkers/history/formats/index.js'
 import { type Verdict, worst } from '../../../checkers/index.js'
+import { vacuousResult } from '../../../checkers/internal.js'
 import type { Value } from '../../../kernel/base/index.js'
 import type { FileOutcome } from '../../history/outcome.js'
 import { UsageError } from '../../platform/errors.js'
@@ -57,7 +58,9 @@ const verdictOf = ({ result }: KeyRecord): Verdict => result?.verdict ?? 'unknow
 export function keyTableOf(records: readonly DriverRecord[]): { table: KeyTable; explained: readonly ExplainedKey[] } {
   const ofType = (type: string) => records.filter((record) => record.type === type) as KeyRecord[]
   const plan = ofType('plan')[0] as unknown as RowPlan
-  const results = ofType('key').sort((a, b) => RANKS[verdictOf(a)] - RANKS[verdictOf(b)] || (a.key < b.key ? -1 : 1))
+  const results = requireEvidence(ofType('key')).sort(
+    (a, b) => RANKS[verdictOf(a)] - RANKS[verdictOf(b)] || (a.key < b.key ? -1 : 1),
+  )
   const { unsplit, clientRows, rows } = plan
   const covered = results.reduce((sum, each) => sum + each.rows, 0)
   if (covered !== clientRows || new Set(results.map(({ key }) => key)).size < results.length)
@@ -84,6 +87,12 @@ export function keyTableOf(records: readonly DriverRecord[]): { table: KeyTable;
       : [{ key, outcome: result.outcome, text: result.text }],
   )
   return { table, explained }
+}
+
+/** A history is vacuous if all of its keys are. */
+function requireEvidence(results: KeyRecord[]): KeyRecord[] {
+  if (results.some(({ result }) => result?.vacuous === undefined)) return results
+  return results.map((each) => ({ ...each, result: { ...each.result!, ...vacuousResult(each.result!.vacuous!) } }))
 }
 
 function keyVerdict(record: KeyRecord): KeyVerdict {

@@ -97,9 +97,10 @@ test('every key gets the verdict of history, in each layout, order and meaning o
       const { ties } = options
       expect(table.verdict, `seed ${seed}`).toBe(await verdictOf(reference, { ties }))
       expect(table.operations).toBe(operations.length)
-      for (const { key, verdict } of table.keys) {
+      for (const { key, verdict, vacuous } of table.keys) {
         const own = reference.filter((row) => row.key === key)
-        expect(verdict, `seed ${seed}, key ${key}`).toBe(await verdictOf(own, { ties }))
+        // On its own, a vacuous key is a vacuous history.
+        expect(vacuous ? 'unknown' : verdict, `seed ${seed}, key ${key}`).toBe(await verdictOf(own, { ties }))
         seen[verdict]++
       }
       verdicts.add(table.verdict)
@@ -207,6 +208,12 @@ test('columns may have the spellings of CSV', async () => {
   expect(notes).toEqual(
     expect.arrayContaining(['the column "result" is read as "value"', 'the column "host" is ignored']),
   )
+})
+
+test('a history is vacuous only if all of its keys are', async () => {
+  const blind = sequence([['write', '"y"', '1']], 100n)
+  expect(await tableOf(blind)).toMatchObject({ verdict: 'unknown', counts: { valid: 0, unknown: 1 } })
+  expect((await tableOf([...FINE, ...blind])).verdict).toBe('valid')
 })
 
 test('nemesis rows need no key, and appear in the explanation', async () => {
@@ -319,6 +326,7 @@ describe('bad rows', () => {
       sequence([
         ['write', '1', '1'],
         ['write', '2', '1'],
+        ['read', '2', '1'],
       ]),
     )
     expect(keyTableOf(records).table.verdict).toBe('valid')

@@ -1,0 +1,135 @@
+/**
+ * The rule that all formats share: a field that contradicts the outcome of its operation, such as `"success": false` on an
+ * `ok`, leaves the history undecided. Ignoring either of the two could hide a violation.
+ */
+import { type EventType, isRecord, showValue, type Value } from '../../../kernel/base/index.js'
+
+/** Names, in lower case and without separators, from which the outcome of a timed operation is read. */
+export const OUTCOME_NAMES = {
+  ok: ['ok', 'success', 'succeeded', 'successful', 'committed', 'acknowledged', 'acked'],
+  failed: ['failed', 'failure', 'aborted'],
+  exists: ['exists', 'found'],
+  error: ['error', 'err', 'errormessage', 'errormsg', 'errorcode', 'errno', 'exception'],
+  unknown: ['unknown', 'timeout', 'timedout'],
+  code: ['statuscode', 'httpstatus', 'responsecode'],
+} as const
+
+/** Names that are too vague to decide an outcome, but can contradict one. */
+const VAGUE_NAMES = {
+  ok: ['ack', 'applied', 'accepted'],
+  failed: ['fail', 'abort', 'rolledback', 'rollback', 'rejected', 'refused'],
+  error: ['errors', 'errmsg', 'errortype'],
+  unknown: ['indeterminate', 'cancelled', 'canceled'],
+  code: ['httpcode', 'exitcode', 'returncode'],
+  status: ['status', 'outcome'],
+  /** These may hold anything, so only a recognisable failure counts. */
+  report: ['result', 'response', 'reply', 'output', 'body', 'state', 'code', 'meta', 'metadata', 'details', 'extra'],
+} as const
+
+type Meaning = keyof typeof OUTCOME_NAMES | keyof typeof VAGUE_NAMES
+
+const MEANINGS: ReadonlyMap<string, Meaning> = new Map(
+  [...Object.entries(OUTCOME_NAMES), ...Object.entries(VAGUE_NAMES)].flatMap(([meaning, names]) =>
+    names.map((name): [string, Meaning] => [name, meaning as Meaning]),
+  ),
+)
+
+/** Ignores case and separators. */
+export const plainName = (name: string): string => name.toLowerCase().replace(/[\s_?-]/g, '')
+
+/** Also ignores the verb of a predicate, as in `isSuccess` or `has_error`. */
+const stemOf = (name: string): string => plainName(name).replace(/^(is|has|was)/, '')
+
+export const isOutcomeField = (name: string): boolean => MEANINGS.has(stemOf(name))
+
+const NO_ERROR = /^"(ok|success|false|no|no error|none|null|nil|<nil>|n\/a|na|nan|-|0|\s*)"$|^2\d\d$/i
+const SUCCESS =
+  /^:?(0|2\d\d( \w+)?|ok|true|succe(ss(ful)?|eded)|commit(ted)?|done|complete(d)?|ack(ed|nowledged)?|applied)$/i
+const FAILURE =
+  /^:?([45]\d\d \w.*|err(or)?\b.*|fail(ed|ure)?|abort(ed)?|roll(ed)?[ _-]?back|rejected|refused|time(d)?[ _-]?out|unknown|unavailable|cancell?ed)$/i
+const NOT_FOUND = /not[ _-]?(found|exist)|no[ _-]?(such|node)|missing|^404\b/i
+
+/** Whether a value is absent or a zero value, which Go writes for unused fields. */
+export function isZeroValue(value: Value | undefined): boolean {
+  return !value || (typeof value === 'object' && Object.values(value).every(isZeroValue))
+}
+
+export const isError = (value: Value | undefined): boolean => !isZeroValue(value) && !NO_ERROR.test(showValue(value!))
+
+export const isSuccess = (value: Value): boolean => typeof value !== 'object' && SUCCESS.test(String(value).trim())
+
+/** Databases and spreadsheets export booleans in all of these spellings. */
+export function parseBoolean(value: Value | undefined): boolean | undefined {
+  const text = typeof value === 'object' ? '' : String(value)
+  return /^(true|t|yes|y|1)$/i.test(text) ? true : /^(false|f|no|n|0)$/i.test(text) ? false : undefined
+}
+
+/** Whether a free-form result says that its operation failed. */
+export function reportsFailure(value: Value): boolean {
+  if (isRecord(value)) return Object.entries(value).some(([name, each]) => deniesSuccess(name, each))
+  return value === false || (typeof value === 'string' && FAILURE.test(value))
+}
+
+function deniesSuccess(name: string, value: Value): boolean {
+  if (value === null || value === '') return false
+  switch (MEANINGS.get(stemOf(name))) {
+    case 'ok':
+      return parseBoolean(value) === false || reportsFailure(value)
+    case 'failed':
+      return parseBoolean(value) !== false && isError(value)
+    case 'error':
+      return isError(value)
+    case 'unknown':
+      return parseBoolean(value) === true
+    case 'code':
+    case 'status':
+      return isRecord(value) ? reportsFailure(value) : !isSuccess(value)
+    case 'report':
+      return reportsFailure(value) || (stemOf(name) === 'code' && /^[45]\d\d$/.test(String(value)))
+    default:
+      return false
+  }
+}
+
+/** An acknowledgement may be that of a refusal, so only these names claim an effect. */
+const EFFECTS: readonly string[] = ['success', 'succeeded', 'successful', 'committed', 'applied', 'ok']
+
+function claimsSuccess(name: string, value: Value): boolean {
+  if (EFFECTS.includes(stemOf(name))) return parseBoolean(value) === true
+  return MEANINGS.get(stemOf(name)) === 'status' && typeof value === 'string' && /^\D/.test(value) && isSuccess(value)
+}
+
+type Field = readonly [name: string, value: Value]
+
+/** How an operation was read. */
+export interface ReadOutcome {
+  readonly f: string
+  readonly type: EventType
+  readonly result: Value | undefined
+  readonly line: number
+}
+
+/** Describes the first field that contradicts the completion, with the way to resolve it. */
+export function describeConflict(fields: Iterable<Field>, completion: ReadOutcome): string | undefined {
+  const { f, type, line } = completion
+  if (type === 'invoke') return undefined
+  const all = [...fields]
+  const conflict = type === 'ok' ? findDenial(all, completion) : all.find(([name, value]) => claimsSuccess(name, value))
+  if (conflict === undefined) return undefined
+  const field = `${showValue(conflict[1])} under ${showValue(conflict[0])}`
+  return `${f} (line ${line}) counts as ${type}, but has ${field}; mark it as ok, fail or info, and remove what contradicts that`
+}
+
+function findDenial(fields: readonly Field[], { f, result = null }: ReadOutcome): Field | undefined {
+  // A compare-and-set that did not swap, and a read that found nothing, are often reported as errors too.
+  if (f === 'cas' && result === false) return undefined
+  const meaningOf = ([name]: Field) => MEANINGS.get(stemOf(name))
+  const existence = fields.find((field) => meaningOf(field) === 'exists')
+  const isRead = f === 'read' || f === 'get'
+  if (isRead && parseBoolean(existence?.[1]) === false) return isZeroValue(result) ? undefined : existence
+  if (isRead && result === null && fields.some(([, value]) => NOT_FOUND.test(String(value)))) return undefined
+  // Porcupine's struct, which has `exists`, uses `ok` for compare-and-set only.
+  const isUnused = (field: Field) => existence !== undefined && f !== 'cas' && stemOf(field[0]) === 'ok'
+  const repeatsResult = (field: Field) => meaningOf(field) === 'report' && field[1] === result
+  return fields.find((field) => deniesSuccess(...field) && !isUnused(field) && !repeatsResult(field))
+}

@@ -1,0 +1,81 @@
+/** Finds reads that only an initial value can explain. */
+import { getOrInsert, initialOf, sameValue, type Value, valueKey } from '../../kernel/base/index.js'
+import { type Operation, pairOperations } from './operation.js'
+import type { RecordedHistory } from './recorded.js'
+import { accessTypeOf, isTransaction } from './steps.js'
+
+export interface InitialValues {
+  /** The result and the line of the first such read. */
+  readonly value: Value
+  readonly line: number
+  /** Whether the read began before any write of its key had returned. Otherwise its value was never written. */
+  readonly isBeforeWrites: boolean
+  /** Settings of `initial` to try: that value for every key, then each key's own. */
+  readonly candidates: readonly Value[]
+}
+
+interface KeyAccess {
+  readonly isRead: boolean
+  readonly key: Value
+  readonly value: Value
+}
+
+interface KeyWrites {
+  /** Position of the earliest acknowledgement. */
+  acknowledgedAt: number
+  /** By value: the position of its first invocation. A failed write counts, since reading it is an anomaly of its own. */
+  readonly invokedAt: Map<string, number>
+}
+
+const READS: readonly string[] = ['read', 'get', 'final-read']
+
+/** O(operations and steps). */
+export function findInitialValues({ history, lines, defaults }: RecordedHistory): InitialValues | undefined {
+  const operations = pairOperations(history)
+  const writesByKey = indexWrites(operations)
+  const byKey = new Map<string, Omit<InitialValues, 'candidates'>>()
+  for (const operation of operations)
+    for (const { isRead, key, value } of accessesOf(operation)) {
+      if (!isRead || byKey.has(nameOf(key)) || isEmpty(value)) continue
+      if (sameValue(value, initialOf(defaults.initial, key) ?? null)) continue
+      const writes = writesByKey.get(nameOf(key))
+      const writtenAt = writes?.invokedAt.get(valueKey(value)) ?? Infinity
+      const isBeforeWrites = operation.invoked < (writes?.acknowledgedAt ?? Infinity)
+      if (isBeforeWrites ? writtenAt > operation.completed! : writtenAt === Infinity)
+        byKey.set(nameOf(key), { value, line: lines[operation.completed!]!, isBeforeWrites })
+    }
+  const [first] = byKey.values()
+  if (first === undefined) return undefined
+  const perKey = Object.fromEntries([...byKey].map(([name, { value }]) => [name, value]))
+  return { ...first, candidates: byKey.has(nameOf(null)) ? [first.value] : [first.value, perKey] }
+}
+
+const nameOf = (key: Value): string => (typeof key === 'string' ? key : valueKey(key))
+const isEmpty = (value: Value): boolean => value === null || (Array.isArray(value) && value.length === 0)
+
+function indexWrites(operations: readonly Operation[]): ReadonlyMap<string, KeyWrites> {
+  const byKey = new Map<string, KeyWrites>()
+  for (const operation of operations)
+    for (const { isRead, key, value } of accessesOf(operation)) {
+      if (isRead) continue
+      const writes = getOrInsert(byKey, nameOf(key), () => ({ acknowledgedAt: Infinity, invokedAt: new Map() }))
+      if (operation.status === 'ok') writes.acknowledgedAt = Math.min(writes.acknowledgedAt, operation.completed!)
+      getOrInsert(writes.invokedAt, valueKey(value), () => operation.invoked)
+    }
+  return byKey
+}
+
+/** Any operation that is not a read is taken to write its argument. */
+function accessesOf({ f, key = null, input, output = null, status }: Operation): readonly KeyAccess[] {
+  const isOk = status === 'ok'
+  const steps = isOk ? output : input
+  if (isTransaction(steps) && steps.length > 0)
+    return steps
+      .map((step) => ({ isRead: accessTypeOf(step) === 'read', key: step[1], value: step[2] }))
+      .filter(({ isRead }) => isOk || !isRead)
+  if (READS.includes(f)) return isOk ? [{ isRead: true, key, value: output }] : []
+  if (f !== 'cas' || !Array.isArray(input)) return [{ isRead: false, key, value: input }]
+  if (output === false) return []
+  const write = { isRead: false, key, value: input[1] ?? null }
+  return isOk ? [{ isRead: true, key, value: input[0] ?? null }, write] : [write]
+}
