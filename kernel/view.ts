@@ -3,6 +3,18 @@ import type { HistoryEvent } from './base/event.js'
 import { PairTable } from './base/integers/index.js'
 import { ModelError } from './errors.js'
 import type { NodeId } from './event.js'
+import { guardState } from './guards/scope.js'
+import {
+  CONFIG,
+  HISTORY,
+  IDS,
+  IN_FLIGHT,
+  NODES,
+  OBSERVERS as OBSERVER_TABLE,
+  roleShape,
+  watch,
+  watchArray,
+} from './guards/slips/shapes.js'
 import { trapUnknownReads } from './guards/unknown-fields.js'
 import { implementationOf } from './implementation.js'
 import type { Protocol } from './protocol.js'
@@ -66,7 +78,8 @@ export function viewOf(system: System, state: State, onRead: (slot: number) => v
 /** Returns a reusable view that shows whichever state its cursor holds. */
 function viewAt(system: System, cursor: Cursor): AnyView {
   const { cluster, locals, at } = system
-  const nodes = {}
+  const { runtime, machine } = cluster.protocol.definition
+  const nodes = trapUnknownReads({}, NODES)
   const ids: Record<string, NodeId[]> = {}
   for (const { role, id } of cluster.nodes) ids[role] = [...(ids[role] ?? []), id]
   const positions = new Map(cluster.nodes.map(({ id }, index) => [id, index]))
@@ -76,26 +89,35 @@ function viewAt(system: System, cursor: Cursor): AnyView {
     cursor.onRead(index)
     return index
   }
+  const stateAt = (index: number): unknown => {
+    const state = locals.stateOf(cursor.state[index]!)
+    if (runtime !== undefined && cluster.nodes[index]!.definition.runtime?.isServer)
+      guardState.scope?.slips?.watchServerData((state as { readonly data: unknown }).data)
+    return state
+  }
   for (const role of Object.keys(cluster.protocol.definition.roles)) {
     ids[role] ??= []
     const own = [...cluster.nodes.keys()].filter((index) => cluster.nodes[index]!.role === role)
-    defineLazy(nodes, role, () =>
-      own.map((index) => {
-        cursor.onRead(index)
-        return locals.stateOf(cursor.state[index]!)
-      }),
-    )
+    const shape = roleShape(role)
+    defineLazy(nodes, role, () => {
+      for (const index of own) cursor.onRead(index)
+      return watchArray(own.map(stateAt), shape)
+    })
   }
-  const observers = trapUnknownReads({})
+  const observers = trapUnknownReads({}, OBSERVER_TABLE)
   for (const [i, name] of system.observers.names.entries())
     defineLazy(observers, name, () => {
       cursor.onRead(OBSERVERS - i)
       return system.observers.valueOf(cursor.state[at.observers]!, i)
     })
-  const view = trapUnknownReads({ nodes, ids, config: cluster.config, observers })
+  const view = trapUnknownReads({ nodes })
+  defineLazy(view, 'ids', () => watch(ids, IDS))
+  // The adapter of a machine finds the running machine by the identity of its configuration.
+  defineLazy(view, 'config', () => (machine === undefined ? watch(cluster.config, CONFIG) : cluster.config))
+  Object.assign(view, { observers })
   defineLazy(view, 'history', () => {
     cursor.onRead(at.history)
-    return system.histories.eventsOf(cursor.state[at.history]!)
+    return watchArray(system.histories.eventsOf(cursor.state[at.history]!), HISTORY)
   })
   defineLazy(view, 'time', () => {
     if (at.time < 0) return 0
@@ -104,12 +126,15 @@ function viewAt(system: System, cursor: Cursor): AnyView {
   })
   defineLazy(view, 'inFlight', () => {
     cursor.onRead(NETWORK)
-    return envelopesOf(system, cursor.state)
+    return watchArray(envelopesOf(system, cursor.state), IN_FLIGHT)
   })
   const isUp = (id: NodeId): boolean => system.isUp(cursor.state, positionOf(id))
-  const stateOf = (id: NodeId): unknown => locals.stateOf(cursor.state[positionOf(id)]!)
-  const { runtime } = cluster.protocol.definition
-  if (runtime !== undefined) Object.defineProperty(view, VIEW_CONTEXT, { value: cluster.nodes[0]!.context })
+  const stateOf = (id: NodeId): unknown => stateAt(positionOf(id))
+  if (runtime !== undefined) {
+    Object.defineProperty(view, VIEW_CONTEXT, { value: cluster.nodes[0]!.context })
+    for (const index of cluster.nodes.keys())
+      cluster.guards.slips.noteBuiltInState(locals.stateOf(system.initial[index]!))
+  }
   const whole = Object.assign(view, { isUp, stateOf }) as unknown as AnyView
   return implementationOf(cluster.protocol.definition)?.guardView(whole, system) ?? whole
 }

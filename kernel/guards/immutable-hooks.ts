@@ -1,5 +1,6 @@
-/** Hooks into Immutable, which silently ignores unknown Record fields. They rely on its `RecordInternals`. */
-import { isImmutable } from 'immutable'
+/** Hooks into Immutable, which silently ignores unknown Record fields. They rely on its `RecordInternals`, which are tested first. */
+import { isImmutable, type RecordOf } from 'immutable'
+import { ModelError } from '../errors.js'
 import { makeWarning } from './diagnostics.js'
 import { type Callee, captureStack, findUserCaller } from './location.js'
 import { guardState, inspectUnguarded } from './scope.js'
@@ -26,21 +27,69 @@ const MARKERS = ['ITERABLE', 'KEYED', 'INDEXED', 'ORDERED', 'SEQ', 'LIST', 'MAP'
 const INTERNALS = ['size', '_values', '__ownerID', '__hash', ...MARKERS.map((name) => `@@__IMMUTABLE_${name}__@@`)]
 
 function findOwner(value: object, name: string): object {
+  if (!(name in value)) throw unsupportedImmutable(`it has no ${name}`)
   return Object.hasOwn(value, name) ? value : findOwner(Object.getPrototypeOf(value), name)
 }
 
-/** Hooks the copy of Immutable that made `record`; a model may bring its own. Idempotent. */
+export const unsupportedImmutable = (reason: string): ModelError =>
+  new ModelError(
+    'immutable',
+    `Faultline cannot guard the installed version against mistakes: ${reason}. Run: npm install --save-exact immutable@5.2.1`,
+  )
+
+/** One Record of each hooked copy of Immutable. */
+const copies = new Map<object, object>()
+
+/** Returns a Record of each copy of Immutable that is loaded. A copy that only a property uses appears in no state. */
+export function findImmutableCopies(): Iterable<object> {
+  const modules = globalThis.process?.getBuiltinModule?.('node:module').createRequire(process.execPath).cache ?? {}
+  for (const file in modules) {
+    if (!/[\\/]immutable(\.min)?\.c?js$/.test(file)) continue
+    const { Record, isRecord } = modules[file]?.exports ?? {}
+    // Version 3 has no `isRecord`. Its values are refused in states.
+    if (typeof isRecord === 'function') hookImmutable(Record({})())
+  }
+  return copies.values()
+}
+
+/** Creates a Record of a new class, with the copy of Immutable that has this Record prototype. */
+function createProbe(prototype: object): RecordInternals & RecordOf<{ probe: number }> {
+  const { constructor: createClass } = prototype as { constructor: Callee }
+  return Reflect.apply(createClass, undefined, [{ probe: 1 }])()
+}
+
+/** Throws `ModelError` if a guard would have no effect. Returns whether fields can be read from `_values` directly. */
+function checkInternals(prototype: object): boolean {
+  const probe = createProbe(prototype)
+  const classPrototype: object = Object.getPrototypeOf(probe)
+  const missing = ['_keys', '_indices'].find((name) => !Object.hasOwn(classPrototype, name))
+  if (missing !== undefined) throw unsupportedImmutable(`its Records have no ${missing}`)
+  if (probe.asMutable().__ownerID === undefined) throw unsupportedImmutable('its Records have no __ownerID')
+  if (Object.create(probe, { get: { value: () => 2 } }).probe !== 2)
+    throw unsupportedImmutable('the fields of its Records are not read through get()')
+  const { _values, _defaultValues } = probe.set('probe', 2) as Partial<RecordInternals>
+  return _values?.get?.(0) === 2 && _defaultValues?.probe === 1
+}
+
+/**
+ * Hooks the copy of Immutable that made `record`; a model may bring its own. Idempotent. Throws `ModelError` for a version
+ * that cannot be hooked.
+ */
 export function hookImmutable(record: object): void {
   const prototype = findOwner(record, '@@__IMMUTABLE_RECORD__@@') as RecordInternals
-  if (guardState.hooked.has(prototype)) return
+  const isHooked = guardState.hooked.has(prototype)
+  const hasValueList = !isHooked && checkInternals(prototype)
+  copies.set(prototype, record)
+  if (isHooked) return
   guardState.hooked.add(prototype)
   hookMethods(prototype)
   Object.defineProperty(prototype, FIELDS, { value: undefined })
-  watchAssignment(prototype, '_keys', (classPrototype, keys) =>
-    Object.defineProperty(classPrototype, FIELDS, {
-      value: new Map((keys as string[]).map((key, index) => [key, index])),
-    }),
-  )
+  if (hasValueList)
+    watchAssignment(prototype, '_keys', (classPrototype, keys) =>
+      Object.defineProperty(classPrototype, FIELDS, {
+        value: new Map((keys as string[]).map((key, index) => [key, index])),
+      }),
+    )
   const report = ({ _keys }: RecordInternals, name: string, hook: Callee): void =>
     reportUnknownRead(name, _keys ?? [], hook, 1)
   Object.setPrototypeOf(prototype, createTrapPrototype(report, INTERNALS))
@@ -52,7 +101,7 @@ export function hookImmutable(record: object): void {
   watchAssignment(prototype, 'constructor', (classPrototype) => {
     if (guardState.scope !== undefined) guardState.localClasses.add(classPrototype)
   })
-  const list = (record as RecordInternals)._values
+  const list = (record as RecordOf<object>).toSeq().toList()
   forbidProperty(
     findOwner(list, '@@__IMMUTABLE_ITERABLE__@@'),
     'length',

@@ -16,7 +16,7 @@ export interface StackHolder {
 export type Callee = (...args: never[]) => unknown
 
 const FRAME = /^\s+at (?:async )?(?:.*? \()??((?:file:\/\/|node:|\/|[A-Za-z]:[\\/]).*?):(\d+):(\d+)\)?$/
-const IMMUTABLE = /\/immutable(\.\w+)?\.js$/
+const IMMUTABLE = /\/node_modules\/immutable\/|\/immutable(\.\w+)?\.js$/
 const LIBRARY_FOLDER = /^(dist[^/]*|api|checkers|explore|kernel|models|programs|properties|runner|systems|traces)\//
 
 export function captureStack(callee: Callee, limit = 24): StackHolder {
@@ -45,15 +45,18 @@ function toPath(address: string): string {
 /** Faultline's own folder, or null in a bundle, where its code cannot be distinguished from the user's. */
 let packageRoot: string | null | undefined
 
-function isUserCode({ file }: SourceLocation): boolean {
+export function packageFolder(): string | null {
   if (packageRoot === undefined) {
     const own = parseFrames(captureStack(captureStack, 1))[0]?.file ?? ''
     packageRoot = (/^(.*\/)kernel\/guards\/\w+\.ts$/.exec(own) ?? /^(.*\/)dist\/.*\.js$/.exec(own))?.[1] ?? null
   }
-  if (packageRoot === null || file.startsWith('node:') || file.includes('/node_modules/')) return false
-  return (
-    !file.startsWith(packageRoot) || file.endsWith('.test.ts') || !LIBRARY_FOLDER.test(file.slice(packageRoot.length))
-  )
+  return packageRoot
+}
+
+function isUserCode({ file }: SourceLocation): boolean {
+  const root = packageFolder()
+  if (root === null || file.startsWith('node:') || file.includes('/node_modules/')) return false
+  return !file.startsWith(root) || file.endsWith('.test.ts') || !LIBRARY_FOLDER.test(file.slice(root.length))
 }
 
 export const findUserFrame = (holder: StackHolder): SourceLocation | undefined => parseFrames(holder).find(isUserCode)
@@ -62,6 +65,60 @@ export const findUserFrame = (holder: StackHolder): SourceLocation | undefined =
 export function findUserCaller(holder: StackHolder): SourceLocation | undefined {
   const caller = parseFrames(holder).find(({ file }) => !IMMUTABLE.test(file))
   return caller !== undefined && isUserCode(caller) ? caller : undefined
+}
+
+/** Enough to pass through any operation of Immutable. */
+const CALLER_FRAMES_MAX = 32
+
+/** Functions of the guards that stand between the user's code and a hook. Their names start with `guarded`. */
+const isWrapper = (site: NodeJS.CallSite): boolean =>
+  /^guarded[A-Z]/.test(site.getFunctionName() ?? '') &&
+  !isUserCode({ file: toPath(site.getFileName()!), line: 0, column: 0 })
+
+/**
+ * Locates the user's code that reached a hook. Applying source maps to a stack trace is slow, so it is done once per call
+ * site, and equal sites give the same object.
+ */
+export class CallSites {
+  readonly #locations = new Map<string, SourceLocation | undefined>()
+
+  /** Returns the caller of `hook`, directly or through Immutable, provided that it is in the user's code. */
+  findCaller(hook: Callee): SourceLocation | undefined {
+    return this.#find(hook, CALLER_FRAMES_MAX, (site, file) => !IMMUTABLE.test(file) && !isWrapper(site))
+  }
+
+  /** Returns the code that read a property, provided that it is the user's. Immutable probes properties too. */
+  findReader(hook: Callee): SourceLocation | undefined {
+    return this.#find(hook, 4, (site) => !isWrapper(site))
+  }
+
+  #find(hook: Callee, frames: number, isCaller: (site: NodeJS.CallSite, file: string) => boolean) {
+    const sites = captureCallSites(hook, frames)
+    const index = sites.findIndex(
+      (site) => Boolean(site.getFileName()) && isCaller(site, site.getFileName()!.replaceAll('\\', '/')),
+    )
+    const site = sites[index]
+    if (site === undefined) return undefined
+    const key = `${site.getFileName()}:${site.getLineNumber()}:${site.getColumnNumber()}`
+    if (!this.#locations.has(key)) {
+      const stack = String(captureStack(hook, index + 1).stack)
+        .split('\n')
+        .at(-1)
+      this.#locations.set(key, parseFrames({ stack }).find(isUserCode))
+    }
+    return this.#locations.get(key)
+  }
+}
+
+function captureCallSites(callee: Callee, limit: number): readonly NodeJS.CallSite[] {
+  const { prepareStackTrace } = Error
+  Error.prepareStackTrace = (_, sites) => sites
+  try {
+    const sites: unknown = captureStack(callee, limit).stack
+    return Array.isArray(sites) ? sites : []
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace
+  }
 }
 
 /** Shortens a path below the working directory. */

@@ -1,16 +1,49 @@
 /** The guard scopes and diagnostics of one model in one configuration. */
+import { isShipped } from '../provenance.js'
+import { declarationOf } from './declaration.js'
 import { Diagnostics } from './diagnostics.js'
 import { ResultTracker } from './dropped-results.js'
+import { packageFolder } from './location.js'
 import { installGuards } from './run-guarded.js'
 import { GuardScope } from './scope.js'
+import { SlipDetector } from './slips/slip-detector.js'
+import { readCode } from './source.js'
+
+/** The parts of a protocol or a machine that the guards read. */
+interface GuardedModel {
+  readonly name: string
+  readonly definition: {
+    readonly configs: Readonly<Record<string, object>>
+    readonly fields?: object
+    readonly roles?: Readonly<Record<string, object>>
+    readonly runtime?: object
+    readonly machine?: GuardedModel
+  }
+}
 
 export class ModelGuards {
   readonly diagnostics = new Diagnostics()
   readonly #scopes = new Map<string, GuardScope>()
   readonly #trackers = new Map<string, ResultTracker>()
 
-  constructor(readonly model: string) {
+  readonly slips: SlipDetector
+  readonly #isShipped: boolean
+
+  constructor(
+    readonly model: string,
+    source: GuardedModel = { name: model, definition: { configs: {} } },
+    config: object = {},
+  ) {
     installGuards()
+    const { configs, fields = {}, runtime, machine = source } = source.definition
+    this.#isShipped = isShipped(source)
+    this.slips = new SlipDetector({
+      config,
+      configs: Object.values(configs),
+      fields: Object.keys(fields),
+      files: () => sourceFilesOf(machine),
+      hasForeignData: runtime !== undefined,
+    })
   }
 
   scopeOf(location: string): GuardScope {
@@ -18,13 +51,18 @@ export class ModelGuards {
     if (scope === undefined) {
       const isProperty = location.startsWith(`${this.model}: property '`)
       scope = new GuardScope(location, this.diagnostics, isProperty ? new Map() : undefined)
+      const isObserver = location.startsWith(`${this.model}: observers.`) && location.endsWith('.observe')
+      if (isProperty || (isObserver && !this.#isShipped)) scope.slips = this.slips
       this.#scopes.set(location, scope)
     }
     return scope
   }
 
-  propertyScope(name: string): GuardScope {
-    return this.scopeOf(`${this.model}: property '${name}'`)
+  /** Only the user's code is ever refused for a slip, so a shipped property is spared the cost of looking for one. */
+  propertyScope(name: string, isShippedProperty = false): GuardScope {
+    const scope = this.scopeOf(`${this.model}: property '${name}'`)
+    if (isShippedProperty) scope.slips = undefined
+    return scope
   }
 
   trackerOf(location: string): ResultTracker {
@@ -35,4 +73,12 @@ export class ModelGuards {
     }
     return tracker
   }
+}
+
+/** The package includes the source of the shipped models. For any other model without a file, an unreadable one is listed. */
+function sourceFilesOf(model: GuardedModel): string[] {
+  const fileOf = (part: object): string[] => [declarationOf(part)?.location?.file ?? []].flat()
+  const shipped = `${packageFolder()}models/${model.name}/index.ts`
+  const isOwn = fileOf(model).length > 0 && readCode(shipped) === ''
+  return [...[model, ...Object.values(model.definition.roles ?? {})].flatMap(fileOf), ...(isOwn ? [] : [shipped])]
 }

@@ -44,7 +44,7 @@ export function runGuarded(scope: GuardScope, call: Callee, args: readonly unkno
   scope.failure = undefined
   guardState.scope = scope
   try {
-    const result: unknown = Reflect.apply(call, undefined, args)
+    const result: unknown = scope.slips ? scope.slips.run(call, args) : Reflect.apply(call, undefined, args)
     if (scope.failure !== undefined) throw scope.failure
     return result
   } catch (error) {

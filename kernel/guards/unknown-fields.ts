@@ -3,6 +3,8 @@ import { findTypo, suggestName } from '../base/nearest.js'
 import { makeWarning } from './diagnostics.js'
 import { type Callee, captureStack, findUserCaller } from './location.js'
 import { guardState, inspectUnguarded } from './scope.js'
+import { describeAccess } from './slips/member-access.js'
+import { NODES, type Shape, VIEW } from './slips/shapes.js'
 import { findKeyInCall, findKeyInFile, readCode, splitCode } from './source.js'
 
 /** Matches an access whose absence the code handles. */
@@ -18,9 +20,14 @@ const describeMissing = (field: string, known: readonly string[]): string =>
  */
 export function reportUnknownRead(field: string, known: readonly string[], hook: Callee, frames?: number): void {
   inspectUnguarded((scope) => {
-    if (!scope.diagnostics.shouldInspect(`${scope.place} reads ${field}`)) return
-    const location = findUserCaller(captureStack(hook, frames))
+    const { slips, diagnostics, place } = scope
+    if (slips === undefined && !diagnostics.shouldInspect(`${place} reads ${field}`)) return
+    const location = slips
+      ? slips.sites[frames === 1 ? 'findReader' : 'findCaller'](hook)
+      : findUserCaller(captureStack(hook, frames))
     if (location === undefined) return
+    const read = `${field} of ${known} at ${Object.values(location)}`
+    if (scope.acceptedReads.has(read)) return
     const [code, [, access]] = [readCode(location.file), splitCode(location)]
     if (/^(hasIn|merge\w*)\(/.test(access)) return
     const problem = `uses ${describeMissing(field, known)}`
@@ -33,8 +40,12 @@ export function reportUnknownRead(field: string, known: readonly string[], hook:
     const importsModel = IMPORTS_MODEL.test(code)
     const mayBeProbe = isTypo ? hasFallback && importsModel : hasFallback || importsModel
     if (!isDeclared && !mayBeProbe) scope.refuse(`it ${problem}`, location)
-    if (!isDeclared || !hasFallback)
-      scope.diagnostics.warn(makeWarning('unknown-field', `${scope.place} ${problem}`, location))
+    if (slips && !hasFallback && slips.isForeignToRecords(field, location)) {
+      const { isLiteral, isProbe, hasFallback: isHandled } = describeAccess(location, field)
+      if (isLiteral && !isProbe && !isHandled) scope.refuse(`it ${problem}`, location)
+    }
+    if (!isDeclared || !hasFallback) diagnostics.warn(makeWarning('unknown-field', `${place} ${problem}`, location))
+    scope.acceptedReads.add(read)
   })
 }
 
@@ -60,8 +71,9 @@ export function reportUnknownWrite(field: string, known: readonly string[], hook
 /** Refuses the use of a collection as an array or a plain object, unless the code has a fallback. */
 export function reportCollectionMisuse(problem: string, hook: Callee): void {
   inspectUnguarded((scope) => {
-    if (!scope.diagnostics.shouldInspect(`${scope.place} ${problem}`)) return
-    const location = findUserCaller(captureStack(hook, 1))
+    const { slips, diagnostics, place } = scope
+    if (slips === undefined && !diagnostics.shouldInspect(`${place} ${problem}`)) return
+    const location = slips ? slips.sites.findReader(hook) : findUserCaller(captureStack(hook, 1))
     if (location !== undefined && !/^length\s*(\?\?|\|\|)[^\n]*\.size\b/.test(splitCode(location)[1]))
       scope.refuse(problem, location)
   })
@@ -86,9 +98,15 @@ export function createTrapPrototype(
   return prototype
 }
 
-const UNKNOWN_MEMBERS = createTrapPrototype((owner: object, name, hook) =>
-  reportUnknownRead(name, Object.getOwnPropertyNames(owner), hook, 1),
-)
+const traps = new Map<Shape, object>()
 
 /** Reports reads of missing members of an object that the kernel passes to user code. */
-export const trapUnknownReads = <T extends object>(target: T): T => Object.setPrototypeOf(target, UNKNOWN_MEMBERS)
+export function trapUnknownReads<T extends object>(target: T, shape = VIEW): T {
+  const report = (owner: object, name: string, hook: Callee): void => {
+    guardState.scope?.slips?.onMissing(owner, name, shape, hook)
+    // A property that several protocols share may ask whether a role exists.
+    if (shape !== NODES) reportUnknownRead(name, Object.getOwnPropertyNames(owner), hook, 1)
+  }
+  if (!traps.has(shape)) traps.set(shape, createTrapPrototype(report))
+  return Object.setPrototypeOf(target, traps.get(shape)!)
+}

@@ -1,0 +1,81 @@
+/**
+ * Refuses an array or a plain object as a key that fails to match an equal one. The guard is as exact as it can be without
+ * knowing the author's intent: the mismatch must change the function's result, and the function must not also find an
+ * object by its identity.
+ */
+import { is } from 'immutable'
+import type { Callee, CallSites, SourceLocation } from '../location.js'
+import { guardState, inspectUnguarded } from '../scope.js'
+import { splitCode } from '../source.js'
+import { findEqualKey } from './equal-keys.js'
+
+export type Outcome = { readonly value: unknown } | { readonly error: unknown }
+
+export interface Keyed {
+  readonly size: number
+  keys(): Iterable<unknown>
+}
+
+/** In a larger collection, locating the caller is cheaper than comparing the keys. Those of the kernel are often large. */
+const SCAN_FIRST_MAX = 16
+/** Immutable looks up its own keys in many other operations, which says nothing about the user's intent. */
+const LOOKUP = /^(has|get|delete|remove|includes|contains|indexOf|lastIndexOf)\(/
+
+export class IdentityKeyGuard {
+  /** `detect` finds a mismatch, `by-content` lets equal keys match, and `trace-hits` looks for a use of identity. */
+  #mode: 'off' | 'detect' | 'by-content' | 'trace-hits' = 'off'
+  /** The first mismatch of the current call, preferring that of an array: a tuple has no identity worth keeping. */
+  #mismatch: { readonly isArray: boolean; readonly location: SourceLocation } | undefined
+  readonly #hits = new Set<SourceLocation>()
+
+  constructor(private readonly sites: CallSites) {}
+
+  get isTracingHits(): boolean {
+    return this.#mode === 'trace-hits'
+  }
+
+  /** Returns the outcome of `attempt`, which is repeated if it has a mismatch. */
+  check(attempt: () => Outcome): Outcome {
+    const attemptIn = (mode: 'detect' | 'by-content' | 'trace-hits'): Outcome => {
+      this.#mode = mode
+      try {
+        return attempt()
+      } finally {
+        this.#mode = 'off'
+      }
+    }
+    const outcome = attemptIn('detect')
+    const mismatch = this.#mismatch
+    if (mismatch === undefined) return outcome
+    this.#mismatch = undefined
+    const other = attemptIn('by-content')
+    if ('error' in other || ('value' in outcome && is(outcome.value, other.value))) return outcome
+    this.#hits.clear()
+    if (!mismatch.isArray) attemptIn('trace-hits')
+    if ([...this.#hits].some((location) => LOOKUP.test(splitCode(location)[1]))) return outcome
+    const [kind, fix] = mismatch.isArray ? ['an array', 'List([…])'] : ['a plain object', 'a Record']
+    return guardState.scope!.refuse(
+      `it uses ${kind} as a key or member, so an equal one does not match: they are compared by identity; use JSON.stringify(…), or ${fix} in an Immutable collection`,
+      mismatch.location,
+    )
+  }
+
+  /** Returns the key to use in place of a plain array or object, given a collection or the list of its keys. */
+  resolve(key: object, collection: Keyed | readonly unknown[], hook: Callee): unknown {
+    if (this.#mode === 'off' || this.#mismatch?.isArray) return key
+    let resolved: unknown = key
+    inspectUnguarded(() => {
+      const size = Array.isArray(collection) ? collection.length : (collection as Keyed).size
+      if (size > SCAN_FIRST_MAX && this.sites.findCaller(hook) === undefined) return
+      const keys: readonly unknown[] = Array.isArray(collection) ? collection : [...collection.keys()]
+      const equal = findEqualKey(keys, key) ?? key
+      const location = (this.isTracingHits ? keys.includes(key) : equal !== key) && this.sites.findCaller(hook)
+      if (!location) return
+      if (this.isTracingHits) this.#hits.add(location)
+      else if (this.#mode === 'by-content') resolved = equal
+      else if (Array.isArray(key) || this.#mismatch === undefined)
+        this.#mismatch = { isArray: Array.isArray(key), location }
+    })
+    return resolved
+  }
+}

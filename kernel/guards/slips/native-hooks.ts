@@ -1,0 +1,86 @@
+/** Stand-ins for methods of arrays, Sets and Maps. They are in place only while a watched function runs. */
+import type { Callee } from '../location.js'
+import { guardState } from '../scope.js'
+import type { Keyed } from './identity-keys.js'
+import { PREDICATE_METHODS } from './missing-return.js'
+import { isPlain } from './watched-values.js'
+
+type Method = (this: never, ...args: never[]) => unknown
+type Owner = Record<string, Method>
+
+/** Wraps a method of an array or an Immutable collection whose first argument is a predicate. */
+export const guardPredicateMethod = (original: Method, name: string): Method =>
+  function guardedPredicateMethod(this: unknown, test: unknown, ...rest: unknown[]) {
+    const slips = guardState.scope?.slips
+    const checked =
+      slips && typeof test === 'function' ? slips.predicates.check(test as Callee, name, guardedPredicateMethod) : test
+    return Reflect.apply(original, this, [checked, ...rest])
+  }
+
+/** Wraps a method of an array or an Immutable collection that searches its values. */
+export const guardSearchMethod = (original: Method): Method =>
+  function guardedSearch(this: { values?(): Iterable<unknown> }, value: unknown, ...rest: unknown[]) {
+    const keys = guardState.scope?.slips?.keys
+    const isChecked = keys !== undefined && isPlain(value) && this.values !== undefined
+    const resolved = isChecked ? keys.resolve(value, [...this.values!()], guardedSearch) : value
+    return Reflect.apply(original, this, [resolved, ...rest])
+  }
+
+/** Wraps a method of a native or Immutable Set or Map whose first argument is a key. `has` must bypass the hooks. */
+export const guardKeyMethod = (original: Method, has: (this: never, key: unknown) => boolean): Method =>
+  function guardedKeyMethod(this: Keyed, key: unknown, value: unknown) {
+    const keys = typeof key === 'object' ? guardState.scope?.slips?.keys : undefined
+    const isChecked = keys !== undefined && isPlain(key) && (keys.isTracingHits || !has.call(this as never, key))
+    const resolved = isChecked ? keys.resolve(key, this, guardedKeyMethod) : key
+    return (original as (key: unknown, value: unknown) => unknown).call(this, resolved, value)
+  }
+
+/** `Map.groupBy` fills its result without calling `set`. */
+const guardGroupBy = (original: Method): Method =>
+  function guardedGroupBy(this: unknown, items: unknown, keyOf: (...args: unknown[]) => unknown) {
+    const keys: unknown[] = []
+    const guardedKeyOf = (...args: unknown[]): unknown => {
+      const key = keyOf(...args)
+      const slips = guardState.scope?.slips
+      if (slips === undefined || !isPlain(key)) return key
+      const resolved = slips.keys.resolve(key, keys, guardedGroupBy)
+      keys.push(resolved)
+      return resolved
+    }
+    return Reflect.apply(original, this, [items, guardedKeyOf])
+  }
+
+interface StandIn {
+  readonly owner: Owner
+  readonly name: string
+  readonly original: Method
+  readonly guarded: Method
+}
+
+function createStandIns(): StandIn[] {
+  const hook = (owner: object, names: readonly string[], guard: (original: Method, name: string) => Method) =>
+    names.flatMap((name) => {
+      const original = (owner as Owner)[name]
+      return original === undefined ? [] : [{ owner: owner as Owner, name, original, guarded: guard(original, name) }]
+    })
+  return [
+    ...hook(Array.prototype, PREDICATE_METHODS, guardPredicateMethod),
+    ...hook(Array.prototype, ['includes', 'indexOf', 'lastIndexOf'], guardSearchMethod),
+    ...hook(Set.prototype, ['add', 'has', 'delete'], (method) => guardKeyMethod(method, Set.prototype.has)),
+    ...hook(Map.prototype, ['get', 'set', 'has', 'delete'], (method) => guardKeyMethod(method, Map.prototype.has)),
+    ...hook(Map, ['groupBy'], guardGroupBy),
+  ]
+}
+
+let standIns: readonly StandIn[] | undefined
+let depth = 0
+
+export function withNativeHooks<T>(call: () => T): T {
+  standIns ??= createStandIns()
+  if (depth++ === 0) for (const { owner, name, guarded } of standIns) owner[name] = guarded
+  try {
+    return call()
+  } finally {
+    if (--depth === 0) for (const { owner, name, original } of standIns) owner[name] = original
+  }
+}

@@ -1,0 +1,171 @@
+/**
+ * Refuses slips that would make a property or an observer pass whatever the state: a missing member, a predicate without a
+ * return, and keys that are compared by identity. Each decision depends only on the state and the source, never on earlier
+ * calls, so it is the same on every worker.
+ */
+import { isList, isMap, isRecord } from 'immutable'
+import { findImmutableCopies, recordKeys } from '../immutable-hooks.js'
+import { type Callee, CallSites, type SourceLocation } from '../location.js'
+import { guardState, inspectUnguarded } from '../scope.js'
+import { hookCollections } from './collection-hooks.js'
+import { IdentityKeyGuard, type Outcome } from './identity-keys.js'
+import { describeAccess } from './member-access.js'
+import { MissingReturnGuard } from './missing-return.js'
+import { withNativeHooks } from './native-hooks.js'
+import { CONFIG, HASH, OBSERVATION, ROW, type Shape, WATCH_RESULTS } from './shapes.js'
+import { SourceIndex } from './source-index.js'
+import { findMemberSlip } from './unknown-members.js'
+import { isPlain, WatchedValues, watchShallow } from './watched-values.js'
+
+export interface WatchedModel {
+  readonly config: object
+  /** All named configurations, and the declarations of their fields. */
+  readonly configs: readonly object[]
+  readonly fields: readonly string[]
+  /** Returns the files that declare the model. */
+  files(): readonly string[]
+  /** Whether real programs supply some of its values. */
+  readonly hasForeignData: boolean
+}
+
+/** Names that the language or Immutable looks for on any object. */
+const ROUTINE_NAME = /^(@@|__|(toJSON|hashCode|equals|then)$)/
+const INDEX = /^(-?\d|NaN$|undefined$)/
+
+export class SlipDetector {
+  readonly sites = new CallSites()
+  readonly keys = new IdentityKeyGuard(this.sites)
+  readonly predicates = new MissingReturnGuard(this.sites)
+  /** Fields of node states whose classes are not in the model's source. */
+  readonly #builtInFields = new Set<string>()
+  readonly #values = new WatchedValues()
+  readonly #sources = new Map<string, SourceIndex>()
+  readonly #serverMaps = new WeakMap<object, Shape>()
+  /** Reads that are known to be deliberate, by location and name. */
+  readonly #accepted = new Map<SourceLocation, Set<string>>()
+  #isPrepared = false
+  /** False while a call is repeated with the original values. */
+  #isWatching = true
+  #hasReadCopy = false
+
+  constructor(private readonly model: WatchedModel) {}
+
+  /** Calls a function of the current scope. It may be called again, to see whether a guard changes its result. */
+  run(call: Callee, args: readonly unknown[]): unknown {
+    if (!this.#isPrepared) inspectUnguarded(() => this.#prepare())
+    this.#hasReadCopy = false
+    let outcome = this.keys.check(() => this.#attempt(true, call, args))
+    // A proxy is not identical to a constant of the model, and `structuredClone` rejects it. Text may describe an exception.
+    if (this.#hasReadCopy || 'error' in outcome || typeof outcome.value === 'string')
+      outcome = this.#attempt(false, call, args)
+    if ('error' in outcome) throw outcome.error
+    return outcome.value
+  }
+
+  #prepare(): void {
+    for (const record of findImmutableCopies()) hookCollections(record)
+    // Parts of the configuration may also occur in messages, and a proxy keeps its first shape.
+    this.#values.watch(this.model.config, CONFIG)
+    this.#isPrepared = true
+  }
+
+  #attempt(isWatching: boolean, call: Callee, args: readonly unknown[]): Outcome {
+    const { failure } = guardState.scope!
+    if (failure !== undefined) throw failure
+    this.#isWatching = isWatching
+    try {
+      // The only plain argument is an observer's second one.
+      const given = isPlain(args[1]) ? [args[0], this.watch(args[1], OBSERVATION)] : args
+      return { value: withNativeHooks(() => Reflect.apply(call, undefined, given)) }
+    } catch (error) {
+      return { error }
+    }
+  }
+
+  /** Returns the form of a lasting value that the current call receives. */
+  watch<T>(value: T, shape: Shape): T {
+    if (!this.#isWatching || typeof value !== 'object') return value
+    const watched = this.#values.watch(value, shape)
+    if (shape.hasIdentity && watched !== value) this.onCopyRead()
+    return watched
+  }
+
+  /** Like `watch`, for an array that was made for the current call. */
+  watchArray<T>(array: readonly T[], shape: Shape): readonly T[] {
+    if (!this.#isWatching) return array
+    const element = shape.rest!
+    return watchShallow(
+      array.map((each) => (isPlain(each) ? this.watch(each, element) : each)),
+      shape,
+    )
+  }
+
+  /** Registers the results of a server's `watch`, so that `get` with an unknown name is reported. */
+  watchServerData(data: unknown): void {
+    if (!isMap(data) || this.#serverMaps.has(data)) return
+    this.#serverMaps.set(data, WATCH_RESULTS)
+    for (const result of data.values()) {
+      if (isMap(result)) this.#serverMaps.set(result, HASH)
+      else if (isList(result)) for (const row of result) if (isMap(row)) this.#serverMaps.set(row, ROW)
+    }
+  }
+
+  onCopyRead(): void {
+    this.#hasReadCopy = true
+  }
+
+  onMissingKey(map: { readonly size?: number }, key: string, hook: Callee): void {
+    const shape = map.size === 0 ? undefined : this.#serverMaps.get(map)
+    if (shape !== undefined) this.onMissing(map, key, shape, hook)
+  }
+
+  onMissing(owner: object, name: string, shape: Shape, hook: Callee): void {
+    if (shape.optional?.includes(name) || ROUTINE_NAME.test(name) || (Array.isArray(owner) && INDEX.test(name))) return
+    inspectUnguarded((scope) => {
+      const location =
+        shape.kind === 'row' || shape.kind === 'hash' ? this.sites.findCaller(hook) : this.sites.findReader(hook)
+      if (location === undefined) return
+      // The decision also depends on the other keys of the owner, which may make the name a typo.
+      const keys = isMap(owner) ? [...owner.keys()] : isPlain(owner) && !Array.isArray(owner) ? Object.keys(owner) : []
+      const read = `${shape.noun} ${name} ${Array.isArray(owner)} ${keys}`
+      if (this.#accepted.get(location)?.has(read)) return
+      const problem = findMemberSlip({
+        owner,
+        name,
+        shape,
+        access: describeAccess(location, name),
+        source: this.#sourceOf(location),
+        configKeys: listConfigKeys(this.model),
+        hasForeignData: this.model.hasForeignData,
+      })
+      if (problem !== undefined) scope.refuse(problem, location)
+      this.#accepted.set(location, (this.#accepted.get(location) ?? new Set<string>()).add(read))
+    })
+  }
+
+  /** Whether no Record class of the model can have this field. */
+  isForeignToRecords(field: string, location: SourceLocation): boolean {
+    const source = this.#sourceOf(location)
+    return !source.isPartial && !source.recordKeys.has(field) && !this.#builtInFields.has(field)
+  }
+
+  noteBuiltInState(state: unknown): void {
+    if (isRecord(state)) for (const field of recordKeys(state)) this.#builtInFields.add(field)
+  }
+
+  #sourceOf({ file }: SourceLocation): SourceIndex {
+    const source = this.#sources.get(file) ?? new SourceIndex([file, ...this.model.files()])
+    this.#sources.set(file, source)
+    return source
+  }
+}
+
+function listConfigKeys({ config, configs, fields }: WatchedModel): Record<'config' | 'setting', Set<string>> {
+  const all = [config, ...configs]
+  const nested = new Set(all.flatMap((each) => Object.values(each)).filter(isPlain))
+  for (const part of nested) for (const inner of Object.values(part).filter(isPlain)) nested.add(inner)
+  return {
+    config: new Set([...all.flatMap((each) => Object.keys(each)), ...fields]),
+    setting: new Set([...nested].flatMap((each) => Object.keys(each))),
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * Proxies of plain objects and arrays that report reads of missing members. A proxy, unlike a trap in the prototype, leaves
+ * the value plain for `fromJS`, deep equality and `in`.
+ */
+import { isList, isMap } from 'immutable'
+import { hasPlainPrototype } from '../../base/value.js'
+import type { Callee } from '../location.js'
+import { guardState } from '../scope.js'
+import { LIST, type Shape } from './shapes.js'
+
+/** Array methods that return a new array. */
+const DERIVING = new Set('concat filter flat flatMap map slice splice toReversed toSorted toSpliced with'.split(' '))
+
+export const isPlain = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && (Array.isArray(value) || hasPlainPrototype(value))
+
+export class WatchedValues {
+  /** One proxy per value, so that `===` between two values of a view is unaffected. */
+  readonly #proxies = new WeakMap<object, object>()
+
+  /** Returns a watched deep copy of a value that never changes. */
+  watch<T>(value: T, shape: Shape): T {
+    if (typeof value !== 'object' || value === null) return value
+    const known = this.#proxies.get(value)
+    if (known !== undefined) return known as T
+    if (isList(value) || isMap(value)) {
+      const collection = value as unknown as { some(test: Callee): boolean; map(change: Callee): object }
+      const watched = collection.some(isPlain) ? collection.map((part) => this.watch(part, shape)) : value
+      this.#proxies.set(value, watched)
+      return watched as T
+    }
+    if (!isPlain(value)) return value
+    const copy: object = Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value))
+    const proxy = watchShallow(copy, shape)
+    this.#proxies.set(value, proxy)
+    for (const key of Reflect.ownKeys(value)) {
+      const isOwnShape = typeof key === 'string' && shape.members !== undefined && Object.hasOwn(shape.members, key)
+      const part = this.watch(Reflect.get(value, key), isOwnShape ? shape.members![key]! : (shape.rest ?? shape))
+      Reflect.set(copy, key, part)
+    }
+    if (Object.isFrozen(value)) Object.freeze(copy)
+    return proxy as T
+  }
+}
+
+const handlers = new WeakMap<Shape, ProxyHandler<object>>()
+
+/** Watches the members of `target` itself. The caller must hold the only reference to it. */
+export function watchShallow<T extends object>(target: T, shape: Shape): T {
+  let handler = handlers.get(shape)
+  if (handler === undefined) {
+    handler = createHandler(shape)
+    handlers.set(shape, handler)
+  }
+  return new Proxy<T>(target, handler)
+}
+
+function createHandler(shape: Shape): ProxyHandler<object> {
+  const hasIdentityParts = (shape.rest ?? shape).hasIdentity === true
+  const get = (target: object, name: string | symbol, proxy: object): unknown => {
+    const value: unknown = (target as Record<string | symbol, unknown>)[name]
+    if (value === undefined) {
+      if (typeof name === 'string' && !(name in target)) guardState.scope?.slips?.onMissing(target, name, shape, get)
+    } else if (typeof value === 'function') {
+      if (Array.isArray(target) && name !== 'constructor') return bindArrayMethod(target, proxy, name, value as Callee)
+    } else if (hasIdentityParts && typeof value === 'object' && value !== null) guardState.scope?.slips?.onCopyRead()
+    return value
+  }
+  return { get }
+}
+
+/** Runs the method on the array itself, since built-ins are many times slower on a proxy. */
+function bindArrayMethod(target: unknown[], proxy: object, name: string | symbol, method: Callee): Callee {
+  const guardedMethod = (...args: unknown[]): unknown => {
+    const result: unknown = Reflect.apply(method, target, args)
+    if (result === target) return proxy
+    return DERIVING.has(name as string) ? watchShallow(result as object, LIST) : result
+  }
+  return guardedMethod
+}
