@@ -4,6 +4,7 @@ import { PairTable } from './base/integers/index.js'
 import { ModelError } from './errors.js'
 import type { NodeId } from './event.js'
 import { guardState } from './guards/scope.js'
+import { watch, watchArray } from './guards/slips/index.js'
 import {
   CONFIG,
   HISTORY,
@@ -12,8 +13,6 @@ import {
   NODES,
   OBSERVERS as OBSERVER_TABLE,
   roleShape,
-  watch,
-  watchArray,
 } from './guards/slips/shapes.js'
 import { trapUnknownReads } from './guards/unknown-fields.js'
 import { implementationOf } from './implementation.js'

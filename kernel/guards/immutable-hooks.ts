@@ -37,19 +37,21 @@ export const unsupportedImmutable = (reason: string): ModelError =>
     `Faultline cannot guard the installed version against mistakes: ${reason}. Run: npm install --save-exact immutable@5.2.1`,
   )
 
-/** One Record of each hooked copy of Immutable. */
+/** One Record of each copy of Immutable that Faultline or a state uses. */
 const copies = new Map<object, object>()
 
 /** Returns a Record of each copy of Immutable that is loaded. A copy that only a property uses appears in no state. */
-export function findImmutableCopies(): Iterable<object> {
+export function findImmutableCopies(): object[] {
   const modules = globalThis.process?.getBuiltinModule?.('node:module').createRequire(process.execPath).cache ?? {}
+  const records = [...copies.values()]
   for (const file in modules) {
     if (!/[\\/]immutable(\.min)?\.c?js$/.test(file)) continue
     const { Record, isRecord } = modules[file]?.exports ?? {}
     // Version 3 has no `isRecord`. Its values are refused in states.
-    if (typeof isRecord === 'function') hookImmutable(Record({})())
+    if (typeof isRecord === 'function') records.push(Record({})())
   }
-  return copies.values()
+  for (const record of records) hookRecords(record)
+  return records
 }
 
 /** Creates a Record of a new class, with the copy of Immutable that has this Record prototype. */
@@ -76,11 +78,14 @@ function checkInternals(prototype: object): boolean {
  * that cannot be hooked.
  */
 export function hookImmutable(record: object): void {
+  copies.set(hookRecords(record), record)
+}
+
+/** Returns the prototype of all Records of that copy. */
+function hookRecords(record: object): object {
   const prototype = findOwner(record, '@@__IMMUTABLE_RECORD__@@') as RecordInternals
-  const isHooked = guardState.hooked.has(prototype)
-  const hasValueList = !isHooked && checkInternals(prototype)
-  copies.set(prototype, record)
-  if (isHooked) return
+  if (guardState.hooked.has(prototype)) return prototype
+  const hasValueList = checkInternals(prototype)
   guardState.hooked.add(prototype)
   hookMethods(prototype)
   Object.defineProperty(prototype, FIELDS, { value: undefined })
@@ -108,6 +113,7 @@ export function hookImmutable(record: object): void {
     'it reads .length of an Immutable collection, which is undefined; use .size',
   )
   forbidProperty(Object.getPrototypeOf(list), '0', 'it reads [0] of a List, which is undefined; use .get(0)')
+  return prototype
 }
 
 function hookMethods(prototype: RecordInternals): void {

@@ -53,6 +53,13 @@ export function packageFolder(): string | null {
   return packageRoot
 }
 
+/** Whether a path is in Faultline's own source, other than a shipped model. */
+export function isToolSource(path: string): boolean {
+  const root = packageFolder()
+  if (root === null || !path.startsWith(root)) return false
+  return LIBRARY_FOLDER.test(path.slice(root.length)) && !path.startsWith(`${root}models/`)
+}
+
 function isUserCode({ file }: SourceLocation): boolean {
   const root = packageFolder()
   if (root === null || file.startsWith('node:') || file.includes('/node_modules/')) return false

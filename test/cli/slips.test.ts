@@ -178,6 +178,8 @@ describe('every search and kind of property is guarded', () => {
       ['!(s.depth > 0)', "the field 'depth'"],
       ['!(s.open.filter(Boolean).size > 1)', 'use .length'],
       ['new Set([...s.open].map(() => [1])).size === s.open.size', 'an array as a key'],
+      ['!s.open.filter((valve) => { valve }).length', 'returns nothing'],
+      ['!(s.pumps.keys.size > 0)', 'use .length'],
       ['![...s.open].some((valve) => { valve })', 'returns nothing'],
     ])('%s', (holds, fix) => expectRefusal(machineWith(holds), holds, fix, command))
 

@@ -26,6 +26,8 @@ export const PREDICATE_METHODS: readonly string[] = [
   'takeWhile',
 ]
 
+const BLOCK_BODY = /(=>|\))$/
+
 export class MissingReturnGuard {
   /** By the source of a predicate, because each call makes a new closure. */
   readonly #neverReturns = new Map<string, boolean>()
@@ -73,7 +75,7 @@ export function neverReturnsValue(source: string): boolean {
   const groups = findBracketGroups(code)
   const body = groups.findLast(({ parent }) => parent === undefined)
   if (body === undefined || code[body.start] !== '{' || body.end !== code.length - 1) return false
-  if (code.includes('[native code]')) return false
+  if (code.includes('[native code]') || !BLOCK_BODY.test(textBefore(code, body))) return false
   const nested = groups.filter(
     (group) =>
       group.start > body.start &&

@@ -1,5 +1,4 @@
 /** What is known about the members of each kind of value that a property can read. */
-import { guardState } from '../scope.js'
 
 /**
  * - `fixed`: an object of the kernel, whose only other members are `optional`.
@@ -66,10 +65,3 @@ export const OBSERVATION = fixed('the observation', [], {
   sent: listOf('the array sent', fixed('an entry of sent', [], { message })),
   completed: listOf('the array completed', fixed('an entry of completed', ['value'])),
 })
-
-/** While a user's property runs, it gets values that report reads of missing members. */
-export const watch = <T>(value: T, shape: Shape): T => guardState.scope?.slips?.watch(value, shape) ?? value
-
-/** Like `watch`, for an array that was made for this call. */
-export const watchArray = <T>(array: readonly T[], shape: Shape): readonly T[] =>
-  guardState.scope?.slips?.watchArray(array, shape) ?? array

@@ -4,7 +4,7 @@
  *
  * The analysis is lexical, and errs towards "declared", which can miss a slip but not refuse a correct model.
  */
-import { packageFolder } from '../location.js'
+import { isToolSource, packageFolder } from '../location.js'
 import { blankStrings, readCode } from '../source.js'
 import { type BracketGroup, findBracketGroups, textAfter, textBefore, textWithin } from './brackets.js'
 
@@ -56,7 +56,8 @@ export class SourceIndex {
     const text = readCode(file)
     this.#addKeys(text)
     for (const { 2: content = '', index } of text.matchAll(STRING)) {
-      if (SOURCE_FILE.test(content)) this.#addModule(resolvePath(file, content))
+      const path = SOURCE_FILE.test(content) && resolvePath(file, content)
+      if (path && !isToolSource(path)) this.#addModule(path)
       if (/(\.(get|has)(In)?\(\s*|[\w$\])]\[)$/.test(text.slice(Math.max(0, index - 20), index))) continue
       for (const word of content.match(/[\w$]+/g) ?? []) this.words.add(word)
     }
@@ -68,6 +69,7 @@ export class SourceIndex {
     const path = specifier.startsWith('faultline/models/')
       ? packageFolder() + specifier.slice('faultline/'.length)
       : /^[./]/.test(specifier) && resolvePath(file, specifier)
+    if (path && isToolSource(path)) return
     if (path ? !this.#addModule(path) : PATH_ALIAS.test(specifier)) this.isPartial = true
     else if (!path && !INERT_PACKAGE.test(specifier)) this.importsPackages = true
   }
@@ -79,8 +81,8 @@ export class SourceIndex {
       if (optional) this.optionalKeys.add(key)
     }
     const code = blankStrings(text)
-    if (/\bObject\.assign\b|\bRecord\s+as\b/.test(code) || /['"]type['"]\s*:/.test(text))
-      this.#messageKeys = this.#recordKeys = undefined
+    if (/\bObject\.assign\b/.test(code) || /['"]type['"]\s*:/.test(text)) this.#messageKeys = undefined
+    if (/\bRecord\s+as\b/.test(code)) this.#recordKeys = undefined
     for (const group of findBracketGroups(code)) {
       if (code[group.start] === '{' && !isPattern(code, group)) this.#addObject(code, group)
       else if (isRecordCall(code, group) && !textWithin(code, group).trimStart().startsWith('{'))

@@ -1,0 +1,53 @@
+import fc from 'fast-check'
+import { Set as ImmutableSet, List } from 'immutable'
+import { expect, test } from 'vitest'
+import { ModelGuards } from '../model-guards.js'
+import { runGuarded } from '../run-guarded.js'
+import { neverReturnsValue } from './missing-return.js'
+
+const newScope = () => new ModelGuards('toy').propertyScope('tested')
+
+test.each<[string, (keys: number[][]) => number]>([
+  ['a native Set', (keys) => new Set(keys).size],
+  ['an Immutable Set', (keys) => ImmutableSet(keys).size],
+  ['a grouping', (keys) => List(keys).groupBy((key) => key).size],
+  ['indexOf', (keys) => keys.filter((key, i) => keys.indexOf(key) === i).length],
+])('tuples in %s are refused exactly if two are equal', (_, countDistinct) => {
+  const tuples = fc.array(fc.array(fc.nat(6), { minLength: 2, maxLength: 2 }), { maxLength: 24, size: 'max' })
+  const agree = (keys: number[][]): void => {
+    const count = () => runGuarded(newScope(), countDistinct, [keys])
+    if (new Set(keys.map(String)).size === keys.length) expect(count()).toBe(keys.length)
+    else expect(count).toThrow('an array as a key')
+  }
+  fc.assert(fc.property(tuples, agree), { numRuns: 40, seed: 1 })
+})
+
+test('a deliberate read does not hide a later slip, however often it runs', () => {
+  const scope = newScope()
+  const list = List([1]) as List<number> & { length?: number }
+  for (let i = 0; i < 20; i++) expect(runGuarded(scope, () => list.length ?? list.size, [])).toBe(1)
+  expect(() => runGuarded(scope, () => list.length, [])).toThrow('use .size')
+})
+
+test('the built-in methods are restored after a refusal', () => {
+  const methods = (): unknown[] => [Array.prototype.some, Array.prototype.includes, Set.prototype.add, Map.prototype.get]
+  const before = methods()
+  expect(() => runGuarded(newScope(), () => [1].some(() => {}), [])).toThrow('returns nothing')
+  expect(methods()).toEqual(before)
+  expect([List([1]).toSeq().filter(Boolean).size, ImmutableSet([[1], [1]]).size]).toEqual([undefined, 2])
+})
+
+test.each([
+  ['(a) => { a > 1 }', true],
+  ['function ({ a }) { if (a) return; a > 1 }', true],
+  ['(a) => { a.some((b) => { return b }) }', true],
+  ['(a) => { a === "return 1" }', true],
+  ['(a) => { if (a) { return true } }', false],
+  ['(a) => { for (const b of a) return b }', false],
+  ['(a) => a.optional', false],
+  ['({ a }) => a.find((b) => { b })', false],
+  ['(a) => a && { b: 1 }', false],
+  ['function () { [native code] }', false],
+])('%s never returns a value: %s', (source, expected) => {
+  expect(neverReturnsValue(source)).toBe(expected)
+})
