@@ -16,6 +16,9 @@ export interface StackHolder {
 export type Callee = (...args: never[]) => unknown
 
 const FRAME = /^\s+at (?:async )?(?:.*? \()??((?:file:\/\/|node:|\/|[A-Za-z]:[\\/]).*?):(\d+):(\d+)\)?$/
+/** The guards' own wrappers of methods stand between the user's code and a hook. Their names start with `guarded`. */
+const WRAPPER_NAME = /^guarded[A-Z]/
+const WRAPPER_FRAME = /^\s+at ([\w$]+\.)?guarded[A-Z]/
 const IMMUTABLE = /\/node_modules\/immutable\/|\/immutable(\.\w+)?\.js$/
 const LIBRARY_FOLDER = /^(dist[^/]*|api|checkers|explore|kernel|models|programs|properties|runner|systems|traces)\//
 
@@ -33,7 +36,9 @@ function parseFrames({ stack }: StackHolder): SourceLocation[] {
     .split('\n')
     .flatMap((text) => {
       const [, address, line, column] = FRAME.exec(text) ?? []
-      return address === undefined ? [] : [{ file: toPath(address), line: Number(line), column: Number(column) }]
+      if (address === undefined) return []
+      const location = { file: toPath(address), line: Number(line), column: Number(column) }
+      return WRAPPER_FRAME.test(text) && !isUserCode(location) ? [] : [location]
     })
 }
 
@@ -77,9 +82,8 @@ export function findUserCaller(holder: StackHolder): SourceLocation | undefined 
 /** Enough to pass through any operation of Immutable. */
 const CALLER_FRAMES_MAX = 32
 
-/** Functions of the guards that stand between the user's code and a hook. Their names start with `guarded`. */
 const isWrapper = (site: NodeJS.CallSite): boolean =>
-  /^guarded[A-Z]/.test(site.getFunctionName() ?? '') &&
+  WRAPPER_NAME.test(site.getFunctionName() ?? '') &&
   !isUserCode({ file: toPath(site.getFileName()!), line: 0, column: 0 })
 
 /**

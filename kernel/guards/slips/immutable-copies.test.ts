@@ -20,7 +20,8 @@ function loadCopy(file: string, edit = (source: string) => source): typeof Immut
   writeFileSync(copy, edit(readFileSync(file, 'utf8')))
   const loaded = require(copy)
   onTestFinished(() => {
-    for (const name of Object.keys(require.cache)) if (require.cache[name]?.exports === loaded) delete require.cache[name]
+    for (const name of Object.keys(require.cache))
+      if (require.cache[name]?.exports === loaded) delete require.cache[name]
     rmSync(folder, { recursive: true })
   })
   return loaded

@@ -5,6 +5,7 @@ import { ModelGuards } from '../model-guards.js'
 import { runGuarded } from '../run-guarded.js'
 import { neverReturnsValue } from './missing-return.js'
 
+const returnsNothing = (): void => {}
 const newScope = () => new ModelGuards('toy').propertyScope('tested')
 
 test.each<[string, (keys: number[][]) => number]>([
@@ -30,9 +31,14 @@ test('a deliberate read does not hide a later slip, however often it runs', () =
 })
 
 test('the built-in methods are restored after a refusal', () => {
-  const methods = (): unknown[] => [Array.prototype.some, Array.prototype.includes, Set.prototype.add, Map.prototype.get]
+  const methods = (): unknown[] => [
+    Array.prototype.some,
+    Array.prototype.includes,
+    Set.prototype.add,
+    Map.prototype.get,
+  ]
   const before = methods()
-  expect(() => runGuarded(newScope(), () => [1].some(() => {}), [])).toThrow('returns nothing')
+  expect(() => runGuarded(newScope(), () => [1].some(returnsNothing), [])).toThrow('returns nothing')
   expect(methods()).toEqual(before)
   expect([List([1]).toSeq().filter(Boolean).size, ImmutableSet([[1], [1]]).size]).toEqual([undefined, 2])
 })

@@ -2,7 +2,7 @@
  * Proxies of plain objects and arrays that report reads of missing members. A proxy, unlike a trap in the prototype, leaves
  * the value plain for `fromJS`, deep equality and `in`.
  */
-import { isList, isMap } from 'immutable'
+import { isList, isMap, type List } from 'immutable'
 import { hasPlainPrototype } from '../../base/value.js'
 import type { Callee } from '../location.js'
 import { guardState } from '../scope.js'
@@ -21,25 +21,32 @@ export class WatchedValues {
   /** Returns a watched deep copy of a value that never changes. */
   watch<T>(value: T, shape: Shape): T {
     if (typeof value !== 'object' || value === null) return value
-    const known = this.#proxies.get(value)
-    if (known !== undefined) return known as T
-    if (isList(value) || isMap(value)) {
-      const collection = value as unknown as { some(test: Callee): boolean; map(change: Callee): object }
-      const watched = collection.some(isPlain) ? collection.map((part) => this.watch(part, shape)) : value
-      this.#proxies.set(value, watched)
-      return watched as T
-    }
-    if (!isPlain(value)) return value
-    const copy: object = Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value))
+    return (this.#proxies.get(value) ??
+      (isPlain(value) ? this.#copy(value, shape) : this.#watchParts(value, shape))) as T
+  }
+
+  #copy(value: object, shape: Shape): object {
+    const copy = (Array.isArray(value) ? [...value] : { ...value }) as Record<string, unknown>
+    if (Object.getPrototypeOf(value) === null) Object.setPrototypeOf(copy, null)
     const proxy = watchShallow(copy, shape)
     this.#proxies.set(value, proxy)
-    for (const key of Reflect.ownKeys(value)) {
-      const isOwnShape = typeof key === 'string' && shape.members !== undefined && Object.hasOwn(shape.members, key)
-      const part = this.watch(Reflect.get(value, key), isOwnShape ? shape.members![key]! : (shape.rest ?? shape))
-      Reflect.set(copy, key, part)
+    const { members, rest = shape } = shape
+    for (const key in copy) {
+      const part = copy[key]
+      if (typeof part === 'object')
+        copy[key] = this.watch(part, members && Object.hasOwn(members, key) ? members[key]! : rest)
     }
     if (Object.isFrozen(value)) Object.freeze(copy)
-    return proxy as T
+    return proxy
+  }
+
+  /** A List or Map in a message or a configuration may hold plain values. */
+  #watchParts(value: object, shape: Shape): object {
+    if (!isList(value) && !isMap(value)) return value
+    const collection = value as List<unknown>
+    const watched = collection.some(isPlain) ? collection.map((part) => this.watch(part, shape)) : value
+    this.#proxies.set(value, watched)
+    return watched
   }
 }
 
