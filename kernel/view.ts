@@ -4,7 +4,7 @@ import { PairTable } from './base/integers/index.js'
 import { ModelError } from './errors.js'
 import type { NodeId } from './event.js'
 import { guardState } from './guards/scope.js'
-import { watch, watchArray } from './guards/slips/index.js'
+import { watchArray, watchValue } from './guards/slips/index.js'
 import {
   CONFIG,
   HISTORY,
@@ -110,9 +110,9 @@ function viewAt(system: System, cursor: Cursor): AnyView {
       return system.observers.valueOf(cursor.state[at.observers]!, i)
     })
   const view = trapUnknownReads({ nodes })
-  defineLazy(view, 'ids', () => watch(ids, IDS))
+  defineLazy(view, 'ids', () => watchValue(ids, IDS))
   // The adapter of a machine finds the running machine by the identity of its configuration.
-  defineLazy(view, 'config', () => (machine === undefined ? watch(cluster.config, CONFIG) : cluster.config))
+  defineLazy(view, 'config', () => (machine === undefined ? watchValue(cluster.config, CONFIG) : cluster.config))
   Object.assign(view, { observers })
   defineLazy(view, 'history', () => {
     cursor.onRead(at.history)

@@ -9,7 +9,7 @@ import { guardState, inspectUnguarded } from '../scope.js'
 import { splitCode } from '../source.js'
 import { findEqualKey } from './equal-keys.js'
 
-export type Outcome = { readonly value: unknown } | { readonly error: unknown }
+export type CallOutcome = { readonly value: unknown } | { readonly error: unknown }
 
 export interface Keyed {
   readonly size: number
@@ -35,8 +35,8 @@ export class IdentityKeyGuard {
   }
 
   /** Returns the outcome of `attempt`, which is repeated if it has a mismatch. */
-  check(attempt: () => Outcome): Outcome {
-    const attemptIn = (mode: 'detect' | 'by-content' | 'trace-hits'): Outcome => {
+  check(attempt: () => CallOutcome): CallOutcome {
+    const attemptIn = (mode: 'detect' | 'by-content' | 'trace-hits'): CallOutcome => {
       this.#mode = mode
       try {
         return attempt()

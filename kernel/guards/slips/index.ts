@@ -4,9 +4,9 @@ import { guardState } from '../scope.js'
 import type { Shape } from './shapes.js'
 
 /** Returns a form of a lasting value that reports reads of missing members. */
-export const watch = <T>(value: T, shape: Shape): T => guardState.scope?.slips?.watch(value, shape) ?? value
+export const watchValue = <T>(value: T, shape: Shape): T => guardState.scope?.slips?.watch(value, shape) ?? value
 
-/** Like `watch`, but copies the array on each call, and so suits one that is built for that call. */
+/** Like `watchValue`, but copies the array on each call, and so suits one that is built for that call. */
 export const watchArray = <T>(array: readonly T[], shape: Shape): readonly T[] =>
   guardState.scope?.slips?.watchArray(array, shape) ?? array
 

@@ -8,7 +8,7 @@ import { findImmutableCopies, recordKeys } from '../immutable-hooks.js'
 import { type Callee, CallSites, type SourceLocation } from '../location.js'
 import { guardState, inspectUnguarded } from '../scope.js'
 import { hookCollections } from './collection-hooks.js'
-import { IdentityKeyGuard, type Outcome } from './identity-keys.js'
+import { type CallOutcome, IdentityKeyGuard } from './identity-keys.js'
 import { describeAccess } from './member-access.js'
 import { MissingReturnGuard } from './missing-return.js'
 import { withNativeHooks } from './native-hooks.js'
@@ -69,7 +69,7 @@ export class SlipDetector {
     this.#isPrepared = true
   }
 
-  #attempt(isWatching: boolean, call: Callee, args: readonly unknown[]): Outcome {
+  #attempt(isWatching: boolean, call: Callee, args: readonly unknown[]): CallOutcome {
     const { failure } = guardState.scope!
     if (failure !== undefined) throw failure
     this.#isWatching = isWatching

@@ -109,7 +109,7 @@ export class SourceIndex {
 }
 
 const isRecordCall = (code: string, group: BracketGroup): boolean =>
-  code[group.start] === '(' && /Record(<[\s\S]*>)?$/.test(callee(code, group))
+  code[group.start] === '(' && /Record(<>)?$/.test(callee(code, group))
 
 /** The text before a call's parenthesis, with long type arguments shortened to `<>`. */
 function callee(code: string, group: BracketGroup): string {
