@@ -5,6 +5,7 @@ import type { CheckResult, HistoryChecker } from '../checkers/index.js'
 import { declarationOf, findUserCaller, locationSuffix, makeWarning, runGuarded } from '../kernel/guards/index.js'
 import {
   type AnyView,
+  catchModelError,
   isQuiescent,
   Memoised,
   ModelError,
@@ -14,6 +15,7 @@ import {
   type System,
   viewOf,
 } from '../kernel/index.js'
+import { describeThrown } from '../kernel/system/index.js'
 import { describeNonBoolean } from '../kernel/value/index.js'
 import type { AnyProperty } from '../properties/index.js'
 
@@ -32,8 +34,30 @@ export class Judge {
 
   constructor(readonly system: System) {}
 
-  /** Returns the index of the first state that violates the property, if any. */
+  /** Returns the index of the first state that violates the property, if any. A `ModelError` carries its schedule. */
   failsAt(run: Run, property: AnyProperty): number | undefined {
+    try {
+      return this.#firstViolation(run, property)
+    } catch (error) {
+      throw this.#blame(error, run, property)
+    }
+  }
+
+  /** Adds the steps up to the first state in which the property raises an error. */
+  #blame(error: unknown, run: Run, property: AnyProperty): unknown {
+    if (!(error instanceof ModelError) || error.schedule.length > 0) return error
+    const evaluate = (state: State): unknown => {
+      if (property.kind === 'history') return this.verdict(property.checker, state)
+      return (property.kind !== 'finally' || this.isQuiescent(state)) && this.answer(property, state)
+    }
+    for (const [index, state] of run.states.entries()) {
+      const first = catchModelError(() => evaluate(state))
+      if (first instanceof ModelError) return run.prefix(index).blame(first)
+    }
+    return run.blame(error)
+  }
+
+  #firstViolation(run: Run, property: AnyProperty): number | undefined {
     switch (property.kind) {
       case 'always': {
         let first: number | undefined
@@ -74,6 +98,14 @@ export class Judge {
 
   /** The index of the first state that satisfies a `sometimes`. */
   reachedAt(run: Run, property: AnyProperty): number | undefined {
+    try {
+      return this.#firstWitness(run, property)
+    } catch (error) {
+      throw this.#blame(error, run, property)
+    }
+  }
+
+  #firstWitness(run: Run, property: AnyProperty): number | undefined {
     const memos = this.memosOf(property)
     // All conjuncts must hold in the same state.
     if (memos.length > 1) return firstIndex(run, (state) => conjunction(memos, state) === true)
@@ -176,7 +208,7 @@ function evaluate(holds: (view: AnyView) => boolean, view: AnyView): PropertyAns
     const answer: unknown = holds(view)
     return typeof answer === 'boolean' ? answer : describeNonBoolean(answer)
   } catch (error) {
-    return `the property threw: ${error instanceof Error ? error.message : String(error)}`
+    return `the property threw: ${describeThrown(error)}`
   }
 }
 

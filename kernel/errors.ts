@@ -1,6 +1,8 @@
 /** Errors in a model or in Faultline itself, as opposed to property violations. */
 import { areFewNames, suggestName } from './base/nearest.js'
 import type { ScheduledEvent } from './event.js'
+import type { SourceLocation } from './guards/location.js'
+import type { Json } from './value/json.js'
 
 /**
  * A fault in the user's model: a handler threw, is missing, is impure, or stored something that is not a value. `place`
@@ -10,6 +12,13 @@ export class ModelError extends Error {
   override readonly name = 'ModelError'
   /** The schedule that led to the error; empty if it occurred before the first step. */
   schedule: readonly ScheduledEvent[] = []
+  /** Where the failing handler is written, if the message cites no line, as for a result that is invalid. */
+  declare handlerLocation?: SourceLocation
+  /** For a plain machine: the states that led to the error, each with its action. The first has no action. */
+  declare machineSteps?: readonly {
+    readonly action: string | null
+    readonly state: { readonly [variable: string]: Json }
+  }[]
   /** Set if the model is sound, but this machine lacks a tool for one of its steps: the reason of the verdict `unknown`. */
   declare missingTool?: string
 

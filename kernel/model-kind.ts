@@ -2,7 +2,11 @@
  * The differences between the two kinds of model, as data. A plain machine runs as a protocol of one node
  * (`machine/as-protocol.ts`), whose definition carries its kind, so the code that runs it never asks which it has.
  */
+import type { ModelError } from './errors.js'
+import { citesLocation } from './guards/error-location.js'
+import { locateHandler } from './handler-location.js'
 import type { AnyProtocol } from './protocol.js'
+import type { Run } from './run.js'
 import type { System } from './system/system.js'
 import type { Json } from './value/json.js'
 
@@ -28,6 +32,8 @@ export interface ModelKind {
   localJson(system: System, local: number): Json
   /** The names of the global variables. A protocol has none. */
   variables(system: System): string[]
+  /** Completes an error that arose in the last state of a run, and returns the error to report. */
+  blame(error: ModelError, run: Run): unknown
   /** The user's functions by their coverage names: `server.receive.vote`, `server.init`, `rules.majority`. */
   functions(protocol: AnyProtocol, config: object): Map<string, AnyFunction>
 }
@@ -79,6 +85,11 @@ export const PROTOCOL_KIND: ModelKind = {
   setupSteps: () => 0,
   localJson: ({ locals }, local) => locals.jsonOf(local),
   variables: () => [],
+  blame(error, { system }) {
+    const location = citesLocation(error) ? undefined : locateHandler(system.cluster.protocol, error.place)
+    if (location !== undefined) error.handlerLocation = location
+    return error
+  },
   functions({ definition: { roles, rules = {} } }) {
     const found = new Map<string, AnyFunction>()
     const add = (name: string, value: unknown) => {

@@ -1,7 +1,9 @@
 /** A run: a sequence of states that starts at the initial state, and the choices between them. */
 import { ModelError } from './errors.js'
 import type { ScheduledEvent } from './event.js'
+import { systemKind } from './model-kind.js'
 import { protocolName } from './system/cluster.js'
+import { failedChoiceOf } from './system/enabled.js'
 import { type ChosenEvent, describe, resolveEvent } from './system/labels.js'
 import { NETWORK_BIT, type State, slotBit } from './system/layout.js'
 import type { System } from './system/system.js'
@@ -51,18 +53,18 @@ export class Run {
     try {
       return resolveEvent(this.system, this.last, scheduled)
     } catch (error) {
-      if (error instanceof ModelError && error.schedule.length === 0) error.schedule = [...this.schedule(), scheduled]
-      throw error
+      if (!(error instanceof ModelError) || error.schedule.length > 0) throw error
+      error.schedule = [...this.schedule(), scheduled]
+      throw systemKind(this.system).blame(error, this)
     }
   }
 
   /** Adds this run's schedule to a `ModelError`, followed by the failing choice if it is known. */
   blame(error: unknown, choice?: ChosenEvent): unknown {
-    if (error instanceof ModelError && error.schedule.length === 0) {
-      const failing = choice === undefined ? [] : [describe(this.system, this.last, choice, false)]
-      error.schedule = [...this.schedule(), ...failing]
-    }
-    return error
+    if (!(error instanceof ModelError) || error.schedule.length > 0) return error
+    const failing = choice ?? failedChoiceOf(error)
+    error.schedule = [...this.schedule(), ...(failing ? [describe(this.system, this.last, failing, false)] : [])]
+    return systemKind(this.system).blame(error, this)
   }
 
   /** Returns a new run with the first `length` steps. */

@@ -2,6 +2,7 @@
 
 export { commandLine } from './command.js'
 export { entryName } from './entries.js'
+export { describeModelError } from './error-steps.js'
 export { parseTrace, TraceFileError } from './file/index.js'
 export { findTitle, propertyTitle, type TraceProperty, traceProperty } from './property.js'
 export {

@@ -99,7 +99,9 @@ test('a property that throws is violated, with its error as evidence', () => {
     return true
   }
   const verdict = verdictOf(always('throws', isFine))
-  expect(verdict.verdict === 'invalid' && verdict.reason).toBe("counter: property 'throws': it threw: three!")
+  expect(verdict.verdict === 'invalid' && verdict.reason).toMatch(
+    /^counter: property 'throws': it threw: three! \(explore\/exhaust\/machine-checker\.test\.ts:\d+\)$/,
+  )
   expect(verdict.verdict === 'invalid' && verdict.counterexample).toHaveLength(3)
   const reaching = sometimes<View>('reaches', (view) => !isFine(view))
   expect(verdictOf(reaching)).toMatchObject({ verdict: 'invalid', reason: expect.stringContaining('three!') })

@@ -80,7 +80,7 @@ const initialOf = (given: ConstructorParameters<typeof MachineSystem>[0]) => {
   return states
 }
 
-test('a state lists the elements of each set; unknown keys, unknown elements and foreign sets are rejected', () => {
+test('a state lists the elements of each set; unknown keys and elements are rejected', () => {
   const start = { knows: { $map: NAMES.map((name) => [name, { $set: [name] }]) } }
   expect(initialOf(gossip)).toEqual([start])
   const acting = (act: unknown) => {
@@ -97,8 +97,8 @@ test('a state lists the elements of each set; unknown keys, unknown elements and
   expect(acting(({ knows }: Sets) => ({ knows: knows.set('a', knows.get('a').add('d')) }))).toThrow(
     'expected an element of variable knows ("a", "b", "c"), got "d"',
   )
-  expect(acting(({ knows }: Sets) => ({ knows: knows.set('a', knows.get('b')) }))).toThrow(
-    'expected knows["a"] to be given by its own .add(element) or delete(element), got knows["b"]\'s',
+  expect(acting(({ knows }: Sets) => ({ knows: knows.set('a', 'b') }))).toThrow(
+    'expected a list of elements of knows["a"], got "b"',
   )
 })
 
@@ -149,10 +149,15 @@ describe('a constraint', () => {
     expect(properties).toMatchObject([{ verdict: 'valid' }])
   })
 
-  test('is rejected if it is not boolean, excludes all initial states, or is combined with liveness', () => {
+  test('is rejected if it is not boolean, or excludes all initial states', () => {
     expect(() => counting(() => () => undefined)).toThrow('counting: constraint: expected true or false, got undefined')
     expect(() => counting(() => () => false)).toThrow('expected an initial state that satisfies the constraint')
+  })
+
+  test('makes liveness unknown', () => {
     const grows = eventually<View>('it grows', ({ n }) => n > 3)
-    expect(() => counting(upTo, grows)).toThrow("expected no liveness ('it grows') in a machine with a constraint")
+    expect(counting(upTo, grows).properties).toMatchObject([
+      { verdict: 'unknown', reason: expect.stringContaining('constraint hides steps') },
+    ])
   })
 })

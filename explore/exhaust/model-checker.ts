@@ -3,7 +3,7 @@
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { type Budgets, catchModelError, ModelError } from '../../kernel/index.js'
 import { ReductionError } from '../../kernel/system/index.js'
-import type { Trace } from '../../traces/index.js'
+import { describeModelError, type Trace } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'
 import { type Disk, OutOfSpace, type SearchWorkers } from '../engine/engine.js'
 import { ModelMismatch, QueryLog } from '../engine/query-log.js'
@@ -194,8 +194,8 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
   }
 
   /** Ends the search because of a model error. Violations stand; all other properties become unknown. */
-  abort({ message }: ModelError): void {
-    this.#error = message
+  abort(error: ModelError): void {
+    this.#error = describeModelError(error)
     this.#stopReason = 'the search ended at an error in the model'
   }
 
@@ -213,14 +213,19 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     if (error instanceof ModelMismatch) throw error
     if (error instanceof Interrupted) this.#stopReason = error.message
     else if (isOutOfSpace(error)) this.#stopReason = reasonOf(error)
-    else if (error instanceof ModelError && this.#hasViolationBefore(error)) this.abort(error)
-    else {
-      if (this.#hasEnded) this.#inspectedState = this.#liveness.failedAt
-      if (this.#hasEnded && this.#inspectedState === undefined) throw error
-      const located = catchModelError(() => this.#withSchedule(error))
-      // A false declaration can make the path to its own refutation irreproducible.
-      throw error instanceof ReductionError && (located as Error).message !== error.message ? error : located
-    }
+    else if (error instanceof ModelError && this.#hasViolationBefore(error))
+      this.abort(this.#locate(error) as ModelError)
+    else throw this.#locate(error)
+  }
+
+  /** Returns the error with the steps that led to it, if it arose in a state. */
+  #locate(error: unknown): unknown {
+    if (this.#hasEnded) this.#inspectedState = this.#liveness.failedAt
+    if (this.#hasEnded && this.#inspectedState === undefined) return error
+    const { message } = error as Error
+    const located = catchModelError(() => this.#withSchedule(error))
+    // A false declaration can make the path to its own refutation irreproducible.
+    return error instanceof ReductionError && (located as Error).message !== message ? error : located
   }
 
   #withSchedule(error: unknown): unknown {

@@ -1,5 +1,5 @@
 /** Reconstructs the run that leads to a searched state. */
-import { type ChosenEvent, KernelBug, ModelError, Run } from '../../kernel/index.js'
+import { type ChosenEvent, catchModelError, KernelBug, ModelError, Run } from '../../kernel/index.js'
 import type { ClusterSpace } from './cluster-space.js'
 import type { States } from './states.js'
 
@@ -41,7 +41,8 @@ export function withSchedule(
   if (!(error instanceof ModelError) || error.schedule.length > 0) return error
   const run = runToState()
   const events: number[] = []
-  run.system.enabled(run.last, events, events)
+  const listing = catchModelError(() => run.system.enabled(run.last, events, events))
+  if (listing instanceof ModelError) return run.blame(listing)
   for (const event of events) {
     const failing = failureOf(run, event, take)
     if (failing) return run.blame(failing.error, { event, alternative: failing.alternative })

@@ -1,7 +1,17 @@
 /** A plain machine in one configuration, set up for exhaustive search. */
 
-import { BUDGETS, type Budgets, canonicalText, isShipped, ModelError, predicateOf, toJson } from '../../kernel/index.js'
+import {
+  BUDGETS,
+  type Budgets,
+  canonicalText,
+  catchModelError,
+  isShipped,
+  ModelError,
+  predicateOf,
+  toJson,
+} from '../../kernel/index.js'
 import { type AnyMachine, type MachineOptions, type MachineState, MachineSystem } from '../../kernel/machine/index.js'
+import { scheduleOfSteps } from '../../kernel/machine/internal.js'
 import { isLiveness, type MachineProperty } from '../../properties/index.js'
 import type { LivenessProperty } from '../../properties/internal.js'
 import { type ExplanationSentence, explanationFields } from '../../traces/explanation/index.js'
@@ -75,10 +85,10 @@ export class MachineInstance implements ModelInstance {
     const reduction = symmetry || checkReductions ? new MachineReduction(system) : undefined
     const forms = checkReductions ? undefined : reduction
     const liveness = properties.filter(isLiveness)
+    // Under a constraint liveness is unknown, so it does not restrict the search.
+    const judged = system.constraint === undefined ? liveness : []
     const flaw =
-      reductionFlaw(liveness, { symmetry: forms !== undefined }) ??
-      orderFlaw(liveness, options.order, options.limits ?? {}) ??
-      constraintFlaw(machine, liveness)
+      reductionFlaw(judged, { symmetry: forms !== undefined }) ?? orderFlaw(judged, options.order, options.limits ?? {})
     if (flaw !== undefined) throw new ModelError(machine.name, flaw)
     this.rows = new MachineRowModel(system, forms)
     this.judge = new MachineJudge(system)
@@ -99,8 +109,16 @@ export class MachineInstance implements ModelInstance {
     this.livenessProperties = liveness
   }
 
-  withSchedule(error: unknown): unknown {
-    return error
+  withSchedule(error: unknown, set: States, index: number): unknown {
+    if (!(error instanceof ModelError) || error.machineSteps !== undefined) return error
+    const { system } = this.rows
+    const path = this.#pathTo(set, index)
+    // Under symmetry the path ends in a renaming of the searched state, in which another instance of the action fails.
+    const isRenamed = this.reduction !== undefined && system.actions.some(({ place }) => place === error.place)
+    const own = (isRenamed && catchModelError(() => system.successors(path.at(-1)!, () => {}))) || error
+    system.blame(own, path)
+    own.schedule = scheduleOfSteps(own.machineSteps!)
+    return own
   }
 
   declarations(): ReductionDeclaration[] {
@@ -228,12 +246,6 @@ export class MachineInstance implements ModelInstance {
       })
     return guardedExplanation(name, custom, values)
   }
-}
-
-/** Rejects liveness under a constraint, which may hide the very steps that fulfil an obligation. */
-function constraintFlaw({ definition }: AnyMachine, [first]: readonly Property[]): string | undefined {
-  if (definition.constraint === undefined || first === undefined) return undefined
-  return `expected no liveness ('${first.name}') in a machine with a constraint, which hides steps that liveness may depend on; choose other properties (--property)`
 }
 
 /** Placeholder naming: a machine has no clients or history positions. */

@@ -120,9 +120,16 @@ export class Sampler {
       steps += generated.length
       run++
     }
+    const observeOrBlame = (generated: Run) => {
+      try {
+        observe(generated)
+      } catch (error) {
+        throw generated.blame(error)
+      }
+    }
     const arbitrary = new Schedules(() => this.#system, depth, this.scheduler)
     // The predicate never fails: a batch always runs to its end, and shrinking is a separate stage.
-    const details = fc.check(fc.property(arbitrary, observe), { seed, path: String(start), numRuns: count })
+    const details = fc.check(fc.property(arbitrary, observeOrBlame), { seed, path: String(start), numRuns: count })
     if (details.failed) throw details.errorInstance
     // A run that a limit or a budget cut short says nothing about `finally`, unless it could still have finished.
     const probed = tallies.flatMap(({ property, isDecided }) =>

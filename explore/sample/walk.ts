@@ -15,6 +15,17 @@ export function walk(
   scheduler: Scheduler = schedulerDefault,
 ): Run {
   const run = new Run(system)
+  try {
+    extend(run, random, depthMax, scheduler)
+  } catch (error) {
+    // Listing the enabled events may call handlers too.
+    throw run.blame(error)
+  }
+  return run
+}
+
+function extend(run: Run, random: RandomSource, depthMax: number, scheduler: Scheduler): void {
+  const { system } = run
   const policy = scheduler.begin(system, random, depthMax)
   const pacer = backgroundCostOf(system) > 1 ? new TimerPacer(system, random) : undefined
   while (run.length < depthMax) {
@@ -28,7 +39,6 @@ export function walk(
     pacer?.noteChosen(event)
     run.take(withAlternative(run, event, random, pacer))
   }
-  return run
 }
 
 function withAlternative(run: Run, event: number, random: RandomSource, pacer: TimerPacer | undefined) {

@@ -2,7 +2,7 @@
 import { type AnyProtocol, ModelError, protocolName, type Run, type State, System } from '../../kernel/index.js'
 import { InapplicableReduction, ReductionError } from '../../kernel/system/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
-import { shrinkRun, type Trace } from '../../traces/index.js'
+import { describeModelError, shrinkRun, type Trace } from '../../traces/index.js'
 import { searchActivityOf } from '../coverage/activity.js'
 import { diagnose } from '../coverage/diagnose.js'
 import type { ShortestOptions, TraceBuilder } from '../exhaust/counterexample.js'
@@ -103,8 +103,8 @@ export class SymbolicChecker implements SearchAttempt {
     return this.report()
   }
 
-  abort({ message }: ModelError): void {
-    this.#error = message
+  abort(error: ModelError): void {
+    this.#error = describeModelError(error)
     this.#stop('the search ended at an error in the model')
   }
 

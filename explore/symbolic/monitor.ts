@@ -1,6 +1,6 @@
 /** Checks the safety and reachability properties on each set of states that the search reaches, and counts the states. */
 import type { CheckResult } from '../../checkers/index.js'
-import { type AnyView, BUDGETS, type State } from '../../kernel/index.js'
+import { type AnyView, BUDGETS, catchModelError, ModelError, type State } from '../../kernel/index.js'
 import type { BudgetName } from '../../kernel/system/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import { VacuityDetector } from '../coverage/vacuity.js'
@@ -85,7 +85,12 @@ export class SymbolicMonitor {
     for (const watched of this.#open) {
       const { property } = watched
       const isFinally = property.kind === 'finally'
-      const result = property.kind === 'history' ? this.judge.verdict(property.checker, state) : undefined
+      const result =
+        property.kind === 'history' ? catchModelError(() => this.judge.verdict(property.checker, state)) : undefined
+      if (result instanceof ModelError) {
+        deciding.push({ property, state: this.space.stateOf(context, sets.firstWord(words)) })
+        continue
+      }
       const word = this.#decide(watched, result, context, isFinally ? quiescent : words)
       const couldViolate = result
         ? result.verdict === 'valid' && result.vacuous === undefined
@@ -138,7 +143,10 @@ export class SymbolicMonitor {
       property.kind === 'sometimes'
         ? [(view: AnyView) => parts.every((part) => part(view) === true)]
         : parts.map((part) => (view: AnyView) => part(view) !== true)
-    return predicates.map((predicate) => new PredicateSearch(this.space, predicate))
+    // A state in which the property is refused counts as found. Its replay raises the error again, with the steps to it.
+    return predicates.map(
+      (predicate) => new PredicateSearch(this.space, (view) => catchModelError(() => predicate(view)) !== false),
+    )
   }
 
   /** `result` is the verdict of a history property. */

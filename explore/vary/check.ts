@@ -4,6 +4,7 @@ import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor } from '../../properties/index.js'
 import { type Expectation, expectationIn } from '../../properties/internal.js'
+import { describeModelError } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'
 import { PropertyFindings, type PropertyVerdict, verdictOf } from '../sample/conclude.js'
 import { Sampler } from '../sample/sampler.js'
@@ -137,7 +138,11 @@ export class ScenarioChecker {
     } catch (error) {
       if (error instanceof ModelError && error.missingTool !== undefined)
         return { ...empty, missingTool: error.missingTool }
-      return { ...empty, runs: request.runs, error: messageOf(error) }
+      return {
+        ...empty,
+        runs: request.runs,
+        error: error instanceof ModelError ? describeModelError(error) : messageOf(error),
+      }
     }
   }
 

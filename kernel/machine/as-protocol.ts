@@ -5,6 +5,8 @@
  */
 import { Record } from 'immutable'
 import { ModelError } from '../errors.js'
+import type { ScheduledEvent } from '../event.js'
+import { guardState } from '../guards/scope.js'
 import type { ModelKind } from '../model-kind.js'
 import type { AnyProtocol } from '../protocol.js'
 import { ALTERNATIVES_MAX } from '../system/calls.js'
@@ -12,8 +14,10 @@ import type { State } from '../system/layout.js'
 import type { System } from '../system/system.js'
 import type { Json } from '../value/json.js'
 import { Choice, type ErasedEffect, Transition } from '../vocabulary.js'
+import { actionsOf } from './actions.js'
+import { toModelError } from './definition-errors.js'
 import type { AnyMachine } from './machine.js'
-import { type MachineState, MachineSystem } from './machine-system.js'
+import { type MachineState, MachineSystem, type MachineTrace } from './machine-system.js'
 import { StateTexts } from './state-text.js'
 import { createVariables, VariablesView } from './variables-view.js'
 
@@ -46,9 +50,7 @@ export function protocolOf(machine: AnyMachine): AnyProtocol {
     get receive() {
       const react = (node: NodeState, message: ActionMessage, { config }: { readonly config: object }) =>
         runningMachineFor(machine, config).react(node, message)
-      const names = Object.values(definition.configs).flatMap((config) =>
-        Object.keys(definition.actions(config as never)),
-      )
+      const names = Object.values(definition.configs).flatMap((config) => Object.keys(actionsOf(machine, config)))
       return Object.fromEntries([START, ...names].map((action) => [action, react]))
     },
   }
@@ -136,7 +138,15 @@ export class RunningMachine {
 
   /** Evaluates a function of the variables. Returns `undefined` before an initial state is chosen. */
   evaluate<T>({ state }: NodeState, compute: (variables: never) => T): T | undefined {
-    return state === null ? undefined : compute(this.#reader.at(this.#texts.stateOf(state)) as never)
+    if (state === null) return undefined
+    try {
+      return compute(this.#reader.at(this.#texts.stateOf(state)) as never)
+    } catch (error) {
+      // A key or element outside its domain is a mistake in the model, unlike an exception, which is a violation.
+      const { scope } = guardState
+      if (error instanceof ModelError && scope !== undefined) scope.failure ??= toModelError(error, scope.place)
+      throw error
+    }
   }
 
   /** Returns a view of the variables that stays valid, or `undefined` before an initial state is chosen. */
@@ -209,7 +219,7 @@ class Reader {
   }
 
   at(state: MachineState): object {
-    this.#view.show(state, this.system.machine.name)
+    this.#view.show(state, guardState.scope?.place ?? this.system.machine.name)
     return this.#variables
   }
 }
@@ -238,6 +248,16 @@ export const MACHINE_KIND: ModelKind = {
   setupSteps: (system) => (hasInitialState(system, system.initial) ? 0 : 1),
   localJson: (system, local) => machineOf(system).jsonOf(system.locals.stateOf(local) as NodeState),
   variables: (system) => machineOf(system).system.layout.variables.map(({ name }) => name),
+  blame(error, run) {
+    const machine = machineOf(run.system)
+    const path = run.states
+      .filter((state) => hasInitialState(run.system, state))
+      .map((state) => machine.stateOf(run.system.locals.stateOf(state[0]!) as NodeState))
+    const own = unwrapActionError(error) as ModelError
+    // All actions are evaluated at once, so the event that met the error need not be the one at fault.
+    own.schedule = run.schedule()
+    return machine.system.blame(own, path)
+  },
   functions({ definition }, config) {
     const { init, actions } = definition.machine!.definition
     const bodies = Object.entries(actions(config as never)).map(
@@ -256,5 +276,18 @@ export const unwrapActionError = (error: unknown): unknown =>
   error instanceof ModelError && error.place.includes(`: ${MACHINE_NODE}.`) && error.cause instanceof ModelError
     ? error.cause
     : error
+
+/** Returns the events of the adapter that take these steps. */
+export const scheduleOfSteps = (steps: MachineTrace): ScheduledEvent[] =>
+  steps.flatMap(({ action: label }) =>
+    label === null
+      ? []
+      : {
+          type: 'deliver',
+          from: MACHINE_NODE,
+          to: MACHINE_NODE,
+          message: { type: label.replace(/\(.*$/s, ''), label },
+        },
+  )
 
 const sendToMachine = (message: ActionMessage): ErasedEffect => ({ effect: 'send', to: MACHINE_NODE, message })

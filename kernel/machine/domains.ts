@@ -69,14 +69,14 @@ export function range(first: number, last: number): number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i)
 }
 
-/** In `init`: the variable starts with any value of its domain. */
+/** In `init` or the result of an action: the variable takes any value of its domain. */
 export const ANY: unique symbol = Symbol('any value of the domain')
 
 /**
- * A set as an action reads it. `add` and `delete` return its next value. Reading `size` or iterating (in the order of
- * the universe) makes the result depend on the whole set.
+ * A set as an action reads it. `add` and `delete` return a new set, which can be read and updated in turn. Reading
+ * `size` or iterating (in the order of the universe) makes the result depend on the whole set.
  */
-export interface Subset<T> extends NextSubset<T>, Iterable<T> {
+export interface Subset<T> extends Iterable<T> {
   readonly universe: readonly T[]
   readonly size: number
   /** Makes the result depend on this element only. */
@@ -84,23 +84,23 @@ export interface Subset<T> extends NextSubset<T>, Iterable<T> {
   /** Returns the members that satisfy `test`, in the order of the universe. Other elements are not read. */
   filter<Found extends T>(test: (element: T) => element is Found): Found[]
   filter(test: (element: T) => boolean): T[]
+  add(...elements: readonly T[]): Subset<T>
+  delete(...elements: readonly T[]): Subset<T>
 }
 
-export interface NextSubset<T> {
-  add(...elements: readonly T[]): NextSubset<T>
-  delete(...elements: readonly T[]): NextSubset<T>
-}
-
-/** A function as an action reads it. `set` returns its next value (TLA+: `[f EXCEPT ![key] = value]`). */
-export interface Func<K, T, NextT = T> extends NextFunc<K, NextT> {
+/**
+ * A function as an action reads it. `set` returns a new function (TLA+: `[f EXCEPT ![key] = value]`), which can be read
+ * and updated in turn.
+ */
+export interface Func<K, T, NextT = T> {
   readonly keys: readonly K[]
   /** Makes the result depend on this key only. */
   get(key: K): T
+  set(key: K, value: NextT): Func<K, T, NextT>
 }
 
-export interface NextFunc<K, T> {
-  set(key: K, value: T): NextFunc<K, T>
-}
+/** The elements of a set: an array, a `Subset`, or any other collection. A string is not one. */
+type Elements<T> = readonly T[] | (Iterable<T> & object)
 
 type ReadOf<D> =
   D extends OneOf<infer T>
@@ -108,22 +108,9 @@ type ReadOf<D> =
     : D extends SubsetOf<infer T>
       ? Subset<T>
       : D extends EachSubset<infer K, infer T>
-        ? Func<K, Subset<T>, NextSubset<T>>
+        ? Func<K, Subset<T>, Elements<T>>
         : D extends Each<infer K, infer T>
           ? Func<K, T>
-          : D extends AnyValue<infer T>
-            ? T
-            : never
-
-type WriteOf<D> =
-  D extends OneOf<infer T>
-    ? T
-    : D extends SubsetOf<infer T>
-      ? NextSubset<T>
-      : D extends EachSubset<infer K, infer T>
-        ? NextFunc<K, NextSubset<T>>
-        : D extends Each<infer K, infer T>
-          ? NextFunc<K, T>
           : D extends AnyValue<infer T>
             ? T
             : never
@@ -132,18 +119,21 @@ type StartOf<D> =
   D extends OneOf<infer T>
     ? T | typeof ANY
     : D extends SubsetOf<infer T>
-      ? readonly T[] | typeof ANY
+      ? Elements<T> | typeof ANY
       : D extends EachSubset<infer K, infer T>
-        ? readonly T[] | typeof ANY | ((key: K) => readonly T[])
+        ? PerKey<K, Elements<T> | typeof ANY>
         : D extends Each<infer K, infer T>
-          ? T | typeof ANY | ((key: K) => T)
+          ? PerKey<K, T | typeof ANY>
           : D extends AnyValue<infer T>
             ? T
             : never
 
+/** One value for all keys, or a function from key to value. */
+type PerKey<K, T> = T | ((key: K) => T)
+
 /** The variables as an action reads them. */
 export type Reading<V> = { readonly [Name in keyof V]: ReadOf<V[Name]> }
-/** Next values of the variables that a step changes; all others stay as they are. */
-export type Next<V> = { readonly [Name in keyof V]?: WriteOf<V[Name]> }
+/** Next values of the variables that a step changes, in any form that `init` accepts. All others stay as they are. */
+export type Next<V> = { readonly [Name in keyof V]?: ReadOf<V[Name]> | StartOf<V[Name]> }
 /** Initial values of all variables. For a function: one value for all keys, or a function from key to value. */
 export type Start<V> = { readonly [Name in keyof V]: StartOf<V[Name]> }

@@ -6,6 +6,7 @@ import { guardState } from '../guards/scope.js'
 import { deepFreeze, findFlaw } from '../value/flaw.js'
 import { ValueInterner } from '../value/interner.js'
 import { canonicalText, toJson } from '../value/json.js'
+import { describeAnyValueFlaw } from './any-value.js'
 import type { AnyValue, OneOf, Variables } from './domains.js'
 
 /** Bits of packed fields per word, so that a word can be stored in two bytes. */
@@ -64,12 +65,23 @@ export function machineLayoutOf(machine: string, domains: Variables): MachineLay
     switch (domain?.kind) {
       case 'one-of':
       case 'any-value':
-        return { name, kind: domain.kind, keys: [], fieldOf: never, fields: [scalarField(domain, location, words)] }
+        return {
+          name,
+          kind: domain.kind,
+          keys: [],
+          fieldOf: never,
+          fields: [scalarField(name, domain, location, words)],
+        }
       case 'each': {
         if (domain.of.kind === 'subset-of')
           return setValuedFunction(name, domain.keys, domain.of.universe, location, words)
         const { of } = domain
-        const fields = domain.keys.map(() => scalarField(of, location, words))
+        if (of.kind !== 'one-of' && of.kind !== 'any-value')
+          throw new ModelError(
+            location,
+            'expected oneOf, subsetOf or anyValue inside each; for two keys, use pairs as keys',
+          )
+        const fields = domain.keys.map((key) => scalarField(entryName(name, key), of, location, words))
         return { name, kind: domain.kind, fields, ...keyedFields(domain.keys, fields, location, 'a key') }
       }
       case 'subset-of':
@@ -94,12 +106,14 @@ function setValuedFunction(
   words: BitAllocator,
 ): Variable {
   const { values: keys, indexOf } = indexValues(given, location, 'a key')
-  const all = keys.map((key) => subset(`${name}[${canonicalText(toJson(key))}]`, universe, location, words))
+  const all = keys.map((key) => subset(entryName(name, key), universe, location, words))
   const fields = all.flatMap((each) => each.fields)
   const pairs = keys.flatMap((key) => universe.map((element) => [key, element]))
   const sets = { keys, all, of: (key: unknown, at: string) => all[indexOf(key, at)]! }
   return { name, kind: 'each', fields, ...keyedFields(pairs, fields, location, 'a key and an element'), sets }
 }
+
+const entryName = (name: string, key: unknown): string => `${name}[${canonicalText(toJson(key))}]`
 
 const never = (): never => {
   throw new Error('a variable of one value has no keys')
@@ -132,8 +146,13 @@ function booleanField(words: BitAllocator): PackedField {
   return { ...words.allocate(1), mask: 1, count: 2, known: () => 2, codeOf, valueOf: (code) => BOOLEANS[code] }
 }
 
-function scalarField(domain: OneOf<unknown> | AnyValue<unknown>, location: string, words: BitAllocator): PackedField {
-  if (domain.kind === 'any-value') return internedField(words)
+function scalarField(
+  name: string,
+  domain: OneOf<unknown> | AnyValue<unknown>,
+  location: string,
+  words: BitAllocator,
+): PackedField {
+  if (domain.kind === 'any-value') return internedField(name, words)
   const { values, indexOf } = indexValues(domain.values, location, 'a value')
   if (values.length === 0 || values.length > 1 << WORD_BITS)
     throw new ModelError(location, `expected 1 to ${1 << WORD_BITS} values, got ${values.length}`)
@@ -148,12 +167,12 @@ function scalarField(domain: OneOf<unknown> | AnyValue<unknown>, location: strin
   }
 }
 
-function internedField(words: BitAllocator): PackedField {
+function internedField(name: string, words: BitAllocator): PackedField {
   const values = new ValueInterner()
   const codeOf = (value: unknown, location: string) =>
     values.idOf(value, (given, isKnown) => {
-      const flaw = findFlaw(given, 'value', false, isKnown)
-      if (flaw) throw new ModelError(location, `${flaw.path}: ${flaw.problem}`)
+      const problem = describeAnyValueFlaw(name, given, isKnown)
+      if (problem !== undefined) throw new ModelError(location, problem)
     })
   const valueOf = (code: number) => values.valueOf(code)
   const known = () => values.size
@@ -176,8 +195,13 @@ function indexValues(given: readonly unknown[], location: string, what: string) 
     indices.set(text, i)
   }
   const name = location.slice(location.indexOf(': ') + 2)
+  // Most lookups pass a primitive, or an object of the domain itself, and need no text.
+  const byIdentity = new Map(values.map((value, i) => [value, i]))
+  const subject = `${what} of ${name}`
   const indexOf = (value: unknown, at: string): number => {
-    const text = textOf(value, what, at)
+    const known = byIdentity.get(value)
+    if (known !== undefined) return known
+    const text = textOf(value, subject, at)
     const index = indices.get(text)
     if (index !== undefined) {
       if (value !== values[index]) checkSameForm(values[index], value, at, name, guardState.scope?.diagnostics)
@@ -185,7 +209,7 @@ function indexValues(given: readonly unknown[], location: string, what: string) 
     }
     const shown = [...indices.keys()].slice(0, SHOWN_MAX).join(', ')
     const more = indices.size > SHOWN_MAX ? `, … ${indices.size - SHOWN_MAX} more` : ''
-    throw new ModelError(at, `expected ${what} of ${name} (${shown}${more}), got ${text}`)
+    throw new ModelError(at, `expected ${subject} (${shown}${more}), got ${text}`)
   }
   return { values, indexOf }
 }

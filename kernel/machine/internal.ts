@@ -9,6 +9,7 @@ export {
   protocolOf,
   runningMachineFor,
   START,
+  scheduleOfSteps,
   unwrapActionError,
 } from './as-protocol.js'
 export type { PackedField, Variable } from './fields.js'

@@ -1,15 +1,23 @@
 /** A machine in one configuration: its initial states and its successor function. */
 
+import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
+import { declarationOf } from '../guards/declaration.js'
 import { ModelGuards } from '../guards/model-guards.js'
 import { runGuarded } from '../guards/run-guarded.js'
+import { readCode } from '../guards/source.js'
 import { describeNonBoolean, describeValue } from '../value/describe.js'
-import { canonicalText, type Json, toJson } from '../value/json.js'
-import { type MachineLayout, machineLayoutOf, type PackedField, type Variable } from './fields.js'
-import { emitInitialStates } from './initial.js'
-import type { AnyMachine, ErasedAction, ErasedStep } from './machine.js'
+import type { Json } from '../value/json.js'
+import { type ActionInstance, actionInstancesOf } from './actions.js'
+import type { Write } from './assignments.js'
+import { atEntry, callDefinition, toModelError } from './definition-errors.js'
+import { type MachineLayout, machineLayoutOf, type PackedField } from './fields.js'
+import { emitInitialStates, initialWritesOf } from './initial.js'
+import type { AnyMachine } from './machine.js'
 import { ActionOutcomes, type EmitWords, NO_OUTCOME } from './outcomes.js'
 import { answerOfLeaf, leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
+import { guardRecordFields } from './record-fields.js'
+import { variableToJson } from './variable-json.js'
 import { readFieldCode, VariablesView } from './variables-view.js'
 
 /** A state vector that holds the packed fields of all variables. */
@@ -32,15 +40,6 @@ export interface MachineOptions {
   readonly config?: string | object
 }
 
-/** An action with its quantified parameters bound. */
-interface Instance {
-  readonly action: string
-  /** The action with its arguments, such as `Prepare(rm1)`. */
-  readonly label: string
-  readonly place: string
-  readonly step: ErasedStep
-}
-
 const DISABLED = leafOf(NO_OUTCOME)
 
 /** Purity check: the first `PURITY_CHECK_FIRST` calls of each function are repeated, and then one in `PURITY_CHECK_INTERVAL`. */
@@ -52,7 +51,7 @@ export class MachineSystem {
   readonly config: object
   readonly layout: MachineLayout
   readonly guards: ModelGuards
-  readonly actions: readonly Instance[]
+  readonly actions: readonly ActionInstance[]
   /** Number of calls of actions and properties, excluding the repeats for the purity check. */
   calls = 0
   /** Index into `actions` of the action that produced the last successor. */
@@ -81,10 +80,10 @@ export class MachineSystem {
     this.configName = configName
     this.config = config
     this.guards = new ModelGuards(name)
-    this.layout = machineLayoutOf(name, definition.variables(config as never))
-    this.actions = Object.entries(definition.actions(config as never)).flatMap(([action, given]) =>
-      instancesOf(name, action, given, []),
-    )
+    const domains = callDefinition(machine, 'variables', ['variables'], () => definition.variables(config as never))
+    if (!comparesPrototypes(machine)) for (const domain of Object.values(domains)) guardRecordFields(domain)
+    this.layout = machineLayoutOf(name, domains)
+    this.actions = actionInstancesOf(machine, config)
     this.#view = new VariablesView(this.layout, config)
     this.#outcomes = new ActionOutcomes(this.layout)
     this.#words = new Int32Array(this.layout.length)
@@ -92,12 +91,15 @@ export class MachineSystem {
     this.#leaves = new Int32Array(this.actions.length)
     this.#wasEnabled = new Uint8Array(this.actions.length)
     for (const _ of this.actions) this.#trees.addTree()
-    const constraint = definition.constraint?.(config as never)
+    const constraint = callDefinition(machine, 'constraint', ['constraint'], () =>
+      definition.constraint?.(config as never),
+    )
     if (constraint === undefined) return
     this.#constraint = (variables) => {
       const answer: unknown = constraint(variables)
       if (typeof answer === 'boolean') return answer
-      throw new ModelError(`${name}: constraint`, `expected true or false, got ${describeValue(answer)}`)
+      const problem = `expected true or false, got ${describeValue(answer)}`
+      throw atEntry(machine, ['constraint'], new ModelError(`${name}: constraint`, problem))
     }
     this.#isWithin = this.memoised('constraint', this.#constraint)
   }
@@ -108,13 +110,7 @@ export class MachineSystem {
    */
   initial(emit: EmitWords): void {
     const location = `${this.machine.name}: init`
-    const given = runGuarded(
-      this.guards.scopeOf(location),
-      () => this.machine.definition.init(this.config as never),
-      [],
-    )
-    const starts = Array.isArray(given) ? given : [given]
-    if (starts.length === 0) throw new ModelError(location, 'expected initial values, got an empty list')
+    const starts = this.#initialWrites(location)
     let isAny = false
     const within = this.#withinConstraint((words, length) => {
       isAny = true
@@ -122,8 +118,26 @@ export class MachineSystem {
       for (let i = 0; i < length; i++) this.#initialBits[i]! |= words[i]! ^ this.#firstInitial[i]!
       emit(words, length)
     })
-    for (const start of starts) emitInitialStates(this.layout, start, location, within)
+    for (const start of starts)
+      emitInitialStates(this.layout, start, (words, length) => {
+        try {
+          within(words, length)
+        } catch (error) {
+          throw this.blame(error, [Array.from(words)])
+        }
+      })
     if (!isAny) throw new ModelError(location, 'expected an initial state that satisfies the constraint, got none')
+  }
+
+  #initialWrites(location: string): Write[][] {
+    const { machine, layout, config } = this
+    const evaluate = (): Write[][] => {
+      const starts = [machine.definition.init(config as never)].flat()
+      if (starts.length === 0) throw new ModelError(location, 'expected initial values, got an empty list')
+      return starts.map((start) => initialWritesOf(layout, start, location))
+    }
+    const scope = this.guards.scopeOf(location)
+    return callDefinition(machine, 'init', ['init'], () => runGuarded(scope, evaluate, []) as Write[][])
   }
 
   #withinConstraint(emit: EmitWords): EmitWords {
@@ -175,6 +189,7 @@ export class MachineSystem {
       this.#outcomes.emit(answerOfLeaf(leaf), words, from, (after) => {
         if (to.every((word, i) => word === after[i])) found ??= label
       })
+      if (found !== undefined) break
     }
     return found
   }
@@ -186,6 +201,30 @@ export class MachineSystem {
       if (action === undefined) throw new KernelBug(`no action of ${this.machine.name} leads to step ${i}`)
       return { action, state: this.jsonOf(state) }
     })
+  }
+
+  /** Adds the steps of `path` to a `ModelError` that arose in its last state, or in the constraint on a successor. */
+  blame(error: unknown, path: readonly MachineState[]): unknown {
+    if (!(error instanceof ModelError) || error.machineSteps !== undefined || path.length === 0) return error
+    const isConstraint = error.place === `${this.machine.name}: constraint`
+    const failing = isConstraint ? this.#successorFailingConstraint(path.at(-1)!) : undefined
+    error.machineSteps = [...this.traceOf(path), ...(failing === undefined ? [] : [failing])]
+    return error
+  }
+
+  /** Returns the first step to a state in which the constraint throws, unless it throws in `from` itself. */
+  #successorFailingConstraint(from: MachineState): MachineTrace[number] | undefined {
+    const fails = (state: MachineState): boolean => catchModelError(() => this.#isWithin!(state)) instanceof ModelError
+    if (fails(from)) return undefined
+    for (const [action, { label }] of this.actions.entries()) {
+      const leaf = this.#trees.find(action, from) || catchModelError(() => this.#learn(action, from))
+      if (leaf instanceof ModelError) continue
+      const successors: MachineState[] = []
+      this.#outcomes.emit(answerOfLeaf(leaf), Int32Array.from(from), from, (after) => successors.push([...after]))
+      const failing = successors.find(fails)
+      if (failing !== undefined) return { action: label, state: this.jsonOf(failing) }
+    }
+    return undefined
   }
 
   /** Memoises a pure function of the variables on the fields that it reads. `location` names it in errors. */
@@ -210,11 +249,23 @@ export class MachineSystem {
 
   /** Evaluates an action. Returns its outcome id and the fields that it read, in order. */
   outcomeOf(action: number, state: MachineState): AnswerWithReads<number> {
-    const { place: location, step } = this.actions[action]!
+    const { action: name, place, step } = this.actions[action]!
     const calls = (this.#callsOf[action] ?? 0) + 1
     this.#callsOf[action] = calls
-    const answer = this.#call(location, (variables) => this.#outcomes.idOf(step(variables), location), state, calls)
-    return { answer, read: [...this.#view.read] }
+    const evaluate = (variables: never): number => {
+      const result = step(variables)
+      try {
+        return this.#outcomes.idOf(result, place)
+      } catch (error) {
+        // The action has returned, so the stack does not show it.
+        throw atEntry(this.machine, ['actions', name], error)
+      }
+    }
+    try {
+      return { answer: this.#call(place, evaluate, state, calls), read: [...this.#view.read] }
+    } catch (error) {
+      throw atEntry(this.machine, ['actions', name], error)
+    }
   }
 
   /** Returns the writes of each alternative of an outcome, as triples of word, keep mask and set bits. */
@@ -297,28 +348,15 @@ export class MachineSystem {
       // The cause makes it a violation, as for a property that throws.
       throw new ModelError(location, describeNonBoolean(answer), { cause: new TypeError('not a boolean') })
     } catch (error) {
-      if (error instanceof ModelError) throw error
-      const message = error instanceof Error ? error.message : String(error)
-      throw new ModelError(location, `it threw: ${message}`, { cause: error })
+      throw toModelError(error, location)
     }
   }
 }
 
-/** Converts a variable to JSON. For a function, only keys with an included field appear. */
-function variableToJson(
-  state: MachineState,
-  variable: Variable,
-  isIncluded: (field: PackedField) => boolean = () => true,
-): Json {
-  const { kind, keys, fields, sets } = variable
-  const valueOf = (field: PackedField) => toJson(field.valueOf(readFieldCode(state, field)))
-  const at = (key: unknown, parts: readonly PackedField[], value: () => Json): Json[] =>
-    parts.some(isIncluded) ? [[toJson(key), value()]] : []
-  if (sets !== undefined)
-    return { $map: sets.all.flatMap((set, i) => at(sets.keys[i], set.fields, () => variableToJson(state, set))) }
-  if (kind === 'each') return { $map: fields.flatMap((field, i) => at(keys[i], [field], () => valueOf(field))) }
-  if (kind === 'subset-of') return { $set: keys.filter((_, i) => valueOf(fields[i]!) === true).map(toJson) }
-  return valueOf(fields[0]!)
+/** Node's strict deep equality would tell a guarded record from an equal object literal. */
+function comparesPrototypes(machine: AnyMachine): boolean {
+  const file = declarationOf(machine)?.location?.file
+  return file !== undefined && /[dD]eep(Strict)?Equal/.test(readCode(file))
 }
 
 export const impurityError = (location: string) =>
@@ -337,15 +375,3 @@ function chosen({ name, definition: { configs } }: AnyMachine, wanted: string | 
   if (unknown !== undefined) throw unknownNameError(name, 'config fields', unknown, Object.keys(first))
   return { configName: null, config: { ...first, ...wanted } }
 }
-
-function instancesOf(machine: string, action: string, given: ErasedAction, chosen: readonly unknown[]): Instance[] {
-  if (typeof given !== 'function') {
-    if (!Array.isArray(given?.values))
-      throw new ModelError(`${machine}: ${action}`, `expected a function or forSome(…), got ${String(given)}`)
-    return given.values.flatMap((value) => instancesOf(machine, action, given.body(value as never), [...chosen, value]))
-  }
-  const label = chosen.length === 0 ? action : `${action}(${chosen.map((value) => textOf(value)).join(', ')})`
-  return [{ action, label, place: `${machine}: ${label}`, step: given }]
-}
-
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : canonicalText(toJson(value)))

@@ -203,7 +203,7 @@ describe('actions', () => {
     ['a variable that is not there', () => ({ aa: 1 }), 'expected a variable (a, b, c), got aa'],
     ['no outcome', () => undefined, 'got undefined (is a return missing?)'],
     ['true', () => true, 'expected false, or next values'],
-    ['an array for a set', () => ({ c: ['u'] }), 'expected c to be given by .add(element) or delete(element), got u'],
+    ['an element for a set', () => ({ c: 'u' }), 'expected a list of elements of c, got "u"'],
     [
       'an element that is none',
       (s: never) => ({ c: (s as { c: Set<string> }).c.add('w') }),

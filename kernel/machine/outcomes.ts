@@ -2,8 +2,8 @@
 
 import { ModelError, unknownNameError } from '../errors.js'
 import { describeValue, ignoreRejection } from '../value/describe.js'
+import { countChoices, forEachChoice, type Write, writesOf } from './assignments.js'
 import type { MachineLayout, Variable } from './fields.js'
-import { type Write, writesOf } from './variables-view.js'
 
 /** Receives a state in the first `length` words. The buffer is reused, and must not be modified. */
 export type EmitWords = (words: Int32Array, length: number) => void
@@ -12,6 +12,9 @@ export type EmitWords = (words: Int32Array, length: number) => void
 const WRITE = 3
 
 export const NO_OUTCOME = 0
+
+/** The next states that `ANY` may stand for in one result. All of them are stored. */
+const CHOICES_MAX = 1 << 20
 
 export class ActionOutcomes {
   readonly #ids = new Map<string, number>([['0:', NO_OUTCOME]])
@@ -26,7 +29,14 @@ export class ActionOutcomes {
   /** Interns an action's result. Throws `ModelError` if it is malformed. */
   idOf(given: unknown, location: string): number {
     const alternatives = given === false ? [] : Array.isArray(given) ? given : [given]
-    const packed = alternatives.map((next) => mergeWrites(this.#writesOf(next, location)))
+    const packed: number[][] = []
+    for (const next of alternatives) {
+      const writes = this.#writesOf(next, location)
+      const count = countChoices(writes)
+      if (count > CHOICES_MAX)
+        throw new ModelError(location, `expected ANY to stand for at most ${CHOICES_MAX} next states, got ${count}`)
+      forEachChoice(writes, (chosen) => packed.push(mergeWrites(chosen)))
+    }
     const text = packed.map((writes) => writes.join()).join(';')
     const key = `${packed.length}:${text}`
     const known = this.#ids.get(key)

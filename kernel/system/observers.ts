@@ -149,12 +149,14 @@ export class Observers {
     const args = [before, this.#observation(reaction)]
     const scope = this.cluster.guards.scopeOf(location)
     const after = callOnce(scope, this.#observers[index]!.observe, args)
+    // Interning comes first: a value that compares by identity would also look impure.
+    const id = after === before ? state : this.#intern(after, location)
     if (this.#isCheckDue(state, calls) && !is(after, callOnce(scope, this.#observers[index]!.observe, args)))
       throw new ModelError(
         location,
         'the observer is impure: called twice with equal input, it gave two different results',
       )
-    return after === before ? state : this.#intern(after, location)
+    return id
   }
 
   /** As for handlers, the first calls are checked for purity, and then the calls in one state out of eight. */

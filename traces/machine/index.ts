@@ -1,5 +1,6 @@
 /** Traces of plain machines: their file format, rendering and replay. */
 
+export { actionWords } from './action-words.js'
 export {
   actionLabelOf,
   choicesLeadingTo,

@@ -5,6 +5,7 @@ import { escapeInvisible } from '../render/text.js'
 import type { Report } from '../report/report.js'
 import type { Trace } from '../trace.js'
 import type { TraceKind } from '../trace-kind.js'
+import { actionWords } from './action-words.js'
 import { actionLabelOf, machineStatesOf, machineTraceOf, runOfMachineTrace } from './convert.js'
 import { formatMachineTrace } from './machine-trace.js'
 import { stateChanges } from './render.js'
@@ -18,7 +19,7 @@ export const MACHINE_TRACE_KIND: TraceKind = {
   inlineJson: (trace) => ({ reason: trace.why.join(' '), steps: machineTraceOf(trace).steps }),
   replay: (trace, system) => replayAsRun(machineTraceOf(trace), system),
   replayEnabled: (trace, system) => runOfMachineTrace(machineTraceOf(trace), system),
-  describeEvents: () => (event) => ({ words: escapeInvisible(actionLabelOf(event)), tone: 'plain' }),
+  describeEvents: () => (event) => ({ words: escapeInvisible(actionWords(actionLabelOf(event))), tone: 'plain' }),
   adaptReport: machineReport,
 }
 
@@ -39,7 +40,7 @@ function machineReport(report: Report, trace: Trace): Report {
         ...step,
         type: 'action',
         tone: 'plain',
-        words: escapeInvisible(action),
+        words: escapeInvisible(actionWords(action)),
         effects: [escapeInvisible(stateChanges(action === START ? undefined : before, after))],
         changes: changesBetween(before, after).map((change) => ({ node: node!.id, ...change })),
       }

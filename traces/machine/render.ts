@@ -11,6 +11,7 @@ import { changeWords } from '../render/words/change.js'
 import { valueWords } from '../render/words/value.js'
 import { WidthLimit } from '../render/words/width-limit.js'
 import { phrase } from '../render/wrap.js'
+import { actionWords } from './action-words.js'
 import type { MachineTraceFile, MachineTraceStep } from './machine-trace.js'
 
 /** Describes a lasso: `after which nothing changes`, or `of which the last 2 repeat forever`. */
@@ -64,10 +65,11 @@ export function renderMachineTrace(
 
 /** Returns one row per state, with its changes: `  2  Add    n 0→1`. */
 export function stepRows(steps: readonly MachineTraceStep[]): string[] {
-  const width = Math.max(...steps.map(({ action }) => (action ?? 'start').length))
-  return steps.map(({ action, state }, i) => {
+  const actions = steps.map(({ action }) => actionWords(action ?? 'start'))
+  const width = Math.max(...actions.map(({ length }) => length))
+  return steps.map(({ state }, i) => {
     const words = stateChanges(steps[i - 1]?.state, state)
-    return `${String(i).padStart(3)}  ${(action ?? 'start').padEnd(width)}  ${words}`
+    return `${String(i).padStart(3)}  ${actions[i]!.padEnd(width)}  ${words}`
   })
 }
 

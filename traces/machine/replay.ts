@@ -2,6 +2,7 @@
 import { canonicalText, type Run, type System } from '../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import { ReplayMismatch } from '../replay.js'
+import { actionWords } from './action-words.js'
 import { runOfMachineTrace } from './convert.js'
 import type { MachineTraceFile } from './machine-trace.js'
 
@@ -18,7 +19,7 @@ export function replayAsRun(trace: MachineTraceFile, system: System): Run {
   const what =
     stuckAt === 0
       ? 'it does not begin in an initial state'
-      : `${trace.steps[stuckAt]!.action} does not lead to the state of step ${stuckAt}`
+      : `${actionWords(trace.steps[stuckAt]!.action!)} does not lead to the state of step ${stuckAt}`
   throw mismatch(stuckAt, what, 'check')
 }
 
@@ -38,7 +39,7 @@ export function replayMachine({ steps }: MachineTraceFile, system: MachineSystem
         i,
         before === undefined
           ? 'expected the state in which the trace begins to be an initial one, and it is not'
-          : `expected ${action} to lead to the state of step ${i}, and it does not`,
+          : `expected ${actionWords(action!)} to lead to the state of step ${i}, and it does not`,
         'search',
       )
     states.push(found)

@@ -92,6 +92,9 @@ export class LivenessChecker {
   }
 
   #check(property: Property, { set, initial, expanded }: ExploredStates, shouldStop: () => string | undefined): Result {
+    const { undecidable } = this.model
+    if (undecidable !== undefined)
+      return { finding: { property: property.name, nonVacuousStates: 0, undecided: undecidable } }
     let graph = this.#graphs.get(property.view)
     if (graph === undefined) {
       graph = new StateGraph(set, this.model.stepsUnder(property.view))

@@ -24,6 +24,8 @@ export interface FairModel {
   readonly name: string
   /** The default for properties that declare no fairness. */
   readonly fairness: Fairness
+  /** The reason why no liveness property of this model can be judged, if there is one. */
+  readonly undecidable?: string | undefined
   /** Validates a fairness assumption. Returns the problem, if any. */
   fairnessFlaw(fairness: Fairness): string | undefined
   stepsUnder(view: LivenessProperty<never>['view']): Steps

@@ -1,6 +1,13 @@
 /** Describes the step at which two plain machines diverge. */
 import type { Divergence, SideName } from '../../compare/index.js'
-import { actionLabelOf, machineStatesOf, machineTraceOf, stepRows, variableChanges } from '../../machine/index.js'
+import {
+  actionLabelOf,
+  actionWords,
+  machineStatesOf,
+  machineTraceOf,
+  stepRows,
+  variableChanges,
+} from '../../machine/index.js'
 import { escapeInvisible } from '../text.js'
 import { WidthLimit } from '../words/width-limit.js'
 import { phrase } from '../wrap.js'
@@ -53,7 +60,7 @@ function machineStep(divergence: Divergence): MachineStep {
   const [base, variant] = [changes('base'), changes('variant')]
   const taken = divergence[foundIn].steps[step - 1]
   return {
-    action: taken === undefined ? 'start' : escapeInvisible(actionLabelOf(taken.event)),
+    action: taken === undefined ? 'start' : escapeInvisible(actionWords(actionLabelOf(taken.event))),
     both: base?.filter((text) => variant?.includes(text)) ?? [],
     base: base?.filter((text) => !variant?.includes(text)),
     variant: variant?.filter((text) => !base?.includes(text)),

@@ -2,6 +2,7 @@
 
 import { type Signal, signal } from '@preact/signals'
 import { useEffect, useMemo } from 'preact/hooks'
+import { actionWords } from '../../../machine/action-words.js'
 import type { MachinePage } from '../../../report/space.js'
 import type { Sign } from '../../help-dialog.js'
 import { Code, Heading, useSources } from '../../panels/code.js'
@@ -72,7 +73,7 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
                       {i}
                     </button>
                   </th>
-                  <td class="value">{isolatedText(page.steps[i]!.action ?? 'start')}</td>
+                  <td class="value">{isolatedText(actionWords(page.steps[i]!.action ?? 'start'))}</td>
                   <td>
                     {frame.isTable.value || i === 0 ? (
                       <ValueTree tree={trees[i]!} />

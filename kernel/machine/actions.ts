@@ -1,0 +1,51 @@
+/** Lists the actions of a machine, with one instance for each combination of `forSome` parameters. */
+import { ModelError } from '../errors.js'
+import { describeValue } from '../value/describe.js'
+import { canonicalText, toJson } from '../value/json.js'
+import { callDefinition } from './definition-errors.js'
+import type { AnyMachine, ErasedAction, ErasedStep } from './machine.js'
+
+/** An action with its quantified parameters bound. */
+export interface ActionInstance {
+  readonly action: string
+  /**
+   * Identifies the instance in traces, as in `Prepare(rm1)` or `Move(["a","b"], 2)`. A string parameter is written as
+   * it is, and any other as canonical JSON.
+   */
+  readonly label: string
+  readonly place: string
+  readonly step: ErasedStep
+}
+
+export function actionsOf(machine: AnyMachine, config: object): Readonly<Record<string, ErasedAction>> {
+  return callDefinition(machine, 'actions', ['actions'], () => machine.definition.actions(config as never))
+}
+
+export function actionInstancesOf(machine: AnyMachine, config: object): ActionInstance[] {
+  const expand = (action: string, given: ErasedAction, chosen: readonly unknown[]): ActionInstance[] => {
+    const label = labelOf(action, chosen)
+    const place = `${machine.name}: ${label}`
+    if (typeof given === 'function') return [{ action, label, place, step: given }]
+    const keys = ['actions', action]
+    const values = callDefinition(machine, label, keys, () => {
+      if (Array.isArray(given?.values)) return given.values
+      throw new ModelError(
+        place,
+        typeof given?.body === 'function'
+          ? `expected an array of values in forSome, got ${describeValue(given.values)}`
+          : `expected a function or forSome(…), got ${String(given)}`,
+      )
+    })
+    return values.flatMap((value) => {
+      const bound = [...chosen, value]
+      const body = callDefinition(machine, labelOf(action, bound), keys, () => given.body(value as never))
+      return expand(action, body, bound)
+    })
+  }
+  return Object.entries(actionsOf(machine, config)).flatMap(([action, given]) => expand(action, given, []))
+}
+
+const labelOf = (action: string, chosen: readonly unknown[]): string =>
+  chosen.length === 0 ? action : `${action}(${chosen.map(textOf).join(', ')})`
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : canonicalText(toJson(value)))

@@ -1,0 +1,182 @@
+/**
+ * Sets and functions as actions see them: a variable of the current state, overlaid with pending writes. A read goes to
+ * the state only for a field that has not been written, so the recorded reads still determine the action's result.
+ */
+import { suggestName } from '../base/nearest.js'
+import { ModelError } from '../errors.js'
+import { OPAQUE_COLLECTION } from '../guards/immutable-hooks.js'
+import { type Callee, captureStack, findUserCaller } from '../guards/location.js'
+import { inspectUnguarded } from '../guards/scope.js'
+import { createTrapPrototype } from '../guards/unknown-fields.js'
+import { ANY_CODE, PENDING, type PendingValue, type Write, writesOf } from './assignments.js'
+import type { PackedField, Variable } from './fields.js'
+
+/** The state that values read from. */
+export interface FieldReader {
+  /** Names the calling function in errors. */
+  readonly location: string
+  valueOf(field: PackedField): unknown
+}
+
+/** Returns the current value of a set or function variable. */
+export const currentValueOf = (variable: Variable, state: FieldReader): object =>
+  variable.kind === 'each' ? new FuncValue(variable, [], state) : new SubsetValue(variable, [], state)
+
+function readThrough(writes: readonly Write[], state: FieldReader, field: PackedField): unknown {
+  for (let i = writes.length - 1; i >= 0; i--) if (writes[i]!.field === field) return field.valueOf(writes[i]!.code)
+  return state.valueOf(field)
+}
+
+class SubsetValue {
+  readonly #variable: Variable
+  readonly #writes: readonly Write[]
+  readonly #state: FieldReader
+
+  constructor(variable: Variable, writes: readonly Write[], state: FieldReader) {
+    this.#variable = variable
+    this.#writes = writes
+    this.#state = state
+    Object.freeze(this)
+  }
+
+  get [PENDING](): PendingValue {
+    return { variable: this.#variable, writes: this.#writes }
+  }
+
+  get universe(): readonly unknown[] {
+    return this.#variable.keys
+  }
+
+  get size(): number {
+    return this.filter(() => true).length
+  }
+
+  [Symbol.iterator](): Iterator<unknown> {
+    return this.filter(() => true)[Symbol.iterator]()
+  }
+
+  has(element: unknown): boolean {
+    return readThrough(this.#writes, this.#state, this.#variable.fieldOf(element, this.#state.location)) === true
+  }
+
+  filter(test: (element: unknown) => boolean): unknown[] {
+    const { keys, fields } = this.#variable
+    return keys.filter((element, i) => test(element) && readThrough(this.#writes, this.#state, fields[i]!) === true)
+  }
+
+  add(...elements: readonly unknown[]): SubsetValue {
+    return this.#with(elements, 1)
+  }
+
+  delete(...elements: readonly unknown[]): SubsetValue {
+    return this.#with(elements, 0)
+  }
+
+  #with(elements: readonly unknown[], code: number): SubsetValue {
+    const added = elements.map((element) => ({ field: this.#variable.fieldOf(element, this.#state.location), code }))
+    return new SubsetValue(this.#variable, [...this.#writes, ...added], this.#state)
+  }
+}
+
+class FuncValue {
+  readonly #variable: Variable
+  readonly #writes: readonly Write[]
+  readonly #state: FieldReader
+  /** The sets that `get` has returned, so that one key always gives the same object. */
+  #sets: Map<Variable, SubsetValue> | undefined
+
+  constructor(variable: Variable, writes: readonly Write[], state: FieldReader) {
+    this.#variable = variable
+    this.#writes = writes
+    this.#state = state
+    Object.freeze(this)
+  }
+
+  get [PENDING](): PendingValue {
+    return { variable: this.#variable, writes: this.#writes }
+  }
+
+  get keys(): readonly unknown[] {
+    return this.#variable.sets?.keys ?? this.#variable.keys
+  }
+
+  /** Without this, `Array.from` would return an empty array. */
+  [Symbol.iterator](): never {
+    const { name } = this.#variable
+    const fix = `${name}.keys.map((key) => ${name}.get(key))`
+    throw new ModelError(this.#state.location, `it iterates over the function ${name}; use ${fix}`)
+  }
+
+  get(key: unknown): unknown {
+    const state = this.#state
+    const set = this.#variable.sets?.of(key, state.location)
+    if (set === undefined) return readThrough(this.#writes, state, this.#variable.fieldOf(key, state.location))
+    this.#sets ??= new Map()
+    let value = this.#sets.get(set)
+    if (value === undefined) {
+      const writes = this.#writes.filter(({ field }) => set.fields.includes(field))
+      value = new SubsetValue(set, writes, state)
+      this.#sets.set(set, value)
+    }
+    return value
+  }
+
+  set(key: unknown, value: unknown): FuncValue {
+    const [variable, { location }] = [this.#variable, this.#state]
+    const set = variable.sets?.of(key, location)
+    if (set === undefined) {
+      const field = variable.fieldOf(key, location)
+      return new FuncValue(variable, [...this.#writes, { field, code: field.codeOf(value, location) }], this.#state)
+    }
+    const added = writesOf(set, value, location)
+    if (added.some(({ code }) => code === ANY_CODE))
+      throw new ModelError(location, `expected a set in ${variable.name}.set(…), got ANY; choose it with forSome`)
+    // The new set's writes are relative to the state, so they replace the earlier writes to this key.
+    const kept = this.#writes.filter(({ field }) => !set.fields.includes(field))
+    return new FuncValue(variable, [...kept, ...added], this.#state)
+  }
+}
+
+const SUBSET_MEMBERS = ['has', 'size', 'filter', 'universe', 'add', 'delete']
+const FUNC_MEMBERS = ['get', 'keys', 'set']
+
+function adviceFor({ name, kind, keys, sets }: Variable, member: string): string {
+  if (kind === 'subset-of') {
+    if (member === 'length') return 'use .size'
+    if (member === 'includes' || keys.includes(member)) return 'use .has(element)'
+    return member in Array.prototype ? `use [...${name}].${member}` : suggestName(member, SUBSET_MEMBERS)
+  }
+  const key = (sets?.keys ?? keys).find((each) => String(each) === member)
+  if (key !== undefined) return `use .get(${typeof key === 'string' ? `'${key}'` : member})`
+  if (member === 'length' || member === 'size') return 'use .keys.length'
+  return member in Array.prototype ? 'use .keys and .get(key)' : suggestName(member, FUNC_MEMBERS)
+}
+
+/** `Set(votes)` probes three members, and formatting a stack trace for each would double the time of such an action. */
+function isCalledByImmutable(hook: Callee): boolean {
+  const { prepareStackTrace } = Error
+  Error.prepareStackTrace = (_, [caller]) => caller?.getFileName()
+  const { stack: file } = captureStack(hook, 1)
+  Error.prepareStackTrace = prepareStackTrace
+  return /[\\/]immutable(\.\w+)?\.js$/.test(String(file))
+}
+
+/** Libraries probe their arguments for members such as `length`, so only a read in the user's code is refused. */
+function refuseUnknownMember(value: SubsetValue | FuncValue, member: string, hook: Callee): void {
+  if (member.startsWith('@@')) return
+  inspectUnguarded((scope) => {
+    if (isCalledByImmutable(hook)) return
+    const location = findUserCaller(captureStack(hook, 1))
+    if (location === undefined) return
+    const { variable } = value[PENDING]
+    scope.refuse(
+      `it reads .${member} of ${variable.name}, which is undefined; ${adviceFor(variable, member)}`,
+      location,
+    )
+  })
+}
+
+const UNKNOWN_MEMBERS = createTrapPrototype(refuseUnknownMember)
+Object.defineProperty(UNKNOWN_MEMBERS, OPAQUE_COLLECTION, { value: true })
+Object.setPrototypeOf(SubsetValue.prototype, UNKNOWN_MEMBERS)
+Object.setPrototypeOf(FuncValue.prototype, UNKNOWN_MEMBERS)
