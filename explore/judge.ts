@@ -15,7 +15,7 @@ import {
   type System,
   viewOf,
 } from '../kernel/index.js'
-import { describeThrown } from '../kernel/system/index.js'
+import { messageWithLine } from '../kernel/system/index.js'
 import { describeNonBoolean } from '../kernel/value/index.js'
 import type { AnyProperty } from '../properties/index.js'
 
@@ -208,7 +208,7 @@ function evaluate(holds: (view: AnyView) => boolean, view: AnyView): PropertyAns
     const answer: unknown = holds(view)
     return typeof answer === 'boolean' ? answer : describeNonBoolean(answer)
   } catch (error) {
-    return `the property threw: ${describeThrown(error)}`
+    return `the property threw: ${messageWithLine(error)}`
   }
 }
 

@@ -14,7 +14,7 @@ export function withLocation<T>(error: T, locate: () => SourceLocation | undefin
 }
 
 /** Returns the message of an exception, followed by the line of the user's code that threw it. */
-export const describeThrown = (error: unknown): string =>
+export const messageWithLine = (error: unknown): string =>
   error instanceof Error
     ? error.message + (citesLocation(error) ? '' : suffixOf(() => findUserFrame(error)))
     : String(error)

@@ -117,6 +117,19 @@ describe('a machine', () => {
     ])
   })
 
+  test.each(['check', 'exhaust'] as const)('%s gives the steps to a mistake in a liveness property', async (search) => {
+    const unbounded = machine({
+      name: 'unbounded',
+      configs: { only: {} },
+      init: () => ({ n: 0, sent: [], term: 0 }),
+      actions: () => ({ Count: ({ n }) => n < 2 && { n: untyped(n + 1) } }),
+    })
+    const ends = eventually<View>('ends', ({ n, term }) => n === 2 && member(term).a === 0)
+    const { line, steps } = await failureOf(SEARCHES[search](untyped(machineSuite(unbounded, [ends]))))
+    expect(line).toContain('member(term).a')
+    expect(steps.slice(1)).toEqual(['1 Count n 0→1', '2 Count n 1→2'])
+  })
+
   test.each(['check', 'exhaust'] as const)('%s starts from the initial state that fails', async (search) => {
     const chosen = machine({
       name: 'chosen',

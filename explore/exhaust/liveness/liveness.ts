@@ -1,5 +1,5 @@
 /** Checks liveness properties on the states that a search explored. */
-import { ModelError } from '../../../kernel/index.js'
+import { catchModelError, ModelError } from '../../../kernel/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import type { States } from '../states.js'
 import { strengthsOf } from './labels.js'
@@ -122,9 +122,10 @@ export class LivenessChecker {
     const state: number[] = []
     const answer = (index: number): number => {
       set.load(index, state)
-      const result = predicate(state)
+      const result = catchModelError(() => predicate(state))
       if (typeof result === 'boolean') return result ? 1 : 0
       this.failedAt = index
+      if (result instanceof ModelError) throw result
       const location = `${this.model.name}: property '${name}'`
       throw new ModelError(location, result.replace(`${location}: `, ''))
     }
