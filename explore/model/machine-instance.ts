@@ -115,7 +115,8 @@ export class MachineInstance implements ModelInstance {
     const path = this.#pathTo(set, index)
     // Under symmetry the path ends in a renaming of the searched state, in which another instance of the action fails.
     const isRenamed = this.reduction !== undefined && system.actions.some(({ place }) => place === error.place)
-    const own = (isRenamed && catchModelError(() => system.successors(path.at(-1)!, () => {}))) || error
+    const renamed = isRenamed && catchModelError(() => system.successors(path.at(-1)!, () => {}))
+    const own = renamed instanceof ModelError ? renamed : error
     system.blame(own, path)
     own.schedule = scheduleOfSteps(own.machineSteps!)
     return own
