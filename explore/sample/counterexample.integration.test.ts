@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { catalogue, type PlantedBug, type Suite } from '../../properties/index.js'
 import { isThorough, some, tries } from '../../test/thorough.js'
+import { expectSameMessages } from '../../test/traces/same-messages.js'
 import { formatTrace, parseTrace, replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { failingWithout } from '../../traces/shrink/index.js'
 import { searchOf } from '../exhaust/index.js'
@@ -69,6 +70,8 @@ describe.each(bugs)('$name', ({ suite, bug, name }) => {
     if (hit === undefined) throw new Error(`expected seed ${seed} to find it`)
     first = { hit, trace: traceOf(hit, seed) }
   })
+
+  it('every rendering shows the same messages', () => expectSameMessages(first.trace))
 
   it('the trace fails at its last step, replays from its file, is 1-minimal, and is no longer than the run', () => {
     const examine = (hit: Failure, trace: Trace) => {

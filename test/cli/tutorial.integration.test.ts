@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { marked, type Token, type Tokens } from 'marked'
 import { parse } from 'shell-quote'
 import { expect, test } from 'vitest'
+import { opened } from '../viewer/browser.js'
 import { createProject, read, vitest } from './docs-project.js'
 import { type Ended, faultline, LONG, quickly } from './run.js'
 
@@ -71,6 +72,14 @@ test('a command in a sentence is found, and a flag without a command is refused'
     { command: 'npx faultline list' },
   ])
   expect(() => stepsOf('Add `--html report.html`.', names)).toThrow('whole command')
+})
+
+test('the page of the tutorial shows the copy in flight', async () => {
+  const cwd = createProject('docs/start/tutorial.md')
+  await quickly('check replication.check.ts --runs 100 --html report.html', { cwd })
+  const { page, complaints } = await opened(join(cwd, 'report.html'))
+  expect(await page.textContent('article.flying')).toMatch(/m1 copy\(.*\) primary → backup/)
+  expect([await page.locator('svg .message.flying').allTextContents(), complaints]).toEqual([['m1'], []])
 })
 
 test.each([

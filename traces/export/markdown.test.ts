@@ -51,6 +51,7 @@ describe('a report in Markdown', () => {
       'Why',
       'What to change',
       'Steps',
+      'Still in flight',
       'What it needed',
       'How it was found',
       'Replay',

@@ -9,6 +9,7 @@ import { withStartLabel } from '../headline.js'
 import { isViolation } from '../render/lasso.js'
 import { escapeInvisible } from '../render/text.js'
 import { reportOf } from '../report/build.js'
+import { inFlightTexts } from '../report/in-flight.js'
 import type { Report, ReportStep } from '../report/report.js'
 import type { Trace } from '../trace.js'
 import type { Exported, ExportOptions } from './formats.js'
@@ -18,6 +19,7 @@ import { hasChanges, hasStep, lossPhrases, titleOf } from './losses.js'
 const [ROWS_MAX, LAST_ROWS] = [100, 30]
 /** Maximum number of faults and timeouts listed. An unshrunk run can have hundreds. */
 const NEEDS_MAX = 40
+const IN_FLIGHT_MAX = 12
 
 export function toMarkdown(trace: Trace, { notes = [], file = 'trace.json' }: ExportOptions = {}): Exported {
   const report = reportOf(trace)
@@ -39,6 +41,7 @@ export function toMarkdown(trace: Trace, { notes = [], file = 'trace.json' }: Ex
     ['What to change', note('CHANGE')],
     ['Settings', note('SETTINGS')],
     ['Steps', [table(report, rows)]],
+    ['Still in flight', [list(inFlightTexts(report, IN_FLIGHT_MAX))]],
     ['What it needed', [formatNeeds(report.needParts?.map(spellSteps) ?? report.needs)]],
     ['How it was found', [list([...report.about, report.budgets.join(', '), withStartLabel(report.start).join('; ')])]],
     ['Replay', ['With the trace file:', fenceCode(commandLine(['npx', 'faultline', 'replay', file]))]],

@@ -5,6 +5,7 @@ import { withStartLabel } from '../headline.js'
 import { propertyTitle } from '../property.js'
 import { escapeInvisible } from '../render/text.js'
 import { notesLabelled, reportHeadline, reportReasons } from '../report/headline.js'
+import { inFlightTexts } from '../report/in-flight.js'
 import type { Report } from '../report/index.js'
 import { captionOf } from './caption.js'
 import { type CaptionLine, lines, stepLines, WORDS_WIDTH } from './caption-lines.js'
@@ -87,7 +88,7 @@ export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPictur
   diagram(sheet, geometry, index, emphasis, rows, violatedAt)
   legend(sheet, report, index, cited.size > 0)
   sheet.section('NEEDS', joinPhrases(report.needs))
-  sheet.section('IN FLIGHT', joinPhrases(inFlight(report)))
+  sheet.section('IN FLIGHT', joinPhrases(inFlightTexts(report, IN_FLIGHT_MAX)))
   sheet.section('FOUND', joinPhrases([...report.about, ...report.budgets, ...withStartLabel(report.start)]))
   const losses = lossesOf(report, folding, rows)
   return { text: sheet.file(`${report.target}: ${title.slice(2)}`, report.why, losses), losses }
@@ -180,14 +181,6 @@ function legend(sheet: Sheet, report: Report, index: DiagramIndex, hasCited: boo
 }
 
 const IN_FLIGHT_MAX = 12
-
-/** Lists the messages still in flight, which the diagram shows only as stubs. */
-function inFlight({ messages, lanes }: Report): readonly string[] {
-  const inFlight = messages.filter(({ end }) => end === undefined)
-  const texts = inFlight.map(({ id, body, from, to }) => `${id} ${body} ${lanes[from]?.name} → ${lanes[to]?.name}`)
-  const rest = texts.length - IN_FLIGHT_MAX
-  return rest > 0 ? [...texts.slice(0, IN_FLIGHT_MAX), `and ${rest} more`] : texts
-}
 
 function lossesOf(report: Report, folding: Folding, rows: readonly (readonly CaptionLine[])[]): string[] {
   const hidden = [...report.folded, ...folding.hidden.map((lane) => report.lanes[lane]!.name)].map(escapeInvisible)

@@ -28,7 +28,7 @@ export function footerLines(
     ...section('IN FLIGHT', [inFlight(scene, limit.within(BODY_WIDTH_MAX))], width, pen),
     ...section(
       'FOLDED',
-      [folded.length === 0 ? [] : [phrase(`${folded.map(escapeInvisible).join(', ')}: not involved`, 'dim')]],
+      [folded.length === 0 ? [] : [phrase(`${folded.map(escapeInvisible).join(', ')}: took no step`, 'dim')]],
       width,
       pen,
     ),

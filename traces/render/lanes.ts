@@ -24,13 +24,19 @@ export type PartitionEvent = ScheduledEvent & { readonly type: 'partition' }
 /** Keys of two lanes that an arrow joins. */
 type Link = readonly [string, string]
 
-/**
- * Returns the lanes from left to right, and the names of the idle ones. With `isGrowing`, all lanes are drawn and only
- * a partition can reorder them, so that they stay in place while a user adds steps. Keys in `order` then come first.
- */
+interface LaneOptions {
+  /** Draw all lanes, and let only a partition reorder them, so that they stay in place while a user adds steps. */
+  readonly isGrowing?: boolean
+  /** With `isGrowing`, the keys of the lanes that come first. */
+  readonly order?: readonly string[]
+  /** Fold a node even if a message from or to it is in flight. Only for drawings that show a message where it ends. */
+  readonly foldsPendingMessages?: boolean
+}
+
+/** Returns the lanes from left to right, and the names of the idle ones. */
 export function lanesOf(
   trace: Trace,
-  { isGrowing = false, order = [] }: { readonly isGrowing?: boolean; readonly order?: readonly string[] } = {},
+  { isGrowing = false, order = [], foldsPendingMessages = false }: LaneOptions = {},
 ): { readonly lanes: readonly Lane[]; readonly folded: readonly string[] } {
   const ranks = roleRanks(trace)
   const all: Lane[] = [
@@ -43,7 +49,7 @@ export function lanesOf(
     const known = order.flatMap((key) => all.find((lane) => lane.key === key) ?? [])
     return { lanes: arrangeLanes([...known, ...all.filter((lane) => !known.includes(lane))], trace, []), folded: [] }
   }
-  const active = activeKeys(trace)
+  const active = new Set([...activeKeys(trace), ...(foldsPendingMessages ? [] : endpointKeys(trace))])
   const lanes = all.filter(({ key }) => active.has(key))
   const links = trace.steps.flatMap((step) => linksOf(step, trace))
   return {
@@ -72,6 +78,12 @@ function activeKeys(trace: Trace): Set<string> {
     for (const { client } of step.client) keys.add(clientKey(client))
   }
   return keys
+}
+
+/** Returns the sender and the receiver of every message that was sent. */
+function endpointKeys({ initially, steps }: Trace): string[] {
+  const messages = [...(initially?.sent ?? []), ...steps.flatMap(({ sent }) => sent)]
+  return messages.flatMap(({ from, to }) => [nodeKey(from), nodeKey(to)])
 }
 
 /** Returns the arrows of a step: its message, its invocation and its responses. */

@@ -67,7 +67,7 @@ export function renderSteps(
     const body = transcriptLines(scene, steps, width, limit, pen)
     return { legend: transcriptLegend(scene, width, pen), body, folded: [], limit }
   }
-  const { lanes, folded } = lanesOf(scene.trace)
+  const { lanes, folded } = lanesOf(scene.trace, { foldsPendingMessages: true })
   const rows = rowsOf(steps, scene.trace.lasso).map(
     (row): Drawn => ({ row, sketch: stepSketchOf(scene, row.step, pen) }),
   )

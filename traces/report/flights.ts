@@ -12,7 +12,7 @@ import type { ReportMessage, ReportOperation } from './report.js'
 const BODY_WIDTH_MAX = 160
 const LABEL = new WidthLimit(32)
 
-/** Returns the messages in sending order, except those to or from an idle lane. */
+/** Returns all messages in sending order. Both ends of each have a lane, unless the trace does not list the node. */
 export function messagesOf({ scene, laneIndices }: ReportContext): ReportMessage[] {
   return [...scene.flights.values()].flatMap(({ message, sentAt, end, late }): ReportMessage[] => {
     const [from, to] = [laneIndices.get(nodeKey(message.from)), laneIndices.get(nodeKey(message.to))]
