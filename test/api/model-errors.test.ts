@@ -222,7 +222,7 @@ describe('a protocol', () => {
     ])('%s', async (mistake, problem, line) => {
       const holds = (view: { stateOf(id: string): unknown }): boolean => {
         const state = member(view.stateOf('node'))
-        return state.count < 3 || mistake !== 'property' || state.cuont === 3
+        return state.count !== 3 || mistake !== 'property' || state.cuont === 3
       }
       const target = suite(counter(mistake), [always('p', untyped(holds))])
       const failure = await failureOf(SEARCHES[search](untyped(target)))
