@@ -18,11 +18,9 @@ export async function reportError(error: unknown): Promise<number> {
 
 /** Describes a fault in a model, history or trace; undefined for any other error. */
 async function describeBadInput(error: unknown): Promise<string | undefined> {
-  const { HistoryError } = await import('../checkers/history/index.js')
+  const { isBadInput } = await import('../runner/summary/index.js')
   const { ModelError } = await import('../kernel/index.js')
-  const { TraceFileError } = await import('../traces/index.js')
-  if (error instanceof HistoryError || error instanceof TraceFileError) return error.message
-  if (!(error instanceof ModelError)) return undefined
+  if (!(error instanceof ModelError)) return isBadInput(error) ? error.message : undefined
   const { scheduleText } = await import('./text/schedule-text.js')
   return error.message + scheduleText(error.schedule)
 }

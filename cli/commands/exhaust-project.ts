@@ -1,10 +1,10 @@
 /** `faultline exhaust <folder>`: prints the report of each suite as its search ends, then one summary. */
 import { DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
 import type { ExhaustFlags } from '../../runner/exhaust/index.js'
-import { exhaustJson, type ProjectSearch, runProjectExhaust, type SuiteSearch } from '../../runner/exhaust/index.js'
+import { exhaustJson, runProjectExhaust, type SuiteSearch } from '../../runner/exhaust/index.js'
 import { configName, type Project } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { exitCodeOf, relativeTo } from '../../runner/platform/index.js'
+import { relativeTo } from '../../runner/platform/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import { count } from '../../traces/render/index.js'
 import { print, printJson } from '../print.js'
@@ -12,9 +12,10 @@ import { ExhaustProgress } from '../text/exhaust-progress.js'
 import { exhaustText } from '../text/exhaust-text.js'
 import { checkFilesText, fileHeading } from '../text/project-text.js'
 import { type Style, styleOf } from '../text/style.js'
+import { headlineText } from '../text/summary-text.js'
 import { warningsText } from '../text/warnings-text.js'
 import { adviceFilter } from './exhaust.js'
-import { reportErrors } from './target-errors.js'
+import { printErrors } from './target-errors.js'
 
 export async function exhaustProjectCommand(
   words: readonly string[],
@@ -32,10 +33,12 @@ export async function exhaustProjectCommand(
       if (!flags.json) print(`${fileHeading(suiteFile(search), style)}${suiteText(search, style, flags)}\n`, flags)
     },
   }).finally(() => progress.clear())
-  const { searches, checkFiles, verdict } = result
-  if (flags.json) printJson({ verdict, targets: searches.map(suiteJson), checkFiles }, flags)
-  else print(checkFilesText(checkFiles, style) + totalsText(result, style), flags)
-  return reportErrors(exitCodeOf(verdict), searches, checkFiles)
+  const { searches, checkFiles, summary } = result
+  const searched = `${count(searches.length, 'suite')} searched, in one configuration each.`
+  if (flags.json) printJson({ verdict: summary.verdict, targets: searches.map(suiteJson), checkFiles }, flags)
+  else print(checkFilesText(checkFiles, style) + headlineText(summary, style, [searched]), flags)
+  await printErrors(searches, checkFiles)
+  return summary.exitCode
 }
 
 const suiteFile = ({ target }: SuiteSearch): string => relativeTo('.', target.reference.file)!
@@ -49,14 +52,4 @@ function suiteJson(search: SuiteSearch): object {
   const { target, run, error } = search
   const failed = { target: target.name, config: configName(target), verdict: 'unknown', error: error?.message }
   return { file: suiteFile(search), ...(run === undefined ? failed : exhaustJson(run.outcome, run.context)) }
-}
-
-function totalsText({ searches, verdict }: ProjectSearch, style: Style): string {
-  const verdicts = searches.map(({ run }) => run?.outcome.verdict ?? 'unknown')
-  const totals = (['invalid', 'unknown', 'valid'] as const).flatMap((wanted) => {
-    const { length } = verdicts.filter((each) => each === wanted)
-    return length === 0 ? [] : [`${length} ${wanted}`]
-  })
-  const searched = `${count(searches.length, 'suite')} searched, in one configuration each`
-  return `${style.mark(verdict)} ${[searched, totals.join(', ')].filter(Boolean).join(': ')}\n`
 }

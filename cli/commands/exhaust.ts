@@ -4,7 +4,6 @@ import { type AdviceFilter, DEFAULT_TRACE_FOLDER } from '../../runner/counterexa
 import type { ExhaustFlags } from '../../runner/exhaust/index.js'
 import { type ExhaustOutcome, exhaustJson, runExhaust } from '../../runner/exhaust/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { exitCodeOf } from '../../runner/platform/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import { print, printJson } from '../print.js'
 import { runsToDraw } from '../text/counterexample-text.js'
@@ -31,13 +30,13 @@ export async function exhaustCommand(
     (report) => progress.show(report),
     adviceFilter(flags),
   )
-  const { outcome, context } = await running.finally(() => progress.clear())
+  const { outcome, context, summary } = await running.finally(() => progress.clear())
   if (flags.html !== undefined) {
     const { writeSpacePages } = await import('../pages/space-page.js')
-    await writeSpacePages(flags.html, outcome, context)
+    await writeSpacePages(flags.html, outcome, context, summary)
   }
   const pageLine = flags.html === undefined || flags.quiet ? '' : `page: ${flags.html}\n`
   if (flags.json) printJson(exhaustJson(outcome, context), flags)
   else print(exhaustText(outcome, context, styleOf(flags), flags) + warningsText([outcome]) + pageLine, flags)
-  return exitCodeOf(outcome.verdict)
+  return summary.exitCode
 }

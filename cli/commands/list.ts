@@ -5,9 +5,16 @@ import { describeField, valuesText } from '../../kernel/index.js'
 import { catalogue, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
 import type { Exhaustive } from '../../properties/internal.js'
 import { actorSpecs, machineSpecs } from '../../properties/specs/index.js'
-import { expandTargets, lookUpTarget, type Project, resolveProject, suitesOf } from '../../runner/loading/index.js'
+import {
+  brokenFiles,
+  expandTargets,
+  lookUpTarget,
+  type Project,
+  resolveProject,
+  suitesOf,
+} from '../../runner/loading/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
-import { relativeTo, UsageError, unknownName } from '../../runner/platform/index.js'
+import { EXIT, relativeTo, UsageError, unknownName } from '../../runner/platform/index.js'
 import { systems } from '../../systems/audit/index.js'
 import { traceProperty } from '../../traces/index.js'
 import type { LIST_OPTIONS } from '../options.js'
@@ -17,7 +24,7 @@ import { protocolText } from '../text/list-text.js'
 import { fileHeading } from '../text/project-text.js'
 import { styleOf } from '../text/style.js'
 import { settingsMarkdown, systemJson, systemText } from '../text/system-reference.js'
-import { reportErrors } from './target-errors.js'
+import { printErrors } from './target-errors.js'
 
 type ListFlags = FlagsOf<typeof LIST_OPTIONS> & OutputFlags
 
@@ -59,7 +66,8 @@ async function listProject(words: readonly string[], project: Project, flags: Li
     )
     print(texts.join('\n'), flags)
   }
-  return reportErrors(0, [], checkFiles)
+  await printErrors([], checkFiles)
+  return brokenFiles(checkFiles).length === 0 ? EXIT.valid : EXIT.badInput
 }
 
 /** Returns the suites that a target names. A planted bug yields its suite. */

@@ -6,27 +6,29 @@ import { isModelFile } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { expectWritableFolder, UsageError, writeText } from '../../runner/platform/index.js'
 import { print } from '../print.js'
+import type { DrawnProperties } from '../text/counterexample-text.js'
 
 type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit'>
 
 export async function writeReportFiles(
-  { outcomes, witnesses, context }: CheckRun,
+  run: CheckRun,
   flags: ReportFlags & OutputFlags,
   isOverview: boolean,
+  drawn: DrawnProperties = new Map(),
 ): Promise<void> {
   const { report, html, junit } = flags
   const lines: string[] = []
   if (junit !== undefined) {
-    writeText(junit, (await import('../text/check-junit.js')).checkJunit(outcomes, context))
+    writeText(junit, (await import('../text/check-junit.js')).checkJunit(run))
     lines.push(`junit: ${junit}`)
   }
   if (report !== undefined) {
     const { writePages } = await import('../pages/check-pages.js')
-    lines.push(`pages: ${await writePages(report, outcomes, witnesses, context, isOverview)}`)
+    lines.push(`pages: ${await writePages(report, run, isOverview)}`)
   }
   if (html !== undefined) {
     const { singlePage } = await import('../pages/check-pages.js')
-    writeText(html, await singlePage(dirname(html), outcomes, context, isOverview))
+    writeText(html, await singlePage(dirname(html), run, isOverview, drawn))
     lines.push(`page: ${html}`)
   }
   if (lines.length > 0 && !flags.json && !flags.quiet) print(`\n${lines.join('\n')}\n`, flags)

@@ -3,11 +3,12 @@
 import { join } from 'node:path'
 import { uncheckedAdvice } from '../../explore/advice/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import type { CheckContext, TargetOutcome, Witnesses } from '../../runner/check/index.js'
+import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
-import { brokenFiles, configName } from '../../runner/loading/index.js'
+import { configName } from '../../runner/loading/index.js'
 import { relativeTo, traceName, uniqueNamer, writeText } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
+import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
 import { indexPage } from './index-page.js'
 import type { RunLink } from './index-properties.js'
 import { tracePage } from './trace-page.js'
@@ -51,39 +52,71 @@ export async function writeCounterexamples(
   return pages
 }
 
-/** Yields each property that has a trace, with its page. The pages name the model relative to `folder`. */
+/** Yields each property that has a trace, with its page. */
 async function* counterexamplePages(
   source: PageSource,
   folder: string,
   isOverview: boolean,
 ): AsyncGenerator<readonly [string, string]> {
-  const { target, counterexamples } = source
-  for (const [name, trace] of counterexamples) {
-    const property = [...target.properties, ...(target.notSampled ?? [])].find((each) => each.name === name)
-    if (property === undefined) continue
-    const relocated = { ...trace, modelFile: relativeTo(folder, trace.modelFile) }
-    yield [
-      name,
-      await tracePage(relocated, {
-        parts: () => pagePartsWithoutAlternatives(relocated, property, source, isOverview),
-      }),
-    ]
+  for (const name of source.counterexamples.keys()) {
+    const html = await counterexamplePage(source, name, folder, isOverview)
+    if (html !== undefined) yield [name, html]
   }
 }
 
+/** The page names the model relative to `folder`, and links to `index` if that is given. */
+async function counterexamplePage(
+  source: PageSource,
+  name: string,
+  folder: string,
+  isOverview: boolean,
+  index?: string,
+): Promise<string | undefined> {
+  const { target, counterexamples } = source
+  const property = [...target.properties, ...(target.notSampled ?? [])].find((each) => each.name === name)
+  const trace = counterexamples.get(name)
+  if (property === undefined || trace === undefined) return undefined
+  const relocated = { ...trace, modelFile: relativeTo(folder, trace.modelFile) }
+  const parts = () => pagePartsWithoutAlternatives(relocated, property, source, isOverview)
+  return tracePage(relocated, { parts }, index)
+}
+
 /**
- * Returns the whole report as one file: the index, with the counterexamples embedded. If a single counterexample says
- * everything that went wrong, it is that counterexample's own page.
+ * Returns the whole report as one file: the index, with the counterexamples embedded. If one target is the only reason
+ * why a suite did not pass, the file opens on that target's counterexample, and embeds the index if there is more to see.
  */
 export async function singlePage(
   folder: string,
-  outcomes: readonly TargetOutcome[],
-  context: CheckContext,
+  run: CheckRun,
   isOverview: boolean,
+  drawn: DrawnProperties,
 ): Promise<string> {
+  const culprit = onlyCulprit(run)
+  if (culprit === undefined) return selfContainedIndex(folder, run, isOverview)
+  const runs = run.summary.basis === 'expectation' ? unexpectedRuns(culprit) : runsToDraw(culprit)
+  const name = drawn.get(culprit.target) ?? runs[0]?.names[0]
+  const hasMore =
+    run.outcomes.length > 1 || culprit.properties.some((each) => each.name !== name && each.verdict !== 'valid')
+  const index = hasMore ? await selfContainedIndex(folder, run, isOverview) : undefined
+  const page = name === undefined ? undefined : await counterexamplePage(culprit, name, folder, isOverview, index)
+  return page ?? index ?? selfContainedIndex(folder, run, isOverview)
+}
+
+/** Returns the one target that did not pass, provided that there is one suite and no error to report. */
+function onlyCulprit({ outcomes, summary }: CheckRun): TargetOutcome | undefined {
+  const [first, ...others] = outcomes.filter((_, i) => {
+    const { status, isCounted, isUnstarted } = summary.targets[i]!
+    return status !== 'passed' && isCounted && !isUnstarted
+  })
+  const isOneSuite = outcomes.every(({ target }) => target.suite === first?.target.suite)
+  const hasError = summary.brokenFiles.length > 0 || first?.error !== undefined
+  return isOneSuite && others.length === 0 && !hasError ? first : undefined
+}
+
+async function selfContainedIndex(folder: string, run: CheckRun, isOverview: boolean): Promise<string> {
   const embedded = new Map<string, string>()
   const runs = new Map<TargetOutcome, Map<string, RunLink>>()
-  for (const outcome of outcomes) {
+  for (const outcome of run.outcomes) {
     const drawn = new Map<string, RunLink>()
     runs.set(outcome, drawn)
     for await (const [name, html] of counterexamplePages(outcome, folder, isOverview)) {
@@ -93,21 +126,12 @@ export async function singlePage(
       drawn.set(name, { file: `#${id}`, steps: outcome.counterexamples.get(name)!.steps.length })
     }
   }
-  const failing = outcomes.flatMap(({ properties }) => properties.filter(({ verdict }) => verdict !== 'valid'))
-  const isSingle = outcomes.length === 1 && embedded.size === 1 && failing.length === 1
-  if (isSingle && outcomes[0]!.error === undefined && brokenFiles(context.checkFiles).length === 0)
-    return [...embedded.values()][0]!
-  return indexPage(outcomes, runs, context, embedded)
+  return indexPage(run, runs, embedded)
 }
 
 /** Writes the pages, then the index. Returns the path of the index. */
-export async function writePages(
-  folder: string,
-  outcomes: readonly TargetOutcome[],
-  witnesses: Witnesses,
-  context: CheckContext,
-  isOverview: boolean,
-): Promise<string> {
+export async function writePages(folder: string, run: CheckRun, isOverview: boolean): Promise<string> {
+  const { outcomes, witnesses } = run
   const free = uniqueNamer()
   const runs = new Map<TargetOutcome, ReadonlyMap<string, RunLink>>()
   for (const outcome of outcomes) {
@@ -121,6 +145,6 @@ export async function writePages(
     runs.set(outcome, new Map(drawn))
   }
   const index = join(folder, 'index.html')
-  writeText(index, indexPage(outcomes, runs, context))
+  writeText(index, indexPage(run, runs))
   return index
 }

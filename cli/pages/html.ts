@@ -20,11 +20,17 @@ const PAGE_MAX = 1_000_000
 /**
  * Returns the page of a counterexample, with the model embedded if it fits in `PAGE_MAX`. The output is deterministic.
  */
-export function reportPage(report: Report, model?: PageModel, exports: readonly PageExport[] = []): string {
+export function reportPage(
+  report: Report,
+  model?: PageModel,
+  exports: readonly PageExport[] = [],
+  overview?: string,
+): string {
   const whole = buildReportPage(report, model, exports)
-  if (model === undefined || whole.length <= PAGE_MAX) return whole
+  if (model === undefined || whole.length <= PAGE_MAX)
+    return overview === undefined ? whole : buildReportPage(report, model, exports, overview)
   const missing = `${NO_MODEL_NOTICE}: with it, this page would be longer than ${PAGE_MAX / 1e6} MB; \`faultline explore\` has it.`
-  return buildReportPage({ ...report, missing: [...report.missing, missing] }, undefined, exports)
+  return buildReportPage({ ...report, missing: [...report.missing, missing] }, undefined, exports, overview)
 }
 
 export const NO_MODEL_NOTICE = 'No other steps can be taken in this page, since the model is not in it'
@@ -33,11 +39,13 @@ function buildReportPage(
   { sources, ...report }: Report,
   model: PageModel | undefined,
   exports: readonly PageExport[],
+  overview?: string,
 ): string {
   const script = asset('page.js')
   return page({
     title: `${propertyTitle(report.property)} · ${report.target}`,
     scripts: [model === undefined ? script : LOADER],
+    embedded: embeddedOverview(overview),
     ...(model === undefined ? {} : { allowed: [script, model.script], injectsStyle: true }),
     body: [
       APP,
@@ -55,6 +63,10 @@ function buildReportPage(
     ].join('\n'),
   })
 }
+
+/** The header of a trace's page links to the embedded page with this id. */
+const embeddedOverview = (html: string | undefined): ReadonlyMap<string, string> =>
+  new Map(html === undefined ? [] : [['overview', html]])
 
 const compressedData = (id: string, text: string): string =>
   `<script type="text/plain" id="${id}">${gzipBase64(text)}</script>`
@@ -92,9 +104,11 @@ export function recordedPage(
   title: string,
   shown: HistoryPage | SpacePage | MachinePage,
   sources?: ReportSources,
+  overview?: string,
 ): string {
   return page({
     title,
+    embedded: embeddedOverview(overview),
     scripts: [asset('recorded.js')],
     style: asset('recorded.css'),
     body: [

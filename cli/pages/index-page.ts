@@ -1,15 +1,23 @@
 /**
- * The index page of `check --report`: unexpected results first, then each protocol with its properties and planted
+ * The index page of `check --report`: the headline and the problems first, then each protocol with its properties and planted
  * bugs.
  */
 
 import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { strongestHolding } from '../../properties/lattices/index.js'
-import { type CheckContext, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
+import { type CheckContext, type CheckRun, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
 import { budgetsText, coveredBudgets, searchedText, unexercisedWarnings } from '../../runner/check/wording/index.js'
 import { brokenFiles, configName } from '../../runner/loading/index.js'
 import { fileNamePart, relativeTo, uniqueNamer } from '../../runner/platform/index.js'
+import {
+  expectedFlagNotes,
+  propertyStatus,
+  type RunSummary,
+  statusVerdict,
+  summaryHeadline,
+  type TargetSummary,
+} from '../../runner/summary/index.js'
 import { findTitle } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
 import { summariseExpectations } from '../text/expectations.js'
@@ -17,12 +25,10 @@ import { asset, isolatedHtml, page } from './html.js'
 import { linkTo, propertiesHtml, propertyGroupHtml, type RunLinks, row, verdictLine } from './index-properties.js'
 
 /** `embedded` holds the pages of the runs by element id, if they are not separate files. */
-export function indexPage(
-  outcomes: readonly TargetOutcome[],
-  runs: RunLinks,
-  context: CheckContext,
-  embedded?: ReadonlyMap<string, string>,
-): string {
+export function indexPage(run: CheckRun, runs: RunLinks, embedded?: ReadonlyMap<string, string>): string {
+  const { outcomes, context, summary } = run
+  const { title, notes } = summaryHeadline(summary)
+  const flagged = outcomes.filter((_, i) => needsAttention(summary.targets[i]!))
   const suites = [...new Set(outcomes.map(({ target }) => target.suite))]
   const free = uniqueNamer()
   const protocols = suites.map((suite) => {
@@ -33,24 +39,24 @@ export function indexPage(
       file: checkFileLabel(own[0]!, context),
       id: free(fileNamePart(name)),
       own,
-      isAsExpected: own.every(({ asExpected }) => asExpected === true),
+      isFlagged: own.some((outcome) => flagged.includes(outcome)),
     }
   })
   const links = protocols.map(
-    ({ name, file, id, isAsExpected }) =>
-      `<li><a href="#${id}">${isolatedHtml(name)}</a>${fileHtml(file)}${isAsExpected ? '' : ' <span class="bad">(not as expected)</span>'}</li>`,
+    ({ name, file, id, isFlagged }) =>
+      `<li><a href="#${id}">${isolatedHtml(name)}</a>${fileHtml(file)}${isFlagged ? ' <span class="bad">(needs attention)</span>' : ''}</li>`,
   )
   return page({
-    title: `Faultline: ${headline(outcomes, context)}`,
+    title: `Faultline: ${title}`,
     embedded,
     scripts: [asset('check.js')],
     style: asset('check.css'),
     body: [
-      `<header><h1>${headline(outcomes, context)}</h1>`,
+      `<header>${headingHtml(summary)}`,
       '<button type="button" class="theme scripted" hidden>Theme</button>',
-      `<p>${INTRO}</p></header>`,
+      `<div><p>${isolatedHtml([...notes, ...expectedFlagNotes(summary), scopeText(outcomes)].join(' '))}</p><p class="soft">${INTRO}</p></div></header>`,
       '<main>',
-      unexpectedResultsHtml(outcomes, runs, context),
+      problemsHtml(run, runs),
       // Hidden until the script runs, because the filter needs it.
       '<p class="filter scripted" hidden><label for="-filter">Filter</label> <input type="search" id="-filter" placeholder="lost, crash, linearizable …"> <output for="-filter"></output></p>',
       protocols.length === 1 ? '' : `<nav aria-label="Protocols"><ul>${links.join('')}</ul></nav>`,
@@ -70,36 +76,45 @@ const fileHtml = (file: string | null): string => (file === null ? '' : ` <small
 const INTRO =
   'Faultline runs protocols in a simulated cluster, with crashes, lost messages and network partitions, and searches for runs that violate what a protocol promises. Follow a link to see a run as a diagram.'
 
-function headline(outcomes: readonly TargetOutcome[], { checkFiles }: CheckContext): string {
-  const bugs = outcomes.filter(({ target }) => target.caughtBy !== null)
-  const suites = new Set(outcomes.map(({ target }) => target.suite))
-  const unexpected = outcomes.filter(({ asExpected }) => asExpected === false).length
-  const undecided = outcomes.filter(({ asExpected }) => asExpected === null).length
-  const broken = brokenFiles(checkFiles).length
-  const parts = [
-    ...(broken === 0 ? [] : [`${count(broken, 'file')} with an error`]),
-    ...(unexpected === 0 ? [] : [`${unexpected} not as expected`]),
-    ...(undecided === 0 ? [] : [`${undecided} undecided`]),
-  ]
-  const all = [count(suites.size, 'protocol'), ...(bugs.length === 0 ? [] : [count(bugs.length, 'planted bug')])]
-  return `${all.join(', ')}: ${parts.join(', ') || 'all as expected'}`
+const HEADLINE_STYLES = {
+  valid: { tone: 'good', mark: '✓' },
+  invalid: { tone: 'bad', mark: '✗' },
+  unknown: { tone: 'open', mark: '?' },
+} as const
+
+export function headingHtml(summary: RunSummary): string {
+  const { tone, mark } = HEADLINE_STYLES[statusVerdict(summary.status)]
+  return `<h1><span class="${tone}" aria-hidden="true">${mark} </span>${isolatedHtml(summaryHeadline(summary).title)}</h1>`
 }
+
+function scopeText(outcomes: readonly TargetOutcome[]): string {
+  const bugs = outcomes.filter(({ target }) => target.caughtBy !== null)
+  const caught = bugs.filter(({ asExpected }) => asExpected === true).length
+  const protocols = count(new Set(outcomes.map(({ target }) => target.suite)).size, 'protocol')
+  return `Checked ${protocols}${bugs.length === 0 ? '' : `; ${caught} of ${count(bugs.length, 'planted bug')} caught`}.`
+}
+
+const needsAttention = ({ status, asExpected }: TargetSummary): boolean => status !== 'passed' || asExpected !== true
 
 function effortText(outcomes: readonly TargetOutcome[], { seed, scheduler, runs, depth }: CheckContext): string {
   const steps = outcomes.reduce((sum, outcome) => sum + outcome.steps, 0)
   return `${count(steps, 'step')} in random runs: up to ${count(runs, 'run')} of each configuration, of at most ${count(depth, 'step')}; seed ${seed}, scheduler ${scheduler}.`
 }
 
-/** Lists the results that are unexpected or undecided. */
-function unexpectedResultsHtml(outcomes: readonly TargetOutcome[], runs: RunLinks, context: CheckContext): string {
+/** Lists what kept the check from passing, and the results that the suite does not expect. */
+function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks): string {
   const errors = brokenFiles(context.checkFiles).map(({ file, reason }) =>
-    row(isolatedHtml(file), verdictLine('bad', 'not checked', reason!.split('\n').map(isolatedHtml).join('<br>'))),
+    problemRow(isolatedHtml(file), errorLine('not checked', reason!)),
   )
-  const results = outcomes.flatMap((outcome) => {
-    const { target, properties, asExpected, interrupted } = outcome
-    if (asExpected === true) return []
-    const lines = properties.flatMap(({ name, kind, verdict, expected, reason = '' }) => {
-      if (expected === null || verdict === (expected === 'holds' ? 'valid' : 'invalid')) return []
+  const results = outcomes.flatMap((outcome, i) => {
+    const { target, properties, interrupted, error } = outcome
+    const own = summary.targets[i]!
+    if (!needsAttention(own)) return []
+    const lines = properties.flatMap((property) => {
+      const { name, kind, verdict, expected, reason = '' } = property
+      const isJudged = own.basis === 'verdict' || expected !== null
+      const statuses = [own.basis, 'expectation' as const].map((basis) => propertyStatus(property, basis))
+      if (!isJudged || statuses.every((status) => status === 'passed')) return []
       const run = runs.get(outcome)?.get(name)
       if (verdict === 'unknown')
         return [verdictLine('open', 'unknown', `${isolatedHtml(name)}: ${isolatedHtml(reason)}`)]
@@ -116,17 +131,23 @@ function unexpectedResultsHtml(outcomes: readonly TargetOutcome[], runs: RunLink
     })
     const more = interrupted === undefined ? '' : verdictLine('open', 'cut short', isolatedHtml(interrupted))
     return [
-      row(
+      problemRow(
         `${isolatedHtml(target.name)} <small>${isolatedHtml(configName(target))}</small>${fileHtml(checkFileLabel(outcome, context))}`,
-        lines.join('') + more,
+        lines.join('') + more + (error === undefined ? '' : errorLine('error', error.message)),
       ),
     ]
   })
   const rows = [...errors, ...results]
   return rows.length === 0
     ? ''
-    : `<section class="surprises"><h2>Not as expected</h2>\n<ul class="rows">\n${rows.join('\n')}\n</ul></section>`
+    : `<section class="surprises"><h2>Needs attention</h2>\n<ul class="rows">\n${rows.join('\n')}\n</ul></section>`
 }
+
+/** These rows are not in a group, so their headings are one level higher than those of `row`. */
+const problemRow = (name: string, lines: string): string => `<li><h3>${name}</h3><div>${lines}</div></li>`
+
+const errorLine = (label: string, message: string): string =>
+  verdictLine('bad', label, message.split('\n').map(isolatedHtml).join('<br>'))
 
 function section(id: string, file: string | null, own: readonly TargetOutcome[], runs: RunLinks): string {
   const { name, source } = own[0]!.target.suite.protocol.definition

@@ -20,6 +20,9 @@ import { linkTo, row, verdictLine } from './index-properties.js'
 const INTRO =
   'Each mutant removes one thing that a handler does, or loses one durable field in a crash. A survivor passes the suite: either a property or a configuration is missing, or the change is harmless.'
 
+/** A count of survivors alone would read as a pass when it is 0. */
+const VERDICT_PREFIXES = { valid: '', invalid: 'Failed. ', unknown: 'Undecided. ' } as const
+
 const TONES = {
   violation: 'good',
   accepted: 'good',
@@ -70,9 +73,9 @@ function groupSection(group: SurvivorGroup, index: number, { mutants }: MutateOu
 }
 
 export function mutatePage(output: MutateOutput): string {
-  const { target, reason, groups, mutants } = output
+  const { target, verdict, reason, groups, mutants } = output
   const survived = `${output.counts.survived} of ${count(mutants.length, 'mutant')} survived`
-  const headline = `${target}: ${mutants.length === 0 ? 'no mutant was judged' : survived}`
+  const headline = `${VERDICT_PREFIXES[verdict]}${target}: ${mutants.length === 0 ? 'no mutant was judged' : survived}`
   const embedded = new Map<string, string>()
   for (const [i, { example }] of groups.entries())
     if (example !== undefined) embedded.set(runId(i), reportPage(reportOf(example.trace)))

@@ -7,6 +7,7 @@ import type { ExhaustContext, ExhaustOutcome } from '../../runner/exhaust/index.
 import { truncateForPage } from '../../runner/history/page/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { fileNamePart, uniqueNamer, writeText } from '../../runner/platform/index.js'
+import type { RunSummary } from '../../runner/summary/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { withCommas } from '../../traces/render/index.js'
 import { SPACE_PAGE_VERSION, type SpacePage } from '../../traces/report/index.js'
@@ -15,8 +16,13 @@ import { styleOf } from '../text/style.js'
 import { writeCounterexamples } from './check-pages.js'
 import { recordedPage } from './html.js'
 
-export async function writeSpacePages(html: string, outcome: ExhaustOutcome, context: ExhaustContext): Promise<void> {
-  const { target, report, properties, verdict, outline } = outcome
+export async function writeSpacePages(
+  html: string,
+  outcome: ExhaustOutcome,
+  context: ExhaustContext,
+  { verdict }: RunSummary,
+): Promise<void> {
+  const { target, report, properties, outline } = outcome
   const style = styleOf({ color: false })
   const free = uniqueNamer()
   const stem = basename(html).replace(/\.html?$/i, '')

@@ -19,13 +19,14 @@ interface PageLoader {
   sources?(): Promise<ReportSources | undefined>
 }
 
-export async function tracePage(trace: Trace, load: PageLoader): Promise<string> {
-  if (trace.machine) return machineTracePage(machineTraceOf(trace), await load.sources?.())
+/** `overview` is the HTML of a check's index, which the page embeds and links to. */
+export async function tracePage(trace: Trace, load: PageLoader, overview?: string): Promise<string> {
+  if (trace.machine) return machineTracePage(machineTraceOf(trace), await load.sources?.(), overview)
   const { report, model } = await load.parts()
-  return reportPage(report, model, pageExports(trace, report.notes))
+  return reportPage(report, model, pageExports(trace, report.notes), overview)
 }
 
-function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined): string {
+function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined, overview?: string): string {
   const { machine, property, config, steps, why, lasso, minimality, searched, origin } = trace
   const last = steps.length - 1
   const page: MachinePage = {
@@ -48,7 +49,7 @@ function machineTracePage(trace: MachineTraceFile, sources: ReportSources | unde
     steps,
     ...(lasso === undefined ? {} : { lasso }),
   }
-  return recordedPage(`${property.title ?? property.name} · ${machine}`, page, sources)
+  return recordedPage(`${property.title ?? property.name} · ${machine}`, page, sources, overview)
 }
 
 /** The page of another tool's trace, which has no property or explanation. `file` is its name. */

@@ -5,7 +5,7 @@
 import {
   type CheckContext,
   type CheckedProperty,
-  countsTowardsVerdict,
+  type CheckRun,
   isSkippedByBail,
   type TargetOutcome,
 } from '../../runner/check/index.js'
@@ -13,16 +13,17 @@ import { warningLines } from '../../runner/check/wording/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { brokenFiles, configName } from '../../runner/loading/index.js'
 import { relativeTo } from '../../runner/platform/index.js'
+import { propertyStatus, type TargetSummary } from '../../runner/summary/index.js'
 import { propertyTitle, renderTrace } from '../../traces/index.js'
 import { replayHint } from './counterexample-text.js'
 import { type JunitCase, type JunitProblem, type JunitSuite, junitXml } from './junit-xml.js'
 
 const RENDER_OPTIONS = { width: 100, ascii: false, color: false }
 
-export function checkJunit(outcomes: readonly TargetOutcome[], context: CheckContext): string {
+export function checkJunit({ outcomes, context, summary }: CheckRun): string {
   return junitXml([
     ...brokenFiles(context.checkFiles).map(({ file, reason }) => ({ ...errorSuite(file, reason!), file })),
-    ...outcomes.map((outcome) => targetSuite(outcome, context)),
+    ...outcomes.map((outcome, i) => targetSuite(outcome, summary.targets[i]!, context)),
   ])
 }
 
@@ -36,13 +37,12 @@ const errorCase = (details: string): JunitCase => ({
 
 const errorSuite = (name: string, message: string): JunitSuite => ({ name, seconds: 0, cases: [errorCase(message)] })
 
-function targetSuite(outcome: TargetOutcome, context: CheckContext): JunitSuite {
+function targetSuite(outcome: TargetOutcome, summary: TargetSummary, context: CheckContext): JunitSuite {
   const { target, error, seconds, runs } = outcome
   const file = relativeTo('.', target.reference.file) ?? undefined
-  const byExpectation = context.isByExpectation || !countsTowardsVerdict(target, context)
-  const cases = byExpectation ? expectationCases(outcome, context) : verdictCases(outcome, context)
-  // The exit code ignores the planted bugs of a file, unless it reflects expectations.
-  const isIgnored = byExpectation && !context.isByExpectation
+  const cases = withTargetCase(propertyCases(outcome, summary, context), summary)
+  // An error counts in any target, but the properties of a file's planted bugs count only with `--expected`.
+  const isIgnored = summary.basis === 'expectation' && !context.isByExpectation
   const warnings = warningLines([outcome], false).join('\n')
   return {
     name: [...(file === undefined ? [] : [file]), target.name, configName(target)].join(' > '),
@@ -63,30 +63,21 @@ function asSkipped(testCase: JunitCase): JunitCase {
   return { ...testCase, problem: { ...problem, element: 'skipped', message } }
 }
 
-function verdictCases(outcome: TargetOutcome, context: CheckContext): JunitCase[] {
-  const cases = outcome.properties.map((property) => ({
-    name: propertyTitle(property),
-    problem: property.verdict === 'valid' ? undefined : problemOf(property, outcome, context),
-  }))
-  return withTargetCase(cases, outcome.verdict === 'valid', outcome)
-}
-
-function expectationCases(outcome: TargetOutcome, context: CheckContext): JunitCase[] {
-  const cases = outcome.properties.flatMap((property): JunitCase[] => {
-    const { expected, verdict } = property
-    if (expected === null) return []
+function propertyCases(outcome: TargetOutcome, { basis }: TargetSummary, context: CheckContext): JunitCase[] {
+  const isBug = outcome.target.caughtBy !== null
+  return outcome.properties.flatMap((property): JunitCase[] => {
+    if (basis === 'expectation' && property.expected === null) return []
     const title = propertyTitle(property)
-    const isBug = outcome.target.caughtBy !== null
-    const name = expected === 'holds' ? title : isBug ? `is caught by '${title}'` : `${title} (expected to be refuted)`
-    const isAsExpected = verdict === (expected === 'holds' ? 'valid' : 'invalid')
-    return [{ name, problem: isAsExpected ? undefined : problemOf(property, outcome, context) }]
+    const mustFail = basis === 'expectation' && property.expected === 'refuted'
+    const name = !mustFail ? title : isBug ? `is caught by '${title}'` : `${title} (expected to be refuted)`
+    const hasPassed = propertyStatus(property, basis) === 'passed'
+    return [{ name, problem: hasPassed ? undefined : problemOf(property, outcome, context) }]
   })
-  return withTargetCase(cases, outcome.asExpected === true, outcome)
 }
 
-/** A target can fail although no property does, as when the property that must catch a planted bug does not apply. */
-function withTargetCase(cases: JunitCase[], hasPassed: boolean, { error }: TargetOutcome): JunitCase[] {
-  if (hasPassed || error !== undefined || cases.some(({ problem }) => problem !== undefined)) return cases
+/** A target can be undecided although no property is, as when the property that must catch a planted bug does not apply. */
+function withTargetCase(cases: JunitCase[], { status }: TargetSummary): JunitCase[] {
+  if (status === 'passed' || status === 'error' || cases.some(({ problem }) => problem !== undefined)) return cases
   const message = 'unknown: the properties that were checked do not decide this target'
   return [...cases, { name: 'is decided', problem: { element: 'error', type: 'unknown', message } }]
 }

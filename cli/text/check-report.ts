@@ -3,25 +3,29 @@
  * catalogue gets one section per protocol.
  */
 
-import type { Verdict } from '../../checkers/index.js'
 import type { CheckContext, CheckPlan, TargetOutcome, ViolationsSoFar } from '../../runner/check/index.js'
 import type { Target, TargetGroup } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { relativeTo } from '../../runner/platform/index.js'
+import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
 import { targetText } from './check-text.js'
-import { CounterexamplePrinter, runsToDraw, type SharedRun, unexpectedRuns } from './counterexample-text.js'
+import {
+  CounterexamplePrinter,
+  type DrawnProperties,
+  runsToDraw,
+  type SharedRun,
+  unexpectedRuns,
+} from './counterexample-text.js'
 import { checkFilesText, fileHeading } from './project-text.js'
 import { Section, type SectionPlan } from './section-text.js'
 import type { Style } from './style.js'
-import { effortText, exitCodeText, expectedViolationsHint, summary } from './summary-text.js'
-import { wrapForTerminal } from './wrap.js'
+import { effortText, expectedViolationsHint, headlineText, isHeadlineNeeded, totalsText } from './summary-text.js'
 
 export class CheckReport {
   readonly #outcomes: TargetOutcome[] = []
   readonly #sections: readonly Section[]
   readonly #drawn = new Map<Target, string | undefined>()
-  /** For the target whose outcome is next. */
-  #printer: CounterexamplePrinter | undefined
+  readonly #printers = new Map<Target, CounterexamplePrinter>()
 
   constructor(
     readonly plan: Pick<CheckPlan, 'groups' | 'isOverview'>,
@@ -55,7 +59,6 @@ export class CheckReport {
     const { opening, printer } = this.#open(outcome)
     const section = this.#sectionOf(outcome)
     this.#outcomes.push(outcome)
-    this.#printer = undefined
     if (section === undefined) return opening + targetText(outcome, this.context, this.style, this.flags, printer)
     const isLast = section.plan.targets.at(-1) === outcome.target
     return opening + section.next(outcome, printer) + (isLast ? section.end() : '')
@@ -63,35 +66,34 @@ export class CheckReport {
 
   /** Returns the printer of a target and, the first time, the text that precedes the target. */
   #open(found: ViolationsSoFar): { readonly opening: string; readonly printer: CounterexamplePrinter } {
-    if (this.#printer !== undefined) return { opening: '', printer: this.#printer }
+    const opened = this.#printers.get(found.target)
+    if (opened !== undefined) return { opening: '', printer: opened }
     const section = this.#sectionOf(found)
     const isNew = section === undefined || section.plan.targets[0] === found.target
-    this.#printer = new CounterexamplePrinter(this.style)
-    return {
-      opening: (isNew && this.#outcomes.length > 0 ? '\n' : '') + this.#fileHeading(found),
-      printer: this.#printer,
-    }
+    const printer = new CounterexamplePrinter(this.style)
+    this.#printers.set(found.target, printer)
+    return { opening: (isNew && this.#outcomes.length > 0 ? '\n' : '') + this.#fileHeading(found), printer }
   }
 
   /** Returns the summary that follows the last outcome. */
-  end(verdict: Verdict, seconds: number): string {
+  end(summary: RunSummary, seconds: number): string {
     const { plan, context, style, flags } = this
     const inSections = this.#outcomes.filter((outcome) => this.#sectionOf(outcome) !== undefined)
     const undrawn = context.isByExpectation ? this.#outcomes : inSections
     const { checkFiles } = context
-    const summarised = checkFiles === undefined ? inSections : this.#outcomes
+    const hasHeadline = checkFiles !== undefined || inSections.length > 0 || isHeadlineNeeded(summary)
+    const totals = totalsText(this.#outcomes, plan.isOverview ? seconds : undefined)
     const paragraphs = [
       checkFiles === undefined ? '' : checkFilesText(checkFiles, style),
-      ...(summarised.length === 0
-        ? []
-        : [
-            `${wrapForTerminal(summary(summarised, context, style, plan.isOverview ? seconds : undefined), style, 0)}\n`,
-          ]),
-      ...(inSections.length === 0 ? [] : [effortText(inSections, context, style, plan.isOverview)]),
-      ...(flags.quiet ? [] : [expectedViolationsHint(undrawn, context)]),
-      ...(flags.quiet || plan.isOverview ? [] : [exitCodeText(plan.groups, this.#outcomes, context, style, verdict)]),
+      inSections.length === 0 ? '' : effortText(inSections, context, style, plan.isOverview),
+      flags.quiet ? '' : expectedViolationsHint(undrawn, context),
+      hasHeadline ? headlineText(summary, style, [...expectedFlagNotes(summary), totals]) : '',
     ]
     return paragraphs.flatMap((text) => (text === '' ? [] : [`\n${text}`])).join('')
+  }
+
+  drawnProperties(): DrawnProperties {
+    return new Map([...this.#printers].map(([target, { drawn }]) => [target, drawn]))
   }
 
   /** Whether this property's counterexample is drawn. The first violations that a target is asked about decide it. */

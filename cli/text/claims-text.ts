@@ -40,7 +40,7 @@ const paragraphs = (blocks: readonly (readonly string[])[]): string =>
   `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`
 
 function headingLines(judged: JudgedClaim, style: Style): string[] {
-  const { claim, verdict, asExpected } = judged
+  const { claim, verdict } = judged
   const margin = ID_WIDTH + (style.render.ascii ? 3 : 2)
   return [
     ...labelled(
@@ -50,17 +50,18 @@ function headingLines(judged: JudgedClaim, style: Style): string[] {
       margin,
     ),
     ...wrapped(verdictText(judged), style, margin).map((line) => style.colors.dim(line)),
-    ...(asExpected === false ? wrapped('NOT AS EXPECTED', style, margin).map((line) => style.colors.red(line)) : []),
+    ...problemsOf(judged).flatMap((problem) => wrapped(problem, style, margin).map((line) => style.colors.red(line))),
   ]
 }
 
+/** What makes the exit code nonzero, unless the verdict says it. One counterexample decides a claim with unfinished checks. */
+function problemsOf({ verdict, asExpected }: JudgedClaim): string[] {
+  if (asExpected === false) return ['NOT AS EXPECTED']
+  return asExpected === null && verdict !== 'undecided' ? ['NOT FINISHED'] : []
+}
+
 export const claimVerdictsText = (all: readonly JudgedClaim[]): string =>
-  paragraphs([
-    all.map(
-      ({ claim, verdict, asExpected }) =>
-        `${claim.id.padEnd(ID_WIDTH)}${verdict}${asExpected === false ? ', NOT AS EXPECTED' : ''}`,
-    ),
-  ])
+  paragraphs([all.map((each) => each.claim.id.padEnd(ID_WIDTH) + [each.verdict, ...problemsOf(each)].join(', '))])
 
 export function listText(all: readonly JudgedClaim[], style: Style): string {
   const chapters = chaptersOf(all)

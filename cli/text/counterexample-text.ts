@@ -18,6 +18,9 @@ export interface TargetFindings extends AdvisedOutcome {
 /** Paths of the written trace files, keyed by property name. */
 type Files = ReadonlyMap<string, string> | undefined
 
+/** For each target, the property whose counterexample the terminal shows as a diagram. */
+export type DrawnProperties = ReadonlyMap<Target, string | undefined>
+
 /** A run and the names of all properties that it violates. */
 export interface SharedRun {
   readonly names: readonly string[]
@@ -90,6 +93,10 @@ export class CounterexamplePrinter {
   readonly #printed = new Set<string>()
 
   constructor(readonly style: Style) {}
+
+  get drawn(): string | undefined {
+    return this.#drawn
+  }
 
   get hasDrawn(): boolean {
     return this.#drawn !== undefined

@@ -126,7 +126,7 @@ export function mutateText(
   const { target, verdict, reason, mutants, groups, strict } = output
   const { colors, dot, mark } = style
   if (mutants.length === 0) return `${mark(verdict)} ${target}: ${reason}\n`
-  const summary = `${strict ? `${mark(verdict)} ` : ''}${target}: ${countPhrases(output).join(` ${dot} `)}`
+  const summary = `${strict || verdict !== 'valid' ? `${mark(verdict)} ` : ''}${target}: ${countPhrases(output).join(` ${dot} `)}`
   if (quiet) return `${summary}\n`
   const byId = new Map(mutants.map((mutant) => [mutant.id, mutant]))
   const lineOf = (mutant: MutantOutput): string => {

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { PropertyFindings, Sampler } from '../../explore/index.js'
+import { summariseCheck } from '../../runner/check/summary.js'
 import type { TargetOutcome } from '../../runner/check/target-outcome.js'
 import { allTargets } from '../../runner/loading/targets.js'
 import { CheckReport } from './check-report.js'
@@ -16,7 +17,9 @@ function reported(outcomes: readonly TargetOutcome[]): string {
   const targets = outcomes.map(({ target }) => target)
   const groups = [{ targets, isWholeSuite: true }]
   const report = new CheckReport({ groups, isOverview: true }, context, styleOf(flags), flags)
-  return outcomes.map((outcome) => report.next(outcome)).join('') + report.end('valid', 0)
+  return (
+    outcomes.map((outcome) => report.next(outcome)).join('') + report.end(summariseCheck(outcomes, context, true), 0)
+  )
 }
 
 function outcomeOf(config: string, properties: TargetOutcome['properties'] = []): TargetOutcome {

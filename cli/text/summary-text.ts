@@ -1,50 +1,42 @@
-/** The closing lines of `check`: whether everything was as expected, the effort, and the meaning of the exit code. */
+/** The closing lines of `check` and `exhaust`: the effort, and the headline that states the exit code in words. */
 
-import type { Verdict } from '../../checkers/index.js'
 import { schedulerDefault } from '../../explore/index.js'
-import { modelKind } from '../../kernel/index.js'
-import {
-  allAsExpected,
-  type CheckContext,
-  isUnstarted,
-  type TargetOutcome,
-  undecidedFiles,
-} from '../../runner/check/index.js'
+import { type CheckContext, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
 import { commandForTarget } from '../../runner/check/wording/index.js'
-import { brokenFiles, configName, type TargetGroup } from '../../runner/loading/index.js'
 import { SEED_DEFAULT } from '../../runner/options/index.js'
-import { relativeTo } from '../../runner/platform/index.js'
-import { count } from '../../traces/render/index.js'
+import { expectedFlagNotes, type RunSummary, statusVerdict, summaryHeadline } from '../../runner/summary/index.js'
+import { count, escapeInvisible } from '../../traces/render/index.js'
 import type { Style } from './style.js'
+import { wrapForTerminal } from './wrap.js'
+
+/** `details` are sentences to print below the headline. */
+export function headlineText(summary: RunSummary, style: Style, details: readonly string[]): string {
+  const { title, notes } = summaryHeadline(summary)
+  const lines = [
+    wrapForTerminal(`${style.mark(statusVerdict(summary.status))} ${escapeInvisible(title)}`, style, 0),
+    ...[...notes, ...details].map((note) => wrapForTerminal(escapeInvisible(note), style, 2)),
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+/** False if there is one target, and the marks of its properties already give the exit code. */
+export function isHeadlineNeeded(summary: RunSummary): boolean {
+  const { targets, basis } = summary
+  return targets.length !== 1 || basis === 'expectation' || expectedFlagNotes(summary).length > 0
+}
 
 /** Includes the elapsed time if `seconds` is given. */
-export function summary(
-  outcomes: readonly TargetOutcome[],
-  { checkFiles }: CheckContext,
-  style: Style,
-  seconds?: number,
-): string {
+export function totalsText(outcomes: readonly TargetOutcome[], seconds?: number): string {
   const bugs = outcomes.filter(({ target }) => target.caughtBy !== null)
   const caught = bugs.filter((outcome) => outcome.asExpected === true).length
-  const unstarted = outcomes.filter(isUnstarted)
-  const configs = outcomes.filter((outcome) => !bugs.includes(outcome) && !unstarted.includes(outcome)).length
-  const bailed = unstarted.length === 0 ? '' : ` ${count(unstarted.length, 'target')} not checked (--bail).`
+  const configs = outcomes.filter((outcome) => !bugs.includes(outcome) && !isUnstarted(outcome)).length
   const steps = outcomes.reduce((sum, outcome) => sum + outcome.steps, 0)
-  const unexpected = outcomes.filter((outcome) => outcome.asExpected === false)
-  const undecided = outcomes.filter((outcome) => outcome.asExpected === null)
-  const time = seconds === undefined ? '' : ` in ${seconds.toFixed(1)} s`
-  const caughtOf =
-    bugs.length === 0 && seconds === undefined ? '' : `${caught} of ${count(bugs.length, 'planted bug')} caught, `
-  const effort = `${caughtOf}${count(configs, 'configuration')} sampled, ${count(steps, 'step')}${time}${searchedWords(outcomes)}.${bailed}`
-  const nameOf = ({ target }: TargetOutcome): string => {
-    const file = checkFiles && relativeTo('.', target.reference.file)
-    return `${target.name} (${configName(target)})${file ? ` in ${file}` : ''}`
-  }
-  const open = [...undecided.map(nameOf), ...brokenFiles(checkFiles).map(({ file }) => file)]
-  if (unexpected.length > 0)
-    return `${style.mark('invalid')} NOT as expected: ${unexpected.map(nameOf).join(', ')}. ${effort}`
-  if (open.length > 0) return `${style.mark('unknown')} Undecided: ${open.join(', ')}. ${effort}`
-  return `${style.mark('valid')} All as expected: ${effort}`
+  const parts = [
+    ...(bugs.length === 0 ? [] : [`${caught} of ${count(bugs.length, 'planted bug')} caught`]),
+    ...(configs === 0 ? [] : [`${count(configs, 'configuration')} sampled`]),
+    `${count(steps, 'step')}${seconds === undefined ? '' : ` in ${seconds.toFixed(1)} s`}`,
+  ]
+  return `${parts.join(', ')}${searchedWords(outcomes)}.`
 }
 
 /** Counts the configurations that were also searched, by completeness. */
@@ -97,29 +89,4 @@ export function expectedViolationsHint(outcomes: readonly TargetOutcome[], { sch
     (scheduler === schedulerDefault.name ? '' : ` --scheduler ${scheduler}`)
   const [were, are] = refuted.length === 1 ? ['was', 'is'] : ['were', 'are']
   return `${count(refuted.length, 'violation')} ${were} expected, and ${are} not drawn. To see one: ${commandForTarget('check', shown, setting)}${how}\n`
-}
-
-/** Explains the exit code if it could be misread. */
-export function exitCodeText(
-  groups: readonly TargetGroup[],
-  outcomes: readonly TargetOutcome[],
-  context: CheckContext,
-  { colors }: Style,
-  verdict: Verdict,
-): string {
-  const isAsExpected = allAsExpected([...outcomes, ...undecidedFiles(context)])
-  const hasError = brokenFiles(context.checkFiles).length > 0 || outcomes.some(({ error }) => error !== undefined)
-  // Without a violation, the error determines the exit code.
-  if (hasError && verdict !== 'invalid') return ''
-  if (context.isByExpectation) {
-    const answer = isAsExpected === null ? 'undecided' : isAsExpected ? 'all as expected' : 'NOT as expected'
-    return `${colors.dim(`The exit code reflects expectations: ${answer}. The verdict is ${verdict}.`)}\n`
-  }
-  const coversWholeSuite = groups.some(
-    ({ isWholeSuite, targets }) =>
-      isWholeSuite && targets.length > 1 && targets.some(({ protocol }) => modelKind(protocol).hasVariants),
-  )
-  if (!coversWholeSuite && (isAsExpected === true) === (verdict === 'valid')) return ''
-  const whose = coversWholeSuite ? ' on the protocols, without planted bugs' : ''
-  return `${colors.dim(`The exit code is the verdict${whose}: ${verdict}. With --expected it reflects expectations.`)}\n`
 }

@@ -1,6 +1,5 @@
 /** The JSON report of `check`. Field names are a public interface. */
 
-import type { Verdict } from '../../checkers/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { budgetsJson } from '../../kernel/system/index.js'
 import { strongestHolding } from '../../properties/lattices/index.js'
@@ -8,8 +7,9 @@ import { adviceJson } from '../counterexamples/advice.js'
 import { configName, expectedViolationReason } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { relativeTo } from '../platform/file-names.js'
+import type { RunSummary } from '../summary/index.js'
 import { isTargetProved } from './proof.js'
-import { type CheckContext, plannedRuns, undecidedFiles } from './report-context.js'
+import { type CheckContext, plannedRuns } from './report-context.js'
 import type { CheckOutput, TargetOutput } from './result.js'
 import { savedFailureFile, type TargetOutcome } from './target-outcome.js'
 import { guidedCommand } from './wording/commands.js'
@@ -18,22 +18,30 @@ import { furtherSearch } from './wording/searched-text.js'
 import { unexercisedJson } from './wording/unexercised.js'
 import { warningsJson } from './wording/warnings.js'
 
-export function checkJson(outcomes: readonly TargetOutcome[], context: CheckContext, verdict: Verdict): CheckOutput {
+export function checkJson(outcomes: readonly TargetOutcome[], context: CheckContext, summary: RunSummary): CheckOutput {
   const notTried = outcomes.flatMap((outcome) => {
     const command = furtherLivenessSearch(outcome, context)
     const { target } = outcome
     return command === undefined ? [] : [{ target: target.name, config: configName(target), ...commandJson(command) }]
   })
   return {
-    verdict,
-    asExpected: allAsExpected([...outcomes, ...undecidedFiles(context)]),
-    exitCodeBy: context.isByExpectation ? 'expectation' : 'verdict',
+    ...summaryJson(summary),
     targets: outcomes.map((outcome) => targetJson(outcome, context)),
     ...(context.checkFiles && { checkFiles: context.checkFiles }),
     ...warningsJson(outcomes),
     ...(notTried.length === 0 ? {} : { notTried }),
   }
 }
+
+export const summaryJson = ({
+  verdict,
+  asExpected,
+  basis,
+}: RunSummary): Pick<CheckOutput, 'verdict' | 'asExpected' | 'exitCodeBy'> => ({
+  verdict,
+  asExpected,
+  exitCodeBy: basis,
+})
 
 /** The command line cannot be relied on to find a suite that was passed as an object. */
 const commandJson = (command: string | undefined): { readonly command?: string } =>
@@ -131,12 +139,6 @@ function searchJson(outcome: TargetOutcome, context: CheckContext): Pick<TargetO
   }
   const settings = [...restricted, requested]
   return { search: { settings, ...commandJson(command) } }
-}
-
-/** Whether every target is as expected; null if some are undecided and none is unexpected. */
-export function allAsExpected(outcomes: readonly Pick<TargetOutcome, 'asExpected'>[]): boolean | null {
-  if (outcomes.some(({ asExpected }) => asExpected === false)) return false
-  return outcomes.some(({ asExpected }) => asExpected === null) ? null : true
 }
 
 export const rounded = (number: number): number => Math.round(number * 10_000) / 10_000

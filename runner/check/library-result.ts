@@ -21,7 +21,7 @@ export async function checkResult(
     const traces = run.outcomes.flatMap(({ failure }) => [...(failure?.outcome?.counterexamples.values() ?? [])])
     return attachTraces(varyJson(run), traces)
   }
-  const { outcomes, context, verdict } = await runCheck(words, flags, pool, { onProgress })
+  const { outcomes, context, summary } = await runCheck(words, flags, pool, { onProgress })
   const traces = outcomes.flatMap(({ counterexamples }) => [...counterexamples.values()])
-  return attachTraces(checkJson(outcomes, context, verdict), traces)
+  return attachTraces(checkJson(outcomes, context, summary), traces)
 }

@@ -1,7 +1,5 @@
 /** The settings and files that a report of `check` needs besides the outcomes. */
 
-import { type Verdict, worst } from '../../checkers/index.js'
-import { brokenFiles } from '../loading/project-groups.js'
 import type { Target } from '../loading/targets.js'
 import type { CheckFlags } from './options.js'
 import type { CheckPlan, SamplingPlan } from './plan.js'
@@ -36,23 +34,6 @@ export function checkContextOf(
 export const plannedRuns = (target: Target, { groups, runs }: CheckContext): number =>
   groups?.find(({ targets }) => targets.includes(target))?.sampling?.runs ?? runs
 
-/** A project with a file that could not be checked is at best `unknown`. */
-export const withBrokenFiles = (verdict: Verdict, { checkFiles }: Pick<CheckPlan, 'checkFiles'>): Verdict =>
-  brokenFiles(checkFiles).length === 0 ? verdict : worst([verdict, 'unknown'])
-
-/** The counterpart of `withBrokenFiles` for expectations: one undecided entry per file that could not be checked. */
-export const undecidedFiles = ({ checkFiles }: Pick<CheckPlan, 'checkFiles'>): { readonly asExpected: null }[] =>
-  brokenFiles(checkFiles).map(() => ({ asExpected: null }))
-
 /** Whether a target's verdict counts towards that of the check. The planted bugs of a whole file do not. */
 export const countsTowardsVerdict = (target: Target, { groups = [] }: Pick<CheckContext, 'groups'>): boolean =>
   target.caughtBy === null || !groups.some(({ isWholeSuite, targets }) => isWholeSuite && targets.includes(target))
-
-/**
- * Returns the worst verdict of the targets, ignoring expectations. If a whole file was named, its planted bugs do not
- * count.
- */
-export function worstTargetVerdict(plan: CheckPlan, outcomes: readonly TargetOutcome[]): Verdict {
-  const counted = outcomes.filter(({ target }) => plan.isOverview || countsTowardsVerdict(target, plan))
-  return withBrokenFiles(worst(counted.map(({ verdict }) => verdict)), plan)
-}

@@ -1,9 +1,9 @@
 /** The implementation of `check` that the command line, the library and the Vitest adapter share. */
 
-import type { Verdict } from '../../checkers/index.js'
 import type { AdviceFilter } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import type { RunProgress } from '../options/types.js'
+import type { RunSummary } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
 import { isSkippedByBail } from './bail.js'
@@ -11,7 +11,8 @@ import { checkTargets } from './check-targets.js'
 import type { ViolationsSoFar } from './early-violations.js'
 import type { CheckFlags } from './options.js'
 import { type CheckPlan, checkPlan } from './plan.js'
-import { type CheckContext, checkContextOf, worstTargetVerdict } from './report-context.js'
+import { type CheckContext, checkContextOf } from './report-context.js'
+import { summariseCheck } from './summary.js'
 import type { TargetOutcome } from './target-outcome.js'
 import { type Witnesses, witnessesOf } from './witnesses.js'
 
@@ -29,7 +30,7 @@ interface CheckObserver {
 export interface CheckRun {
   readonly context: CheckContext
   readonly outcomes: readonly TargetOutcome[]
-  readonly verdict: Verdict
+  readonly summary: RunSummary
   /** Empty unless `flags.report` is set. */
   readonly witnesses: Witnesses
 }
@@ -58,6 +59,6 @@ export function runCheck(
     const hasBailed = outcomes.some(({ properties }) => properties.some(isSkippedByBail))
     const witnesses: Witnesses =
       flags.report === undefined || hasBailed ? new Map() : await witnessesOf(pool, plan, outcomes, stop)
-    return { context, outcomes, witnesses, verdict: worstTargetVerdict(plan, outcomes) }
+    return { context, outcomes, witnesses, summary: summariseCheck(outcomes, context, plan.isOverview) }
   })
 }

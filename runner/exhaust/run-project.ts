@@ -1,12 +1,11 @@
 /** `exhaust` of a folder or a pattern: one search per suite, each in its default configuration. */
-import { type Verdict, worst } from '../../checkers/index.js'
-import { withBrokenFiles } from '../check/report-context.js'
 import { toError } from '../check/target-outcome.js'
 import type { Project } from '../loading/project.js'
 import { resolveProject } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import { lookUpTarget, type Target } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
+import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
 import type { ExhaustFlags } from './options.js'
@@ -20,10 +19,10 @@ export interface SuiteSearch {
   readonly error?: Error
 }
 
-export interface ProjectSearch {
+interface ProjectSearch {
   readonly searches: readonly SuiteSearch[]
   readonly checkFiles: readonly CheckFileOutput[]
-  readonly verdict: Verdict
+  readonly summary: RunSummary
 }
 
 /** The searches run one after the other, because each may use all memory. They share the time limit. */
@@ -42,8 +41,11 @@ export function runProjectExhaust(
       searches.push({ target: plan.target, ...(result instanceof Error ? { error: result } : { run: result }) })
       observer.onSearch(searches.at(-1)!)
     }
-    const verdict = worst(searches.map(({ run }) => run?.outcome.verdict ?? 'unknown'))
-    return { searches, checkFiles, verdict: withBrokenFiles(verdict, { checkFiles }) }
+    const results = searches.map(
+      ({ target, run, error }) =>
+        run?.outcome ?? { target, verdict: 'unknown' as const, asExpected: null, properties: [], error },
+    )
+    return { searches, checkFiles, summary: summarise(results, 'verdict', checkFiles) }
   })
 }
 

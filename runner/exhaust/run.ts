@@ -6,6 +6,7 @@ import { concludeSearch } from '../check/unexercised.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { uniqueNamer } from '../platform/file-names.js'
+import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withinLimit } from '../workers/within-limit.js'
@@ -17,6 +18,7 @@ import { type ExhaustOutcome, exhaustTarget } from './search.js'
 export interface ExhaustRun {
   readonly outcome: ExhaustOutcome
   readonly context: ExhaustContext
+  readonly summary: RunSummary
 }
 
 export interface SearchObserver {
@@ -51,6 +53,7 @@ export function searchRunner(
     // The witness that `show` requests is not a failure.
     const database = flags.database && toModel(plan.target.protocol).savesSearchFailures && flags.show === undefined
     const files = traceSaver({ ...flags, isOverview: false, database }, free)(outcome)
-    return { outcome, context: { files, peakMemoryBytes: process.resourceUsage().maxRSS * 1024 } }
+    const context = { files, peakMemoryBytes: process.resourceUsage().maxRSS * 1024 }
+    return { outcome, context, summary: summarise([outcome], 'verdict') }
   }
 }

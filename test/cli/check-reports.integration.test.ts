@@ -28,10 +28,10 @@ test.each([
   ['a broken file', 'export const = 1', '', 254, [['can be checked', 'error']]],
   ['a usage error', PASSING, '--config none', 254, [['can be checked', 'error']]],
 ])('JUnit and HTML report %s', async (_, source, flags, code, cases) => {
-  const cwd = projectWith({ 'a.check.ts': source, 'out/r.xml': 'stale', 'r.html': 'all as expected' })
+  const cwd = projectWith({ 'a.check.ts': source, 'out/r.xml': 'stale', 'r.html': 'Passed.</h1>' })
   const ended = await quickly(`check . --runs 20 --junit out/r.xml --html r.html ${flags}`, { cwd })
   expect([ended.code, casesIn(join(cwd, 'out/r.xml'))]).toEqual([code, cases])
-  expect(readFileSync(join(cwd, 'r.html'), 'utf8').includes('all as expected')).toBe(code === 0)
+  expect(readFileSync(join(cwd, 'r.html'), 'utf8').includes('Passed.</h1>')).toBe(code === 0)
 })
 
 test('JUnit is well-formed for any name', async () => {

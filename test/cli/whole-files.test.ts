@@ -53,7 +53,7 @@ test('an unexpected violation is drawn once; other results get one line each, wi
   expect(stdout).toMatch(/✓ counts-double .* caught by 'nothing is counted twice'/)
   expect(stdout).toMatch(/✓ never-counts .* caught by 'the first server counts both' .*found by search/)
   expect(stdout).toMatch(/✓ once .*'the first server counts both' holds on every fair behaviour/)
-  expect(stdout).toContain('NOT as expected: counting (repeated).')
+  expect(stdout).toContain('✗ Failed: counting (repeated), counting (repeated-twice).')
 })
 
 test('a violation is drawn before its summary line; expected ones are counted, with a command that draws one', async () => {
@@ -85,7 +85,7 @@ test('the exit code is the verdict on the unmodified protocols, or with --expect
   )
   expect(codes).toEqual([0, 1, 0, 1, 0, 1])
   const { stdout } = await check(suiteOf('counts-double'), '--expected')
-  expect(stdout).toContain('The exit code reflects expectations: all as expected. The verdict is invalid.')
+  expect(stdout).toContain('✓ Passed.\n  1 of 1 planted bug caught')
 })
 
 test('file.ts/name selects a suite or variant in every command, and an ambiguous file lists the names', async () => {

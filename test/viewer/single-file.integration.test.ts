@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { counter, FAILING, PASSING, projectWith } from '../cli/check-projects.js'
-import { quickly } from '../cli/run.js'
+import { model, quickly } from '../cli/run.js'
 import { opened } from './browser.js'
 
 async function reportOf(files: Record<string, string>) {
@@ -12,11 +12,27 @@ async function reportOf(files: Record<string, string>) {
 }
 
 test.each([
-  ['the overview if nothing is violated', PASSING, 'all as expected'],
+  ['the overview if nothing is violated', PASSING, 'Passed.'],
   ['the counterexample if there is one', FAILING, 'stays small'],
 ])('is %s', async (_, source, heading) => {
   const { page, complaints } = await reportOf({ 'a.check.ts': source })
   expect([await page.textContent('h1'), complaints]).toEqual([expect.stringContaining(heading), []])
+})
+
+test.each([
+  'quorum-store --runs 300 --states 0',
+  'two-phase-commit/impatient-participant --runs 100 --states 0',
+  `${model('counters.ts')}/countingSuite --runs 100 --expected`,
+])('check %s opens on the counterexample that the terminal draws, and links to the other results', async (args) => {
+  const cwd = projectWith({})
+  const { code, stdout } = await quickly(`check ${args} --html report.html`, { cwd })
+  const { page, complaints } = await opened(join(cwd, 'report.html'))
+  const [, property] = /VIOLATED: (.+?) \(/.exec(stdout)!
+  expect([code, await page.title()]).toEqual([1, expect.stringContaining(property!)])
+  const [tab] = await Promise.all([page.waitForEvent('popup'), page.click('text=All results of this check')])
+  await tab.waitForSelector('.surprises a[href^="blob:"]')
+  expect([await tab.textContent('h1'), complaints]).toEqual([expect.stringMatching(/^✗ Failed: /), []])
+  await tab.close()
 })
 
 test('opens each embedded counterexample, with its styles and scripts', async () => {

@@ -3,7 +3,7 @@
  * row. Also opens the counterexample pages that a single-file report embeds.
  */
 import { signal } from '@preact/signals'
-import { inflateBase64 } from './payload.js'
+import { embeddedPageUrl } from './payload.js'
 import { keepTheme, switchTheme } from './theme.js'
 import type { Theme } from './view.js'
 
@@ -42,14 +42,9 @@ export function filterIn(page: Document): void {
   for (const element of page.querySelectorAll<HTMLElement>('.scripted')) element.hidden = false
 }
 
-/**
- * Points each link to an embedded page at a blob of that page. It opens in a new tab, because a blob lasts only as long
- * as the document that made it.
- */
 async function linkEmbeddedPages(page: Document): Promise<void> {
   for (const holder of page.querySelectorAll('script[data-page]')) {
-    const html = await inflateBase64(holder.textContent ?? '')
-    const href = URL.createObjectURL(new Blob([html], { type: 'text/html' }))
+    const href = await embeddedPageUrl(holder)
     for (const link of page.querySelectorAll(`a[href="#${holder.id}"]`)) Object.assign(link, { href, target: '_blank' })
   }
 }

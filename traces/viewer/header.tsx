@@ -7,6 +7,7 @@ import type { Report } from '../report/index.js'
 import { CopyLink } from './copy-link.js'
 import { ExportMenu } from './export-menu.js'
 import { Menu } from './menu.js'
+import { OverviewLink } from './overview-link.js'
 import { isolatedText } from './text.js'
 import { isLivenessReport, type TraceView } from './view.js'
 
@@ -62,6 +63,7 @@ export function PageHeader({ view }: { view: TraceView }) {
         )}
         <span class="target">{isolatedText(titleName(report.target))}</span> · {length}{' '}
         {length === 1 ? 'step' : 'steps'}
+        <OverviewLink />
       </p>
     </header>
   )

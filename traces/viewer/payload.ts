@@ -16,6 +16,14 @@ export async function inflateBase64(base64: string): Promise<string> {
   return await new Response(stream).text()
 }
 
+/**
+ * Returns the URL of a page that this one embeds. Open it in a new tab, because a blob lasts only as long as the
+ * document that made it.
+ */
+export async function embeddedPageUrl(holder: Element): Promise<string> {
+  return URL.createObjectURL(new Blob([await inflateBase64(holder.textContent ?? '')], { type: 'text/html' }))
+}
+
 /** Passes the page's data and its root element to `show`. An error replaces the content of the root. */
 export async function startPage<Payload>(
   page: Document,

@@ -4,26 +4,24 @@ import { DEPTH_DEFAULT, schedulerDefault } from '../../../explore/index.js'
 import { isUnexpected } from '../../../explore/vary/index.js'
 import { currentEnvironment } from '../../platform/environment.js'
 import { shellCommand } from '../../platform/shell-command.js'
-import { allAsExpected, checkJson } from '../json.js'
-import { undecidedFiles } from '../report-context.js'
+import { checkJson, summaryJson } from '../json.js'
 import type { CheckOutput } from '../result.js'
 import { commandForTarget } from '../wording/commands.js'
 import type { ScenarioFailureOutput, VariedOutput } from './result.js'
 import type { VaryContext, VaryRun } from './run.js'
 import type { ScenarioFailure, VaryOutcome } from './scenarios.js'
+import { isVariedAsExpected } from './summary.js'
 
 /** `targets` holds the ordinary check of each violating run, with its counterexample. */
-export function varyJson({ outcomes, context, verdict }: VaryRun): CheckOutput {
+export function varyJson({ outcomes, context, summary }: VaryRun): CheckOutput {
   const varied = outcomes.map((outcome) => variedJson(outcome, context))
   const reproductions = outcomes.flatMap(({ failure }) =>
     failure?.outcome === undefined
       ? []
-      : [checkJson([failure.outcome], { ...context, seed: failure.result.seed }, verdict)],
+      : [checkJson([failure.outcome], { ...context, seed: failure.result.seed }, summary)],
   )
   return {
-    verdict,
-    asExpected: allAsExpected([...varied, ...undecidedFiles(context)]),
-    exitCodeBy: context.isByExpectation ? 'expectation' : 'verdict',
+    ...summaryJson(summary),
     targets: reproductions.flatMap(({ targets }) => targets),
     varied,
     ...(context.checkFiles && { checkFiles: context.checkFiles }),
@@ -50,17 +48,6 @@ function variedJson(outcome: VaryOutcome, context: VaryContext): VariedOutput {
       },
     }),
   }
-}
-
-export function isVariedAsExpected({
-  target: { caughtBy, properties },
-  summary,
-  failure,
-}: VaryOutcome): boolean | null {
-  if (failure?.result.error !== undefined) return false
-  const isUnchecked = caughtBy !== null && !properties.some(({ name }) => name === caughtBy)
-  if (summary.verdict === 'unknown' || isUnchecked) return null
-  return summary.verdict === (caughtBy === null ? 'valid' : 'invalid')
 }
 
 const causeOf = ({ result: { error, verdicts } }: ScenarioFailure): { property: string } | { error: string } =>

@@ -1,14 +1,15 @@
 /** The implementation of `check --vary` that the command line, the library and the Vitest adapter share. */
-import { type Verdict, worst } from '../../../checkers/index.js'
 import { traceSaver } from '../../counterexamples/save-traces.js'
 import type { RunProgress } from '../../options/types.js'
+import type { RunSummary } from '../../summary/index.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import { withinLimit } from '../../workers/within-limit.js'
 import type { CheckFlags } from '../options.js'
-import { type CheckContext, checkContextOf, withBrokenFiles } from '../report-context.js'
+import { type CheckContext, checkContextOf } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { type VaryPlan, varyPlan } from './plan.js'
 import { type VaryOutcome, varyScenarios } from './scenarios.js'
+import { summariseVary } from './summary.js'
 
 export interface VaryContext extends CheckContext {
   readonly plan: VaryPlan
@@ -23,7 +24,7 @@ interface VaryObserver {
 export interface VaryRun {
   readonly context: VaryContext
   readonly outcomes: readonly VaryOutcome[]
-  readonly verdict: Verdict
+  readonly summary: RunSummary
 }
 
 export function runVary(
@@ -53,10 +54,6 @@ export function runVary(
       onProgress?.({ ...progress })
       onOutcome?.(outcome, context)
     }
-    return {
-      context,
-      outcomes,
-      verdict: withBrokenFiles(worst(outcomes.map(({ summary }) => summary.verdict)), context),
-    }
+    return { context, outcomes, summary: summariseVary(outcomes, context) }
   })
 }

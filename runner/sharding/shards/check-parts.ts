@@ -4,7 +4,7 @@ import type { Trace } from '../../../traces/index.js'
 import { checkTarget, plannedTargets } from '../../check/check-targets.js'
 import type { ShardFindings } from '../../check/options.js'
 import type { CheckPlan } from '../../check/plan.js'
-import { worstTargetVerdict } from '../../check/report-context.js'
+import { countsTowardsVerdict } from '../../check/report-context.js'
 import { rerunSaved } from '../../check/saved-failures/rerun.js'
 import type { TargetOutcome } from '../../check/target-outcome.js'
 import type { VaryPlan } from '../../check/vary/plan.js'
@@ -78,7 +78,7 @@ export async function checkParts(whole: CheckPlan, context: PartContext): Promis
         },
         isFailure: isByExpectation
           ? violated.some(({ expected }) => expected === 'holds')
-          : worstTargetVerdict(whole, [outcome]) === 'invalid',
+          : outcome.verdict === 'invalid' && countsTowardsVerdict(target, whole),
         traces: [...outcome.counterexamples.values()],
         interrupted: outcome.interrupted,
         error: outcome.error?.message,

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { toggle } from '../events.js'
 import { HelpDialog, type Sign } from '../help-dialog.js'
+import { OverviewLink } from '../overview-link.js'
 import { isolatedText } from '../text.js'
 import { switchTheme } from '../theme.js'
 import type { Theme } from '../view.js'
@@ -79,7 +80,10 @@ export function PageLayout({ frame, verdict, title, target, facts, keys, signs, 
             </button>
           </div>
         </div>
-        <p class="facts">{isolatedText(facts.join(' · '))}</p>
+        <p class="facts">
+          {isolatedText(facts.join(' · '))}
+          <OverviewLink />
+        </p>
       </header>
       {children}
       {frame.isHelpOpen.value && <HelpDialog isOpen={frame.isHelpOpen} keys={all} signs={signs} />}

@@ -1,0 +1,109 @@
+/** The assertions of `testSuite`. A failure shows the counterexample, and the command that reproduces it. */
+
+import { relative } from 'node:path'
+import { expect } from 'vitest'
+import { isLiveness } from '../properties/index.js'
+import {
+  CHECK_OPTIONS,
+  type CheckedProperty,
+  type CheckFlags,
+  SAMPLING_OPTIONS,
+  type TargetOutcome,
+} from '../runner/check/index.js'
+import {
+  scenarioCountsText,
+  scenarioFailureText,
+  scenarioFlags,
+  scenarioWarningLines,
+  type VaryRun,
+} from '../runner/check/vary/index.js'
+import { livenessScope } from '../runner/check/wording/index.js'
+import { counterexampleNotes } from '../runner/counterexamples/index.js'
+import { configName, isShippedSuite, type Target } from '../runner/loading/index.js'
+import { flagOf, type OptionTable } from '../runner/options/index.js'
+import { shellCommand } from '../runner/platform/index.js'
+import { propertyStatus } from '../runner/summary/index.js'
+import { renderTrace } from '../traces/index.js'
+import { count, PLAIN_RENDERING } from '../traces/render/index.js'
+
+export type SuiteSettings = CheckFlags & { readonly file?: string; readonly verbose?: boolean }
+
+const SUMMARY = { hint: 'testSuite(suite, { verbose: true }) adds more changes, all sends and the configuration' }
+
+export async function assertAsExpected(outcome: TargetOutcome, name: string, settings: SuiteSettings): Promise<void> {
+  const { error, target } = outcome
+  const property = outcome.properties.find((each) => each.name === name)!
+  const wanted = property.expected === 'refuted' ? 'invalid' : 'valid'
+  const trace = outcome.counterexamples.get(name)
+  if (trace !== undefined && wanted === 'valid') {
+    const diagram = diagramOf(outcome, name, settings)
+    const later = error === undefined ? '' : `\nA later error stopped the check: ${error.message}\n`
+    expect.fail(`\n${diagram}\nagain: ${await reproduceCommand(outcome, property, settings)}\n${later}`)
+  }
+  if (error !== undefined) throw error
+  const scope = isLiveness(property) ? livenessScope(property) : `in ${count(outcome.runs, 'run')}`
+  const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${name}' holds ${scope}`
+  const message = property.reason ?? (wanted === 'invalid' ? missed : `'${name}' is violated`)
+  expect(propertyStatus(property, 'expectation'), message).toBe('passed')
+}
+
+export async function assertScenarios(run: VaryRun, settings: SuiteSettings): Promise<void> {
+  const { target, summary, failure } = run.outcomes[0]!
+  if (failure !== undefined) {
+    const { outcome } = failure
+    const diagrams = [...(outcome?.counterexamples.keys() ?? [])].map((name) => diagramOf(outcome!, name, settings))
+    const command = await checkCommandOn(target, scenarioFlags(failure, run.context))
+    const scenario = `scenario: ${JSON.stringify(failure.result.scenario)}`
+    expect.fail(['', ...diagrams, scenarioFailureText(failure), scenario, `again: ${command}`, ''].join('\n'))
+  }
+  for (const line of scenarioWarningLines(target.name, summary)) console.warn(line)
+  const rejection = summary.firstRejection === undefined ? '' : `; first rejection: ${summary.firstRejection}`
+  expect(run.summary.verdict, `${summary.reason} (${scenarioCountsText(summary)}${rejection})`).toBe('valid')
+}
+
+function diagramOf(
+  { target, counterexamples, advice }: TargetOutcome,
+  name: string,
+  { verbose }: SuiteSettings,
+): string {
+  const trace = counterexamples.get(name)!
+  const rendering = { ...PLAIN_RENDERING, summary: verbose ? undefined : SUMMARY }
+  return renderTrace(trace, rendering, counterexampleNotes(target, trace, advice?.get(name)))
+}
+
+function reproduceCommand(
+  { target }: TargetOutcome,
+  { name, run, guided }: CheckedProperty,
+  settings: SuiteSettings,
+): Promise<string> {
+  const { seed, runs, guided: _, ...others } = settings
+  const flags = {
+    config: configName(target),
+    // The result of a search depends on its budget and on the other properties.
+    ...(run === undefined ? { seed, runs } : { property: name, seed, path: run }),
+    ...(guided && { property: name, seed: guided.seed, runs: 1, guided: guided.steps }),
+    ...Object.fromEntries(Object.entries(others).filter(([name]) => name in SAMPLING_OPTIONS)),
+  }
+  const words = Object.entries(flags).flatMap(([name, value]) => {
+    const declared = (CHECK_OPTIONS as OptionTable)[name]!
+    if (declared.type.word === undefined) return value === (declared.default ?? false) ? [] : [flagOf(name, declared)]
+    return value === undefined ? [] : [flagOf(name, declared), String(value)]
+  })
+  return checkCommandOn(target, words)
+}
+
+async function checkCommandOn({ name, suite, reference: { file } }: Target, words: readonly string[]): Promise<string> {
+  // A test file cannot be loaded outside Vitest.
+  const isLoadable = file === null ? await isShippedSuite(suite) : file !== expect.getState().testPath
+  if (!isLoadable) return rerunTestCommand()
+  const modelFile = file === null ? [] : ['--model-file', relative('.', file)]
+  return shellCommand(['npx', 'faultline', 'check', name, ...modelFile, ...words])
+}
+
+function rerunTestCommand(): string {
+  const { testPath = '', currentTestName = '' } = expect.getState()
+  // Vitest 5 matches names with ' > ' between their parts, earlier versions with a space.
+  const pattern = currentTestName.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll(' > ', '( >)? ')
+  const command = shellCommand(['npx', 'vitest', 'run', relative('.', testPath), '-t', pattern])
+  return `${command}\n(\`npx faultline check\` finds suites that a file exports: move this one to a file of its own, or name that with testSuite(suite, { file }))`
+}

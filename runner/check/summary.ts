@@ -1,0 +1,18 @@
+/** Summarises the outcomes of a check. */
+import { type RunSummary, summarise } from '../summary/index.js'
+import { isUnstarted } from './bail.js'
+import { type CheckContext, countsTowardsVerdict } from './report-context.js'
+import type { TargetOutcome } from './target-outcome.js'
+
+export function summariseCheck(
+  outcomes: readonly TargetOutcome[],
+  context: Pick<CheckContext, 'groups' | 'checkFiles' | 'isByExpectation'>,
+  isOverview: boolean,
+): RunSummary {
+  const results = outcomes.map((outcome) => ({
+    ...outcome,
+    isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context),
+    isUnstarted: isUnstarted(outcome),
+  }))
+  return summarise(results, context.isByExpectation ? 'expectation' : 'verdict', context.checkFiles)
+}

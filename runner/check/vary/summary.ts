@@ -1,0 +1,33 @@
+/** Summarises the outcomes of `check --vary`. */
+import { UsageError } from '../../platform/errors.js'
+import { type RunSummary, summarise } from '../../summary/index.js'
+import type { CheckContext } from '../report-context.js'
+import type { VaryOutcome } from './scenarios.js'
+
+export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckContext): RunSummary {
+  const results = outcomes.map((outcome) => {
+    const { target, summary, failure } = outcome
+    const error = failure?.result.error
+    return {
+      target,
+      label: target.name,
+      verdict: summary.verdict,
+      asExpected: isVariedAsExpected(outcome),
+      // Each scenario has verdicts of its own.
+      properties: [],
+      error: error === undefined ? undefined : new UsageError(error),
+    }
+  })
+  return summarise(results, context.isByExpectation ? 'expectation' : 'verdict', context.checkFiles)
+}
+
+/** As in a plain check, a target that an error stopped is undecided. */
+export function isVariedAsExpected({
+  target: { caughtBy, properties },
+  summary,
+  failure,
+}: VaryOutcome): boolean | null {
+  const isUnchecked = caughtBy !== null && !properties.some(({ name }) => name === caughtBy)
+  if (failure?.result.error !== undefined || summary.verdict === 'unknown' || isUnchecked) return null
+  return summary.verdict === (caughtBy === null ? 'valid' : 'invalid')
+}

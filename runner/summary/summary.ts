@@ -1,0 +1,126 @@
+/**
+ * The conclusion of `check` or `exhaust` over all targets. The exit code and the headline of every report are read from
+ * this one value, so they cannot contradict each other.
+ */
+import { type Verdict, worst } from '../../checkers/index.js'
+import { brokenFiles } from '../loading/project-groups.js'
+import type { CheckFileOutput } from '../loading/project-result.js'
+import { configName, type Target } from '../loading/targets.js'
+import { EXIT } from '../platform/errors.js'
+import { relativeTo } from '../platform/file-names.js'
+import { errorExitCode } from './error-exit-code.js'
+
+/** What decides whether a result passes: its verdict, or whether the suite expects that verdict. */
+export type Basis = 'verdict' | 'expectation'
+
+export type Status = 'passed' | 'failed' | 'undecided' | 'error'
+
+interface PropertyResult {
+  readonly verdict: Verdict
+  readonly expected: 'holds' | 'refuted' | null
+}
+
+/** The part of a target's outcome that a summary depends on. */
+export interface TargetResult {
+  readonly target: Target
+  /** Default: the target's name and configuration. */
+  readonly label?: string
+  readonly verdict: Verdict
+  readonly asExpected: boolean | null
+  readonly properties: readonly PropertyResult[]
+  readonly error?: Error | undefined
+  /** Leaves the target out of the overall verdict, as the planted bugs of a whole file are. */
+  readonly isExemptFromVerdict?: boolean
+  /** Whether `--bail` ended the check before this target. */
+  readonly isUnstarted?: boolean
+}
+
+export interface TargetSummary {
+  /** Example: `raft (three-nodes)`, followed by the file in a project. */
+  readonly label: string
+  readonly basis: Basis
+  readonly status: Status
+  /** Whether the status affects the exit code. */
+  readonly isCounted: boolean
+  readonly isUnstarted: boolean
+  readonly asExpected: boolean | null
+}
+
+export interface RunSummary {
+  /** `passed` if and only if the exit code is 0, and `failed` if and only if it is 1. */
+  readonly status: Status
+  readonly exitCode: number
+  readonly basis: Basis
+  /** The worst verdict of the targets that are not exempt. After any error, it is at best `unknown`. */
+  readonly verdict: Verdict
+  /** Whether every target is as expected; null if some are undecided and none is unexpected. */
+  readonly asExpected: boolean | null
+  /** In the order of the results. */
+  readonly targets: readonly TargetSummary[]
+  /** The files of a project that could not be checked. */
+  readonly brokenFiles: readonly string[]
+  /** Violations that the suites expect, apart from those of planted bugs. */
+  readonly knownViolations: number
+}
+
+const VERDICT_STATUS = { valid: 'passed', invalid: 'failed', unknown: 'undecided' } as const
+/** A failure outranks an error, so that a broken file cannot hide a violation. */
+const PRECEDENCE: readonly Status[] = ['failed', 'error', 'undecided']
+
+export function summarise(
+  results: readonly TargetResult[],
+  basis: Basis,
+  checkFiles?: readonly CheckFileOutput[],
+): RunSummary {
+  const broken = brokenFiles(checkFiles).map(({ file }) => file)
+  const errorCodes = [
+    ...broken.map(() => EXIT.badInput),
+    ...results.flatMap(({ error }) => (error ? errorExitCode(error) : [])),
+  ]
+  const hasError = errorCodes.length > 0
+  const targets = results.map((result) => targetSummary(result, basis, checkFiles !== undefined))
+  const statuses = targets.flatMap(({ status, isCounted }) => (isCounted ? status : []))
+  const status = PRECEDENCE.find((each) => statuses.includes(each) || (each === 'error' && hasError)) ?? 'passed'
+  const verdicts = results.flatMap(({ verdict, isExemptFromVerdict }) => (isExemptFromVerdict ? [] : verdict))
+  const expectations = results.map(({ asExpected }) => asExpected)
+  return {
+    status,
+    exitCode: status === 'error' ? Math.max(...errorCodes) : EXIT[statusVerdict(status)],
+    basis,
+    verdict: worst(hasError ? [...verdicts, 'unknown'] : verdicts),
+    asExpected: expectations.includes(false) ? false : hasError || expectations.includes(null) ? null : true,
+    targets,
+    brokenFiles: broken,
+    knownViolations: results
+      .flatMap(({ target, properties }) => (target.caughtBy === null ? properties : []))
+      .filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'refuted').length,
+  }
+}
+
+function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean): TargetSummary {
+  const { target, verdict, asExpected, error, isExemptFromVerdict = false, isUnstarted = false } = result
+  const isCounted = basis === 'expectation' || !isExemptFromVerdict
+  const own = isCounted ? basis : 'expectation'
+  const byExpectation = asExpected === null ? 'undecided' : asExpected ? 'passed' : 'failed'
+  const status = own === 'verdict' ? VERDICT_STATUS[verdict] : byExpectation
+  const isError = error !== undefined && !(isCounted && status === 'failed')
+  const file = isInProject ? relativeTo('.', target.reference.file) : null
+  return {
+    label: `${result.label ?? `${target.name} (${configName(target)})`}${file === null ? '' : ` in ${file}`}`,
+    basis: own,
+    status: isError ? 'error' : status,
+    isCounted: isCounted || isError,
+    isUnstarted,
+    asExpected,
+  }
+}
+
+/** A property without an expectation is judged by its verdict. */
+export function propertyStatus({ verdict, expected }: PropertyResult, basis: Basis): Status {
+  if (verdict === 'unknown' || basis === 'verdict' || expected !== 'refuted') return VERDICT_STATUS[verdict]
+  return verdict === 'invalid' ? 'passed' : 'failed'
+}
+
+/** The verdict whose mark and colour stand for a status. */
+export const statusVerdict = (status: Status): Verdict =>
+  status === 'passed' ? 'valid' : status === 'failed' ? 'invalid' : 'unknown'
