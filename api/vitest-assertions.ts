@@ -19,7 +19,7 @@ import {
 } from '../runner/check/vary/index.js'
 import { livenessScope } from '../runner/check/wording/index.js'
 import { counterexampleNotes } from '../runner/counterexamples/index.js'
-import { configName, isShippedSuite, type Target } from '../runner/loading/index.js'
+import { configName, expectedViolationReason, isShippedSuite, type Target } from '../runner/loading/index.js'
 import { flagOf, type OptionTable } from '../runner/options/index.js'
 import { shellCommand } from '../runner/platform/index.js'
 import { propertyStatus } from '../runner/summary/index.js'
@@ -42,7 +42,9 @@ export async function assertAsExpected(outcome: TargetOutcome, name: string, set
   }
   if (error !== undefined) throw error
   const scope = isLiveness(property) ? livenessScope(property) : `in ${count(outcome.runs, 'run')}`
-  const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${name}' holds ${scope}`
+  const because = expectedViolationReason(target, property)
+  const why = because === undefined ? '' : `, but the suite expects a violation: ${because}`
+  const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${name}' holds ${scope}${why}`
   const message = property.reason ?? (wanted === 'invalid' ? missed : `'${name}' is violated`)
   expect(propertyStatus(property, 'expectation'), message).toBe('passed')
 }

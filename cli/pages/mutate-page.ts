@@ -14,6 +14,7 @@ import {
   uncalledHandlerEntries,
   unusedAcceptanceLines,
 } from '../text/mutate-text.js'
+import { UNVIOLATED_ADVICE, UNVIOLATED_TITLE, unviolatedLines } from '../text/unviolated-text.js'
 import { asset, isolatedHtml, page, reportPage } from './html.js'
 import { linkTo, row, verdictLine } from './index-properties.js'
 
@@ -97,6 +98,7 @@ export function mutatePage(output: MutateOutput): string {
       '<p class="filter scripted" hidden><label for="-filter">Filter</label> <input type="search" id="-filter" placeholder="a role, a field, a message …"> <output for="-filter"></output></p>',
       ...groups.map((group, i) => groupSection(group, i, output)),
       listed('Not finished, and so not caught', 'timed-out', 'undecided'),
+      textSection(UNVIOLATED_TITLE, unviolatedLines(output), UNVIOLATED_ADVICE),
       textSection('Acceptances that match no survivor', unusedAcceptanceLines(output)),
       textSection('Handlers that are never called', uncalledHandlerEntries(output), UNCALLED_ADVICE),
       listed('Caught, but no property states what broke', 'witness-lost', 'crash'),

@@ -11,11 +11,12 @@ import {
 } from '../../runner/check/index.js'
 import { warningLines } from '../../runner/check/wording/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
-import { brokenFiles, configName } from '../../runner/loading/index.js'
+import { brokenFiles, configName, expectedViolationReason } from '../../runner/loading/index.js'
 import { relativeTo } from '../../runner/platform/index.js'
 import { propertyStatus, type TargetSummary } from '../../runner/summary/index.js'
 import { propertyTitle, renderTrace } from '../../traces/index.js'
 import { replayHint } from './counterexample-text.js'
+import { inheritedNote } from './expectations.js'
 import { type JunitCase, type JunitProblem, type JunitSuite, junitXml } from './junit-xml.js'
 
 const RENDER_OPTIONS = { width: 100, ascii: false, color: false }
@@ -71,7 +72,8 @@ function propertyCases(outcome: TargetOutcome, { basis }: TargetSummary, context
     const mustFail = basis === 'expectation' && property.expected === 'refuted'
     const name = !mustFail ? title : isBug ? `is caught by '${title}'` : `${title} (expected to be refuted)`
     const hasPassed = propertyStatus(property, basis) === 'passed'
-    return [{ name, problem: hasPassed ? undefined : problemOf(property, outcome, context) }]
+    const problem = hasPassed ? undefined : problemOf(property, outcome, context)
+    return [{ name: name + inheritedNote(property), problem }]
   })
 }
 
@@ -87,8 +89,11 @@ function problemOf(property: CheckedProperty, outcome: TargetOutcome, context: C
   // A check that bailed has a failure elsewhere.
   if (isSkippedByBail(property)) return { element: 'skipped', type: 'unknown', message: reason }
   if (verdict === 'unknown') return { element: 'error', type: 'unknown', message: `unknown: ${reason}` }
-  if (verdict === 'valid')
-    return { element: 'failure', type: 'not refuted', message: 'a violation was expected, but none was found' }
+  if (verdict === 'valid') {
+    const because = expectedViolationReason(outcome.target, property)
+    const message = `a violation was expected, but none was found${because === undefined ? '' : `: ${because}`}`
+    return { element: 'failure', type: 'not refuted', message }
+  }
   const trace = outcome.counterexamples.get(name)
   const replay = replayHint([name], context.files.get(outcome))
   const note = expected === 'refuted' ? ' (the suite expects this: with --expected it passes)' : ''

@@ -9,6 +9,7 @@ import {
 import { eventName } from '../../traces/index.js'
 import { count, escapeInvisible, truncateToWidth } from '../../traces/render/index.js'
 import type { Style } from './style.js'
+import { UNVIOLATED_ADVICE, UNVIOLATED_TITLE, unviolatedLines } from './unviolated-text.js'
 
 const GROUPS_MAX = 10
 /** Lines per list without `--verbose`. */
@@ -164,6 +165,7 @@ export function mutateText(
     ...section('Not finished, and so not caught', withStatus('timed-out', 'undecided')),
     ...(verbose ? section('Caught by a property', withStatus('violation')) : []),
     ...(verbose ? section('Accepted', withStatus('accepted')) : []),
+    ...section(`${UNVIOLATED_TITLE}. ${UNVIOLATED_ADVICE}`, unviolatedLines(output).map(escapeInvisible)),
     ...section('Acceptances that match no survivor', unusedAcceptanceLines(output)),
     ...section(ACCEPTANCE_ADVICE, open.map(acceptanceEntry), 3),
     ...section(UNCALLED_ADVICE, uncalledHandlerEntries(output).map(escapeInvisible)),

@@ -43,11 +43,12 @@ export function exhaustJson(outcome: ExhaustOutcome, { files, peakMemoryBytes }:
     seconds: rounded(outcome.seconds),
     peakMemoryBytes,
     properties: outcome.properties.map(
-      ({ name, kind, verdict, expected, reason, cause, probedStates, length, upTo, view }) => ({
+      ({ name, kind, verdict, expected, inherited, reason, cause, probedStates, length, upTo, view }) => ({
         name,
         kind,
         verdict,
         expected,
+        ...(inherited && { inherited }),
         ...(reason === undefined ? {} : { reason }),
         ...(cause === undefined ? {} : { cause }),
         ...(upTo === undefined ? {} : { upTo }),
