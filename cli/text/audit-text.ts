@@ -68,7 +68,9 @@ function formatSection(section: AuditSection, isAlone: boolean, style: Style): s
   const assumed = passes.flatMap(
     ({ subject, promise }) => subject.assumptions[promise.name]?.map(withoutLocations) ?? [],
   )
-  if (section.subjects[0]!.versionSource === 'newest' && passes.length > 0) assumed.unshift('the newest known version')
+  const { versionSource, setup } = section.subjects[0]!
+  if (versionSource === 'newest' && groups.some(([first]) => typeof first!.repair === 'object'))
+    assumed.unshift(`version ${setup.version} for the changes`)
   const failing = new Set(groups.flatMap(([first]) => (first!.answer.verdict === 'valid' ? [] : first!.promise)))
   const notable = groups.flat().filter(({ answer, promise }) => answer.verdict !== 'valid' || !failing.has(promise))
   const outcomes = isVerbose() ? groups : partitionByKey(notable, outcomeOf)
