@@ -21,6 +21,6 @@ async function describeBadInput(error: unknown): Promise<string | undefined> {
   const { isBadInput } = await import('../runner/summary/index.js')
   const { ModelError } = await import('../kernel/index.js')
   if (!(error instanceof ModelError)) return isBadInput(error) ? error.message : undefined
-  const { scheduleText } = await import('./text/schedule-text.js')
-  return error.message + scheduleText(error.schedule)
+  const { describeModelError } = await import('../traces/index.js')
+  return describeModelError(error)
 }
