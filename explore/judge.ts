@@ -7,9 +7,11 @@ import {
   type AnyView,
   catchModelError,
   isQuiescent,
+  isShipped,
   Memoised,
   ModelError,
   mayBeQuiescent,
+  predicateOf,
   type Run,
   type State,
   type System,
@@ -137,7 +139,7 @@ export class Judge {
 
   /** A `sometimes` that throws is merely not satisfied in that state, so the error is reported as a warning. */
   #guard(property: AnyProperty, part: (view: AnyView) => boolean): (view: AnyView) => PropertyAnswer {
-    const scope = this.system.cluster.guards.propertyScope(property.name)
+    const scope = this.system.cluster.guards.propertyScope(property.name, isShipped(predicateOf(property)))
     return (view) => {
       const answer = runGuarded(scope, evaluate, [part, view]) as PropertyAnswer
       const location = typeof answer === 'string' && property.kind === 'sometimes' && declarationOf(property)?.location

@@ -79,7 +79,7 @@ export class MachineSystem {
     const { configName, config } = chosen(machine, options.config)
     this.configName = configName
     this.config = config
-    this.guards = new ModelGuards(name)
+    this.guards = new ModelGuards(name, machine, config)
     const domains = callDefinition(machine, 'variables', ['variables'], () => definition.variables(config as never))
     if (!comparesPrototypes(machine)) for (const domain of Object.values(domains)) guardRecordFields(domain)
     this.layout = machineLayoutOf(name, domains)

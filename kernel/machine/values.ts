@@ -7,6 +7,8 @@ import { ModelError } from '../errors.js'
 import { OPAQUE_COLLECTION } from '../guards/immutable-hooks.js'
 import { type Callee, captureStack, findUserCaller } from '../guards/location.js'
 import { inspectUnguarded } from '../guards/scope.js'
+import { watchArray, watchPredicate } from '../guards/slips/index.js'
+import { DOMAIN_VALUES } from '../guards/slips/shapes.js'
 import { createTrapPrototype } from '../guards/unknown-fields.js'
 import { ANY_CODE, PENDING, type PendingValue, type Write, writesOf } from './assignments.js'
 import type { PackedField, Variable } from './fields.js'
@@ -44,7 +46,7 @@ class SubsetValue {
   }
 
   get universe(): readonly unknown[] {
-    return this.#variable.keys
+    return watchArray(this.#variable.keys, DOMAIN_VALUES)
   }
 
   get size(): number {
@@ -61,7 +63,10 @@ class SubsetValue {
 
   filter(test: (element: unknown) => boolean): unknown[] {
     const { keys, fields } = this.#variable
-    return keys.filter((element, i) => test(element) && readThrough(this.#writes, this.#state, fields[i]!) === true)
+    const isWanted = watchPredicate(test, this.filter)
+    return watchArray(keys, DOMAIN_VALUES).filter(
+      (element, i) => isWanted(element) && readThrough(this.#writes, this.#state, fields[i]!) === true,
+    )
   }
 
   add(...elements: readonly unknown[]): SubsetValue {
@@ -97,7 +102,7 @@ class FuncValue {
   }
 
   get keys(): readonly unknown[] {
-    return this.#variable.sets?.keys ?? this.#variable.keys
+    return watchArray(this.#variable.sets?.keys ?? this.#variable.keys, DOMAIN_VALUES)
   }
 
   /** Without this, `Array.from` would return an empty array. */

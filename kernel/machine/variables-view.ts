@@ -1,12 +1,19 @@
 /** Presents a state vector as variables to actions and properties, and records the fields that they read. */
 
 import { guardState } from '../guards/scope.js'
+import { watchValue } from '../guards/slips/index.js'
+import { CONFIG, DOMAIN_VALUE } from '../guards/slips/shapes.js'
 import { trapUnknownReads } from '../guards/unknown-fields.js'
 import type { MachineLayout, PackedField } from './fields.js'
 import { currentValueOf, type FieldReader } from './values.js'
 
 /** Creates the object that will hold a machine's variables. Reading a missing variable is reported. */
-export const createVariables = (config: object): object => trapUnknownReads({ config })
+export const createVariables = (config: object): object =>
+  trapUnknownReads({
+    get config() {
+      return watchValue(config, CONFIG)
+    },
+  })
 
 export class VariablesView implements FieldReader {
   readonly variables: object
@@ -45,7 +52,7 @@ export class VariablesView implements FieldReader {
 
   valueOf(field: PackedField): unknown {
     if (!this.read.includes(field)) this.read.push(field)
-    return field.valueOf(readFieldCode(this.#state, field))
+    return watchValue(field.valueOf(readFieldCode(this.#state, field)), DOMAIN_VALUE)
   }
 }
 
