@@ -49,12 +49,7 @@ export const isRecord = <T>(
 ): value is Exclude<T, readonly unknown[]> & Readonly<Record<string, unknown extends T ? unknown : Value>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Marks a prototype that only adds checks to plain objects. */
-export const PLAIN_PROTOTYPE = Symbol.for('faultline.plain')
-
 export function hasPlainPrototype(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value)
-  return (
-    prototype === Object.prototype || prototype === null || Reflect.get(prototype as object, PLAIN_PROTOTYPE) === true
-  )
+  return prototype === Object.prototype || prototype === null
 }

@@ -2,10 +2,8 @@
 
 import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
-import { declarationOf } from '../guards/declaration.js'
 import { ModelGuards } from '../guards/model-guards.js'
 import { runGuarded } from '../guards/run-guarded.js'
-import { readCode } from '../guards/source.js'
 import { describeNonBoolean, describeValue } from '../value/describe.js'
 import type { Json } from '../value/json.js'
 import { type ActionInstance, actionInstancesOf } from './actions.js'
@@ -16,7 +14,6 @@ import { emitInitialStates, initialWritesOf } from './initial.js'
 import type { AnyMachine } from './machine.js'
 import { ActionOutcomes, type EmitWords, NO_OUTCOME } from './outcomes.js'
 import { answerOfLeaf, leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
-import { guardRecordFields } from './record-fields.js'
 import { variableToJson } from './variable-json.js'
 import { readFieldCode, VariablesView } from './variables-view.js'
 
@@ -81,7 +78,6 @@ export class MachineSystem {
     this.config = config
     this.guards = new ModelGuards(name, machine, config)
     const domains = callDefinition(machine, 'variables', ['variables'], () => definition.variables(config as never))
-    if (!comparesPrototypes(machine)) for (const domain of Object.values(domains)) guardRecordFields(domain)
     this.layout = machineLayoutOf(name, domains)
     this.actions = actionInstancesOf(machine, config)
     this.#view = new VariablesView(this.layout, config)
@@ -351,12 +347,6 @@ export class MachineSystem {
       throw toModelError(error, location)
     }
   }
-}
-
-/** Node's strict deep equality would tell a guarded record from an equal object literal. */
-function comparesPrototypes(machine: AnyMachine): boolean {
-  const file = declarationOf(machine)?.location?.file
-  return file !== undefined && /[dD]eep(Strict)?Equal/.test(readCode(file))
 }
 
 export const impurityError = (location: string) =>

@@ -14,7 +14,6 @@ import {
   type List,
   type RecordOf,
 } from 'immutable'
-import { hasPlainPrototype } from '../base/value.js'
 import type { Diagnostics } from '../guards/diagnostics.js'
 import { hookImmutable } from '../guards/immutable-hooks.js'
 
@@ -114,7 +113,8 @@ export class Digests {
       return sum
     }
     if (Array.isArray(value)) return this.#ofSequence(value)
-    if (!hasPlainPrototype(value)) return hash(value)
+    const prototype: unknown = Object.getPrototypeOf(value)
+    if (prototype !== Object.prototype && prototype !== null) return hash(value)
     let sum: number = SALT.object
     for (const [name, part] of Object.entries(value))
       if (part !== undefined) sum = (sum + mixHashes(hash(name), this.of(part))) | 0

@@ -57,11 +57,10 @@ describe('a machine', () => {
             ({ n }) =>
               n < 2 && { n: untyped(n + 1) },
         ),
-        Slip: ({ n, sent, term }) => {
+        Slip: ({ n, term }) => {
           if (n < 2) return false
           if (mistake === 'throw') fail()
           if (mistake === 'key') term.get(untyped('b'))
-          if (mistake === 'field') sent.filter((message) => member(message).ruond === 1)
           return untyped({ value: { n: 3 }, variable: { m: 1 } }[mistake] ?? false)
         },
       }),
@@ -69,6 +68,7 @@ describe('a machine', () => {
   type View = MachineView<ReturnType<typeof counter>>
   const properties = {
     member: always<View>('p', ({ n, sent }) => n < 2 || member(sent).length !== 1),
+    field: always<View>('p', ({ n, sent }) => n < 2 || sent.filter((each) => member(each).ruond === 1).length === 0),
     'property key': sometimes<View>('p', ({ n, term }) => n === 2 && term.get(untyped('c')) === 0),
   }
   const trivial = always<View>('p', ({ n }) => n >= 0)
@@ -78,7 +78,7 @@ describe('a machine', () => {
     test.each([
       ['throw', 'counter: Slip: it threw: boom', 'throw new Error'],
       ['key', 'counter: Slip: expected a key of variable term', "untyped('b')"],
-      ['field', "counter: Slip: it uses the field 'ruond', which does not exist; did you mean round?", '.ruond'],
+      ['field', "counter: property 'p': it reads the field 'ruond'", '.ruond'],
       ['value', 'counter: Slip: expected a value of variable n', 'Slip:'],
       ['variable', 'counter: Slip: expected a variable (n, sent, term), got m', 'Slip:'],
       ['constraint', 'counter: constraint: expected true or false', 'constraint:'],
