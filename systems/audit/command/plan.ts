@@ -18,7 +18,9 @@ export interface AuditPlan {
 }
 
 export function auditPlan(words: readonly string[], flags: AuditFlags): AuditPlan {
-  const { system, version, paths } = parseTarget(words)
+  const { system, version: named, paths } = parseTarget(words)
+  // The reference describes one version, and says which.
+  const version = named ?? (flags.markdown ? system?.versions.newest : undefined)
   const required = flags.require
     ?.split(',')
     .map((name) => name.trim())
