@@ -44,10 +44,8 @@ test('if the inspector lists no variables, closures are opaque, so that no state
   const [intact, changed] = [await load('intact'), await load('changed')]
   expect(intact.scopesOf(() => count)[0].count).toBe(count)
   const { post } = Session.prototype
-  const spy = vi.spyOn(Session.prototype, 'post').mockImplementation(function (
-    this: Session,
-    ...[method, given, done]
-  ) {
+  const spy = vi.spyOn(Session.prototype, 'post').mockImplementation(function (this: Session, ...args: unknown[]) {
+    const [method, given, done] = args as [string, object, unknown]
     const { functionDeclaration } = given as { functionDeclaration?: string }
     const emptied = { ...given, functionDeclaration: functionDeclaration?.replace('= scopes', '= []') }
     Reflect.apply(post, this, [method, emptied, done])

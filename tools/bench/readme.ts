@@ -10,7 +10,7 @@ type Spread = (sectionText: SectionText) => readonly string[] | undefined
 const summaryRow =
   (section: string, row: string): Spread =>
   (sectionText) =>
-    new RegExp(`^\\| ${row} \\| (.*) \\|$`, 'm').exec(sectionText(section))?.[1]!.split(' | ')
+    new RegExp(`^\\| ${row} \\| (.*) \\|$`, 'm').exec(sectionText(section))?.[1]?.split(' | ')
 
 /** Pools the ratios of CPU time of the single searches in several sections. */
 const pooledCpuRatios =
