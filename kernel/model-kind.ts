@@ -4,6 +4,7 @@
  */
 import type { ModelError } from './errors.js'
 import { citesLocation } from './guards/error-location.js'
+import type { GuardedModel } from './guards/model-guards.js'
 import { locateHandler } from './handler-location.js'
 import type { AnyProtocol } from './protocol.js'
 import type { Run } from './run.js'
@@ -24,8 +25,12 @@ export interface ModelKind {
   readonly labelsAlternatives: boolean
   /** Whether a trace stores each state whole, which preserves the order of its sets, or only the changes. */
   readonly recordsWholeStates: boolean
+  /** Whether the user's properties get the protocol's view. Those of a machine get its variables. */
+  readonly exposesView: boolean
   /** The fields that identify the kind in a trace. */
   readonly traceTag: { readonly machine?: true }
+  /** The protocol or the machine, as its author declared it. */
+  declaredModel(protocol: AnyProtocol): GuardedModel
   /** Number of steps at the start of a run that only choose an initial state. Traces omit them. */
   setupSteps(system: System): number
   /** A node's local state as JSON; for a machine, its variables by name. */
@@ -81,7 +86,9 @@ export const PROTOCOL_KIND: ModelKind = {
   hasVariants: true,
   labelsAlternatives: true,
   recordsWholeStates: false,
+  exposesView: true,
   traceTag: {},
+  declaredModel: (protocol) => protocol,
   setupSteps: () => 0,
   localJson: ({ locals }, local) => locals.jsonOf(local),
   variables: () => [],

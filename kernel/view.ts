@@ -1,4 +1,5 @@
 /** The view of a state that properties receive, and memoisation of functions of views. */
+
 import type { HistoryEvent } from './base/event.js'
 import { PairTable } from './base/integers/index.js'
 import { ModelError } from './errors.js'
@@ -16,6 +17,7 @@ import {
 } from './guards/slips/shapes.js'
 import { trapUnknownReads } from './guards/unknown-fields.js'
 import { implementationOf } from './implementation.js'
+import { modelKind } from './model-kind.js'
 import type { Protocol } from './protocol.js'
 import type { Run } from './run.js'
 import { VIEW_CONTEXT } from './runtime.js'
@@ -77,7 +79,8 @@ export function viewOf(system: System, state: State, onRead: (slot: number) => v
 /** Returns a reusable view that shows whichever state its cursor holds. */
 function viewAt(system: System, cursor: Cursor): AnyView {
   const { cluster, locals, at } = system
-  const { runtime, machine } = cluster.protocol.definition
+  const { runtime } = cluster.protocol.definition
+  const { exposesView } = modelKind(cluster.protocol)
   const nodes = trapUnknownReads({}, NODES)
   const ids: Record<string, NodeId[]> = {}
   for (const { role, id } of cluster.nodes) ids[role] = [...(ids[role] ?? []), id]
@@ -112,7 +115,7 @@ function viewAt(system: System, cursor: Cursor): AnyView {
   const view = trapUnknownReads({ nodes })
   defineLazy(view, 'ids', () => watchValue(ids, IDS))
   // The adapter of a machine finds the running machine by the identity of its configuration.
-  defineLazy(view, 'config', () => (machine === undefined ? watchValue(cluster.config, CONFIG) : cluster.config))
+  defineLazy(view, 'config', () => (exposesView ? watchValue(cluster.config, CONFIG) : cluster.config))
   Object.assign(view, { observers })
   defineLazy(view, 'history', () => {
     cursor.onRead(at.history)

@@ -10,14 +10,13 @@ import { SlipDetector } from './slips/slip-detector.js'
 import { readCode } from './source.js'
 
 /** The parts of a protocol or a machine that the guards read. */
-interface GuardedModel {
+export interface GuardedModel {
   readonly name: string
   readonly definition: {
     readonly configs: Readonly<Record<string, object>>
     readonly fields?: object
     readonly roles?: Readonly<Record<string, object>>
     readonly runtime?: object
-    readonly machine?: GuardedModel
   }
 }
 
@@ -35,13 +34,13 @@ export class ModelGuards {
     config: object = {},
   ) {
     installGuards()
-    const { configs, fields = {}, runtime, machine = source } = source.definition
+    const { configs, fields = {}, runtime } = source.definition
     this.#isShipped = isShipped(source)
     this.slips = new SlipDetector({
       config,
       configs: Object.values(configs),
       fields: Object.keys(fields),
-      files: () => sourceFilesOf(machine),
+      files: () => sourceFilesOf(source),
       hasForeignData: runtime !== undefined,
     })
   }

@@ -78,7 +78,7 @@ describe('a machine', () => {
     test.each([
       ['throw', 'counter: Slip: it threw: boom', 'throw new Error'],
       ['key', 'counter: Slip: expected a key of variable term', "untyped('b')"],
-      ['field', "counter: property 'p': it reads the field 'ruond'", '.ruond'],
+      ['field', "counter: property 'p': it reads the field", 'sent.filter((each)'],
       ['value', 'counter: Slip: expected a value of variable n', 'Slip:'],
       ['variable', 'counter: Slip: expected a variable (n, sent, term), got m', 'Slip:'],
       ['constraint', 'counter: constraint: expected true or false', 'constraint:'],

@@ -103,7 +103,7 @@ test('rejects a fractional budget, a workload for a missing node, and a role wit
     ),
     expectRefused(
       ['check', 'alone', ...few],
-      /alone: a\.invoke\.go: expected to send to a node of the cluster, got b\n[\s\S]*1 {2}client1 invokes go at a/,
+      /alone: a\.invoke\.go: expected to send to a node of the cluster, got b \(.*ping\.ts:\d+\)\n[\s\S]*1 {2}client1 invokes go at a/,
     ),
   ])
 })
