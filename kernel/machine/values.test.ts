@@ -193,6 +193,11 @@ describe('a mistake is reported with its fix and its line', () => {
     [({ term }) => Array.from(term as never), 'use term.keys.map((key) => term.get(key))'],
     [({ seen }) => member(seen.set('a', [1]).get('a'), 'length'), 'it reads .length of seen["a"]'],
     [({ seen }) => seen.set('a', ANY as never), 'expected a set in seen.set(…), got ANY'],
+    [({ term }) => term.set('a', ANY as never), 'expected a value in term.set(…), got ANY'],
+    [
+      ({ votes }) => (votes.filter(Boolean) as { size?: number }).size,
+      'the array that filter returns, which is undefined; use .length',
+    ],
     [() => ({ votes: 'a' }), 'expected a list of elements of votes, got "a"'],
     [() => ({ log: ANY }), 'expected a value of log, got ANY'],
     [

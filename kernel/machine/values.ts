@@ -4,13 +4,14 @@
  */
 import { suggestName } from '../base/nearest.js'
 import { ModelError } from '../errors.js'
-import { OPAQUE_COLLECTION } from '../guards/immutable-hooks.js'
+import { forbidProperty, OPAQUE_COLLECTION } from '../guards/immutable-hooks.js'
 import { type Callee, captureStack, findUserCaller } from '../guards/location.js'
-import { inspectUnguarded } from '../guards/scope.js'
+import { guardState, inspectUnguarded } from '../guards/scope.js'
 import { watchArray, watchPredicate } from '../guards/slips/index.js'
 import { DOMAIN_VALUES } from '../guards/slips/shapes.js'
 import { createTrapPrototype } from '../guards/unknown-fields.js'
 import { ANY_CODE, PENDING, type PendingValue, type Write, writesOf } from './assignments.js'
+import { ANY } from './domains.js'
 import type { PackedField, Variable } from './fields.js'
 
 /** The state that values read from. */
@@ -50,11 +51,11 @@ class SubsetValue {
   }
 
   get size(): number {
-    return this.filter(() => true).length
+    return this.#select(() => true).length
   }
 
   [Symbol.iterator](): Iterator<unknown> {
-    return this.filter(() => true)[Symbol.iterator]()
+    return this.#select(() => true)[Symbol.iterator]()
   }
 
   has(element: unknown): boolean {
@@ -62,8 +63,19 @@ class SubsetValue {
   }
 
   filter(test: (element: unknown) => boolean): unknown[] {
+    const selected = this.#select(watchPredicate(test, this.filter))
+    // The set has a size, which suggests that its filtered form has one. A property's arrays are watched already.
+    if (guardState.scope?.slips === undefined)
+      forbidProperty(
+        selected,
+        'size',
+        'it reads .size of the array that filter returns, which is undefined; use .length',
+      )
+    return selected
+  }
+
+  #select(isWanted: (element: unknown) => boolean): unknown[] {
     const { keys, fields } = this.#variable
-    const isWanted = watchPredicate(test, this.filter)
     return watchArray(keys, DOMAIN_VALUES).filter(
       (element, i) => isWanted(element) && readThrough(this.#writes, this.#state, fields[i]!) === true,
     )
@@ -130,6 +142,8 @@ class FuncValue {
     const [variable, { location }] = [this.#variable, this.#state]
     const set = variable.sets?.of(key, location)
     if (set === undefined) {
+      if (value === ANY)
+        throw new ModelError(location, `expected a value in ${variable.name}.set(…), got ANY; choose it with forSome`)
       const field = variable.fieldOf(key, location)
       return new FuncValue(variable, [...this.#writes, { field, code: field.codeOf(value, location) }], this.#state)
     }

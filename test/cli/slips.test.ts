@@ -113,6 +113,10 @@ describe('an invariant is refused', () => {
     ['!bank.rows[1]', 'use .get(1)'],
     ['!(bank.rows.amount > 1)', '.last().amount'],
     ['!(bank.toJS().rows.size > 1)', 'use .length'],
+    ['!(bank.rows.toArray().filter(Boolean).size > 1)', 'use .length'],
+    ['!(bank.toObject().chrages > 1)', 'did you mean charges?'],
+    ['!(bank.counts.keys().length > 0)', 'use [...iterator].length'],
+    ["new Set(bank.rows.map((row) => row.set('amount', 2))).size === bank.charges", "List from 'immutable'"],
     ['!bank.rows.toJS().some((row) => row.amont > 0)', 'did you mean amount?'],
 
     [`${TUPLES}.toSet().size === bank.charges`, 'List([…])'],
@@ -148,6 +152,11 @@ describe('an invariant is refused', () => {
     const body = 'Map.groupBy(bank.rows, (row) => [row.order]).size === bank.charges'
     return expectRefusal(protocolWith(invariant(body)), body, 'an array as a key')
   })
+})
+
+test('a word in the name of a property does not declare a field', () => {
+  const body = '!bank.rows.toJS().some((row) => row.balance > 0)'
+  return expectRefusal(protocolWith(invariant(body, 'no row has a balance')), body, "the field 'balance'")
 })
 
 describe('every search and kind of property is guarded', () => {

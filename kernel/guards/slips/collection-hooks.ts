@@ -9,6 +9,7 @@ import { guardState } from '../scope.js'
 import { PREDICATE_METHODS } from './missing-return.js'
 import { guardKeyMethod, guardPredicateMethod, guardSearchMethod } from './native-hooks.js'
 import { COLLECTION, DATA } from './shapes.js'
+import { isPlain } from './watched-values.js'
 
 type Method = (this: never, ...args: never[]) => unknown
 
@@ -52,16 +53,19 @@ export function hookCollections(record: object): void {
   for (const prototype of prototypes) {
     const own = (names: readonly string[]): string[] => names.filter((name) => Object.hasOwn(prototype, name))
     for (const name of own(PREDICATE_METHODS)) wrap(prototype, name, guardPredicateMethod)
-    for (const name of own(SEARCH_METHODS)) wrap(prototype, name, guardSearchMethod)
+    for (const name of own(SEARCH_METHODS)) wrap(prototype, name, (method) => guardSearchMethod(method, isPlain))
     for (const name of own(['toJS'])) wrap(prototype, name, guardConversion)
+    for (const name of own(['toArray'])) wrap(prototype, name, guardShallowConversion)
   }
   wrap(findRecordPrototype(record), 'toJS', guardConversion)
+  wrap(findRecordPrototype(record), 'toObject', guardShallowConversion)
+  for (const name of ['length', 'size']) watchIteratorMember(Object.getPrototypeOf(list.values()), name)
   const { get } = map
   function has(this: object, key: unknown): boolean {
     return Reflect.apply(get, this, [key, has]) !== has
   }
   for (const name of ['get', 'set', 'remove', 'delete'])
-    wrap(mapPrototype, name, (method) => guardKeyMethod(method, has))
+    wrap(mapPrototype, name, (method) => guardKeyMethod(method, has, isPlain))
   wrap(mapPrototype, 'get', guardMissingKey)
   for (const prototype of seqs.map(publicPrototypeOf))
     for (const name of LAZY_METHODS) wrap(prototype, name, guardLazyResult)
@@ -110,6 +114,22 @@ const guardConversion = (original: Method): Method =>
     const result: unknown = Reflect.apply(original, this, [])
     return guardState.scope?.slips?.watch(result, DATA) ?? result
   }
+
+const guardShallowConversion = (original: Method): Method =>
+  function guardedShallowConversion(this: unknown) {
+    const result: object = Reflect.apply(original, this, [])
+    return guardState.scope?.slips?.watchMembers(result, DATA) ?? result
+  }
+
+function watchIteratorMember(prototype: object, name: string): void {
+  Object.defineProperty(prototype, name, {
+    configurable: true,
+    get: function guardedIteratorRead(this: object) {
+      guardState.scope?.slips?.onMissing(this, name, COLLECTION, guardedIteratorRead)
+      return undefined
+    },
+  })
+}
 
 const guardMissingKey = (original: Method): Method =>
   function guardedLookup(this: object, key: unknown, fallback: unknown) {

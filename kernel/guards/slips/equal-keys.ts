@@ -1,4 +1,4 @@
-/** Finds a key that a plain array or object would match, if keys were compared by content. */
+/** Finds a key that an array or object would match, if keys were compared by content. */
 import { is, isImmutable, isIndexed, isKeyed, isRecord } from 'immutable'
 import { isPlain } from './watched-values.js'
 

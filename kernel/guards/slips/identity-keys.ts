@@ -1,9 +1,9 @@
 /**
- * Refuses an array or a plain object as a key that fails to match an equal one. The guard is as exact as it can be without
- * knowing the author's intent: the mismatch must change the function's result, and the function must not also find an
- * object by its identity.
+ * Refuses a key that fails to match an equal one: an array, a plain object, or an Immutable value in a native collection.
+ * The guard is as exact as it can be without knowing the author's intent: the mismatch must change the function's result,
+ * and the function must not also find an object by its identity.
  */
-import { is } from 'immutable'
+import { is, isImmutable } from 'immutable'
 import type { Callee, CallSites, SourceLocation } from '../location.js'
 import { guardState, inspectUnguarded } from '../scope.js'
 import { splitCode } from '../source.js'
@@ -25,7 +25,7 @@ export class IdentityKeyGuard {
   /** `detect` finds a mismatch, `by-content` lets equal keys match, and `trace-hits` looks for a use of identity. */
   #mode: 'off' | 'detect' | 'by-content' | 'trace-hits' = 'off'
   /** The first mismatch of the current call, preferring that of an array: a tuple has no identity worth keeping. */
-  #mismatch: { readonly isArray: boolean; readonly location: SourceLocation } | undefined
+  #mismatch: { readonly key: object; readonly location: SourceLocation } | undefined
   readonly #hits = new Set<SourceLocation>()
 
   constructor(private readonly sites: CallSites) {}
@@ -51,18 +51,14 @@ export class IdentityKeyGuard {
     const other = attemptIn('by-content')
     if ('error' in other || ('value' in outcome && is(outcome.value, other.value))) return outcome
     this.#hits.clear()
-    if (!mismatch.isArray) attemptIn('trace-hits')
+    if (!Array.isArray(mismatch.key)) attemptIn('trace-hits')
     if ([...this.#hits].some((location) => LOOKUP.test(splitCode(location)[1]))) return outcome
-    const [kind, fix] = mismatch.isArray ? ['an array', 'List([…])'] : ['a plain object', 'a Record']
-    return guardState.scope!.refuse(
-      `it uses ${kind} as a key or member, so an equal one does not match: they are compared by identity; use JSON.stringify(…), or ${fix} in an Immutable collection`,
-      mismatch.location,
-    )
+    return guardState.scope!.refuse(describeMismatch(mismatch.key), mismatch.location)
   }
 
-  /** Returns the key to use in place of a plain array or object, given a collection or the list of its keys. */
+  /** Returns the key to use in place of one that is compared by identity, given a collection or the list of its keys. */
   resolve(key: object, collection: Keyed | readonly unknown[], hook: Callee): unknown {
-    if (this.#mode === 'off' || this.#mismatch?.isArray) return key
+    if (this.#mode === 'off' || Array.isArray(this.#mismatch?.key)) return key
     let resolved: unknown = key
     inspectUnguarded(() => {
       const size = Array.isArray(collection) ? collection.length : (collection as Keyed).size
@@ -73,9 +69,15 @@ export class IdentityKeyGuard {
       if (!location) return
       if (this.isTracingHits) this.#hits.add(location)
       else if (this.#mode === 'by-content') resolved = equal
-      else if (Array.isArray(key) || this.#mismatch === undefined)
-        this.#mismatch = { isArray: Array.isArray(key), location }
+      else if (Array.isArray(key) || this.#mismatch === undefined) this.#mismatch = { key, location }
     })
     return resolved
   }
+}
+
+function describeMismatch(key: object): string {
+  if (isImmutable(key))
+    return "it uses an Immutable value as a key or member of a native Set, Map or array, so an equal one does not match: they are compared by identity there; use Set, Map or List from 'immutable'"
+  const [kind, fix] = Array.isArray(key) ? ['an array', 'List([…])'] : ['a plain object', 'a Record']
+  return `it uses ${kind} as a key or member, so an equal one does not match: they are compared by identity; use JSON.stringify(…), or ${fix} in an Immutable collection`
 }

@@ -1,4 +1,5 @@
 /** Stand-ins for methods of arrays, Sets and Maps. They are in place only while a watched function runs. */
+import { isImmutable, isSeq } from 'immutable'
 import type { Callee } from '../location.js'
 import { guardState } from '../scope.js'
 import type { Keyed } from './identity-keys.js'
@@ -7,6 +8,11 @@ import { isPlain } from './watched-values.js'
 
 type Method = (this: never, ...args: never[]) => unknown
 type Owner = Record<string, Method>
+/** Tells the keys that a collection compares by identity, although they have contents. */
+type IsIdentityKey = (key: unknown) => key is object
+
+/** A Seq is left out, because comparing it would run its callbacks. */
+const isNativeIdentityKey = (key: unknown): key is object => isPlain(key) || (isImmutable(key) && !isSeq(key))
 
 /** Wraps a method of an array or an Immutable collection whose first argument is a predicate. */
 export const guardPredicateMethod = (original: Method, name: string): Method =>
@@ -18,19 +24,23 @@ export const guardPredicateMethod = (original: Method, name: string): Method =>
   }
 
 /** Wraps a method of an array or an Immutable collection that searches its values. */
-export const guardSearchMethod = (original: Method): Method =>
+export const guardSearchMethod = (original: Method, isIdentityKey: IsIdentityKey): Method =>
   function guardedSearch(this: { values?(): Iterable<unknown> }, value: unknown, ...rest: unknown[]) {
     const keys = guardState.scope?.slips?.keys
-    const isChecked = keys !== undefined && isPlain(value) && this.values !== undefined
+    const isChecked = keys !== undefined && isIdentityKey(value) && this.values !== undefined
     const resolved = isChecked ? keys.resolve(value, [...this.values!()], guardedSearch) : value
     return Reflect.apply(original, this, [resolved, ...rest])
   }
 
 /** Wraps a method of a native or Immutable Set or Map whose first argument is a key. `has` must bypass the hooks. */
-export const guardKeyMethod = (original: Method, has: (this: never, key: unknown) => boolean): Method =>
+export const guardKeyMethod = (
+  original: Method,
+  has: (this: never, key: unknown) => boolean,
+  isIdentityKey: IsIdentityKey,
+): Method =>
   function guardedKeyMethod(this: Keyed, key: unknown, value: unknown) {
     const keys = typeof key === 'object' ? guardState.scope?.slips?.keys : undefined
-    const isChecked = keys !== undefined && isPlain(key) && (keys.isTracingHits || !has.call(this as never, key))
+    const isChecked = keys !== undefined && isIdentityKey(key) && (keys.isTracingHits || !has.call(this as never, key))
     const resolved = isChecked ? keys.resolve(key, this, guardedKeyMethod) : key
     return (original as (key: unknown, value: unknown) => unknown).call(this, resolved, value)
   }
@@ -42,7 +52,7 @@ const guardGroupBy = (original: Method): Method =>
     const guardedKeyOf = (...args: unknown[]): unknown => {
       const key = keyOf(...args)
       const slips = guardState.scope?.slips
-      if (slips === undefined || !isPlain(key)) return key
+      if (slips === undefined || !isNativeIdentityKey(key)) return key
       const resolved = slips.keys.resolve(key, keys, guardedGroupBy)
       keys.push(resolved)
       return resolved
@@ -65,9 +75,15 @@ function createStandIns(): StandIn[] {
     })
   return [
     ...hook(Array.prototype, PREDICATE_METHODS, guardPredicateMethod),
-    ...hook(Array.prototype, ['includes', 'indexOf', 'lastIndexOf'], guardSearchMethod),
-    ...hook(Set.prototype, ['add', 'has', 'delete'], (method) => guardKeyMethod(method, Set.prototype.has)),
-    ...hook(Map.prototype, ['get', 'set', 'has', 'delete'], (method) => guardKeyMethod(method, Map.prototype.has)),
+    ...hook(Array.prototype, ['includes', 'indexOf', 'lastIndexOf'], (method) =>
+      guardSearchMethod(method, isNativeIdentityKey),
+    ),
+    ...hook(Set.prototype, ['add', 'has', 'delete'], (method) =>
+      guardKeyMethod(method, Set.prototype.has, isNativeIdentityKey),
+    ),
+    ...hook(Map.prototype, ['get', 'set', 'has', 'delete'], (method) =>
+      guardKeyMethod(method, Map.prototype.has, isNativeIdentityKey),
+    ),
     ...hook(Map, ['groupBy'], guardGroupBy),
   ]
 }

@@ -23,6 +23,22 @@ test.each<[string, (keys: number[][]) => number]>([
   fc.assert(fc.property(tuples, agree), { numRuns: 40, seed: 1 })
 })
 
+test('an Immutable value in a native collection is refused where an equal one would change the result', () => {
+  const evaluate = (property: () => unknown): unknown => runGuarded(newScope(), property, [])
+  const [a, b] = [List([1]), List([1])]
+  for (const slip of [() => new Set([a, b]).size, () => new Map([[a, 1]]).get(b), () => [a].includes(b)])
+    expect(() => evaluate(slip)).toThrow('a native Set, Map or array')
+  expect(evaluate(() => [...new Set([a, b])].every((list) => list.size === 1))).toBe(true)
+  expect(evaluate(() => [a, b].indexOf(b))).toBe(1)
+})
+
+test('toArray keeps the identity of the elements, and an index may be null', () => {
+  const token = { id: 1 }
+  const read = (index: unknown) => List([token]).toArray().slice()[index as number]
+  expect(runGuarded(newScope(), read, [0])).toBe(token)
+  expect(runGuarded(newScope(), read, [null])).toBeUndefined()
+})
+
 test('a deliberate read does not hide a later slip, however often it runs', () => {
   const scope = newScope()
   const list = List([1]) as List<number> & { length?: number }

@@ -30,7 +30,7 @@ export interface WatchedModel {
 
 /** Names that the language or Immutable looks for on any object. */
 const ROUTINE_NAME = /^(@@|__|(toJSON|hashCode|equals|then)$)/
-const INDEX = /^(-?\d|NaN$|undefined$)/
+const INDEX = /^(-?\d|(-?Infinity|NaN|null|undefined)$)/
 
 export class SlipDetector {
   readonly sites = new CallSites()
@@ -98,6 +98,11 @@ export class SlipDetector {
       array.map((each) => (isPlain(each) ? this.watch(each, element) : each)),
       shape,
     )
+  }
+
+  /** Watches the members of a value that was made for the current call. Its parts keep their identity. */
+  watchMembers(value: object, shape: Shape): object {
+    return this.#isWatching ? watchShallow(value, shape) : value
   }
 
   /** Registers the results of a server's `watch`, so that `get` with an unknown name is reported. */

@@ -15,6 +15,9 @@ const IMPORT = /\b(?:from|import|require)\s*\(?\s*['"]([^'"\n]+)['"]/g
 /** Packages that put no fields of their own into a model's values. */
 const INERT_PACKAGE = /^(faultline|immutable|fast-check|vitest)(\/|$)|^node:/
 const PATH_ALIAS = /^([#~]|@\/)/
+/** Text before a string that cannot become a key: the argument of a lookup, or the name of a property, which often mentions its fields. */
+const BEFORE_NON_KEY =
+  /(\.(get|has)(In)?\(\s*|[\w$\])]\[|\b(always|sometimes|finallyHolds|eventually(Always)?|leadsTo)(<[^()]*>)?\(\s*|\bcaughtBy:\s*)$/
 const SOURCE_FILE = /^[\w./@-]+\.[cm]?[jt]sx?$/
 
 export class SourceIndex {
@@ -22,7 +25,7 @@ export class SourceIndex {
   readonly keys = new Set<string>()
   /** Keys that are declared as `name?:`. */
   readonly optionalKeys = new Set<string>()
-  /** Words in strings, other than the argument of a lookup. Any of them may become a computed key. */
+  /** Words in strings, other than lookups and names of properties. Any of them may become a computed key. */
   readonly words = new Set<string>()
   /** True if a package may supply values. */
   importsPackages = false
@@ -58,7 +61,7 @@ export class SourceIndex {
     for (const { 2: content = '', index } of text.matchAll(STRING)) {
       const path = SOURCE_FILE.test(content) && resolvePath(file, content)
       if (path && !isToolSource(path)) this.#addModule(path)
-      if (/(\.(get|has)(In)?\(\s*|[\w$\])]\[)$/.test(text.slice(Math.max(0, index - 20), index))) continue
+      if (BEFORE_NON_KEY.test(text.slice(Math.max(0, index - 80), index))) continue
       for (const word of content.match(/[\w$]+/g) ?? []) this.words.add(word)
     }
     for (const [, specifier = ''] of text.matchAll(IMPORT)) this.#addImport(file, specifier)

@@ -38,7 +38,9 @@ export function findMemberSlip(read: MissingMember): string | undefined {
   const others = isConfig ? 'no configuration has it' : shape.kind === 'message' ? 'no message has it' : 'it has none'
   const inner = present.find((key) => hasField(Reflect.get(owner, key), name))
   const advice =
-    inner === undefined ? suggestName(name, [...known, ...(shape.optional ?? [])]) : `did you mean ${inner}.${name}?`
+    inner === undefined
+      ? suggestName(name, [...new Set([...known, ...(shape.optional ?? [])])])
+      : `did you mean ${inner}.${name}?`
   return `it reads the field '${name}' of ${subject}, but ${others}; ${advice}`
 }
 
@@ -84,6 +86,7 @@ function describeArrayMember({ owner, name, shape, access }: MissingMember): str
 }
 
 function describeCollectionMember(owner: object, name: string, { isLiteral }: MemberAccess): string {
+  if (!isCollection(owner)) return `it reads .${name} of an iterator, which is undefined; use [...iterator].length`
   if (name === 'size') return 'it reads .size of a lazy Seq, which is undefined; use .count() or .isEmpty()'
   const isIndex = /^-?\d+$/.test(name)
   const key = !isLiteral && !isIndex ? 'key' : isIndex ? name : `'${name}'`
