@@ -27,8 +27,11 @@ export function compareWithOrigin(
   return { status: isShared ? 'applies' : 'lapsed' }
 }
 
+export const runsRealCode = ({ definition: { runtime, roles } }: AnyProtocol): boolean =>
+  runtime !== undefined || Object.values(roles).some(({ definition }) => definition.runtime !== undefined)
+
 /** Returns `protocol` with the roles and rules of `origin`. A handler that reads a replaced rule adds it to `read`. */
-function withOriginalCode(origin: AnyProtocol, protocol: AnyProtocol, read: Set<string>): AnyProtocol {
+export function withOriginalCode(origin: AnyProtocol, protocol: AnyProtocol, read: Set<string>): AnyProtocol {
   const original: Readonly<Record<string, unknown>> = { ...origin.definition.rules }
   // Without `formerBehaviour: false`, `systemOf` neither tries an earlier model nor copies, and so reads, every rule.
   const rules = { ...protocol.definition.rules, ...original, formerBehaviour: undefined }
@@ -45,7 +48,7 @@ function withOriginalCode(origin: AnyProtocol, protocol: AnyProtocol, read: Set<
 }
 
 function hasViolation(protocol: AnyProtocol, property: AnyProperty, trace: Trace): boolean {
-  if (Object.values(protocol.definition.roles).some(({ definition }) => definition.runtime !== undefined)) return false
+  if (runsRealCode(protocol)) return false
   try {
     const schedule = trace.steps.map(({ event }) => event)
     const { run, stuckAt } = replayExactly(systemOf(trace, protocol), schedule)

@@ -14,6 +14,7 @@ import { findLassos } from './guided/lassos.js'
 import { guideTarget } from './guided/phase.js'
 import type { GuidedListener } from './guided/searches.js'
 import { checkLiveness } from './liveness.js'
+import { unmaskViolations } from './masked-violations.js'
 import type { CheckPlan, SamplingPlan } from './plan.js'
 import { sampleTarget } from './sample.js'
 import {
@@ -169,7 +170,9 @@ export async function checkTarget(
   const hasBailed = ({ properties }: TargetOutcome): boolean => plan.bail === true && hasUnexpectedViolation(properties)
   const decided = reruns ? mergeReproducedFailures(sampled, target, reruns) : sampled
   await onViolations?.(settleInherited(decided))
-  const guided = hasBailed(decided) ? decided : await guideTarget(pool, decided, plan, stop, onGuided)
+  const guided = hasBailed(decided)
+    ? decided
+    : await unmaskViolations(pool, await guideTarget(pool, decided, plan, stop, onGuided), plan, stop)
   await onViolations?.(settleInherited(guided))
   const checked = hasBailed(guided)
     ? concludeBailed(await checkLiveness(pool, guided, plan, BAIL_STOP))

@@ -79,6 +79,8 @@ export type Job =
       readonly cancel: Int32Array
     }
   | { readonly type: 'lassos'; readonly target: WireTarget; readonly request: LassoRequest }
+  /** Looks for a violation that the protocol from which the expectation is inherited does not have. */
+  | { readonly type: 'masked'; readonly target: WireTarget; readonly request: Omit<WitnessRequest, 'run'> }
   | { readonly type: 'witness'; readonly target: WireTarget; readonly request: WitnessRequest }
   /** `progress` is shared memory. The worker stores the number of operations there as soon as it has read the file. */
   | {
@@ -121,6 +123,7 @@ export interface Answers extends CompareAnswers, VaryAnswers {
   /** The index of a run, by the liveness property that its continuation violates. */
   lassos: ReadonlyMap<string, number>
   counterexample: Trace
+  masked: Trace | null
   witness: Trace
   advice: ReadonlyMap<string, RemedyAdvice>
   history: FileOutcome

@@ -96,6 +96,22 @@ test('the original must violate the property on the schedule, and not merely fol
   expect((await check(ignoring, { runs: 50 })).targets[0]!.properties[0]!.inherited?.status).toBe('lapsed')
 })
 
+test.each([
+  ['a second cause behind the known anomaly is reported', 2, 'lapsed'],
+  ['equivalent code has no second cause', 0, 'applies'],
+])('%s', async (_, fee, status) => {
+  // The known anomaly takes two steps. The fee needs three: a charge and two audits.
+  const auditing = variant(orders, 'auditing', {
+    bank: {
+      receive: {
+        audit: (state) => next(state.merge({ audits: 1, charged: state.charged * (1 + fee * state.audits) })),
+      },
+    },
+  })
+  const { targets, asExpected } = await check(reusing(auditing), { runs: 50 })
+  expect([targets[0]!.properties[0]!.inherited?.status, asExpected]).toEqual([status, status === 'applies'])
+})
+
 test('an inherited outcome that is unknown excuses no new violation', async () => {
   const unsure = suite(orders, [
     always<View>('charged once', ({ nodes }) => nodes.bank[0]!.charged <= 1, { refuted: () => null }),

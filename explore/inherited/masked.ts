@@ -1,0 +1,69 @@
+/**
+ * Finds a violation that a known anomaly masks. A search reports one counterexample per property, and that may be the
+ * original's even if the variant has a second cause. The evidence for one is a run that violates the property, while the
+ * original takes the same steps and satisfies it. A run that the original cannot follow proves nothing here.
+ */
+import { type AnyProtocol, catchModelError, type Run, replayExactly, System } from '../../kernel/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import { type Trace, unshrunkScenarioOf } from '../../traces/index.js'
+import { shrinkRun } from '../../traces/shrink/index.js'
+import { Judge } from '../judge.js'
+import { checkedTrace } from '../recorded.js'
+import { shrunkTrace } from '../sample/counterexample.js'
+import type { Sampler } from '../sample/sampler.js'
+import { compareWithOrigin, runsRealCode, withOriginalCode } from './compare.js'
+
+/** Fixed, so that shards and `--path` find the same violation as the whole check. */
+const COMPARED_RUNS = 500
+
+interface MaskedSearch {
+  readonly seed: number
+  readonly depth: number
+  readonly modelFile: string | null
+  readonly shouldStop: () => boolean
+}
+
+/** `property` is a safety property of the sampler's protocol, whose expectation was written for `origin`. */
+export function findMaskedViolation(
+  sampler: Sampler,
+  origin: AnyProtocol,
+  property: AnyProperty,
+  { seed, depth, modelFile, shouldStop }: MaskedSearch,
+): Trace | undefined {
+  const { protocol, options, judge } = sampler
+  if (runsRealCode(origin) || runsRealCode(protocol)) return undefined
+  const system = catchModelError(() => new System(withOriginalCode(origin, protocol, new Set()), options))
+  if (!(system instanceof System)) return undefined
+  const original = new Judge(system)
+  const failsAloneAt = (run: Run): number | undefined => {
+    const index = judge.failsAt(run, property)
+    if (index === undefined) return undefined
+    return catchModelError(() => holdsAlong(original, run.prefix(index), property, depth)) === true ? index : undefined
+  }
+  for (let run = 0; run < COMPARED_RUNS && !shouldStop(); run++) {
+    const found = sampler.runAt(seed, run, depth)
+    if (failsAloneAt(found) === undefined) continue
+    const shrunk = shrinkRun(found, failsAloneAt, { shouldStop }).run
+    const context = { modelFile, origin: { seed, run, steps: found.length } }
+    // Ordinary shrinking establishes minimality, but may lead back to the known anomaly.
+    const minimal = shrunkTrace(shrunk, property, judge, { ...context, shouldStop })
+    if (compareWithOrigin(origin, protocol, property, minimal).status === 'lapsed') return minimal
+    const unshrunk = unshrunkScenarioOf(judge.system)
+    return checkedTrace(shrunk, property, judge, { ...context, minimality: 'unshrunk', unshrunk })
+  }
+  return undefined
+}
+
+/** Whether the judge's protocol can take the steps of `other`, and then satisfies the property. */
+function holdsAlong(judge: Judge, other: Run, property: AnyProperty, depth: number): boolean {
+  const { run, stuckAt } = replayExactly(judge.system, other.schedule())
+  if (stuckAt !== undefined) return false
+  // The original may have work left, and violate a `finally` only after it.
+  while (property.kind === 'finally' && !judge.isQuiescent(run.last)) {
+    const steps: number[] = []
+    judge.system.enabled(run.last, steps, [])
+    if (steps.length === 0 || run.length >= other.length + depth) return false
+    run.take({ event: steps[run.length % steps.length]!, alternative: 0 })
+  }
+  return judge.failsAt(run, property) === undefined
+}
