@@ -42,6 +42,16 @@ describe('an operation beside a healthy one', () => {
     ['return { status: 200, error: null, errors: [] }', /^valid$/],
     ["return { imported: 2, errors: ['line 3'] }", /^valid$/],
     ['return 500', /^valid$/],
+    ["return [new Error('declined'), null]", /^unknown/],
+    ["return { _tag: 'Left', left: 'declined' }", /^unknown/],
+    ["return { kind: 'error' }", /^unknown/],
+    ["return { err: 'declined' }", /^unknown/],
+    ["return { code: 401, message: 'no token' }", /^unknown/],
+    ["return { data: { buy: null }, errors: ['no token'] }", /^unknown/],
+    ['return { statusCode: 200, body: JSON.stringify({ ok: false }) }', /^unknown/],
+    ['return JSON.stringify({ ok: false })', /^unknown/],
+    ["return [null, { type: 'left', code: 404, result: 500, body: 'error' }]", /^valid$/],
+    ["return { data: { buy: 1, gift: null }, errors: ['no gifts'] }", /^valid$/],
   ])('%s', async (body, expected) => {
     expect(await resultOf(simulate(body))).toMatch(expected)
   })

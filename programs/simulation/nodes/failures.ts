@@ -10,24 +10,54 @@ const LEAST_ERROR_STATUS = 400
 const GREATEST_ERROR_STATUS = 599
 const QUOTED_LENGTH_MAX = 200
 
+/** The fields that name the outcome, in HTTP replies and in tagged unions such as `Either` and `Promise.allSettled`. */
+const STATUS_FIELDS = ['status', 'statusCode']
+const TAG_FIELDS = [...STATUS_FIELDS, 'type', 'kind', 'tag', '_tag', 'result', 'outcome']
+const FAILURE_TAG = /^(err(or)?|fail(ed|ure)?|rejected|left)$/i
+const SUCCESS_FLAGS = ['ok', 'success', 'isOk', 'isSuccess']
+const ERROR_FIELDS = ['error', 'err', 'isError', 'errorCode', 'errorMessage']
+/** The fields in which a reply wraps its payload. */
+const PAYLOAD_FIELDS = ['body', 'result']
+
 const isErrorStatus = (status: unknown): boolean =>
-  typeof status === 'number'
-    ? status >= LEAST_ERROR_STATUS && status <= GREATEST_ERROR_STATUS
-    : typeof status === 'string' && /^(error|fail(ed|ure)?)$/i.test(status)
+  (typeof status === 'number' || typeof status === 'string') &&
+  Number(status) >= LEAST_ERROR_STATUS &&
+  Number(status) <= GREATEST_ERROR_STATUS
 
 /** A bare number, `false` or `null` is as likely to be data, so it does not count. */
 function reportsFailure(value: unknown): boolean {
   if (value instanceof Error) return true
-  if (Array.isArray(value)) return value.length > 0 && value.every(reportsFailure)
-  const { ok, success, error, errors, status, statusCode } = Object(value) as Record<string, unknown>
-  if (ok === false || success === false || error) return true
-  // A partial success may list errors too.
-  const hasOnlyErrors = Array.isArray(errors) && errors.length > 0 && isEmptyBesidesErrors(value as object)
-  return hasOnlyErrors || isErrorStatus(status) || isErrorStatus(statusCode)
+  if (typeof value === 'string') return bodyReportsFailure(value)
+  if (Array.isArray(value)) {
+    // Skipping the gaps covers the pair `[error, null]`.
+    const items = value.filter((item) => item !== null && item !== undefined)
+    return items.length > 0 && items.every(reportsFailure)
+  }
+  if (typeof value !== 'object' || value === null) return false
+  const fields = value as Record<string, unknown>
+  const { errors, code, message } = fields
+  return (
+    SUCCESS_FLAGS.some((key) => fields[key] === false) ||
+    ERROR_FIELDS.some((key) => fields[key]) ||
+    STATUS_FIELDS.some((key) => isErrorStatus(fields[key])) ||
+    (isErrorStatus(code) && typeof message === 'string') ||
+    TAG_FIELDS.some((key) => isFailureTag(key, fields[key])) ||
+    PAYLOAD_FIELDS.some((key) => reportsFailure(fields[key])) ||
+    // A partial success may list errors too.
+    (Array.isArray(errors) && errors.length > 0 && isEmptyBesidesErrors(fields))
+  )
 }
 
+/** Outside a `_tag`, `left` is more often a direction or the end of a membership. */
+const isFailureTag = (key: string, tag: unknown): boolean =>
+  typeof tag === 'string' && FAILURE_TAG.test(tag) && (key === '_tag' || tag.toLowerCase() !== 'left')
+
+/** GraphQL answers a failed field with `{ data: { field: null }, errors }`. */
 const isEmptyBesidesErrors = (value: object): boolean =>
-  Object.entries(value).every(([key, field]) => key === 'errors' || !field)
+  Object.entries(value).every(([key, field]) => key === 'errors' || !field || (key === 'data' && hasOnlyNulls(field)))
+
+const hasOnlyNulls = (data: unknown): boolean =>
+  typeof data === 'object' && data !== null && Object.values(data).every((field) => field === null)
 
 function shorten(text: string): string {
   const line = text.replace(/\s+/g, ' ').trim()
@@ -36,7 +66,9 @@ function shorten(text: string): string {
 
 /** Quotes a result if it is an `Error`, or has one of the usual forms of a failure. */
 export const returnedFailureOf = (value: Encoded): string | undefined =>
-  !isPrimitive(value) && reportsFailure(decodeValue(value)) ? shorten(shownText(value)) : undefined
+  (typeof value === 'string' || !isPrimitive(value)) && reportsFailure(decodeValue(value))
+    ? shorten(shownText(value))
+    : undefined
 
 function bodyReportsFailure(text: string): boolean {
   try {

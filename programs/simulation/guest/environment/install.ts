@@ -33,10 +33,13 @@ function installGlobals(): void {
   guardLegacyRegExp(running.host.usesLegacyRegExp)
   installLibraryGlobals()
   Math.random = randomFraction
-  for (const level of ['debug', 'dir', 'error', 'info', 'log', 'table', 'trace', 'warn'] as const)
+  for (const level of ['debug', 'dir', 'dirxml', 'error', 'group', 'info', 'log', 'table', 'trace', 'warn'] as const)
     console[level] = (...values) => {
       for (const value of values) running.node.reportLogged(value, level === 'error')
     }
+  console.assert = (holds?: unknown, ...values: unknown[]) => {
+    if (!holds) console.warn(...values)
+  }
   Object.defineProperty(globalThis, CAUGHT_GLOBAL, {
     value: (error: unknown) => running.node.reportCaught(error, 'clause'),
   })

@@ -13,8 +13,8 @@ const INTERNAL_SERVER_ERROR = 500
 /** Bounds the cost of searching each output. */
 const CAUGHT_MAX = 16
 
-/** Drops the punctuation, which JSON, HTML and SQL escape in their own ways. */
-const wordsOf = (text: string): string => text.replace(/&#?\w+;|\\u[\da-f]{4}|\W/g, '')
+/** Drops case and punctuation, which JSON, HTML, SQL and URLs escape in their own ways. */
+const wordsOf = (text: string): string => text.replace(/&#?\w+;|\\u[\da-f]{4}|%[0-7][\dA-F]|\W/g, '').toLowerCase()
 
 const textOfBytes = (bytes: Uint8Array): string => Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
 

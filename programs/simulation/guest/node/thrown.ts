@@ -24,20 +24,22 @@ export function contentsOf(value: unknown): { errors: Error[]; strings: string[]
   const objects = new Set<object>([value])
   const strings: string[] = []
   for (const object of objects) {
-    const isContainer =
-      object instanceof Error ||
-      Array.isArray(object) ||
-      [Object.prototype, null].includes(Object.getPrototypeOf(object))
-    if (!isContainer) continue
-    for (const key of Object.getOwnPropertyNames(object)) {
-      // Reading the stack of an error would format it.
-      if (key === 'stack' && object instanceof Error) continue
-      const field: unknown = Object.getOwnPropertyDescriptor(object, key)?.value
+    for (const field of fieldsOf(object)) {
       if (typeof field === 'string') strings.push(field)
       else if (typeof field === 'object' && field !== null && objects.size < INSPECTED_OBJECTS_MAX) objects.add(field)
     }
   }
   return { errors: [...objects].filter((object) => object instanceof Error), strings }
+}
+
+function fieldsOf(object: object): unknown[] {
+  if (object instanceof Map || object instanceof Set) return [...object.values()]
+  const isContainer =
+    object instanceof Error || Array.isArray(object) || [Object.prototype, null].includes(Object.getPrototypeOf(object))
+  if (!isContainer) return []
+  // Reading the stack of an error would format it.
+  const keys = Object.getOwnPropertyNames(object).filter((key) => key !== 'stack' || !(object instanceof Error))
+  return keys.map((key) => Object.getOwnPropertyDescriptor(object, key)?.value)
 }
 
 /**
