@@ -1,4 +1,4 @@
 /** Decides whether an expectation that a suite inherits from another protocol excuses a counterexample. */
 export { compareWithOrigin, type OriginComparison } from './compare.js'
-export { findMaskedViolation } from './masked.js'
+export { findMaskedViolation, maskedTracer } from './masked.js'
 export type { InheritedExpectation } from './result.js'

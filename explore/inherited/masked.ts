@@ -5,7 +5,7 @@
  */
 import { type AnyProtocol, catchModelError, type Run, replayExactly, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { type Trace, unshrunkScenarioOf } from '../../traces/index.js'
+import { type Trace, type TraceOrigin, type UnshrunkScenario, unshrunkScenarioOf } from '../../traces/index.js'
 import { shrinkRun } from '../../traces/shrink/index.js'
 import { Judge } from '../judge.js'
 import { checkedTrace } from '../recorded.js'
@@ -15,6 +15,13 @@ import { compareWithOrigin, runsRealCode, withOriginalCode } from './compare.js'
 
 /** Fixed, so that shards and `--path` find the same violation as the whole check. */
 const COMPARED_RUNS = 500
+const CONTINUATION_STEPS_MAX = 200
+
+interface MaskedContext {
+  readonly origin: TraceOrigin
+  readonly modelFile: string | null
+  readonly unshrunk?: UnshrunkScenario
+}
 
 interface MaskedSearch {
   readonly seed: number
@@ -30,39 +37,52 @@ export function findMaskedViolation(
   property: AnyProperty,
   { seed, depth, modelFile, shouldStop }: MaskedSearch,
 ): Trace | undefined {
-  const { protocol, options, judge } = sampler
+  const toTrace = maskedTracer(sampler.judge, origin, property, shouldStop)
+  for (let run = 0; toTrace !== undefined && run < COMPARED_RUNS && !shouldStop(); run++) {
+    const found = sampler.runAt(seed, run, depth)
+    const trace = toTrace(found, { modelFile, origin: { seed, run, steps: found.length } })
+    if (trace !== undefined) return trace
+  }
+  return undefined
+}
+
+/**
+ * Returns a function that shrinks and records a run of the judge's system if `origin` does not share its violation, or
+ * `undefined` if the two cannot be compared.
+ */
+export function maskedTracer(judge: Judge, origin: AnyProtocol, property: AnyProperty, shouldStop: () => boolean) {
+  const { protocol, config, configName, budgets, workload, isWorkloadReplaced } = judge.system.cluster
   if (runsRealCode(origin) || runsRealCode(protocol)) return undefined
+  const operations = isWorkloadReplaced && workload !== null ? { workload } : {}
+  const options = { config: configName ?? config, faults: budgets, ...operations }
   const system = catchModelError(() => new System(withOriginalCode(origin, protocol, new Set()), options))
   if (!(system instanceof System)) return undefined
   const original = new Judge(system)
   const failsAloneAt = (run: Run): number | undefined => {
     const index = judge.failsAt(run, property)
     if (index === undefined) return undefined
-    return catchModelError(() => holdsAlong(original, run.prefix(index), property, depth)) === true ? index : undefined
+    return catchModelError(() => holdsAlong(original, run.prefix(index), property)) === true ? index : undefined
   }
-  for (let run = 0; run < COMPARED_RUNS && !shouldStop(); run++) {
-    const found = sampler.runAt(seed, run, depth)
-    if (failsAloneAt(found) === undefined) continue
+  return (found: Run, context: MaskedContext): Trace | undefined => {
+    if (failsAloneAt(found) === undefined) return undefined
     const shrunk = shrinkRun(found, failsAloneAt, { shouldStop }).run
-    const context = { modelFile, origin: { seed, run, steps: found.length } }
     // Ordinary shrinking establishes minimality, but may lead back to the known anomaly.
     const minimal = shrunkTrace(shrunk, property, judge, { ...context, shouldStop })
     if (compareWithOrigin(origin, protocol, property, minimal).status === 'lapsed') return minimal
-    const unshrunk = unshrunkScenarioOf(judge.system)
+    const unshrunk = context.unshrunk ?? unshrunkScenarioOf(judge.system)
     return checkedTrace(shrunk, property, judge, { ...context, minimality: 'unshrunk', unshrunk })
   }
-  return undefined
 }
 
 /** Whether the judge's protocol can take the steps of `other`, and then satisfies the property. */
-function holdsAlong(judge: Judge, other: Run, property: AnyProperty, depth: number): boolean {
+function holdsAlong(judge: Judge, other: Run, property: AnyProperty): boolean {
   const { run, stuckAt } = replayExactly(judge.system, other.schedule())
   if (stuckAt !== undefined) return false
   // The original may have work left, and violate a `finally` only after it.
   while (property.kind === 'finally' && !judge.isQuiescent(run.last)) {
     const steps: number[] = []
     judge.system.enabled(run.last, steps, [])
-    if (steps.length === 0 || run.length >= other.length + depth) return false
+    if (steps.length === 0 || run.length >= other.length + CONTINUATION_STEPS_MAX) return false
     run.take({ event: steps[run.length % steps.length]!, alternative: 0 })
   }
   return judge.failsAt(run, property) === undefined

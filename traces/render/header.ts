@@ -126,7 +126,10 @@ const AMONG_WORDS: Readonly<Record<NonNullable<Trace['searched']>['among'], stri
   'like events': ' with similar events',
 }
 
-export function minimalityWords({ minimality, searched }: Pick<Trace, 'minimality' | 'searched'>): string {
+export function minimalityWords(
+  trace: Pick<Trace, 'minimality' | 'searched'> & Partial<Pick<Trace, 'origin' | 'steps'>>,
+): string {
+  const { minimality, searched, origin, steps } = trace
   const states = searched === undefined ? '' : `${withCommas(searched.states)} states`
   const among = searched === undefined ? '' : AMONG_WORDS[searched.among]
   switch (minimality) {
@@ -137,7 +140,7 @@ export function minimalityWords({ minimality, searched }: Pick<Trace, 'minimalit
         ? '1-minimal (no step can be removed)'
         : `1-minimal (no step can be removed; no shorter one${among} found in ${states})`
     case 'unshrunk':
-      return 'not shrunk'
+      return origin && steps && origin.steps > steps.length ? 'may not be minimal' : 'not shrunk'
   }
 }
 
