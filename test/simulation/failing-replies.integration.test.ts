@@ -35,6 +35,7 @@ describe('an operation beside a healthy one', () => {
     ["return { error: 'no token' }", /^unknown/],
     ["return { data: null, errors: ['no token'] }", /^unknown/],
     ["return { status: 'failed' }", /^unknown/],
+    ["return { ok: true, status: 'failed' }", /^valid/],
     ['return [{ statusCode: 401 }, { status: 503 }]', /^unknown/],
     ["if (calls++ === 0) throw new Error('busy'); return { ok: false }", /^unknown: .*"busy".*{"ok":false}/],
     ["return ++calls > 1 ? 1 : new Error('busy')", /^valid$/],

@@ -41,7 +41,8 @@ function reportsFailure(value: unknown): boolean {
     ERROR_FIELDS.some((key) => fields[key]) ||
     STATUS_FIELDS.some((key) => isErrorStatus(fields[key])) ||
     (isErrorStatus(code) && typeof message === 'string') ||
-    TAG_FIELDS.some((key) => isFailureTag(key, fields[key])) ||
+    // Beside `ok: true`, a tag describes the data, as when a job's status is read.
+    (!SUCCESS_FLAGS.some((key) => fields[key] === true) && TAG_FIELDS.some((key) => isFailureTag(key, fields[key]))) ||
     PAYLOAD_FIELDS.some((key) => reportsFailure(fields[key])) ||
     // A partial success may list errors too.
     (Array.isArray(errors) && errors.length > 0 && isEmptyBesidesErrors(fields))
