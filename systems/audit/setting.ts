@@ -17,6 +17,8 @@ export interface Setting<V extends SettingValue = SettingValue> {
   readonly defaults: readonly (readonly [since: string, value: V])[]
   /** Version that introduced the setting, if later than the oldest supported one. */
   readonly since?: string
+  /** Whether versions before `since` refuse the setting. By default they ignore it. */
+  readonly isRefusedEarlier?: boolean
   readonly aliases?: readonly string[]
   /** Values that may be proposed when a promise does not hold. */
   readonly proposed?: readonly V[]

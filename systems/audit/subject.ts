@@ -110,7 +110,10 @@ export interface AuditSubject {
   readonly assumptions: Readonly<Record<string, readonly string[]>>
 }
 
-export type VersionedSettings = Pick<AuditSubject, 'setup' | 'undecided' | 'hazards'>
+export interface VersionedSettings extends Pick<AuditSubject, 'setup' | 'undecided' | 'hazards'> {
+  /** This version silently ignores a stated setting. It can prevent a pass, but does not excuse a violation. */
+  readonly ignoresSetting?: boolean
+}
 
 /** A file in an audited folder that contributed to no subject. */
 export interface SkippedFile {

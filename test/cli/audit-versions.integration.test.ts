@@ -26,3 +26,27 @@ test('a verdict that all versions share stands without a version', async () => {
   expect((await audit(fileWith('fsync = on\n', 'postgresql.conf'))).code).toBe(0)
   expect((await audit(fileWith('fsync = off\n', 'postgresql.conf'))).code).toBe(1)
 })
+
+const SEMISYNC = 'rpl_semi_sync_master_enabled=1\nrpl_semi_sync_master_timeout=4294967295'
+
+test.each([
+  [
+    'delta',
+    '3.2',
+    '4.4',
+    'no-duplicates',
+    'spark-defaults.conf',
+    'spark.databricks.delta.commit.idempotencyCheck.enabled true',
+  ],
+  ['mysql', '5.7', '8.0', 'survives-failover', 'my.cnf', `[mysqld]\nsync_binlog=1\n${SEMISYNC}`],
+])(
+  'a setting that %s@%s silently ignores gives no pass without a version',
+  async (system, old, recent, promise, name, text) => {
+    const file = fileWith(`${text}\n`, name)
+    const codeOf = async (target: string) =>
+      (await faultline(['audit', target, file, '--require', promise, '--quiet', '--workers', '1'])).code
+    expect([await codeOf(`${system}@${old}`), await codeOf(`${system}@${recent}`), await codeOf(system)]).toEqual([
+      1, 0, 2,
+    ])
+  },
+)

@@ -33,6 +33,7 @@ export const cassandraSettings = withSources(CQL, {
     about: 'whether a read repairs the stale replicas that it contacted before it returns',
     kind: enumSetting(['BLOCKING', 'NONE']),
     since: '4.0',
+    isRefusedEarlier: true,
     defaults: [['3.11', 'BLOCKING']],
     proposed: ['BLOCKING'],
   },

@@ -125,6 +125,7 @@ export class Auditor {
     const outcome = appliesTo(promise, subject) ? answer.verdict : 'inapplicable'
     let weakest = answer
     for (const settings of subject.alternatives.filter((each) => appliesTo(promise, each))) {
+      if (settings.ignoresSetting && outcome === 'invalid') continue
       const other = await this.#answer(promise, { ...subject, ...settings })
       if (other.verdict !== (outcome === 'inapplicable' ? 'valid' : outcome)) {
         // A search that was cut short says nothing about its version.
@@ -200,6 +201,7 @@ const configurationKey = (subject: AuditSubject): string =>
       reasons,
       hazards,
     ]),
+    subject.alternatives.map(({ ignoresSetting }) => ignoresSetting),
     subject.omissions,
     subject.scopes.map(({ kind }) => kind),
   ])

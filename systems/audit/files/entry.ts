@@ -13,6 +13,8 @@ export interface SettingLine {
   /** Precedence: the highest rank wins, then the last entry. Default: 0. */
   readonly rank?: number
   readonly isDerived?: boolean
+  /** A running server reported the setting, so its version has it. */
+  readonly isReported?: boolean
   /** The line is understood and has no effect, such as an option in `[client]`. */
   readonly isIgnored?: boolean
   /** The product whose default this value is. */

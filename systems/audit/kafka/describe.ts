@@ -30,7 +30,8 @@ export function parseDescribeOutput(text: string): { readonly entries: KafkaEntr
     const [topic, feature, heading, config] = [TOPIC, FEATURE, HEADING, CONFIG].map((form) => form.exec(written))
     if (topic)
       return parsePairs(`replication.factor=${topic[2]},${topic[3] ?? ''}`, { line, ...topicOrigin(topic[1]!) })
-    if (feature) return [{ name: feature[1]!, text: feature[2]!, line, rank: RANKS.DYNAMIC_BROKER_CONFIG }]
+    if (feature)
+      return [{ name: feature[1]!, text: feature[2]!, line, rank: RANKS.DYNAMIC_BROKER_CONFIG, isReported: true }]
     if (heading) {
       scope = heading[1]!.startsWith('topic')
         ? topicOrigin(heading[2]!)

@@ -112,20 +112,22 @@ const clusterNotes = (location: SettingLocation, topology: string): ConfigEntry[
   }),
 ]
 
-/** Leaves out the versions in which a stated setting does not exist or has no effect. */
-function inferVersionRange(entries: readonly ConfigEntry[]): ConfigPart['versionRange'] {
-  const states = (prefix: string): boolean =>
-    entries.some(({ name, isIgnored }) => name.startsWith(prefix) && !isIgnored)
-  if (states('rpl_semi_sync_source_')) return { from: '8.0.26' }
+function inferVersions(entries: readonly ConfigEntry[]): Pick<ConfigPart, 'versionRange' | 'effectiveFrom'> {
+  const stated = (prefix: string): ConfigEntry[] =>
+    entries.filter(({ name, isIgnored }) => name.startsWith(prefix) && !isIgnored)
+  const sourceOptions = stated('rpl_semi_sync_source_')
+  // An unknown option stops the server, unless it has the prefix `loose`.
+  if (sourceOptions.some(({ written = '' }) => !/loose[-_]/i.test(written))) return { versionRange: { from: '8.0.26' } }
+  if (sourceOptions.length > 0) return { effectiveFrom: '8.0.26' }
   // Before 8.0 there is no binary log to sync unless it is enabled.
-  return states('sync_binlog') && !states('log_bin') ? { from: '8.0' } : undefined
+  return stated('sync_binlog').length > 0 && stated('log_bin').length === 0 ? { effectiveFrom: '8.0' } : {}
 }
 
 /** MariaDB has the variable names of MySQL 5.7, with different defaults. */
 function adaptToProduct(part: ConfigPart, isMariadb: boolean): ConfigPart {
   const release = isMariadb ? (part.version?.text ?? '') : undefined
   const entries = part.entries.map((entry) => applyGroup(entry, release))
-  if (!isMariadb) return { ...part, entries, versionRange: inferVersionRange(entries) }
+  if (!isMariadb) return { ...part, entries, ...inferVersions(entries) }
   const defaults = productDefaults(part, 'MariaDB', {
     sync_binlog: 0,
     log_bin: 'OFF',

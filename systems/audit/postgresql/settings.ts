@@ -79,6 +79,7 @@ export const postgresqlSettings = withSources(sourceOf, {
     kind: enumSetting(['any', 'read-write', 'read-only', 'primary', 'standby', 'prefer-standby']),
     defaults: [['10', 'any']],
     since: '10',
+    isRefusedEarlier: true,
     proposed: ['read-write'],
     source: `${MANUAL}/libpq-connect.html#LIBPQ-CONNECT-TARGET-SESSION-ATTRS`,
   },

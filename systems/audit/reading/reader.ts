@@ -37,6 +37,8 @@ export interface ConfigPart extends SettingLocation {
   readonly version?: StatedVersion | undefined
   /** Limits on the version that follow from the configuration. They count only if no version is stated. */
   readonly versionRange?: { readonly from?: string; readonly to?: string } | undefined
+  /** Earlier versions may start with this configuration, but one of its settings has no effect in them. */
+  readonly effectiveFrom?: string | undefined
   /** Product and version, if the server is judged as another product. */
   readonly title?: string
   /** Number of servers that the part describes, if known. */

@@ -6,7 +6,7 @@ import type { ConfigFileSet } from '../files/file-set.js'
 import { SettingsError } from '../files/limits.js'
 import { readerOf } from '../registry.js'
 import { isVersionAtLeast } from '../setting.js'
-import type { AuditSubject, Setup, SubjectScope } from '../subject.js'
+import type { AuditSubject, SubjectScope, VersionedSettings } from '../subject.js'
 import type { AnySystem } from '../system.js'
 import { combineParts } from './combine.js'
 import { type ConfigPart, indexSettingNames, nameServer } from './reader.js'
@@ -66,7 +66,7 @@ export function buildSubjects(parts: readonly ConfigPart[], request: SubjectRequ
     )
     const resolveIn = (each: string) => new SettingsResolver(system, reader, each).resolve(complete)
     const { errors, ...resolved } = resolveIn(version)
-    const alternatives = others.map(resolveIn).filter((other) => isPlausible(other, resolved.setup, errors))
+    const alternatives = others.flatMap((each) => toAlternative(resolveIn(each), { ...resolved, errors }, combination))
     // Among several subjects an invalid one is undecided, so that the others are still reported.
     const isAlone = request.isOnlySystem && combinations.length === 1
     const fatal = errors.find(
@@ -127,15 +127,22 @@ function disambiguate(
   })
 }
 
-/** The files are not meant for a version that would refuse them, or that lacks a setting which they state. */
-function isPlausible(
-  { setup, errors }: ResolvedSettings,
-  { origins }: Setup,
-  commonErrors: readonly string[],
-): boolean {
-  const lacksSetting = Object.entries(setup.system.settings).some(
-    ([name, { since }]) =>
-      since !== undefined && origins[name] !== 'default' && !isVersionAtLeast(setup.version, since),
+/** Returns nothing for a version that would refuse the settings, or that lacks one which is known to be in effect. */
+function toAlternative(
+  other: ResolvedSettings,
+  { setup: { origins }, errors: commonErrors }: ResolvedSettings,
+  parts: readonly ConfigPart[],
+): VersionedSettings[] {
+  const { system, version } = other.setup
+  const predates = (since: string | undefined): boolean => since !== undefined && !isVersionAtLeast(version, since)
+  const lacking = Object.entries(system.settings).filter(
+    ([name, { since }]) => predates(since) && origins[name] !== 'default',
   )
-  return !lacksSetting && (errors.length === 0 || commonErrors.length > 0)
+  const isInEffect = (name: string): boolean =>
+    origins[name] === 'assumed' ||
+    parts.some(({ entries }) => entries.some((entry) => entry.isReported && entry.name === name))
+  if (other.errors.length > 0 && commonErrors.length === 0) return []
+  if (lacking.some(([name, { isRefusedEarlier }]) => isRefusedEarlier || isInEffect(name))) return []
+  const ignoresSetting = lacking.length > 0 || parts.some(({ effectiveFrom }) => predates(effectiveFrom))
+  return [{ ...other, ignoresSetting }]
 }

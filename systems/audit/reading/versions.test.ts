@@ -42,6 +42,14 @@ describe('the plausible versions', () => {
     expect([versions[0], versions[1], versions.at(-1)]).toEqual(['Apache Kafka', '0.11', '3.9'])
   })
 
+  test('include those that silently ignore a setting, unless a server reported it', () => {
+    const stated = { 'server.properties': 'node.id=1\neligible.leader.replicas.version=1' }
+    expect(versionsOf(stated)).toContain('3.6')
+    const reported = { 'features.txt': 'Feature: eligible.leader.replicas.version FinalizedVersionLevel: 1' }
+    expect(versionsOf(reported, { system: 'kafka' })[1]).toBe('4.0')
+    expect(versionsOf({ 'my.cnf': '[mysqld]\nloose-rpl_semi_sync_source_enabled=ON' })).toContain('5.7')
+  })
+
   test('leave out those that would not start with the settings', () => {
     const files = { 'postgresql.conf': "synchronous_standby_names = 'ANY 1 (a, b)'" }
     expect(versionsOf(files)).toEqual(['PostgreSQL', '10', '18'])
