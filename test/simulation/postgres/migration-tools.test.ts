@@ -54,6 +54,7 @@ test.each<[Files, string, string]>([
   [{ '1.sql': `${LIQUIBASE} dbms:postgresql\na` }, '.', 'Liquibase a:implicit'],
   [{ 'V1__a.sql': `-- $\{comment}\na`, 'V1__a.sql.conf': 'executeInTransaction=false' }, 'V1__a.sql', 'Flyway a:none'],
   [{ '1_a.sql': '-- migrate:up\na\n-- migrate:down\nx' }, '1_a.sql', 'dbmate a:explicit'],
+  [{ '1_a.up.pgsql': 'a', '2_b.up.sql': 'b' }, '.', 'golang-migrate or sqlx a:implicit b:implicit'],
   [{ '1.sql': 'a', 'R__views.sql': 'b' }, '.', 'undefined a:implicit | b:implicit'],
 ])('the folder %j, from %s, is planned as %s', (files, path, plan) => {
   expect(planOf(files, path)).toBe(plan)
@@ -71,6 +72,9 @@ test.each<[Files, string]>([
   [{ 'V1__a.sql': 'a', 'V1.0__b.sql': 'b' }, 'has the same version'],
   [{ 'V1__a.sql': `select '$\{tenant}'` }, `has the placeholder $\{tenant}`],
   [{ 'V1__a.sql': 'a', 'V1__a.sql.conf': 'shouldExecute=false' }, 'uses shouldExecute=false'],
+  [{ '1_a.postgres.up.sql': 'a', '1_a.mysql.up.sql': 'x' }, 'is named for another database'],
+  [{ '1.sql': '-- !Ups\na;\n-- !Downs\nx' }, 'uses -- !Downs'],
+  [{ '1.a.sql': '-- depends: 2.b\na', '2.b.sql': 'b' }, 'depends on 2.b'],
   [{ '1_a.up.sql': 'a', '2_b.sql': 'b' }, 'is run by sqlx, but not by golang-migrate'],
   [{ '1_a.sql': '-- migrate:up\na', '2_b.sql': 'b' }, 'has 0 lines "-- migrate:up"'],
   [{ '1_a.sql': 'x;\n-- Up Migration\na' }, 'has SQL above its first marker'],

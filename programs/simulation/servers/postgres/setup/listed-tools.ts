@@ -88,7 +88,10 @@ export const SQITCH: MigrationTool = {
   parse: (folder, name) => ({ queries: [folder.read(name)], transaction: 'none' }),
 }
 
-const UP_FILE = /^\d+_[^/]*\.up\.sql$/
+/** golang-migrate accepts any extension. */
+const UP_FILE = /^\d+_[^/]*\.up\.\w+$/
+/** Pop names its files alike, but runs only those of the current database. */
+const OTHER_DIALECT = /\.(mysql|mariadb|sqlite3?|cockroach)\.up\./
 const undirectedOf = (folder: MigrationFolder): string[] =>
   folder.matching(NUMBERED).filter((name) => !/\.(up|down)\.sql$/.test(name))
 
@@ -98,12 +101,15 @@ export const GOLANG_MIGRATE: MigrationTool = {
   recognizes: (folder) => folder.matching(UP_FILE).length >= Math.max(1, undirectedOf(folder).length),
   list(folder) {
     const [undirected] = undirectedOf(folder)
-    if (undirected === undefined) return [byLeadingNumber(folder.matching(UP_FILE))]
-    throw folder.refusal(
-      undirected,
-      'is run by sqlx, but not by golang-migrate',
-      'End its name with .up.sql if it runs',
-    )
+    if (undirected !== undefined)
+      throw folder.refusal(
+        undirected,
+        'is run by sqlx, but not by golang-migrate',
+        'End its name with .up.sql if it runs',
+      )
+    const [foreign] = folder.matching(UP_FILE).filter((name) => OTHER_DIALECT.test(name))
+    if (foreign !== undefined) throw folder.refusal(foreign, 'is named for another database', 'List the files to run')
+    return [byLeadingNumber(folder.matching(UP_FILE))]
   },
   parse: oneQuery,
 }

@@ -5,6 +5,7 @@ import type { MigrationFolder } from './folder.js'
 import { orderMigrations } from './order.js'
 import { forwardMigrationsOf, forwardSqlOf } from './reverse.js'
 import type { SqlStep } from './steps.js'
+import { expectAbsent } from './tool.js'
 
 /** The settings that decide where objects are created, and who owns them. */
 const SESSION_SETTINGS = {
@@ -31,6 +32,8 @@ export function plainStep(sql: string, source: string): SqlStep {
 
 export function plainFileStep(folder: MigrationFolder, name: string): SqlStep {
   const source = folder.sourceOf(name)
+  // Play's evolutions also escape semicolons, so dropping the reverse would not be enough.
+  expectAbsent(folder, name, /^(--|#).*!Downs\s*$/m)
   return plainStep(forwardSqlOf(folder.read(name), source), source)
 }
 
@@ -59,9 +62,20 @@ function orderNotesOf(folder: MigrationFolder, names: readonly string[]): string
   return i < 0 ? [] : [ASSUMPTIONS.numericOrder(folder.sourceOf(names[i - 1]!), names[i]!)]
 }
 
+/** yoyo-migrations orders files by the dependencies that they declare. */
+function expectDependenciesFirst(folder: MigrationFolder, names: readonly string[]): void {
+  for (const [i, name] of names.entries()) {
+    const dependencies = /^--\s*depends:(.*)/m.exec(folder.read(name))?.[1]?.trim().split(/\s+/) ?? []
+    const later = dependencies.find((each) => names.includes(`${each}.sql`, i + 1))
+    if (later !== undefined)
+      throw folder.refusal(name, `depends on ${later}, whose name comes later`, 'List the files in their order')
+  }
+}
+
 /** Runs the forward migrations by version, each in a session and a transaction of its own. */
 export function plainFolderSteps(folder: MigrationFolder): SqlStep[] {
   const names = orderMigrations(forwardMigrationsOf(folder.sqlNames))
+  expectDependenciesFirst(folder, names)
   const steps = names.map((name) => plainFileStep(folder, name))
   const notes = [
     ...orderNotesOf(folder, names),

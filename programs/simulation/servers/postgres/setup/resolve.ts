@@ -19,7 +19,7 @@ export interface SetupCommand {
 export type PostgresSetup = string | URL | SetupCommand
 
 /** A migration in one of these forms cannot be run, and must not be skipped. */
-const CODE_FILE = /\.([cm]?[jt]s|go|py|rb|java|kt|cs|rs|php|exs|sh|xml|ya?ml|sql\.(gz|tmpl|j2))$/i
+const CODE_FILE = /\.([cm]?[jt]s|go|py|rb|java|kt|cs|rs|php|exs|fizz|sh|xml|ya?ml|sql\.(gz|tmpl|j2))$/i
 
 function readMigrations(url: URL): SqlStep[] {
   const path = fileURLToPath(url)
