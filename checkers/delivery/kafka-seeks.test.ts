@@ -49,3 +49,9 @@ test('every format of events keeps the seek', () => {
   for (const text of [writeJsonLines(events), jepsenJson, writeEdn(events), csv])
     expect(readHistory(text).history).toEqual(events)
 })
+
+test('a replay may not skip a message between polls, even if other consumers subscribe', () => {
+  const subscribed = [...delivered, ...history({ f: 'subscribe', value: ['a'], process: 3 })]
+  expect(check('kafka', [...subscribed, ...replay(2, [0], [2], [])]).what).toEqual(['skipped'])
+  expect(check('kafka', [...subscribed, ...replay(1, [0], [1, 2], [])]).verdict).toBe('valid')
+})

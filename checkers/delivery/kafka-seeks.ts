@@ -40,6 +40,13 @@ export function findMissedMessages(
   return [...missed.values()]
 }
 
+/** Maps each poll of a consumer that is rereading the log to its seek. */
+export const pollsAfterSeeks = (
+  operations: readonly Operation[],
+  history: History,
+): ReadonlyMap<Operation, Operation> =>
+  new Map(replaysOf(operations, history).flatMap(({ seek, polls }) => polls.map((poll) => [poll, seek] as const)))
+
 function replaysOf(operations: readonly Operation[], history: History): Replay[] {
   const replays: Replay[] = []
   const current = new Map<number, Replay>()

@@ -12,7 +12,8 @@
  * - `skipped`: a client's polls skipped a known message.
  *
  * A message is committed if it was acknowledged, or if another send of its operation was polled. Poll order is always
- * checked within an operation, and across operations unless clients subscribe, since a rebalance can happen at any time. A
+ * checked within an operation, and across operations unless clients subscribe, since a rebalance can happen at any time,
+ * except to a consumer that has sought the beginning of its assigned partitions. A
  * failed operation leaves the position where it was, but what it polled is checked. After `assign` a consumer may go back,
  * and it may start a new partition anywhere, unless it seeks to the beginning (`kafka-seeks.ts`).
  *
@@ -35,7 +36,7 @@ import {
   tallyChecker,
 } from '../tally/index.js'
 import { LossClassifier } from './kafka-losses.js'
-import { findMissedMessages } from './kafka-seeks.js'
+import { findMissedMessages, pollsAfterSeeks } from './kafka-seeks.js'
 import { sortByCompletion } from './messages.js'
 import { type ObservedMessage, Partitions, partitionKey, type TopicPartition } from './partitions.js'
 
@@ -129,7 +130,7 @@ function judge(operations: readonly Operation[], history: History): ObjectResult
         if (sent.some(({ value }) => partition.messages.of(value) === partition.messages.of(own.value)))
           add(findings, 'uncommitted', partition, own)
   findInconsistentOffsets(partitions, findings)
-  findOrderViolations(operations, partitions, findings)
+  findOrderViolations(operations, history, partitions, findings)
   findCycle(operations, partitions, findings)
   let maybeExpired = 0
   for (const { status, partition, message, poll } of findMissedMessages(operations, history, partitions)) {
@@ -206,8 +207,14 @@ function findInconsistentOffsets({ visits }: Partitions, findings: Findings): vo
 }
 
 /** Checks that each client's sent and polled offsets increase, and that polls skip no known message. */
-function findOrderViolations(operations: readonly Operation[], partitions: Partitions, findings: Findings): void {
+function findOrderViolations(
+  operations: readonly Operation[],
+  history: History,
+  partitions: Partitions,
+  findings: Findings,
+): void {
   const isSubscribed = operations.some(({ f }) => f === 'subscribe')
+  const replayed = pollsAfterSeeks(operations, history)
   const known = new Map([...partitions.all.values()].map((partition) => [partition, messagesByOffset(partition)]))
   const [lastSent, lastPolled] = [new Map<string, ObservedMessage>(), new Map<string, ObservedMessage>()]
   /** The polls after which their consumer was assigned the same partition again. */
@@ -228,7 +235,9 @@ function findOrderViolations(operations: readonly Operation[], partitions: Parti
         if (before && before.offset! > send.offset) add(findings, 'backwards', partition, send, before.operation)
         lastSent.set(lane, send)
       }
-      if (isSubscribed) lastPolled.delete(lane)
+      const seek = replayed.get(operation)
+      const isSameReplay = seek !== undefined && (lastPolled.get(lane)?.operation.invoked ?? -1) > seek.invoked
+      if (isSubscribed && !isSameReplay) lastPolled.delete(lane)
       let position = lastPolled.get(lane)
       for (const poll of polled) {
         const before = position

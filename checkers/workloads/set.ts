@@ -1,6 +1,7 @@
 /**
  * `set`: the final read must contain every element acknowledged before it began, and only added elements. The final
- * read is the last to complete successfully; earlier reads are ignored. Findings:
+ * read is the last to complete successfully. Of the earlier reads, only each replica's last one that is marked final is
+ * checked too. Findings:
  *
  * - `lost`: an acknowledged element is missing;
  * - `unexpected`: an element's add had not begun, or failed.
@@ -17,6 +18,7 @@ import {
   exampleValues,
   type FindingPhrases,
   Findings,
+  isMarkedFinal,
   listingReason,
   listRead,
   lostSentences,
@@ -40,7 +42,7 @@ const phrases: FindingPhrases = {
   },
 }
 
-/** O(operations and elements read). */
+/** O(operations and elements read) for each final read. */
 export const setChecker = () =>
   tallyChecker({
     name: 'set',
@@ -51,11 +53,19 @@ export const setChecker = () =>
   })
 
 function judge(operations: readonly Operation[], history: History): ObjectResult {
+  const [last, ...others] = finalReads(operations, history)
+  const result = judgeRead(operations, last)
+  if (isViolated(result)) return result
+  return others.map((read) => judgeRead(operations, read)).find(isViolated) ?? result
+}
+
+const isViolated = ({ findings }: ObjectResult): boolean => findings.count('lost') + findings.count('unexpected') > 0
+
+function judgeRead(operations: readonly Operation[], read: Operation | undefined): ObjectResult {
   const findings = new Findings()
   const adds = operations.filter(({ f }) => f === 'add')
   const acknowledged = adds.filter(({ status }) => status === 'ok')
   const counts = { attempted: adds.length, acknowledged: acknowledged.length }
-  const read = finalRead(operations, history)
   if (read === undefined) {
     return { counts, findings, vacuous: 'no completed read, so the contents of the set are unknown' }
   }
@@ -91,12 +101,15 @@ function judge(operations: readonly Operation[], history: History): ObjectResult
   return { counts: { ...counts, ok, recovered, ...wrong }, findings }
 }
 
-/** The completed read that ended last. */
-function finalRead(operations: readonly Operation[], history: History): Operation | undefined {
-  let last: Operation | undefined
-  for (const operation of operations) {
-    if (operation.f !== 'read' || setRead(operation, history) === undefined) continue
-    if (last === undefined || operation.completed! > last.completed!) last = operation
+/** The completed read that ended last, and then the last marked read of each other node, or else client. */
+function finalReads(operations: readonly Operation[], history: History): Operation[] {
+  const reads = operations
+    .filter((operation) => operation.f === 'read' && setRead(operation, history) !== undefined)
+    .sort((a, b) => b.completed! - a.completed!)
+  const byReplica = new Map<string | number, Operation>()
+  for (const read of reads) {
+    const replica = history[read.completed!]!.node ?? history[read.invoked]!.node ?? read.process
+    if (read === reads[0] || (isMarkedFinal(read, history) && !byReplica.has(replica))) byReplica.set(replica, read)
   }
-  return last
+  return [...byReplica.values()]
 }

@@ -1,5 +1,11 @@
 /** Keeps a verdict from claiming more than the checker covered. */
-import { pairOperations, type RecordedHistory, showValue, type Value, valueKey } from '../../checkers/history/index.js'
+import {
+  type Operation,
+  pairOperations,
+  type RecordedHistory,
+  showValue,
+  valueKey,
+} from '../../checkers/history/index.js'
 import type { Recorded } from '../../checkers/history/internal.js'
 import { isMarkedFinal, isTallyEvidence, plural } from '../../checkers/tally/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
@@ -46,7 +52,8 @@ export function limitToCoverage(
     notes,
     result: { verdict: 'unknown', reason },
   })
-  const problem = result.verdict === 'valid' ? (health.problem ?? findUnansweredFinalRead(recorded)) : undefined
+  const problem =
+    result.verdict === 'valid' ? (health.problem ?? findUnansweredFinalRead(recorded, checker)) : undefined
   if (problem !== undefined) return unknown(`no violation was found, but ${problem}`)
   if (result.verdict === 'valid' && recorded.defaults.splitClients && !REAL_TIME_CHECKS.includes(checker))
     return unknown(
@@ -75,21 +82,28 @@ export const REAL_TIME_CHECKS: readonly string[] = [
   'long-fork',
 ]
 
+/** Checks that make a claim about each replica. */
+const REPLICA_CHECKS: readonly string[] = ['replicas-agree', 'no-lost-updates', 'no-resurrections']
+
 /** An earlier read does not replace a final one, so an object whose final reads all failed was not checked. */
-function findUnansweredFinalRead(recorded: RecordedHistory): string | undefined {
+function findUnansweredFinalRead(recorded: RecordedHistory, checker: string): string | undefined {
   if (recorded.table.finals.size === 0 || recorded.defaults.recording !== undefined) return undefined
   const { history } = recorded
   const finals = pairOperations(history).filter((operation) => isMarkedFinal(operation, history))
-  const keyOf = ({ key = null }: { readonly key?: Value }): string => valueKey(key)
+  const nodeOf = ({ invoked, completed = invoked }: Operation): string | undefined =>
+    REPLICA_CHECKS.includes(checker) ? (history[completed]!.node ?? history[invoked]!.node) : undefined
+  const keyOf = (read: Operation): string => valueKey([read.key ?? null, nodeOf(read) ?? null])
   const answered = new Set(finals.filter(({ status }) => status === 'ok').map(keyOf))
   const unanswered = finals.find((read) => !answered.has(keyOf(read)))
   if (unanswered === undefined) return undefined
-  return `no final read${unanswered.key === undefined ? '' : ` of key ${showValue(unanswered.key)}`} succeeded`
+  const [key, node] = [unanswered.key, nodeOf(unanswered)]
+  return `no final read${key === undefined ? '' : ` of key ${showValue(key)}`}${node === undefined ? '' : ` at ${node}`} succeeded`
 }
 
 function finalReadNotes(recorded: RecordedHistory, checker: string): readonly string[] {
   const isCounter = checker === 'pn-counter' || checker === 'g-counter'
-  if (!isCounter && !(checker === 'set-full' && recorded.table.finals.size > 0)) return []
+  const readsReplicas = checker === 'set-full' || REPLICA_CHECKS.includes(checker)
+  if (!isCounter && !(readsReplicas && recorded.table.finals.size > 0)) return []
   const { history } = recorded
   const finals = pairOperations(history).filter((operation) => isMarkedFinal(operation, history))
   if (finals.length === 0)

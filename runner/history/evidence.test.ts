@@ -144,3 +144,38 @@ describe('a read before every write', () => {
     expect([verdict, notes]).toEqual(['invalid', []])
   })
 })
+
+describe('the final reads of several nodes', () => {
+  const adds = op('add', 1) + op('add', 2)
+  const finalAt = (node: string, value: Value, type: 'ok' | 'fail' = 'ok') =>
+    op('read', null, value, { type, node, final: true })
+
+  test.each<[Value, string, string]>([
+    [[1], 'a', 'invalid'],
+    [[1, 2, 9], 'a', 'invalid'],
+    [[1, 2], 'a', 'valid'],
+    [[1], 'b', 'valid'],
+  ])('are all compared with a set: %j at %s, before a correct one at b, is %s', async (value, node, verdict) => {
+    expect((await judge(adds + finalAt(node, value) + finalAt('b', [1, 2]), { check: 'set' })).verdict).toBe(verdict)
+  })
+
+  test('show no convergence until each node has answered', async () => {
+    const text = adds + finalAt('a', [1, 2]) + finalAt('b', [1, 2]) + finalAt('c', null, 'fail')
+    expect((await judge(text, { check: 'replicas-agree' })).reason).toMatch(/no final read at c succeeded/)
+    expect((await judge(text + finalAt('c', [1, 2]), { check: 'replicas-agree' })).verdict).toBe('valid')
+  })
+})
+
+test.each<[string, Value, object, object]>([
+  ['cas', [1, 1], { swapped: false }, { swapped: true }],
+  ['cas', [1, 1], { rows_affected: 0 }, { rows_affected: 1 }],
+  ['read', 1, { result: 9 }, { result: 1, rows_affected: 0, swapped: false }],
+  ['write', 1, { txn_status: 'aborted' }, { txn_status: 'idle' }],
+  ['write', 1, { sqlstate: '40001' }, { sqlstate: '00000' }],
+])('a %s of %j is unknown with %j, and valid with %j', async (f, value, denial, agreement) => {
+  const textWith = (fields: object) =>
+    `${op('write', 1)}${JSON.stringify({ process: 0, type: 'invoke', f, value })}\n` +
+    `${JSON.stringify({ process: 0, type: 'ok', f, value, ...fields })}\n${op('read', null, 1)}`
+  expect((await judge(textWith(denial))).verdict).toBe('unknown')
+  expect((await judge(textWith(agreement))).verdict).toBe('valid')
+})

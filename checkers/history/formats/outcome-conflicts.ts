@@ -17,10 +17,12 @@ export const OUTCOME_NAMES = {
 /** Names that are too vague to decide an outcome, but can contradict one. */
 const VAGUE_NAMES = {
   ok: ['ack', 'applied', 'accepted'],
+  swapped: ['swapped'],
+  affected: ['rowsaffected', 'affectedrows'],
   failed: ['fail', 'abort', 'rolledback', 'rollback', 'rejected', 'refused'],
   error: ['errors', 'errmsg', 'errortype'],
   unknown: ['indeterminate', 'cancelled', 'canceled'],
-  code: ['httpcode', 'exitcode', 'returncode'],
+  code: ['httpcode', 'exitcode', 'returncode', 'sqlstate'],
   status: ['status', 'outcome'],
   /** These may hold anything, so only a recognisable failure counts. */
   report: ['result', 'response', 'reply', 'output', 'body', 'state', 'code', 'meta', 'metadata', 'details', 'extra'],
@@ -34,17 +36,26 @@ const MEANINGS: ReadonlyMap<string, Meaning> = new Map(
   ),
 )
 
+const QUALIFIED_NAME =
+  /^(txn?|transaction|op|operation|commit|write|request|response|rpc|grpc)(status|outcome|result|state)$/
+
 /** Ignores case and separators. */
 export const plainName = (name: string): string => name.toLowerCase().replace(/[\s_?-]/g, '')
 
 /** Also ignores the verb of a predicate, as in `isSuccess` or `has_error`. */
 const stemOf = (name: string): string => plainName(name).replace(/^(is|has|was)/, '')
 
-export const isOutcomeField = (name: string): boolean => MEANINGS.has(stemOf(name))
+/** A qualified name, such as `txn_status`, may be about something else, so it is read as a free-form report. */
+function meaningOf(name: string): Meaning | undefined {
+  const stem = stemOf(name)
+  return MEANINGS.get(stem) ?? (QUALIFIED_NAME.test(stem) ? 'report' : undefined)
+}
+
+export const isOutcomeField = (name: string): boolean => meaningOf(name) !== undefined
 
 const NO_ERROR = /^"(ok|success|false|no|no error|none|null|nil|<nil>|n\/a|na|nan|-|0|\s*)"$|^2\d\d$/i
 const SUCCESS =
-  /^:?(0|2\d\d( \w+)?|ok|true|succe(ss(ful)?|eded)|commit(ted)?|done|complete(d)?|ack(ed|nowledged)?|applied)$/i
+  /^:?(0+|2\d\d( \w+)?|ok|true|succe(ss(ful)?|eded)|commit(ted)?|done|complete(d)?|ack(ed|nowledged)?|applied)$/i
 const FAILURE =
   /^:?([45]\d\d \w.*|err(or)?\b.*|fail(ed|ure)?|abort(ed)?|roll(ed)?[ _-]?back|rejected|refused|time(d)?[ _-]?out|unknown|unavailable|cancell?ed)$/i
 const NOT_FOUND = /not[ _-]?(found|exist)|no[ _-]?(such|node)|missing|^404\b/i
@@ -72,7 +83,7 @@ export function reportsFailure(value: Value): boolean {
 
 function deniesSuccess(name: string, value: Value): boolean {
   if (value === null || value === '') return false
-  switch (MEANINGS.get(stemOf(name))) {
+  switch (meaningOf(name)) {
     case 'ok':
       return parseBoolean(value) === false || reportsFailure(value)
     case 'failed':
@@ -96,8 +107,11 @@ const EFFECTS: readonly string[] = ['success', 'succeeded', 'successful', 'commi
 
 function claimsSuccess(name: string, value: Value): boolean {
   if (EFFECTS.includes(stemOf(name))) return parseBoolean(value) === true
-  return MEANINGS.get(stemOf(name)) === 'status' && typeof value === 'string' && /^\D/.test(value) && isSuccess(value)
+  return meaningOf(name) === 'status' && typeof value === 'string' && /^\D/.test(value) && isSuccess(value)
 }
+
+/** Operations that cannot succeed without a row. A plain write may change none: MySQL does not count an equal value. */
+const CHANGES: readonly string[] = ['cas', 'append', 'enqueue']
 
 type Field = readonly [name: string, value: Value]
 
@@ -123,13 +137,21 @@ export function describeConflict(fields: Iterable<Field>, completion: ReadOutcom
 function findDenial(fields: readonly Field[], { f, result = null }: ReadOutcome): Field | undefined {
   // A compare-and-set that did not swap, and a read that found nothing, are often reported as errors too.
   if (f === 'cas' && result === false) return undefined
-  const meaningOf = ([name]: Field) => MEANINGS.get(stemOf(name))
-  const existence = fields.find((field) => meaningOf(field) === 'exists')
+  const existence = fields.find(([name]) => meaningOf(name) === 'exists')
   const isRead = f === 'read' || f === 'get'
   if (isRead && parseBoolean(existence?.[1]) === false) return isZeroValue(result) ? undefined : existence
   if (isRead && result === null && fields.some(([, value]) => NOT_FOUND.test(String(value)))) return undefined
   // Porcupine's struct, which has `exists`, uses `ok` for compare-and-set only.
   const isUnused = (field: Field) => existence !== undefined && f !== 'cas' && stemOf(field[0]) === 'ok'
-  const repeatsResult = (field: Field) => meaningOf(field) === 'report' && field[1] === result
-  return fields.find((field) => deniesSuccess(...field) && !isUnused(field) && !repeatsResult(field))
+  const repeatsResult = (field: Field) => meaningOf(field[0]) === 'report' && field[1] === result
+  const deniesResult = ([name, value]: Field): boolean => {
+    if (meaningOf(name) === 'swapped') return f === 'cas' && parseBoolean(value) === false
+    if (meaningOf(name) === 'affected') return CHANGES.includes(f) && String(value) === '0'
+    // Text may be a remark, and 0 or 200 a code. Any other number is what the read returned.
+    const isReturnValue = /^(result|output)$/.test(stemOf(name)) && typeof value === 'number' && !isSuccess(value)
+    return isRead && isReturnValue && typeof (result ?? 0) === 'number' && value !== result
+  }
+  return fields.find(
+    (field) => deniesResult(field) || (deniesSuccess(...field) && !isUnused(field) && !repeatsResult(field)),
+  )
 }
