@@ -84,6 +84,14 @@ function applyExtends(
   return mergeTrees(applyExtends(base, other, files, depth + 1), own, COMPOSE_APPENDED)
 }
 
+/** A variable without a value is inherited from the host. */
+const readVariables = (nodes: readonly ConfigNode[]): ConfigNode[] =>
+  nodes
+    .map(toKeyedNode)
+    .map((node) =>
+      node.key && node.text !== undefined ? node : { ...node, key: node.key || (node.text ?? ''), text: '$HOST' },
+    )
+
 function readService(service: ConfigNode, root: ConfigNode, source: ConfigText, files: ConfigFileSet): ContainerUnit {
   const { file, line, key: name } = service
   const build = selectNode(service, 'build')
@@ -91,7 +99,9 @@ function readService(service: ConfigNode, root: ConfigNode, source: ConfigText, 
   const dockerfile =
     build &&
     catchUnreadable(() => files.open(file, `${context}/${selectText(build, 'dockerfile') ?? 'Dockerfile'}`)?.[0])
-  const built = dockerfile && readDockerfile(dockerfile, files)
+  const buildArgs = new Map(readVariables(selectChildren(build, 'args')).map(({ key, text }) => [key, text!]))
+  const built =
+    dockerfile && readDockerfile(dockerfile, files, { args: buildArgs, target: selectText(build, 'target') })
   const notes = [
     ...(build && !built ? [missingConfigNote(service, 'the Dockerfile of the service')] : []),
     ...(selectNode(service, 'extends') ? [missingConfigNote(service, 'the service that it extends')] : []),
@@ -107,12 +117,7 @@ function readService(service: ConfigNode, root: ConfigNode, source: ConfigText, 
   const args = readCommand(entrypoint, selectNode(service, 'command'))
   const volumes = selectChildren(service, 'volumes').map((node) => readVolume(node, root))
   const tmpfs = listItems(selectNode(service, 'tmpfs')).map(({ text = '' }) => text.split(':')[0]!)
-  // A variable without a value is inherited from the host.
-  const environment = selectChildren(service, 'environment', 'env')
-    .map(toKeyedNode)
-    .map((node) =>
-      node.key && node.text !== undefined ? node : { ...node, key: node.key || (node.text ?? ''), text: '$HOST' },
-    )
+  const environment = readVariables(selectChildren(service, 'environment', 'env'))
   return {
     type: 'container',
     platform: 'compose',

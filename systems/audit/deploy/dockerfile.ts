@@ -1,8 +1,8 @@
-/** Reads the final stage of a Dockerfile as a container. */
+/** Reads the built stage of a Dockerfile as a container. */
 import { type Arg, DockerfileParser, type Env } from 'dockerfile-ast'
 import { baseNameOf, type ConfigFileSet } from '../files/file-set.js'
 import { readCommand, type ShellWord, splitCommand } from '../files/shell.js'
-import { type ConfigText, locatePieces, substituteVariables } from '../files/text.js'
+import { applyFallbacks, type ConfigText, locatePieces, substituteVariables } from '../files/text.js'
 import type { ConfigNode } from '../files/tree.js'
 import type { SettingLocation } from '../subject.js'
 import type { ContainerMount, ContainerUnit } from './unit.js'
@@ -39,7 +39,18 @@ interface Stage {
   CMD?: ConfigNode
 }
 
-export function readDockerfile(source: ConfigText, files: ConfigFileSet): ContainerUnit {
+interface BuildOptions {
+  /** Values that replace the defaults of `ARG`. */
+  readonly args?: ReadonlyMap<string, string>
+  /** The stage to build. Default: the last. */
+  readonly target?: string | undefined
+}
+
+export function readDockerfile(
+  source: ConfigText,
+  files: ConfigFileSet,
+  { args, target }: BuildOptions = {},
+): ContainerUnit {
   const { file } = source
   const variables = new Map<string, string>()
   const stages = new Map<string, Stage>()
@@ -66,7 +77,8 @@ export function readDockerfile(source: ConfigText, files: ConfigFileSet): Contai
       stages.set(alias, stage)
     } else if (keyword === 'ARG' || keyword === 'ENV') {
       for (const property of (instruction as Arg | Env).getProperties()) {
-        const [key, value] = [property.getName(), expand(property.getValue() ?? '')]
+        const key = property.getName()
+        const value = (keyword === 'ARG' ? args?.get(key) : undefined) ?? expand(property.getValue() ?? '')
         if (value !== '') variables.set(key, value)
         if (keyword === 'ENV')
           stage.env = [...stage.env, { ...node, key, text: value, line: property.getNameRange().start.line + 1 }]
@@ -80,6 +92,7 @@ export function readDockerfile(source: ConfigText, files: ConfigFileSet): Contai
     else if (keyword === 'CMD' || keyword === 'ENTRYPOINT' || keyword === 'WORKDIR')
       stage[keyword] = parseExecForm(node)
   }
+  if (target !== undefined) stage = stages.get(applyFallbacks(target)) ?? stage
   const { image, env, mounts } = stage
   return {
     type: 'container',

@@ -34,6 +34,10 @@ it.each<[string, object, boolean]>([
   ['a patched ConfigMap', { patches: [{ patch: configMap({ 'my.cnf': '' }) }] }, true],
   ['a replaced ConfigMap', { configMapGenerator: [{ name: 'conf', behavior: 'replace' }] }, true],
   ['a replacement', { replacements: [{ targets: [{ select: { name: 'db' } }] }] }, true],
+  ['another tag', { images: [{ name: 'mysql', newTag: '5.7' }] }, true],
+  ['a digest', { images: [{ name: 'mysql', digest: 'sha256:00' }] }, true],
+  ['a mirror of the image', { images: [{ name: 'mysql', newName: 'mirror.example/mysql', newTag: '8.4' }] }, false],
+  ['a tag of another image', { images: [{ name: 'web', newTag: '2' }] }, false],
   ['a patch of another name', { patches: [{ target: { name: 'web' }, patch: ARGS }] }, false],
   ['a patch of another kind', { patches: [{ target: { kind: 'Service' }, patch: ARGS }] }, false],
   [

@@ -1,8 +1,9 @@
 /** Finds the resources that a Kustomization changes. Patches are not applied, so these resources cannot be judged. */
-import type { ConfigFileSet } from '../files/file-set.js'
+import { baseNameOf, type ConfigFileSet } from '../files/file-set.js'
 import { catchUnreadable } from '../files/limits.js'
 import { type ConfigNode, nodeToText, selectChildren, selectNode, selectText, walkNodes } from '../files/tree.js'
 import { parseYaml } from '../files/yaml.js'
+import { parseImage } from './server.js'
 import type { DocumentUnit } from './unit.js'
 
 /** Paths that identify a resource, or that affect neither its settings nor its storage. */
@@ -39,4 +40,13 @@ export function isPatchTarget(target: ConfigNode, { kind, name }: DocumentUnit, 
   const wantedKind = selectText(target, 'kind') ?? (selectNode(target, 'behavior') ? 'ConfigMap' : '*')
   const matchesKind = /\W/.test(wantedKind) || (kind || '/ConfigMap/Secret').split('/').includes(wantedKind)
   return matchesKind && (names.has(wanted) ? wanted === name : /[^\w-]/.test(wanted) || wanted.includes(name))
+}
+
+/** Whether an item of `images` gives the image another tag or product, and so perhaps another version. */
+export function replacesImage(item: ConfigNode, image: string): boolean {
+  const { repository, tag } = parseImage(image)
+  if (parseImage(selectText(item, 'name') ?? '').repository !== repository) return false
+  const isRenamed = baseNameOf(selectText(item, 'newName') ?? repository) !== baseNameOf(repository)
+  // A digest without a tag replaces the tag.
+  return isRenamed || (selectText(item, 'newTag', 'digest') ?? tag) !== tag
 }

@@ -9,7 +9,7 @@ import { isYamlOrJson, parseYaml } from '../files/yaml.js'
 import { COMPOSE_APPENDED, findServices, readCompose } from './compose.js'
 import { isDockerfile, readDockerfile } from './dockerfile.js'
 import { findPodSpec, type KubernetesConfigMap, readConfigMap, readPod } from './kubernetes.js'
-import { isPatchTarget, listPatchTargets } from './kustomize.js'
+import { isPatchTarget, listPatchTargets, replacesImage } from './kustomize.js'
 import { readTerraform } from './terraform.js'
 import type { ConfigUnit, DocumentUnit } from './unit.js'
 
@@ -70,6 +70,7 @@ export function splitIntoUnits(files: ConfigFileSet, errors: Map<string, Setting
   const kustomizations = documents.filter(({ kind, name }) => /kustomiz/i.test(kind + name))
   const targets = kustomizations.flatMap((unit) => listPatchTargets(unit, files, patches))
   const findPatch = (unit: DocumentUnit) => targets.find((target) => isPatchTarget(target, unit, names))
+  const images = kustomizations.flatMap(({ root }) => selectChildren(root, 'images', 'spec.images'))
   const mapPatches = new Map(configMaps.map(({ variables }) => [variables.name, findPatch(variables)]))
   return [
     ...units.flatMap((unit): ConfigUnit[] => {
@@ -77,7 +78,10 @@ export function splitIntoUnits(files: ConfigFileSet, errors: Map<string, Setting
       if (!findPodSpec(unit)) return [{ ...unit, patchedAt: unit.kind ? findPatch(unit) : undefined }]
       const patchedAt = findPatch(unit) ?? walkNodes(unit.root).flatMap(({ text }) => mapPatches.get(text!) ?? [])[0]
       const containers = guard(unit.file, () => readPod(unit, configMaps, files, patches.has(unit.file)))
-      return containers.map((container) => ({ ...container, patchedAt }))
+      return containers.map((container) => ({
+        ...container,
+        patchedAt: patchedAt ?? images.find((item) => replacesImage(item, container.image?.text ?? '')),
+      }))
     }),
     ...[...groupByKey(terraform, ({ file }) => folderOf(file)).values()].flatMap((roots) =>
       guard(roots[0]!.file, () => readTerraform(roots, files)),

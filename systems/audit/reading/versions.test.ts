@@ -37,6 +37,17 @@ describe('the plausible versions', () => {
     expect(versionsOf(composeService(image))).toEqual(expected)
   })
 
+  test.each([
+    ['{ context: . }', ['PostgreSQL 14', '14']],
+    ['{ context: ., args: { V: "18" } }', ['PostgreSQL 18', '18']],
+    ['{ context: ., args: [V=16] }', ['PostgreSQL 16', '16']],
+    ['{ context: ., args: [V] }', ['PostgreSQL', '9.6', '10', '18']],
+    ['{ context: ., target: next }', ['PostgreSQL 17', '17']],
+  ])('of the build %s are %j', (build, expected) => {
+    const Dockerfile = 'ARG V=14\nFROM postgres:17 AS next\nFROM postgres:$V\n'
+    expect(versionsOf({ 'compose.yml': `services:\n  db:\n    build: ${build}\n`, Dockerfile })).toEqual(expected)
+  })
+
   test('of a broker with ZooKeeper end at 3.9', () => {
     const versions = versionsOf({ 'server.properties': 'broker.id=1\nzookeeper.connect=zk:2181' })
     expect([versions[0], versions[1], versions.at(-1)]).toEqual(['Apache Kafka', '0.11', '3.9'])
