@@ -28,7 +28,8 @@ test('reports a broken promise with its cause, its change and the cost', async (
 })
 
 test('a promise holds after the proposed change, and the exit code reflects the required promises', async () => {
-  const file = fileWith(SETTINGS, 'db@eu.cnf')
+  // Without log_bin, MySQL 5.7 would not replicate at all.
+  const file = fileWith(`${SETTINGS}log_bin=binlog\r\n`, 'db@eu.cnf')
   const before = await json(file, '--require', 'survives-failover')
   expect(before).toMatchObject({ code: 1, system: 'mysql' })
   const change = Object.entries(before.promises[1].change).flatMap(([name, value]) => ['--assume', `${name}=${value}`])
