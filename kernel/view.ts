@@ -126,9 +126,10 @@ function viewAt(system: System, cursor: Cursor): AnyView {
     cursor.onRead(at.time)
     return cursor.state[at.time]!
   })
+  const entries: InFlightEntry[][] = []
   defineLazy(view, 'inFlight', () => {
     cursor.onRead(NETWORK)
-    return watchArray(envelopesOf(system, cursor.state), IN_FLIGHT)
+    return watchArray(envelopesOf(system, cursor.state, entries), IN_FLIGHT)
   })
   const isUp = (id: NodeId): boolean => system.isUp(cursor.state, positionOf(id))
   const stateOf = (id: NodeId): unknown => stateAt(positionOf(id))
@@ -145,15 +146,24 @@ function defineLazy(target: object, name: string, compute: () => unknown): void 
   Object.defineProperty(target, name, { enumerable: true, get: compute })
 }
 
-function envelopesOf({ messages, cluster, at }: System, state: State) {
+type InFlightEntry = AnyView['inFlight'][number]
+
+/** `entries` keeps one object for each copy of an envelope, so that `===` means the same entry across reads. */
+function envelopesOf({ messages, cluster, at }: System, state: State, entries: InFlightEntry[][]): InFlightEntry[] {
+  let copy = 0
   return state
     .slice(at.network)
     .sort((a, b) => messages.compare(a, b) || messages.senderOf(a) - messages.senderOf(b))
-    .map((envelope) => ({
-      from: cluster.nodes[messages.senderOf(envelope)]!.id,
-      to: cluster.nodes[messages.receiverOf(envelope)]!.id,
-      message: messages.bodyOf(envelope),
-    }))
+    .map((envelope, i, sorted) => {
+      copy = sorted[i - 1] === envelope ? copy + 1 : 0
+      entries[envelope] ??= []
+      entries[envelope][copy] ??= {
+        from: cluster.nodes[messages.senderOf(envelope)]!.id,
+        to: cluster.nodes[messages.receiverOf(envelope)]!.id,
+        message: messages.bodyOf(envelope),
+      }
+      return entries[envelope][copy]!
+    })
 }
 
 /**

@@ -7,7 +7,7 @@ import { ModelError } from '../errors.js'
 import { forbidProperty, OPAQUE_COLLECTION } from '../guards/immutable-hooks.js'
 import { type Callee, captureStack, findUserCaller } from '../guards/location.js'
 import { guardState, inspectUnguarded } from '../guards/scope.js'
-import { watchArray, watchPredicate } from '../guards/slips/index.js'
+import { watchArray, watchNumberConversion, watchPredicate } from '../guards/slips/index.js'
 import { DOMAIN_VALUES } from '../guards/slips/shapes.js'
 import { createTrapPrototype } from '../guards/unknown-fields.js'
 import { ANY_CODE, PENDING, type PendingValue, type Write, writesOf } from './assignments.js'
@@ -199,3 +199,4 @@ const UNKNOWN_MEMBERS = createTrapPrototype(refuseUnknownMember)
 Object.defineProperty(UNKNOWN_MEMBERS, OPAQUE_COLLECTION, { value: true })
 Object.setPrototypeOf(SubsetValue.prototype, UNKNOWN_MEMBERS)
 Object.setPrototypeOf(FuncValue.prototype, UNKNOWN_MEMBERS)
+watchNumberConversion(SubsetValue.prototype)

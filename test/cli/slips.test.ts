@@ -145,6 +145,17 @@ describe('an invariant is refused', () => {
     ['bank.rows.count((row) => { row.amount > 0 }) < 2', '.count(…)'],
     ['bank.counts.filter((count) => { count > 1 }).isEmpty()', '.filter(…)'],
     ['bank.rows.toSeq().filter((row) => { row.amount > 0 }).isEmpty()', '.filter(…)'],
+    ['nodes.bank.every(async (each) => each.charges < 2)', 'remove async'],
+    ['nodes.bank.every((each) => each.rows.isEmpty)', 'call it: .isEmpty()'],
+    ['nodes.bank.every(({ rows }) => rows.filter((row) => row.amount < 1))', 'use .some(…) or .every(…)'],
+
+    ['!(bank.rows >= 2)', 'as a number, which gives NaN; use its .size'],
+    ['![1, 2].some((most) => bank.counts > most)', 'use its .size'],
+    ['!(bank.toJSON().chrages > 1)', 'did you mean charges?'],
+    [
+      'bank.rows.toArray().map((row) => I.List([row.order])).every((key, i, all) => all.indexOf(key) === i)',
+      'native Set',
+    ],
   ])('%s', (body, fix) => expectRefusal(protocolWith(invariant(body)), body, fix))
 
   // Node 20 has no Map.groupBy.
@@ -189,6 +200,7 @@ describe('every search and kind of property is guarded', () => {
       ['new Set([...s.open].map(() => [1])).size === s.open.size', 'an array as a key'],
       ['!s.open.filter((valve) => { valve }).length', 'returns nothing'],
       ['!(s.pumps.keys.size > 0)', 'use .length'],
+      ['!(s.open >= 2)', 'use its .size'],
       ['![...s.open].some((valve) => { valve })', 'returns nothing'],
     ])('%s', (holds, fix) => expectRefusal(machineWith(holds), holds, fix, command))
 
@@ -215,6 +227,9 @@ test('idioms that resemble the slips are accepted, and keep their meaning', asyn
     '{ const seq = bank.rows.toSeq().filter(Boolean); return (seq.size ?? seq.count()) === bank.charges }',
     'I.List(bank.rows.toSeq().filter(Boolean)).concat(bank.rows.toSeq().skipWhile(Boolean)).equals(bank.rows)',
     'bank.rows.toSeq().map(String).size === bank.charges',
+    "I.List([1]) < I.List([2]) && I.List([bank.rows, bank.rows]).sort().size === 2 && '' + bank.rows === String(bank.rows)",
+    'nodes.bank.every((each) => each.rows) && nodes.bank.every((each) => each.charges >= 0 && each.rows.map(String))',
+    'I.List([STRICT, STRICT]).every((a, _, all) => all.every((b) => b === STRICT || b.retries > a.retries))',
     '!bank.rows.some((row) => { if (row.amount > 1) return true }) && !inFlight.find(({ message }) => message.total > 1 || undefined)',
     `{ const rows = [...${OBJECTS}], index = new Map(rows.map((row, i) => [row, i])); return rows.every((row, i) => index.get(row) === i) }`,
     '{ const rest = new Set(inFlight); rest.delete([...rest][0]); return rest.size === Math.max(0, inFlight.length - 1) }',
@@ -236,4 +251,45 @@ test.each([
   '!nodes.bank.some((each) => each.charges > config.limit)',
 ])('the advised form finds the bug: %s', async (body) => {
   expect((await run(protocolWith(invariant(body)))).code).toBe(1)
+})
+
+describe('equal elements', () => {
+  /** Both workers take the lock, and their equal requests stay in flight. The client repeats its operation. */
+  const twins = (properties: string) => `
+import { always, suite, vocabulary } from 'faultline'
+import { List, Record } from 'immutable'
+const { role, next, send, complete, protocol } = vocabulary()
+const [Worker, Row] = [Record({ locked: true, rows: List() }), Record({ id: 1 })]
+const note = send('sink', { type: 'note' })
+const worker = role({
+  init: () => Worker(),
+  invoke: { put: (state, { id }) => next(state.set('rows', state.rows.push(Row())), note, complete(id, 1)) },
+})
+const sink = role({ init: () => Record({})(), receive: { note: (state) => next(state) } })
+const twins = protocol({
+  name: 'twins', roles: { worker, sink }, cluster: () => ({ worker: 2, sink: 1 }), configs: { one: {} },
+  workload: () => [[{ f: 'put' }, { f: 'put' }]],
+})
+export const checks = suite(twins, [${properties}])`
+
+  test.each([
+    'v.nodes.worker.every((a) => v.nodes.worker.every((b) => a === b || a.rows.size !== b.rows.size))',
+    '{ for (const a of v.history) for (const b of v.history) if (a !== b && a.type === b.type) return false; return true }',
+    'v.history.every((event, i, all) => all.indexOf(event) === i)',
+    'new Set(v.history).size === v.history.length',
+    'v.nodes.worker.every(({ rows }) => rows.every((a) => rows.every((b) => a === b || a.id !== b.id)))',
+    'v.inFlight.map((each) => each.message).every((a, _, all) => !all.some((b) => b !== a && a.type === b.type))',
+  ])('do not hide a duplicate: %s', async (body) => {
+    const { code, stderr } = await run(twins(`always('tested', (v) => ${body})`))
+    expect(code, stderr).toBe(1)
+  })
+
+  test('keep their identity from one read to the next', async () => {
+    const properties = ['v.history', 'v.inFlight', 'v.nodes.worker'].flatMap((array) => [
+      `always('${array} is stable', (v) => ${array}.every((each, i) => ${array}[i] === each))`,
+      `always('${array} has positions', (v) => ${array}.map((each) => ${array}.indexOf(each)).every((at, i) => at === i))`,
+    ])
+    const { code, stdout, stderr } = await run(twins(properties.join(',\n')))
+    expect(code, stdout + stderr).toBe(0)
+  })
 })

@@ -8,6 +8,7 @@ import type { Callee } from '../location.js'
 import { guardState } from '../scope.js'
 import { PREDICATE_METHODS } from './missing-return.js'
 import { guardKeyMethod, guardPredicateMethod, guardSearchMethod } from './native-hooks.js'
+import { watchNumberConversion } from './number-conversion.js'
 import { COLLECTION, DATA } from './shapes.js'
 import { isPlain } from './watched-values.js'
 
@@ -55,10 +56,10 @@ export function hookCollections(record: object): void {
     for (const name of own(PREDICATE_METHODS)) wrap(prototype, name, guardPredicateMethod)
     for (const name of own(SEARCH_METHODS)) wrap(prototype, name, (method) => guardSearchMethod(method, isPlain))
     for (const name of own(['toJS'])) wrap(prototype, name, guardConversion)
-    for (const name of own(['toArray'])) wrap(prototype, name, guardShallowConversion)
+    for (const name of own(['toArray', 'toJSON'])) wrap(prototype, name, guardShallowConversion)
   }
   wrap(findRecordPrototype(record), 'toJS', guardConversion)
-  wrap(findRecordPrototype(record), 'toObject', guardShallowConversion)
+  for (const name of ['toObject', 'toJSON']) wrap(findRecordPrototype(record), name, guardShallowConversion)
   for (const name of ['length', 'size']) watchIteratorMember(Object.getPrototypeOf(list.values()), name)
   const { get } = map
   function has(this: object, key: unknown): boolean {
@@ -70,6 +71,7 @@ export function hookCollections(record: object): void {
   for (const prototype of seqs.map(publicPrototypeOf))
     for (const name of LAZY_METHODS) wrap(prototype, name, guardLazyResult)
   const root = [...prototypes].find((prototype) => Object.getPrototypeOf(prototype) === Object.prototype)!
+  watchNumberConversion(root)
   Object.setPrototypeOf(root, createCollectionTrap())
 }
 

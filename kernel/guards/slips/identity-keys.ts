@@ -34,8 +34,8 @@ export class IdentityKeyGuard {
     return this.#mode === 'trace-hits'
   }
 
-  /** Returns the outcome of `attempt`, which is repeated if it has a mismatch. */
-  check(attempt: () => CallOutcome): CallOutcome {
+  /** Returns the outcome of `attempt`, which is repeated if it has a mismatch. `retry` may avert a refusal. */
+  check(attempt: () => CallOutcome, retry?: () => CallOutcome | undefined): CallOutcome {
     const attemptIn = (mode: 'detect' | 'by-content' | 'trace-hits'): CallOutcome => {
       this.#mode = mode
       try {
@@ -52,8 +52,8 @@ export class IdentityKeyGuard {
     if ('error' in other || ('value' in outcome && is(outcome.value, other.value))) return outcome
     this.#hits.clear()
     if (!Array.isArray(mismatch.key)) attemptIn('trace-hits')
-    if ([...this.#hits].some((location) => LOOKUP.test(splitCode(location)[1]))) return outcome
-    return guardState.scope!.refuse(describeMismatch(mismatch.key), mismatch.location)
+    if ([...this.#hits].some(isIdentityLookup)) return outcome
+    return retry?.() ?? guardState.scope!.refuse(describeMismatch(mismatch.key), mismatch.location)
   }
 
   /** Returns the key to use in place of one that is compared by identity, given a collection or the list of its keys. */
@@ -73,6 +73,15 @@ export class IdentityKeyGuard {
     })
     return resolved
   }
+}
+
+/** `(x, i) => xs.indexOf(x) === i` finds each element by identity, but it is a test for duplicates. */
+function isIdentityLookup(location: SourceLocation): boolean {
+  const [head, tail] = splitCode(location)
+  const callback = /\(\s*([\w$]+)[^,()]*,\s*([\w$]+)[^()]*\)\s*=>[^()]*$/.exec(head.slice(-160))
+  const search = /^(?:indexOf|lastIndexOf)\(([\w$]+)\)\s*(?:[!=]==?|[<>])\s*([\w$]+)/.exec(tail)
+  const isDuplicateTest = callback !== null && callback[1] === search?.[1] && callback[2] === search?.[2]
+  return LOOKUP.test(tail) && !isDuplicateTest
 }
 
 function describeMismatch(key: object): string {

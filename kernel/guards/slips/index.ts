@@ -3,6 +3,8 @@ import type { Callee } from '../location.js'
 import { guardState } from '../scope.js'
 import type { Shape } from './shapes.js'
 
+export { watchNumberConversion } from './number-conversion.js'
+
 /** Returns a form of a lasting value that reports reads of missing members. */
 export const watchValue = <T>(value: T, shape: Shape): T => guardState.scope?.slips?.watch(value, shape) ?? value
 

@@ -1,8 +1,13 @@
-/** Refuses a predicate that cannot return a value. One that only sometimes returns `undefined` is legitimate. */
+/**
+ * Watches predicate callbacks, and refuses one that cannot return a value, or cannot return a falsy one. One that only
+ * sometimes returns `undefined` or an object is legitimate.
+ */
 import type { Callee, CallSites } from '../location.js'
 import { inspectUnguarded } from '../scope.js'
 import { blankStrings } from '../source.js'
 import { findBracketGroups, textBefore, textWithin } from './brackets.js'
+import type { NumberConversionGuard } from './number-conversion.js'
+import { separateFromOuter } from './repeated-elements.js'
 
 /** Methods of arrays and Immutable collections whose first argument is a predicate. */
 export const PREDICATE_METHODS: readonly string[] = [
@@ -30,19 +35,39 @@ const BLOCK_BODY = /(=>|\))$/
 
 export class MissingReturnGuard {
   /** By the source of a predicate, because each call makes a new closure. */
-  readonly #neverReturns = new Map<string, boolean>()
+  readonly #problems = new Map<string, string | undefined>()
   #lastChecked: unknown
+  /** The innermost predicate that is running, and its element. */
+  #runningTest: Callee | undefined
+  #runningValue: unknown
 
-  constructor(private readonly sites: CallSites) {}
+  constructor(
+    private readonly sites: CallSites,
+    private readonly numbers: NumberConversionGuard,
+  ) {}
 
-  /** Returns a predicate that behaves like `test`, and is refused if `test` cannot return a value. */
+  /** Returns a predicate that behaves like `test`, and is refused if its source fixes its result. */
   check(test: Callee, method: string, hook: Callee): Callee {
     if (this.isChecked(test)) return test
     const guard = this
     let isExamined = false
+    let outerMatches = 0
     function guardedPredicate(this: unknown, value: unknown, key: unknown, all: unknown): unknown {
-      const result = (test as (...args: unknown[]) => unknown).call(this, value, key, all)
-      if (result !== undefined || isExamined) return result
+      const outer = guard.#runningTest
+      const outerValue = guard.#runningValue
+      const isRepeat = outer !== undefined && typeof value === 'object' && value === outerValue && outerMatches++ > 0
+      const element = isRepeat ? separateFromOuter(value, outer, test) : value
+      guard.#runningTest = test
+      guard.#runningValue = value
+      let result: unknown
+      try {
+        result = (test as (...args: unknown[]) => unknown).call(this, element, key, all)
+      } finally {
+        guard.#runningTest = outer
+        guard.#runningValue = outerValue
+      }
+      guard.numbers.settle()
+      if (typeof result === 'boolean' || isExamined) return result
       isExamined = true
       guard.#examine(test, method, hook, guardedPredicate)
       return result
@@ -59,14 +84,27 @@ export class MissingReturnGuard {
   #examine(test: Callee, method: string, hook: Callee, predicate: Callee): void {
     inspectUnguarded((scope) => {
       const source = String(test)
-      const neverReturns = this.#neverReturns.get(source) ?? neverReturnsValue(source)
-      this.#neverReturns.set(source, neverReturns)
+      if (!this.#problems.has(source)) this.#problems.set(source, findPredicateProblem(source))
+      const problem = this.#problems.get(source)
       // A lazy Seq calls its predicate after the method has returned.
-      const location = neverReturns && (this.sites.findCaller(hook) ?? this.sites.findCaller(predicate))
-      if (location)
-        scope.refuse(`the callback of .${method}(…) returns nothing; add a return, or remove its braces`, location)
+      const location = problem && (this.sites.findCaller(hook) ?? this.sites.findCaller(predicate))
+      if (location) scope.refuse(`the callback of .${method}(…) ${problem}`, location)
     })
   }
+}
+
+function findPredicateProblem(source: string): string | undefined {
+  if (neverReturnsValue(source)) return 'returns nothing; add a return, or remove its braces'
+  let outline = blankStrings(source)
+  for (const { start, end, parent } of findBracketGroups(outline))
+    if (parent === undefined) outline = outline.slice(0, start + 1) + ' '.repeat(end - start - 1) + outline.slice(end)
+  if (/^async\b(?!\s*=>)/.test(outline)) return 'returns a promise, which counts as true; remove async'
+  // A chain of members and calls has no operator that could make its result falsy.
+  const last = /^[\w$()]+=>[\w$.()[\]]+\.(\w+(?:\(\))?)$/.exec(outline.replace(/\s/g, ''))?.[1] ?? ''
+  if (last === 'isEmpty') return 'returns the method isEmpty, which counts as true; call it: .isEmpty()'
+  if (/^(filter|filterNot|map)\(\)$/.test(last))
+    return `returns the collection that .${last.slice(0, -2)}(…) makes, which counts as true even if it is empty; use .some(…) or .every(…) there`
+  return undefined
 }
 
 /** Whether the function with this source has a block as its body, and no `return` with a value in it. */

@@ -22,6 +22,8 @@ export interface Shape {
   readonly rest?: Shape
   /** The value is the user's own object, and not a copy, so code may compare it with a constant by identity. */
   readonly hasIdentity?: boolean
+  /** The array may hold one object for several equal elements. */
+  readonly hasRepeats?: boolean
 }
 
 export const DATA: Shape = { kind: 'data', noun: 'an object' }
@@ -52,14 +54,14 @@ export const VIEW = fixed('the view')
 export const OBSERVERS = fixed('observers')
 export const NODES = fixed('nodes')
 export const IDS: Shape = { ...fixed('ids'), rest: LIST }
-export const roleShape = (role: string): Shape => listOf(`the array nodes.${role}`, DATA)
+export const roleShape = (role: string): Shape => ({ ...listOf(`the array nodes.${role}`, DATA), hasRepeats: true })
 
 const message: Shape = { kind: 'message', noun: 'a message', rest: DATA }
 export const IN_FLIGHT = listOf('the array inFlight', fixed('an entry of inFlight', [], { message }))
-export const HISTORY = listOf(
-  'the array history',
-  fixed('a history event', ['key', 'value', 'error', 'time', 'node', 'final']),
-)
+export const HISTORY: Shape = {
+  ...listOf('the array history', fixed('a history event', ['key', 'value', 'error', 'time', 'node', 'final'])),
+  hasRepeats: true,
+}
 export const OBSERVATION = fixed('the observation', [], {
   event: fixed('the event', ['message', 'timer', 'operation'], { message }),
   sent: listOf('the array sent', fixed('an entry of sent', [], { message })),

@@ -12,6 +12,8 @@ import { type CallOutcome, IdentityKeyGuard } from './identity-keys.js'
 import { describeAccess } from './member-access.js'
 import { MissingReturnGuard } from './missing-return.js'
 import { withNativeHooks } from './native-hooks.js'
+import { NumberConversionGuard } from './number-conversion.js'
+import { RepeatedElements } from './repeated-elements.js'
 import { CONFIG, HASH, OBSERVATION, ROW, type Shape, WATCH_RESULTS } from './shapes.js'
 import { SourceIndex } from './source-index.js'
 import { findMemberSlip } from './unknown-members.js'
@@ -35,7 +37,9 @@ const INDEX = /^(-?\d|(-?Infinity|NaN|null|undefined)$)/
 export class SlipDetector {
   readonly sites = new CallSites()
   readonly keys = new IdentityKeyGuard(this.sites)
-  readonly predicates = new MissingReturnGuard(this.sites)
+  readonly numbers = new NumberConversionGuard(this.sites)
+  readonly predicates = new MissingReturnGuard(this.sites, this.numbers)
+  readonly #repeats = new RepeatedElements()
   /** Fields of node states whose classes are not in the model's source. */
   readonly #builtInFields = new Set<string>()
   readonly #values = new WatchedValues()
@@ -47,6 +51,8 @@ export class SlipDetector {
   /** False while a call is repeated with the original values. */
   #isWatching = true
   #hasReadCopy = false
+  /** `shared` while a call is repeated with one object for equal elements. */
+  #repeatMode: 'none' | 'separated' | 'shared' = 'none'
 
   constructor(private readonly model: WatchedModel) {}
 
@@ -54,7 +60,14 @@ export class SlipDetector {
   run(call: Callee, args: readonly unknown[]): unknown {
     if (!this.#isPrepared) inspectUnguarded(() => this.#prepare())
     this.#hasReadCopy = false
-    let outcome = this.keys.check(() => this.#attempt(true, call, args))
+    this.#repeatMode = 'none'
+    const attempt = (): CallOutcome => this.#attempt(true, call, args)
+    // Code that looks for equal elements, as `new Set(history)` does, is not to blame for the copies that it was given.
+    let outcome = this.keys.check(attempt, () => {
+      if (this.#repeatMode !== 'separated') return undefined
+      this.#repeatMode = 'shared'
+      return this.keys.check(attempt)
+    })
     // A proxy is not identical to a constant of the model, and `structuredClone` rejects it. Text may describe an exception.
     if (this.#hasReadCopy || 'error' in outcome || typeof outcome.value === 'string')
       outcome = this.#attempt(false, call, args)
@@ -79,6 +92,8 @@ export class SlipDetector {
       return { value: withNativeHooks(() => Reflect.apply(call, undefined, given)) }
     } catch (error) {
       return { error }
+    } finally {
+      this.numbers.settle()
     }
   }
 
@@ -91,7 +106,13 @@ export class SlipDetector {
   }
 
   /** Like `watch`, for an array that was made for the current call. */
-  watchArray<T>(array: readonly T[], shape: Shape): readonly T[] {
+  watchArray<T>(given: readonly T[], shape: Shape): readonly T[] {
+    let array = given
+    if (shape.hasRepeats && this.#repeatMode !== 'shared')
+      inspectUnguarded(() => {
+        array = this.#repeats.separate(given)
+        if (array !== given) this.#repeatMode = 'separated'
+      })
     if (!this.#isWatching) return array
     const element = shape.rest!
     return watchShallow(
