@@ -8,7 +8,7 @@ import type { Trace } from '../../traces/index.js'
 import { expectationAt, type Target } from '../loading/targets.js'
 import { runWithWatchdog } from '../workers/watchdog.js'
 
-interface Findings {
+export interface Findings {
   readonly target: Target
   readonly properties: readonly PropertyVerdict[]
   readonly counterexamples: ReadonlyMap<string, Trace>

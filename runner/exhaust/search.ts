@@ -8,12 +8,14 @@ import {
   type SearchReport,
 } from '../../explore/exhaust/index.js'
 import type { Outline } from '../../explore/exhaust/outline/index.js'
+import { DEPTH_DEFAULT } from '../../explore/index.js'
 import { toModel } from '../../explore/model/index.js'
 import type { Unexercised } from '../../explore/unexercised/index.js'
 import type { Trace } from '../../traces/index.js'
 import { missingToolOf, summariseTarget } from '../check/target-outcome.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
 import { settleInherited } from '../counterexamples/inherited.js'
+import { findMaskedViolations } from '../counterexamples/masked.js'
 import { expected, type Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
 import { awaitJob } from '../workers/deadline.js'
@@ -45,6 +47,8 @@ export interface ExhaustOutcome extends AdvisedOutcome {
 
 /** Time for the worker to notice a stop and return its partial result. */
 const STOP_GRACE = { finishMs: 2_000 }
+/** `exhaust` has no seed, and must give the same result each time. */
+const COMPARISON_SEED = 1
 
 export async function exhaustTarget(
   pool: WorkerPool,
@@ -54,12 +58,13 @@ export async function exhaustTarget(
 ): Promise<ExhaustOutcome> {
   const begin = performance.now()
   const { target, isDeclared, request } = plan
-  const { report, counterexamples, interrupted, outline, isOverMemoryLimit } = await search(
-    pool,
-    plan,
-    stop,
-    onProgress,
-  )
+  const {
+    report,
+    counterexamples: first,
+    interrupted,
+    outline,
+    isOverMemoryLimit,
+  } = await search(pool, plan, stop, onProgress)
   const verdicts = target.properties.map((property) =>
     exhaustVerdictOf(
       property,
@@ -68,7 +73,18 @@ export async function exhaustTarget(
       interrupted,
     ),
   )
-  const { properties } = settleInherited({ target, properties: verdicts, counterexamples })
+  const runs = {
+    wire: wireTarget(target, plan.faults),
+    seed: COMPARISON_SEED,
+    depth: request.limits.depth ?? DEPTH_DEFAULT,
+  }
+  const masked = await findMaskedViolations(pool, { target, properties: verdicts, counterexamples: first }, runs, stop)
+  const counterexamples = new Map([...first, ...masked])
+  const unmasked = verdicts.map((verdict): ExhaustVerdict => {
+    const trace = masked.get(verdict.name)
+    return trace === undefined ? verdict : { ...verdict, length: trace.steps.length }
+  })
+  const { properties } = settleInherited({ target, properties: unmasked, counterexamples })
   return {
     target,
     ...summariseTarget(target, properties),

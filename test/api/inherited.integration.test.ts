@@ -110,6 +110,7 @@ test.each([
   })
   const { targets, asExpected } = await check(reusing(auditing), { runs: 50 })
   expect([targets[0]!.properties[0]!.inherited?.status, asExpected]).toEqual([status, status === 'applies'])
+  expect((await exhaust(reusing(auditing))).asExpected).toBe(status === 'applies')
 })
 
 test('an inherited outcome that is unknown excuses no new violation', async () => {
