@@ -40,6 +40,26 @@ export function findMissedMessages(
   return [...missed.values()]
 }
 
+/** Whether a reread was the last thing that a consumer attempted, and no consumer that reread the log got an answer. */
+export function hasOnlyUnansweredReplays(operations: readonly Operation[], history: History): boolean {
+  const isAnswered = ({ status }: Operation): boolean => status === 'ok'
+  if (replaysOf(operations, history).some(({ polls }) => polls.some(isAnswered))) return false
+  const pending = new Set<number>()
+  for (const operation of operations) {
+    if (isSeek(operation, history)) pending.add(operation.process)
+    else if (isPoll(operation) && isAnswered(operation)) pending.delete(operation.process)
+  }
+  return pending.size > 0
+}
+
+const isSeek = ({ f, invoked, completed = invoked }: Operation, history: History): boolean =>
+  f === 'assign' && Boolean(history[invoked]!.seekToBeginning || history[completed]!.seekToBeginning)
+
+const isPoll = ({ f, input }: Operation): boolean =>
+  (f === 'poll' || f === 'txn') &&
+  Array.isArray(input) &&
+  (input as readonly (readonly Value[])[]).some(([name]) => name === 'poll')
+
 /** Maps each poll of a consumer that is rereading the log to its seek. */
 export const pollsAfterSeeks = (
   operations: readonly Operation[],
@@ -51,13 +71,11 @@ function replaysOf(operations: readonly Operation[], history: History): Replay[]
   const replays: Replay[] = []
   const current = new Map<number, Replay>()
   for (const operation of operations) {
-    const { process, f, input, status, invoked, completed = invoked } = operation
+    const { process, f, input, status } = operation
     if (status === 'fail' || !Array.isArray(input)) continue
-    if (f === 'poll' || f === 'txn') {
-      if ((input as readonly (readonly Value[])[]).some(([name]) => name === 'poll'))
-        current.get(process)?.polls.push(operation)
-    } else if (f === 'assign' || f === 'subscribe') current.delete(process)
-    if (f !== 'assign' || !(history[invoked]!.seekToBeginning || history[completed]!.seekToBeginning)) continue
+    if (isPoll(operation)) current.get(process)?.polls.push(operation)
+    else if (f === 'assign' || f === 'subscribe') current.delete(process)
+    if (!isSeek(operation, history)) continue
     replays.push({ seek: operation, polls: [] })
     current.set(process, replays.at(-1)!)
   }

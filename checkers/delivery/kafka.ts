@@ -36,7 +36,7 @@ import {
   tallyChecker,
 } from '../tally/index.js'
 import { LossClassifier } from './kafka-losses.js'
-import { findMissedMessages, pollsAfterSeeks } from './kafka-seeks.js'
+import { findMissedMessages, hasOnlyUnansweredReplays, pollsAfterSeeks } from './kafka-seeks.js'
 import { sortByCompletion } from './messages.js'
 import { type ObservedMessage, Partitions, partitionKey, type TopicPartition } from './partitions.js'
 
@@ -148,6 +148,8 @@ function judge(operations: readonly Operation[], history: History): ObjectResult
     const missing = `${plural(maybeExpired, 'polled message', 'was')} not found after a seek to the beginning`
     return { counts, findings, unknown: `${missing}: lost, unless retention or compaction deleted them` }
   }
+  if (counts.polled > 0 && hasOnlyUnansweredReplays(operations, history))
+    return { counts, findings, unknown: 'no poll succeeded after a seek to the beginning, so the log was not reread' }
   return counts.polled === 0 ? { counts, findings, vacuous: 'no message was polled' } : { counts, findings }
 }
 

@@ -76,6 +76,13 @@ function judge(operations: readonly Operation[]): ObjectResult {
     const unknown = `${plural(lost.length, 'acknowledged element')} never dequeued, but ${takes} with an unknown outcome may account for this`
     return { counts, findings, unknown }
   }
+  const drains = operations.filter(({ f }) => f === 'drain')
+  if (lost.length > 0 && drains.length > 0 && drains.every(({ status }) => status === 'fail'))
+    return {
+      counts,
+      findings,
+      unknown: `${plural(lost.length, 'acknowledged element')} never dequeued, but no drain succeeded`,
+    }
   for (const enqueue of lost) findings.add('lost', () => ({ value: enqueue.input, operations: mentionsOf(enqueue) }))
   if (counts.acknowledged + counts.ok > 0) return { counts, findings }
   return { counts, findings, vacuous: 'no enqueue was acknowledged, and nothing was dequeued' }

@@ -102,7 +102,7 @@ function findUnansweredFinalRead(recorded: RecordedHistory, checker: string): st
 
 function finalReadNotes(recorded: RecordedHistory, checker: string): readonly string[] {
   const isCounter = checker === 'pn-counter' || checker === 'g-counter'
-  const readsReplicas = checker === 'set-full' || REPLICA_CHECKS.includes(checker)
+  const readsReplicas = checker === 'set' || checker === 'set-full' || REPLICA_CHECKS.includes(checker)
   if (!isCounter && !(readsReplicas && recorded.table.finals.size > 0)) return []
   const { history } = recorded
   const finals = pairOperations(history).filter((operation) => isMarkedFinal(operation, history))

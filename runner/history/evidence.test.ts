@@ -171,6 +171,9 @@ test.each<[string, Value, object, object]>([
   ['cas', [1, 1], { rows_affected: 0 }, { rows_affected: 1 }],
   ['read', 1, { result: 9 }, { result: 1, rows_affected: 0, swapped: false }],
   ['write', 1, { txn_status: 'aborted' }, { txn_status: 'idle' }],
+  ['write', 1, { grpc_code: 'UNAVAILABLE' }, { grpc_code: 'OK' }],
+  ['write', 1, { status: '502 Bad Gateway' }, { status: '204 No Content' }],
+  ['write', 1, { status: 'pending' }, { status: 'created' }],
   ['write', 1, { sqlstate: '40001' }, { sqlstate: '00000' }],
 ])('a %s of %j is unknown with %j, and valid with %j', async (f, value, denial, agreement) => {
   const textWith = (fields: object) =>
@@ -178,4 +181,10 @@ test.each<[string, Value, object, object]>([
     `${JSON.stringify({ process: 0, type: 'ok', f, value, ...fields })}\n${op('read', null, 1)}`
   expect((await judge(textWith(denial))).verdict).toBe('unknown')
   expect((await judge(textWith(agreement))).verdict).toBe('valid')
+})
+
+test('a queue has lost nothing for certain until a drain succeeds', async () => {
+  const verdictOf = async (type: 'ok' | 'fail') =>
+    (await judge(op('enqueue', 1) + op('drain', null, [], { type }), { check: 'total-queue' })).verdict
+  expect([await verdictOf('fail'), await verdictOf('ok')]).toEqual(['unknown', 'invalid'])
 })

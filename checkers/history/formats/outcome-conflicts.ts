@@ -22,7 +22,7 @@ const VAGUE_NAMES = {
   failed: ['fail', 'abort', 'rolledback', 'rollback', 'rejected', 'refused'],
   error: ['errors', 'errmsg', 'errortype'],
   unknown: ['indeterminate', 'cancelled', 'canceled'],
-  code: ['httpcode', 'exitcode', 'returncode', 'sqlstate'],
+  code: ['httpcode', 'httpstatuscode', 'grpccode', 'exitcode', 'returncode', 'sqlstate'],
   status: ['status', 'outcome'],
   /** These may hold anything, so only a recognisable failure counts. */
   report: ['result', 'response', 'reply', 'output', 'body', 'state', 'code', 'meta', 'metadata', 'details', 'extra'],
@@ -55,7 +55,7 @@ export const isOutcomeField = (name: string): boolean => meaningOf(name) !== und
 
 const NO_ERROR = /^"(ok|success|false|no|no error|none|null|nil|<nil>|n\/a|na|nan|-|0|\s*)"$|^2\d\d$/i
 const SUCCESS =
-  /^:?(0+|2\d\d( \w+)?|ok|true|succe(ss(ful)?|eded)|commit(ted)?|done|complete(d)?|ack(ed|nowledged)?|applied)$/i
+  /^:?(0+|2\d\d( \w+)*|ok|true|succe(ss(ful)?|eded)|commit(ted)?|done|complete(d)?|ack(ed|nowledged)?|applied|created|stored|written|inserted|updated)$/i
 const FAILURE =
   /^:?([45]\d\d \w.*|err(or)?\b.*|fail(ed|ure)?|abort(ed)?|roll(ed)?[ _-]?back|rejected|refused|time(d)?[ _-]?out|unknown|unavailable|cancell?ed)$/i
 const NOT_FOUND = /not[ _-]?(found|exist)|no[ _-]?(such|node)|missing|^404\b/i
