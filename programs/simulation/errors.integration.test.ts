@@ -46,6 +46,7 @@ test.each([
   ['try { missing() } catch (error) { console.log(JSON.stringify({ error })) }', 'violation'],
   ["try { missing() } catch (error) { console.log(new Map([['error', error]])) }", 'violation'],
   ['try { missing() } catch (error) { console.assert(false, error) }', 'violation'],
+  ['try { [][0].length } catch ({ message }) { console.log(message.slice(0, 40)) }', 'violation'],
   ['try { missing() } catch (error) { console.assert(true, error) }', 'nothing'],
   ['try { null.a } catch ({ message }) { console.log(encodeURIComponent(message.toUpperCase())) }', 'violation'],
   ["try { missing() } catch { console.log('using the fallback') }", 'nothing'],

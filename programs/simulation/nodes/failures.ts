@@ -10,12 +10,15 @@ const LEAST_ERROR_STATUS = 400
 const GREATEST_ERROR_STATUS = 599
 const QUOTED_LENGTH_MAX = 200
 
+/** Field names are compared in this form, so `status_code` and `StatusCode` are one name. */
+const plainName = (name: string): string => name.toLowerCase().replace(/(?!^)[_-]/g, '')
+
 /** The fields that name the outcome, in HTTP replies and in tagged unions such as `Either` and `Promise.allSettled`. */
-const STATUS_FIELDS = ['status', 'statusCode']
+const STATUS_FIELDS = ['status', 'statuscode', 'httpstatus']
 const TAG_FIELDS = [...STATUS_FIELDS, 'type', 'kind', 'tag', '_tag', 'result', 'outcome']
 const FAILURE_TAG = /^(err(or)?|fail(ed|ure)?|rejected|left)$/i
-const SUCCESS_FLAGS = ['ok', 'success', 'isOk', 'isSuccess']
-const ERROR_FIELDS = ['error', 'err', 'isError', 'errorCode', 'errorMessage']
+const SUCCESS_FLAGS = ['ok', 'success', 'isok', 'issuccess', 'succeeded']
+const ERROR_FIELDS = ['error', 'err', 'iserror', 'haserror', 'errorcode', 'errormessage', 'errormsg', 'errmsg']
 /** The fields in which a reply wraps its payload. */
 const PAYLOAD_FIELDS = ['body', 'result']
 
@@ -23,6 +26,9 @@ const isErrorStatus = (status: unknown): boolean =>
   (typeof status === 'number' || typeof status === 'string') &&
   Number(status) >= LEAST_ERROR_STATUS &&
   Number(status) <= GREATEST_ERROR_STATUS
+
+/** Some APIs fill their error fields on success too, as in `{ errcode: 0, errmsg: 'ok' }`. */
+const isNoError = (field: unknown): boolean => typeof field === 'string' && /^(0|ok|success|none)$/i.test(field)
 
 /** A bare number, `false` or `null` is as likely to be data, so it does not count. */
 function reportsFailure(value: unknown): boolean {
@@ -34,11 +40,12 @@ function reportsFailure(value: unknown): boolean {
     return items.length > 0 && items.every(reportsFailure)
   }
   if (typeof value !== 'object' || value === null) return false
-  const fields = value as Record<string, unknown>
+  const fields = Object.fromEntries(Object.entries(value).map(([name, field]) => [plainName(name), field]))
   const { errors, code, message } = fields
   return (
     SUCCESS_FLAGS.some((key) => fields[key] === false) ||
-    ERROR_FIELDS.some((key) => fields[key]) ||
+    fields.failed === true ||
+    ERROR_FIELDS.some((key) => fields[key] && !isNoError(fields[key])) ||
     STATUS_FIELDS.some((key) => isErrorStatus(fields[key])) ||
     (isErrorStatus(code) && typeof message === 'string') ||
     // Beside `ok: true`, a tag describes the data, as when a job's status is read.

@@ -12,6 +12,8 @@ import { contentsOf, describeProgramError, isFailedAssertion, isLikelyDefect } f
 const INTERNAL_SERVER_ERROR = 500
 /** Bounds the cost of searching each output. */
 const CAUGHT_MAX = 16
+/** Loggers truncate. This many letters cover "Cannot read properties of undefined". */
+const MATCHED_LENGTH_MAX = 31
 
 /** Drops case and punctuation, which JSON, HTML, SQL and URLs escape in their own ways. */
 const wordsOf = (text: string): string => text.replace(/&#?\w+;|\\u[\da-f]{4}|%[0-7][\dA-F]|\W/g, '').toLowerCase()
@@ -90,7 +92,12 @@ export class DefectDetector {
 
   private search(text: string, exposure: WireDefect['exposure']): void {
     const words = wordsOf(text)
-    for (const [message, error] of this.caught) if (words.includes(message)) this.record(error, exposure)
+    const caught = [...this.caught]
+    // Several errors may share a beginning, so a whole message is preferred.
+    const match =
+      caught.find(([message]) => words.includes(message)) ??
+      caught.findLast(([message]) => words.includes(message.slice(0, MATCHED_LENGTH_MAX)))
+    if (match !== undefined) this.record(match[1], exposure)
   }
 
   private record(error: unknown, exposure: WireDefect['exposure'], method?: string): void {
