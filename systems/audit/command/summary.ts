@@ -1,7 +1,8 @@
 /** The parts of an audit report that cover a whole section: counts, versions, subjects, settings and files. */
 import { count } from '../../../traces/render/index.js'
 import { formatAssignment } from '../advice/index.js'
-import { type AuditSubject, isVersionAtLeast, type Setup } from '../index.js'
+import type { AuditSubject, Setup } from '../index.js'
+import { isNewerThanKnown } from '../reading/versions.js'
 import { type AuditSection, collectFromSubjects, partitionByKey } from './groups.js'
 import type { AuditedPromise } from './run.js'
 import { isBoundedPass } from './wording.js'
@@ -36,7 +37,6 @@ export function summarizeVerdicts(audited: readonly AuditedPromise[]): string {
 export const describeDetection = ({ subjects }: AuditSection): string[] =>
   collectFromSubjects(subjects, ({ setup: { system, version }, versionSource: source, alternatives }) => {
     const { newest } = system.versions
-    const release = version.split('.').slice(0, newest.split('.').length).join('.')
     return [
       ...(source === 'newest'
         ? [
@@ -44,9 +44,9 @@ export const describeDetection = ({ subjects }: AuditSection): string[] =>
           ]
         : []),
       ...(typeof source === 'object' ? [`The version is taken from ${source.file}:${source.line}.`] : []),
-      ...(isVersionAtLeast(newest, release)
-        ? []
-        : [`The newest known version is ${newest}: its defaults are assumed.`]),
+      ...(isNewerThanKnown(version, system)
+        ? [`The newest known version is ${newest}: its defaults are assumed.`]
+        : []),
     ]
   })
 

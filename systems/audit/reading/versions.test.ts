@@ -89,3 +89,11 @@ test.each(systems)('every version that the readers and promises of $name test fo
     expect.arrayContaining([system.versions.oldest, ...tested.map((match) => match[1])]),
   )
 })
+
+test.each([
+  ['mysql:12.0', true],
+  ['mysql:9.5.1', false],
+])('whether %s is assumed to behave like the newest known version: %s', (image, isAssumed) => {
+  const [subject] = readTestSubjects(composeService(image))
+  expect(/behaves like 9\.5, the newest known/.test(JSON.stringify(subject))).toBe(isAssumed)
+})

@@ -37,6 +37,7 @@ export function chooseVersion(parts: readonly ConfigPart[], system: AnySystem, n
   const { text, series, file, line } = stated
   const unsupported = `version ${text} is older than ${oldest}, the oldest known: name ${system.name}@${oldest} to use its defaults`
   const isKnown = (version: string): boolean => isVersionAtLeast(version, oldest)
+  const assumption = `version ${series ?? text} behaves like ${newest}, the newest known`
   const inSeries =
     series === undefined ? [] : [`${series}.0`, ...changesOf(system)].filter((each) => each.startsWith(`${series}.`))
   return {
@@ -44,9 +45,16 @@ export function chooseVersion(parts: readonly ConfigPart[], system: AnySystem, n
     versionText: series ?? text,
     versionSource: { file, line },
     others: [...new Set(inSeries)].filter((each) => isKnown(each) && compareVersions(each, text) !== 0),
-    notes: isKnown(text) ? [] : [noteAt(stated, { unsupported })],
+    notes: [
+      ...(isKnown(text) ? [] : [noteAt(stated, { unsupported })]),
+      ...(isNewerThanKnown(text, system) ? [noteAt(stated, { assumption })] : []),
+    ],
   }
 }
+
+/** A patch release of the newest known version is not newer. */
+export const isNewerThanKnown = (version: string, { versions: { newest } }: AnySystem): boolean =>
+  !isVersionAtLeast(newest, version.split('.').slice(0, newest.split('.').length).join('.'))
 
 /** Between two consecutive versions of this list, all releases get the same verdicts. */
 export function changesOf({ versions: { oldest, newest, changes = [] }, settings }: AnySystem): string[] {
