@@ -8,7 +8,7 @@ import type { Trace } from '../../traces/index.js'
 import { expectationAt, type Target } from '../loading/targets.js'
 import { runWithWatchdog } from '../workers/watchdog.js'
 
-export interface Findings {
+export interface DecidedTarget {
   readonly target: Target
   readonly properties: readonly PropertyVerdict[]
   readonly counterexamples: ReadonlyMap<string, Trace>
@@ -29,7 +29,7 @@ export function needsComparison(target: Target, name: string): boolean {
 }
 
 /** Sets `expected` and `inherited` of the decided properties that inherit an excuse. Idempotent. */
-export function settleInherited<Found extends Findings>(found: Found): Found {
+export function settleInherited<Found extends DecidedTarget>(found: Found): Found {
   const properties = found.properties.map((property): PropertyVerdict => {
     const { name, verdict } = property
     const inherited = inheritedExpectation(found.target, name, verdict, found.counterexamples.get(name))

@@ -5,7 +5,7 @@ import type { wireTarget } from '../loading/wire-target.js'
 import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import { type Findings, inheritedExpectation, needsComparison } from './inherited.js'
+import { type DecidedTarget, inheritedExpectation, needsComparison } from './inherited.js'
 
 interface ComparedRuns {
   readonly wire: ReturnType<typeof wireTarget>
@@ -16,7 +16,7 @@ interface ComparedRuns {
 /** Returns the counterexamples that should replace the excused ones, by property name. */
 export async function findMaskedViolations(
   pool: WorkerPool,
-  { target, properties, counterexamples }: Findings,
+  { target, properties, counterexamples }: DecidedTarget,
   { wire, seed, depth }: ComparedRuns,
   stop: Stop,
 ): Promise<ReadonlyMap<string, Trace>> {
