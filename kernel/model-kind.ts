@@ -11,6 +11,9 @@ import type { Run } from './run.js'
 import type { System } from './system/system.js'
 import type { Json } from './value/json.js'
 
+/** Defined in the bundle of a page, which has no source files and should stay small. */
+declare const FAULTLINE_PAGE: true | undefined
+
 export type AnyFunction = (...args: never[]) => unknown
 
 export interface ModelKind {
@@ -25,11 +28,11 @@ export interface ModelKind {
   readonly labelsAlternatives: boolean
   /** Whether a trace stores each state whole, which preserves the order of its sets, or only the changes. */
   readonly recordsWholeStates: boolean
-  /** Whether the user's properties get the protocol's view. Those of a machine get its variables. */
+  /** @internal Whether the user's properties get the protocol's view. Those of a machine get its variables. */
   readonly exposesView: boolean
   /** The fields that identify the kind in a trace. */
   readonly traceTag: { readonly machine?: true }
-  /** The protocol or the machine, as its author declared it. */
+  /** @internal The protocol or the machine, as its author declared it. */
   declaredModel(protocol: AnyProtocol): GuardedModel
   /** Number of steps at the start of a run that only choose an initial state. Traces omit them. */
   setupSteps(system: System): number
@@ -37,7 +40,7 @@ export interface ModelKind {
   localJson(system: System, local: number): Json
   /** The names of the global variables. A protocol has none. */
   variables(system: System): string[]
-  /** Completes an error that arose in the last state of a run, and returns the error to report. */
+  /** @internal Completes an error that arose in the last state of a run, and returns the error to report. */
   blame(error: ModelError, run: Run): unknown
   /** The user's functions by their coverage names: `server.receive.vote`, `server.init`, `rules.majority`. */
   functions(protocol: AnyProtocol, config: object): Map<string, AnyFunction>
@@ -93,7 +96,10 @@ export const PROTOCOL_KIND: ModelKind = {
   localJson: ({ locals }, local) => locals.jsonOf(local),
   variables: () => [],
   blame(error, { system }) {
-    const location = citesLocation(error) ? undefined : locateHandler(system.cluster.protocol, error.place)
+    const location =
+      typeof FAULTLINE_PAGE === 'undefined' && !citesLocation(error)
+        ? locateHandler(system.cluster.protocol, error.place)
+        : undefined
     if (location !== undefined) error.handlerLocation = location
     return error
   },

@@ -132,7 +132,7 @@ export interface ProtocolRuntime {
   countIdleSteps?(nodes: readonly RestingNode[]): number
   /** Whether a statement that never succeeds leaves the verdicts as they are. */
   readonly allowsProgrammingErrors?: boolean
-  /** The operations and HTTP routes that need not succeed in a configuration. */
+  /** @internal The operations and HTTP routes that need not succeed in a configuration. */
   expectedFailures(config: never): readonly string[]
   /** Whether default budgets also shrink with the background work of the programs. */
   readonly adaptsBudgets?: boolean

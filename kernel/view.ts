@@ -136,7 +136,7 @@ function viewAt(system: System, cursor: Cursor): AnyView {
   if (runtime !== undefined) {
     Object.defineProperty(view, VIEW_CONTEXT, { value: cluster.nodes[0]!.context })
     for (const index of cluster.nodes.keys())
-      cluster.guards.slips.noteBuiltInState(locals.stateOf(system.initial[index]!))
+      cluster.guards.slips?.noteBuiltInState(locals.stateOf(system.initial[index]!))
   }
   const whole = Object.assign(view, { isUp, stateOf }) as unknown as AnyView
   return implementationOf(cluster.protocol.definition)?.guardView(whole, system) ?? whole

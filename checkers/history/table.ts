@@ -33,6 +33,7 @@ export class EventTable {
   errors?: Int32Array
   /** Positions of the events with the marks `final` and `seekToBeginning`. */
   finals = new Set<number>()
+  /** @internal */
   seeks = new Set<number>()
   readonly #pool: Value[] = []
   readonly #texts = new Map<string, number>()

@@ -33,7 +33,12 @@ async function bundle(file: string | null, suite: string): Promise<ModelScript> 
       bundle: true,
       minify: true,
       // A page reveals no path of the author's machine.
-      define: { FAULTLINE_PAGE: 'true', __dirname: '"/"', __filename: '"/model.js"' },
+      define: {
+        FAULTLINE_PAGE: 'true',
+        ...(file === null && { FAULTLINE_SHIPPED_SUITE: 'true' }),
+        __dirname: '"/"',
+        __filename: '"/model.js"',
+      },
       write: false,
       format: 'iife',
       platform: 'browser',

@@ -20,12 +20,16 @@ export interface GuardedModel {
   }
 }
 
+/** Defined in the page of a shipped suite. It has no user code, so the bundler can drop the detector. */
+declare const FAULTLINE_SHIPPED_SUITE: true | undefined
+
 export class ModelGuards {
   readonly diagnostics = new Diagnostics()
   readonly #scopes = new Map<string, GuardScope>()
   readonly #trackers = new Map<string, ResultTracker>()
 
-  readonly slips: SlipDetector
+  /** @internal */
+  readonly slips: SlipDetector | undefined
   readonly #isShipped: boolean
 
   constructor(
@@ -36,13 +40,16 @@ export class ModelGuards {
     installGuards()
     const { configs, fields = {}, runtime } = source.definition
     this.#isShipped = isShipped(source)
-    this.slips = new SlipDetector({
-      config,
-      configs: Object.values(configs),
-      fields: Object.keys(fields),
-      files: () => sourceFilesOf(source),
-      hasForeignData: runtime !== undefined,
-    })
+    this.slips =
+      typeof FAULTLINE_SHIPPED_SUITE !== 'undefined'
+        ? undefined
+        : new SlipDetector({
+            config,
+            configs: Object.values(configs),
+            fields: Object.keys(fields),
+            files: () => sourceFilesOf(source),
+            hasForeignData: runtime !== undefined,
+          })
   }
 
   scopeOf(location: string): GuardScope {

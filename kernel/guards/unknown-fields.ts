@@ -3,7 +3,6 @@ import { findTypo, suggestName } from '../base/nearest.js'
 import { makeWarning } from './diagnostics.js'
 import { type Callee, captureStack, findUserCaller } from './location.js'
 import { guardState, inspectUnguarded } from './scope.js'
-import { describeAccess } from './slips/member-access.js'
 import { NODES, type Shape, VIEW } from './slips/shapes.js'
 import { findKeyInCall, findKeyInFile, readCode, splitCode } from './source.js'
 
@@ -40,10 +39,7 @@ export function reportUnknownRead(field: string, known: readonly string[], hook:
     const importsModel = IMPORTS_MODEL.test(code)
     const mayBeProbe = isTypo ? hasFallback && importsModel : hasFallback || importsModel
     if (!isDeclared && !mayBeProbe) scope.refuse(`it ${problem}`, location)
-    if (slips && !hasFallback && slips.isForeignToRecords(field, location)) {
-      const { isLiteral, isProbe, hasFallback: isHandled } = describeAccess(location, field)
-      if (isLiteral && !isProbe && !isHandled) scope.refuse(`it ${problem}`, location)
-    }
+    if (!hasFallback && slips?.isMisspeltRecordField(field, location)) scope.refuse(`it ${problem}`, location)
     if (!isDeclared || !hasFallback) diagnostics.warn(makeWarning('unknown-field', `${place} ${problem}`, location))
     scope.acceptedReads.add(read)
   })

@@ -199,7 +199,7 @@ export class MachineSystem {
     })
   }
 
-  /** Adds the steps of `path` to a `ModelError` that arose in its last state, or in the constraint on a successor. */
+  /** @internal Adds the steps of `path` to a `ModelError` that arose in its last state, or in the constraint on a successor. */
   blame(error: unknown, path: readonly MachineState[]): unknown {
     if (!(error instanceof ModelError) || error.machineSteps !== undefined || path.length === 0) return error
     const isConstraint = error.place === `${this.machine.name}: constraint`

@@ -148,9 +148,14 @@ export function describeReleases(title: string, install: () => Promise<string>):
   })
 }
 
-/** good.jsonl has only a write. Releases reported such a vacuous history as valid, and it is unknown. */
+/**
+ * good.jsonl has only a write: releases reported such a vacuous history as valid, and it is unknown. For bad.jsonl they
+ * suggested an `--initial` that does not remove the violation, so its list of notes is now empty.
+ */
 const correctedFacts = (line: string): string[] =>
-  line.startsWith('history good.jsonl') ? ['.files[].verdict = "valid"'] : []
+  line.startsWith('history good.jsonl')
+    ? ['.files[].verdict = "valid"', '.files[].notes[]', '.files[].notes[]: string']
+    : []
 
 const lacks = (found: readonly string[], released: readonly string[]) =>
   released.filter((name) => !found.includes(name))

@@ -169,10 +169,12 @@ export class SlipDetector {
     })
   }
 
-  /** Whether no Record class of the model can have this field. */
-  isForeignToRecords(field: string, location: SourceLocation): boolean {
+  /** Whether no Record class of the model can have this field, and the code does not provide for its absence. */
+  isMisspeltRecordField(field: string, location: SourceLocation): boolean {
     const source = this.#sourceOf(location)
-    return !source.isPartial && !source.recordKeys.has(field) && !this.#builtInFields.has(field)
+    if (source.isPartial || source.recordKeys.has(field) || this.#builtInFields.has(field)) return false
+    const { isLiteral, isProbe, hasFallback } = describeAccess(location, field)
+    return isLiteral && !isProbe && !hasFallback
   }
 
   noteBuiltInState(state: unknown): void {

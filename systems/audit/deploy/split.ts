@@ -78,10 +78,10 @@ export function splitIntoUnits(files: ConfigFileSet, errors: Map<string, Setting
       if (!findPodSpec(unit)) return [{ ...unit, patchedAt: unit.kind ? findPatch(unit) : undefined }]
       const patchedAt = findPatch(unit) ?? walkNodes(unit.root).flatMap(({ text }) => mapPatches.get(text!) ?? [])[0]
       const containers = guard(unit.file, () => readPod(unit, configMaps, files, patches.has(unit.file)))
-      return containers.map((container) => ({
-        ...container,
-        patchedAt: patchedAt ?? images.find((item) => replacesImage(item, container.image?.text ?? '')),
-      }))
+      return containers.map((container) => {
+        const image = container.type === 'container' ? (container.image?.text ?? '') : ''
+        return { ...container, patchedAt: patchedAt ?? images.find((item) => replacesImage(item, image)) }
+      })
     }),
     ...[...groupByKey(terraform, ({ file }) => folderOf(file)).values()].flatMap((roots) =>
       guard(roots[0]!.file, () => readTerraform(roots, files)),

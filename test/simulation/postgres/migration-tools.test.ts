@@ -50,6 +50,15 @@ test.each<[Files, string, string]>([
     '.',
     'tern a:explicit | b:none',
   ],
+  [
+    {
+      'docker-entrypoint-initdb.d/9.sql': 'b',
+      'docker-entrypoint-initdb.d/10.sql': 'a',
+      'docker-entrypoint-initdb.d/x/1.sql': 'x',
+    },
+    'docker-entrypoint-initdb.d/',
+    'the PostgreSQL image a:none | b:none',
+  ],
   [{ '1_a.sql': 'a\n-- //@UNDO\nx', 'bootstrap.sql': 'x' }, '.', 'MyBatis Migrations a:implicit'],
   [{ '1.sql': `${LIQUIBASE} dbms:postgresql\na` }, '.', 'Liquibase a:implicit'],
   [{ 'V1__a.sql': `-- $\{comment}\na`, 'V1__a.sql.conf': 'executeInTransaction=false' }, 'V1__a.sql', 'Flyway a:none'],

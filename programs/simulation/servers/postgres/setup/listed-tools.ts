@@ -141,6 +141,14 @@ export const SUPABASE: MigrationTool = {
   parse: oneQuery,
 }
 
+/** The entry point of the official image gives each file to psql, in the order of a shell's pattern. */
+export const DOCKER_IMAGE: MigrationTool = {
+  name: 'the PostgreSQL image',
+  recognizes: (folder) => basename(folder.path) === 'docker-entrypoint-initdb.d',
+  list: (folder) => sessionPerFile(folder.matching(/^[^./][^/]*\.sql$/)),
+  parse: (folder, name) => ({ queries: [folder.read(name)], transaction: 'none' }),
+}
+
 export const ATLAS: MigrationTool = {
   name: 'Atlas',
   recognizes: (folder) => folder.names.includes('atlas.sum'),

@@ -3,7 +3,7 @@ import { ASSUMPTIONS } from '../assumptions.js'
 import { DBMATE, GOOSE, LIQUIBASE, MYBATIS, NODE_PG_MIGRATE, SQL_MIGRATE, TERN } from './annotated-tools.js'
 import { FLYWAY } from './flyway.js'
 import type { MigrationFolder } from './folder.js'
-import { ATLAS, DIESEL, DRIZZLE, GOLANG_MIGRATE, PRISMA, SQITCH, SUPABASE } from './listed-tools.js'
+import { ATLAS, DIESEL, DOCKER_IMAGE, DRIZZLE, GOLANG_MIGRATE, PRISMA, SQITCH, SUPABASE } from './listed-tools.js'
 import { plainFileStep, plainFolderSteps, resetSettingNotesOf } from './plain.js'
 import { hasReverseSection, isNamedReverse } from './reverse.js'
 import type { Migration, SqlStep } from './steps.js'
@@ -11,6 +11,7 @@ import type { MigrationTool } from './tool.js'
 
 /** The first match wins. Atlas and Supabase may hold the files of another tool, and node-pg-migrate has the vaguest marker. */
 const TOOLS: readonly MigrationTool[] = [
+  DOCKER_IMAGE,
   DRIZZLE,
   PRISMA,
   SQITCH,
