@@ -65,7 +65,9 @@ describe('a run with faults', () => {
     expect([verdict, recording.stopped]).toEqual(['unknown', 'interrupted'])
     const complete = fileWith(run.history().replace(/.*"interrupted".*\n$/, ''), 'h.jsonl')
     const { code, stdout } = await quickly(['history', complete])
-    expect(code, stdout).toBe(0)
+    // Without the mark of the interruption, only the missing final reads keep it from passing.
+    expect(code, stdout).toBe(2)
+    expect(stdout).toContain('no violation was found, but the recording ends before its final reads')
     expect(recording.cluster).toMatchObject({ layout: '3 members', settings: { 'election-timeout': '1000' } })
     const { injected } = recording.cluster!
     expect(new Set(injected.map(({ fault }) => fault))).toEqual(new Set(['kill', 'pause', 'partition']))
