@@ -28,6 +28,13 @@ export interface PackedField {
   valueOf(code: number): unknown
 }
 
+/**
+ * While a property runs, the guards examine each plain object that is looked up in an array or a Map, which may take a
+ * stack trace. Fields are looked up on every read, so they get a prototype of their own.
+ */
+const FIELD_PROTOTYPE = {}
+const packedField = (field: PackedField): PackedField => Object.assign(Object.create(FIELD_PROTOTYPE), field)
+
 /** A variable and its fields: one, or one for each of its keys or elements. */
 export interface Variable {
   readonly name: string
@@ -143,7 +150,8 @@ const BOOLEANS = [false, true]
 
 function booleanField(words: BitAllocator): PackedField {
   const codeOf = (value: unknown) => (value === true ? 1 : 0)
-  return { ...words.allocate(1), mask: 1, count: 2, known: () => 2, codeOf, valueOf: (code) => BOOLEANS[code] }
+  const valueOf = (code: number) => BOOLEANS[code]
+  return packedField({ ...words.allocate(1), mask: 1, count: 2, known: () => 2, codeOf, valueOf })
 }
 
 function scalarField(
@@ -157,14 +165,14 @@ function scalarField(
   if (values.length === 0 || values.length > 1 << WORD_BITS)
     throw new ModelError(location, `expected 1 to ${1 << WORD_BITS} values, got ${values.length}`)
   const bits = Math.ceil(Math.log2(values.length))
-  return {
+  return packedField({
     ...words.allocate(bits),
     mask: (1 << bits) - 1,
     count: values.length,
     known: () => values.length,
     codeOf: (value, at) => indexOf(value, at),
     valueOf: (code) => values[code],
-  }
+  })
 }
 
 function internedField(name: string, words: BitAllocator): PackedField {
@@ -176,7 +184,7 @@ function internedField(name: string, words: BitAllocator): PackedField {
     })
   const valueOf = (code: number) => values.valueOf(code)
   const known = () => values.size
-  return { word: words.allocateWord(), shift: 0, mask: WIDE, count: Infinity, known, codeOf, valueOf }
+  return packedField({ word: words.allocateWord(), shift: 0, mask: WIDE, count: Infinity, known, codeOf, valueOf })
 }
 
 function keyedFields(given: readonly unknown[], fields: readonly PackedField[], location: string, what: string) {
@@ -196,10 +204,15 @@ function indexValues(given: readonly unknown[], location: string, what: string) 
   }
   const name = location.slice(location.indexOf(': ') + 2)
   // Most lookups pass a primitive, or an object of the domain itself, and need no text.
-  const byIdentity = new Map(values.map((value, i) => [value, i]))
+  const primitives = new Map<unknown, number>()
+  // Unlike a Map, a WeakMap is not watched by the guards.
+  const objects = new WeakMap<object, number>()
+  for (const [i, value] of values.entries())
+    if (isObject(value)) objects.set(value, i)
+    else primitives.set(value, i)
   const subject = `${what} of ${name}`
   const indexOf = (value: unknown, at: string): number => {
-    const known = byIdentity.get(value)
+    const known = isObject(value) ? objects.get(value) : primitives.get(value)
     if (known !== undefined) return known
     const text = textOf(value, subject, at)
     const index = indices.get(text)
@@ -213,6 +226,8 @@ function indexValues(given: readonly unknown[], location: string, what: string) 
   }
   return { values, indexOf }
 }
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
 function textOf(value: unknown, what: string, location: string): string {
   const flaw = findFlaw(value, what, true)

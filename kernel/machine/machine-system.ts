@@ -4,6 +4,7 @@ import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
 import { ModelGuards } from '../guards/model-guards.js'
 import { runGuarded } from '../guards/run-guarded.js'
+import { isShipped } from '../provenance.js'
 import { describeNonBoolean, describeValue } from '../value/describe.js'
 import type { Json } from '../value/json.js'
 import { type ActionInstance, actionInstancesOf } from './actions.js'
@@ -339,6 +340,7 @@ export class MachineSystem {
     this.#view.show(state, location)
     try {
       const scope = this.guards.scopeOf(location)
+      if (isShipped(compute)) scope.slips = undefined
       const answer = runGuarded(scope, compute, [this.#view.variables]) as T
       if (!scope.isProperty || typeof answer === 'boolean') return answer
       // The cause makes it a violation, as for a property that throws.

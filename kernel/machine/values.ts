@@ -100,7 +100,7 @@ class FuncValue {
   readonly #writes: readonly Write[]
   readonly #state: FieldReader
   /** The sets that `get` has returned, so that one key always gives the same object. */
-  #sets: Map<Variable, SubsetValue> | undefined
+  #sets: WeakMap<Variable, SubsetValue> | undefined
 
   constructor(variable: Variable, writes: readonly Write[], state: FieldReader) {
     this.#variable = variable
@@ -128,7 +128,7 @@ class FuncValue {
     const state = this.#state
     const set = this.#variable.sets?.of(key, state.location)
     if (set === undefined) return readThrough(this.#writes, state, this.#variable.fieldOf(key, state.location))
-    this.#sets ??= new Map()
+    this.#sets ??= new WeakMap()
     let value = this.#sets.get(set)
     if (value === undefined) {
       const writes = this.#writes.filter(({ field }) => set.fields.includes(field))
