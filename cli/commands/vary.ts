@@ -3,14 +3,13 @@ import type { CheckFlags } from '../../runner/check/index.js'
 import { runVary, varyJson } from '../../runner/check/vary/index.js'
 import { DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { expectedFlagNotes } from '../../runner/summary/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import { print, printJson } from '../print.js'
 import { githubAnnotations } from '../text/annotations.js'
 import { Progress } from '../text/progress.js'
 import { checkFilesText } from '../text/project-text.js'
 import { styleOf } from '../text/style.js'
-import { headlineText, isHeadlineNeeded } from '../text/summary-text.js'
+import { closingText } from '../text/summary-text.js'
 import { variedText } from '../text/vary-text.js'
 import { printErrors } from './target-errors.js'
 
@@ -32,8 +31,8 @@ export async function varyCommand(
   }).finally(() => progress.clear())
   const { outcomes, context, summary } = run
   if (context.checkFiles && !flags.json) print(`\n${checkFilesText(context.checkFiles, styleOf(flags))}`, flags)
-  if (!flags.json && (context.checkFiles || isHeadlineNeeded(summary)))
-    print(`\n${headlineText(summary, styleOf(flags), expectedFlagNotes(summary))}`, flags)
+  const closing = closingText(summary, styleOf(flags), Boolean(context.checkFiles), [])
+  if (!flags.json && closing !== '') print(`\n${closing}`, flags)
   if (flags.json) printJson(varyJson(run), flags)
   else print(githubAnnotations(outcomes.flatMap(({ failure }) => failure?.outcome ?? [])), flags)
   await printErrors([], context.checkFiles)

@@ -7,7 +7,7 @@ import type { CheckContext, CheckPlan, TargetOutcome, ViolationsSoFar } from '..
 import type { Target, TargetGroup } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { relativeTo } from '../../runner/platform/index.js'
-import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
+import type { RunSummary } from '../../runner/summary/index.js'
 import { targetText } from './check-text.js'
 import {
   CounterexamplePrinter,
@@ -19,7 +19,7 @@ import {
 import { checkFilesText, fileHeading } from './project-text.js'
 import { Section, type SectionPlan } from './section-text.js'
 import type { Style } from './style.js'
-import { effortText, expectedViolationsHint, headlineText, isHeadlineNeeded, totalsText } from './summary-text.js'
+import { closingText, effortText, expectedViolationsHint, totalsText } from './summary-text.js'
 
 export class CheckReport {
   readonly #outcomes: TargetOutcome[] = []
@@ -81,13 +81,12 @@ export class CheckReport {
     const inSections = this.#outcomes.filter((outcome) => this.#sectionOf(outcome) !== undefined)
     const undrawn = context.isByExpectation ? this.#outcomes : inSections
     const { checkFiles } = context
-    const hasHeadline = checkFiles !== undefined || inSections.length > 0 || isHeadlineNeeded(summary)
     const totals = totalsText(this.#outcomes, plan.isOverview ? seconds : undefined)
     const paragraphs = [
       checkFiles === undefined ? '' : checkFilesText(checkFiles, style),
       inSections.length === 0 ? '' : effortText(inSections, context, style, plan.isOverview),
       flags.quiet ? '' : expectedViolationsHint(undrawn, context),
-      hasHeadline ? headlineText(summary, style, [...expectedFlagNotes(summary), totals]) : '',
+      closingText(summary, style, checkFiles !== undefined || inSections.length > 0, [totals]),
     ]
     return paragraphs.flatMap((text) => (text === '' ? [] : [`\n${text}`])).join('')
   }

@@ -19,10 +19,20 @@ export function headlineText(summary: RunSummary, style: Style, details: readonl
   return `${lines.join('\n')}\n`
 }
 
-/** False if there is one target, and the marks of its properties already give the exit code. */
-export function isHeadlineNeeded(summary: RunSummary): boolean {
-  const { targets, basis } = summary
-  return targets.length !== 1 || basis === 'expectation' || expectedFlagNotes(summary).length > 0
+/**
+ * The last paragraph of `check`. The marks of a single target's properties already give the exit code, so it gets a
+ * headline only if `isOverview`.
+ */
+export function closingText(
+  summary: RunSummary,
+  style: Style,
+  isOverview: boolean,
+  details: readonly string[],
+): string {
+  const notes = expectedFlagNotes(summary)
+  if (isOverview || summary.targets.length !== 1 || summary.basis === 'expectation')
+    return headlineText(summary, style, [...notes, ...details])
+  return notes.map((note) => `${wrapForTerminal(escapeInvisible(note), style, 0)}\n`).join('')
 }
 
 /** Includes the elapsed time if `seconds` is given. */

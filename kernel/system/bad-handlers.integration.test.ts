@@ -45,7 +45,9 @@ test.each<[string, (protocol: AnyProtocol) => unknown]>([
   const error = errorOf(() => {
     for (let i = 0; i < 50; i++) act(erased(protocol))
   })
-  expect(error.message).toMatch(/^toy: node.invoke.go: the handler threw: out of paper \(.*bad-handlers.integration.test.ts:\d+\)$/)
+  expect(error.message).toMatch(
+    /^toy: node.invoke.go: the handler threw: out of paper \(.*bad-handlers.integration.test.ts:\d+\)$/,
+  )
   expect(error.cause).toBeInstanceOf(RangeError)
   expect(error.schedule.at(-1)).toEqual(go)
   expect(error.schedule).toContainEqual(tick)
