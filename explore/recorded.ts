@@ -22,6 +22,7 @@ import { withoutStartStep } from '../traces/machine/index.js'
 import { lastChanges, traceReads, valueSentences, valuesRead } from './explanation/index.js'
 import type { Judge } from './judge.js'
 import { citingSentences, clientHistory, guardedExplanation, pastOf } from './past.js'
+import { explainRunStep, stepReaderOf, withAbstractRun } from './steps/index.js'
 
 /** Explains and records a violating run. The trace is validated by two step-by-step replays. */
 export function checkedTrace(
@@ -34,7 +35,7 @@ export function checkedTrace(
     ...context,
     property: traceProperty(property),
     ...explain(run, property, judge),
-    ...(property.kind === 'history' ? {} : traceReads(run, property.holds)),
+    ...readsOf(run, property, judge),
   })
   for (let i = 0; i < 2; i++) {
     const replayed = replayTrace(trace, run.system)
@@ -42,7 +43,14 @@ export function checkedTrace(
     if (judge.failsAt(replayed, property) !== run.length)
       throw new KernelBug(`a counterexample of '${property.name}' (seed ${seed}, run ${number}) did not replay`)
   }
-  return withoutStartStep(trace)
+  if (property.kind !== 'step') return withoutStartStep(trace)
+  const steps = judge.stepsOf(property)
+  return withoutStartStep({ ...trace, steps: withAbstractRun(trace.steps, steps.judge, steps.pathOf(run)) })
+}
+
+function readsOf(run: Run, property: AnyProperty, judge: Judge): Pick<TraceContext, 'reads'> {
+  if (property.kind === 'history') return {}
+  return traceReads(run, property.kind === 'step' ? stepReaderOf(judge.stepsOf(property), run) : property.holds)
 }
 
 export function reachedTrace(
@@ -66,6 +74,7 @@ export const explain = (run: Run, property: AnyProperty, judge: Judge): Required
 
 export function violationSentences(run: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
   if (property.kind === 'history') return explainHistory(run, property.checker)
+  if (property.kind === 'step') return explainRunStep(judge.stepsOf(property), run)
   const answer = judge.answer(property, run.last)
   if (typeof answer === 'string') return [{ parts: [answer] }]
   const { explain: explainer } = property

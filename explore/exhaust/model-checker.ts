@@ -84,7 +84,7 @@ export interface SearchReport {
   readonly budgets: Budgets
   /** For each finite budget, the number of states in which it is exhausted. */
   readonly budgetsSpent: Readonly<Record<string, number>>
-  /** The faults, operations and roles that occurred. Absent for a plain machine. */
+  /** The faults, operations and roles that occurred. Absent for a plain machine, unless it refines another. */
   readonly activity?: Activity
   /** Storage for states: `bytes` in memory and `onDisk` bytes spilled. */
   readonly storage: { readonly wordBits: number; readonly bytes: number; readonly onDisk: number }
@@ -180,6 +180,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
           return shouldStop()
         },
       )
+      this.model.monitor.endSteps()
       // Progress reports must not say `complete` before this has passed.
       if (search.cut?.by !== 'stop' && this.model.declarations().length > 0)
         this.model.verifyDeclarations(this.#searchedStates(shouldStop), search.set)
@@ -299,7 +300,9 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
   /** Checks the states in [from, to). Returns the index of the state that ends the search, or `to`. */
   #check(from: number, to: number): number {
     const { wasm } = this.model.rows.engine
-    const deciding = wasm.judge(from, to) >>> 0
+    const judged = wasm.judge(from, to) >>> 0
+    // A step to one of these states, or to an earlier one, may have decided the search already.
+    const deciding = this.model.monitor.isDecidedByStep ? from : judged
     if (deciding < to) this.#isDecided = true
     this.#growth.record(this.search.set.size)
     if (this.model.validator !== undefined) this.model.rows.engine.visit(from, to)
@@ -340,7 +343,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       ...(search instanceof BreadthFirst && search.resumed !== undefined ? { resumed: search.resumed } : {}),
       findings: this.model.monitor.findings(judged).map((finding) => ({
         ...finding,
-        ...(finding.index === undefined ? {} : { length: distanceOf(set, finding.index) }),
+        ...(finding.index === undefined ? {} : { length: distanceOf(set, finding.index) + (finding.isStep ? 1 : 0) }),
         ...this.#liveness.finding(finding.property),
         ...model.progress?.finding(finding.property),
       })),

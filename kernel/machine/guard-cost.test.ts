@@ -1,6 +1,6 @@
 /** The guards take a stack trace to find the user's line. That is far too slow to happen on every read. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { each, MachineSystem, oneOf, range, subsetOf, variables } from './index.js'
+import { each, MachineSystem, type MachineView, oneOf, range, subsetOf, variables } from './index.js'
 
 test('a property that reads many fields, and looks up equal objects, takes no stack trace', () => {
   const keys = range(1, 20)
@@ -17,7 +17,7 @@ test('a property that reads many fields, and looks up equal objects, takes no st
       actions: () => ({}),
     }),
   )
-  const holds = system.told("property 'quiet'", ({ phase, sent, peers }) =>
+  const holds = system.told("property 'quiet'", ({ phase, sent, peers }: MachineView<ReturnType<typeof machine>>) =>
     keys.every((key) => phase.get(key) === 'idle' && !sent.has({ key }) && !peers.get(key).has(1)),
   )
   system.initial((words) => {

@@ -111,7 +111,9 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       const { groups, sampling } = await checkPlan([protocolName(protocol)], given)
       const whole = groups[0]!.targets[0]!
       const isWanted = ({ name, kind }: AnyProperty): boolean =>
-        effort === 'shallow' ? kind === 'always' || kind === 'history' : (names?.includes(name) ?? true)
+        effort === 'shallow'
+          ? kind === 'always' || kind === 'step' || kind === 'history'
+          : (names?.includes(name) ?? true)
       const target = {
         ...whole,
         properties: whole.properties.filter(isWanted),

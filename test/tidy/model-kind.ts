@@ -12,6 +12,7 @@ export const KIND_TESTERS: Readonly<Record<string, string>> = {
   'traces/viewer/panels/model-display.ts': 'chooses the ModelDisplay',
   'explore/model/index.ts': 'chooses the Model',
   'explore/explanation/run-reads.ts': 'chooses the ReadTracker',
+  'explore/steps/system-steps.ts': 'chooses the StepSource',
   'explore/coverage/diagnose.ts': 'chooses the tables to scan',
   'cli/pages/trace-page.ts': 'chooses the page of a trace',
 }

@@ -67,8 +67,8 @@ export function renderMachineTrace(
 export function stepRows(steps: readonly MachineTraceStep[]): string[] {
   const actions = steps.map(({ action }) => actionWords(action ?? 'start'))
   const width = Math.max(...actions.map(({ length }) => length))
-  return steps.map(({ state }, i) => {
-    const words = stateChanges(steps[i - 1]?.state, state)
+  return steps.map(({ state, details = [] }, i) => {
+    const words = [stateChanges(steps[i - 1]?.state, state), ...details].join(' · ')
     return `${String(i).padStart(3)}  ${actions[i]!.padEnd(width)}  ${words}`
   })
 }

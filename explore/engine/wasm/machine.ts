@@ -5,6 +5,7 @@ import { hasMissed, NO_NUMBER } from './host'
 import { ACTIONS, CHILD, CONSTRAINT, NEXT, PARENT } from './memory-map'
 import { copyRow } from './rows'
 import { emitKey, emitKeys, emitRow } from './search'
+import { isWatching, judgeKeyStep, setEvent } from './steps'
 import { threadBase } from './thread-local'
 import { evaluateTree, evaluateTreeOnKey } from './trees'
 
@@ -21,6 +22,7 @@ export function expandMachine(): u32 {
   for (let action: u32 = 0; action < actions; action++) {
     const outcome = evaluateTree(action, row)
     if (outcome <= DISABLED) continue
+    setEvent(action)
     // Outcome record: coverage flag, branch count, then each branch's write count and writes.
     let branch = <usize>outcome + 8
     // Write the flag only once: other threads read the same cache line.
@@ -59,8 +61,14 @@ function expandAction(action: u32, key: u64): u32 {
   if (load<u32>(outcome) === 0) store<u32>(outcome, 1)
   const branches = load<u32>(outcome, 4)
   const end = <usize>outcome + 8 + <usize>branches * BRANCH_BYTES
-  for (let branch = <usize>outcome + 8; branch < end; branch += BRANCH_BYTES)
-    emitKey((key & load<u64>(branch)) | load<u64>(branch, 8))
+  for (let branch = <usize>outcome + 8; branch < end; branch += BRANCH_BYTES) {
+    const successor = (key & load<u64>(branch)) | load<u64>(branch, 8)
+    if (isWatching) {
+      setEvent(action)
+      judgeKeyStep(key, successor)
+    }
+    emitKey(successor)
+  }
   return branches
 }
 
@@ -81,6 +89,7 @@ export function expandIndexed(key: u64): u32 {
         continue
       }
       const successor = (key & load<u64>(rule)) | load<u64>(rule, RULE_SET)
+      if (isWatching) judgeKeyStep(key, successor)
       store<u64>(keys + ((<usize>count) << 3), successor)
       count += <u32>(successor !== key)
       transitions++

@@ -21,6 +21,7 @@ import {
   sizeAtMost,
   truncatePending,
 } from './states'
+import { beginSteps, isWatching, judgeStep, needsEvents } from './steps'
 import { canonicalise } from './symmetry'
 import { threadBase } from './thread-local'
 import { HOST_CANONICALISES, has, NARROW } from './traits'
@@ -42,6 +43,7 @@ export function setCurrent(state: u32): void {
 }
 
 export function emitRow(row: usize): void {
+  if (isWatching) judgeStep(row)
   if (load<u32>(RENAMINGS) > 0) canonicalise(row)
   else if (has(HOST_CANONICALISES)) {
     if (isFrozen) {
@@ -143,7 +145,8 @@ export function drainPending(): void {
 
 function expandCurrent(): u32 {
   const key = keyOf(at)
-  if (has(NARROW)) return mode === LIST || groupCount() === 0 ? expandNarrow(key) : expandIndexed(key)
-  unpack(key, threadBase + PARENT)
+  if (!has(NARROW)) unpack(key, threadBase + PARENT)
+  beginSteps(key)
+  if (has(NARROW)) return mode === LIST || groupCount() === 0 || needsEvents ? expandNarrow(key) : expandIndexed(key)
   return load<u32>(ACTIONS) === 0 ? expandCluster() : expandMachine()
 }
