@@ -31,12 +31,13 @@ export function checkedTrace(
   judge: Judge,
   context: Omit<TraceContext, 'property' | 'why'>,
 ): Trace {
-  const trace = recordTrace(run, {
+  const fields = {
     ...context,
     property: traceProperty(property),
     ...explain(run, property, judge),
     ...readsOf(run, property, judge),
-  })
+  }
+  const trace = recordTrace(run, fields)
   for (let i = 0; i < 2; i++) {
     const replayed = replayTrace(trace, run.system)
     const { seed, run: number } = context.origin
@@ -45,7 +46,13 @@ export function checkedTrace(
   }
   if (property.kind !== 'step') return withoutStartStep(trace)
   const steps = judge.stepsOf(property)
-  return withoutStartStep({ ...trace, steps: withAbstractRun(trace.steps, steps.judge, steps.pathOf(run)) })
+  const whole = steps.withViolatingLoop(run)
+  if (whole === run)
+    return withoutStartStep({ ...trace, steps: withAbstractRun(trace.steps, steps.judge, steps.pathOf(run)) })
+  // The search for a shorter run did not count the self-loop.
+  const minimality = context.minimality === 'shortest' ? '1-minimal' : context.minimality
+  const origin = { ...context.origin, steps: context.origin.steps + 1 }
+  return withoutStartStep(recordTrace(whole, { ...fields, minimality, origin }))
 }
 
 function readsOf(run: Run, property: AnyProperty, judge: Judge): Pick<TraceContext, 'reads'> {

@@ -9,6 +9,7 @@ import type { MachineRowModel } from '../engine/machine-rows.js'
 import type { PropertyAnswer } from '../judge.js'
 import { machineStepJudge, type StepJudge } from '../steps/index.js'
 import { PropertyMonitor, type PropertyProgress, type StopCondition } from './property-monitor.js'
+import { type StepWatch, watchSteps } from './step-monitor.js'
 
 type Property = MachineProperty<never>
 type StatePredicate = Pick<Property, 'name' | 'holds'>
@@ -72,6 +73,10 @@ export class MachineMonitor extends PropertyMonitor<Property> {
 
   protected violatesInitially(judge: StepJudge): boolean {
     return this.judge.violatingInitialState(judge) !== undefined
+  }
+
+  protected watchSteps(judge: StepJudge, seen: (state: number) => void): StepWatch {
+    return watchSteps(this.model, judge, seen)
   }
 
   protected thrown(property: Property): string | undefined {

@@ -1,8 +1,9 @@
 /** Evaluates safety and reachability properties during a search, once per distinct combination of the values read. */
 import type { AnyProperty } from '../../properties/index.js'
 import { type RowAnswer, SEEN, type Watch } from '../engine/engine.js'
+import type { RowModel } from '../engine/rows.js'
 import type { StepJudge } from '../steps/index.js'
-import { type StepRows, type StepWatch, watchSteps } from './step-monitor.js'
+import type { StepWatch } from './step-monitor.js'
 
 export interface StateFinding {
   readonly property: string
@@ -66,7 +67,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
   #hasEnded = false
 
   constructor(
-    readonly model: StepRows,
+    readonly model: RowModel,
     properties: readonly P[],
     readonly stopCondition: StopCondition,
   ) {
@@ -77,6 +78,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
   protected abstract functionsOf(progress: PropertyProgress<P>): readonly (() => RowAnswer)[]
   /** Whether an initial state violates the step property, which only a refinement can tell. */
   protected abstract violatesInitially(judge: StepJudge): boolean
+  protected abstract watchSteps(judge: StepJudge, seen: (state: number) => void): StepWatch | undefined
   protected abstract thrown(property: P): string | undefined
   protected abstract impure(property?: P): Error
   /** Explains why no reachable state could have violated the property, if that is so. */
@@ -87,8 +89,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
       const { judge } = progress
       if (judge !== undefined) {
         if (this.violatesInitially(judge)) this.decideByStep(progress, 0, false)
-        else if (judge.property.step.form !== 'node')
-          progress.stepWatch = watchSteps(this.model, judge, (state) => this.decideByStep(progress, state, true))
+        else progress.stepWatch = this.watchSteps(judge, (state) => this.decideByStep(progress, state, true))
         continue
       }
       const functions = this.functionsOf(progress)

@@ -11,12 +11,13 @@ import {
   type NodeStepJudge,
   type RefinementJudge,
   type StepJudge,
+  type SystemSteps,
   sideOf,
   slotOf,
 } from '../steps/index.js'
 
 /** How the slots and events of a `StepSource` appear in the engine. */
-export interface StepRows extends RowModel {
+interface StepRows extends RowModel {
   readsOf(slot: number): Read[]
   /** Translates the engine's id of an event. */
   eventKeyOf(id: number): number
@@ -28,11 +29,12 @@ export interface StepWatch {
   end(): void
 }
 
+const wordRead = (word: number): Read => [word, PROJECTION.itself, NO_NUMBER]
+
 /** Watches a general rule or a refinement. `seen` receives the first state with a violating step. */
 export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: number) => void): StepWatch {
   const { engine, words } = rows
   const watch = { readsNetwork: false, end: () => engine.wasm.endStepWatch(number) }
-  const wordRead = (word: number): Read => [word, PROJECTION.itself, NO_NUMBER]
   const readsOf = (read: number): Read[] => {
     if (read === EVENT_READ) return [wordRead(2 * words)]
     watch.readsNetwork ||= slotOf(read) === NETWORK
@@ -59,6 +61,19 @@ export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: numbe
   const functions = judge instanceof GeneralStepJudge ? { step: general(judge) } : refinement(judge as RefinementJudge)
   const number = engine.watchSteps({ ...common, ...functions })
   return watch
+}
+
+/** The same for the adapter of a machine, whose whole state is that of its only node. */
+export function watchAdapterSteps(rows: StepRows, steps: SystemSteps, seen: (state: number) => void): StepWatch {
+  const { engine, words } = rows
+  const step = (): RowAnswer => {
+    const before = [...rows.state()]
+    const after = engine.inSuccessorRow(() => rows.state())
+    const answer = steps.answer(before, after, rows.eventKeyOf(engine.stepWord(0)))
+    return { answer: answer === true ? 0 : SEEN, read: [0, words, 2 * words].map(wordRead) }
+  }
+  const number = engine.watchSteps({ step, seen, impure: () => impurityOf(steps.judge.property.name) })
+  return { readsNetwork: false, end: () => engine.wasm.endStepWatch(number) }
 }
 
 /** Whether a reaction violates a per-node rule, in whichever state it is taken. */

@@ -147,7 +147,7 @@ export class ProtocolInstance implements ModelInstance {
       return kind === 'sometimes' && finding.index !== undefined && !catchModelError(() => this.confirm(finding, set))
     }
     const readers = this.properties.filter((property) => this.monitor.readsNetwork(property) && !hasWitness(property))
-    this.#declarations.verify(states, readers, { open: this.monitor.stepJudges, taken: () => this.rows.taken() })
+    this.#declarations.verify(states, readers, () => this.rows.taken())
   }
 
   confirm(finding: StateFinding, set: States): void {

@@ -41,10 +41,10 @@ export function withAbstractRun<Step extends { readonly details?: readonly strin
   path: StepPath,
 ): readonly Step[] {
   if (!(judge instanceof RefinementJudge)) return steps
-  const textOf = (step: AbstractStep): string => {
-    const action = step.actions.length > 0 ? labelOf(judge, step.actions[0]!) : 'NO ACTION'
-    return `abstract ${action}${typeof judge.states[step.to] === 'string' ? '' : `: ${describeChange(judge, step)}`}`
-  }
+  const textOf = (step: AbstractStep): string =>
+    step.actions.length === 0
+      ? 'abstract: no action allows this'
+      : `abstract ${labelOf(judge, step.actions[0]!)}: ${describeChange(judge, step)}`
   const run = abstractRunOf(judge, path)
   return steps.map((step, i) => {
     const own = run[i - (steps.length - run.length)] ?? []

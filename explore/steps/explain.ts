@@ -108,12 +108,16 @@ function viewPredicateOf(judge: StepJudge, path: StepPath): (before: never, afte
 
 /** Returns a function that reads, in the last state of a violating run, all that the property reads in its last step. */
 export function stepReaderOf(steps: SystemSteps, run: Run): (view: AnyView) => unknown {
-  const holds = viewPredicateOf(steps.judge, steps.pathOf(run)) as (before: AnyView, after: AnyView) => unknown
+  const holds = viewPredicateOf(steps.judge, steps.pathOf(steps.withViolatingLoop(run))) as (
+    before: AnyView,
+    after: AnyView,
+  ) => unknown
   const [before, after] = [run.states.at(-2) ?? run.last, run.last].map((state) => viewOf(run.system, state))
   return (view) => [holds(before!, view), holds(view, after!)]
 }
 
-export function explainRunStep(steps: SystemSteps, run: Run): ExplanationSentence[] {
+export function explainRunStep(steps: SystemSteps, given: Run): ExplanationSentence[] {
+  const run = steps.withViolatingLoop(given)
   const { judge, plain } = steps
   const path = steps.pathOf(run)
   const offset = run.states.length - path.states.length

@@ -1,6 +1,14 @@
 /** A pure function of a step, memoised as a decision tree on the parts that it reads before and after the step. */
 import { PairTable } from '../../kernel/base/integers/index.js'
-import { type GuardScope, runGuarded, STEP_EVENT, watchValue } from '../../kernel/guards/index.js'
+import { suggestName } from '../../kernel/base/index.js'
+import {
+  type Callee,
+  type GuardScope,
+  inspectUnguarded,
+  runGuarded,
+  STEP_EVENT,
+  watchValue,
+} from '../../kernel/guards/index.js'
 import { ModelError, type State } from '../../kernel/index.js'
 import type { MovableView, StepSource } from './step-source.js'
 
@@ -69,6 +77,7 @@ export function spyOn(event: object, onRead: () => void): never {
   const watched = watchValue(event, STEP_EVENT)
   const get = (_: object, name: string | symbol): unknown => {
     onRead()
+    if (typeof name === 'string' && !(name in event) && !STEP_EVENT.optional!.includes(name)) refuseMember(name, get)
     return Reflect.get(watched, name)
   }
   const has = (_: object, name: string | symbol): boolean => {
@@ -80,6 +89,15 @@ export function spyOn(event: object, onRead: () => void): never {
     return Reflect.ownKeys(event)
   }
   return new Proxy({ ...event }, { get, has, ownKeys }) as never
+}
+
+/** Libraries probe their arguments for members, so only a read in the user's code is refused. */
+function refuseMember(name: string, hook: Callee): void {
+  inspectUnguarded((scope) => {
+    const location = scope.slips?.sites.findReader(hook)
+    const hint = suggestName(name, ['type', ...STEP_EVENT.optional!])
+    if (location !== undefined) scope.refuse(`it reads .${name} of the event, which is undefined; ${hint}`, location)
+  })
 }
 
 /** Calls user code on the views of a step, under the guards, and records what it reads. */

@@ -9,7 +9,13 @@ import {
   stepEventKey,
 } from '../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
-import { type ActionMessage, hasInitialState, machineOf } from '../../kernel/machine/internal.js'
+import {
+  type ActionMessage,
+  hasInitialState,
+  machineOf,
+  selfLoopChoice,
+  selfLoopsOf,
+} from '../../kernel/machine/internal.js'
 import type { AnyStepProperty } from '../../properties/internal.js'
 import { RefinementJudge } from './refinement-judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepAnswer, type StepJudge } from './step-judge.js'
@@ -52,7 +58,9 @@ export class SystemSteps {
   /** The machine that the system runs, if any. */
   readonly plain: MachineSystem | undefined
   readonly #actions: ReadonlyMap<string, number>
+  /** By local state of the adapter: the machine's state, and the actions that can leave it as it is. */
   readonly #machineStates: MachineState[] = []
+  readonly #loops: (readonly number[])[] = []
 
   constructor(
     readonly system: System,
@@ -73,19 +81,68 @@ export class SystemSteps {
   }
 
   /** The length is that of the run's prefix. */
-  firstViolation(run: Run): ReturnType<typeof firstViolation> {
-    const path = this.pathOf(run)
-    const found = firstViolation(this.judge, path)
-    return found && { ...found, length: found.length + run.states.length - path.states.length }
+  firstViolation({ states, choices }: Run): ReturnType<typeof firstViolation> {
+    for (let i = 0; i < states.length; i++) {
+      const answer =
+        i === 0 ? this.initialAnswer(states[0]!) : this.answer(states[i - 1]!, states[i]!, choices[i - 1]!.event)
+      if (answer === true) continue
+      const takesLoop =
+        this.plain !== undefined && states[i + 1]?.[0] === states[i]![0] && this.#endsBeforeLoop(states, choices, i)
+      return { length: takesLoop ? i + 1 : i, answer }
+    }
+    return undefined
   }
 
   initialAnswer(state: State): StepAnswer {
-    return !this.#hasStarted(state) || this.judge.initialAnswer(this.#stateOf(state))
+    if (!this.#hasStarted(state)) return true
+    const answer = this.judge.initialAnswer(this.#stateOf(state))
+    return answer === true ? (this.#violatingLoop(state)?.answer ?? true) : answer
   }
 
+  /**
+   * The adapter of a machine enables no action that only leads back to its state. A step therefore also answers for the
+   * self-loops of the state that it reaches (see `withViolatingLoop`).
+   */
   answer(before: State, after: State, event: number): StepAnswer {
     if (!this.#hasStarted(before)) return this.initialAnswer(after)
+    const answer = this.#ownAnswer(before, after, event)
+    return answer === true ? (this.#violatingLoop(after)?.answer ?? true) : answer
+  }
+
+  /** Appends the violating self-loop to a violating run, unless its own last step is at fault. */
+  withViolatingLoop(run: Run): Run {
+    const { system, last, length } = run
+    if (!this.#endsBeforeLoop(run.states, run.choices, length)) return run
+    const { label } = this.plain!.actions[this.#violatingLoop(last)!.action]!
+    const extended = run.prefix(length)
+    extended.take(selfLoopChoice(system, last, label)!)
+    return extended
+  }
+
+  #endsBeforeLoop(states: Run['states'], choices: Run['choices'], length: number): boolean {
+    const [before, after] = [states[length - 1], states[length]!]
+    if (this.#violatingLoop(after) === undefined) return false
+    return (
+      before === undefined ||
+      !this.#hasStarted(before) ||
+      this.#ownAnswer(before, after, choices[length - 1]!.event) === true
+    )
+  }
+
+  #ownAnswer(before: State, after: State, event: number): StepAnswer {
     return this.judge.answer(this.#stateOf(before), this.#stateOf(after), this.#keyOf(before, event))
+  }
+
+  #violatingLoop(state: State): { readonly action: number; readonly answer: StepAnswer } | undefined {
+    const { plain, judge } = this
+    if (plain === undefined || !(judge instanceof GeneralStepJudge) || !this.#hasStarted(state)) return undefined
+    const own = this.#stateOf(state)
+    this.#loops[state[0]!] ??= selfLoopsOf(plain, own)
+    for (const action of this.#loops[state[0]!]!) {
+      const answer = judge.answer(own, own, action)
+      if (answer !== true) return { action, answer }
+    }
+    return undefined
   }
 
   /** Returns the first enabled choice that violates the property, among the events that `mayHappen` accepts. */

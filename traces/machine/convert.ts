@@ -4,8 +4,6 @@ import {
   type ChosenEvent,
   canonicalText,
   describe,
-  EVENT,
-  eventOf,
   type Json,
   localJson,
   Run,
@@ -14,7 +12,13 @@ import {
   type System,
   systemKind,
 } from '../../kernel/index.js'
-import { type ActionMessage, hasInitialState, MACHINE_NODE, machineOf, START } from '../../kernel/machine/internal.js'
+import {
+  type ActionMessage,
+  hasInitialState,
+  MACHINE_NODE,
+  START,
+  selfLoopChoice,
+} from '../../kernel/machine/internal.js'
 import {
   citeStep,
   type ExplanationSentence,
@@ -180,18 +184,7 @@ export function runOfMachineTrace(
 function stutteringChoice({ system, last }: Run, { action, state }: MachineTraceStep): ChosenEvent | undefined {
   if (action === null || !hasInitialState(system, last) || textAfter(system, last[0]!) !== canonicalText(state))
     return undefined
-  const running = machineOf(system)
-  const before = running.stateOf(system.locals.stateOf(last[0]!) as never)
-  let isEnabled = false
-  running.system.successors(before, (words) => {
-    isEnabled ||=
-      running.system.actions[running.system.lastAction]!.label === action && String(words) === String(before)
-  })
-  const envelope = system
-    .inFlight(last)
-    .find((each) => (system.messages.bodyOf(each) as ActionMessage).label === action)
-  const choice = { event: eventOf(EVENT.deliver, envelope!), alternative: 0 }
-  return isEnabled && system.successor(last, choice.event, 0)[0] === last[0] ? choice : undefined
+  return selfLoopChoice(system, last, action)
 }
 
 /** Returns all choices for an action in the run's last state, and the one that leads to `state`, if any. */

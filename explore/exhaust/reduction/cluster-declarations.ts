@@ -24,13 +24,6 @@ export const clusterVerdicts = (judge: Judge): Verdicts<AnyProperty> => ({
   textOf: () => 'the state that the schedule leads to',
 })
 
-interface SearchedSteps {
-  /** The judges of the step properties that have held. */
-  readonly open: readonly StepJudge[]
-  /** The ids of the reactions that occurred. */
-  taken(): Iterable<number>
-}
-
 export class ClusterDeclarations {
   #status: ReductionDeclaration['status'] = 'assumed'
 
@@ -56,9 +49,9 @@ export class ClusterDeclarations {
 
   /**
    * Throws `ReductionError` unless the result also holds without reductions. `networkReaders` are the properties whose
-   * result depends on `inFlight`.
+   * result depends on `inFlight`. `taken` lists the reactions that occurred.
    */
-  verify(states: SearchedStates, networkReaders: readonly AnyProperty[], steps: SearchedSteps): void {
+  verify(states: SearchedStates, networkReaders: readonly AnyProperty[], taken: () => Iterable<number>): void {
     const { system, dropsDead, isRenamed } = this.space
     const { protocol } = system.cluster
     // The catalogue's declarations were written for its base protocols. A planted bug's counterexample needs none.
@@ -72,12 +65,14 @@ export class ClusterDeclarations {
         `property '${reader.name}' reads inFlight, which includes obsolete messages`,
       )
     if (isRenamed && !isTrusted) this.#verifyHandlers(states)
-    const judges = steps.open.filter(({ property }) => needsCheck(property))
+    const judges = this.properties.flatMap((each) =>
+      each.kind === 'step' && needsCheck(each) ? [this.judge.stepsOf(each).judge] : [],
+    )
     if (isRenamed) {
       const ofFields = judges
         .filter((judge) => judge instanceof NodeStepJudge)
         .filter(({ rule }) => rule.field !== undefined)
-      for (const judge of ofFields) verifyFieldSymmetry(this.space, judge, steps.taken())
+      for (const judge of ofFields) verifyFieldSymmetry(this.space, judge, taken())
       const others = judges
         .filter((judge) => !(ofFields as StepJudge[]).includes(judge))
         .map(({ property }) => property)
