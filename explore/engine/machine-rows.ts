@@ -107,7 +107,9 @@ export class MachineRowModel implements RowModel {
 
   /** Translates a slot of a `StepSource`, which is the index of a field. */
   readsOf(slot: number): Read[] {
-    return [readOf(this.#fields[slot]!)]
+    const field = this.#fields[slot]!
+    if (this.#isNarrow) this.engine.wasm.noteStepRead(field.word, field.shift, field.mask)
+    return [readOf(field)]
   }
 
   /** The engine identifies an event by its action. */

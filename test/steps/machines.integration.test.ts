@@ -6,6 +6,7 @@ import { toModel } from '../../explore/model/index.js'
 import { buildCounterexample } from '../../explore/sample/counterexample.js'
 import { Sampler } from '../../explore/sample/sampler.js'
 import { ANY, anyValue, each, oneOf, range, variables } from '../../kernel/machine/index.js'
+import { twoPhaseCommitSpec } from '../../models/specs/index.js'
 import { everyStep, machineSuite, refines } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
 import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
@@ -122,4 +123,45 @@ test('random machines', () => {
   })
   fc.assert(agrees, { seed: 1, numRuns: tries(50, 1500), endOnFailure: true })
   expect(seen.size).toBe(18)
+})
+
+test('a large machine has the same findings through the action index and its cache as without them', () => {
+  const { definition } = twoPhaseCommitSpec
+  // A constraint keeps the engine off that path.
+  const constrained = { ...twoPhaseCommitSpec, definition: { ...definition, constraint: () => () => true } }
+  const count = ({ rmState }: any, state: string) =>
+    rmState.keys.filter((rm: string) => rmState.get(rm) === state).length
+  const properties = [
+    ...range(3, 6).flatMap((n) => [
+      everyStep<any>(`commit ${n}`, (x, y) => count(x, 'committed') !== n || count(y, 'committed') === n),
+      everyStep<any>(
+        `loop ${n}`,
+        (x, _, event: any) => event.action !== 'RMRcvAbortMsg' || x.tmPrepared.size < n || count(x, 'aborted') < 6,
+      ),
+      refines(
+        ladder(9),
+        (view: any) => ({ n: (count(view, 'committed') + (count(view, 'committed') > n ? 1 : 0)) as never }),
+        { name: `jump ${n}` },
+      ),
+    ]),
+  ]
+  const [indexed, together, plain] = [
+    [twoPhaseCommitSpec, undefined],
+    [twoPhaseCommitSpec, { ...createSearchWorkers(2)!, from: 0, isForced: true }],
+    [constrained, undefined],
+  ].map(([machine, searchWorkers]: any[]) => {
+    const suite = suiteOf(machineSuite(machine, properties))
+    return searchOf(suite.protocol, suite.properties, {
+      untilDecided: true,
+      system: { config: 'six' },
+      searchWorkers,
+    }).run().findings
+  })
+  expect(indexed).toEqual(plain)
+  expect(together).toEqual(plain)
+  expect(plain!.filter(({ index }) => index === undefined).map(({ property }) => property)).toEqual([
+    'commit 6',
+    'jump 6',
+  ])
+  expect(Math.min(...plain!.flatMap(({ index }) => index ?? []))).toBeGreaterThan(10_000)
 })

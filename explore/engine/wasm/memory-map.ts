@@ -97,6 +97,9 @@ export const POOL_BYTES: usize = 128
 export const STEP_WATCHES: usize = POOL + POOL_BYTES
 export const OPEN_STEP_WATCHES: usize = STEP_WATCHES + 4
 export const STEP_WATCH_LIST: usize = OPEN_STEP_WATCHES + 4
+/** The key bits that step watches have read, and the number of builds of the action index (see `step-cache.ts`). */
+export const STEP_BITS: usize = STEP_WATCH_LIST + 8
+export const INDEX_BUILDS: usize = STEP_BITS + 8
 
 /** Thread-local storage. `PARENT` to `MAPPED` are offsets into it. */
 export const THREAD_STORAGE: usize = 0x20000
@@ -127,8 +130,10 @@ export const WATCH_RESULTS: usize = ENVIRONMENTS + 8
 export const NON_VACUOUS_COUNTS: usize = WATCH_RESULTS + 8
 /** Index of the thread's next free candidate. */
 export const NEXT_CANDIDATE: usize = NON_VACUOUS_COUNTS + 8
+/** Address of the thread's cache of judged rules, or 0. */
+export const STEP_CACHE: usize = NEXT_CANDIDATE + 4
 /** The row of a transition, and the results of mappings in the current state (see `steps.ts`). */
-export const STEP_ROW: usize = (NEXT_CANDIDATE + 19) & ~15
+export const STEP_ROW: usize = (STEP_CACHE + 19) & ~15
 export const MAPPED: usize = STEP_ROW + 2 * ROW + 32
 
 export const BLOCKS: usize = THREAD_STORAGE + THREAD_BYTES * THREADS_MAX

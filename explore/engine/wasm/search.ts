@@ -5,7 +5,7 @@ import { expandCluster } from './cluster'
 import { clearMiss, hasMissed, isFrozen, NO_NUMBER, queryCanonical, recordMiss } from './host'
 import { expandIndexed, expandMachine, expandNarrow } from './machine'
 import { reserve } from './memory'
-import { ACTIONS, COUNTS, PARENT, PENDING_MAX, RENAMINGS, SIZE, SUCCESSORS } from './memory-map'
+import { ACTIONS, COUNTS, OPEN_STEP_WATCHES, PARENT, PENDING_MAX, RENAMINGS, SIZE, SUCCESSORS } from './memory-map'
 import { pack, unpack } from './rows'
 import { CANDIDATES_MAX } from './slots'
 import { keyOf } from './spill'
@@ -21,11 +21,12 @@ import {
   sizeAtMost,
   truncatePending,
 } from './states'
-import { beginSteps, isWatching, judgeStep, needsEvents } from './steps'
+import { reserveStepCaches } from './step-cache'
+import { beginSteps, isWatching, judgeStep } from './steps'
 import { canonicalise } from './symmetry'
 import { threadBase } from './thread-local'
 import { HOST_CANONICALISES, has, NARROW } from './traits'
-import { expandParallel, shouldRunParallel } from './worker-pool'
+import { expandParallel, shouldRunParallel, workerCount } from './worker-pool'
 
 /** The state being evaluated or expanded. The host reads it to locate errors. */
 export let at: u32 = 0
@@ -80,7 +81,10 @@ export function emitKeys(keys: usize, count: u32): void {
 
 /** Expands [from, to) until the set holds `statesMax` states. Returns the first unexpanded state. */
 export function expand(from: u32, to: u32, statesMax: u32): u32 {
-  if (has(NARROW)) refreshActionIndex(from)
+  if (has(NARROW)) {
+    refreshActionIndex(from)
+    if (groupCount() > 0 && load<u32>(OPEN_STEP_WATCHES) > 0) reserveStepCaches(workerCount())
+  }
   let next = from
   while (next < to) {
     // Expand sequentially near the limit, so that the cutoff does not depend on the batch size.
@@ -146,7 +150,7 @@ export function drainPending(): void {
 function expandCurrent(): u32 {
   const key = keyOf(at)
   if (!has(NARROW)) unpack(key, threadBase + PARENT)
-  beginSteps(key)
-  if (has(NARROW)) return mode === LIST || groupCount() === 0 || needsEvents ? expandNarrow(key) : expandIndexed(key)
+  beginSteps()
+  if (has(NARROW)) return mode === LIST || groupCount() === 0 ? expandNarrow(key) : expandIndexed(key)
   return load<u32>(ACTIONS) === 0 ? expandCluster() : expandMachine()
 }

@@ -23,8 +23,10 @@ const MAPPED_BYTES: usize = 16
 
 /** Whether the transitions of the current state are watched. */
 export let isWatching: bool = false
-/** Whether a watch without a mapping is open. It needs every transition, with its event. */
-export let needsEvents: bool = false
+/** Whether the mappings of the current state have been evaluated. */
+let isPrepared: bool = false
+/** Whether a watch without a mapping is open. It needs the whole step row. */
+let needsEvents: bool = false
 let event: u32 = 0
 
 export function setEvent(id: u32): void {
@@ -55,13 +57,14 @@ function mappedOf(number: u32): usize {
 }
 
 /** Call before a state is expanded. Unless the model is narrow, the parent row must hold the state. */
-export function beginSteps(key: u64): void {
+export function beginSteps(): void {
   isWatching = load<u32>(OPEN_STEP_WATCHES) > 0
-  needsEvents = false
-  if (isWatching) prepareWatches(key)
+  isPrepared = false
 }
 
 function prepareWatches(key: u64): void {
+  isPrepared = true
+  needsEvents = false
   const row = threadBase + PARENT
   for (let number: u32 = 0; number < load<u32>(STEP_WATCHES); number++) {
     if (load<u32>(recordOf(number)) === NO_NUMBER) continue
@@ -81,6 +84,7 @@ function prepareWatches(key: u64): void {
 
 /** Judges the transition from the current state to `row`. */
 export function judgeStep(row: usize): void {
+  if (!isPrepared) prepareWatches(0)
   if (needsEvents) fillStepRow(row)
   for (let number: u32 = 0; number < load<u32>(STEP_WATCHES); number++) {
     if (load<u32>(recordOf(number)) === NO_NUMBER) continue
@@ -92,6 +96,7 @@ export function judgeStep(row: usize): void {
 
 /** Fast path of `judgeStep` for a narrow machine. */
 export function judgeKeyStep(key: u64, successor: u64): void {
+  if (!isPrepared) prepareWatches(key)
   const row = threadBase + CHILD
   if (needsEvents) {
     unpack(successor, row)
