@@ -48,7 +48,6 @@ export {
   VIEW_CONTEXT,
 } from './runtime.js'
 export { type StepEffects, stepEffects } from './step.js'
-export { type ActionEvent, type StepEvent, stepEventKey, stepEventOf, stimulusEventKey } from './step-event.js'
 export type { Budgets } from './system/budgets.js'
 export { protocolName } from './system/cluster.js'
 export {

@@ -1,6 +1,7 @@
 /** Step properties: rules about a transition, which no single state can violate. */
 
-import { type ActionEvent, type AnyView, ModelError, type StepEvent } from '../kernel/index.js'
+import { type AnyView, ModelError } from '../kernel/index.js'
+import { type ActionEvent, type StepEvent } from '../kernel/system/index.js'
 import type { AnyMachine } from '../kernel/machine/index.js'
 import { describeValue } from '../kernel/value/index.js'
 import { type ConditionOptions, conditionsOf } from './conditions.js'

@@ -1,6 +1,7 @@
 /** Host binding of the WebAssembly search engine. An instance runs one search at a time. */
 
 import { CODE } from './code.js'
+import type { EngineModel, RowAnswer, StepWatchFunctions, Watch } from './engine-model.js'
 import { OutOfSpace, reserveMemory } from './memory.js'
 import { ModelMismatch, QUERY, QueryLog } from './query-log.js'
 import type { Exports } from './wasm-exports.js'
@@ -24,69 +25,13 @@ export const TRAIT = { fifo: 1, repeats: 2, drops: 4, discounts: 8, forms: 16, n
  */
 export const PROJECTION = { itself: NO_NUMBER, inbox: NO_NUMBER - 1, isEmpty: NO_NUMBER - 2 } as const
 
-/**
- * One read of a row: either a bit field (word, shift, mask), or a projection (word, `PROJECTION` or change id,
- * `NO_NUMBER`).
- */
-export type Read = readonly [word: number, look: number, mask: number]
-
-export interface RowAnswer {
-  readonly answer: number
-  readonly read: readonly Read[]
-}
-
 /** Result for a state that matches a watch. The result 2 counts the state as non-vacuous. */
 export const SEEN = 1
-
-/**
- * A conjunction evaluated in each state. If all functions return `SEEN`, `seen` is called; it returns `true` if the
- * search may stop.
- */
-export interface Watch {
-  readonly functions: readonly (() => RowAnswer)[]
-  seen(state: number): boolean
-  impure(): Error
-}
-
-/** A function of each transition, which reads a step row (see `wasm/steps.ts`). */
-export interface StepWatchFunctions {
-  /** Reduces a row to a number. `step` is then asked only about pairs of different numbers. */
-  readonly mapping?: () => RowAnswer
-  readonly step: () => RowAnswer
-  /** Receives a state with a transition for which `step` returns `SEEN`. */
-  seen(state: number): void
-  impure(): Error
-}
 
 /** Words of a step row after its two rows: the event, and the mapping's results before and after. */
 const STEP_TAIL_WORDS = 3
 /** The thread-local storage has room for this many. */
 const STEP_WATCHES_MAX = 512
-
-/** The queries that the engine makes. Returned lists are copied into its memory and cached. */
-export interface EngineModel {
-  /** Row length. The first `nodes` words belong to nodes. */
-  readonly words: number
-  readonly nodes: number
-  readonly traits: number
-  /** Plain machines only: one state function per action. The constraint takes the next tree id. */
-  readonly actions?: readonly Watch['functions'][number][]
-  readonly constraint?: Watch['functions'][number] | undefined
-  reactions(local: number, stimulus: number): readonly number[]
-  events(local: number): readonly number[]
-  fieldEvents(word: number, value: number): readonly number[]
-  changed(change: number, value: number): number
-  isDead(local: number, envelope: number): boolean
-  mayHappen(event: number): boolean
-  /** Canonicalises the current row in place. Called only with `TRAIT.forms`. */
-  canonicalise(): void
-  /** Present if `canonicalise` may intern values. Returns the number of interned values. */
-  readonly internedCount?: (() => number) | undefined
-  isLess(word: number, a: number, b: number): boolean
-  impure(action: number): Error
-  /** Called when a reaction that the model has flagged is first taken, with the state. */
-  readonly onFlagged?: ((reaction: number, state: number) => void) | undefined
-}
 
 /** A snapshot of the engine's memory. The position of the search is stored separately. */
 export interface EngineImage {
@@ -105,6 +50,7 @@ export interface Disk {
   readonly fromBytes: number
 }
 
+export type { EngineModel, Read, RowAnswer, Watch } from './engine-model.js'
 export { OutOfSpace }
 
 /** Worker threads for one search. The caller supplies them, since this folder does not depend on Node. */

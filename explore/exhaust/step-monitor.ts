@@ -1,5 +1,6 @@
 /** Evaluates step properties on the transitions of an explicit search. They add nothing to the state. */
-import { type State, stimulusEventKey, type System } from '../../kernel/index.js'
+import { type State, type System } from '../../kernel/index.js'
+import { stimulusEventKey } from '../../kernel/system/index.js'
 import { NO_NUMBER, PROJECTION, type Read, type RowAnswer, SEEN } from '../engine/engine.js'
 import type { RowModel } from '../engine/rows.js'
 import {
@@ -13,7 +14,7 @@ import {
   type StepJudge,
   type SystemSteps,
   sideOf,
-  slotOf,
+  slotOfRead,
 } from '../steps/index.js'
 
 /** How the slots and events of a `StepSource` appear in the engine. */
@@ -37,9 +38,9 @@ export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: numbe
   const watch = { readsNetwork: false, end: () => engine.wasm.endStepWatch(number) }
   const readsOf = (read: number): Read[] => {
     if (read === EVENT_READ) return [wordRead(2 * words)]
-    watch.readsNetwork ||= slotOf(read) === NETWORK
+    watch.readsNetwork ||= slotOfRead(read) === NETWORK
     const offset = sideOf(read) === AFTER ? words : 0
-    return rows.readsOf(slotOf(read)).map(([word, look, mask]) => [word + offset, look, mask])
+    return rows.readsOf(slotOfRead(read)).map(([word, look, mask]) => [word + offset, look, mask])
   }
   const common = { seen, impure: () => impurityOf(`property '${judge.property.name}'`) }
   const general = (own: GeneralStepJudge) => (): RowAnswer => {

@@ -3,7 +3,7 @@ export { explainRunStep, explainStep, machineStepValues, stepReaderOf } from './
 export { withAbstractRun } from './explain-refinement.js'
 export { refinementActivityOf } from './refinement-activity.js'
 export { RefinementJudge } from './refinement-judge.js'
-export { AFTER, DecisionTree, EVENT_READ, impurityOf, sideOf, slotOf } from './step-function.js'
+export { AFTER, DecisionTree, EVENT_READ, impurityOf, sideOf, slotOfRead } from './step-function.js'
 export { GeneralStepJudge, NodeStepJudge, type StepJudge } from './step-judge.js'
 export { NETWORK } from './step-source.js'
 export { firstViolation, machineStepJudge, type StepPath, SystemSteps, violatingAction } from './system-steps.js'

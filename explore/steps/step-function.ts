@@ -15,7 +15,7 @@ import type { MovableView, StepSource } from './step-source.js'
 /** A read is a slot, shifted left by two bits, plus one of these. */
 export const [BEFORE, AFTER, EVENT_READ] = [0, 1, 2]
 export const sideOf = (read: number): number => read & 3
-export const slotOf = (read: number): number => read >> 2
+export const slotOfRead = (read: number): number => read >> 2
 
 export interface Traced {
   readonly result: number
@@ -65,7 +65,7 @@ export class DecisionTree {
 
   #keyOf(read: number, before: State, after: State, event: number): number {
     const side = sideOf(read)
-    return side === EVENT_READ ? event : this.source.keyOf(side === BEFORE ? before : after, slotOf(read))
+    return side === EVENT_READ ? event : this.source.keyOf(side === BEFORE ? before : after, slotOfRead(read))
   }
 }
 

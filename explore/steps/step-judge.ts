@@ -11,7 +11,7 @@ import {
   UnorderedValues,
 } from '../../properties/internal.js'
 import { checkEventNames, usesStates } from './predicate-source.js'
-import { AFTER, DecisionTree, EVENT_READ, StepReader, sideOf, slotOf, spyOn, type Traced } from './step-function.js'
+import { AFTER, DecisionTree, EVENT_READ, StepReader, sideOf, slotOfRead, spyOn, type Traced } from './step-function.js'
 import type { StepSource } from './step-source.js'
 
 /** `true`, `false`, or the message of an exception, which counts as a violation. */
@@ -99,7 +99,7 @@ export class GeneralStepJudge extends StepJudge {
     const ofStates = reads.filter((read) => read !== EVENT_READ)
     const isTested = reads.includes(EVENT_READ)
       ? ofStates.length > 0 || !this.#usesStates
-      : ofStates.some((read) => this.source.hasChanged(sideOf(read) === AFTER ? after : before, slotOf(read)))
+      : ofStates.some((read) => this.source.hasChanged(sideOf(read) === AFTER ? after : before, slotOfRead(read)))
     if (isTested) this.testedSteps++
     return { result: 2 * this.#answers.idOf(value) + (isTested ? 1 : 0), reads }
   }

@@ -1,13 +1,6 @@
 /** Judges a step property on the runs of a system, which may be the adapter of a machine. */
-import {
-  type ChosenEvent,
-  ModelError,
-  type Run,
-  type State,
-  type System,
-  operandOf,
-  stepEventKey,
-} from '../../kernel/index.js'
+import { type ChosenEvent, ModelError, type Run, type State, type System, operandOf } from '../../kernel/index.js'
+import { stepEventKey } from '../../kernel/system/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import {
   type ActionMessage,

@@ -26,7 +26,7 @@ export interface ContextEffect {
 export const UNOBSERVED = -1
 
 /** The letters that identify a state in which a node takes a step. */
-export interface StepSource {
+export interface StepOrigin {
   readonly context: StateContext
   readonly local: number
   /** The delivered envelope, or -1. */
@@ -34,7 +34,7 @@ export interface StepSource {
 }
 
 /** A handler or observer that failed. */
-export interface StepFailure extends StepSource {
+export interface StepFailure extends StepOrigin {
   readonly error: ModelError
 }
 
@@ -48,7 +48,7 @@ export class NodeSteps {
   /** The first failure. Its step is skipped, so that the search can still find the path to it. */
   failure: StepFailure | undefined
   /** Called for each reaction that occurs and changes its node, at least once. */
-  onReaction: ((reaction: number, source: StepSource) => void) | undefined
+  onReaction: ((reaction: number, source: StepOrigin) => void) | undefined
   readonly #system: System
   readonly #alphabet: Alphabet
   readonly #editor: WordEditor

@@ -7,7 +7,7 @@ import { ContextTable, type StateContext } from './contexts.js'
 import { NO_WORDS, type WordSet, WordSets } from './diagram/index.js'
 import { ImageComputer, type StepGroup } from './image.js'
 import { type DropRules, Inboxes } from './inboxes.js'
-import { type ContextEffect, NodeSteps, type StepSource, UNOBSERVED } from './node-steps.js'
+import { type ContextEffect, NodeSteps, type StepOrigin, UNOBSERVED } from './node-steps.js'
 import { Projector } from './projector.js'
 import { Saturator } from './saturation.js'
 import { StepGuards } from './step-guards.js'
@@ -110,7 +110,7 @@ export class SymbolicSpace {
   }
 
   /** Returns a state of the context in which the node can take the step, if one is known yet. */
-  stateWith({ context, local, delivered }: StepSource): number[] | undefined {
+  stateWith({ context, local, delivered }: StepOrigin): number[] | undefined {
     const { editor, alphabet, sets } = this
     const message = delivered < 0 ? [] : [[OPCODE.requireHead, alphabet.message(delivered)] as const]
     const words = editor.apply(context.words, editor.compile([[OPCODE.require, alphabet.local(local)], ...message]))

@@ -7,7 +7,7 @@ import type { AnyStepProperty } from '../../properties/internal.js'
 import type { StateFinding } from '../exhaust/property-monitor.js'
 import { isViolatingReaction } from '../exhaust/step-monitor.js'
 import type { Judge } from '../judge.js'
-import { NETWORK, NodeStepJudge, RefinementJudge, type StepJudge, slotOf } from '../steps/index.js'
+import { NETWORK, NodeStepJudge, RefinementJudge, type StepJudge, slotOfRead } from '../steps/index.js'
 import type { StateContext } from './contexts.js'
 import { NO_WORDS, type WordSet } from './diagram/index.js'
 import type { SymbolicSpace } from './space.js'
@@ -118,6 +118,6 @@ export class SymbolicStepMonitor {
   #mappedIn(judge: RefinementJudge, state: State): number {
     const { result, reads } = judge.trace(state)
     const nodes = this.space.system.cluster.nodes.length
-    return reads.map(slotOf).some((slot) => slot >= NETWORK && slot < nodes) ? -1 : result
+    return reads.map(slotOfRead).some((slot) => slot >= NETWORK && slot < nodes) ? -1 : result
   }
 }

@@ -21,3 +21,4 @@ export { type Completion, type Reaction, STIMULUS, stimulusKind, stimulusOf, sti
 export { InapplicableReduction, ReductionError, type ReductionName } from './reduction-error.js'
 export type { StepLog } from './successor.js'
 export { TimerLimitError } from './timers.js'
+export { type ActionEvent, type StepEvent, stepEventKey, stepEventOf, stimulusEventKey } from './step-event.js'

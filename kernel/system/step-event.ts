@@ -1,10 +1,10 @@
 /** The event of a step, as a step property receives it. Unlike a scheduled event, it holds values rather than their JSON. */
-import type { NodeId } from './event.js'
-import { clientOf, EVENT, eventOf, KINDS, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './system/events.js'
-import { describe } from './system/labels.js'
-import type { State } from './system/layout.js'
-import { STIMULUS, stimulusKind, stimulusOperand } from './system/reactions.js'
-import type { System } from './system/system.js'
+import type { NodeId } from '../event.js'
+import { clientOf, EVENT, eventOf, KINDS, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
+import { describe } from './labels.js'
+import type { State } from './layout.js'
+import { STIMULUS, stimulusKind, stimulusOperand } from './reactions.js'
+import type { System } from './system.js'
 
 /** The cause of a step of a protocol. `node` is the node at which it happens; for a message, that is the receiver. */
 export type StepEvent<Message = { readonly type: string }> =
