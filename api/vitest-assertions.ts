@@ -3,6 +3,7 @@
 import { relative } from 'node:path'
 import { expect } from 'vitest'
 import { isLiveness } from '../properties/index.js'
+import { isAssertionsProperty } from '../properties/internal.js'
 import {
   CHECK_OPTIONS,
   type CheckedProperty,
@@ -40,6 +41,10 @@ export async function assertAsExpected(outcome: TargetOutcome, name: string, set
     const later = error === undefined ? '' : `\nA later error stopped the check: ${error.message}\n`
     expect.fail(`\n${diagram}\nagain: ${await reproduceCommand(outcome, property, settings)}\n${later}`)
   }
+  // A suite has no test of its own for assertions, so each test of the configuration reports a failed one.
+  const assertion = outcome.properties.find((each) => isAssertionsProperty(target.suite, each.name))
+  if (assertion?.verdict === 'invalid' && assertion.expected === 'holds' && assertion !== property)
+    await assertAsExpected(outcome, assertion.name, settings)
   if (error !== undefined) throw error
   const scope = isLiveness(property) ? livenessScope(property) : `in ${count(outcome.runs, 'run')}`
   const because = expectedViolationReason(target, property)

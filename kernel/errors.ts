@@ -21,6 +21,8 @@ export class ModelError extends Error {
   }[]
   /** Set if the model is sound, but this machine lacks a tool for one of its steps: the reason of the verdict `unknown`. */
   declare missingTool?: string
+  /** Set if a handler or an action failed an assertion: its message and source line. */
+  declare assertion?: string
 
   constructor(
     readonly place: string,

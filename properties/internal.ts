@@ -1,5 +1,6 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
 
+export { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from './assertions.js'
 export { fileCalling } from './caller.js'
 export { isProvedByDeclaredSearch, recordedProofOf } from './catalogue-suite.js'
 export { nameOfConfig } from './conditions.js'

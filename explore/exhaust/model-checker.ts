@@ -1,14 +1,15 @@
 /** The explicit-state model checker: runs one search, checks properties, verifies the reductions used, and reports. */
 
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
-import { type Budgets, catchModelError, ModelError } from '../../kernel/index.js'
+import { type Budgets, catchModelError, type FailedAssertion, ModelError } from '../../kernel/index.js'
 import { ReductionError } from '../../kernel/system/index.js'
-import { describeModelError, type Trace } from '../../traces/index.js'
+import type { Trace } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'
 import { type Disk, OutOfSpace, type SearchWorkers } from '../engine/engine.js'
 import { ModelMismatch, QueryLog } from '../engine/query-log.js'
 import type { ModelInstance } from '../model/model.js'
 import type { ProgressFinding } from '../progress/index.js'
+import { type SearchError, toSearchError } from '../search-error.js'
 import {
   BreadthFirst,
   type Checkpoints,
@@ -100,6 +101,8 @@ export interface SearchReport {
   readonly declarations: readonly ReductionDeclaration[]
   /** A model error that ended the search after it had found a violation. */
   readonly error?: string
+  /** Present if that error is a failed assertion. */
+  readonly failedAssertion?: FailedAssertion
   readonly fastest?: ComponentGrowth
   readonly resumed?: ResumeInfo
   readonly findings: readonly (StateFinding & LivenessFinding & ProgressFinding)[]
@@ -123,7 +126,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
   #isDecided = false
   #hasEnded = false
   #stopReason: string | undefined
-  #error: string | undefined
+  #error: SearchError | undefined
 
   constructor(
     readonly model: M,
@@ -196,7 +199,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
 
   /** Ends the search because of a model error. Violations stand; all other properties become unknown. */
   abort(error: ModelError): void {
-    this.#error = describeModelError(error)
+    this.#error = toSearchError(error)
     this.#stopReason = 'the search ended at an error in the model'
   }
 
@@ -337,7 +340,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       deadEnds: counted.deadEnds,
       ...this.model.statistics(this.search),
       declarations: this.model.declarations(),
-      ...(this.#error === undefined ? {} : { error: this.#error }),
+      ...this.#error,
       storage: { wordBits: WORD_BITS, bytes: set.bytes, onDisk: 8 * wasm.stored() },
       ...(fastest === undefined ? {} : { fastest }),
       ...(search instanceof BreadthFirst && search.resumed !== undefined ? { resumed: search.resumed } : {}),

@@ -2,7 +2,7 @@
 import { type AnyProtocol, ModelError, protocolName, type Run, type State, System } from '../../kernel/index.js'
 import { InapplicableReduction, ReductionError } from '../../kernel/system/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
-import { describeModelError, shrinkRun, type Trace } from '../../traces/index.js'
+import { shrinkRun, type Trace } from '../../traces/index.js'
 import { searchActivityOf } from '../coverage/activity.js'
 import { diagnose } from '../coverage/diagnose.js'
 import type { ShortestOptions, TraceBuilder } from '../exhaust/counterexample.js'
@@ -17,6 +17,7 @@ import { Judge } from '../judge.js'
 import { ProgressChecker } from '../progress/index.js'
 import { checkedTrace, reachedTrace } from '../recorded.js'
 import { refinementActivityOf } from '../steps/index.js'
+import { type SearchError, toSearchError } from '../search-error.js'
 import { exceededBudget } from './budget.js'
 import { StoreFull } from './diagram/index.js'
 import { type DecidingState, SymbolicMonitor } from './monitor.js'
@@ -59,7 +60,7 @@ export class SymbolicChecker implements SearchAttempt {
   #shouldStop: () => string | undefined = () => undefined
   #end: SearchReport['end'] = 'running'
   #reason: string | undefined
-  #error: string | undefined
+  #error: SearchError | undefined
   #polls = 0
   #isExplored = false
 
@@ -112,7 +113,7 @@ export class SymbolicChecker implements SearchAttempt {
   }
 
   abort(error: ModelError): void {
-    this.#error = describeModelError(error)
+    this.#error = toSearchError(error)
     this.#stop('the search ended at an error in the model')
   }
 
@@ -166,7 +167,7 @@ export class SymbolicChecker implements SearchAttempt {
       ...NOT_MEASURED,
       end: this.#end,
       ...(this.#reason === undefined ? {} : { reason: this.#reason }),
-      ...(this.#error === undefined ? {} : { error: this.#error }),
+      ...this.#error,
       ...(until === undefined || untilDecided ? {} : { until, untilTitle }),
       distinct: states,
       judged: states,

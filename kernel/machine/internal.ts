@@ -14,6 +14,7 @@ export {
 } from './as-protocol.js'
 export type { Start } from './domains.js'
 export { OutsideDomain, type PackedField, type Variable } from './fields.js'
+export type { ErasedAction } from './machine.js'
 export { type AnswerWithReads, impurityError } from './machine-system.js'
 export { NO_OUTCOME } from './outcomes.js'
 export { readFieldCode, VariablesView } from './variables-view.js'

@@ -1,5 +1,6 @@
 /** A machine in one configuration: its initial states and its successor function. */
 
+import { markAssertion } from '../assertion.js'
 import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
 import { ModelGuards } from '../guards/model-guards.js'
@@ -267,7 +268,7 @@ export class MachineSystem {
     try {
       return { answer: this.#call(place, evaluate, state, calls), read: [...this.#view.read] }
     } catch (error) {
-      throw atEntry(this.machine, ['actions', name], error)
+      throw markAssertion(atEntry(this.machine, ['actions', name], error))
     }
   }
 

@@ -7,6 +7,7 @@ import type { Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
+import { concludeAssertion } from './assertions.js'
 import { withBackgroundBudgets } from './background-budgets.js'
 import { BAIL_STOP, concludeBailed, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
 import type { ViolationListener, ViolationsSoFar } from './early-violations.js'
@@ -177,5 +178,6 @@ export async function checkTarget(
   const checked = hasBailed(guided)
     ? concludeBailed(await checkLiveness(pool, guided, plan, BAIL_STOP))
     : await findLassos(pool, await checkLiveness(pool, guided, plan, stop), plan, stop, onGuided)
-  return concludeMissingTool(concludeCheck(concludeTarget(settleInherited(checked)), plan.faults))
+  const concluded = concludeMissingTool(concludeCheck(concludeTarget(settleInherited(checked)), plan.faults))
+  return concludeAssertion(pool, concluded, reruns, plan, stop)
 }

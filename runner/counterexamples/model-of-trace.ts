@@ -1,9 +1,11 @@
 /** Finds the model that a trace was recorded on, and replays the trace on it. */
 
 import { dirname, resolve } from 'node:path'
+import { recordAssertions } from '../../explore/assertions/index.js'
 import { type AnyProtocol, protocolName, type Run, type System } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import { ReplayMismatch, type Trace, traceKind } from '../../traces/index.js'
+import { isAssertionsProperty } from '../../properties/internal.js'
+import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../traces/index.js'
 import { protocolIn } from '../loading/find-protocol.js'
 import { suitesOf } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'
@@ -23,6 +25,8 @@ export interface TracedModel {
 /** `file` is the path of the trace. Throws `UsageError` if the protocol, variant or property is missing. */
 export async function modelOf(trace: Trace, file: string, modelFile: string | undefined): Promise<TracedModel> {
   const found = await protocolOfTrace(trace, file, modelFile)
+  if (isAssertionsProperty(found.suite, trace.property.name))
+    return { ...found, ...recordAssertions(found.protocol, () => systemOf(trace, found.protocol)) }
   return { ...found, property: propertyOf(trace, file, found.suite) }
 }
 

@@ -1,0 +1,37 @@
+/**
+ * Assertions in handlers and actions. A failure is thrown as a `ModelError` with the field `assertion`, so it ends every
+ * search, whichever properties that search judges. The runner reports it as a violation (see `explore/assertions/`).
+ */
+import { ModelError } from './errors.js'
+import { messageWithLine } from './guards/error-location.js'
+
+/**
+ * States what must be true at this point of a handler or an action. If a run can reach it with a false condition, that
+ * run violates the built-in property `assertions hold`. The functions of `node:assert` have the same effect.
+ *
+ *     assert(state.holder === from, 'only the holder releases the lock')
+ */
+export function assert(condition: unknown, message = 'the condition is false'): asserts condition {
+  if (!condition) throw Object.assign(new Error(message), { name: 'AssertionError', code: 'ERR_ASSERTION' })
+}
+
+/** Returns the message and source line of a failed assertion. Each assertion library has its own class, so the name decides. */
+export const describeAssertion = (thrown: unknown): string | undefined =>
+  (thrown as Error | undefined)?.name === 'AssertionError' ? messageWithLine(thrown) : undefined
+
+/** Marks the error of a handler or an action if a failed assertion caused it. */
+export function markAssertion<T>(error: T): T {
+  if (!(error instanceof ModelError)) return error
+  const assertion = describeAssertion(error.cause)
+  if (assertion !== undefined) error.assertion = assertion
+  return error
+}
+
+/** A failed assertion with the steps that led to it. Survives structured cloning. */
+export type FailedAssertion = Pick<ModelError, 'schedule' | 'machineSteps'> & { readonly assertion: string }
+
+export function failedAssertionOf(error: unknown): FailedAssertion | undefined {
+  if (!(error instanceof ModelError) || error.assertion === undefined) return undefined
+  const { assertion, schedule, machineSteps } = error
+  return { assertion, schedule, ...(machineSteps && { machineSteps }) }
+}
