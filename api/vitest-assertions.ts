@@ -84,11 +84,13 @@ function reproduceCommand(
   settings: SuiteSettings,
 ): Promise<string> {
   const { seed, runs, guided: _, ...others } = settings
+  // Every property finds a failed assertion, and `--property` accepts only those of the suite.
+  const selected = target.suite.properties.some((each) => each.name === name) ? { property: name } : {}
   const flags = {
     config: configName(target),
     // The result of a search depends on its budget and on the other properties.
-    ...(run === undefined ? { seed, runs } : { property: name, seed, path: run }),
-    ...(guided && { property: name, seed: guided.seed, runs: 1, guided: guided.steps }),
+    ...(run === undefined ? { seed, runs } : { ...selected, seed, path: run }),
+    ...(guided && { ...selected, seed: guided.seed, runs: 1, guided: guided.steps }),
     ...Object.fromEntries(Object.entries(others).filter(([name]) => name in SAMPLING_OPTIONS)),
   }
   const words = Object.entries(flags).flatMap(([name, value]) => {

@@ -15,6 +15,12 @@ export function assert(condition: unknown, message = 'the condition is false'): 
   if (!condition) throw Object.assign(new Error(message), { name: 'AssertionError', code: 'ERR_ASSERTION' })
 }
 
+/**
+ * The message type or variable that records a failure in the model from which its trace is made. The parentheses keep it
+ * apart from the user's names.
+ */
+export const ASSERTION_MARKER = '(assertion failed)'
+
 /** Returns the message and source line of a failed assertion. Each assertion library has its own class, so the name decides. */
 export const describeAssertion = (thrown: unknown): string | undefined =>
   (thrown as Error | undefined)?.name === 'AssertionError' ? messageWithLine(thrown) : undefined

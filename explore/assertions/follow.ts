@@ -1,5 +1,6 @@
 /** Takes the steps that led to a failed assertion on the recording model. */
 import {
+  ASSERTION_MARKER,
   canonicalText,
   type FailedAssertion,
   localJson,
@@ -14,8 +15,8 @@ import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../traces/in
 import { followTrace } from '../follow-trace.js'
 import { Judge } from '../judge.js'
 import type { ReplayVerdict } from '../model/index.js'
-import { checkedTrace } from '../recorded.js'
-import { FAILURE, type RecordingModel } from './recording.js'
+import { checkedTrace, explain } from '../recorded.js'
+import type { RecordingModel } from './recording.js'
 
 /**
  * Returns a run that ends in a failed assertion. Returns `undefined` if these steps do not lead to one, as when it failed
@@ -35,7 +36,7 @@ export function reproduceAssertion(failed: FailedAssertion, property: AnyPropert
 function followStates(system: System, steps: NonNullable<FailedAssertion['machineSteps']>): Run {
   const run = new Run(system)
   for (const { state } of steps.slice(1 - systemKind(system).setupSteps(system))) {
-    const wanted = canonicalText({ ...state, [FAILURE]: null })
+    const wanted = canonicalText({ ...state, [ASSERTION_MARKER]: null })
     takeStepTo(run, (next) => canonicalText(localJson(system, next[0]!)) === wanted)
   }
   return run
@@ -64,8 +65,9 @@ export function replayAssertion(trace: Trace, { protocol, property }: RecordingM
   const end = judge.failsAt(run, property)
   const steps = Math.max(0, run.length - setupSteps)
   if (end === undefined) return { failsAt: undefined, followed: { steps } }
-  if (exact !== undefined) return { failsAt: end - setupSteps }
   const failing = run.prefix(end)
+  // The message or the line may have changed. A machine's trace has them in its last state, so it would differ.
+  if (exact !== undefined) return { failsAt: end - setupSteps, explained: explain(failing, property, judge) }
   const { modelFile, origin } = trace
   const current = checkedTrace(failing, property, judge, { modelFile, origin, minimality: 'unshrunk' })
   return { failsAt: end - setupSteps, followed: { steps, trace: current } }

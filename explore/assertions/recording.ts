@@ -7,6 +7,7 @@ import { callUntracked } from '../../kernel/guards/index.js'
 import {
   type AnyProtocol,
   type AnyView,
+  ASSERTION_MARKER,
   catchModelError,
   describeAssertion,
   type ErasedRole,
@@ -25,9 +26,6 @@ export interface RecordingModel {
   /** Violated from the failing step on. */
   readonly property: AnyProperty
 }
-
-/** The message type or variable that records a failure. The parentheses keep it apart from the user's names. */
-export const FAILURE = '(assertion failed)'
 
 /** `start` builds the system of the original protocol, to find out whether an assertion fails in `init`. */
 export function recordAssertions(protocol: AnyProtocol, start: () => unknown): RecordingModel {
@@ -65,14 +63,14 @@ function recordingProtocol(protocol: AnyProtocol, failsInInit: boolean): Recordi
           const result = handler(...args)
           return name === 'init' ? state : result
         },
-        (assertion) => new Transition(state, [{ effect: 'send', to: self, message: { type: FAILURE, assertion } }]),
+        (assertion) => new Transition(state, [{ effect: 'send', to: self, message: { type: ASSERTION_MARKER, assertion } }]),
       )
     }
   const recordingRole = (role: ErasedRole): ErasedRole => {
     // A simulated program reports its own assertions.
     if (role.runtime !== undefined) return role
     const { obsolete: _, symmetric: __, ...wrapped } = wrapHandlers(role, record)
-    const receive = { ...wrapped.receive, [FAILURE]: (state: unknown) => new Transition(state, []) }
+    const receive = { ...wrapped.receive, [ASSERTION_MARKER]: (state: unknown) => new Transition(state, []) }
     return { ...wrapped, receive, ...(failsInInit && { durable: [] }) }
   }
   const { observers: _, ...definition } = protocol.definition
@@ -86,7 +84,7 @@ function recordingProtocol(protocol: AnyProtocol, failsInInit: boolean): Recordi
   }
 }
 
-const failureIn = ({ inFlight }: AnyView) => inFlight.find(({ message }) => message.type === FAILURE)
+const failureIn = ({ inFlight }: AnyView) => inFlight.find(({ message }) => message.type === ASSERTION_MARKER)
 
 const PROTOCOL_PROPERTY: AnyProperty = {
   kind: 'always',
@@ -100,9 +98,9 @@ const PROTOCOL_PROPERTY: AnyProperty = {
   },
 }
 
-type RecordedVariables = { readonly [FAILURE]: string | null }
+type RecordedVariables = { readonly [ASSERTION_MARKER]: string | null }
 
-const machineHolds = (variables: RecordedVariables): boolean => variables[FAILURE] === null
+const machineHolds = (variables: RecordedVariables): boolean => variables[ASSERTION_MARKER] === null
 markShipped(machineHolds)
 
 /** The failing action sets one more variable. */
@@ -113,21 +111,21 @@ function recordingMachine(original: AnyMachine): RecordingModel {
       ? (variables) =>
           catchAssertion(
             () => action(variables),
-            (assertion) => ({ [FAILURE]: assertion }),
+            (assertion) => ({ [ASSERTION_MARKER]: assertion }),
           )
       : { values: action.values, body: (value) => record(action.body(value)) }
   const machine: AnyMachine = {
     ...original,
     definition: {
       ...definition,
-      variables: (config) => ({ ...definition.variables(config), [FAILURE]: anyValue() }),
-      init: (config) => [definition.init(config)].flat().map((start) => ({ ...start, [FAILURE]: null })),
+      variables: (config) => ({ ...definition.variables(config), [ASSERTION_MARKER]: anyValue() }),
+      init: (config) => [definition.init(config)].flat().map((start) => ({ ...start, [ASSERTION_MARKER]: null })),
       actions: (config) =>
         Object.fromEntries(Object.entries(definition.actions(config)).map(([name, action]) => [name, record(action)])),
     },
   }
   const explain = (variables: RecordedVariables, past: Past<RecordedVariables>): string =>
-    `An assertion failed ${past.at(past.since((earlier) => earlier !== undefined && !machineHolds(earlier)))}: ${variables[FAILURE]}`
+    `An assertion failed ${past.at(past.since((earlier) => earlier !== undefined && !machineHolds(earlier)))}: ${variables[ASSERTION_MARKER]}`
   const { protocol, properties } = suiteOf({
     machine,
     properties: [{ kind: 'always', name: ASSERTIONS_HOLD, holds: machineHolds, explain: explain as never }],

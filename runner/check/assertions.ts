@@ -16,15 +16,17 @@ export async function concludeAssertion(
   plan: SamplingPlan,
   stop: Stop,
 ): Promise<TargetOutcome> {
-  const { error, ...rest } = outcome
+  const { error, errorSource, ...rest } = outcome
   const { target } = outcome
   const failed = failedAssertionOf(error)
   const saved = reruns?.find(({ property, trace }) => trace && isAssertionsProperty(target.suite, property))?.trace
-  const trace = saved ?? (await traceAssertion(pool, target, failed, plan, stop))
+  const source = saved === undefined ? errorSource : undefined
+  const origin = { seed: source?.guided?.seed ?? (source && plan.seed) ?? null, run: source?.run ?? null }
+  const trace = saved ?? (await traceAssertion(pool, target, failed, { ...plan, origin }, stop))
   if (trace === undefined) return outcome
   return concludeTarget({
     ...(failed === undefined ? outcome : rest),
-    properties: withAssertionVerdict(target, outcome.properties),
+    properties: withAssertionVerdict(target, outcome.properties, source),
     counterexamples: new Map([[ASSERTIONS_HOLD, trace], ...outcome.counterexamples]),
   })
 }

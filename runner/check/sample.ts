@@ -111,6 +111,7 @@ export async function sampleTarget(
     counterexamples: new Map([...traces, ...(searched?.counterexamples ?? [])]),
     interrupted,
     ...(error && { error }),
+    ...(runs.error && { errorSource: { run: plan.start + findings.runs } }),
   })
 }
 

@@ -1,4 +1,5 @@
 /** Reports a failed assertion, which ends a check or a search like any model error, as a violation. */
+import type { SearchReport } from '../../explore/exhaust/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { type FailedAssertion, ModelError } from '../../kernel/index.js'
 import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal.js'
@@ -9,6 +10,7 @@ import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
 import { UsageError } from '../platform/errors.js'
 import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
+import type { AssertionRequest } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
@@ -16,7 +18,7 @@ const STOPPED_BY_ASSERTION = 'stopped by the failed assertion'
 
 /** Restores the error that ended a search after it had found a violation. */
 export function searchErrorOf(
-  report: { readonly error?: string; readonly failedAssertion?: FailedAssertion } | undefined,
+  report: Pick<SearchReport, 'error' | 'failedAssertion'> | undefined,
 ): Error | undefined {
   const { error: message, failedAssertion } = report ?? {}
   if (message === undefined) return undefined
@@ -32,12 +34,13 @@ export async function traceAssertion(
   pool: WorkerPool,
   target: Target,
   failed: FailedAssertion | undefined,
-  { faults, proofStates }: { readonly faults: FaultBudgets; readonly proofStates: number },
+  { faults, proofStates, origin }: Omit<AssertionRequest, 'failed'> & { readonly faults: FaultBudgets },
   stop: Stop,
 ): Promise<Trace | undefined> {
   if (failed === undefined || !isAssertionsProperty(target.suite, ASSERTIONS_HOLD)) return undefined
   let unproved: Trace | undefined
-  const job = pool.run({ type: 'assertion', target: wireTarget(target, faults), failed, proofStates }, (trace) => {
+  const request = { failed, proofStates, origin }
+  const job = pool.run({ type: 'assertion', target: wireTarget(target, faults), request }, (trace) => {
     unproved = trace
   })
   try {

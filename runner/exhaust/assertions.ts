@@ -31,7 +31,8 @@ export async function exhaustWithAssertions(
   })
   const { target, report } = outcome
   const failed = report?.failedAssertion ?? failedAssertionOf(thrown)
-  const trace = await traceAssertion(pool, target, failed, { faults: plan.faults, proofStates: PROOF_STATES }, stop)
+  const options = { faults: plan.faults, proofStates: PROOF_STATES, origin: { seed: null, run: null } }
+  const trace = await traceAssertion(pool, target, failed, options, stop)
   if (trace === undefined && thrown !== undefined) throw thrown
   if (trace === undefined) return outcome
   const properties = withAssertionVerdict(target, outcome.properties, { length: trace.steps.length })

@@ -119,9 +119,11 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
         properties: whole.properties.filter(isWanted),
         notSampled: whole.notSampled!.filter(isWanted),
       }
+      // A failed assertion is always shrunk, but need not be proved shortest.
+      const plan = { ...withEffort(sampling, effort), ...(inheriting.length === 0 && { proofStates: 0 }) }
       const ignore = (): void => {}
       return trialOf(
-        await checkTarget(pool, target, undefined, withEffort(sampling, effort), stop, ignore, ignore),
+        await checkTarget(pool, target, undefined, plan, stop, ignore, ignore),
         request,
       )
     }),

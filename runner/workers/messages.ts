@@ -33,6 +33,12 @@ export interface CounterexampleRequest {
   readonly workers: number
 }
 
+export interface AssertionRequest {
+  readonly failed: FailedAssertion
+  readonly origin: Pick<Trace['origin'], 'seed' | 'run'>
+  readonly proofStates: number
+}
+
 /** Identifies the run that reaches a `sometimes`. */
 export type WitnessRequest = Pick<CounterexampleRequest, 'seed' | 'depth' | 'property'> & { readonly run: number }
 
@@ -70,12 +76,7 @@ export type Job =
   | { readonly type: 'cost'; readonly target: WireTarget }
   | { readonly type: 'batch'; readonly target: WireTarget; readonly request: BatchRequest }
   | { readonly type: 'counterexample'; readonly target: WireTarget; readonly request: CounterexampleRequest }
-  | {
-      readonly type: 'assertion'
-      readonly target: WireTarget
-      readonly failed: FailedAssertion
-      readonly proofStates: number
-    }
+  | { readonly type: 'assertion'; readonly target: WireTarget; readonly request: AssertionRequest }
   /** Ends early at `deadline`, in epoch milliseconds, or once the shared flag `cancel` is set. */
   | {
       readonly type: 'guided'
