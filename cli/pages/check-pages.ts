@@ -74,7 +74,9 @@ async function counterexamplePage(
   index?: string,
 ): Promise<string | undefined> {
   const { target, counterexamples } = source
-  const property = [...target.properties, ...(target.notSampled ?? []), assertionsPlaceholder].find((each) => each.name === name)
+  const property = [...target.properties, ...(target.notSampled ?? []), assertionsPlaceholder].find(
+    (each) => each.name === name,
+  )
   const trace = counterexamples.get(name)
   if (property === undefined || trace === undefined) return undefined
   const relocated = { ...trace, modelFile: relativeTo(folder, trace.modelFile) }

@@ -23,7 +23,8 @@ export async function embedModel(
 ): Promise<PageModel | { readonly lacking: string }> {
   if (implementationOf(suite.protocol.definition)) return { lacking: 'an implementation cannot run in a page' }
   if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
-  if (isAssertionsProperty(suite, trace.property.name)) return { lacking: 'a run cannot continue past a failed assertion' }
+  if (isAssertionsProperty(suite, trace.property.name))
+    return { lacking: 'a run cannot continue past a failed assertion' }
   const { script, lacking } = await bundleModel(reference)
   if (script === undefined) return { lacking }
   const begin = {

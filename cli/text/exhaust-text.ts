@@ -309,7 +309,8 @@ function notTriedLine({ budgets, budgetsSpent, judged }: SearchReport, { atMost 
 
 /** For an interrupted search, names the fastest-growing part of the state, which is the one to bound. */
 function growthLine({ end, order, fastest, error, failedAssertion }: SearchReport): LabelledLine[] {
-  if (order === 'symbolic' || (error ?? failedAssertion) !== undefined || (end !== 'stop' && end !== 'running')) return []
+  if (order === 'symbolic' || (error ?? failedAssertion) !== undefined || (end !== 'stop' && end !== 'running'))
+    return []
   if (!fastest) return [['growth', 'too few states to measure growth']]
   return [['growth', growthText(fastest)]]
 }

@@ -61,7 +61,8 @@ export function replayAssertion(trace: Trace, { protocol, property }: RecordingM
   const judge = new Judge(system)
   const setupSteps = systemKind(system).setupSteps(system)
   const exact = replayIfUnchanged(trace, system)
-  const run = exact ?? (trace.machine ? traceKind(trace).replayEnabled(trace, system) : followTrace(trace, system, property)).run
+  const run =
+    exact ?? (trace.machine ? traceKind(trace).replayEnabled(trace, system) : followTrace(trace, system, property)).run
   const end = judge.failsAt(run, property)
   const steps = Math.max(0, run.length - setupSteps)
   if (end === undefined) return { failsAt: undefined, followed: { steps } }

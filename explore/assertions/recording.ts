@@ -63,7 +63,8 @@ function recordingProtocol(protocol: AnyProtocol, failsInInit: boolean): Recordi
           const result = handler(...args)
           return name === 'init' ? state : result
         },
-        (assertion) => new Transition(state, [{ effect: 'send', to: self, message: { type: ASSERTION_MARKER, assertion } }]),
+        (assertion) =>
+          new Transition(state, [{ effect: 'send', to: self, message: { type: ASSERTION_MARKER, assertion } }]),
       )
     }
   const recordingRole = (role: ErasedRole): ErasedRole => {

@@ -17,9 +17,7 @@ import type { Stop } from '../workers/stop.js'
 const STOPPED_BY_ASSERTION = 'stopped by the failed assertion'
 
 /** Restores the error that ended a search after it had found a violation. */
-export function searchErrorOf(
-  report: Pick<SearchReport, 'error' | 'failedAssertion'> | undefined,
-): Error | undefined {
+export function searchErrorOf(report: Pick<SearchReport, 'error' | 'failedAssertion'> | undefined): Error | undefined {
   const { error: message, failedAssertion } = report ?? {}
   if (message === undefined) return undefined
   if (failedAssertion === undefined) return new UsageError(message)
@@ -68,7 +66,9 @@ export function withAssertionVerdict<Verdict extends PropertyVerdict>(
     .filter(({ name }) => name !== ASSERTIONS_HOLD)
     .map((property) => {
       const { upTo: _, ...rest } = property as Verdict & { readonly upTo?: string }
-      return hasWitness(property) ? property : { ...rest, verdict: 'unknown', cause: 'interrupted', reason: STOPPED_BY_ASSERTION }
+      return hasWitness(property)
+        ? property
+        : { ...rest, verdict: 'unknown', cause: 'interrupted', reason: STOPPED_BY_ASSERTION }
     })
   return [{ ...violation, ...more }, ...others] as Verdict[]
 }

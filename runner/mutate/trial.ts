@@ -122,10 +122,7 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       // A failed assertion is always shrunk, but need not be proved shortest.
       const plan = { ...withEffort(sampling, effort), ...(inheriting.length === 0 && { proofStates: 0 }) }
       const ignore = (): void => {}
-      return trialOf(
-        await checkTarget(pool, target, undefined, plan, stop, ignore, ignore),
-        request,
-      )
+      return trialOf(await checkTarget(pool, target, undefined, plan, stop, ignore, ignore), request)
     }),
   )
 }

@@ -1,6 +1,6 @@
 /** Renders a machine trace as text: the initial state in full, then the changes made by each action. */
 import { isRecord } from '../../kernel/base/index.js'
-import { canonicalText, type Json } from '../../kernel/index.js'
+import { ASSERTION_MARKER, canonicalText, type Json } from '../../kernel/index.js'
 import type { Note } from '../headline.js'
 import { explanationLines } from '../render/explanation.js'
 import { lengthWords, minimalityWords, originWords } from '../render/header.js'
@@ -81,7 +81,11 @@ export const stateChanges = (before: MachineTraceStep['state'] | undefined, now:
 export const variableChanges = (
   before: MachineTraceStep['state'] | undefined,
   now: MachineTraceStep['state'],
-): string[] => Object.entries(now).flatMap(([variable, value]) => change(variable, before?.[variable], value))
+): string[] =>
+  Object.entries(now).flatMap(([variable, value]) => {
+    if (variable === ASSERTION_MARKER) return value === null ? [] : ['assertion failed']
+    return change(variable, before?.[variable], value)
+  })
 
 /** Formats `big 5→2`. For a function, record or set, lists only the entries that differ. */
 function change(name: string, before: Json | undefined, now: Json | undefined): string[] {

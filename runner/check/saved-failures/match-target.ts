@@ -31,7 +31,8 @@ export async function matchTarget(entry: DatabaseEntry, targets: readonly Target
       candidate.protocol.name === trace.protocol &&
       candidate.protocol.variant === trace.variant &&
       isConfigOf(candidate, entry) &&
-      (isAssertionsProperty(candidate.suite, trace.property.name) || candidate.properties.some(({ name }) => name === trace.property.name)),
+      (isAssertionsProperty(candidate.suite, trace.property.name) ||
+        candidate.properties.some(({ name }) => name === trace.property.name)),
   )
   return { target }
 }
