@@ -12,7 +12,11 @@ import { messageWithLine } from './guards/error-location.js'
  *     assert(state.holder === from, 'only the holder releases the lock')
  */
 export function assert(condition: unknown, message = 'the condition is false'): asserts condition {
-  if (!condition) throw Object.assign(new Error(message), { name: 'AssertionError', code: 'ERR_ASSERTION' })
+  if (condition) return
+  const error = Object.assign(new Error(message), { name: 'AssertionError', code: 'ERR_ASSERTION' })
+  // The stack starts at the caller, whose line the reports cite.
+  Error.captureStackTrace?.(error, assert)
+  throw error
 }
 
 /**

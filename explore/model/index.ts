@@ -1,10 +1,10 @@
 /** Models as the searches see them. */
 import type { AnyProtocol } from '../../kernel/index.js'
 import { machineModel } from './machine.js'
-import type { Model, ReplayVerdict } from './model.js'
+import type { Model } from './model.js'
 import { protocolModel } from './protocol.js'
 
-export type { Model } from './model.js'
+export type { Model, ReplayVerdict } from './model.js'
 
 export function toModel(protocol: AnyProtocol): Model {
   const { machine } = protocol.definition
