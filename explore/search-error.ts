@@ -1,5 +1,6 @@
 /** A model error that ends a search after it has found a violation, as data for its report. */
-import { type FailedAssertion, failedAssertionOf, type ModelError } from '../kernel/index.js'
+import { type FailedAssertion, failedAssertionOf } from '../kernel/assertions/index.js'
+import type { ModelError } from '../kernel/index.js'
 import { describeModelError } from '../traces/index.js'
 
 export interface SearchError {

@@ -1,5 +1,4 @@
 /** The modelling vocabulary and its semantics: the enabled events of a cluster, and the successor function. */
-export { ASSERTION_MARKER, assert, describeAssertion, type FailedAssertion, failedAssertionOf } from './assertion.js'
 export { catchModelError } from './catch-model-error.js'
 export { KernelBug, ModelError, unknownNameError } from './errors.js'
 export type { NodeId, OpId, ScheduledEvent } from './event.js'

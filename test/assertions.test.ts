@@ -1,10 +1,17 @@
+/** A failed assertion is a violation in every way of checking a model. */
 import { strictEqual } from 'node:assert'
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, drawTrace, exhaust, mutate, replay } from '../api/index.js'
-import { always, assert, ModelError, runOf, sometimes, suite, type ViewOf, vocabulary } from '../index.js'
+import { assertAsExpected } from '../api/vitest-assertions.js'
+import { always, assert, ModelError, runOf, type Suite, sometimes, suite, type ViewOf, vocabulary } from '../index.js'
 import { oneOf, range, variables } from '../kernel/machine/index.js'
 import { eventually, machineSuite } from '../properties/index.js'
+import { CHECK_OPTIONS, runCheck } from '../runner/check/index.js'
+import { withShardFindings } from '../runner/check/shard-findings.js'
+import { withDefaults } from '../runner/options/library-call.js'
+import { withEnvironment } from '../runner/platform/environment.js'
+import { WorkerPool } from '../runner/workers/pool.js'
 import type { Trace } from '../traces/index.js'
 
 interface Lock {
@@ -175,6 +182,21 @@ describe('a failed assertion in a protocol', () => {
     const { mutants } = await mutate(suite(safeLock, [known]), { workers: 1 })
     const skipped = mutants.find(({ id }) => id === 'server.receive.acquire: skip holder')
     expect(skipped).toMatchObject({ status: 'violation', property: ASSERTIONS })
+  })
+
+  test('fails the Vitest test of every property, and survives a merge in which only a shard found it', async () => {
+    const settings = { ...withDefaults(CHECK_OPTIONS, FEW), workers: 1, database: false }
+    const outcomeOf = (checked: Suite) =>
+      withEnvironment({ inProcess: true, inMemory: { suite: checked, file: null } }, () =>
+        new WorkerPool(1, undefined).use(async (pool) => (await runCheck(['lock'], settings, pool)).outcomes[0]!),
+      )
+    const failed = await outcomeOf(suite(lock, [known, unused]))
+    for (const { name } of [known, unused])
+      await expect(assertAsExpected(failed, name, settings)).rejects.toThrow(/VIOLATED: assertions hold/)
+
+    const violations = [{ property: failed.properties[0]!, trace: failed.counterexamples.get(ASSERTIONS)! }]
+    const passed = await outcomeOf(suite(safeLock, [known]))
+    expect(verdictsOf(withShardFindings(passed, { seconds: 0, error: undefined, violations }))).toEqual(STOPPED)
   })
 
   test('is thrown by the fast-check API', async () => {

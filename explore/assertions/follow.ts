@@ -1,8 +1,7 @@
 /** Takes the steps that led to a failed assertion on the recording model. */
+import { ASSERTION_MARKER, type FailedAssertion } from '../../kernel/assertions/index.js'
 import {
-  ASSERTION_MARKER,
   canonicalText,
-  type FailedAssertion,
   localJson,
   Run,
   replayEnabled,

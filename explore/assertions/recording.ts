@@ -3,15 +3,13 @@
  * ordinary invariant detects it, and shrinking, traces and replay need no special case.
  */
 import { Record } from 'immutable'
+import { ASSERTION_MARKER, describeAssertion, failedAssertionOf } from '../../kernel/assertions/index.js'
 import { callUntracked } from '../../kernel/guards/index.js'
 import {
   type AnyProtocol,
   type AnyView,
-  ASSERTION_MARKER,
   catchModelError,
-  describeAssertion,
   type ErasedRole,
-  failedAssertionOf,
   markShipped,
   Transition,
 } from '../../kernel/index.js'
@@ -63,8 +61,10 @@ function recordingProtocol(protocol: AnyProtocol, failsInInit: boolean): Recordi
           const result = handler(...args)
           return name === 'init' ? state : result
         },
-        (assertion) =>
-          new Transition(state, [{ effect: 'send', to: self, message: { type: ASSERTION_MARKER, assertion } }]),
+        (assertion) => {
+          const message = { type: ASSERTION_MARKER, assertion }
+          return new Transition(state, [{ effect: 'send', to: self, message }])
+        },
       )
     }
   const recordingRole = (role: ErasedRole): ErasedRole => {

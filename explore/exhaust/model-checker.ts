@@ -1,7 +1,8 @@
 /** The explicit-state model checker: runs one search, checks properties, verifies the reductions used, and reports. */
 
+import type { FailedAssertion } from '../../kernel/assertions/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
-import { type Budgets, catchModelError, type FailedAssertion, ModelError } from '../../kernel/index.js'
+import { type Budgets, catchModelError, ModelError } from '../../kernel/index.js'
 import { ReductionError } from '../../kernel/system/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'

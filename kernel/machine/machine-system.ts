@@ -1,6 +1,6 @@
 /** A machine in one configuration: its initial states and its successor function. */
 
-import { markAssertion } from '../assertion.js'
+import { markAssertion } from '../assertions/assert.js'
 import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
 import { ModelGuards } from '../guards/model-guards.js'

@@ -1,7 +1,7 @@
 /** Calls user code, attributes its exceptions to a location, and checks purity by calling it twice. */
 
 import { is } from 'immutable'
-import { markAssertion } from '../assertion.js'
+import { markAssertion } from '../assertions/assert.js'
 import { ModelError } from '../errors.js'
 import type { ResultTracker } from '../guards/dropped-results.js'
 import { findUserFrame, locationSuffix } from '../guards/location.js'

@@ -1,5 +1,5 @@
 /** The last phase of a check: turns the error of a failed assertion into a violation. */
-import { failedAssertionOf } from '../../kernel/index.js'
+import { failedAssertionOf } from '../../kernel/assertions/index.js'
 import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal.js'
 import { traceAssertion, withAssertionVerdict } from '../counterexamples/assertions.js'
 import type { WorkerPool } from '../workers/pool.js'

@@ -1,6 +1,8 @@
 /** Renders a machine trace as text: the initial state in full, then the changes made by each action. */
+
+import { ASSERTION_MARKER } from '../../kernel/assertions/index.js'
 import { isRecord } from '../../kernel/base/index.js'
-import { ASSERTION_MARKER, canonicalText, type Json } from '../../kernel/index.js'
+import { canonicalText, type Json } from '../../kernel/index.js'
 import type { Note } from '../headline.js'
 import { explanationLines } from '../render/explanation.js'
 import { lengthWords, minimalityWords, originWords } from '../render/header.js'

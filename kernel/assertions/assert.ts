@@ -2,8 +2,8 @@
  * Assertions in handlers and actions. A failure is thrown as a `ModelError` with the field `assertion`, so it ends every
  * search, whichever properties that search judges. The runner reports it as a violation (see `explore/assertions/`).
  */
-import { ModelError } from './errors.js'
-import { messageWithLine } from './guards/error-location.js'
+import { ModelError } from '../errors.js'
+import { messageWithLine } from '../guards/error-location.js'
 
 /**
  * States what must be true at this point of a handler or an action. If a run can reach it with a false condition, that

@@ -1,0 +1,2 @@
+/** Assertions in handlers and actions, and their failures as data. */
+export { ASSERTION_MARKER, assert, describeAssertion, type FailedAssertion, failedAssertionOf } from './assert.js'
