@@ -146,7 +146,7 @@ function searchText(outcome: ExhaustOutcome, { dot, atMost }: Style): string {
 /** Describes the extent of the search. Omits timings, so the result is deterministic. */
 export function searchPhrases(outcome: ExhaustOutcome, atMost: string): string[] {
   const { report, interrupted, target } = outcome
-  if (!report) return [`no state was judged: ${interrupted}`]
+  if (!report) return [`no state was judged: ${interrupted ?? 'an assertion failed in init'}`]
   const { hasFaults } = modelKind(target.protocol)
   const faults = hasFaults ? [budgetsText(coveredBudgets(report.budgets, outcome), { atMost })] : []
   if (report.order === 'symbolic') return [...symbolicPhrases(report), ...faults]

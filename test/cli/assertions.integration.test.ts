@@ -45,6 +45,9 @@ test('exhaust gives the same counterexample on one and two workers', async () =>
     await faultline('exhaust grid.ts --workers 1 --json', { cwd }),
     await faultline('exhaust grid.ts --workers 2 --json', { cwd }),
   ].map(({ code, stdout }) => ({ code, properties: JSON.parse(stdout).properties }))
-  expect(one).toMatchObject({ code: 1, properties: [{ name: 'assertions hold', length: 51 }, { verdict: 'unknown' }] })
+  expect(one).toMatchObject({
+    code: 1,
+    properties: [{ name: 'assertions hold', counterexample: { length: 51 } }, { verdict: 'unknown' }],
+  })
   expect(two).toEqual(one)
 })
