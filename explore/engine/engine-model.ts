@@ -55,4 +55,3 @@ export interface EngineModel {
   /** Called when a reaction that the model has flagged is first taken, with the state. */
   readonly onFlagged?: ((reaction: number, state: number) => void) | undefined
 }
-

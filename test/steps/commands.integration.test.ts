@@ -10,7 +10,9 @@ const PAGE = 'docs/modelling/steps.md'
 
 test('random runs find, shrink and save both kinds of violation, and pages show the abstract run', async () => {
   const cwd = createProject(PAGE)
-  const { code, stdout } = await quickly(`check copies.ts --config careless --states 0 --guided 0 --report pages`, { cwd })
+  const { code, stdout } = await quickly(`check copies.ts --config careless --states 0 --guided 0 --report pages`, {
+    cwd,
+  })
   expect([code, stdout]).toEqual([1, expect.stringMatching(/violated in run \d+/)])
   expect(stdout).toContain('abstract Show(2): visible 0→2')
   const page = readdirSync(join(cwd, 'pages')).find((name) => name.includes('refines'))!

@@ -3,6 +3,8 @@ import fc from 'fast-check'
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { searchOf, symbolicSearchOf } from '../../explore/exhaust/sound-search.js'
+import { replayPath } from '../../explore/guided/path.js'
+import { guidedSearch } from '../../explore/guided/search.js'
 import { Sampler } from '../../explore/sample/sampler.js'
 import { type AnyProtocol, catchModelError, System, vocabulary } from '../../kernel/index.js'
 import { oneOf, range, variables } from '../../kernel/machine/index.js'
@@ -139,6 +141,13 @@ function expectAgreement(
   }
   symbolic.release()
   const open = Object.keys(lengths)
+  const request = { strategy: 'phases', seed: 1, steps: 300, depth: 30, open, until: [] } as const
+  const sampler = new Sampler(protocol, all)
+  for (const { property, path } of guidedSearch(sampler, request).findings) {
+    expect(sampler.judge.failsAt(replayPath(sampler.system, path), all[open.indexOf(property)])).toBe(path.length)
+    expect(path.length).toBeGreaterThanOrEqual(lengths[property]!)
+    seen.add(`guided ${property}`)
+  }
   for (const { property, run } of new Sampler(protocol, all).batch({ seed: 1, start: 0, count: 20, depth: 30, open })
     .findings)
     if (run !== undefined) {
@@ -154,9 +163,11 @@ test('random protocols', () => {
   const agrees = fc.property(randomProtocols, ...parameters, (protocol, numbers, type) =>
     expectAgreement(protocol, 'left', numbers, type, seen),
   )
-  fc.assert(agrees, { seed: 1, numRuns: tries(60, 1500), endOnFailure: true })
+  fc.assert(agrees, { seed: 1, numRuns: tries(40, 1500), endOnFailure: true })
   for (const name of ['change', 'event', 'message', 'network', 'history', 'grows', 'once', 'volatile', 'refines'])
-    expect([...seen]).toEqual(expect.arrayContaining([`${name} true`, `${name} false`, `sampled ${name}`]))
+    expect([...seen]).toEqual(
+      expect.arrayContaining([`${name} true`, `${name} false`, `sampled ${name}`, `guided ${name}`]),
+    )
   for (const name of ['grows', 'refines by history'])
     expect([...seen]).toEqual(expect.arrayContaining([`symbolic ${name} true`, `symbolic ${name} false`]))
 })
