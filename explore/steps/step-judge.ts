@@ -135,9 +135,10 @@ export class NodeStepJudge extends StepJudge {
     const name = this.rule.field?.name
     if (name === undefined || this.nodes.length === 0) return
     const state = this.system.locals.stateOf(this.system.initial[this.nodes[0]!]!) as { toObject?(): object }
-    const fields = Object.keys(state?.toObject?.() ?? {})
-    if (!fields.includes(name))
-      throw unknownNameError(this.scope.place, `a field of ${this.rule.role}`, name, fields, this.where)
+    const fields = state?.toObject?.() ?? {}
+    // The unmapped fields of an implementation are not enumerable. Reading one is refused.
+    if (!Object.hasOwn(fields, name))
+      throw unknownNameError(this.scope.place, `a field of ${this.rule.role}`, name, Object.keys(fields), this.where)
   }
 
   answer(before: State, after: State, event: number): StepAnswer {

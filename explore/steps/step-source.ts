@@ -1,6 +1,6 @@
 /** What judging a step needs to know about a model. A slot is a part of a state that a view reads as a whole. */
 import type { GuardScope } from '../../kernel/guards/index.js'
-import { type State, type System, viewOf } from '../../kernel/index.js'
+import { implementationOf, type State, type System, viewOf } from '../../kernel/index.js'
 import { stepEventOf } from '../../kernel/system/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
 import { readFieldCode, VariablesView } from '../../kernel/machine/internal.js'
@@ -53,7 +53,10 @@ export function clusterSource(system: System): StepSource {
       }
       return { view: viewOf(system, shown, onRead), show }
     },
-    eventOf: (key) => stepEventOf(system, key),
+    eventOf(key) {
+      const event = stepEventOf(system, key)
+      return implementationOf(cluster.protocol.definition)?.guardEvent(event) ?? event
+    },
     keyOf,
     // An observer may record only violations, so a constant one is not suspicious.
     hasChanged: (state, slot) => slot < NETWORK || keyOf(state, slot) !== keyOf(system.initial, slot),

@@ -19,6 +19,8 @@ export interface Unexercised {
    */
   readonly severity: 'vacuous' | 'warning' | 'info'
   readonly message: string
+  /** For properties that were left out: what the mapping of the implementation must supply, such as `server.votes`. */
+  readonly needs?: string
 }
 
 export interface ObservedActivity {

@@ -67,6 +67,7 @@ export class ModelGuards {
   /** Only the user's code is ever refused for a slip, so a shipped property is spared the cost of looking for one. */
   propertyScope(name: string, isShippedProperty = false): GuardScope {
     const scope = this.scopeOf(`${this.model}: property '${name}'`)
+    scope.property = name
     if (isShippedProperty) scope.slips = undefined
     return scope
   }

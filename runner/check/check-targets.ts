@@ -29,6 +29,7 @@ import {
 import { withShardFindings } from './shard-findings.js'
 import { concludeMissingTool, concludeTarget, type TargetOutcome, toError } from './target-outcome.js'
 import { concludeCheck } from './unexercised.js'
+import { withSupportedProperties } from './unsupported.js'
 import { ViolationQueue } from './violation-queue.js'
 
 export interface PlannedTarget {
@@ -145,8 +146,19 @@ export async function checkTargets(
   return [...outcomes.slice(0, last + 1), ...unstarted]
 }
 
+export async function checkTarget(...args: Parameters<typeof checkPhases>): Promise<TargetOutcome> {
+  const [pool, target, reruns, plan, stop, onBatch, onGuided, listener] = args
+  const onViolations = listener && ((found: ViolationsSoFar) => listener({ ...found, target }))
+  const checked = await withSupportedProperties(target, (supported) => {
+    const names = supported.properties.map(({ name }) => name)
+    const saved = supported === target ? reruns : reruns?.filter(({ property }) => names.includes(property))
+    return checkPhases(pool, supported, saved, plan, stop, onBatch, onGuided, onViolations)
+  })
+  return concludeAssertion(pool, concludeMissingTool(concludeCheck(checked, plan.faults)), reruns, plan, stop)
+}
+
 /** Properties that a saved failure already violates are not sampled. */
-export async function checkTarget(
+async function checkPhases(
   pool: WorkerPool,
   target: Target,
   reruns: readonly Rerun[] | undefined,
@@ -178,6 +190,5 @@ export async function checkTarget(
   const checked = hasBailed(guided)
     ? concludeBailed(await checkLiveness(pool, guided, plan, BAIL_STOP))
     : await findLassos(pool, await checkLiveness(pool, guided, plan, stop), plan, stop, onGuided)
-  const concluded = concludeMissingTool(concludeCheck(concludeTarget(settleInherited(checked)), plan.faults))
-  return concludeAssertion(pool, concluded, reruns, plan, stop)
+  return concludeTarget(settleInherited(checked))
 }

@@ -181,6 +181,7 @@ export interface WireError {
   readonly failedAssertion?: FailedAssertion | undefined
   readonly schedule?: readonly ScheduledEvent[]
   readonly stack?: string
+  readonly unmapped?: { readonly property: string; readonly needs: string } | undefined
 }
 
 export interface WorkerSetup {

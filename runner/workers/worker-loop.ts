@@ -53,6 +53,6 @@ function wireError(error: unknown): WireError {
   const { name, message } = error
   const common = { name, message, stack: stackOf(error) }
   if (!(error instanceof ModelError)) return common
-  const { place, schedule, missingTool } = error
-  return { ...common, place, schedule, missingTool, failedAssertion: failedAssertionOf(error) }
+  const { place, schedule, missingTool, unmapped } = error
+  return { ...common, place, schedule, missingTool, unmapped, failedAssertion: failedAssertionOf(error) }
 }
