@@ -1,12 +1,11 @@
 /** Guarantees of Multi-Paxos: one command per slot, and a linearizable register. */
-import type { ViewOf } from '../../kernel/index.js'
 import { FIRST_LEADER, type RegisterConfig, readAt, writeAt } from '../../models/index.js'
 import { ignoresReportedVotes, multiPaxos, promiseInMemory } from '../../models/multi-paxos/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { hasReads, NO_LOST_WRITE, replicatedLogProperties } from '../replicated-log.js'
-
-type View = ViewOf<typeof multiPaxos>
+import { invariants, type View } from './invariants.js'
+import { implementsAgreedLog } from './refinement.js'
 
 /** Without a failover, only the first leader answers reads. */
 const readsAtLeader = ({ clients }: RegisterConfig): boolean =>
@@ -25,6 +24,8 @@ export const multiPaxosSuite = catalogueSuite(
       readsAtLeader,
     ),
     ...consistencyLattice<View>((config) => (hasReads(config) ? { strongest: ['linearizable'] } : undefined)),
+    ...invariants,
+    implementsAgreedLog,
   ],
   {
     summary:

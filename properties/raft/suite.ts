@@ -15,6 +15,7 @@ import {
 } from './invariants.js'
 import { duelling, progress } from './liveness.js'
 import { progressProperties } from './progress.js'
+import { implementsAgreedLog } from './refinement.js'
 import {
   commitIndexMonotonic,
   electionSafety,
@@ -70,6 +71,7 @@ export const raftSuite = catalogueSuite(
     forbidTransition('a pre-vote needs an up-to-date log and no active leader', 'preVote', {
       only: ({ preVote }) => preVote,
     }),
+    implementsAgreedLog,
     duelling,
     progress,
     ...progressProperties,

@@ -1,0 +1,33 @@
+/** Multi-Paxos implements one append-only log. A chosen command keeps no ballot, so the log stays in term 0. */
+import { List, Set } from 'immutable'
+import type { RegisterConfig } from '../../models/index.js'
+import { AgreedEntry } from '../../models/specs/index.js'
+import { type AgreedLog, refinesAgreedLog } from '../agreed-log.js'
+import { type Command, commandText, type View } from './invariants.js'
+
+/** A scenario may replace the clients of the configuration. A value that only it writes is left out, as `write`. */
+const commandsOf = ({ clients }: RegisterConfig): string[] => [
+  'no-op',
+  'read',
+  ...clients.flat().flatMap((request) => (request.f === 'write' ? [`write ${request.value}`] : [])),
+  'write',
+]
+
+/** What the servers have applied in each slot. A slot in which they differ shows all their commands, as `a or b`. */
+function appliedLog({ nodes, config }: View): AgreedLog {
+  const listed = commandsOf(config)
+  const nameOf = (command: Command) => (listed.includes(commandText(command)) ? commandText(command) : 'write')
+  const logs = nodes.server.map(({ chosen }) => chosen)
+  const entries = Array.from({ length: Math.max(...logs.map(({ size }) => size)) }, (_, slot) => {
+    const commands = Set(logs.filter(({ size }) => slot < size).map((log) => log.get(slot)!))
+    return AgreedEntry({ command: commands.toArray().map(nameOf).sort().join(' or ') })
+  })
+  return { term: 0, log: List(entries) }
+}
+
+export const implementsAgreedLog = refinesAgreedLog(appliedLog, {
+  commands: commandsOf,
+  // Without an election only server1 applies commands, so 'the chosen commands only grow' suffices. Symbolic search can
+  // prove that one, but not a mapping of node states.
+  only: ({ timeouts, clients }) => timeouts > 0 && clients.flat().length > 0,
+})
