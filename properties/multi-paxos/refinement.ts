@@ -1,6 +1,6 @@
 /** Multi-Paxos implements one append-only log. A chosen command keeps no ballot, so the log stays in term 0. */
 import { List, Set } from 'immutable'
-import type { RegisterConfig } from '../../models/index.js'
+import { FIRST_LEADER, type RegisterConfig } from '../../models/index.js'
 import { AgreedEntry } from '../../models/specs/index.js'
 import { type AgreedLog, refinesAgreedLog } from '../agreed-log.js'
 import { type Command, commandText, type View } from './invariants.js'
@@ -27,7 +27,6 @@ function appliedLog({ nodes, config }: View): AgreedLog {
 
 export const implementsAgreedLog = refinesAgreedLog(appliedLog, {
   commands: commandsOf,
-  // Without an election only server1 applies commands, so 'the chosen commands only grow' suffices. Symbolic search can
-  // prove that one, but not a mapping of node states.
-  only: ({ timeouts, clients }) => timeouts > 0 && clients.flat().length > 0,
+  // The log changes only if a leader can receive a command.
+  only: ({ timeouts, clients }) => clients.flat().some(({ at = FIRST_LEADER }) => timeouts > 0 || at === FIRST_LEADER),
 })
