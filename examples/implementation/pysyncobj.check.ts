@@ -1,6 +1,6 @@
 /**
  * PySyncObj 0.3.17 (Python), judged by the properties of the shipped Raft. Its acknowledgements carry no term, so a leader
- * counts one from an earlier term. PYSYNCOBJ_PYTHON may name another interpreter that has the library.
+ * counts one from an earlier term. The `python3` on the PATH must have the library.
  *
  *   pip install pysyncobj==0.3.17
  *   npx faultline check pysyncobj.check.ts
@@ -30,7 +30,7 @@ const pySyncObj = implemented(
   raft,
   {
     server: {
-      adapter: jsonLines<Status>(process.env.PYSYNCOBJ_PYTHON ?? 'python3', ['pysyncobj_adapter.py']),
+      adapter: jsonLines<Status>('python3', ['pysyncobj_adapter.py']),
       state: ({ role, term, vote, commit, log, voters, match }) => ({
         role,
         currentTerm: term,

@@ -13,11 +13,12 @@ const INITIAL_MAX = 3
 
 const sentence = (...parts: SentencePart[]): ExplanationSentence => ({ parts: mergeText(parts) })
 
-function changesOf({ machine }: RefinementJudge, from: MachineState | undefined, to: MachineState): string {
-  return stateChanges(from && machine.jsonOf(from), machine.jsonOf(to))
+function changesOf({ specification }: RefinementJudge, from: MachineState | undefined, to: MachineState): string {
+  return stateChanges(from && specification.jsonOf(from), specification.jsonOf(to))
 }
 
-const labelOf = ({ machine }: RefinementJudge, action: number): string => actionWords(machine.actions[action]!.label)
+const labelOf = ({ specification }: RefinementJudge, action: number): string =>
+  actionWords(specification.actions[action]!.label)
 
 function describeChange(judge: RefinementJudge, { from, to }: Omit<AbstractStep, 'actions'>): string {
   const [before, after] = [judge.states[from]!, judge.states[to]!]
@@ -53,7 +54,7 @@ export function withAbstractRun<Step extends { readonly details?: readonly strin
 }
 
 export function explainRefinement(judge: RefinementJudge, path: StepPath, offset: number): ExplanationSentence[] {
-  const { name } = judge.rule.machine
+  const name = judge.rule.machine.name
   if (path.events.length === 0) return explainInitial(judge, judge.states[judge.idOf(path.states[0]!)]!)
   const failing = abstractRunOf(judge, path).at(-1)!.at(-1)!
   const at = citeStep(path.events.length + offset)
@@ -78,7 +79,7 @@ export function explainRefinement(judge: RefinementJudge, path: StepPath, offset
 
 function explainInitial(judge: RefinementJudge, mapped: MachineState | string): ExplanationSentence[] {
   if (typeof mapped === 'string') return [sentence(`At the start, ${mapped}.`)]
-  const { states: initial, hasMore } = exampleInitialStates(judge.machine)
+  const { states: initial, hasMore } = exampleInitialStates(judge.specification)
   return [
     sentence(
       `The initial state maps to ${changesOf(judge, undefined, mapped)}, in which ${judge.rule.machine.name} cannot start.`,

@@ -98,7 +98,7 @@ const isSameChange = (a: object | undefined, b: object | undefined): boolean =>
 /** Returns the property as a function of the views around the last step of a path. */
 function viewPredicateOf(judge: StepJudge, path: StepPath): (before: never, after: never) => unknown {
   if (judge instanceof RefinementJudge)
-    return (_, after) => void mappedState(judge.machine, judge.rule.map(after), judge.property.name)
+    return (_, after) => void mappedState(judge.specification, judge.rule.map(after), judge.property.name)
   const event = judge.source.eventOf(path.events.at(-1)!) as never
   if (judge instanceof GeneralStepJudge) return (before, after) => judge.rule.holds(before, after, event)
   const { rule, system } = judge as NodeStepJudge

@@ -20,7 +20,7 @@ export interface AbstractStep {
 
 export class RefinementJudge extends StepJudge {
   readonly untestedReason = 'the mapping never changes, so no step was compared with an action'
-  readonly machine: MachineSystem
+  readonly specification: MachineSystem
   /** Names of the machine's actions that some step mapped to. Callers may clear it. */
   readonly happened = new Set<string>()
   /** By id: the state of the machine, or the reason why the mapping gave none. */
@@ -44,8 +44,8 @@ export class RefinementJudge extends StepJudge {
     const { machine, config } = rule
     const { constraint: _, ...definition } = machine.definition
     const chosen = typeof config === 'function' ? config(source.config as never) : config
-    this.machine = new MachineSystem({ ...machine, definition }, chosen === undefined ? {} : { config: chosen })
-    this.#isInitial = initialStateTest(this.machine)
+    this.specification = new MachineSystem({ ...machine, definition }, chosen === undefined ? {} : { config: chosen })
+    this.#isInitial = initialStateTest(this.specification)
     this.#reader = new StepReader(source, this.scope)
     this.#tree = new DecisionTree(source, this.scope.place)
   }
@@ -66,7 +66,7 @@ export class RefinementJudge extends StepJudge {
       const mapped = this.states[step.to]!
       if (typeof mapped === 'string') return mapped
       if (step.actions.length === 0) return false
-      for (const action of step.actions) this.happened.add(this.machine.actions[action]!.action)
+      for (const action of step.actions) this.happened.add(this.specification.actions[action]!.action)
     }
     return true
   }
@@ -100,16 +100,18 @@ export class RefinementJudge extends StepJudge {
     if (this.#successors[id] !== undefined) return this.#successors[id]
     const [state, found] = [this.states[id]!, new Map<number, number[]>()]
     if (typeof state !== 'string')
-      this.machine.successors(state, (words) => {
+      this.specification.successors(state, (words) => {
         const next = this.#intern(Array.from(words))
-        found.set(next, [...(found.get(next) ?? []), this.machine.lastAction])
+        found.set(next, [...(found.get(next) ?? []), this.specification.lastAction])
       })
     this.#successors[id] = found
     return found
   }
 
   get actionsNever(): string[] {
-    return [...new Set(this.machine.actions.map(({ action }) => action))].filter((name) => !this.happened.has(name))
+    return [...new Set(this.specification.actions.map(({ action }) => action))].filter(
+      (name) => !this.happened.has(name),
+    )
   }
 
   #statesBetween(from: number, to: number): readonly number[] {
@@ -131,7 +133,7 @@ export class RefinementJudge extends StepJudge {
   #encode(compute: () => object): number {
     try {
       const values = compute()
-      const state = mappedState(this.machine, values, this.scope.place)
+      const state = mappedState(this.specification, values, this.scope.place)
       const id = this.#intern(state)
       if (this.rule.via !== undefined) this.#values[id] ??= this.#detach(values, state)
       return id
@@ -146,8 +148,8 @@ export class RefinementJudge extends StepJudge {
 
   /** Functions and sets of a result may read the view, which moves on. They are replaced by those of the abstract state. */
   #detach(values: object, state: MachineState): object {
-    const variables = this.machine.variablesOf(state) as Record<string, { get(key: unknown): unknown }>
-    const kinds = new Map(this.machine.layout.variables.map(({ name, kind }) => [name, kind]))
+    const variables = this.specification.variablesOf(state) as Record<string, { get(key: unknown): unknown }>
+    const kinds = new Map(this.specification.layout.variables.map(({ name, kind }) => [name, kind]))
     const detached = Object.entries(values).map(([name, value]) => {
       const [own, kind] = [variables[name]!, kinds.get(name)]
       if (typeof value === 'function') return [name, (key: unknown) => own.get(key)]

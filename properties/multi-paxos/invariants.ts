@@ -10,23 +10,24 @@ import { neverDecreases } from '../node-steps.js'
 import { always, forEachNode, forEachPair, none } from '../property.js'
 import { everyStep } from '../step.js'
 
-export type View = ViewOf<typeof multiPaxos>
-type Server = View['nodes']['server'][number]
-export type Command = NonNullable<ReturnType<Server['chosen']['first']>>
+export type PaxosView = ViewOf<typeof multiPaxos>
+type Server = PaxosView['nodes']['server'][number]
+export type PaxosCommand = NonNullable<ReturnType<Server['chosen']['first']>>
 
-export function commandText({ op, value }: Command): string {
+export function commandText({ op, value }: PaxosCommand): string {
   if (op === null) return 'no-op'
   return value === null ? 'read' : `write ${value}`
 }
 
-const serversOf = ({ nodes, ids }: View): [NodeId, Server][] => nodes.server.map((state, i) => [ids.server[i]!, state])
+const serversOf = ({ nodes, ids }: PaxosView): [NodeId, Server][] =>
+  nodes.server.map((state, i) => [ids.server[i]!, state])
 
 const slotAbovePromise = ({ votes, promised }: Server) => votes.findKey(({ ballot }) => ballot > promised)
 
 /** The last conjunct of `TypeOK`. */
-const votesArePromised = always<View>(
+const votesArePromised = always<PaxosView>(
   'no vote is above the promised ballot',
-  forEachNode<View, 'server'>('server', (server) => slotAbovePromise(server) === undefined),
+  forEachNode<PaxosView, 'server'>('server', (server) => slotAbovePromise(server) === undefined),
   {
     explain: (view) =>
       serversOf(view).flatMap(([id, server]) => {
@@ -44,9 +45,9 @@ const disputedSlot = (a: Server, b: Server) =>
   })
 
 /** The lemma `VotedOnce`. */
-const oneCommandPerBallot = always<View>(
+const oneCommandPerBallot = always<PaxosView>(
   'a ballot has one command per slot',
-  forEachPair<View, 'server'>('server', (a, b) => disputedSlot(a, b) === undefined),
+  forEachPair<PaxosView, 'server'>('server', (a, b) => disputedSlot(a, b) === undefined),
   {
     explain: (view) =>
       serversOf(view).flatMap(([first, a], i, all) =>
@@ -61,12 +62,12 @@ const oneCommandPerBallot = always<View>(
 )
 
 /** Whether the server voted for another command in the ballot, or still can. A later vote hides the one in that ballot. */
-function maySupportAnother({ votes, promised }: Server, slot: number, ballot: number, command: Command): boolean {
+function maySupportAnother({ votes, promised }: Server, slot: number, ballot: number, command: PaxosCommand): boolean {
   const vote = votes.get(slot)
   return vote?.ballot === ballot ? !vote.command.equals(command) : promised <= ballot
 }
 
-function findUnsafeVote(view: View): string | undefined {
+function findUnsafeVote(view: PaxosView): string | undefined {
   const servers = serversOf(view)
   for (const [id, { votes }] of servers)
     for (const [slot, { ballot, command }] of votes)
@@ -82,19 +83,19 @@ function findUnsafeVote(view: View): string | undefined {
 }
 
 /** The lemma `VotedInv`: every vote is `SafeAt` its ballot. */
-const votesAreSafe = always<View>('no earlier ballot can choose against a vote', none(findUnsafeVote), {
+const votesAreSafe = always<PaxosView>('no earlier ballot can choose against a vote', none(findUnsafeVote), {
   explain: (view) => findUnsafeVote(view)!,
 })
 
-export const invariants = [
+export const paxosInvariants = [
   votesArePromised,
   oneCommandPerBallot,
   votesAreSafe,
-  everyStep<View>('the promised ballot never decreases', neverDecreases('server', 'promised')),
+  everyStep<PaxosView>('the promised ballot never decreases', neverDecreases('server', 'promised')),
   // `AccInv`: a server keeps its highest vote in each slot.
-  everyStep<View>(
+  everyStep<PaxosView>(
     "the ballot of a slot's vote never decreases",
     neverDecreases('server', ({ votes }) => votes.map(({ ballot }) => ballot)),
   ),
-  everyStep<View>('the chosen commands only grow', neverDecreases('server', 'chosen')),
+  everyStep<PaxosView>('the chosen commands only grow', neverDecreases('server', 'chosen')),
 ]

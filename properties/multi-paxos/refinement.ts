@@ -3,7 +3,7 @@ import { List, Set } from 'immutable'
 import { FIRST_LEADER, type RegisterConfig } from '../../models/index.js'
 import { AgreedEntry } from '../../models/specs/index.js'
 import { type AgreedLog, refinesAgreedLog } from '../agreed-log.js'
-import { type Command, commandText, type View } from './invariants.js'
+import { type PaxosCommand, commandText, type PaxosView } from './invariants.js'
 
 /** A scenario may replace the clients of the configuration. A value that only it writes is left out, as `write`. */
 const commandsOf = ({ clients }: RegisterConfig): string[] => [
@@ -14,9 +14,9 @@ const commandsOf = ({ clients }: RegisterConfig): string[] => [
 ]
 
 /** What the servers have applied in each slot. A slot in which they differ shows all their commands, as `a or b`. */
-function appliedLog({ nodes, config }: View): AgreedLog {
+function appliedLog({ nodes, config }: PaxosView): AgreedLog {
   const listed = commandsOf(config)
-  const nameOf = (command: Command) => (listed.includes(commandText(command)) ? commandText(command) : 'write')
+  const nameOf = (command: PaxosCommand) => (listed.includes(commandText(command)) ? commandText(command) : 'write')
   const logs = nodes.server.map(({ chosen }) => chosen)
   const entries = Array.from({ length: Math.max(...logs.map(({ size }) => size)) }, (_, slot) => {
     const commands = Set(logs.filter(({ size }) => slot < size).map((log) => log.get(slot)!))
@@ -25,7 +25,7 @@ function appliedLog({ nodes, config }: View): AgreedLog {
   return { term: 0, log: List(entries) }
 }
 
-export const implementsAgreedLog = refinesAgreedLog(appliedLog, {
+export const paxosImplementsAgreedLog = refinesAgreedLog(appliedLog, {
   commands: commandsOf,
   // The log changes only if a leader can receive a command.
   only: ({ timeouts, clients }) => clients.flat().some(({ at = FIRST_LEADER }) => timeouts > 0 || at === FIRST_LEADER),

@@ -4,8 +4,8 @@ import { ignoresReportedVotes, multiPaxos, promiseInMemory } from '../../models/
 import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { hasReads, NO_LOST_WRITE, replicatedLogProperties } from '../replicated-log.js'
-import { invariants, type View } from './invariants.js'
-import { implementsAgreedLog } from './refinement.js'
+import { paxosInvariants, type PaxosView } from './invariants.js'
+import { paxosImplementsAgreedLog } from './refinement.js'
 
 /** Without a failover, only the first leader answers reads. */
 const readsAtLeader = ({ clients }: RegisterConfig): boolean =>
@@ -14,7 +14,7 @@ const readsAtLeader = ({ clients }: RegisterConfig): boolean =>
 export const multiPaxosSuite = catalogueSuite(
   multiPaxos,
   [
-    ...replicatedLogProperties<View>(
+    ...replicatedLogProperties<PaxosView>(
       ({ promised, role, votes, chosen }) => ({
         epoch: promised,
         leads: role === 'leader',
@@ -23,9 +23,9 @@ export const multiPaxosSuite = catalogueSuite(
       }),
       readsAtLeader,
     ),
-    ...consistencyLattice<View>((config) => (hasReads(config) ? { strongest: ['linearizable'] } : undefined)),
-    ...invariants,
-    implementsAgreedLog,
+    ...consistencyLattice<PaxosView>((config) => (hasReads(config) ? { strongest: ['linearizable'] } : undefined)),
+    ...paxosInvariants,
+    paxosImplementsAgreedLog,
   ],
   {
     summary:

@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
@@ -67,9 +67,9 @@ test('etcd raft 3.1.0 has a stale read, and 3.6.0 passes', LONG, () => {
 })
 
 test('PySyncObj 0.3.17 counts a stale acknowledgement, which is found without naming a property', LONG, () => {
-  const PYSYNCOBJ_PYTHON = execFileSync(join(ROOT, 'tools/pysyncobj.sh'), { encoding: 'utf8' }).trim()
+  const python = execFileSync(join(ROOT, 'tools/pysyncobj.sh'), { encoding: 'utf8' }).trim()
   const { status, text } = faultline('check pysyncobj.check.ts --runs 200 --states 100 --workers 1', {
-    PYSYNCOBJ_PYTHON,
+    PATH: `${dirname(python)}:${process.env.PATH}`,
   })
   expect(status, text).toBe(1)
   const traces = savedFailures('pysyncobj').map((file) => JSON.parse(readFileSync(join(project, file), 'utf8')))
