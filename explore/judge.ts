@@ -22,7 +22,7 @@ import { messageWithLine } from '../kernel/system/index.js'
 import { describeNonBoolean } from '../kernel/value/index.js'
 import type { AnyProperty } from '../properties/index.js'
 import type { AnyStepProperty } from '../properties/internal.js'
-import { SystemSteps } from './steps/index.js'
+import { ExplainedSteps } from './steps/index.js'
 
 /** `true`, `false`, or the message of an exception, which counts as a violation. */
 export type PropertyAnswer = boolean | string
@@ -30,9 +30,12 @@ export type PropertyAnswer = boolean | string
 /** Number of configurations that a history checker may visit before it returns `unknown`. */
 const CONFIGURATIONS_MAX = 200_000
 
+/** Defined in the page of a suite without step properties, so that the bundler can drop their code. */
+declare const FAULTLINE_WITHOUT_STEPS: true | undefined
+
 export class Judge {
   readonly #answers = new Map<AnyProperty, readonly Memoised<PropertyAnswer>[]>()
-  readonly #steps = new Map<AnyProperty, SystemSteps>()
+  readonly #steps = new Map<AnyProperty, ExplainedSteps>()
   readonly #verdicts = new Map<HistoryChecker, Map<number, CheckResult>>()
   readonly #quiescent = new Map<string, boolean>()
   /** The last history checked. Passing the same array to each checker lets them share work on it. */
@@ -139,8 +142,11 @@ export class Judge {
     return typeof answer === 'string' ? answer : undefined
   }
 
-  stepsOf(property: AnyStepProperty): SystemSteps {
-    const steps = this.#steps.get(property) ?? new SystemSteps(this.system, property)
+  stepsOf(property: AnyStepProperty): ExplainedSteps {
+    const steps =
+      this.#steps.get(property) ??
+      (typeof FAULTLINE_WITHOUT_STEPS === 'undefined' ? new ExplainedSteps(this.system, property) : undefined)
+    if (steps === undefined) throw new KernelBug(`this page cannot judge '${property.name}'`)
     this.#steps.set(property, steps)
     return steps
   }

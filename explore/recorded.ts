@@ -22,7 +22,6 @@ import { withoutStartStep } from '../traces/machine/index.js'
 import { lastChanges, traceReads, valueSentences, valuesRead } from './explanation/index.js'
 import type { Judge } from './judge.js'
 import { citingSentences, clientHistory, guardedExplanation, pastOf } from './past.js'
-import { explainRunStep, stepReaderOf, withAbstractRun } from './steps/index.js'
 
 /** Explains and records a violating run. The trace is validated by two step-by-step replays. */
 export function checkedTrace(
@@ -47,8 +46,7 @@ export function checkedTrace(
   if (property.kind !== 'step') return withoutStartStep(trace)
   const steps = judge.stepsOf(property)
   const whole = steps.withViolatingLoop(run)
-  if (whole === run)
-    return withoutStartStep({ ...trace, steps: withAbstractRun(trace.steps, steps.judge, steps.pathOf(run)) })
+  if (whole === run) return withoutStartStep(steps.annotate(trace, run))
   // The search for a shorter run did not count the self-loop.
   const minimality = context.minimality === 'shortest' ? '1-minimal' : context.minimality
   const origin = { ...context.origin, steps: context.origin.steps + 1 }
@@ -57,7 +55,7 @@ export function checkedTrace(
 
 function readsOf(run: Run, property: AnyProperty, judge: Judge): Pick<TraceContext, 'reads'> {
   if (property.kind === 'history') return {}
-  return traceReads(run, property.kind === 'step' ? stepReaderOf(judge.stepsOf(property), run) : property.holds)
+  return traceReads(run, property.kind === 'step' ? judge.stepsOf(property).readerOf(run) : property.holds)
 }
 
 export function reachedTrace(
@@ -81,7 +79,7 @@ export const explain = (run: Run, property: AnyProperty, judge: Judge): Required
 
 export function violationSentences(run: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
   if (property.kind === 'history') return explainHistory(run, property.checker)
-  if (property.kind === 'step') return explainRunStep(judge.stepsOf(property), run)
+  if (property.kind === 'step') return judge.stepsOf(property).explain(run)
   const answer = judge.answer(property, run.last)
   if (typeof answer === 'string') return [{ parts: [answer] }]
   const { explain: explainer } = property

@@ -25,7 +25,10 @@ export async function embedModel(
   if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
   if (isAssertionsProperty(suite, trace.property.name))
     return { lacking: 'a run cannot continue past a failed assertion' }
-  const { script, lacking } = await bundleModel(reference)
+  const { script, lacking } = await bundleModel(
+    reference,
+    suite.properties.some(({ kind }) => kind === 'step'),
+  )
   if (script === undefined) return { lacking }
   const begin = {
     setting: settingOfTrace(suite, trace),

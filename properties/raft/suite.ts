@@ -134,7 +134,7 @@ export const raftSuite = catalogueSuite(
         variant: model.commitsEarlierTerms,
         caughtBy: leaderCompleteness.name,
         config: 'figure-8-b',
-        about: 'a leader commits an entry of an earlier term because a majority has stored it: figure 8 of the paper',
+        about: 'a leader commits an entry of an earlier term because a majority has stored it (figure 8)',
         fix: "count replicas only for entries of the leader's own term: earlier ones are committed with them",
         exhaustive: raftExhaustiveBugs['commits-earlier-terms'],
       },
