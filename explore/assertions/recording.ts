@@ -3,7 +3,12 @@
  * ordinary invariant detects it, and shrinking, traces and replay need no special case.
  */
 import { Record } from 'immutable'
-import { ASSERTION_MARKER, describeAssertion, failedAssertionOf } from '../../kernel/assertions/index.js'
+import {
+  ASSERTION_MARKER,
+  describeAssertion,
+  enforceAssertions,
+  failedAssertionOf,
+} from '../../kernel/assertions/index.js'
 import { callUntracked } from '../../kernel/guards/index.js'
 import {
   type AnyProtocol,
@@ -35,7 +40,7 @@ export function recordAssertions(protocol: AnyProtocol, start: () => unknown): R
 function catchAssertion<T>(call: () => T, onFailure: (assertion: string) => T): T {
   try {
     // Untracked, because the effects that were created before a failure are dropped.
-    return callUntracked(call)
+    return callUntracked(() => enforceAssertions(call))
   } catch (error) {
     const assertion = describeAssertion(error)
     if (assertion === undefined) throw error

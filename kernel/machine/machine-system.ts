@@ -1,6 +1,6 @@
 /** A machine in one configuration: its initial states and its successor function. */
 
-import { markAssertion } from '../assertions/assert.js'
+import { enforceAssertions, markAssertion } from '../assertions/assert.js'
 import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
 import { ModelGuards } from '../guards/model-guards.js'
@@ -257,7 +257,7 @@ export class MachineSystem {
     const calls = (this.#callsOf[action] ?? 0) + 1
     this.#callsOf[action] = calls
     const evaluate = (variables: never): number => {
-      const result = step(variables)
+      const result = enforceAssertions(() => step(variables))
       try {
         return this.#outcomes.idOf(result, place)
       } catch (error) {

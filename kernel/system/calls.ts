@@ -1,7 +1,7 @@
 /** Calls user code, attributes its exceptions to a location, and checks purity by calling it twice. */
 
 import { is } from 'immutable'
-import { markAssertion } from '../assertions/assert.js'
+import { enforceAssertions, markAssertion } from '../assertions/assert.js'
 import { ModelError } from '../errors.js'
 import type { ResultTracker } from '../guards/dropped-results.js'
 import { findUserFrame, locationSuffix } from '../guards/location.js'
@@ -44,7 +44,7 @@ export function callHandler(
   tracker.begin(state)
   let first: unknown
   try {
-    first = callOnce(scope, handler, args)
+    first = callOnce(scope, () => enforceAssertions(() => Reflect.apply(handler, undefined, args)), [])
   } catch (error) {
     throw markAssertion(error)
   }
