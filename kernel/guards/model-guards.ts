@@ -20,7 +20,7 @@ export interface GuardedModel {
   }
 }
 
-/** Defined in the page of a shipped suite. It has no user code, so the bundler can drop the detector. */
+/** Defined in the page of a shipped suite. It has no user code, so the bundler can drop the detector and the tracker. */
 declare const FAULTLINE_SHIPPED_SUITE: true | undefined
 
 export class ModelGuards {
@@ -75,7 +75,10 @@ export class ModelGuards {
   trackerOf(location: string): ResultTracker {
     let tracker = this.#trackers.get(location)
     if (tracker === undefined) {
-      tracker = new ResultTracker(location, this.diagnostics)
+      tracker =
+        typeof FAULTLINE_SHIPPED_SUITE === 'undefined'
+          ? new ResultTracker(location, this.diagnostics)
+          : ({ scope: this.scopeOf(location), calls: 0, begin() {}, finish() {} } as unknown as ResultTracker)
       this.#trackers.set(location, tracker)
     }
     return tracker
