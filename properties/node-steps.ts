@@ -2,7 +2,7 @@
 
 import { is, isList, isMap, isSet } from 'immutable'
 import { type StepEvent } from '../kernel/system/index.js'
-import { describeValue } from '../kernel/value/index.js'
+import { describeValue, isSame } from '../kernel/value/index.js'
 import type { EventOf, IllegalChange, NodeStepRule } from './step.js'
 
 interface Nodes {
@@ -40,14 +40,7 @@ export function writtenOnce<View extends Nodes, Role extends keyof View['nodes']
   options: FieldOptions & { readonly unset?: unknown } = {},
 ): NodeStepRule<View> {
   const find = (from: unknown, to: unknown): IllegalChange | undefined => {
-    if (from === null || from === undefined || is(from, options.unset) || is(from, to)) return undefined
-    if (
-      Array.isArray(from) &&
-      Array.isArray(to) &&
-      from.length === to.length &&
-      from.every((each, i) => is(each, to[i]))
-    )
-      return undefined
+    if (from === null || from === undefined || isEqual(from, options.unset) || isEqual(from, to)) return undefined
     return hasEntries(from, to) ? findInEntries(from, to, find) : { path: [], from, to }
   }
   return fieldRule(role, field, options, 'may be written only once', find)
@@ -67,6 +60,13 @@ export function neverDecreases<View extends Nodes, Role extends keyof View['node
 }
 
 type ChangeFinder = (from: unknown, to: unknown) => IllegalChange | undefined
+
+/** A selector may build new arrays and plain objects on each call, which `is` compares by identity. */
+const isEqual = (a: unknown, b: unknown): boolean =>
+  is(a, b) ||
+  (Array.isArray(a) && Array.isArray(b)
+    ? a.length === b.length && a.every((each, i) => isEqual(each, b[i]))
+    : isSame(a, b))
 
 const LOSES_VOLATILE_STATE: readonly StepEvent['type'][] = ['crash', 'wipe', 'restart']
 
@@ -100,16 +100,15 @@ function findInEntries(from: unknown, to: unknown, find: ChangeFinder): IllegalC
 }
 
 function findDecrease(from: unknown, to: unknown): IllegalChange | undefined {
-  if (from === null || from === undefined || is(from, to)) return undefined
+  if (from === null || from === undefined || isEqual(from, to)) return undefined
   const change = { path: [], from, to }
   if (to === null || to === undefined) return change
   if (isMap(from) && isMap(to)) return findInEntries(from, to, findDecrease)
   if (isList(from) && isList(to))
-    return findInEntries(from, to, (a, b) => (is(a, b) ? undefined : { path: [], from: a, to: b }))
+    return findInEntries(from, to, (a, b) => (isEqual(a, b) ? undefined : { path: [], from: a, to: b }))
   if (isSet(from) && isSet(to)) return from.isSubset(to) ? undefined : change
   if (Array.isArray(from) && Array.isArray(to) && from.length === to.length) {
-    const at = from.findIndex((each, i) => !is(each, to[i]))
-    if (at < 0) return undefined
+    const at = from.findIndex((each, i) => !isEqual(each, to[i]))
     const [a, b] = [from[at], to[at]]
     const isLess = typeof a === 'string' && typeof b === 'string' ? b < a : findDecrease(a, b) !== undefined
     return isLess ? change : undefined

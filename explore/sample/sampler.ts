@@ -152,7 +152,13 @@ export class Sampler {
         ...stallOf(tally.property),
       })),
       coverage: recorder.coverage(),
-      activity: { ...recorder.activity(), ...refinementActivityOf(tallies.flatMap(({ steps }) => steps ?? [])) },
+      activity: {
+        ...recorder.activity(),
+        ...refinementActivityOf(
+          tallies.flatMap(({ steps }) => steps ?? []),
+          tallies.flatMap(({ isDecided, property }) => (isDecided ? [property.name] : [])),
+        ),
+      },
       diagnostics: diagnose(this.#system, this.properties),
       handlerCalls: reactions.handlerCalls - calls,
       lookups: reactions.lookups - lookups,

@@ -10,15 +10,21 @@ export interface RefinementActivity {
   readonly actionsNever: readonly string[]
 }
 
-/** Returns the member `refinements` of an `Activity`. A violated refinement is judged no further, so leave it out. */
-export function refinementActivityOf(judges: readonly StepJudge[]): { refinements?: readonly RefinementActivity[] } {
+/**
+ * Returns the member `refinements` of an `Activity`. A violated refinement is judged no further, so leave it out, or name it in
+ * `violated` if the activity will be merged with others.
+ */
+export function refinementActivityOf(
+  judges: readonly StepJudge[],
+  violated: readonly string[] = [],
+): { refinements?: readonly RefinementActivity[] } {
   const refinements = judges
     .filter((judge) => judge instanceof RefinementJudge)
     .map(({ property, rule, actionsNever }) => ({
       property: property.name,
       machine: rule.machine.name,
       isShipped: isShipped(predicateOf(property)),
-      actionsNever,
+      actionsNever: violated.includes(property.name) ? [] : actionsNever,
     }))
   return refinements.length === 0 ? {} : { refinements }
 }

@@ -3,14 +3,14 @@ import { PairTable } from '../../kernel/base/integers/index.js'
 import { declarationOf, type GuardScope, locationSuffix, runGuarded } from '../../kernel/guards/index.js'
 import { isShipped, ModelError, predicateOf, type State, type System, unknownNameError } from '../../kernel/index.js'
 import { messageWithLine } from '../../kernel/system/index.js'
-import { describeNonBoolean } from '../../kernel/value/index.js'
+import { describeNonBoolean, ignoreRejection } from '../../kernel/value/index.js'
 import {
   type AnyStepProperty,
   type GeneralStepRule,
   type NodeStepRule,
   UnorderedValues,
 } from '../../properties/internal.js'
-import { checkEventNames, usesStates } from './predicate-source.js'
+import { checkComparisons, checkEventNames, skippedEventsOf, usesStates } from './predicate-source.js'
 import { AFTER, DecisionTree, EVENT_READ, StepReader, sideOf, slotOfRead, spyOn, type Traced } from './step-function.js'
 import type { StepSource } from './step-source.js'
 
@@ -71,6 +71,7 @@ export class GeneralStepJudge extends StepJudge {
   readonly #tree: DecisionTree
   readonly #answers = new Answers()
   readonly #usesStates: boolean
+  readonly #isSkipped: (event: object) => boolean
 
   constructor(
     source: StepSource,
@@ -79,9 +80,11 @@ export class GeneralStepJudge extends StepJudge {
   ) {
     super(source, property)
     checkEventNames(rule.holds, source, this.scope.place, this.where)
+    checkComparisons(rule.holds, source, this.scope.place, this.where)
     this.#reader = new StepReader(source, this.scope)
     this.#tree = new DecisionTree(source, this.scope.place)
     this.#usesStates = usesStates(rule.holds)
+    this.#isSkipped = skippedEventsOf(rule.holds)
   }
 
   answer(before: State, after: State, event: number): StepAnswer {
@@ -98,7 +101,7 @@ export class GeneralStepJudge extends StepJudge {
     )
     const ofStates = reads.filter((read) => read !== EVENT_READ)
     const isTested = reads.includes(EVENT_READ)
-      ? ofStates.length > 0 || !this.#usesStates
+      ? (ofStates.length > 0 || !this.#usesStates) && !this.#isSkipped(this.#reader.eventOf(event))
       : ofStates.some((read) => this.source.hasChanged(sideOf(read) === AFTER ? after : before, slotOfRead(read)))
     if (isTested) this.testedSteps++
     return { result: 2 * this.#answers.idOf(value) + (isTested ? 1 : 0), reads }
@@ -112,6 +115,8 @@ export class NodeStepJudge extends StepJudge {
   hasReadEvent = false
   readonly #pairs = new PairTable()
   readonly #memo = new PairTable()
+  /** By event. Absent unless the rule is a function of the states. */
+  readonly #guards: Map<number, EventGuard> | undefined
   readonly #answers = new Answers()
 
   constructor(
@@ -126,7 +131,9 @@ export class NodeStepJudge extends StepJudge {
     if (!roles.includes(rule.role)) throw unknownNameError(this.scope.place, 'a role', rule.role + this.where, roles)
     if (rule.field === undefined) checkEventNames(rule.holds, source, this.scope.place, this.where)
     this.nodes = [...nodes.keys()].filter((node) => nodes[node]!.role === rule.role)
-    this.untestedReason = `the state of no ${rule.role} ever changed`
+    const mayHaveGuard = rule.field === undefined && rule.holds.length > 2 && usesStates(rule.holds)
+    this.#guards = mayHaveGuard ? new Map() : undefined
+    this.untestedReason = `the state of no ${rule.role} ever changed${mayHaveGuard ? ' at an event for which the property reads it' : ''}`
     this.#checkField()
   }
 
@@ -152,8 +159,15 @@ export class NodeStepJudge extends StepJudge {
   localAnswer(before: number, after: number, event: number): StepAnswer {
     const { locals } = this.system
     const [from, to] = [locals.stateOf(before), locals.stateOf(after)]
-    if (from === to || !this.nodes.includes(locals.nodeOf(before))) return true
-    this.testedSteps++
+    const node = locals.nodeOf(before)
+    if (!this.nodes.includes(node)) return true
+    const guard = this.#guardAt(event)
+    if (from === to) {
+      // A rule such as "a crash keeps the vote" is tested by a crash that changes nothing, once there is a vote to lose.
+      if (guard === 'passed' && from !== locals.stateOf(this.system.initial[node]!)) this.testedSteps++
+      return true
+    }
+    if (guard !== 'failed') this.testedSteps++
     const pair = this.#pairs.numberOf(before, after)
     let id = this.#memo.get(pair, event)
     if (id < 0) {
@@ -167,4 +181,35 @@ export class NodeStepJudge extends StepJudge {
     }
     return this.#answers.all[id]!
   }
+
+  #guardAt(event: number): EventGuard {
+    if (this.#guards === undefined) return 'none'
+    if (!this.#guards.has(event)) this.#guards.set(event, probeGuard(this.rule, this.source.eventOf(event)))
+    return this.#guards.get(event)!
+  }
+}
+
+/** The outcome of a test of the event that comes before any read of the states. `failed` means that the rule holds unread. */
+type EventGuard = 'none' | 'passed' | 'failed'
+
+/** Calls the rule on states that end the call when they are read. */
+function probeGuard({ holds }: NodeStepRule, event: object): EventGuard {
+  if (skippedEventsOf(holds)(event)) return 'failed'
+  let hasReadEvent = false
+  const get = (_: object, name: string | symbol): unknown => {
+    hasReadEvent = true
+    return Reflect.get(event, name)
+  }
+  const stop = (): never => {
+    throw new Error('a state was read')
+  }
+  const unreadable = () => new Proxy({}, { get: stop, has: stop, ownKeys: stop, getPrototypeOf: stop }) as never
+  try {
+    const answer = holds(unreadable(), unreadable(), new Proxy({}, { get }) as never)
+    if (answer === true && hasReadEvent) return 'failed'
+    ignoreRejection(answer)
+  } catch {
+    // An exception of the rule's own is reported when it is called on real states.
+  }
+  return hasReadEvent ? 'passed' : 'none'
 }

@@ -15,6 +15,8 @@ export interface StepSource {
   readonly config: object
   /** The values that members of its events can have. */
   readonly eventNames: Readonly<Record<string, readonly string[]>>
+  /** Parts of a view that are never the same object in two views, by path, each with code that compares their contents. */
+  readonly collections: ReadonlyMap<string, string>
   scopeOf(property: string, isShipped: boolean): GuardScope
   createView(onRead: (slot: number) => void): MovableView
   eventOf(key: number): object
@@ -44,6 +46,14 @@ export function clusterSource(system: System): StepSource {
   return {
     config: cluster.config,
     eventNames: { type: EVENT_TYPES },
+    collections: new Map([
+      ...Object.keys(cluster.protocol.definition.roles).map((role): [string, string] => [
+        `nodes.${role}`,
+        `before.nodes.${role}.every((state, i) => state.equals(after.nodes.${role}[i]))`,
+      ]),
+      ['inFlight', 'JSON.stringify(before.inFlight) === JSON.stringify(after.inFlight)'],
+      ['history', 'before.history.length === after.history.length'],
+    ]),
     scopeOf: (property, isShipped) => cluster.guards.propertyScope(property, isShipped),
     createView(onRead) {
       const shown = [...system.initial]
@@ -80,6 +90,16 @@ export function machineSource(system: MachineSystem): StepSource {
   return {
     config,
     eventNames: { type: ['action'], action: system.actionNames },
+    collections: new Map(
+      layout.variables.flatMap(({ name, kind, sets }): [string, string][] => {
+        const [before, after] = [`before.${name}`, `after.${name}`]
+        const sameSet = (a: string, b: string): string => `${a}.universe.every((x) => ${a}.has(x) === ${b}.has(x))`
+        if (kind === 'subset-of') return [[name, sameSet(before, after)]]
+        if (kind !== 'each') return []
+        const [a, b] = [`${before}.get(key)`, `${after}.get(key)`]
+        return [[name, `${before}.keys.every((key) => ${sets === undefined ? `${a} === ${b}` : sameSet(a, b)})`]]
+      }),
+    ),
     scopeOf: (property, isShipped) => guards.propertyScope(property, isShipped),
     createView(onRead) {
       const view = new VariablesView(layout, config, (field) => onRead(slots.get(field)!))

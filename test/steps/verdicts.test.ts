@@ -1,5 +1,5 @@
 /** Step properties: vacuous passes, mistakes in the property, explanations and checkpoints. */
-import { List, Map, Set } from 'immutable'
+import { is, List, Map, Set } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import type { Checkpoint } from '../../explore/exhaust/breadth-first.js'
 import { exhaustVerdictOf } from '../../explore/exhaust/conclude.js'
@@ -62,6 +62,33 @@ test.each([
     everyStep<View>('p', (x, y, event) => event.type !== 'crash' || countOf(x) === countOf(y)),
     /ever changed/,
   ],
+  [
+    'a guard of a per-node rule that never holds',
+    everyStep<View>(
+      'p',
+      forEachNodeStep('replica', (x, y, event) => event.type !== 'crash' || x.count === y.count),
+    ),
+    /no replica ever changed at an event for which/,
+  ],
+  [
+    'a guard after destructured states',
+    everyStep<View>(
+      'p',
+      ({ nodes }, { nodes: next }, event) => event.type !== 'crash' || nodes.replica[0] === next.replica[0],
+    ),
+    /ever changed/,
+  ],
+  [
+    'an early return after destructured states',
+    everyStep<View>(
+      'p',
+      forEachNodeStep('replica', ({ count }, { count: next }, event) => {
+        if (event.type !== 'crash') return true
+        return count === next
+      }),
+    ),
+    /ever changed/,
+  ],
 ])('a pass on %s is unknown', (_, property, reason) => {
   for (const found of [search(property, 'calm'), sample(property, 'calm')])
     expect(found).toMatchObject({ verdict: 'unknown', cause: 'vacuous', reason: expect.stringMatching(reason) })
@@ -74,7 +101,17 @@ test('a rule about events alone can pass, and can fail', () => {
   ).toEqual(['valid', 'invalid', 'valid', 'invalid'])
 })
 
+test('a per-node rule with a guard passes once the guard has held', () => {
+  const property = everyStep<View>(
+    'p',
+    forEachNodeStep('replica', (x, y, event) => event.type !== 'deliver' || x.count <= y.count),
+  )
+  expect([search, sample].map((judge) => judge(property, 'calm').verdict)).toEqual(['valid', 'valid'])
+})
+
 test.each([
+  [everyStep<View>('p', (x, y) => x.nodes.replica !== y.nodes.replica), /compares nodes.replica .* by identity/],
+  [everyStep<View>('p', ({ inFlight }, { inFlight: next }) => is(inFlight, next)), /compares inFlight .* by identity/],
   [everyStep('p', writtenOnce<any, any>('replicas', 'count')), /expected a role \(source, replica\), got replicas/],
   [everyStep('p', writtenOnce<any, any>('replica', 'cuont')), /expected a field of replica .*got cuont/],
   [everyStep<View>('p', neverDecreases('replica', 'phase')), /expected values with an order in neverDecreases/],
@@ -150,6 +187,13 @@ test('a refinement ignores the constraint, says that it covers safety only, and 
   )
 })
 
+test('a violated refinement lists no actions as never happening', () => {
+  const sampler = new Sampler(protocol, [counts as any], { config: 'crash' })
+  const { findings, activity } = sampler.batch({ seed: 1, start: 0, count: 50, depth: 20, open: [counts.name] })
+  expect(findings[0]!.run).toBeDefined()
+  expect(activity!.refinements).toMatchObject([{ actionsNever: [] }])
+})
+
 test.each([
   [neverDecreases, [null, 0, 0, 2], [1, 0]],
   [neverDecreases, [false, true], [1, null]],
@@ -168,6 +212,18 @@ test.each([
       [1, 'a'],
     ],
   ],
+  [
+    neverDecreases,
+    [
+      [[1], 1],
+      [[1], 2],
+    ],
+    [
+      [[1], 2],
+      [[1], 1],
+    ],
+  ],
+  [writtenOnce, [{ a: [1] }, { a: [1] }], [{ a: [1] }, { a: [2] }]],
   [neverDecreases, [0, 1], [0, Number.NaN]],
   [writtenOnce, [undefined, null, 0, 0], [0, 1]],
   [writtenOnce, [Map({ a: null }), Map({ a: 1, b: 2 })], [Map({ a: 1 }), Map({ a: 2 })]],
