@@ -48,8 +48,13 @@ export async function protocolOfTrace(trace: Trace, file: string, modelFile: str
   const path = modelFile ?? (trace.modelFile === null ? undefined : resolve(dirname(file), trace.modelFile))
   const { file: absolute } = currentEnvironment().inMemory ?? { file: path === undefined ? null : resolve(path) }
   const suites = await suitesOf(absolute, trace.protocol)
-  const findSuite = (variant: string | null) =>
-    [...suites].find(([, { protocol }]) => protocol.name === trace.protocol && protocol.variant === variant)
+  const findSuite = (variant: string | null) => {
+    const own = [...suites].filter(
+      ([, { protocol }]) => protocol.name === trace.protocol && protocol.variant === variant,
+    )
+    // A file may export several suites of one protocol.
+    return own.find(([, { properties }]) => properties.some(({ name }) => name === trace.property.name)) ?? own[0]
+  }
   const [key, suite] = findSuite(trace.variant) ?? findSuite(null) ?? []
   if (key === undefined || suite === undefined)
     throw unknownName('protocol', trace.protocol, [...suites.keys()], { where: `(named in ${file})` })
