@@ -66,7 +66,8 @@ const unused = always<LockView>('nobody holds', ({ nodes }) => nodes.server[0]!.
 
 const ASSERTIONS = 'assertions hold'
 const FEW = { runs: 50, workers: 1 }
-const WHY = /^An assertion of server failed @5: only the holder releases \(test\/assertions\.test\.ts:\d+\)$/
+const WHY =
+  /^An assertion of server failed @5: only the holder releases \(test\/assertions\.integration\.test\.ts:\d+\)$/
 
 type Verdicts = { readonly properties: readonly { readonly name: string; readonly verdict: string }[] }
 const verdictsOf = ({ properties }: Verdicts) => properties.map(({ name, verdict }) => `${name}: ${verdict}`)
@@ -155,7 +156,7 @@ describe('a failed assertion in a protocol', () => {
     const crashing = lockWith(0, { roles, faults: { crash: 1, restart: 1 } })
     const { steps, why } = assertionTrace(await check(suite(crashing, [known]), FEW))
     expect(steps.map(({ event }) => event.type)).toEqual(['deliver', 'crash', 'restart'])
-    expect(why.join(' ')).toMatch(/strictly equal.*assertions\.test\.ts:\d+/s)
+    expect(why.join(' ')).toMatch(/strictly equal.*assertions\.integration\.test\.ts:\d+/s)
   })
 
   test('is violated again in a replay, and passes once it is fixed', async () => {
