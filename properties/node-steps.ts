@@ -39,9 +39,14 @@ export function writtenOnce<View extends Nodes, Role extends keyof View['nodes']
   field: Selector<NodeState<View, Role>>,
   options: FieldOptions & { readonly unset?: unknown } = {},
 ): NodeStepRule<View> {
-  const find = (from: unknown, to: unknown): IllegalChange | undefined => {
-    if (from === null || from === undefined || isEqual(from, options.unset) || isEqual(from, to)) return undefined
-    return hasEntries(from, to) ? findInEntries(from, to, find) : { path: [], from, to }
+  const findRewrite: ChangeFinder = (from, to) =>
+    from === null || from === undefined || isEqual(from, options.unset) || isEqual(from, to)
+      ? undefined
+      : { path: [], from, to }
+  // Not recursive: an entry that is itself a collection, such as the batch chosen for a slot, must not grow.
+  const find: ChangeFinder = (from, to) => {
+    const change = findRewrite(from, to)
+    return change !== undefined && hasEntries(from, to) ? findInEntries(from, to, findRewrite) : change
   }
   return fieldRule(role, field, options, 'may be written only once', find)
 }

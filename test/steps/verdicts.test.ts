@@ -228,6 +228,12 @@ test.each([
   [writtenOnce, [undefined, null, 0, 0], [0, 1]],
   [writtenOnce, [Map({ a: null }), Map({ a: 1, b: 2 })], [Map({ a: 1 }), Map({ a: 2 })]],
   [writtenOnce, [List([1]), List([1, 2])], [List([1, 2]), List([1])]],
+  [
+    writtenOnce,
+    [Map(), Map({ a: List([1]) }), Map({ a: List([1]) })],
+    [Map({ a: List([1]) }), Map({ a: List([1, 2]) })],
+  ],
+  [writtenOnce, [List([null]), List([Map({ a: 1 })])], [List([Map({ a: 1 })]), List([Map({ a: 1, b: 2 })])]],
 ] as const)('the order of values: %#', (form, allowed, [from, to]) => {
   const holds = (x: unknown, y: unknown) =>
     form<any, any>('r', 'v').holds({ v: x } as never, { v: y } as never, { type: 'heal' })
