@@ -125,6 +125,13 @@ test.each([
   [everyStep<any>('p', (_, __, event: any) => event.type !== 'receive'), /expected an event type.*got receive/],
   [everyStep<any>('p', (_, __, event: any) => event.mesage === undefined), /mesage/],
   [everyStep<any>('p', (x, y) => !(y.nodes.replica[0].cuont < x.nodes.replica[0].count)), /cuont/],
+  [
+    everyStep<View>(
+      'p',
+      neverDecreases('replica', (state) => state),
+    ),
+    /got a Record and a Record/,
+  ],
   [refines(counter, (): any => ({ m: 0 })), /expected the variables of counter \(n\), got m/],
   [refines(counter, (): any => ({})), /expected a value of n, got none/],
 ])('a slip is an error: %#', (property, message) => {
