@@ -1,7 +1,7 @@
 /** Rules about how one node's state may change, for `everyStep`. They cost a search nothing, and symbolic search proves them. */
 
 import { is, isList, isMap, isSet } from 'immutable'
-import { type StepEvent } from '../kernel/system/index.js'
+import type { StepEvent } from '../kernel/system/index.js'
 import { describeValue, isSame } from '../kernel/value/index.js'
 import type { EventOf, IllegalChange, NodeStepRule } from './step.js'
 

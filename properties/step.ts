@@ -1,8 +1,8 @@
 /** Step properties: rules about a transition, which no single state can violate. */
 
 import { type AnyView, ModelError } from '../kernel/index.js'
-import { type ActionEvent, type StepEvent } from '../kernel/system/index.js'
 import type { AnyMachine } from '../kernel/machine/index.js'
+import type { ActionEvent, StepEvent } from '../kernel/system/index.js'
 import { describeValue } from '../kernel/value/index.js'
 import { type ConditionOptions, conditionsOf } from './conditions.js'
 import { declareProperty } from './options.js'

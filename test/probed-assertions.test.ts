@@ -3,6 +3,7 @@ import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../api/index.js'
 import { always, assert, finallyHolds, suite, vocabulary } from '../index.js'
+import type { Untyped } from './steps/reference.js'
 
 const { role, next, send, setTimer, protocol } = vocabulary<{
   role: 'node'
@@ -24,7 +25,7 @@ test('an assertion in a timer beyond the bound is not a failure', async () => {
     },
   })
   const subject = suite(protocol({ ...common, roles: { node }, bounds: { timeout: 2 } }), [
-    always<any>('bounded', ({ nodes }) => nodes.node[0].count < 3),
+    always<Untyped>('bounded', ({ nodes }) => nodes.node[0].count < 3),
   ])
   expect((await check(subject, { runs: 5, workers: 1 })).verdict).toBe('valid')
 })
@@ -57,7 +58,7 @@ test.each([
   ['the handler of an obsolete message', obsolete],
 ])('an assertion in %s is violated', async (_, node) => {
   const subject = suite(protocol({ ...common, roles: { node } }), [
-    finallyHolds<any>('counted', ({ nodes }) => nodes.node[0].count === 1),
+    finallyHolds<Untyped>('counted', ({ nodes }) => nodes.node[0].count === 1),
   ])
   for (const search of ['breadth-first', 'symbolic'] as const) {
     const { traces } = await exhaust(subject, { search, workers: 1 })

@@ -1,5 +1,5 @@
 /** Evaluates step properties on the transitions of an explicit search. They add nothing to the state. */
-import { type State, type System } from '../../kernel/index.js'
+import type { State, System } from '../../kernel/index.js'
 import { stimulusEventKey } from '../../kernel/system/index.js'
 import { NO_NUMBER, PROJECTION, type Read, type RowAnswer, SEEN } from '../engine/engine.js'
 import type { RowModel } from '../engine/rows.js'

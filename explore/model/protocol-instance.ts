@@ -29,6 +29,7 @@ import type { OutlineSource } from '../exhaust/outline/index.js'
 import { distanceOf, runTo, withSchedule } from '../exhaust/path.js'
 import { checkProgress, type EndedSearch } from '../exhaust/progress.js'
 import { type StateFinding, stopConditionOf } from '../exhaust/property-monitor.js'
+import { deadDelivery } from '../exhaust/reduction/concrete-run.js'
 import {
   ClusterDeclarations,
   clusterVerdicts,
@@ -44,7 +45,6 @@ import {
   samplingValidator,
   VerdictSymmetry,
 } from '../exhaust/reduction/index.js'
-import { deadDelivery } from '../exhaust/reduction/concrete-run.js'
 import type { States } from '../exhaust/states.js'
 import { findUnusedHandlers, hasRunHandler } from '../exhaust/unused-handlers.js'
 import { Judge } from '../judge.js'

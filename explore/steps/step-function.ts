@@ -1,6 +1,7 @@
 /** A pure function of a step, memoised as a decision tree on the parts that it reads before and after the step. */
-import { PairTable } from '../../kernel/base/integers/index.js'
+
 import { suggestName } from '../../kernel/base/index.js'
+import { PairTable } from '../../kernel/base/integers/index.js'
 import {
   type Callee,
   type GuardScope,

@@ -1,10 +1,9 @@
 /** What judging a step needs to know about a model. A slot is a part of a state that a view reads as a whole. */
 import type { GuardScope } from '../../kernel/guards/index.js'
 import { implementationOf, type State, type System, viewOf } from '../../kernel/index.js'
-import { stepEventOf } from '../../kernel/system/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
 import { readFieldCode, VariablesView } from '../../kernel/machine/internal.js'
-import { EVENT_TYPES } from '../../kernel/system/index.js'
+import { EVENT_TYPES, stepEventOf } from '../../kernel/system/index.js'
 
 export interface MovableView {
   readonly view: unknown

@@ -1,6 +1,5 @@
 /** Judges a step property on the runs of a system, which may be the adapter of a machine. */
-import { type ChosenEvent, ModelError, type Run, type State, type System, operandOf } from '../../kernel/index.js'
-import { stepEventKey } from '../../kernel/system/index.js'
+import { type ChosenEvent, ModelError, operandOf, type Run, type State, type System } from '../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import {
   type ActionMessage,
@@ -9,6 +8,7 @@ import {
   selfLoopChoice,
   selfLoopsOf,
 } from '../../kernel/machine/internal.js'
+import { stepEventKey } from '../../kernel/system/index.js'
 import type { AnyStepProperty } from '../../properties/internal.js'
 import { RefinementJudge } from './refinement-judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepAnswer, type StepJudge } from './step-judge.js'

@@ -24,6 +24,6 @@ export {
 export { ModelGuards } from './model-guards.js'
 export { installGuards, runGuarded } from './run-guarded.js'
 export { callUntracked, GuardScope, guardState, inspectUnguarded } from './scope.js'
-export { findKeyInCall, findKeyInFile, locateOffset, readCode } from './source.js'
-export { STEP_EVENT } from './slips/shapes.js'
 export { watchValue } from './slips/index.js'
+export { STEP_EVENT } from './slips/shapes.js'
+export { findKeyInCall, findKeyInFile, locateOffset, readCode } from './source.js'

@@ -4,7 +4,7 @@ import { ignoresReportedVotes, multiPaxos, promiseInMemory } from '../../models/
 import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { hasReads, NO_LOST_WRITE, replicatedLogProperties } from '../replicated-log.js'
-import { paxosInvariants, type PaxosView } from './invariants.js'
+import { type PaxosView, paxosInvariants } from './invariants.js'
 import { paxosImplementsAgreedLog } from './refinement.js'
 
 /** Without a failover, only the first leader answers reads. */

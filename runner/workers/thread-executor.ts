@@ -82,7 +82,16 @@ export class ThreadExecutor implements Executor {
 }
 
 /** Restores the class of an error, which structured cloning loses. */
-function restoreError({ name, message, place, schedule, missingTool, failedAssertion, unmapped, stack }: WireError): Error {
+function restoreError({
+  name,
+  message,
+  place,
+  schedule,
+  missingTool,
+  failedAssertion,
+  unmapped,
+  stack,
+}: WireError): Error {
   if (name === 'ModelError') {
     const error = new ModelError(place ?? '', '')
     error.message = message

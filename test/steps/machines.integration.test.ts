@@ -11,7 +11,7 @@ import { everyStep, machineSuite, refines } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
 import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
 import { tries } from '../thorough.js'
-import { machineGraph, shortestViolation } from './reference.js'
+import { machineGraph, shortestViolation, type Untyped } from './reference.js'
 
 const KEYS = ['p1', 'p2', 'p3']
 const small = fc.nat(2)
@@ -29,7 +29,7 @@ const machines = fc
       forSome(
         KEYS,
         (key) =>
-          ({ own, shared }: any) =>
+          ({ own, shared }: Untyped) =>
             own.get(key) === when &&
             (wanted ?? shared) === shared && { own: own.set(key, becomes), shared: sets ?? shared },
       )
@@ -42,7 +42,7 @@ const machines = fc
     })
   })
 
-const sum = ({ own }: any): number => KEYS.reduce((total, key) => total + own.get(key), 0)
+const sum = ({ own }: Untyped): number => KEYS.reduce((total, key) => total + own.get(key), 0)
 
 /** Moves by one. `via` fills in the larger steps. */
 const { machine: abstractMachine } = variables(() => ({ n: oneOf(...range(0, 8)) }))
@@ -56,20 +56,20 @@ const ladder = (forbidden: number) =>
       Down: ({ n }) => n > 0 && n !== forbidden && { n: (n - 1) as never },
     }),
   })
-const via = ({ n: from }: any, { n: to }: any) =>
+const via = ({ n: from }: Untyped, { n: to }: Untyped) =>
   (from < to ? range(from + 1, to - 1) : range(to + 1, from - 1).reverse()).map((n) => ({ n }))
 
 test('random machines', () => {
   const seen = new Set<string>()
   const agrees = fc.property(machines, small, small, (machine, a, b) => {
     const graph = machineGraph(machine)
-    const predicates: Record<string, (before: any, after: any, event: any) => boolean> = {
+    const predicates: Record<string, (before: Untyped, after: Untyped, event: Untyped) => boolean> = {
       change: (x, y) => sum(x) !== a || sum(y) !== b,
       'self-loop': (x, y, event) => event.action !== 'A1' || sum(x) !== sum(y) || x.shared !== y.shared,
       parameter: (x, y, { parameters: [key] }) => x.own.get(key) !== a || y.shared !== b,
       'one key': (x, y) => x.own.get('p3') !== a || y.own.get('p3') !== (a + 1) % 3,
     }
-    const total = (view: any) => sum(view) + view.shared
+    const total = (view: Untyped) => sum(view) + view.shared
     const refinement = (allows: (from: number, to: number) => boolean) =>
       graph.initial.some((view) => total(view) > 1) ? 0 : shortestViolation(graph, (x, y) => allows(total(x), total(y)))
     const avoids = (from: number, to: number) => !(to < a + 2 && a + 2 <= from)
@@ -78,10 +78,10 @@ test('random machines', () => {
       single: refinement((from, to) => Math.abs(from - to) <= 1 && avoids(from, to)),
       several: refinement(avoids),
     }
-    const map = (view: any) => ({ n: total(view) as never })
+    const map = (view: Untyped) => ({ n: total(view) as never })
     const { protocol, properties } = suiteOf(
       machineSuite(machine, [
-        ...Object.entries(predicates).map(([name, holds]) => everyStep<any>(name, holds)),
+        ...Object.entries(predicates).map(([name, holds]) => everyStep<Untyped>(name, holds)),
         refines(ladder(a + 2), map, { name: 'single' }),
         refines(ladder(a + 2), map, { name: 'several', via: via as never }),
       ]),
@@ -129,18 +129,18 @@ test('a large machine has the same findings through the action index and its cac
   const { definition } = twoPhaseCommitSpec
   // A constraint keeps the engine off that path.
   const constrained = { ...twoPhaseCommitSpec, definition: { ...definition, constraint: () => () => true } }
-  const count = ({ rmState }: any, state: string) =>
+  const count = ({ rmState }: Untyped, state: string) =>
     rmState.keys.filter((rm: string) => rmState.get(rm) === state).length
   const properties = [
     ...range(3, 6).flatMap((n) => [
-      everyStep<any>(`commit ${n}`, (x, y) => count(x, 'committed') !== n || count(y, 'committed') === n),
-      everyStep<any>(
+      everyStep<Untyped>(`commit ${n}`, (x, y) => count(x, 'committed') !== n || count(y, 'committed') === n),
+      everyStep<Untyped>(
         `loop ${n}`,
-        (x, _, event: any) => event.action !== 'RMRcvAbortMsg' || x.tmPrepared.size < n || count(x, 'aborted') < 6,
+        (x, _, event: Untyped) => event.action !== 'RMRcvAbortMsg' || x.tmPrepared.size < n || count(x, 'aborted') < 6,
       ),
       refines(
         ladder(9),
-        (view: any) => ({ n: (count(view, 'committed') + (count(view, 'committed') > n ? 1 : 0)) as never }),
+        (view: Untyped) => ({ n: (count(view, 'committed') + (count(view, 'committed') > n ? 1 : 0)) as never }),
         { name: `jump ${n}` },
       ),
     ]),
@@ -149,7 +149,7 @@ test('a large machine has the same findings through the action index and its cac
     [twoPhaseCommitSpec, undefined],
     [twoPhaseCommitSpec, { ...createSearchWorkers(2)!, from: 0, isForced: true }],
     [constrained, undefined],
-  ].map(([machine, searchWorkers]: any[]) => {
+  ].map(([machine, searchWorkers]: Untyped[]) => {
     const suite = suiteOf(machineSuite(machine, properties))
     return searchOf(suite.protocol, suite.properties, {
       untilDecided: true,

@@ -14,7 +14,7 @@ import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
 import { erased } from '../protocols.js'
 import { randomProtocols } from '../random-protocol.js'
 import { tries } from '../thorough.js'
-import { type Graph, protocolGraph, shortestViolation } from './reference.js'
+import { type Graph, protocolGraph, shortestViolation, type Untyped } from './reference.js'
 
 const STATES_MAX = 2500
 const small = fc.nat(2)
@@ -35,29 +35,34 @@ function counter(start: number, from: number, to: number) {
 }
 
 /** Each property with the length of its shortest violation. None of them names a node of `role`, except the last. */
-function casesOf(graph: Graph<any>, role: string, [a, b, c]: number[], type: string): [any, number | undefined][] {
-  const sum = (view: any) => view.nodes[role].reduce((total: number, { n }: any) => total + n, 0)
+function casesOf(
+  graph: Graph<Untyped>,
+  role: string,
+  [a, b, c]: number[],
+  type: string,
+): [Untyped, number | undefined][] {
+  const sum = (view: Untyped) => view.nodes[role].reduce((total: number, { n }: Untyped) => total + n, 0)
   const general = (
     name: string,
-    holds: (before: any, after: any, event: any) => boolean,
-  ): [any, number | undefined] => [everyStep<any>(name, holds), shortestViolation(graph, holds)]
+    holds: (before: Untyped, after: Untyped, event: Untyped) => boolean,
+  ): [Untyped, number | undefined] => [everyStep<Untyped>(name, holds), shortestViolation(graph, holds)]
   const perNode = (
-    rule: any,
+    rule: Untyped,
     name: string,
-    holds: (x: any, y: any, event: any) => boolean,
-  ): [any, number | undefined] => [
+    holds: (x: Untyped, y: Untyped, event: Untyped) => boolean,
+  ): [Untyped, number | undefined] => [
     everyStep(name, rule),
     shortestViolation(graph, (before, after, event) =>
       before.nodes[role].every(
-        (x: any, i: number) => x.equals(after.nodes[role][i]) || holds(x, after.nodes[role][i], event),
+        (x: Untyped, i: number) => x.equals(after.nodes[role][i]) || holds(x, after.nodes[role][i], event),
       ),
     ),
   ]
-  const refinement = (name: string, map: (view: any) => number, start: number): [any, number | undefined] => [
-    refines(counter(start, a!, b!), (view: any) => ({ n: map(view) }), { name }),
+  const refinement = (name: string, map: (view: Untyped) => number, start: number): [Untyped, number | undefined] => [
+    refines(counter(start, a!, b!), (view: Untyped) => ({ n: map(view) }), { name }),
     map(graph.initial[0]) !== start ? 0 : shortestViolation(graph, (x, y) => a === b || map(x) !== a || map(y) !== b),
   ]
-  const custom = (x: any, y: any, event: any) => !(x.n === a && y.n === b && event.type === type)
+  const custom = (x: Untyped, y: Untyped, event: Untyped) => !(x.n === a && y.n === b && event.type === type)
   return [
     general('change', (x, y) => sum(x) !== a || sum(y) !== b),
     general('event', (x, y, event) => event.type !== type || sum(x) !== c || sum(y) === a),
@@ -65,14 +70,18 @@ function casesOf(graph: Graph<any>, role: string, [a, b, c]: number[], type: str
     general('network', (x, y) => x.inFlight.length !== a! + 1 || y.inFlight.length !== a! + 2),
     general('history', (x, y) => x.history.length === y.history.length || sum(y) !== c),
     general('operation', (x, _, { operation }) => operation?.value !== 7 || sum(x) !== a),
-    perNode(neverDecreases<any, any>(role, 'kept'), 'grows', (x, y) => x.kept <= y.kept),
-    perNode(writtenOnce<any, any>(role, 'kept', { unset: 0 }), 'once', (x, y) => x.kept === 0 || x.kept === y.kept),
+    perNode(neverDecreases<Untyped, Untyped>(role, 'kept'), 'grows', (x, y) => x.kept <= y.kept),
     perNode(
-      neverDecreases<any, any>(role, 'n', { volatile: true }),
+      writtenOnce<Untyped, Untyped>(role, 'kept', { unset: 0 }),
+      'once',
+      (x, y) => x.kept === 0 || x.kept === y.kept,
+    ),
+    perNode(
+      neverDecreases<Untyped, Untyped>(role, 'n', { volatile: true }),
       'volatile',
       (x, y, event) => x.n <= y.n || ['crash', 'restart'].includes(event.type),
     ),
-    perNode(forEachNodeStep<any, any>(role, custom), 'custom', custom),
+    perNode(forEachNodeStep<Untyped, Untyped>(role, custom), 'custom', custom),
     refinement('refines', sum, c === 2 ? 9 : sum(graph.initial[0])),
     refinement('refines by history', (view) => view.history.length, 0),
     general(
@@ -97,7 +106,7 @@ function expectAgreement(
   const lengths = Object.fromEntries(cases.map(([{ name }, length]) => [name, length]))
   for (const [name, length] of Object.entries(lengths)) seen.add(`${name} ${length === undefined}`)
   const all = cases.map(([property]) => property)
-  const search = (properties: any[], options: object, isShortest = true) => {
+  const search = (properties: Untyped[], options: object, isShortest = true) => {
     const searched = searchOf(protocol, properties, { untilDecided: true, skipsProgress: true, ...options })
     const report = searched.run()
     for (const { property, length } of report.findings) {

@@ -2,10 +2,14 @@
 import { describe as describeChoice, type System, viewOf } from '../../kernel/index.js'
 import { MachineSystem } from '../../kernel/machine/index.js'
 
-export interface Transition<View> {
+/** A view, a state or an event of a generated model, or a value that a test gets wrong on purpose. */
+// biome-ignore lint/suspicious/noExplicitAny: the fields of a generated model have no static types
+export type Untyped = any
+
+interface Transition<View> {
   readonly before: View
   readonly after: View
-  readonly event: any
+  readonly event: Untyped
 }
 
 export interface Graph<View> {
@@ -39,14 +43,14 @@ function walk<State, View>(
 }
 
 /** Events are taken from the schedule, so they do not pass through the code under test. `undefined` if it is too large. */
-export function protocolGraph(system: System, statesMax: number): Graph<any> | undefined {
+export function protocolGraph(system: System, statesMax: number): Graph<Untyped> | undefined {
   const { network } = system.at
   const edgesOf = (state: readonly number[]): Edge<readonly number[]>[] => {
     const events: number[] = []
     system.enabled(state, events, events)
     return events.flatMap((event) =>
       Array.from({ length: system.alternativeCount(state, event) }, (_, alternative) => {
-        const scheduled: any = describeChoice(system, state, { event, alternative }, false)
+        const scheduled: Untyped = describeChoice(system, state, { event, alternative }, false)
         return [{ node: scheduled.to, ...scheduled }, system.successor(state, event, alternative)] as const
       }),
     )
@@ -57,7 +61,7 @@ export function protocolGraph(system: System, statesMax: number): Graph<any> | u
   return walk([system.initial], edgesOf, keyOf, (state) => viewOf(system, state), statesMax)
 }
 
-export function machineGraph(machine: ConstructorParameters<typeof MachineSystem>[0]): Graph<any> {
+export function machineGraph(machine: ConstructorParameters<typeof MachineSystem>[0]): Graph<Untyped> {
   const system = new MachineSystem(machine)
   const starts: number[][] = []
   system.initial((words) => starts.push([...words]))
@@ -75,5 +79,5 @@ export function machineGraph(machine: ConstructorParameters<typeof MachineSystem
 /** The length of the shortest run whose last step is not allowed, if there is one. */
 export const shortestViolation = <View>(
   { transitions }: Graph<View>,
-  holds: (before: View, after: View, event: any) => boolean,
+  holds: (before: View, after: View, event: Untyped) => boolean,
 ): number | undefined => transitions.find(({ before, after, event }) => !holds(before, after, event))?.length

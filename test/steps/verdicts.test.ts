@@ -10,12 +10,13 @@ import { findUnexercised } from '../../explore/unexercised/index.js'
 import { everyStep, forEachNodeStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
 import { erased } from '../protocols.js'
 import { counter, counting, type View } from './counter.js'
+import type { Untyped } from './reference.js'
 
 const protocol = erased(counting)
 const countOf = ({ nodes }: View): number => nodes.replica[0]!.count
 const counts = refines(counter, (view: View) => ({ n: countOf(view) }))
 
-function search(property: any, config: string) {
+function search(property: Untyped, config: string) {
   const searched = searchOf(protocol, [property], { system: { config } })
   const report = searched.run()
   const verdict = exhaustVerdictOf(property, report, 'holds', undefined)
@@ -23,7 +24,7 @@ function search(property: any, config: string) {
   return { ...verdict, report, why: trace?.why, details: trace?.steps.map(({ details }) => details) }
 }
 
-function sample(property: any, config: string) {
+function sample(property: Untyped, config: string) {
   const findings = new PropertyFindings([property])
   findings.add(
     new Sampler(protocol, [property], { config }).batch({
@@ -112,19 +113,22 @@ test('a per-node rule with a guard passes once the guard has held', () => {
 test.each([
   [everyStep<View>('p', (x, y) => x.nodes.replica !== y.nodes.replica), /compares nodes.replica .* by identity/],
   [everyStep<View>('p', ({ inFlight }, { inFlight: next }) => is(inFlight, next)), /compares inFlight .* by identity/],
-  [everyStep('p', writtenOnce<any, any>('replicas', 'count')), /expected a role \(source, replica\), got replicas/],
-  [everyStep('p', writtenOnce<any, any>('replica', 'cuont')), /expected a field of replica .*got cuont/],
+  [
+    everyStep('p', writtenOnce<Untyped, Untyped>('replicas', 'count')),
+    /expected a role \(source, replica\), got replicas/,
+  ],
+  [everyStep('p', writtenOnce<Untyped, Untyped>('replica', 'cuont')), /expected a field of replica .*got cuont/],
   [everyStep<View>('p', neverDecreases('replica', 'phase')), /expected values with an order in neverDecreases/],
   [
     everyStep<View>(
       'p',
-      neverDecreases('replica', (state: any) => state.cuont),
+      neverDecreases('replica', (state: Untyped) => state.cuont),
     ),
     /cuont/,
   ],
-  [everyStep<any>('p', (_, __, event: any) => event.type !== 'receive'), /expected an event type.*got receive/],
-  [everyStep<any>('p', (_, __, event: any) => event.mesage === undefined), /mesage/],
-  [everyStep<any>('p', (x, y) => !(y.nodes.replica[0].cuont < x.nodes.replica[0].count)), /cuont/],
+  [everyStep<Untyped>('p', (_, __, event: Untyped) => event.type !== 'receive'), /expected an event type.*got receive/],
+  [everyStep<Untyped>('p', (_, __, event: Untyped) => event.mesage === undefined), /mesage/],
+  [everyStep<Untyped>('p', (x, y) => !(y.nodes.replica[0].cuont < x.nodes.replica[0].count)), /cuont/],
   [
     everyStep<View>(
       'p',
@@ -132,8 +136,8 @@ test.each([
     ),
     /got a Record and a Record/,
   ],
-  [refines(counter, (): any => ({ m: 0 })), /expected the variables of counter \(n\), got m/],
-  [refines(counter, (): any => ({})), /expected a value of n, got none/],
+  [refines(counter, (): Untyped => ({ m: 0 })), /expected the variables of counter \(n\), got m/],
+  [refines(counter, (): Untyped => ({})), /expected a value of n, got none/],
 ])('a slip is an error: %#', (property, message) => {
   expect(() => search(property, 'calm')).toThrow(message)
   expect(() => sample(property, 'calm')).toThrow(message)
@@ -195,7 +199,7 @@ test('a refinement ignores the constraint, says that it covers safety only, and 
 })
 
 test('a violated refinement lists no actions as never happening', () => {
-  const sampler = new Sampler(protocol, [counts as any], { config: 'crash' })
+  const sampler = new Sampler(protocol, [counts as Untyped], { config: 'crash' })
   const { findings, activity } = sampler.batch({ seed: 1, start: 0, count: 50, depth: 20, open: [counts.name] })
   expect(findings[0]!.run).toBeDefined()
   expect(activity!.refinements).toMatchObject([{ actionsNever: [] }])
@@ -243,13 +247,13 @@ test.each([
   [writtenOnce, [List([null]), List([Map({ a: 1 })])], [List([Map({ a: 1 })]), List([Map({ a: 1, b: 2 })])]],
 ] as const)('the order of values: %#', (form, allowed, [from, to]) => {
   const holds = (x: unknown, y: unknown) =>
-    form<any, any>('r', 'v').holds({ v: x } as never, { v: y } as never, { type: 'heal' })
+    form<Untyped, Untyped>('r', 'v').holds({ v: x } as never, { v: y } as never, { type: 'heal' })
   expect(allowed.slice(1).filter((value, i) => !holds(allowed[i], value))).toEqual([])
   expect(holds(from, to)).toBe(false)
 })
 
 test('a search resumes from each checkpoint with the same findings', () => {
-  const properties: any[] = [
+  const properties: Untyped[] = [
     counts,
     everyStep<View>('general', (x, y, event) => event.type !== 'restart' || countOf(x) === countOf(y)),
     everyStep<View>('late', (x, y) => countOf(x) < 2 || countOf(y) > 0),

@@ -1,7 +1,6 @@
 /** Verifies that a reduction hides no transition that violates a user's step property. */
 import { catchModelError, EVENT, eventOf, protocolName, type State } from '../../../kernel/index.js'
-import { stimulusEventKey } from '../../../kernel/system/index.js'
-import { InapplicableReduction, ReductionError } from '../../../kernel/system/index.js'
+import { InapplicableReduction, ReductionError, stimulusEventKey } from '../../../kernel/system/index.js'
 import { DecisionTree, EVENT_READ, type GeneralStepJudge, type NodeStepJudge } from '../../steps/index.js'
 import type { ReducedSpace } from './reduced-space.js'
 import type { SearchedStates } from './searched-states.js'
