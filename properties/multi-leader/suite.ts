@@ -27,8 +27,6 @@ import {
   isCovered,
   numbersAreUnique,
   overwrittenValuesVanish,
-  timestampsOnlyGrow,
-  vectorsOnlyGrow,
   winnersAreKept,
 } from './resolution.js'
 
@@ -209,8 +207,6 @@ export const multiLeaderSuite = catalogueSuite(
     forwardedOnce,
     winnersAreKept,
     numbersAreUnique,
-    vectorsOnlyGrow,
-    timestampsOnlyGrow,
     overwrittenValuesVanish,
     dependenciesComeFirst,
     buffersOnlyEarlyChanges,

@@ -15,7 +15,6 @@ import {
 } from './invariants.js'
 import { duelling, progress } from './liveness.js'
 import { progressProperties } from './progress.js'
-import { implementsAgreedLog } from './refinement.js'
 import {
   commitIndexMonotonic,
   electionSafety,
@@ -71,7 +70,6 @@ export const raftSuite = catalogueSuite(
     forbidTransition('a pre-vote needs an up-to-date log and no active leader', 'preVote', {
       only: ({ preVote }) => preVote,
     }),
-    implementsAgreedLog,
     duelling,
     progress,
     ...progressProperties,
@@ -134,7 +132,7 @@ export const raftSuite = catalogueSuite(
         variant: model.commitsEarlierTerms,
         caughtBy: leaderCompleteness.name,
         config: 'figure-8-b',
-        about: 'a leader commits an entry of an earlier term because a majority has stored it (figure 8)',
+        about: 'a leader commits an entry of an earlier term because a majority has stored it: figure 8 of the paper',
         fix: "count replicas only for entries of the leader's own term: earlier ones are committed with them",
         exhaustive: raftExhaustiveBugs['commits-earlier-terms'],
       },

@@ -29,7 +29,11 @@ export function replayMachine({ steps }: MachineTraceFile, system: MachineSystem
   for (const [i, { action, state }] of steps.entries()) {
     const wanted = canonicalText(state)
     const before = states.at(-1)
-    const found = candidates(system, before, action).find((next) => canonicalText(system.jsonOf(next)) === wanted)
+    const found = candidates(system, before).find(
+      (next) =>
+        canonicalText(system.traceOf([next])[0]!.state) === wanted &&
+        (before === undefined || system.traceOf([before, next])[1]!.action === action),
+    )
     if (found === undefined)
       throw mismatch(
         i,
@@ -43,13 +47,10 @@ export function replayMachine({ steps }: MachineTraceFile, system: MachineSystem
   return states
 }
 
-function candidates(system: MachineSystem, before: MachineState | undefined, action: string | null): number[][] {
+function candidates(system: MachineSystem, before: MachineState | undefined): number[][] {
   const found: number[][] = []
   const emit = (words: Int32Array, length: number) => void found.push([...words.subarray(0, length)])
   if (before === undefined) system.initial(emit)
-  else
-    system.successors(before, (words, length) => {
-      if (system.actions[system.lastAction]!.label === action) emit(words, length)
-    })
+  else system.successors(before, emit)
   return found
 }

@@ -26,7 +26,6 @@ import {
   noteAssumptions,
   noteForeignMessage,
   noteReply,
-  noteTranslatedMessage,
   type RoleSetting,
   receiveInput,
   refuseMapping,
@@ -275,7 +274,6 @@ class HostedHandlers {
     const { name, realRoles, host } = this.role
     const mapped = this.mapping.messages?.toModel?.(real)
     if (mapped) this.refuseForeign('messages.toModel', this.role.words.misspeltField(mapped, context.config))
-    if (mapped) noteTranslatedMessage((mapped as KernelMessage).type)
     const isToReal = realRoles.some((role) => context.nodes[role]!.includes(to))
     if (mapped === undefined && !isToReal)
       host.reject(
