@@ -205,7 +205,7 @@ function indexValues(given: readonly unknown[], location: string, what: string) 
   const name = location.slice(location.indexOf(': ') + 2)
   // Most lookups pass a primitive, or an object of the domain itself, and need no text.
   const primitives = new Map<unknown, number>()
-  // Unlike a Map, a WeakMap is not watched by the guards.
+  // The identity-key guard hooks Map lookups and may capture a stack trace on a miss. It does not hook WeakMap.
   const objects = new WeakMap<object, number>()
   for (const [i, value] of values.entries())
     if (isObject(value)) objects.set(value, i)

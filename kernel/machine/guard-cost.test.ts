@@ -1,4 +1,4 @@
-/** The guards take a stack trace to find the user's line. That is far too slow to happen on every read. */
+/** Regression test: reading a variable must not capture a stack trace, which would dominate the time of a search. */
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { each, MachineSystem, type MachineView, oneOf, range, subsetOf, variables } from './index.js'
 
