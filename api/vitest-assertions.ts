@@ -3,6 +3,7 @@
 import { relative } from 'node:path'
 import { expect } from 'vitest'
 import { isLiveness } from '../properties/index.js'
+import { isAssertionsProperty } from '../properties/internal.js'
 import {
   CHECK_OPTIONS,
   type CheckedProperty,
@@ -40,6 +41,10 @@ export async function assertAsExpected(outcome: TargetOutcome, name: string, set
     const later = error === undefined ? '' : `\nA later error stopped the check: ${error.message}\n`
     expect.fail(`\n${diagram}\nagain: ${await reproduceCommand(outcome, property, settings)}\n${later}`)
   }
+  // A suite has no test of its own for assertions, so each test of the configuration reports a failed one.
+  const assertion = outcome.properties.find((each) => isAssertionsProperty(target.suite, each.name))
+  if (assertion?.verdict === 'invalid' && assertion.expected === 'holds' && assertion !== property)
+    await assertAsExpected(outcome, assertion.name, settings)
   if (error !== undefined) throw error
   const scope = isLiveness(property) ? livenessScope(property) : `in ${count(outcome.runs, 'run')}`
   const because = expectedViolationReason(target, property)
@@ -79,11 +84,13 @@ function reproduceCommand(
   settings: SuiteSettings,
 ): Promise<string> {
   const { seed, runs, guided: _, ...others } = settings
+  // Every property finds a failed assertion, and `--property` accepts only those of the suite.
+  const selected = target.suite.properties.some((each) => each.name === name) ? { property: name } : {}
   const flags = {
     config: configName(target),
     // The result of a search depends on its budget and on the other properties.
-    ...(run === undefined ? { seed, runs } : { property: name, seed, path: run }),
-    ...(guided && { property: name, seed: guided.seed, runs: 1, guided: guided.steps }),
+    ...(run === undefined ? { seed, runs } : { ...selected, seed, path: run }),
+    ...(guided && { ...selected, seed: guided.seed, runs: 1, guided: guided.steps }),
     ...Object.fromEntries(Object.entries(others).filter(([name]) => name in SAMPLING_OPTIONS)),
   }
   const words = Object.entries(flags).flatMap(([name, value]) => {

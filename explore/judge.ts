@@ -8,6 +8,7 @@ import {
   catchModelError,
   isQuiescent,
   isShipped,
+  KernelBug,
   Memoised,
   ModelError,
   mayBeQuiescent,
@@ -20,6 +21,8 @@ import {
 import { messageWithLine } from '../kernel/system/index.js'
 import { describeNonBoolean } from '../kernel/value/index.js'
 import type { AnyProperty } from '../properties/index.js'
+import type { AnyStepProperty } from '../properties/internal.js'
+import { ExplainedSteps } from './steps/index.js'
 
 /** `true`, `false`, or the message of an exception, which counts as a violation. */
 export type PropertyAnswer = boolean | string
@@ -27,8 +30,12 @@ export type PropertyAnswer = boolean | string
 /** Number of configurations that a history checker may visit before it returns `unknown`. */
 const CONFIGURATIONS_MAX = 200_000
 
+/** Defined in the page of a suite without step properties, so that the bundler can drop their code. */
+declare const FAULTLINE_WITHOUT_STEPS: true | undefined
+
 export class Judge {
   readonly #answers = new Map<AnyProperty, readonly Memoised<PropertyAnswer>[]>()
+  readonly #steps = new Map<AnyProperty, ExplainedSteps>()
   readonly #verdicts = new Map<HistoryChecker, Map<number, CheckResult>>()
   readonly #quiescent = new Map<string, boolean>()
   /** The last history checked. Passing the same array to each checker lets them share work on it. */
@@ -48,12 +55,13 @@ export class Judge {
   /** Adds the steps up to the first state in which the property raises an error. */
   #blame(error: unknown, run: Run, property: AnyProperty): unknown {
     if (!(error instanceof ModelError) || error.schedule.length > 0) return error
-    const evaluate = (state: State): unknown => {
+    const evaluate = (state: State, index: number): unknown => {
+      if (property.kind === 'step') return this.stepsOf(property).firstViolation(run.prefix(index))
       if (property.kind === 'history') return this.verdict(property.checker, state)
       return (property.kind !== 'finally' || this.isQuiescent(state)) && this.answer(property, state)
     }
     for (const [index, state] of run.states.entries()) {
-      const first = catchModelError(() => evaluate(state))
+      const first = catchModelError(() => evaluate(state, index))
       if (first instanceof ModelError) return run.prefix(index).blame(first)
     }
     return run.blame(error)
@@ -76,6 +84,8 @@ export class Judge {
         if (this.verdict(property.checker, run.last).verdict !== 'invalid') return undefined
         return firstIndex(run, (state) => this.verdict(property.checker, state).verdict === 'invalid')
       }
+      case 'step':
+        return this.stepsOf(property).firstViolation(run)?.length
       case 'sometimes':
       // Only an infinite run can violate these (see `lassoFlaw`).
       case 'eventually':
@@ -125,7 +135,24 @@ export class Judge {
     return typeof answer === 'string' ? answer : undefined
   }
 
+  /** The message of the exception by which the property is violated after `length` steps of the run, if it threw. */
+  thrownAt(run: Run, length: number, property: AnyProperty): string | undefined {
+    if (property.kind !== 'step') return this.thrown(property, run.states[length]!)
+    const answer = this.stepsOf(property).firstViolation(run)?.answer
+    return typeof answer === 'string' ? answer : undefined
+  }
+
+  stepsOf(property: AnyStepProperty): ExplainedSteps {
+    const steps =
+      this.#steps.get(property) ??
+      (typeof FAULTLINE_WITHOUT_STEPS === 'undefined' ? new ExplainedSteps(this.system, property) : undefined)
+    if (steps === undefined) throw new KernelBug(`this page cannot judge '${property.name}'`)
+    this.#steps.set(property, steps)
+    return steps
+  }
+
   memosOf(property: AnyProperty): readonly Memoised<PropertyAnswer>[] {
+    if (property.kind === 'step') throw new KernelBug(`'${property.name}' is judged on steps, not on a state`)
     if (property.kind === 'history') throw new Error('a history property is judged by its checker')
     let memos = this.#answers.get(property)
     if (!memos) {

@@ -133,7 +133,7 @@ function proofOf(
   // An undecided history might belong to a shorter counterexample.
   const isJudged = found.undecided === undefined
   const shortest =
-    found.index === undefined ? undefined : replayOn(system, checker.model.runTo(checker.search.set, found.index))
+    found.index === undefined ? undefined : replayOn(system, checker.model.runOf(found, checker.search.set))
   const isShorter = shortest !== undefined && shortest.length < length
   return {
     isShortest: isJudged && !isShorter && coveredSteps(report) >= length - 1,

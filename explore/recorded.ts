@@ -30,19 +30,32 @@ export function checkedTrace(
   judge: Judge,
   context: Omit<TraceContext, 'property' | 'why'>,
 ): Trace {
-  const trace = recordTrace(run, {
+  const fields = {
     ...context,
     property: traceProperty(property),
     ...explain(run, property, judge),
-    ...(property.kind === 'history' ? {} : traceReads(run, property.holds)),
-  })
+    ...readsOf(run, property, judge),
+  }
+  const trace = recordTrace(run, fields)
   for (let i = 0; i < 2; i++) {
     const replayed = replayTrace(trace, run.system)
     const { seed, run: number } = context.origin
     if (judge.failsAt(replayed, property) !== run.length)
       throw new KernelBug(`a counterexample of '${property.name}' (seed ${seed}, run ${number}) did not replay`)
   }
-  return withoutStartStep(trace)
+  if (property.kind !== 'step') return withoutStartStep(trace)
+  const steps = judge.stepsOf(property)
+  const whole = steps.withViolatingLoop(run)
+  if (whole === run) return withoutStartStep(steps.annotate(trace, run))
+  // The search for a shorter run did not count the self-loop.
+  const minimality = context.minimality === 'shortest' ? '1-minimal' : context.minimality
+  const origin = { ...context.origin, steps: context.origin.steps + 1 }
+  return withoutStartStep(recordTrace(whole, { ...fields, minimality, origin }))
+}
+
+function readsOf(run: Run, property: AnyProperty, judge: Judge): Pick<TraceContext, 'reads'> {
+  if (property.kind === 'history') return {}
+  return traceReads(run, property.kind === 'step' ? judge.stepsOf(property).readerOf(run) : property.holds)
 }
 
 export function reachedTrace(
@@ -66,6 +79,7 @@ export const explain = (run: Run, property: AnyProperty, judge: Judge): Required
 
 export function violationSentences(run: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
   if (property.kind === 'history') return explainHistory(run, property.checker)
+  if (property.kind === 'step') return judge.stepsOf(property).explain(run)
   const answer = judge.answer(property, run.last)
   if (typeof answer === 'string') return [{ parts: [answer] }]
   const { explain: explainer } = property

@@ -21,6 +21,10 @@ export class ModelError extends Error {
   }[]
   /** Set if the model is sound, but this machine lacks a tool for one of its steps: the reason of the verdict `unknown`. */
   declare missingTool?: string
+  /** Set if a handler or an action failed an assertion: its message and source line. */
+  declare assertion?: string
+  /** @internal Set if a property read something that the mapping of an implementation does not supply. */
+  declare unmapped?: { readonly property: string; readonly needs: string }
 
   constructor(
     readonly place: string,

@@ -7,7 +7,11 @@ import type { AnyView } from './view.js'
 
 export interface ImplementationHooks {
   /** Returns a view in which reading something that the mapping does not supply is an error. */
-  guardView(view: AnyView, system: System): AnyView
+  guardView(view: AnyView): AnyView
+  /** Likewise for the event of a step. */
+  guardEvent<Event extends object>(event: Event): Event
+  /** False if the facts of a check's diagnostics show untranslated messages, and none that became one of this type. */
+  isTranslated(messageType: string, facts: readonly string[]): boolean
   /** Returns the lines that an implementation logged in a reaction. */
   logOf(system: System, before: State, reaction: Reaction): readonly string[]
   /** Handlers that exist only in case an implementation needs them, such as `server.timeout.timer`. */

@@ -139,7 +139,7 @@ function viewAt(system: System, cursor: Cursor): AnyView {
       cluster.guards.slips?.noteBuiltInState(locals.stateOf(system.initial[index]!))
   }
   const whole = Object.assign(view, { isUp, stateOf }) as unknown as AnyView
-  return implementationOf(cluster.protocol.definition)?.guardView(whole, system) ?? whole
+  return implementationOf(cluster.protocol.definition)?.guardView(whole) ?? whole
 }
 
 function defineLazy(target: object, name: string, compute: () => unknown): void {

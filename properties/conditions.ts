@@ -26,6 +26,10 @@ export interface Conditions extends DeclaredRemedies {
   readonly only?: readonly string[]
   readonly refuted?: Readonly<Record<string, string>>
   readonly appliesTo?: (config: object) => boolean
+  /** @internal It was not selected by name, so the check of an implementation may leave it out, and says so. */
+  readonly isOptional?: true
+  /** @internal The message that an observer looks for on its behalf. Without such messages it cannot be violated. */
+  readonly messageType?: string
   readonly refutedBecause?: (config: object) => string | null | undefined
 }
 

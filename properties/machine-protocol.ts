@@ -47,7 +47,8 @@ function propertyOf(machine: AnyMachine, property: MachineProperty<never>): AnyP
     runningMachineFor(machine, view.config).variablesOf(view.stateOf(MACHINE_NODE) as never) as never
   const made = {
     ...property,
-    holds: asked(holds),
+    // A step property is judged on the machine's own states, and `holds` only identifies it.
+    holds: kind === 'step' ? holds : asked(holds),
     ...('from' in property ? { from: property.from === null ? null : asked(property.from) } : {}),
     ...(explain === undefined
       ? {}

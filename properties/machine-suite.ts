@@ -5,10 +5,12 @@ import { fileCalling } from './caller.js'
 import { withConfigNames } from './conditions.js'
 import { isLiveness, type LivenessProperty } from './liveness.js'
 import type { Property, StateProperty } from './property.js'
+import type { StepProperty } from './step.js'
 
-/** An invariant, a reachability or a liveness property. A machine has no clients and no quiescent states. */
+/** An invariant, or a reachability, step or liveness property. A machine has no clients and no quiescent states. */
 export type MachineProperty<View> =
   | (StateProperty<View> & { readonly kind: 'always' | 'sometimes' })
+  | StepProperty<View>
   | LivenessProperty<View>
 
 export interface MachineSuite {
@@ -30,10 +32,15 @@ export function machineSuite<C extends object, V extends Variables>(
   if (twice !== undefined) throw new ModelError(name, `expected each property once, got '${twice}' twice`)
   const checked = properties.map((given) => {
     const property = withConfigNames(given, definition.configs)
-    if (property.kind !== 'always' && property.kind !== 'sometimes' && !isLiveness(property))
+    if (
+      property.kind !== 'always' &&
+      property.kind !== 'sometimes' &&
+      property.kind !== 'step' &&
+      !isLiveness(property)
+    )
       throw new ModelError(
         name,
-        `expected always, sometimes, eventually, eventuallyAlways or leadsTo of a machine, got ${property.kind} '${property.name}'`,
+        `expected always, sometimes, everyStep, refines, eventually, eventuallyAlways or leadsTo of a machine, got ${property.kind} '${property.name}'`,
       )
     if (isLiveness(property) && property.view !== undefined)
       throw new ModelError(name, `expected no view for '${property.name}': the domains of a machine are already finite`)

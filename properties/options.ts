@@ -16,6 +16,7 @@ import type { Conditions } from './conditions.js'
 import type { ExhaustiveOptions } from './exhaustive.js'
 import type { PropertyOptions } from './property.js'
 import type { ScenarioOptions } from './scenarios.js'
+import type { AnyStepProperty } from './step.js'
 import type { Suite, SuiteOptions } from './suite.js'
 
 const PROPERTY_OPTIONS = optionNames<PropertyOptions<never>>({
@@ -27,6 +28,7 @@ const PROPERTY_OPTIONS = optionNames<PropertyOptions<never>>({
   limitation: 0,
 })
 const LIVENESS_OPTIONS = [...PROPERTY_OPTIONS, 'fairness', 'view']
+const REFINEMENT_OPTIONS = [...PROPERTY_OPTIONS.filter((name) => name !== 'explain'), 'name', 'config', 'via']
 const SUITE_OPTIONS = optionNames<SuiteOptions<unknown>>({
   summary: 0,
   variants: 0,
@@ -62,9 +64,14 @@ export function declareProperty<const P extends { readonly name: string }>(
 ): P {
   const location = `property '${property.name}'`
   return new Declaration(callee)
-    .checkOptions(location, options, 'from' in property ? LIVENESS_OPTIONS : PROPERTY_OPTIONS)
+    .checkOptions(location, options, optionsOf(property))
     .checkOptions(`${location}: fairness`, 'fairness' in options && options.fairness, ['weak', 'strong'])
     .attachTo(withGuardedConditions(location, property))
+}
+
+function optionsOf(property: object): readonly string[] {
+  if ('from' in property) return LIVENESS_OPTIONS
+  return (property as Partial<AnyStepProperty>).step?.form === 'refinement' ? REFINEMENT_OPTIONS : PROPERTY_OPTIONS
 }
 
 /** Turns an exception in the function `only` or `refuted` into a `ModelError` that names it. */

@@ -6,8 +6,9 @@ import { type ConditionOptions, type Conditions, conditionsOf } from './conditio
 import type { LivenessKind, LivenessProperty } from './liveness.js'
 import { declareProperty } from './options.js'
 import type { Past } from './past.js'
+import type { StepProperty } from './step.js'
 
-export type PropertyKind = 'always' | 'sometimes' | 'finally' | 'history' | LivenessKind
+export type PropertyKind = 'always' | 'sometimes' | 'finally' | 'history' | 'step' | LivenessKind
 
 interface Explained<View> {
   /**
@@ -35,7 +36,7 @@ export interface HistoryProperty<View> extends Common<View> {
   readonly checker: HistoryChecker
 }
 
-export type Property<View> = StateProperty<View> | HistoryProperty<View> | LivenessProperty<View>
+export type Property<View> = StateProperty<View> | HistoryProperty<View> | StepProperty<View> | LivenessProperty<View>
 /** A property with its view type erased. */
 export type AnyProperty = Property<AnyView>
 

@@ -6,7 +6,8 @@ import { actorSpecs } from './specs/index.js'
 
 /**
  * Returns the named properties of a shipped protocol, or all of them if no name is given. Their expected violations
- * excuse only the counterexamples that the shipped protocol has too.
+ * excuse only the counterexamples that the shipped protocol has too. Without names, the check of an implementation leaves
+ * out the properties that need more than its mapping supplies, and lists them.
  *
  *     suite(myRaft, propertiesOf(raft, 'election safety'))
  * @throws ModelError if the protocol is not shipped, or has no property of a given name
@@ -25,7 +26,8 @@ export function propertiesOf<P extends { readonly name: string }>(
   return (names.length === 0 ? known : names).map((name) => {
     const property = shipped.properties[known.indexOf(name)] ?? shipped.properties.find(({ title }) => title === name)
     if (property === undefined) throw unknownNameError('propertiesOf', `a property of ${protocol.name}`, name, known)
-    return detachConfigNames(property, shipped.protocol) as unknown as Property<ViewOf<P>>
+    const detached = detachConfigNames(property, shipped.protocol)
+    return (names.length === 0 ? { ...detached, isOptional: true } : detached) as unknown as Property<ViewOf<P>>
   })
 }
 

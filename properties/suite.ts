@@ -12,6 +12,7 @@ import {
   type ViewOf,
   type VocabularyShape,
 } from '../kernel/index.js'
+import { ASSERTIONS_HOLD, assertionsPlaceholder } from './assertions.js'
 import { fileCalling } from './caller.js'
 import { nameOfConfig, withConfigNames } from './conditions.js'
 import { type Exhaustive, type ExhaustiveOptions, exhaustiveOf, exhaustiveSystem } from './exhaustive.js'
@@ -100,7 +101,8 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
   const erased = protocol as unknown as AnyProtocol
   const configs = Object.keys(erased.definition.configs)
   const given = properties as unknown as readonly AnyProperty[]
-  const builtIn = (erased.definition.runtime?.properties ?? []) as readonly AnyProperty[]
+  const builtIn = [...(erased.definition.runtime?.properties ?? [])] as AnyProperty[]
+  if (variants.some(({ caughtBy }) => caughtBy === ASSERTIONS_HOLD)) builtIn.push(assertionsPlaceholder)
   const known = [...given, ...builtIn.filter(({ name }) => !given.some((each) => each.name === name))].map((each) =>
     bindProperty(each, erased, (property) => withConfigNames(property, erased.definition.configs)),
   )

@@ -120,7 +120,7 @@ export interface TraceStep {
   readonly swallowed?: true | 'down'
   /** The node wrote changed durable fields to disk. Only buffered roles do. */
   readonly synced?: true
-  /** Sentences that relate the step to the source of a simulated program. The fingerprint does not cover them. */
+  /** Sentences that relate the step to the source of a simulated program, or to a refined machine. The fingerprint does not cover them. */
   readonly details?: readonly string[]
   /** The requests and statements of a step with real servers. The fingerprint does not cover them. */
   readonly traffic?: ServerTraffic

@@ -1,6 +1,7 @@
 /** `faultline replay`: replays a trace on the current model and checks its property again. */
 
 import { toModel } from '../../explore/model/index.js'
+import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import type { REPLAY_OPTIONS } from '../../runner/counterexamples/index.js'
 import { notesOnTrace, type ReplayOutput, runReplay } from '../../runner/counterexamples/index.js'
 import { readTraceSource } from '../../runner/loading/index.js'
@@ -52,7 +53,7 @@ const summariseStall = ({ property, verdict, steps }: ReplayOutput): string =>
     : `'${property}' can make progress after step ${steps}: the model has changed, or the property has`
 
 function summariseFollowed({ property, failsAt, steps, stepsFollowed }: ReplayOutput): string {
-  const change = `the implementation has changed, and took ${stepsFollowed} of the ${steps} recorded steps`
+  const change = `the ${property === ASSERTIONS_HOLD ? 'model' : 'implementation'} has changed, and took ${stepsFollowed} of the ${steps} recorded steps`
   return failsAt === null
     ? `no longer fails: '${property}' holds on this schedule; ${change}. Run check to try other schedules`
     : `still fails: '${property}' is violated after step ${failsAt}; ${change}`

@@ -5,10 +5,15 @@ import { PACKAGE } from '../../runner/platform/index.js'
 
 /** The public entry point of each source that is not copied. The first match applies. */
 const ENTRY_POINTS: readonly (readonly [RegExp, string])[] = [
+  [/^kernel\/machine\//, 'faultline/machine'],
   [/^kernel\//, 'faultline'],
   [/^checkers\/history\//, 'faultline/history'],
   [/^checkers\//, 'faultline/checkers'],
-  [/^properties\/(lattices\/.*|catalogue-suite|exhaustive|liveness|past|property|suite)\.ts$/, 'faultline/properties'],
+  [/^models\/specs\//, 'faultline/models/specs'],
+  [
+    /^properties\/(lattices\/.*|catalogue-suite|exhaustive|liveness|node-steps|past|property|refinement|step|suite)\.ts$/,
+    'faultline/properties',
+  ],
 ]
 
 /** Re-exports the helpers of all models. A copy imports them from their own files, so that it gets only those it uses. */

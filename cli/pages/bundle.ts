@@ -14,16 +14,19 @@ export type ModelScript =
 const bundleCache = new Map<string, Promise<ModelScript>>()
 
 /** Cached per suite. The script sets `faultlineModel` to a function that creates a stepper from a starting point. */
-export function bundleModel({ file, suite }: Pick<ProtocolReference, 'file' | 'suite'>): Promise<ModelScript> {
-  const key = JSON.stringify([file, suite])
+export function bundleModel(
+  { file, suite }: Pick<ProtocolReference, 'file' | 'suite'>,
+  hasSteps = true,
+): Promise<ModelScript> {
+  const key = JSON.stringify([file, suite, hasSteps])
   const known = bundleCache.get(key)
   if (known !== undefined) return known
-  const script = bundle(file, suite)
+  const script = bundle(file, suite, hasSteps)
   bundleCache.set(key, script)
   return script
 }
 
-async function bundle(file: string | null, suite: string): Promise<ModelScript> {
+async function bundle(file: string | null, suite: string, hasSteps: boolean): Promise<ModelScript> {
   const { build } = await import('esbuild')
   const { projectPlugin } = await import('../../runner/loading/compiler/index.js')
   try {
@@ -36,6 +39,7 @@ async function bundle(file: string | null, suite: string): Promise<ModelScript> 
       define: {
         FAULTLINE_PAGE: 'true',
         ...(file === null && { FAULTLINE_SHIPPED_SUITE: 'true' }),
+        ...(!hasSteps && { FAULTLINE_WITHOUT_STEPS: 'true' }),
         __dirname: '"/"',
         __filename: '"/model.js"',
       },

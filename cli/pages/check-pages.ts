@@ -3,6 +3,7 @@
 import { join } from 'node:path'
 import { uncheckedAdvice } from '../../explore/advice/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { assertionsPlaceholder } from '../../properties/internal.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { configName } from '../../runner/loading/index.js'
@@ -73,7 +74,9 @@ async function counterexamplePage(
   index?: string,
 ): Promise<string | undefined> {
   const { target, counterexamples } = source
-  const property = [...target.properties, ...(target.notSampled ?? [])].find((each) => each.name === name)
+  const property = [...target.properties, ...(target.notSampled ?? []), assertionsPlaceholder].find(
+    (each) => each.name === name,
+  )
   const trace = counterexamples.get(name)
   if (property === undefined || trace === undefined) return undefined
   const relocated = { ...trace, modelFile: relativeTo(folder, trace.modelFile) }

@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { settingOfTrace } from '../../explore/stepper/index.js'
 import { implementationOf } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
+import { isAssertionsProperty } from '../../properties/internal.js'
 import type { ProtocolReference } from '../../runner/loading/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Stepper, StepperOffer } from '../../traces/report/index.js'
@@ -22,7 +23,12 @@ export async function embedModel(
 ): Promise<PageModel | { readonly lacking: string }> {
   if (implementationOf(suite.protocol.definition)) return { lacking: 'an implementation cannot run in a page' }
   if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
-  const { script, lacking } = await bundleModel(reference)
+  if (isAssertionsProperty(suite, trace.property.name))
+    return { lacking: 'a run cannot continue past a failed assertion' }
+  const { script, lacking } = await bundleModel(
+    reference,
+    suite.properties.some(({ kind }) => kind === 'step'),
+  )
   if (script === undefined) return { lacking }
   const begin = {
     setting: settingOfTrace(suite, trace),

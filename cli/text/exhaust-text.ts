@@ -38,7 +38,7 @@ import {
 } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
 import type { Style } from './style.js'
-import { diagramsText, isRefused, symbolicPhrases } from './symbolic-text.js'
+import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
 import { wrapForTerminal } from './wrap.js'
 
 type Property = ExhaustOutcome['properties'][number]
@@ -125,7 +125,7 @@ const SEARCH_END_TEXTS: Readonly<Record<SearchReport['end'], (report: SearchRepo
   violation: (report) =>
     `stopped at ${nameEndingViolation(report)}, ${count(coveredSteps(report), 'step')} from the start`,
   reached: () => 'stopped at the first witness',
-  stop: (report) => `interrupted; every state within ${count(coveredSteps(report), 'step')} was judged`,
+  stop: (report) => `${interruptionText(report)}; every state within ${count(coveredSteps(report), 'step')} was judged`,
   running: (report) => `interrupted; every state within ${count(coveredSteps(report), 'step')} was judged`,
 }
 
@@ -133,7 +133,7 @@ const SEARCH_END_TEXTS: Readonly<Record<SearchReport['end'], (report: SearchRepo
 const DEPTH_FIRST_END_TEXTS: Partial<typeof SEARCH_END_TEXTS> = {
   states: () => 'some states, depth first',
   violation: (report) => `stopped at ${nameEndingViolation(report)}, depth first`,
-  stop: (report) => `interrupted, depth first; ${count(report.judged, 'state')} judged`,
+  stop: (report) => `${interruptionText(report)}, depth first; ${count(report.judged, 'state')} judged`,
   running: (report) => `interrupted, depth first; ${count(report.judged, 'state')} judged`,
 }
 
@@ -146,7 +146,7 @@ function searchText(outcome: ExhaustOutcome, { dot, atMost }: Style): string {
 /** Describes the extent of the search. Omits timings, so the result is deterministic. */
 export function searchPhrases(outcome: ExhaustOutcome, atMost: string): string[] {
   const { report, interrupted, target } = outcome
-  if (!report) return [`no state was judged: ${interrupted}`]
+  if (!report) return [`no state was judged: ${interrupted ?? 'an assertion failed in init'}`]
   const { hasFaults } = modelKind(target.protocol)
   const faults = hasFaults ? [budgetsText(coveredBudgets(report.budgets, outcome), { atMost })] : []
   if (report.order === 'symbolic') return [...symbolicPhrases(report), ...faults]
@@ -308,8 +308,9 @@ function notTriedLine({ budgets, budgetsSpent, judged }: SearchReport, { atMost 
 }
 
 /** For an interrupted search, names the fastest-growing part of the state, which is the one to bound. */
-function growthLine({ end, order, fastest, error }: SearchReport): LabelledLine[] {
-  if (order === 'symbolic' || error !== undefined || (end !== 'stop' && end !== 'running')) return []
+function growthLine({ end, order, fastest, error, failedAssertion }: SearchReport): LabelledLine[] {
+  if (order === 'symbolic' || (error ?? failedAssertion) !== undefined || (end !== 'stop' && end !== 'running'))
+    return []
   if (!fastest) return [['growth', 'too few states to measure growth']]
   return [['growth', growthText(fastest)]]
 }

@@ -6,10 +6,13 @@ import { count, withCommas } from '../../traces/render/index.js'
 /** Whether symbolic search does not support the model, so that there are no statistics. */
 export const isRefused = ({ order, diagrams }: SearchReport): boolean => order === 'symbolic' && diagrams === undefined
 
+export const interruptionText = ({ failedAssertion }: SearchReport): string =>
+  failedAssertion === undefined ? 'interrupted' : 'stopped at the failed assertion'
+
 function endText(report: SearchReport): string {
   if (report.end === 'complete') return 'every reachable state'
   if (report.end === 'violation') return `stopped at ${nameEndingViolation(report)}`
-  return report.end === 'reached' ? 'stopped at the first witness' : 'interrupted'
+  return report.end === 'reached' ? 'stopped at the first witness' : interruptionText(report)
 }
 
 /** Example: `['1,246,822 states', 'symbolic', 'every reachable state']`. */

@@ -34,14 +34,4 @@ const commit = implemented(
   },
 )
 
-export const commitSuite = suite(
-  commit,
-  propertiesOf(
-    twoPhaseCommit,
-    'no participant commits while another aborts',
-    'the client is told what the participants do',
-    'every participant that voted yes learns the decision',
-    'every participant commits',
-    'every participant aborts',
-  ),
-)
+export const commitSuite = suite(commit, propertiesOf(twoPhaseCommit))

@@ -44,7 +44,7 @@ export const etcd = implemented(
         matchIndex: Map(match.map((index, i) => [server[i]!, index] as const).filter(([id]) => id !== self)),
       }),
       timers: ({ role }) => [role === 'leader' ? 'heartbeat' : 'election'],
-      // No property here needs the content of a message.
+      // The few properties about the model's messages are left out, and the report names them.
       messages: { toModel: () => undefined },
       label: ({ data: _, ...shown }) => shown,
       assumes: ['the members are fixed', 'the log is never compacted', 'PreVote and CheckQuorum are off'],
@@ -69,22 +69,4 @@ export const etcd = implemented(
   },
 )
 
-export const etcdSuite = suite(
-  etcd,
-  propertiesOf(
-    raft,
-    'election safety',
-    'leader append-only',
-    'log matching',
-    'leader completeness',
-    'state machine safety',
-    'one vote per term',
-    'committed entries are on a majority',
-    'currentTerm never decreases',
-    'commitIndex never decreases',
-    'matchIndex never decreases',
-    'linearizable',
-    'a write is acknowledged',
-    'a read returns a written value',
-  ),
-)
+export const etcdSuite = suite(etcd, propertiesOf(raft))

@@ -34,7 +34,7 @@ interface SearchExtent {
 
 export interface RequestedSearch
   extends SearchExtent,
-    Pick<SearchReport, 'order' | 'declarations' | 'error' | 'diagnostics' | 'activity'> {
+    Pick<SearchReport, 'order' | 'declarations' | 'error' | 'failedAssertion' | 'diagnostics' | 'activity'> {
   /** The properties that hold, non-vacuously, in all checked states. */
   readonly holding: readonly string[]
   /** The `sometimes` properties that no reachable state satisfies. */
@@ -142,10 +142,11 @@ class Searcher {
         // The trace of a stall goes on after the state that the search found.
         if (length !== undefined) this.decided.push({ name, verdict, length: trace?.steps.length ?? length })
       }
-      const { order, declarations, diagnostics, activity, error } = report
+      const { order, declarations, diagnostics, activity, error, failedAssertion } = report
       return {
         ...{ order, declarations, ...extentOf(report), steps: coveredSteps(search.explicitReport) },
         ...{ ...(diagnostics && { diagnostics }), ...(activity && { activity }), ...(error && { error }) },
+        ...(failedAssertion && { failedAssertion }),
         holding: verdicts.flatMap(({ name, verdict, length, probedStates }) =>
           verdict === 'valid' && length === undefined && !probedStates ? [name] : [],
         ),
@@ -199,6 +200,8 @@ class Searcher {
     })
     try {
       const report = search.run(this.#poll)
+      // Throws if the assertion fails in the requested configuration too.
+      if (report.failedAssertion) replayEnabled(this.#judge.system, report.failedAssertion.schedule)
       const unconfirmed: string[] = []
       for (const [i, property] of properties.entries()) {
         if (report.findings[i]!.length === undefined) continue

@@ -8,6 +8,7 @@ import {
   stimulusKind,
   stimulusOperand,
 } from '../../kernel/system/index.js'
+import { mergeRefinementActivities, type RefinementActivity } from '../steps/refinement-activity.js'
 import { mergeRouteActivities, type RouteActivity, routeActivityOf } from './route-activity.js'
 import {
   type FailedStatement,
@@ -46,6 +47,14 @@ export interface Activity {
   readonly servers?: StatementActivity
   /** Absent if no program answered an HTTP request. */
   readonly routes?: RouteActivity
+  /** Absent if no refinement was judged. */
+  readonly refinements?: readonly RefinementActivity[]
+}
+
+/** The activity of a model without nodes, faults or operations. */
+export const NO_ACTIVITY: Activity = {
+  ...{ budgets: [], roles: [], senders: [], invoked: [], succeeded: [], errors: [] },
+  ...{ hasMessages: false, hasWaited: false },
 }
 
 const INPUTS: readonly number[] = [STIMULUS.receive, STIMULUS.timeout, STIMULUS.invoke]
@@ -146,6 +155,7 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
   const succeeded = union((each) => each.succeeded)
   const servers = all.flatMap((each) => each.servers ?? [])
   const routes = all.flatMap((each) => each.routes ?? [])
+  const refinements = all.flatMap((each) => each.refinements ?? [])
   const errors = new Map<string, OperationError>()
   for (const error of all.flatMap((each) => each.errors)) {
     if (succeeded.includes(error.operation)) continue
@@ -163,5 +173,6 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
     hasWaited: all.some((each) => each.hasWaited),
     ...(servers.length > 0 && { servers: mergeStatementActivities(servers) }),
     ...(routes.length > 0 && { routes: mergeRouteActivities(routes) }),
+    ...(refinements.length > 0 && { refinements: mergeRefinementActivities(refinements) }),
   }
 }

@@ -1,6 +1,7 @@
 /** Host binding of the WebAssembly search engine. An instance runs one search at a time. */
 
 import { CODE } from './code.js'
+import type { EngineModel, RowAnswer, StepWatchFunctions, Watch } from './engine-model.js'
 import { OutOfSpace, reserveMemory } from './memory.js'
 import { ModelMismatch, QUERY, QueryLog } from './query-log.js'
 import type { Exports } from './wasm-exports.js'
@@ -24,52 +25,13 @@ export const TRAIT = { fifo: 1, repeats: 2, drops: 4, discounts: 8, forms: 16, n
  */
 export const PROJECTION = { itself: NO_NUMBER, inbox: NO_NUMBER - 1, isEmpty: NO_NUMBER - 2 } as const
 
-/**
- * One read of a row: either a bit field (word, shift, mask), or a projection (word, `PROJECTION` or change id,
- * `NO_NUMBER`).
- */
-export type Read = readonly [word: number, look: number, mask: number]
-
-export interface RowAnswer {
-  readonly answer: number
-  readonly read: readonly Read[]
-}
-
 /** Result for a state that matches a watch. The result 2 counts the state as non-vacuous. */
 export const SEEN = 1
 
-/**
- * A conjunction evaluated in each state. If all functions return `SEEN`, `seen` is called; it returns `true` if the
- * search may stop.
- */
-export interface Watch {
-  readonly functions: readonly (() => RowAnswer)[]
-  seen(state: number): boolean
-  impure(): Error
-}
-
-/** The queries that the engine makes. Returned lists are copied into its memory and cached. */
-export interface EngineModel {
-  /** Row length. The first `nodes` words belong to nodes. */
-  readonly words: number
-  readonly nodes: number
-  readonly traits: number
-  /** Plain machines only: one state function per action. The constraint takes the next tree id. */
-  readonly actions?: readonly Watch['functions'][number][]
-  readonly constraint?: Watch['functions'][number] | undefined
-  reactions(local: number, stimulus: number): readonly number[]
-  events(local: number): readonly number[]
-  fieldEvents(word: number, value: number): readonly number[]
-  changed(change: number, value: number): number
-  isDead(local: number, envelope: number): boolean
-  mayHappen(event: number): boolean
-  /** Canonicalises the current row in place. Called only with `TRAIT.forms`. */
-  canonicalise(): void
-  /** Present if `canonicalise` may intern values. Returns the number of interned values. */
-  readonly internedCount?: (() => number) | undefined
-  isLess(word: number, a: number, b: number): boolean
-  impure(action: number): Error
-}
+/** Words of a step row after its two rows: the event, and the mapping's results before and after. */
+const STEP_TAIL_WORDS = 3
+/** The thread-local storage has room for this many. */
+const STEP_WATCHES_MAX = 512
 
 /** A snapshot of the engine's memory. The position of the search is stored separately. */
 export interface EngineImage {
@@ -88,6 +50,7 @@ export interface Disk {
   readonly fromBytes: number
 }
 
+export type { EngineModel, Read, RowAnswer, Watch } from './engine-model.js'
 export { OutOfSpace }
 
 /** Worker threads for one search. The caller supplies them, since this folder does not depend on Node. */
@@ -118,6 +81,9 @@ export class Engine {
   #model!: EngineModel
   #functions: Watch['functions'][number][] = []
   #watches: Watch[] = []
+  #stepWatches: StepWatchFunctions[] = []
+  /** The owner of each tree that belongs to a watch. */
+  #owners: (Watch | StepWatchFunctions)[] = []
   #row = 0
   #isParallel = false
   #hasLoggedCanonical = false
@@ -147,6 +113,8 @@ export class Engine {
       },
       reportMatch: (watch: number, state: number, row: number) =>
         this.#withRow(row, () => this.#query(QUERY.seen, watch, state)),
+      reportStep: (watch: number, state: number) => this.#query(QUERY.step, watch, state),
+      reportReaction: (reaction: number, state: number) => this.#query(QUERY.reaction, reaction, state),
       queryIsLess: (word: number, a: number, b: number) => this.#model.isLess(word, a >>> 0, b >>> 0),
       queryCanonical: (row: number) => this.#withRow(row, () => this.#canonicalise()),
       readSpilled: (from: number, count: number, at: number) =>
@@ -167,10 +135,20 @@ export class Engine {
   }
 
   #query(kind: number, a: number, b: number): number {
-    this.log?.note(kind, a, b, kind === QUERY.tree || kind === QUERY.seen ? this.row : [])
+    this.log?.note(kind, a, b, this.#rowOf(kind, a))
     const answer = this.#dispatch(kind, a >>> 0, b >>> 0)
     this.log?.check(answer)
     return answer
+  }
+
+  /** The part of the memory that a query reads. */
+  #rowOf(kind: number, tree: number): ArrayLike<number> {
+    if (kind !== QUERY.tree) return kind === QUERY.seen ? this.row : []
+    return this.#stepWatches.some(({ step }) => step === this.#functions[tree]) ? this.#stepRow : this.row
+  }
+
+  get #stepRow(): Uint32Array {
+    return this.#words.subarray(this.#row, this.#row + 2 * this.#model.words + STEP_TAIL_WORDS)
   }
 
   /** Canonicalisation runs for every successor, so the log gets only the calls that a replay needs to assign ids. */
@@ -203,6 +181,12 @@ export class Engine {
         return model.isDead(a, b) ? 1 : 0
       case QUERY.seen:
         return this.#watches[a]!.seen(b) ? 1 : 0
+      case QUERY.step:
+        this.#stepWatches[a]!.seen(b)
+        return 0
+      case QUERY.reaction:
+        model.onFlagged!(a, b)
+        return 0
       case QUERY.canonical:
         this.#hasLoggedCanonical = true
         model.canonicalise()
@@ -257,7 +241,7 @@ export class Engine {
     this.log = new QueryLog()
     this.log.repeat(
       log,
-      () => this.row,
+      () => this.#stepRow,
       (kind, a, b) => this.#query(kind, a, b),
     )
     if (this.wasm.envelopesDigest() !== envelopes) throw new ModelMismatch('its messages or their faults differ')
@@ -274,6 +258,8 @@ export class Engine {
     const { words, nodes, traits, actions = [], constraint } = model
     this.#functions = constraint === undefined ? [...actions] : [...actions, constraint]
     this.#watches = []
+    this.#stepWatches = []
+    this.#owners = []
     this.wasm.begin(words, nodes, traits, actions.length, constraint === undefined ? NO_NUMBER : actions.length)
     this.wasm.reserveTrees(this.#functions.length)
     this.#row = this.wasm.rowAddress() / 4
@@ -286,6 +272,8 @@ export class Engine {
     this.#model = undefined as never
     this.#functions = []
     this.#watches = []
+    this.#stepWatches = []
+    this.#owners = []
     this.#visitor = undefined
     idle.push(this)
   }
@@ -322,21 +310,38 @@ export class Engine {
   watch(watch: Watch): number {
     const number = this.#watches.push(watch) - 1
     this.wasm.watch(this.#functions.length, watch.functions.length)
-    this.#functions.push(...watch.functions)
-    this.wasm.reserveTrees(this.#functions.length)
+    for (const each of watch.functions) this.#addTree(each, watch)
     return number
   }
 
+  /** Registers a watch for all transitions generated from now on, and returns its id. */
+  watchSteps(watch: StepWatchFunctions): number {
+    if (this.#stepWatches.length === STEP_WATCHES_MAX)
+      throw new OutOfSpace(`more than ${STEP_WATCHES_MAX} step properties`)
+    const { step, mapping } = watch
+    this.wasm.watchSteps(this.#addTree(step, watch), mapping === undefined ? NO_NUMBER : this.#addTree(mapping, watch))
+    return this.#stepWatches.push(watch) - 1
+  }
+
+  /** In the function of a step watch: runs `act` with the successor as the row. */
+  inSuccessorRow<T>(act: () => T): T {
+    return this.#withRow(4 * (this.#row + this.#model.words), act)
+  }
+
+  /** In the function of a step watch: a word after the two rows. */
+  stepWord(index: number): number {
+    return this.#words[this.#row + 2 * this.#model.words + index]!
+  }
+
+  #addTree(evaluate: () => RowAnswer, owner: Watch | StepWatchFunctions): number {
+    const tree = this.#functions.push(evaluate) - 1
+    this.#owners[tree] = owner
+    this.wasm.reserveTrees(tree + 1)
+    return tree
+  }
+
   #impurity(tree: number): Error {
-    const own = (this.#model.actions?.length ?? 0) + (this.#model.constraint === undefined ? 0 : 1)
-    if (tree < own) return this.#model.impure(tree)
-    let first = own
-    return this.#watches
-      .find(({ functions }) => {
-        first += functions.length
-        return tree < first
-      })!
-      .impure()
+    return this.#owners[tree]?.impure() ?? this.#model.impure(tree)
   }
 
   /** Returns the ids of a state's successors, duplicates included. New states are appended to the set. */

@@ -31,6 +31,7 @@ export class MachineRowModel implements RowModel {
   /** Per action: the address of each outcome, by outcome id. */
   readonly #outcomes: Map<number, number>[]
   readonly #state: number[] = []
+  readonly #fields: readonly PackedField[]
   /** Whether a state fits in four 16-bit words, so that the engine can work on its key. */
   readonly #isNarrow: boolean
 
@@ -46,7 +47,8 @@ export class MachineRowModel implements RowModel {
       constraint === undefined &&
       layout.variables.every(({ fields }) => fields.every(({ mask }) => mask >= 0))
     this.traits = forms !== undefined ? TRAIT.forms : this.#isNarrow ? TRAIT.narrow : 0
-    const open = layout.variables.flatMap(({ fields }) => fields).filter(({ count }) => count === Infinity)
+    this.#fields = layout.variables.flatMap(({ fields }) => fields)
+    const open = this.#fields.filter(({ count }) => count === Infinity)
     if (forms !== undefined && open.length > 0)
       this.internedCount = () => open.reduce((sum, field) => sum + field.known(), 0)
     this.#outcomes = system.actions.map(() => new Map())
@@ -102,6 +104,16 @@ export class MachineRowModel implements RowModel {
       }
     }
   }
+
+  /** Translates a slot of a `StepSource`, which is the index of a field. */
+  readsOf(slot: number): Read[] {
+    const field = this.#fields[slot]!
+    if (this.#isNarrow) this.engine.wasm.noteStepRead(field.word, field.shift, field.mask)
+    return [readOf(field)]
+  }
+
+  /** The engine identifies an event by its action. */
+  eventKeyOf = (action: number): number => action
 
   initial(add: () => void): void {
     const emit = (words: ArrayLike<number>) => {

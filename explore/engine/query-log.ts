@@ -17,6 +17,8 @@ export const QUERY = {
   written: 8,
   /** Logged only if it interned a value, and the first time. */
   canonical: 9,
+  step: 10,
+  reaction: 11,
 } as const
 
 export class ModelMismatch extends Error {

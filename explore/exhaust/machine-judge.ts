@@ -3,18 +3,37 @@ import { ModelError } from '../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import { impurityError } from '../../kernel/machine/internal.js'
 import type { MachineProperty } from '../../properties/index.js'
+import type { AnyStepProperty } from '../../properties/internal.js'
 import type { RowAnswer } from '../engine/engine.js'
 import type { MachineRowModel } from '../engine/machine-rows.js'
 import type { PropertyAnswer } from '../judge.js'
+import { machineStepJudge, type StepJudge } from '../steps/index.js'
 import { PropertyMonitor, type PropertyProgress, type StopCondition } from './property-monitor.js'
+import { type StepWatch, watchSteps } from './step-monitor.js'
 
 type Property = MachineProperty<never>
 type StatePredicate = Pick<Property, 'name' | 'holds'>
 
 export class MachineJudge {
   readonly #answers = new Map<StatePredicate, (state: MachineState) => boolean>()
+  readonly #steps = new Map<object, StepJudge>()
 
   constructor(readonly system: MachineSystem) {}
+
+  stepsOf(property: Property & { readonly kind: 'step' }): StepJudge {
+    const judge = this.#steps.get(property) ?? machineStepJudge(this.system, property as unknown as AnyStepProperty)
+    this.#steps.set(property, judge)
+    return judge
+  }
+
+  violatingInitialState(judge: StepJudge): MachineState | undefined {
+    let found: MachineState | undefined
+    if (judge.property.step.form === 'refinement')
+      this.system.initial((words) => {
+        if (found === undefined && judge.initialAnswer(Array.from(words)) !== true) found = Array.from(words)
+      })
+    return found
+  }
 
   /**
    * An exception counts as a violation, and its message is returned. Reading an unknown variable throws `ModelError`.
@@ -42,12 +61,22 @@ export class MachineMonitor extends PropertyMonitor<Property> {
     stopCondition: StopCondition,
   ) {
     super(model, properties, stopCondition)
+    for (const progress of this.progresses)
+      if (progress.property.kind === 'step') progress.judge = judge.stepsOf(progress.property)
     this.watch()
   }
 
   protected functionsOf({ property: { name, holds, kind } }: PropertyProgress<Property>): readonly (() => RowAnswer)[] {
     if (kind !== 'always' && kind !== 'sometimes') return []
     return [this.model.watchFunction(`property '${name}'`, holds, kind === 'sometimes')]
+  }
+
+  protected violatesInitially(judge: StepJudge): boolean {
+    return this.judge.violatingInitialState(judge) !== undefined
+  }
+
+  protected watchSteps(judge: StepJudge, seen: (state: number) => void): StepWatch {
+    return watchSteps(this.model, judge, seen)
   }
 
   protected thrown(property: Property): string | undefined {

@@ -1,14 +1,16 @@
 /** The explicit-state model checker: runs one search, checks properties, verifies the reductions used, and reports. */
 
+import type { FailedAssertion } from '../../kernel/assertions/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { type Budgets, catchModelError, ModelError } from '../../kernel/index.js'
 import { ReductionError } from '../../kernel/system/index.js'
-import { describeModelError, type Trace } from '../../traces/index.js'
+import type { Trace } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'
 import { type Disk, OutOfSpace, type SearchWorkers } from '../engine/engine.js'
 import { ModelMismatch, QueryLog } from '../engine/query-log.js'
 import type { ModelInstance } from '../model/model.js'
 import type { ProgressFinding } from '../progress/index.js'
+import { type SearchError, toSearchError } from '../search-error.js'
 import {
   BreadthFirst,
   type Checkpoints,
@@ -84,7 +86,7 @@ export interface SearchReport {
   readonly budgets: Budgets
   /** For each finite budget, the number of states in which it is exhausted. */
   readonly budgetsSpent: Readonly<Record<string, number>>
-  /** The faults, operations and roles that occurred. Absent for a plain machine. */
+  /** The faults, operations and roles that occurred. Absent for a plain machine, unless it refines another. */
   readonly activity?: Activity
   /** Storage for states: `bytes` in memory and `onDisk` bytes spilled. */
   readonly storage: { readonly wordBits: number; readonly bytes: number; readonly onDisk: number }
@@ -100,6 +102,8 @@ export interface SearchReport {
   readonly declarations: readonly ReductionDeclaration[]
   /** A model error that ended the search after it had found a violation. */
   readonly error?: string
+  /** Present if that error is a failed assertion. */
+  readonly failedAssertion?: FailedAssertion
   readonly fastest?: ComponentGrowth
   readonly resumed?: ResumeInfo
   readonly findings: readonly (StateFinding & LivenessFinding & ProgressFinding)[]
@@ -123,7 +127,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
   #isDecided = false
   #hasEnded = false
   #stopReason: string | undefined
-  #error: string | undefined
+  #error: SearchError | undefined
 
   constructor(
     readonly model: M,
@@ -180,6 +184,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
           return shouldStop()
         },
       )
+      this.model.monitor.endSteps()
       // Progress reports must not say `complete` before this has passed.
       if (search.cut?.by !== 'stop' && this.model.declarations().length > 0)
         this.model.verifyDeclarations(this.#searchedStates(shouldStop), search.set)
@@ -195,7 +200,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
 
   /** Ends the search because of a model error. Violations stand; all other properties become unknown. */
   abort(error: ModelError): void {
-    this.#error = describeModelError(error)
+    this.#error = toSearchError(error)
     this.#stopReason = 'the search ended at an error in the model'
   }
 
@@ -299,7 +304,9 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
   /** Checks the states in [from, to). Returns the index of the state that ends the search, or `to`. */
   #check(from: number, to: number): number {
     const { wasm } = this.model.rows.engine
-    const deciding = wasm.judge(from, to) >>> 0
+    const judged = wasm.judge(from, to) >>> 0
+    // A step to one of these states, or to an earlier one, may have decided the search already.
+    const deciding = this.model.monitor.isDecidedByStep ? from : judged
     if (deciding < to) this.#isDecided = true
     this.#growth.record(this.search.set.size)
     if (this.model.validator !== undefined) this.model.rows.engine.visit(from, to)
@@ -334,13 +341,13 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       deadEnds: counted.deadEnds,
       ...this.model.statistics(this.search),
       declarations: this.model.declarations(),
-      ...(this.#error === undefined ? {} : { error: this.#error }),
+      ...this.#error,
       storage: { wordBits: WORD_BITS, bytes: set.bytes, onDisk: 8 * wasm.stored() },
       ...(fastest === undefined ? {} : { fastest }),
       ...(search instanceof BreadthFirst && search.resumed !== undefined ? { resumed: search.resumed } : {}),
       findings: this.model.monitor.findings(judged).map((finding) => ({
         ...finding,
-        ...(finding.index === undefined ? {} : { length: distanceOf(set, finding.index) }),
+        ...(finding.index === undefined ? {} : { length: distanceOf(set, finding.index) + (finding.isStep ? 1 : 0) }),
         ...this.#liveness.finding(finding.property),
         ...model.progress?.finding(finding.property),
       })),

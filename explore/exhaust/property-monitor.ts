@@ -2,11 +2,15 @@
 import type { AnyProperty } from '../../properties/index.js'
 import { type RowAnswer, SEEN, type Watch } from '../engine/engine.js'
 import type { RowModel } from '../engine/rows.js'
+import type { StepJudge } from '../steps/index.js'
+import type { StepWatch } from './step-monitor.js'
 
 export interface StateFinding {
   readonly property: string
   /** Index of the first state, in search order, that violates the property, or satisfies it if it is a `sometimes`. */
   readonly index?: number
+  /** Set if the violation is a step from that state. */
+  readonly isStep?: true
   /** The error message, if the property threw in that state. */
   readonly threw?: string
   /** Why the history of some earlier state could not be checked. */
@@ -46,6 +50,10 @@ export class PropertyProgress<P extends NamedProperty> {
   quiescentStates = 0
   /** Ids of the engine watches that search for a deciding state. */
   readonly watches: number[] = []
+  /** For a step property. */
+  judge: StepJudge | undefined
+  stepWatch: StepWatch | undefined
+  isStep = false
 
   constructor(readonly property: P) {}
 }
@@ -54,6 +62,9 @@ export class PropertyProgress<P extends NamedProperty> {
 export abstract class PropertyMonitor<P extends NamedProperty> {
   protected readonly progresses: readonly PropertyProgress<P>[]
   #isViolated = false
+  /** Whether a violating step has decided the search. It may stop at the next state that it judges. */
+  isDecidedByStep = false
+  #hasEnded = false
 
   constructor(
     readonly model: RowModel,
@@ -65,6 +76,9 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
 
   /** Returns one function per conjunct of the property. Each returns `SEEN` for a state that decides it. */
   protected abstract functionsOf(progress: PropertyProgress<P>): readonly (() => RowAnswer)[]
+  /** Whether an initial state violates the step property, which only a refinement can tell. */
+  protected abstract violatesInitially(judge: StepJudge): boolean
+  protected abstract watchSteps(judge: StepJudge, seen: (state: number) => void): StepWatch | undefined
   protected abstract thrown(property: P): string | undefined
   protected abstract impure(property?: P): Error
   /** Explains why no reachable state could have violated the property, if that is so. */
@@ -72,6 +86,12 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
 
   protected watch(): void {
     for (const progress of this.progresses) {
+      const { judge } = progress
+      if (judge !== undefined) {
+        if (this.violatesInitially(judge)) this.decideByStep(progress, 0, false)
+        else progress.stepWatch = this.watchSteps(judge, (state) => this.decideByStep(progress, state, true))
+        continue
+      }
       const functions = this.functionsOf(progress)
       // Any conjunct can violate a property, but a `sometimes` needs all conjuncts in one state.
       const watched = progress.property.kind === 'sometimes' ? [functions] : functions.map((each) => [each])
@@ -93,6 +113,27 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     if (property.kind !== 'sometimes' || progress.threw !== undefined) this.#isViolated = true
     for (const watch of progress.watches) this.model.engine.wasm.endWatch(watch)
     return this.canStop
+  }
+
+  /** Records a violating step from the state at `index`, or else a violation at the start. */
+  protected decideByStep(progress: PropertyProgress<P>, index: number, isStep: boolean): void {
+    if (progress.index !== undefined || this.#hasEnded) return
+    progress.index = index
+    progress.isStep = isStep
+    progress.stepWatch?.end()
+    this.#isViolated = true
+    this.isDecidedByStep = this.canStop
+  }
+
+  /** Call it when the search has ended. Transitions that are generated later are not part of it. */
+  endSteps(): void {
+    this.#hasEnded = true
+    for (const { stepWatch } of this.progresses) stepWatch?.end()
+  }
+
+  /** The judges of the step properties that have held so far. */
+  get stepJudges(): StepJudge[] {
+    return this.progresses.flatMap(({ judge, index }) => (judge === undefined || index !== undefined ? [] : [judge]))
   }
 
   protected get canStop(): boolean {
@@ -121,13 +162,15 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
 
   findings(judged: number): StateFinding[] {
     return this.progresses.map((progress) => {
-      const { property, index, threw, undecided, vacuous } = progress
-      const vacuity = this.vacuityReason(property, judged)
+      const { property, index, threw, undecided, vacuous, judge, isStep } = progress
+      const untested = judge?.testedSteps === 0 && index === undefined ? judge.untestedReason : undefined
+      const vacuity = judge === undefined ? this.vacuityReason(property, judged) : untested
       const why = vacuity ?? vacuous
       return {
         property: property.name,
         nonVacuousStates: vacuity === undefined ? this.#countNonVacuous(progress, judged) : 0,
         ...(index === undefined ? {} : { index }),
+        ...(isStep && { isStep }),
         ...(threw === undefined ? {} : { threw }),
         ...(undecided === undefined ? {} : { undecided }),
         ...(why === undefined ? {} : { vacuous: why }),
@@ -142,7 +185,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     if (kind === 'finally') return quiescentStates
     // Ignore states after the deciding one.
     if (index !== undefined) return index + 1
-    if (kind === 'always') return judged
+    if (kind === 'always' || kind === 'step') return judged
     return kind === 'history' ? this.model.engine.wasm.nonVacuousStates(watch!) : 0
   }
 }

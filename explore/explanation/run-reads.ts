@@ -37,6 +37,33 @@ function entriesRead(run: Run, property: PredicateProperty): ValueRead[] {
   }))
 }
 
+/** A value that a step property read, before and after the step. */
+export interface StepValue {
+  readonly name: string
+  readonly isChanged: boolean
+  before(width: number): string
+  after(width: number): string
+}
+
+/** Returns the values that `holds` reads on either side of the last step of a protocol's run. */
+export function stepValuesRead(run: Run, holds: (before: AnyView, after: AnyView) => unknown): StepValue[] {
+  const [before, after] = run.states.slice(-2).map((state) => viewOf(run.system, state)) as [AnyView, AnyView]
+  const reads = [
+    ...shownReads(run.prefix(run.length - 1), (view) => holds(view, after), 'entries'),
+    ...shownReads(run, (view) => holds(before, view), 'entries'),
+  ]
+  return [...new Map(reads.map((read) => [`${read.source} ${read.name}`, read])).values()].map((read) => {
+    const textIn = (view: AnyView) => (width: number) =>
+      describeValue(read, read.value(view) ?? null, hiddenFieldsOf(run, read.name), width)
+    return {
+      name: read.name,
+      isChanged: lastChangeIn(run, read) === run.length,
+      before: textIn(before),
+      after: textIn(after),
+    }
+  })
+}
+
 function variablesRead(run: Run, property: PredicateProperty): ValueRead[] {
   const running = machineOf(run.system)
   const start = startStepsOf(run)
@@ -50,19 +77,22 @@ function variablesRead(run: Run, property: PredicateProperty): ValueRead[] {
 
 const startStepsOf = ({ system }: Run): number => systemKind(system).setupSteps(system)
 
-function describeRead({ name, source }: StateRead, value: unknown, hidden: readonly string[], width: number): string {
-  if (source === 'isUp') return `${name} is ${value ? 'up' : 'down'}`
-  if (source === 'history') return `history = ${listTail((value as AnyView['history']).map(describeEvent), width)}`
+const describeRead = (read: StateRead, value: unknown, hidden: readonly string[], width: number): string =>
+  `${read.name} ${read.source === 'isUp' ? 'is' : '='} ${describeValue(read, value, hidden, width)}`
+
+function describeValue({ source }: StateRead, value: unknown, hidden: readonly string[], width: number): string {
+  if (source === 'isUp') return value ? 'up' : 'down'
+  if (source === 'history') return listTail((value as AnyView['history']).map(describeEvent), width)
   if (source === 'inFlight') {
     const messages = (value as AnyView['inFlight']).map(
       ({ from, to, message }) => `${from}→${to} ${valueWords(toJson(message), new WidthLimit(width / 2))}`,
     )
-    return `inFlight = ${listTail(messages, width)}`
+    return listTail(messages, width)
   }
   const json = toJson(value)
   const shown =
     hidden.length === 0 ? json : Object.fromEntries(Object.entries(json!).filter(([field]) => !hidden.includes(field)))
-  return `${name} = ${valueWords(shown, new WidthLimit(width))}`
+  return valueWords(shown, new WidthLimit(width))
 }
 
 const ARGUMENT_WIDTH_MAX = 24

@@ -35,8 +35,8 @@ export class Monitor {
     return this.#open.length > 0
   }
 
-  /** Call for every state. */
-  checkState(judge: Judge, state: State, path: Path, steps: number): void {
+  /** Call for every state. `step` leads to it, unless it is the initial state. */
+  checkState(judge: Judge, state: State, path: Path, steps: number, step?: { before: State; event: number }): void {
     let isQuiescent: boolean | undefined
     for (const property of this.#open) {
       if (property.kind === 'history' || isLiveness(property)) continue
@@ -44,7 +44,12 @@ export class Monitor {
         isQuiescent ??= judge.isQuiescent(state)
         if (!isQuiescent) continue
       }
-      const answer = judge.answer(property, state)
+      const own = property.kind === 'step' ? judge.stepsOf(property) : undefined
+      const answer = own
+        ? step
+          ? own.answer(step.before, state, step.event)
+          : own.initialAnswer(state)
+        : judge.answer(property, state)
       if (property.kind === 'sometimes' ? answer !== true : answer === true) continue
       this.#decide(property, { path: pathToArray(path), steps, ...(typeof answer === 'string' && { threw: answer }) })
     }

@@ -162,7 +162,7 @@ class GuidedSearch {
       visited.push(before)
       state = this.#take(state, event, positionOf(event, steps, faults))
       const isPromising = this.#record(before, event, this.#save(state, ++depth))
-      this.#monitor.checkState(judge, state, this.#path, ++this.#steps)
+      this.#monitor.checkState(judge, state, this.#path, ++this.#steps, { before, event })
       if (isPromising) end = Math.min(depthMax, Math.max(end, depth + ROLLOUT_STEPS))
     }
     // An empty rollout counts as one step, so that the search ends even if every saved state is terminal.

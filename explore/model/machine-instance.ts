@@ -16,8 +16,14 @@ import { isLiveness, type MachineProperty } from '../../properties/index.js'
 import type { LivenessProperty } from '../../properties/internal.js'
 import { type ExplanationSentence, explanationFields } from '../../traces/explanation/index.js'
 import { propertyTitle, type Trace, traceProperty } from '../../traces/index.js'
-import { MACHINE_TRACE_FORMAT, MACHINE_TRACE_VERSION, traceOfMachine } from '../../traces/machine/index.js'
+import {
+  MACHINE_TRACE_FORMAT,
+  MACHINE_TRACE_VERSION,
+  type MachineTraceFile,
+  traceOfMachine,
+} from '../../traces/machine/index.js'
 import { count } from '../../traces/render/index.js'
+import { NO_ACTIVITY } from '../coverage/activity.js'
 import { diagnose } from '../coverage/diagnose.js'
 import { MachineRowModel } from '../engine/machine-rows.js'
 import type { SearchState } from '../exhaust/breadth-first.js'
@@ -40,10 +46,22 @@ import {
   type SearchedStates,
   samplingValidator,
   VerdictSymmetry,
+  type Verdicts,
 } from '../exhaust/reduction/index.js'
 import type { States } from '../exhaust/states.js'
 import { machineValuesRead, valueSentences } from '../explanation/index.js'
 import { buildPast, citingSentences, guardedExplanation } from '../past.js'
+import {
+  explainStep,
+  firstViolation,
+  impurityOf,
+  machineStepValues,
+  refinementActivityOf,
+  type StepJudge,
+  type StepPath,
+  violatingAction,
+  withAbstractRun,
+} from '../steps/index.js'
 import type { ModelInstance, SearchEvidence } from './model.js'
 
 type Property = MachineProperty<never>
@@ -94,19 +112,31 @@ export class MachineInstance implements ModelInstance {
     this.judge = new MachineJudge(system)
     this.reduction = forms
     const safety = properties.filter((property) => !isLiveness(property))
-    const verdicts = new VerdictSymmetry<Property>(
-      {
-        name: machine.name,
-        of: (property, state) => this.judge.answer(property, state) === true,
-        textOf: (state) => canonicalText(system.jsonOf(state)),
-      },
-      safety,
+    const verdicts: Verdicts<Property> = {
+      name: machine.name,
+      of: (property, state) => this.#holdsIn(property, state),
+      textOf: (state) => canonicalText(system.jsonOf(state)),
+    }
+    this.#verdicts = new VerdictSymmetry(verdicts, safety)
+    // Comparing a step property takes all successors of a state, which is too slow for a sample during the search.
+    const sampled = new VerdictSymmetry(
+      verdicts,
+      safety.filter(({ kind }) => kind !== 'step'),
     )
-    this.#verdicts = verdicts
-    this.validator = checkReductions ? reduction?.check(verdicts) : samplingValidator(verdicts, forms?.generators ?? [])
+    this.validator = checkReductions
+      ? reduction?.check(this.#verdicts)
+      : samplingValidator(sampled, forms?.generators ?? [])
     this.monitor = new MachineMonitor(this.judge, this.rows, properties, stopConditionOf(options))
     this.fair = fairMachine(this.judge)
     this.livenessProperties = liveness
+  }
+
+  /** For a step property: whether it holds of all steps from the state. */
+  #holdsIn(property: Property, state: MachineState): boolean {
+    if (property.kind !== 'step') return this.judge.answer(property, state) === true
+    // An action may fail in a state that the search did not expand.
+    const violating = catchModelError(() => violatingAction(this.rows.system, this.judge.stepsOf(property), state))
+    return violating === undefined || violating instanceof ModelError
   }
 
   withSchedule(error: unknown, set: States, index: number): unknown {
@@ -135,10 +165,14 @@ export class MachineInstance implements ModelInstance {
     else if (!isTrusted) this.#verification = { status: 'verified' }
   }
 
-  confirm({ property: name, index }: StateFinding, set: States): void {
+  confirm(finding: StateFinding, set: States): void {
     if (this.reduction === undefined) return
-    const property = this.properties.find((each) => each.name === name)!
-    const real = this.judge.answer(property, this.#pathTo(set, index!).at(-1)!)
+    const property = this.properties.find(({ name }) => name === finding.property)!
+    if (property.kind === 'step') {
+      this.#stepPath(this.judge.stepsOf(property), finding, set)
+      return
+    }
+    const real = this.judge.answer(property, this.#pathTo(set, finding.index!).at(-1)!)
     if (real === (property.kind !== 'sometimes')) throw this.reduction.irreproducible()
   }
 
@@ -146,17 +180,34 @@ export class MachineInstance implements ModelInstance {
     return this.reduction?.realPathTo(set, index) ?? pathTo(set, index)
   }
 
+  /** Returns the path to the first violation of a step property. */
+  #stepPath(judge: StepJudge, { index, isStep }: StateFinding, set: States): StepPath {
+    const { system } = this.rows
+    if (!isStep) return { states: [this.judge.violatingInitialState(judge)!], events: [] }
+    const states = this.#pathTo(set, index!)
+    const last = violatingAction(system, judge, states.at(-1)!)
+    if (last === undefined) throw this.reduction?.irreproducible() ?? impurityOf(`property '${judge.property.name}'`)
+    const labels = system.traceOf(states).slice(1)
+    const events = labels.map(({ action }) => system.actions.findIndex(({ label }) => label === action))
+    const path = { states: [...states, last.after], events: [...events, last.action] }
+    // Under symmetry, an asymmetric property may fail on an earlier step of the real path.
+    const { length } = firstViolation(judge, path)!
+    return { states: path.states.slice(0, length + 1), events: path.events.slice(0, length) }
+  }
+
   statistics(search: SearchState): ModelStatistics {
     const { rows, properties, reduction } = this
     const { system } = rows
     rows.noteHappened()
     const { actions, never } = system.coverage
+    const { refinements } = refinementActivityOf(this.monitor.stepJudges)
     return {
       quiescentStates: 0,
       isAlive: true,
       never: { handlers: actions, handlersNever: never, messages: 0, messagesNever: [] },
       budgets: NO_BUDGETS,
       budgetsSpent: {},
+      ...(refinements && { activity: { ...NO_ACTIVITY, refinements } }),
       diagnostics: diagnose(rows.system, this.properties),
       handlerCalls: system.calls,
       lookups: search.expanded * system.actions.length + search.judged * properties.length,
@@ -216,9 +267,19 @@ export class MachineInstance implements ModelInstance {
   }
 
   #shortest(name: string, set: States) {
-    const { index } = this.monitor.findings(0).find(({ property }) => property === name)!
-    const path = this.#pathTo(set, index!)
+    const finding = this.monitor.findings(0).find(({ property }) => property === name)!
     const property = this.properties.find((each) => each.name === name)!
+    if (property.kind === 'step') {
+      const [{ system }, judge] = [this.rows, this.judge.stepsOf(property)]
+      const path = this.#stepPath(judge, finding, set)
+      const steps: MachineTraceFile['steps'] = path.states.map((state, i) => ({
+        action: i === 0 ? null : system.actions[path.events[i - 1]!]!.label,
+        state: system.jsonOf(state),
+      }))
+      const sentences = explainStep(judge, path, machineStepValues(system, judge, path))
+      return { steps: withAbstractRun(steps, judge, path), ...explanationFields(sentences) }
+    }
+    const path = this.#pathTo(set, finding.index!)
     return { steps: this.rows.system.traceOf(path), ...explanationFields(this.#explain(property, path)) }
   }
 

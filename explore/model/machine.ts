@@ -6,6 +6,7 @@ import { isLiveness, type MachineProperty } from '../../properties/index.js'
 import { ofMachine, propertyFor } from '../../properties/internal.js'
 import { machineTraceOf, replayMachine } from '../../traces/machine/index.js'
 import type { CoverageReport } from '../coverage/coverage.js'
+import { firstViolation, machineStepJudge } from '../steps/index.js'
 import { refusedSearch } from '../symbolic/index.js'
 import { MachineInstance } from './machine-instance.js'
 import type { Model } from './model.js'
@@ -26,7 +27,12 @@ export const machineModel = (machine: AnyMachine): Model => ({
   replay: (trace, property) => {
     if (property.kind !== trace.property.kind) return undefined
     const system = new MachineSystem(machine, { config: trace.config.value as object })
-    const states = replayMachine(machineTraceOf(trace), system)
+    const file = machineTraceOf(trace)
+    const states = replayMachine(file, system)
+    if (property.kind === 'step') {
+      const events = file.steps.slice(1).map(({ action }) => system.actions.findIndex(({ label }) => label === action))
+      return { failsAt: firstViolation(machineStepJudge(system, property), { states, events })?.length }
+    }
     return { failsAt: failureOf(trace.lasso?.start, ofMachine(property), states, system) }
   },
   adopt: (property) => propertyFor(machine, property),

@@ -76,6 +76,8 @@ export interface ModelInstance {
   /** Evaluates the safety and reachability properties in each state. */
   readonly monitor: {
     readonly seeksWitness: boolean
+    readonly isDecidedByStep: boolean
+    endSteps(): void
     titleOf(name: string): string | undefined
     findings(judged: number): readonly StateFinding[]
     violations(): readonly StateFinding[]

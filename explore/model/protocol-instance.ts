@@ -29,6 +29,7 @@ import type { OutlineSource } from '../exhaust/outline/index.js'
 import { distanceOf, runTo, withSchedule } from '../exhaust/path.js'
 import { checkProgress, type EndedSearch } from '../exhaust/progress.js'
 import { type StateFinding, stopConditionOf } from '../exhaust/property-monitor.js'
+import { deadDelivery } from '../exhaust/reduction/concrete-run.js'
 import {
   ClusterDeclarations,
   clusterVerdicts,
@@ -49,6 +50,7 @@ import { findUnusedHandlers, hasRunHandler } from '../exhaust/unused-handlers.js
 import { Judge } from '../judge.js'
 import { ProgressChecker } from '../progress/index.js'
 import { reachedTrace } from '../recorded.js'
+import { refinementActivityOf } from '../steps/index.js'
 import type { ModelInstance, SearchEvidence } from './model.js'
 
 /** Creates an event filter for one system, because event ids are specific to a system. */
@@ -112,9 +114,10 @@ export class ProtocolInstance implements ModelInstance {
     this.space = space
     this.reduced = reduced
     this.#declarations = new ClusterDeclarations(reduced, this.judge, properties)
+    // Comparing a step property takes all successors of a state, which is too slow for a sample during the search.
     const verdicts = new VerdictSymmetry(
       clusterVerdicts(this.judge),
-      properties.filter((property) => !isLiveness(property)),
+      properties.filter((property) => !isLiveness(property) && (checkReductions || property.kind !== 'step')),
     )
     this.#check = checkReductions ? new ReductionCheck(system, verdicts) : undefined
     const handlers = restriction && new SymmetryCheck(system, renamings.slice(1))
@@ -144,13 +147,13 @@ export class ProtocolInstance implements ModelInstance {
       return kind === 'sometimes' && finding.index !== undefined && !catchModelError(() => this.confirm(finding, set))
     }
     const readers = this.properties.filter((property) => this.monitor.readsNetwork(property) && !hasWitness(property))
-    this.#declarations.verify(states, readers)
+    this.#declarations.verify(states, readers, () => this.rows.taken())
   }
 
-  confirm({ property: name, index }: StateFinding, set: States): void {
+  confirm(finding: StateFinding, set: States): void {
     if (!this.reduced.isActive) return
-    const property = this.properties.find((candidate) => candidate.name === name)!
-    const run = this.runTo(set, index!)
+    const property = this.properties.find(({ name }) => name === finding.property)!
+    const run = this.runOf(finding, set)
     const isReal =
       property.kind === 'sometimes'
         ? this.judge.answer(property, run.last) !== false
@@ -168,7 +171,10 @@ export class ProtocolInstance implements ModelInstance {
       never,
       budgets: cluster.budgets,
       budgetsSpent: rows.budgetsSpent(),
-      activity: searchActivityOf(rows.system, rows.taken(), rows.budgetsDecremented()),
+      activity: {
+        ...searchActivityOf(rows.system, rows.taken(), rows.budgetsDecremented()),
+        ...refinementActivityOf(this.monitor.stepJudges),
+      },
       diagnostics: diagnose(rows.system, this.properties),
       handlerCalls: reactions.handlerCalls,
       // Every transition is either a handler call or a cache hit.
@@ -185,8 +191,9 @@ export class ProtocolInstance implements ModelInstance {
       const { lasso, graph } = violation!
       return lassoTrace(concretiseLasso(this.judge.system, lasso, graph), property, options.modelFile)
     }
-    const { index, undecided } = this.monitor.findings(0).find((finding) => finding.property === name)!
-    const run = this.runTo(set, index!)
+    const finding = this.monitor.findings(0).find((each) => each.property === name)!
+    const { index, isStep, undecided } = finding
+    const run = this.runOf(finding, set)
     const { modelFile } = options
     if (property.kind === 'sometimes')
       return reachedTrace(run, property, {
@@ -198,14 +205,14 @@ export class ProtocolInstance implements ModelInstance {
     // An undecided history might hide a shorter counterexample. So might a concrete run that needed extra deliveries to
     // clear a FIFO link.
     const isNearest = order === 'breadth-first' && undecided === undefined && !this.#isRestricted
-    const isProved = isNearest && run.length === distanceOf(set, index!)
+    const isProved = isNearest && run.length === distanceOf(set, index!) + (isStep ? 1 : 0)
     const isAssumed = this.declarations().some(({ status }) => status === 'assumed')
     return shortestTrace(run, property, this.judge, { ...options, isProved, isAssumed, states: set.size })
   }
 
-  detachCounterexample({ property: name, index }: StateFinding, { set }: SearchEvidence): TraceBuilder {
-    const property = this.properties.find((candidate) => candidate.name === name)!
-    const run = this.runTo(set, index!)
+  detachCounterexample(finding: StateFinding, { set }: SearchEvidence): TraceBuilder {
+    const property = this.properties.find(({ name }) => name === finding.property)!
+    const run = this.runOf(finding, set)
     const claim = { isProved: false, isAssumed: true, states: set.size }
     return (options) => shortestTrace(run, property, this.judge, { ...options, ...claim })
   }
@@ -222,6 +229,20 @@ export class ProtocolInstance implements ModelInstance {
     return withSchedule(error, runToState, ({ last }, { event, alternative }) => {
       representative(this.reduced, system.successor(last, event, alternative))
     })
+  }
+
+  /** Returns the concrete run to a finding, including its violating step. */
+  runOf({ property: name, index, isStep }: StateFinding, set: States): Run {
+    const run = this.runTo(set, index!)
+    const property = this.properties.find((candidate) => candidate.name === name)!
+    if (!isStep || property.kind !== 'step') return run
+    const violatingChoice = () => this.judge.stepsOf(property).violatingChoice(run.last, this.space.mayHappen)
+    for (let choice = violatingChoice(); ; choice = violatingChoice()) {
+      const next = choice ?? deadDelivery(this.reduced, run.last)
+      if (next === undefined) throw this.reduced.irreproducible()
+      run.take(next)
+      if (choice !== undefined) return run
+    }
   }
 
   /** Returns the concrete run on which a state was discovered. */

@@ -43,7 +43,7 @@ export function effectName(effect: ErasedEffect): string {
 }
 
 /** Returns the role with each handler replaced by the result of `wrap`. */
-function wrapHandlers(role: ErasedRole, wrap: (name: string, handler: RoleHandler) => RoleHandler): ErasedRole {
+export function wrapHandlers(role: ErasedRole, wrap: (name: string, handler: RoleHandler) => RoleHandler): ErasedRole {
   const wrapped: Record<string, unknown> = {}
   for (const kind of ['init', 'recover'] as const) if (role[kind]) wrapped[kind] = wrap(kind, role[kind] as RoleHandler)
   for (const kind of ['invoke', 'receive', 'timeout'] as const) {

@@ -12,6 +12,7 @@ import { Recorder } from '../coverage/recorder.js'
 import { VacuityDetector } from '../coverage/vacuity.js'
 import { Judge } from '../judge.js'
 import { findStalls } from '../progress/index.js'
+import { RefinementJudge, refinementActivityOf, type StepJudge } from '../steps/index.js'
 import type { Scheduler } from './schedulers/index.js'
 import { Schedules } from './schedules.js'
 
@@ -151,7 +152,13 @@ export class Sampler {
         ...stallOf(tally.property),
       })),
       coverage: recorder.coverage(),
-      activity: recorder.activity(),
+      activity: {
+        ...recorder.activity(),
+        ...refinementActivityOf(
+          tallies.flatMap(({ steps }) => steps ?? []),
+          tallies.flatMap(({ isDecided, property }) => (isDecided ? [property.name] : [])),
+        ),
+      },
       diagnostics: diagnose(this.#system, this.properties),
       handlerCalls: reactions.handlerCalls - calls,
       lookups: reactions.lookups - lookups,
@@ -186,11 +193,16 @@ class PropertyTally {
   #nonVacuousRuns = 0
   #undecided: string | undefined
   #vacuous: string | undefined
+  readonly steps: StepJudge | undefined
 
   constructor(
     readonly property: AnyProperty,
     readonly judge: Judge,
-  ) {}
+  ) {
+    this.steps = property.kind === 'step' ? judge.stepsOf(property).judge : undefined
+    // The result of a batch must not depend on the batches that ran before it.
+    if (this.steps instanceof RefinementJudge) this.steps.happened.clear()
+  }
 
   get isDecided(): boolean {
     return this.#run !== undefined
@@ -200,10 +212,15 @@ class PropertyTally {
     if (this.isDecided) return
     const { property, judge } = this
     // An empty run covers only the initial state, so it counts as vacuous.
-    if (run.length > 0) this.#countIfNonVacuous(run)
+    if (run.length > 0 && this.steps === undefined) this.#countIfNonVacuous(run)
+    const testedBefore = this.steps?.testedSteps
     const failsAt = property.kind === 'sometimes' ? undefined : judge.failsAt(run, property)
+    if (this.steps !== undefined) {
+      if (this.steps.testedSteps > testedBefore!) this.#nonVacuousRuns++
+      else this.#vacuous ??= this.steps.untestedReason
+    }
     if (failsAt === undefined && !(property.kind === 'sometimes' && judge.reaches(run, property))) return
-    if (failsAt !== undefined) this.#threw = judge.thrown(property, run.states[failsAt]!)
+    if (failsAt !== undefined) this.#threw = judge.thrownAt(run, failsAt, property)
     this.#run = index
     this.#length = run.length
   }

@@ -2,20 +2,22 @@
 import { type AnyProtocol, ModelError, protocolName, type Run, type State, System } from '../../kernel/index.js'
 import { InapplicableReduction, ReductionError } from '../../kernel/system/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
-import { describeModelError, shrinkRun, type Trace } from '../../traces/index.js'
+import { shrinkRun, type Trace } from '../../traces/index.js'
 import { searchActivityOf } from '../coverage/activity.js'
 import { diagnose } from '../coverage/diagnose.js'
 import type { ShortestOptions, TraceBuilder } from '../exhaust/counterexample.js'
 import type { SearchReport } from '../exhaust/model-checker.js'
 import { withSchedule } from '../exhaust/path.js'
 import type { StateFinding } from '../exhaust/property-monitor.js'
-import { concreteRunAlong } from '../exhaust/reduction/concrete-run.js'
+import { concreteRunAlong, deadDelivery } from '../exhaust/reduction/concrete-run.js'
 import { ClusterDeclarations, ReducedSpace, reductionReport, representative } from '../exhaust/reduction/index.js'
 import type { SearchAttempt } from '../exhaust/sound-search.js'
 import { findUnusedHandlers, hasRunHandler } from '../exhaust/unused-handlers.js'
 import { Judge } from '../judge.js'
 import { ProgressChecker } from '../progress/index.js'
 import { checkedTrace, reachedTrace } from '../recorded.js'
+import { type SearchError, toSearchError } from '../search-error.js'
+import { refinementActivityOf } from '../steps/index.js'
 import { exceededBudget } from './budget.js'
 import { StoreFull } from './diagram/index.js'
 import { type DecidingState, SymbolicMonitor } from './monitor.js'
@@ -23,9 +25,9 @@ import { PathFinder } from './path-finder.js'
 import { listStates } from './progress.js'
 import { NOT_MEASURED, type SymbolicOptions, UNSUPPORTED_LIVENESS } from './report.js'
 import { SymbolicSpace } from './space.js'
+import { SymbolicStepMonitor } from './step-monitor.js'
 import { IN_FLIGHT_MAX, TooManyMessages } from './transitions.js'
 import { verifyObsoleteSymbolically } from './verify-obsolete.js'
-import { OPCODE } from './word-editor.js'
 
 /** Just below a power of two, because the store doubles its array when it is full. */
 const COLLECT_AT_BYTES = 448 * 2 ** 20
@@ -51,13 +53,14 @@ export class SymbolicChecker implements SearchAttempt {
   readonly #reduced: ReducedSpace
   readonly #space: SymbolicSpace
   readonly #monitor: SymbolicMonitor
+  readonly #steps: SymbolicStepMonitor
   readonly #paths: PathFinder
   readonly #progress: ProgressChecker
   readonly #witnesses = new Map<string, Witness>()
   #shouldStop: () => string | undefined = () => undefined
   #end: SearchReport['end'] = 'running'
   #reason: string | undefined
-  #error: string | undefined
+  #error: SearchError | undefined
   #polls = 0
   #isExplored = false
 
@@ -81,7 +84,13 @@ export class SymbolicChecker implements SearchAttempt {
         if (reason !== undefined) throw new Interrupted(reason)
       },
     })
-    this.#monitor = new SymbolicMonitor(this.#space, this.#judge, properties)
+    const ofStates = properties.filter(({ kind }) => kind !== 'step')
+    this.#monitor = new SymbolicMonitor(this.#space, this.#judge, ofStates)
+    this.#steps = new SymbolicStepMonitor(
+      this.#space,
+      this.#judge,
+      properties.filter((each) => each.kind === 'step'),
+    )
     this.#progress = new ProgressChecker(this.#judge)
     this.#paths = new PathFinder(this.#space, (state) => representative(this.#reduced, state))
   }
@@ -104,7 +113,7 @@ export class SymbolicChecker implements SearchAttempt {
   }
 
   abort(error: ModelError): void {
-    this.#error = describeModelError(error)
+    this.#error = toSearchError(error)
     this.#stop('the search ended at an error in the model')
   }
 
@@ -152,12 +161,13 @@ export class SymbolicChecker implements SearchAttempt {
     const untilTitle = this.properties.find(({ name }) => name === until)?.title
     const taken = steps.compiler.taken.map(({ id }) => id)
     const never = findUnusedHandlers({ system, taken: () => taken })
+    const findings = this.#monitor.findings()
     const status = this.#end === 'complete' ? 'verified' : 'assumed'
     return {
       ...NOT_MEASURED,
       end: this.#end,
       ...(this.#reason === undefined ? {} : { reason: this.#reason }),
-      ...(this.#error === undefined ? {} : { error: this.#error }),
+      ...this.#error,
       ...(until === undefined || untilDecided ? {} : { until, untilTitle }),
       distinct: states,
       judged: states,
@@ -166,7 +176,10 @@ export class SymbolicChecker implements SearchAttempt {
       never,
       budgets: system.cluster.budgets,
       budgetsSpent: { ...budgetsSpent },
-      activity: searchActivityOf(system, taken, [...this.#monitor.budgetsDecremented]),
+      activity: {
+        ...searchActivityOf(system, taken, [...this.#monitor.budgetsDecremented]),
+        ...refinementActivityOf(this.#steps.judges),
+      },
       storage: { ...NOT_MEASURED.storage, bytes: sets.allocatedBytes },
       diagrams: { contexts: contexts.all.length, vertices: sets.vertices },
       handlerCalls: system.reactions.handlerCalls,
@@ -174,16 +187,23 @@ export class SymbolicChecker implements SearchAttempt {
       reductions: reductionReport(this.#reduced, 0, undefined),
       diagnostics: diagnose(system, this.properties),
       declarations: this.#declarations().map((declaration) => ({ ...declaration, status })),
-      findings: this.#monitor.findings().map((finding, i) => this.#withWitness(finding, this.properties[i]!)),
+      findings: this.properties.map((each) =>
+        this.#withWitness(
+          findings.find(({ property }) => property === each.name) ?? this.#steps.finding(each.name),
+          each,
+        ),
+      ),
     }
   }
 
   #search(): void {
+    this.#steps.start()
     const end = this.#space.run((context) => {
       const found = this.#monitor.check(context)
       for (const deciding of found) this.#confirm(deciding)
-      return found.length > 0 && this.#isDecided()
+      return (this.#confirmSteps() || found.length > 0) && this.#isDecided()
     })
+    this.#confirmSteps()
     if (end === 'failed') throw this.#failureWithSchedule()
     if (end === 'complete') {
       this.#isExplored = true
@@ -243,6 +263,26 @@ export class SymbolicChecker implements SearchAttempt {
     this.#witnesses.set(property.name, { property, run, threw: this.#judge.thrown(property, run.last) })
   }
 
+  /** Finds runs for the violated step properties, and returns whether there are new ones. One without a run is undecided. */
+  #confirmSteps(): boolean {
+    const known = this.#witnesses.size
+    for (const { property, state } of this.#steps.takeViolations()) {
+      const whole = this.#runTo(state)
+      let length = this.#judge.failsAt(whole, property)
+      while (length === undefined) {
+        const steps = this.#judge.stepsOf(property)
+        const choice = steps.violatingChoice(whole.last) ?? deadDelivery(this.#reduced, whole.last)
+        if (choice === undefined) break
+        whole.take(choice)
+        length = this.#judge.failsAt(whole, property)
+      }
+      if (length === undefined) continue
+      const run = whole.prefix(length)
+      this.#witnesses.set(property.name, { property, run, threw: this.#judge.thrownAt(run, length, property) })
+    }
+    return this.#witnesses.size > known
+  }
+
   #decidedAt(run: Run, property: AnyProperty): number | undefined {
     return property.kind === 'sometimes' ? this.#judge.reachedAt(run, property) : this.#judge.failsAt(run, property)
   }
@@ -258,11 +298,8 @@ export class SymbolicChecker implements SearchAttempt {
   }
 
   #failureWithSchedule(): unknown {
-    const { steps, editor, alphabet, sets } = this.#space
-    const { error, context, local, delivered } = steps.failure!
-    const message = delivered < 0 ? [] : [[OPCODE.requireHead, alphabet.message(delivered)] as const]
-    const failing = editor.apply(context.words, editor.compile([[OPCODE.require, alphabet.local(local)], ...message]))
-    return withSchedule(error, () => this.#runTo(this.#space.stateOf(context, sets.firstWord(failing))))
+    const failure = this.#space.steps.failure!
+    return withSchedule(failure.error, () => this.#runTo(this.#space.stateWith(failure)!))
   }
 
   #declarations(): SearchReport['declarations'] {

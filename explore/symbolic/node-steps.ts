@@ -25,13 +25,17 @@ export interface ContextEffect {
 
 export const UNOBSERVED = -1
 
-/** A handler or observer that failed, and the letters that identify a state in which it does. */
-export interface StepFailure {
-  readonly error: ModelError
+/** The letters that identify a state in which a node takes a step. */
+export interface StepOrigin {
   readonly context: StateContext
   readonly local: number
   /** The delivered envelope, or -1. */
   readonly delivered: number
+}
+
+/** A handler or observer that failed. */
+export interface StepFailure extends StepOrigin {
+  readonly error: ModelError
 }
 
 const SATURATED_KINDS = [EVENT.deliver, EVENT.timeout, EVENT.lose, EVENT.duplicate]
@@ -43,6 +47,8 @@ export class NodeSteps {
   readonly effects: ContextEffect[] = []
   /** The first failure. Its step is skipped, so that the search can still find the path to it. */
   failure: StepFailure | undefined
+  /** Called for each reaction that occurs and changes its node, at least once. */
+  onReaction: ((reaction: number, source: StepOrigin) => void) | undefined
   readonly #system: System
   readonly #alphabet: Alphabet
   readonly #editor: WordEditor
@@ -155,6 +161,12 @@ export class NodeSteps {
         const observers = this.#observe(compiled)
         const keepsContext = isFree && observers === UNOBSERVED && compiled.outcome === PLAIN_OUTCOME
         if (isInternal !== (keepsContext && (compiled.guard === undefined || this.#skipsGuards))) continue
+        if (!compiled.isTaken && compiled.after !== local)
+          this.onReaction?.(compiled.id, {
+            context: this.#context,
+            local,
+            delivered: kind === EVENT.deliver ? operand : -1,
+          })
         if (isInternal) this.#takeInternal(compiled, rest, sink)
         else this.#takeExternal(compiled, observers, rest, sink)
       }

@@ -7,7 +7,7 @@ import { ContextTable, type StateContext } from './contexts.js'
 import { NO_WORDS, type WordSet, WordSets } from './diagram/index.js'
 import { ImageComputer, type StepGroup } from './image.js'
 import { type DropRules, Inboxes } from './inboxes.js'
-import { type ContextEffect, NodeSteps, UNOBSERVED } from './node-steps.js'
+import { type ContextEffect, NodeSteps, type StepOrigin, UNOBSERVED } from './node-steps.js'
 import { Projector } from './projector.js'
 import { Saturator } from './saturation.js'
 import { StepGuards } from './step-guards.js'
@@ -43,6 +43,8 @@ export class SymbolicSpace {
   readonly #invocations: readonly StepGroup[]
   readonly #next: Int32Array
   #collectAtBytes: number
+  /** Called for each step into another context, with the words that it leads to. */
+  onStep: ((source: StateContext, target: StateContext, words: WordSet) => void) | undefined
 
   constructor(
     readonly system: System,
@@ -107,6 +109,14 @@ export class SymbolicSpace {
     return this.alphabet.decodeInto(word, context.state.slice())
   }
 
+  /** Returns a state of the context in which the node can take the step, if one is known yet. */
+  stateWith({ context, local, delivered }: StepOrigin): number[] | undefined {
+    const { editor, alphabet, sets } = this
+    const message = delivered < 0 ? [] : [[OPCODE.requireHead, alphabet.message(delivered)] as const]
+    const words = editor.apply(context.words, editor.compile([[OPCODE.require, alphabet.local(local)], ...message]))
+    return words === NO_WORDS ? undefined : this.stateOf(context, sets.firstWord(words))
+  }
+
   #expand(context: StateContext, words: WordSet): void {
     const { system, sets } = this
     const { state } = context
@@ -166,6 +176,7 @@ export class SymbolicSpace {
   #reach(source: StateContext, state: ArrayLike<number>, words: WordSet): void {
     const target = this.contexts.intern(state)
     this.contexts.link(source, target)
+    if (source !== target) this.onStep?.(source, target, words)
     this.sets.countWork()
     if (this.sets.union(target.words, words) !== target.words) this.#schedule(target, words)
   }

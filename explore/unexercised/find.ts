@@ -5,10 +5,10 @@ import { modelKind } from '../../kernel/index.js'
 import { buildCluster, type ClusterOptions } from '../../kernel/system/index.js'
 import { rolesWithoutFault, unexercisedFaults } from './faults.js'
 import { unexercisedOperations } from './operations.js'
-import type { ObservedActivity, Unexercised } from './unexercised.js'
+import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
 
 /**
- * Covers faults, operations and roles. Without `observations`, it finds only what the declarations rule out. Calls no handler.
+ * Covers faults, operations, roles and the actions of refined machines. Without `observations`, it finds only what the declarations rule out. Calls no handler.
  * @throws ModelError if the protocol cannot be set up
  */
 export function findUnexercised(
@@ -17,12 +17,25 @@ export function findUnexercised(
   observations: ObservedActivity | undefined,
 ): Unexercised[] {
   // A plain machine has only actions, which the coverage reports.
-  if (!modelKind(protocol).hasFaults) return []
+  const actions = observations === undefined ? [] : unexercisedAbstractActions(observations)
+  if (!modelKind(protocol).hasFaults) return actions
   const cluster = buildCluster(protocol, options)
   const overrides = options.faults ?? {}
   return [
     ...unexercisedFaults(cluster, overrides, observations),
     ...(observations === undefined ? [] : unexercisedOperations(cluster, observations)),
     ...rolesWithoutFault(cluster, overrides),
+    ...actions,
   ]
 }
+
+const unexercisedAbstractActions = (observations: ObservedActivity): Unexercised[] =>
+  (observations.activity.refinements ?? [])
+    .filter(({ actionsNever }) => actionsNever.length > 0)
+    .map(({ machine, actionsNever, isShipped }) => ({
+      kind: 'action',
+      names: actionsNever,
+      status: observedStatus(observations),
+      severity: isShipped ? 'info' : 'warning',
+      message: `no step maps to the ${namesText('action', 'actions', actionsNever)} of ${machine} ${scopeText(observations)}`,
+    }))

@@ -2,5 +2,10 @@
 
 export { PREREQUISITES } from './fault-obstacles.js'
 export { findUnexercised } from './find.js'
-export { excludedProperties, propertiesNotInCheckpoint } from './properties.js'
+export {
+  excludedProperties,
+  propertiesNotInCheckpoint,
+  type UnsupportedProperty,
+  unsupportedProperties,
+} from './properties.js'
 export { isPass, type ObservedActivity, type Unexercised, withoutVacuousPasses } from './unexercised.js'

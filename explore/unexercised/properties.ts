@@ -51,6 +51,31 @@ function staleConditionText(suite: Suite, properties: readonly AnyProperty[]): s
   return rules.length === 0 ? '' : `; it assumes the original ${namesText('rule', 'rules', rules)}`
 }
 
+/** A property that needs more than the mapping of an implementation supplies. */
+export interface UnsupportedProperty {
+  readonly property: AnyProperty
+  readonly needs: string
+}
+
+/** One entry for each need. They make a pass vacuous if `checked` has no guarantee of the model. */
+export function unsupportedProperties(
+  { protocol, properties }: Suite,
+  unsupported: readonly UnsupportedProperty[],
+  checked: readonly Pick<AnyProperty, 'name' | 'kind'>[],
+): Unexercised[] {
+  if (unsupported.length === 0) return []
+  const builtIn = protocol.definition.runtime?.properties.map(({ name }) => name) ?? []
+  const hasGuarantee = checked.some(({ name, kind }) => kind !== 'sometimes' && !builtIn.includes(name))
+  const entries = [...new Set(unsupported.map(({ needs }) => needs))].sort().flatMap((needs) => {
+    const names = unsupported.flatMap((each) => (each.needs === needs ? [each.property.name] : []))
+    const group = properties.filter(({ name }) => names.includes(name))
+    return entryFor(group, 'warning', `the mapping lacks ${needs}`).map((entry) => ({ ...entry, needs }))
+  })
+  if (hasGuarantee) return entries
+  const message = "the mapping supports none of the model's guarantees"
+  return [{ kind: 'property', names: [], status: 'excluded', severity: 'vacuous', message }, ...entries]
+}
+
 export const propertiesNotInCheckpoint = (properties: readonly AnyProperty[]): Unexercised[] =>
   entryFor(properties, 'warning', 'the checkpoint was written without them; a search without --resume checks them')
 

@@ -4,8 +4,8 @@ import type { PropertyVerdict } from '../sample/conclude.js'
 import { unknownVerdict } from '../unknown-cause.js'
 
 export interface Unexercised {
-  /** `concurrency`: no two operations of a simulation overlapped. */
-  readonly kind: 'fault' | 'property' | 'operation' | 'route' | 'concurrency' | 'role' | 'statement'
+  /** `concurrency`: no two operations of a simulation overlapped. `action`: one of a machine that the model refines. */
+  readonly kind: 'fault' | 'property' | 'operation' | 'route' | 'concurrency' | 'role' | 'statement' | 'action'
   /** Names of the faults, properties, operations, HTTP routes or roles, or the statements that failed on a real server. */
   readonly names: readonly string[]
   /**
@@ -19,6 +19,8 @@ export interface Unexercised {
    */
   readonly severity: 'vacuous' | 'warning' | 'info'
   readonly message: string
+  /** For properties that were left out: what the mapping of the implementation must supply, such as `server.votes`. */
+  readonly needs?: string
 }
 
 export interface ObservedActivity {

@@ -21,6 +21,7 @@ function exercises(
   if (own.some((entry) => entry.names.includes(name) && (kind !== 'role' || entry.status === status))) return false
   // A statement that fails throughout one scenario is reported, whatever it does in the others.
   if (kind === 'statement') return false
+  if (kind === 'action') return activity.refinements !== undefined
   if (kind === 'route') return activity.routes?.succeeded.some(({ route }) => route === name) === true
   if (kind === 'fault') return activity.budgets.some((budget) => budget === name)
   return [...activity.succeeded, ...activity.invoked, ...(kind === 'role' ? activity.roles : [])].includes(name)

@@ -23,5 +23,7 @@ export {
 } from './location.js'
 export { ModelGuards } from './model-guards.js'
 export { installGuards, runGuarded } from './run-guarded.js'
-export { callUntracked, GuardScope, guardState } from './scope.js'
+export { callUntracked, GuardScope, guardState, inspectUnguarded } from './scope.js'
+export { watchValue } from './slips/index.js'
+export { STEP_EVENT } from './slips/shapes.js'
 export { findKeyInCall, findKeyInFile, locateOffset, readCode } from './source.js'

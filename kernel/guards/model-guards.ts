@@ -20,7 +20,7 @@ export interface GuardedModel {
   }
 }
 
-/** Defined in the page of a shipped suite. It has no user code, so the bundler can drop the detector. */
+/** Defined in the page of a shipped suite. It has no user code, so the bundler can drop the detector and the tracker. */
 declare const FAULTLINE_SHIPPED_SUITE: true | undefined
 
 export class ModelGuards {
@@ -67,6 +67,7 @@ export class ModelGuards {
   /** Only the user's code is ever refused for a slip, so a shipped property is spared the cost of looking for one. */
   propertyScope(name: string, isShippedProperty = false): GuardScope {
     const scope = this.scopeOf(`${this.model}: property '${name}'`)
+    scope.property = name
     if (isShippedProperty) scope.slips = undefined
     return scope
   }
@@ -74,7 +75,10 @@ export class ModelGuards {
   trackerOf(location: string): ResultTracker {
     let tracker = this.#trackers.get(location)
     if (tracker === undefined) {
-      tracker = new ResultTracker(location, this.diagnostics)
+      tracker =
+        typeof FAULTLINE_SHIPPED_SUITE === 'undefined'
+          ? new ResultTracker(location, this.diagnostics)
+          : ({ scope: this.scopeOf(location), calls: 0, begin() {}, finish() {} } as unknown as ResultTracker)
       this.#trackers.set(location, tracker)
     }
     return tracker

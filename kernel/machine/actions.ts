@@ -14,6 +14,8 @@ export interface ActionInstance {
    */
   readonly label: string
   readonly place: string
+  /** @internal The values that `forSome` chose, outermost first. */
+  readonly parameters: readonly unknown[]
   readonly step: ErasedStep
 }
 
@@ -25,7 +27,7 @@ export function actionInstancesOf(machine: AnyMachine, config: object): ActionIn
   const expand = (action: string, given: ErasedAction, chosen: readonly unknown[]): ActionInstance[] => {
     const label = labelOf(action, chosen)
     const place = `${machine.name}: ${label}`
-    if (typeof given === 'function') return [{ action, label, place, step: given }]
+    if (typeof given === 'function') return [{ action, label, place, parameters: chosen, step: given }]
     const keys = ['actions', action]
     const values = callDefinition(machine, label, keys, () => {
       if (Array.isArray(given?.values)) return given.values

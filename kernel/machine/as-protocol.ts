@@ -172,7 +172,7 @@ export class RunningMachine {
     return Object.fromEntries(this.system.layout.variables.map(({ name }) => [name, null]))
   }
 
-  /** Omits stuttering steps, and duplicate successors of the same action. */
+  /** Omits the actions that can only stutter, and duplicate successors of the same action. */
   #resultsFrom(source: string): ActionResults {
     const known = this.#actionResults.get(source)
     if (known !== undefined) return known
@@ -180,12 +180,12 @@ export class RunningMachine {
     const found = new Map<string, Set<string>>()
     system.successors(this.#texts.stateOf(source), (words, length) => {
       const target = this.#texts.textOf(words, length)
-      if (target === source) return
       const { label } = system.actions[system.lastAction]!
       const others = found.get(label)
       if (others === undefined) found.set(label, new Set([target]))
       else others.add(target)
     })
+    for (const [label, states] of found) if (states.size === 1 && states.has(source)) found.delete(label)
     const moves = new Map([...found].map(([label, states]) => [label, this.#toAnyOf([...states], label)]))
     if (this.#cachedStates >= CACHED_STATES_MAX) {
       this.#actionResults.clear()

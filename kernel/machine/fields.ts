@@ -192,6 +192,16 @@ function keyedFields(given: readonly unknown[], fields: readonly PackedField[], 
   return { keys: values, fieldOf: (key: unknown, at: string) => fields[indexOf(key, at)]! }
 }
 
+/** A value, a key or an element that its domain does not have. */
+export class OutsideDomain extends ModelError {
+  constructor(
+    location: string,
+    readonly problem: string,
+  ) {
+    super(location, problem)
+  }
+}
+
 const SHOWN_MAX = 8
 
 function indexValues(given: readonly unknown[], location: string, what: string) {
@@ -222,7 +232,7 @@ function indexValues(given: readonly unknown[], location: string, what: string) 
     }
     const shown = [...indices.keys()].slice(0, SHOWN_MAX).join(', ')
     const more = indices.size > SHOWN_MAX ? `, … ${indices.size - SHOWN_MAX} more` : ''
-    throw new ModelError(at, `expected ${subject} (${shown}${more}), got ${text}`)
+    throw new OutsideDomain(at, `expected ${subject} (${shown}${more}), got ${text}`)
   }
   return { values, indexOf }
 }

@@ -12,7 +12,11 @@ export {
   scheduleOfSteps,
   unwrapActionError,
 } from './as-protocol.js'
-export type { PackedField, Variable } from './fields.js'
+export type { Start } from './domains.js'
+export { OutsideDomain, type PackedField, type Variable } from './fields.js'
+export type { ErasedAction } from './machine.js'
 export { type AnswerWithReads, impurityError } from './machine-system.js'
+export { exampleInitialStates, initialStateTest, mappedState } from './mapped-states.js'
 export { NO_OUTCOME } from './outcomes.js'
-export { readFieldCode } from './variables-view.js'
+export { selfLoopChoice, selfLoopsOf } from './self-loops.js'
+export { readFieldCode, VariablesView } from './variables-view.js'

@@ -1,5 +1,6 @@
 /** A machine in one configuration: its initial states and its successor function. */
 
+import { enforceAssertions, markAssertion } from '../assertions/assert.js'
 import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
 import { ModelGuards } from '../guards/model-guards.js'
@@ -7,7 +8,7 @@ import { runGuarded } from '../guards/run-guarded.js'
 import { isShipped } from '../provenance.js'
 import { describeNonBoolean, describeValue } from '../value/describe.js'
 import type { Json } from '../value/json.js'
-import { type ActionInstance, actionInstancesOf } from './actions.js'
+import { type ActionInstance, actionInstancesOf, actionsOf } from './actions.js'
 import type { Write } from './assignments.js'
 import { atEntry, callDefinition, toModelError } from './definition-errors.js'
 import { type MachineLayout, machineLayoutOf, type PackedField } from './fields.js'
@@ -107,7 +108,7 @@ export class MachineSystem {
    */
   initial(emit: EmitWords): void {
     const location = `${this.machine.name}: init`
-    const starts = this.#initialWrites(location)
+    const starts = this.initialWrites(location)
     let isAny = false
     const within = this.#withinConstraint((words, length) => {
       isAny = true
@@ -126,7 +127,8 @@ export class MachineSystem {
     if (!isAny) throw new ModelError(location, 'expected an initial state that satisfies the constraint, got none')
   }
 
-  #initialWrites(location: string): Write[][] {
+  /** @internal The writes of each result of `init`. */
+  initialWrites(location: string): Write[][] {
     const { machine, layout, config } = this
     const evaluate = (): Write[][] => {
       const starts = [machine.definition.init(config as never)].flat()
@@ -159,6 +161,11 @@ export class MachineSystem {
       this.#wasEnabled[action] = 1
       this.#outcomes.emit(answerOfLeaf(leaf), words, state, within)
     }
+  }
+
+  /** @internal The names of the actions, including those without an instance in this configuration. */
+  get actionNames(): string[] {
+    return Object.keys(actionsOf(this.machine, this.config))
   }
 
   /** The number of action names, and the names of which no instance has been enabled so far. */
@@ -250,7 +257,7 @@ export class MachineSystem {
     const calls = (this.#callsOf[action] ?? 0) + 1
     this.#callsOf[action] = calls
     const evaluate = (variables: never): number => {
-      const result = step(variables)
+      const result = enforceAssertions(() => step(variables))
       try {
         return this.#outcomes.idOf(result, place)
       } catch (error) {
@@ -261,7 +268,7 @@ export class MachineSystem {
     try {
       return { answer: this.#call(place, evaluate, state, calls), read: [...this.#view.read] }
     } catch (error) {
-      throw atEntry(this.machine, ['actions', name], error)
+      throw markAssertion(atEntry(this.machine, ['actions', name], error))
     }
   }
 

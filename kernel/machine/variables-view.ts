@@ -25,6 +25,8 @@ export class VariablesView implements FieldReader {
   constructor(
     layout: MachineLayout,
     readonly config: object,
+    /** Called for the first read of each field since `show`. */
+    readonly onRead?: (field: PackedField) => void,
   ) {
     const variables = createVariables(config)
     for (const variable of layout.variables) {
@@ -51,7 +53,10 @@ export class VariablesView implements FieldReader {
   }
 
   valueOf(field: PackedField): unknown {
-    if (!this.read.includes(field)) this.read.push(field)
+    if (!this.read.includes(field)) {
+      this.read.push(field)
+      this.onRead?.(field)
+    }
     return watchValue(field.valueOf(readFieldCode(this.#state, field)), DOMAIN_VALUE)
   }
 }

@@ -1,6 +1,7 @@
 /** Calls user code, attributes its exceptions to a location, and checks purity by calling it twice. */
 
 import { is } from 'immutable'
+import { enforceAssertions, markAssertion } from '../assertions/assert.js'
 import { ModelError } from '../errors.js'
 import type { ResultTracker } from '../guards/dropped-results.js'
 import { findUserFrame, locationSuffix } from '../guards/location.js'
@@ -41,7 +42,12 @@ export function callHandler(
 ): unknown {
   const { scope } = tracker
   tracker.begin(state)
-  const first = callOnce(scope, handler, args)
+  let first: unknown
+  try {
+    first = callOnce(scope, () => enforceAssertions(() => Reflect.apply(handler, undefined, args)), [])
+  } catch (error) {
+    throw markAssertion(error)
+  }
   ignoreRejection(first)
   tracker.finish(first, handler, args)
   if (checkPurity && !(first instanceof Promise) && !sameOutcome(first, callOnce(scope, handler, args)))

@@ -3,6 +3,7 @@
  * On a synchronous network no message is dead, because each one holds back the clock.
  */
 
+import { failedAssertionOf } from '../assertions/index.js'
 import { PairTable } from '../base/integers/index.js'
 import { ModelError } from '../errors.js'
 import { isDerived, isShipped } from '../provenance.js'
@@ -58,7 +59,8 @@ export class Obsolescence {
       return this.#evaluate(local, envelope)
     } catch (error) {
       if (!(error instanceof ModelError)) throw error
-      if (!this.isStrict) return false
+      // A message that fails an assertion stays in flight, so that its delivery reports the failure.
+      if (!this.isStrict || failedAssertionOf(error) !== undefined) return false
       if (error instanceof ReductionError || !isDerived(this.system.cluster.protocol)) throw error
       // An inherited declaration may throw on states and messages that it was not written for.
       throw new ReductionError('obsolete', this.locationOf(local), `it cannot be evaluated (${error.message})`)

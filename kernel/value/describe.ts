@@ -9,8 +9,8 @@ export function describeValue(value: unknown): string {
   if (typeof value === 'function') return 'a function'
   if (value === null || typeof value !== 'object') return String(value)
   if (Array.isArray(value)) return 'an array'
-  if (isImmutable3Record(value)) return `a value of Immutable 3 (${UPGRADE_IMMUTABLE})`
   if (isRecord(value)) return 'a Record'
+  if (isImmutable3Record(value)) return `a value of Immutable 3 (${UPGRADE_IMMUTABLE})`
   if (isList(value)) return 'a List'
   const name = value.constructor?.name || 'Object'
   if (name === 'Promise') return 'a Promise (async functions are not supported)'

@@ -47,14 +47,13 @@ export const ledger = {
   },
 }
 
-/** Raft's illegal transitions, within one incarnation of a server. */
-export const misdeeds = {
-  init: illegalTransitions.init,
+const withinIncarnation = (transitions: typeof illegalTransitions.former) => ({
+  init: transitions.init,
   observe: (known: Set<IllegalTransition>, observation: Observation): Set<IllegalTransition> => {
     const { before, after, event } = observation
     if (before === after || (event.type === 'invoke' && after.incarnation > before.incarnation)) return known
     const earlier = padded(before, after.compacted)
-    return illegalTransitions.observe(known, {
+    return transitions.observe(known, {
       ...observation,
       event: isOutage(observation) ? { type: 'crash' } : event,
       // One step may remove a member and add it again.
@@ -62,4 +61,10 @@ export const misdeeds = {
       after: padded(after),
     })
   },
+})
+
+/** Raft's illegal transitions, within one incarnation of a server. */
+export const misdeeds = {
+  ...withinIncarnation(illegalTransitions),
+  former: withinIncarnation(illegalTransitions.former),
 }

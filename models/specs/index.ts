@@ -1,6 +1,8 @@
-/** Specifications with published state counts, which serve as reference results for the exhaustive search. */
+/** Specifications that protocols refine, and some whose published state counts are reference results for the search. */
 export { abdRegister } from './abd-register.js'
+export { AgreedEntry, agreedLogSpec } from './agreed-log.js'
 export { dieHardSpec } from './die-hard.js'
+export { effectOnceSpec } from './effect-once.js'
 export { majorities, type PaxosSpecView, paxosConstants, paxosSpec } from './paxos.js'
 export { paxosRegister } from './paxos-register.js'
 export { lossyPingPong, pingPong } from './ping-pong.js'

@@ -26,9 +26,9 @@ import { type HostContext, ImplementationHost } from './events/host.js'
 import { comparedRoleOf, type ExpectedValue } from './roles/compared-role.js'
 import { type ErasedMapping, hostedRoleOf, OTHER_TIMER } from './roles/hosted-role.js'
 import { ModelWords } from './roles/model-words.js'
-import type { RoleSetting } from './roles/role-support.js'
+import { isTranslated, type RoleSetting } from './roles/role-support.js'
 import { logOf } from './roles/step-log.js'
-import { guardObserver, guardView } from './roles/unmapped.js'
+import { guardEvent, guardObserver, guardView } from './roles/unmapped.js'
 import type { ImplementationOptions, RoleComparison, RoleImplementation } from './types.js'
 
 /** Default search budgets are divided by this. */
@@ -183,12 +183,14 @@ function derive(
     areTimersIdle: () => true,
     implementation: {
       guardView,
+      guardEvent,
+      isTranslated,
       logOf,
       optionalHandlers: realRoles.map((role) => `${role}.timeout.${OTHER_TIMER}`),
       sendingRoles: mode === HOSTED && hasMessages ? realRoles : [],
     },
   }
-  const observers = Object.entries(base.observers ?? {}).map(([key, observer]) => [key, guardObserver(key, observer)])
+  const observers = Object.entries(base.observers ?? {}).map(([key, observer]) => [key, guardObserver(observer)])
   const definition: ErasedProtocol = {
     ...base,
     name,

@@ -15,11 +15,14 @@ import {
   stateBased,
 } from '../../models/crdts/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { crashStopBecause, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
+import { crashStopBecause, hasAdditions, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, monotonicState, twoReplicas } from '../crdts/shared.js'
+import { neverDecreases } from '../node-steps.js'
 import { always, finallyHolds, forEachNode, none, sometimes } from '../property.js'
 import { answersLocally } from '../responses.js'
+import { everyStep } from '../step.js'
+import { unlessWiped } from '../wipes.js'
 
 const { sendsNewestDelta, countInMemory } = deltaVariants
 
@@ -162,6 +165,9 @@ export const crdtDeltaSuite = catalogueSuite(
     }),
     crdt.noLostUpdates({ remedies: [{ antiEntropy: 'causal' }], refuted: deltaLostBecause }),
     acknowledgedDeltasApplied,
+    everyStep<View>("a replica's sequence number never decreases", unlessWiped(neverDecreases('replica', 'changes')), {
+      only: (config) => usesAcknowledgements(config) && hasAdditions(config),
+    }),
     bufferIsExact,
     allAcknowledged,
     answersLocally<View>(),

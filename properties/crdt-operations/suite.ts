@@ -17,13 +17,16 @@ import {
 } from '../../models/crdts/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { staleForAll } from '../crdts/conditions.js'
+import { hasAdditions, staleForAll } from '../crdts/conditions.js'
 import { NEEDS_COORDINATION } from '../crdts/limitations.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { counterLevels, twoReplicas } from '../crdts/shared.js'
 import { consistencyLattice } from '../lattices/index.js'
+import { neverDecreases } from '../node-steps.js'
 import { always, forEachNode, sometimes } from '../property.js'
 import { answersLocally } from '../responses.js'
+import { everyStep } from '../step.js'
+import { unlessWiped } from '../wipes.js'
 import { canReadWritten } from '../workload.js'
 
 const { removesUnseenAdditions, deliversTwice, inOrderOfSource, lastArrivalFirst, sendsOnce } = operationsVariants
@@ -101,6 +104,9 @@ export const crdtOperationsSuite = catalogueSuite(
     ),
     answersLocally<View>(),
     buffersOnlyEarlyUpdates,
+    everyStep<View>("a replica's vector clock never decreases", unlessWiped(neverDecreases('replica', 'delivered')), {
+      only: hasAdditions,
+    }),
     // With two replicas, an update can only wait for an earlier one of its own source.
     sometimes(AWAITS_DEPENDENCIES, ({ nodes }) => nodes.replica.some(({ waiting }) => !waiting.isEmpty()), {
       title: 'an update waits for its causal dependencies',

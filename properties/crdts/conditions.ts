@@ -19,6 +19,9 @@ export interface CrdtConfig {
 export const isCounter = ({ dataType }: CrdtConfig): boolean => dataType.endsWith('counter')
 export const isSet = ({ dataType }: CrdtConfig): boolean => dataType.endsWith('set')
 export const hasUpdates = ({ clients }: CrdtConfig): boolean => clients.flat().some(({ f }) => f !== 'read')
+/** A workload of removals alone changes no replica, because each of them is refused. */
+export const hasAdditions = ({ clients }: CrdtConfig): boolean =>
+  clients.flat().some(({ f }) => f !== 'read' && f !== 'remove')
 export const hasReadRequests = ({ clients }: CrdtConfig): boolean => clients.flat().some(({ f }) => f === 'read')
 
 /** A replica may crash permanently before it propagates an accepted update. */

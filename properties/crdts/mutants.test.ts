@@ -2,7 +2,7 @@
 import type { Map } from 'immutable'
 import { onTestFinished, test, vi } from 'vitest'
 import { vocabularyOf } from '../../kernel/index.js'
-import { crdtDelta, crdtState } from '../../models/crdts/index.js'
+import { crdtDelta, crdtOperations, crdtState, deltaVariants } from '../../models/crdts/index.js'
 import { gCounter, sum } from '../../models/crdts/types/g-counter.js'
 import type { StateBased } from '../../models/crdts/types/index.js'
 import { list, type Rga, type Vertex } from '../../models/crdts/types/list.js'
@@ -10,6 +10,7 @@ import { type OrSet, orSet } from '../../models/crdts/types/or-set.js'
 import { isLater, Timestamp } from '../../models/crdts/types/timestamp.js'
 import { expectCaught } from '../../test/caught.js'
 import { crdtDeltaSuite } from '../crdt-delta/suite.js'
+import { crdtOperationsSuite } from '../crdt-operations/suite.js'
 import { crdtStateSuite } from '../crdt-state/suite.js'
 
 const { next, complete, fail, variant } = vocabularyOf(crdtState)
@@ -78,4 +79,19 @@ test("an OR-set's delta that removes only one tag leaves the element", () => {
 test("a list's delta without its predecessor inserts at the head", () => {
   editDeltas(list, (delta) => delta.map((vertex) => vertex.set('follows', Timestamp())))
   expectCaught(crdtDeltaSuite, crdtDelta, 'list', NOTHING_LOST)
+})
+
+test('a sequence number in memory is lost in a crash', () =>
+  expectCaught(
+    crdtDeltaSuite,
+    deltaVariants.countInMemory,
+    'add-wins-set',
+    "a replica's sequence number never decreases",
+  ))
+
+test('a vector clock in memory is lost in a crash', () => {
+  const mutant = vocabularyOf(crdtOperations).variant(crdtOperations, 'clock-in-memory', {
+    replica: { durable: ['content', 'sent'] },
+  })
+  expectCaught(crdtOperationsSuite, mutant, 'or-set', "a replica's vector clock never decreases")
 })

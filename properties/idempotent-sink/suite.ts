@@ -1,13 +1,18 @@
 /** Exactly-once effects, as observed at the sink. Source: Helland, "Idempotence Is Not a Medical Condition" (2012). */
+import { Map } from 'immutable'
 import type { ViewOf } from '../../kernel/index.js'
 import * as model from '../../models/idempotent-sink/index.js'
 import { idempotentSink } from '../../models/idempotent-sink/index.js'
 import { permanentCrashes } from '../../models/index.js'
+import { effectOnceSpec } from '../../models/specs/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { everyClientGetsResponse } from '../client-responses.js'
 import { differencesBetween } from '../differences.js'
+import { neverDecreases } from '../node-steps.js'
 import type { Past } from '../past.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
+import { refines } from '../refinement.js'
+import { everyStep } from '../step.js'
 import {
   consumerFinishes,
   hasExpiringKeys,
@@ -119,6 +124,21 @@ const reportNeverRegresses = always<View>(
   },
 )
 
+const implementsEffectOnce = refines(
+  effectOnceSpec,
+  ({ observers }: View) => ({ effects: (record: string) => observers.ledger.get(record)?.effects ?? 0 }),
+  {
+    config: ({ orders, runs }) => ({ records: [...new Set([...orders, ...runs.map((_, i) => `run ${i + 1}`)])] }),
+    only: (config) => hasOrders(config) || hasRuns(config),
+  },
+)
+
+const tablesOnlyGrow = everyStep<View>(
+  "the rows, the daily count and the report's run only grow",
+  neverDecreases('sink', ({ orders, dailyCount, writtenByRun }) => Map({ orders, dailyCount, writtenByRun })),
+  { only: (config) => hasOrders(config) || hasRuns(config) },
+)
+
 export const idempotentSinkSuite = catalogueSuite(
   idempotentSink,
   [
@@ -127,6 +147,8 @@ export const idempotentSinkSuite = catalogueSuite(
     atLeastOnce,
     reportNeverRegresses,
     reportMatchesRun,
+    tablesOnlyGrow,
+    implementsEffectOnce,
     tablesMatchInput,
     lastRunIsReported,
     consumerFinishes,

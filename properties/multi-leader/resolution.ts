@@ -1,9 +1,12 @@
 /** What each conflict resolution must keep and drop, stated without the model's `resolve`, `isLater` and `isReady`. */
-import type { ViewOf } from '../../kernel/index.js'
+import type { NodeId, ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import type { Known, multiLeader, Revision } from '../../models/multi-leader/index.js'
+import { neverDecreases } from '../node-steps.js'
 import { operationSpans } from '../operations.js'
 import { always, finallyHolds, forEachNode, forEachPair, none } from '../property.js'
+import { everyStep } from '../step.js'
+import { unlessWiped } from '../wipes.js'
 import { onSomeKey } from '../workload.js'
 import { isSticky, isWrite, type MultiLeaderConfig } from './levels.js'
 
@@ -49,6 +52,25 @@ export const winnersAreKept = always<View>(
   },
 )
 
+const hasWrites = ({ clients }: MultiLeaderConfig): boolean => clients.flat().some(isWrite)
+
+export const vectorsOnlyGrow = everyStep<View>(
+  "a leader's version vector never decreases",
+  unlessWiped(neverDecreases('leader', 'applied')),
+  { only: hasWrites },
+)
+
+/** The timestamp, origin and number of each key's only revision. */
+const winnersOf = ({ rows }: Leader) =>
+  rows.map((revisions) => [...revisions].map(({ clock, by, number }) => [clock, by, number])[0])
+
+/** This holds even if a clock is set back: the write with the lower timestamp is the one that is dropped. */
+export const timestampsOnlyGrow = everyStep<View>(
+  'the timestamp of a key on a leader never decreases',
+  unlessWiped(neverDecreases('leader', winnersOf)),
+  { only: (config) => config.conflicts === 'last-write-wins' && hasWrites(config) },
+)
+
 /** Pairs of writes that a leader holds under one origin and number, which version vectors cannot tell apart. */
 function sharedNumbers({ rows }: Leader): (readonly [Revision, Revision])[] {
   const held = [...rows.values()].flatMap((revisions) => [...revisions])
@@ -57,15 +79,34 @@ function sharedNumbers({ rows }: Leader): (readonly [Revision, Revision])[] {
   )
 }
 
+/** The number of acknowledged writes whose value the clients send to this leader only. */
+function countWritesAt(id: NodeId, { history, config }: View): number {
+  const requests = config.clients.flat().flatMap((request) => (request.f === 'read' ? [] : [request]))
+  return history.filter(({ f, type, value }) => {
+    if (f === 'read' || type !== 'ok') return false
+    const matching = requests.filter((request) => request.value === value)
+    return matching.length > 0 && matching.every(({ at }) => at === id)
+  }).length
+}
+
+/** A write may be overwritten before its number is reused, so the acknowledged writes are counted too. */
+function reusedNumbers(leader: Leader, view: View, id: NodeId): string[] {
+  const writes = countWritesAt(id, view)
+  const latest = leader.number || (leader.applied.get(id) ?? 0)
+  const pairs = sharedNumbers(leader)
+  if (pairs.length > 0)
+    return pairs.map(([a, b]) => `${a.by} gave the number ${a.number} to both ${a.value} and ${b.value}.`)
+  return latest > 0 && latest < writes
+    ? [`${id} has acknowledged ${writes} writes, but gave the last one the number ${latest}.`]
+    : []
+}
+
 export const numbersAreUnique = always<View>(
   'no two writes of a leader have the same number',
-  forEachNode<View, 'leader'>('leader', (leader) => sharedNumbers(leader).length === 0),
+  forEachNode<View, 'leader'>('leader', (leader, view, id) => reusedNumbers(leader, view, id).length === 0),
   {
-    only: ({ clients }) => clients.flat().some(isWrite),
-    explain: ({ nodes }) =>
-      nodes.leader
-        .flatMap(sharedNumbers)
-        .map(([a, b]) => `${a.by} gave the number ${a.number} to both ${a.value} and ${b.value}.`),
+    only: hasWrites,
+    explain: (view) => view.nodes.leader.flatMap((leader, i) => reusedNumbers(leader, view, view.ids.leader[i]!)),
   },
 )
 

@@ -27,6 +27,8 @@ import {
   isCovered,
   numbersAreUnique,
   overwrittenValuesVanish,
+  timestampsOnlyGrow,
+  vectorsOnlyGrow,
   winnersAreKept,
 } from './resolution.js'
 
@@ -207,6 +209,8 @@ export const multiLeaderSuite = catalogueSuite(
     forwardedOnce,
     winnersAreKept,
     numbersAreUnique,
+    vectorsOnlyGrow,
+    timestampsOnlyGrow,
     overwrittenValuesVanish,
     dependenciesComeFirst,
     buffersOnlyEarlyChanges,

@@ -1,12 +1,11 @@
 /** Guarantees of Multi-Paxos: one command per slot, and a linearizable register. */
-import type { ViewOf } from '../../kernel/index.js'
 import { FIRST_LEADER, type RegisterConfig, readAt, writeAt } from '../../models/index.js'
 import { ignoresReportedVotes, multiPaxos, promiseInMemory } from '../../models/multi-paxos/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { hasReads, NO_LOST_WRITE, replicatedLogProperties } from '../replicated-log.js'
-
-type View = ViewOf<typeof multiPaxos>
+import { type PaxosView, paxosInvariants } from './invariants.js'
+import { paxosImplementsAgreedLog } from './refinement.js'
 
 /** Without a failover, only the first leader answers reads. */
 const readsAtLeader = ({ clients }: RegisterConfig): boolean =>
@@ -15,7 +14,7 @@ const readsAtLeader = ({ clients }: RegisterConfig): boolean =>
 export const multiPaxosSuite = catalogueSuite(
   multiPaxos,
   [
-    ...replicatedLogProperties<View>(
+    ...replicatedLogProperties<PaxosView>(
       ({ promised, role, votes, chosen }) => ({
         epoch: promised,
         leads: role === 'leader',
@@ -24,7 +23,9 @@ export const multiPaxosSuite = catalogueSuite(
       }),
       readsAtLeader,
     ),
-    ...consistencyLattice<View>((config) => (hasReads(config) ? { strongest: ['linearizable'] } : undefined)),
+    ...consistencyLattice<PaxosView>((config) => (hasReads(config) ? { strongest: ['linearizable'] } : undefined)),
+    ...paxosInvariants,
+    paxosImplementsAgreedLog,
   ],
   {
     summary:

@@ -41,5 +41,12 @@ export const statusText = (view: SagaView, order: string): string =>
 export const ledgerOf = ({ observers, ids }: SagaView, order: string): Entry[] =>
   [...observers.ledger].filter((entry) => ids.orchestrator.length === 1 || entry.order === order)
 
+/** The orders that have ledger entries, whether or not a service has recorded them. */
+export function ledgerOrders(view: SagaView): string[] {
+  const { ledger } = view.observers
+  if (view.ids.orchestrator.length > 1) return [...new Set(ledger.map(({ order }) => order!))].sort()
+  return ledger.isEmpty() ? [] : [charges(view).keySeq().first() ?? 'the order']
+}
+
 export const hasEnded = (log: SagaLog): boolean => log.includes('end saga')
 export const isOpen = (log: SagaLog): boolean => !log.isEmpty() && !hasEnded(log)

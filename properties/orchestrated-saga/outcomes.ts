@@ -17,6 +17,7 @@ import {
   isOpen,
   knownOrders,
   ledgerOf,
+  ledgerOrders,
   ordersWith,
   type SagaView,
   statusText,
@@ -44,7 +45,7 @@ export const stepsRunInOrder = always<SagaView>('steps run in order', none(steps
 })
 
 const refundedTooEarly = (view: SagaView) =>
-  [...charges(view).keys()].sort().filter((order) => {
+  ledgerOrders(view).filter((order) => {
     let isReserved = false
     return ledgerOf(view, order).some(({ what }) => {
       if (what === 'reserve' || what === 'release') isReserved = what === 'reserve'
@@ -142,15 +143,26 @@ export const chargesAreHonoured = finallyHolds<SagaView>(
   },
 )
 
-const openSagas = ({ nodes }: SagaView) => nodes.orchestrator.filter(({ log }) => isOpen(log))
-const explainOpenSagas = (view: SagaView): string[] =>
-  openSagas(view).map(({ order, log }) => `The log of ${order} ends with '${log.last()}', and nothing follows.`)
+/** One sentence for each saga that has not ended. One whose log is lost is open while its order is partly done. */
+function openSagas(view: SagaView): string[] {
+  const logged = view.nodes.orchestrator.filter(({ log }) => !log.isEmpty())
+  const lost =
+    logged.length === view.ids.orchestrator.length
+      ? []
+      : partialOrders(view).filter((order) => !logged.some((saga) => saga.order === order))
+  return [
+    ...logged
+      .filter(({ log }) => isOpen(log))
+      .map(({ order, log }) => `The log of ${order} ends with '${log.last()}', and nothing follows.`),
+    ...lost.map((order) => `No orchestrator has a log of ${order}. ${statusText(view, order)}`),
+  ]
+}
 
 /** Unlike `sagasEnd`, this needs no search for cycles, so it applies under every combination of faults. */
 export const noSagaStaysOpen = finallyHolds<SagaView>(
   'no saga stays open while all services are up',
   (view) => openSagas(view).length === 0 || isAnyDown(view, Object.values(view.ids).flat()),
-  { explain: explainOpenSagas },
+  { explain: openSagas },
 )
 
 export const sagasEnd = leadsTo<SagaView>(
@@ -167,6 +179,6 @@ export const sagasEnd = leadsTo<SagaView>(
       permanentCrashes(faults) > 0
         ? 'the orchestrator does not restart, and no other service reads its log'
         : undefined,
-    explain: explainOpenSagas,
+    explain: openSagas,
   },
 )

@@ -1,15 +1,14 @@
 /** Money and stock are conserved among all sagas, and a saga fails only for a cause. */
 import type { Entry } from '../../models/orchestrated-saga/index.js'
 import { always, none } from '../property.js'
-import { assignments, canPay, charges, ledgerOf, ordersWith, type SagaView, tickets } from './orders.js'
+import { assignments, canPay, charges, ledgerOf, ledgerOrders, ordersWith, type SagaView, tickets } from './orders.js'
 
 const amounts = (view: SagaView, order: string, what: Entry['what']): number[] =>
   ledgerOf(view, order).flatMap((entry) => (entry.what === what ? [entry.amount] : []))
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, amount) => sum + amount, 0)
 const walletOf = ({ nodes }: SagaView): number => nodes.payment[0]!.wallet
-const billedOrders = (view: SagaView): string[] => [...charges(view).keys()].sort()
 
-const overcharged = (view: SagaView) => billedOrders(view).filter((order) => amounts(view, order, 'charge').length > 1)
+const overcharged = (view: SagaView) => ledgerOrders(view).filter((order) => amounts(view, order, 'charge').length > 1)
 
 export const chargesOnce = always<SagaView>('charged at most once', none(overcharged), {
   explain: (view) =>
@@ -20,7 +19,7 @@ export const chargesOnce = always<SagaView>('charged at most once', none(overcha
 })
 
 const overRefunded = (view: SagaView) =>
-  billedOrders(view).filter((order) => {
+  ledgerOrders(view).filter((order) => {
     const refunds = amounts(view, order, 'refund')
     return refunds.length > 1 || total(refunds) > total(amounts(view, order, 'charge'))
   })

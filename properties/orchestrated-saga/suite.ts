@@ -28,6 +28,7 @@ import {
   stepsRunInOrder,
 } from './outcomes.js'
 import { abortsHaveCause, chargesOnce, refundsOnce, stockIsNotOversold, walletMatchesCharges } from './resources.js'
+import { closedChargesAreFinal, deadlineAborts, logOnlyGrows, pivotIsFinal } from './steps.js'
 
 const crashes = ({ faults }: SagaConfig): boolean => (faults.crash ?? 0) > 0
 /** Whether the orchestrator may abort a saga that no service has refused. */
@@ -67,6 +68,10 @@ export const orchestratedSagaSuite = catalogueSuite(
     stockIsNotOversold,
     stepsRunInOrder,
     abortsHaveCause,
+    logOnlyGrows,
+    closedChargesAreFinal,
+    pivotIsFinal,
+    deadlineAborts,
     sagasAreAtomic,
     chargesAreHonoured,
     noSagaStaysOpen,

@@ -25,7 +25,9 @@ export const outcome = ({ nodes }: OrderSagaView, id: string) => ({
 })
 export type OrderOutcome = ReturnType<typeof outcome>
 
-export const placedOrders = ({ nodes }: OrderSagaView): string[] => [...nodes.order[0]!.orders.keys()].sort()
+/** Includes the orders that moved money or stock, in case the order service has lost them. */
+export const placedOrders = ({ nodes, observers }: OrderSagaView): string[] =>
+  [...new Set([...nodes.order[0]!.orders.keys(), ...observers.ledger.keys()])].sort()
 
 const isComplete = ({ status, isCharged, isReserved, isAssigned }: OrderOutcome): boolean =>
   status === 'CONFIRMED' && isCharged && isReserved && isAssigned
@@ -43,7 +45,7 @@ function describe(view: OrderSagaView, id: string): string {
     isReserved ? 'its items are reserved' : 'no items are reserved',
     isAssigned ? 'a delivery partner is assigned' : 'no delivery partner is assigned',
   ]
-  return `Order ${id} stays ${status} forever: ${steps.join(', ')}.`
+  return `Order ${id} stays ${status ?? 'unknown to the order service'} forever: ${steps.join(', ')}.`
 }
 
 function explainUnreadEvents({ nodes }: OrderSagaView): string[] {
@@ -216,11 +218,18 @@ export const notificationsOf = ({ nodes }: OrderSagaView, id: string): string[] 
     .filter((text) => text.startsWith(`${id} `) || text.startsWith(`${id}:`))
     .map((text) => text.slice(id.length))
 
-/** Orders for which the customer was notified of both outcomes. */
+const isToldBothOutcomes = (view: OrderSagaView, id: string): boolean => new Set(notificationsOf(view, id)).size > 1
+
+/** Orders that were confirmed to the customer, and are cancelled with or without a notification. */
 const confirmedAndCancelled = (view: OrderSagaView) =>
-  view.nodes.notification[0]!.told.size < 2
+  // Until the first notification it reads nothing else, so a run without one is reported as vacuous.
+  view.nodes.notification[0]!.told.isEmpty()
     ? []
-    : placedOrders(view).filter((id) => new Set(notificationsOf(view, id)).size > 1)
+    : placedOrders(view).filter(
+        (id) =>
+          isToldBothOutcomes(view, id) ||
+          (outcome(view, id).status === 'CANCELLED' && notificationsOf(view, id).includes(' is confirmed')),
+      )
 
 export const confirmationIsFinal = always<OrderSagaView>(
   'an order once confirmed is not cancelled',
@@ -231,7 +240,8 @@ export const confirmationIsFinal = always<OrderSagaView>(
     refuted: refutedIn(HASTY, ['logistics'], 'the customer receives a confirmation before the last step that can fail'),
     explain: (view) =>
       confirmedAndCancelled(view).map(
-        (id) => `The customer was told that ${id} is confirmed, and then that it is cancelled.`,
+        (id) =>
+          `The customer was told that ${id} is confirmed, ${isToldBothOutcomes(view, id) ? 'and also that' : 'but'} it is cancelled.`,
       ),
   },
 )

@@ -1,5 +1,8 @@
 /** What the services record and tell the customer is true, and nothing that they record is left unpublished. */
+import { writtenOnce } from '../node-steps.js'
 import { always, finallyHolds, none } from '../property.js'
+import { everyStep } from '../step.js'
+import { unlessWiped } from '../wipes.js'
 import { holdsInAllDesigns, mayCancel, mayFail, reaches } from './conditions.js'
 import { notificationsOf, type OrderSagaView, outcome, placedOrders } from './promises.js'
 
@@ -21,6 +24,28 @@ export const statusIsFounded = always<OrderSagaView>(
   "an order's status is never ahead of its steps",
   none(unfoundedStatuses),
   { refuted: holdsInAllDesigns, explain: unfoundedStatuses },
+)
+
+export const outcomeIsFinal = everyStep<OrderSagaView>(
+  "an order's outcome is written once",
+  unlessWiped(
+    writtenOnce('order', ({ orders }) => orders.filter((status) => status === 'CONFIRMED' || status === 'CANCELLED')),
+  ),
+  // An order that is confirmed before the last step may still have to be cancelled.
+  { only: ({ confirmedBy }) => confirmedBy === 'delivery.assigned', refuted: holdsInAllDesigns },
+)
+
+const ordersStillWaiting = ({ nodes }: OrderSagaView): string[] =>
+  [...nodes.order[0]!.orders.filter((status) => ['PENDING', 'PAID', 'RESERVED'].includes(status)).keys()].sort()
+
+export const deadlineCancels = everyStep<OrderSagaView>(
+  'a deadline starts the cancellation of every pending order',
+  (_, after, event) => event.type !== 'timeout' || event.timer !== 'deadline' || ordersStillWaiting(after).length === 0,
+  {
+    only: mayCancel,
+    explain: (_, after) =>
+      ordersStillWaiting(after).map((id) => `The deadline expired, but ${id} is still ${outcome(after, id).status}.`),
+  },
 )
 
 function wrongNotifications(view: OrderSagaView): string[] {

@@ -21,7 +21,14 @@ import {
   statusNeverRegresses,
   terminates,
 } from './promises.js'
-import { cancellationsMatchRequests, notificationsAreTrue, outboxesDrain, statusIsFounded } from './records.js'
+import {
+  cancellationsMatchRequests,
+  deadlineCancels,
+  notificationsAreTrue,
+  outboxesDrain,
+  outcomeIsFinal,
+  statusIsFounded,
+} from './records.js'
 import { eventsStatePrice, failuresHaveCause, moneyIsConserved, stockIsConserved } from './resources.js'
 
 /** Whether any placed order satisfies `holds`. */
@@ -44,6 +51,8 @@ export const orderSagaSuite = catalogueSuite(
     eventsStatePrice,
     statusIsFounded,
     cancellationsMatchRequests,
+    outcomeIsFinal,
+    deadlineCancels,
     atomic,
     noChargeWithoutDelivery,
     noOrderStuck,

@@ -16,13 +16,17 @@ export type QuorumStoreConfig = View['config']
 const quorumsIntersect = ({ readQuorum, writeQuorum, replicas }: QuorumStoreConfig): boolean =>
   readQuorum + writeQuorum > replicas
 /** Whether a later write always gets a newer version. */
-const versionsFollowRealTime = (config: QuorumStoreConfig): boolean =>
+export const versionsFollowRealTime = (config: QuorumStoreConfig): boolean =>
   config.versions === 'asked' ? quorumsIntersect(config) : config.writeQuorum === config.replicas
 /** Whether a value returned by one read is visible to the next. */
 const readsAreMonotonic = ({ reads, readQuorum, replicas }: QuorumStoreConfig): boolean =>
   reads === 'write-back' || readQuorum === replicas
 export const hasQuorums = ({ readQuorum, writeQuorum, replicas }: QuorumStoreConfig): boolean =>
   Math.max(readQuorum, writeQuorum) <= replicas
+
+/** Whether any copy is ever stored. A write that queries versions first blocks without a read quorum. */
+export const isWritten = ({ clients, versions, readQuorum, replicas }: QuorumStoreConfig): boolean =>
+  (versions === 'own' || readQuorum <= replicas) && clients.flat().some(({ f }) => f === 'write')
 
 /** Whether a write may have an indeterminate outcome. */
 export const mayAbandonWrites = ({ giveUp, faults: { crash = 0 } }: QuorumStoreConfig): boolean =>

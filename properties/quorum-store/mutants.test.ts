@@ -1,11 +1,11 @@
 /** Faults that majorities of three replicas hide, because one response completes a quorum, and R equals W. */
 import { test } from 'vitest'
 import { vocabularyOf } from '../../kernel/index.js'
-import { quorumStore } from '../../models/quorum-store/index.js'
+import { minorityQuorum, noQuery, noWriteBack, quorumStore } from '../../models/quorum-store/index.js'
 import { expectCaught } from '../../test/caught.js'
 import { quorumStoreSuite } from './suite.js'
 
-const { variant } = vocabularyOf(quorumStore)
+const { variant, next } = vocabularyOf(quorumStore)
 
 test('a duplicated acknowledgement that counts twice leaves a write short of its quorum', () => {
   const mutant = variant(quorumStore, 'counts-acknowledgements', (original) => ({
@@ -63,4 +63,19 @@ test('a write-back that waits for only R replicas lets a later read go back', ()
     },
   }))
   expectCaught(quorumStoreSuite, mutant, 'abd-write-all', 'linearizable')
+})
+
+test.each([
+  ['an acknowledged write is stored on a write quorum', minorityQuorum, 'abd'],
+  ['a value that a read returned is stored on a write quorum', noWriteBack, 'abd'],
+  ['a later write gets a newer version', noQuery, 'read-all-two-writers'],
+])("'%s' alone catches a planted bug", (property, bug, config) => expectCaught(quorumStoreSuite, bug, config, property))
+
+test('a replica that overwrites a value under its version is caught, although no other replica holds it', () => {
+  const mutant = variant(quorumStore, 'overwrites-value', {
+    replica: {
+      invoke: { read: (state) => next(state.update('copies', (copies) => copies.map((copy) => copy.set('value', 9)))) },
+    },
+  })
+  expectCaught(quorumStoreSuite, mutant, 'weak', 'a replica never changes the value of a version')
 })

@@ -6,45 +6,26 @@ import { pairOperations } from '../../checkers/history/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/quorum-store/index.js'
-import { type Copy, quorumStore } from '../../models/quorum-store/index.js'
+import { quorumStore } from '../../models/quorum-store/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { hiddenDifference } from '../differences.js'
 import { countPending, explainBlocked } from '../operations.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
 import { canReadWritten } from '../workload.js'
-import { hasQuorums, mayAbandonWrites, type QuorumStoreConfig, quorumLevels } from './levels.js'
+import {
+  laterWritesAreNewer,
+  oneValuePerVersion,
+  readsAreOnQuorum,
+  valuesAreWrittenOnce,
+  versionsNeverDecrease,
+  writesAreOnQuorum,
+} from './invariants.js'
+import { hasQuorums, isWritten, mayAbandonWrites, type QuorumStoreConfig, quorumLevels } from './levels.js'
 
 type View = ViewOf<typeof quorumStore>
 
 const atomic = quorumLevels.find(({ name }) => name === 'linearizable')!
 
-const versionsNeverDecrease = always<View>(
-  'no replica goes back to an older copy',
-  ({ observers }) => observers.regressed.isEmpty(),
-  {
-    title: 'the version of a key on a replica never decreases',
-    explain: ({ observers }) => `${[...observers.regressed].sort().join(', ')} went back to an older copy.`,
-  },
-)
-
-/** Keys for which two replicas hold different values under one version. */
-const conflictingKeys = ({ nodes }: View) => {
-  const clashes = (key: string, copy: Copy, other: Copy | undefined) =>
-    other?.counter === copy.counter && other.write === copy.write && other.value !== copy.value ? [key] : []
-  const copies = nodes.replica.map((replica) => replica.copies)
-  return copies.flatMap((some) =>
-    [...some].flatMap(([key, copy]) => copies.flatMap((c) => clashes(key, copy, c.get(key)))),
-  )
-}
-
-const oneValuePerVersion = always<View>('a version names one value', none(conflictingKeys), {
-  title: 'replicas with the same version of a key have the same value',
-  explain: (view) => `Two replicas hold different values of ${conflictingKeys(view)[0]} under the same version.`,
-})
-
-/** Whether any copy is ever stored. A write that queries versions first blocks without a read quorum. */
-const isWritten = ({ clients, versions, readQuorum, replicas }: QuorumStoreConfig): boolean =>
-  (versions === 'own' || readQuorum <= replicas) && clients.flat().some(({ f }) => f === 'write')
 /** The largest quorum that an operation waits for, including its coordinator. */
 function quorumOf(f: string, { reads, versions, readQuorum, writeQuorum }: QuorumStoreConfig): number {
   const queries = f === 'read' || versions === 'asked'
@@ -68,31 +49,6 @@ const answered = finallyHolds<View>('every operation is answered', (view) => cou
     return `operations need ${largestQuorum(config)} of ${config.replicas} replicas, but as few as ${Math.max(1, reachableReplicas(config))} may respond`
   },
   explain: (view, past) => explainBlocked(view, past, (f) => quorumOf(f, view.config)),
-})
-
-/** With one write per key, no later write can replace its copies. */
-function writesKeysOnce({ clients }: QuorumStoreConfig): boolean {
-  const keys = clients.flat().flatMap(({ f, key }) => (f === 'write' ? [key] : []))
-  return new Set(keys).size === keys.length
-}
-
-/** Acknowledged writes that fewer than W replicas hold. */
-const underReplicated = ({ history, nodes, config }: View) =>
-  history
-    .filter(({ f, type }) => f === 'write' && type === 'ok')
-    .map(({ key, value }) => {
-      const holders = nodes.replica.filter(({ copies }) => copies.get(String(key))?.value === value).length
-      return { key, value, holders }
-    })
-    .filter(({ holders }) => holders < config.writeQuorum)
-
-const onWriteQuorum = always<View>('an acknowledged write is stored on a write quorum', none(underReplicated), {
-  only: (config) => writesKeysOnce(config) && isWritten(config) && hasQuorums(config),
-  explain: (view) =>
-    underReplicated(view).map(
-      ({ key, value, holders }) =>
-        `The write of ${key}=${value} was acknowledged with ${holders} of the ${view.config.writeQuorum} copies that it needs.`,
-    ),
 })
 
 const misreportedWrites = ({ history }: View) =>
@@ -183,7 +139,10 @@ export const quorumStoreSuite = catalogueSuite(
     oneValuePerVersion,
     answered,
     converged,
-    onWriteQuorum,
+    writesAreOnQuorum,
+    readsAreOnQuorum,
+    laterWritesAreNewer,
+    valuesAreWrittenOnce,
     writesReportOwnValue,
     tasksEnd,
     sometimes('a read returns a written value', (view) => reads(view).some((value) => value !== null), {

@@ -212,6 +212,14 @@ export const stateMachineSafety = always<RaftView>(
   },
 )
 
+/** The transitions that the observer recognises by a message. */
+const MESSAGE_TYPES: { readonly [What in IllegalTransition['what']]?: string } = {
+  sender: 'appendEntries',
+  preVote: 'preVoted',
+  tally: 'vote',
+  read: 'appended',
+}
+
 /** Builds an invariant that no server performs the given action. */
 export const forbidTransition = (
   name: string,
@@ -219,13 +227,15 @@ export const forbidTransition = (
   options: PropertyOptions<RaftView> = {},
 ) => {
   const found = ({ observers }: RaftView) => observers.misdeeds.filter((transition) => transition.what === what)
-  return always<RaftView>(name, (view) => found(view).isEmpty(), {
+  const property = always<RaftView>(name, (view) => found(view).isEmpty(), {
     ...options,
     explain: (view) =>
       found(view)
         .toArray()
         .map(({ told }) => told),
   })
+  const messageType = MESSAGE_TYPES[what]
+  return messageType === undefined ? property : Object.assign(property, { messageType })
 }
 
 export const appendOnly = forbidTransition('leader append-only', 'log')

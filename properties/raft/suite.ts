@@ -15,6 +15,7 @@ import {
 } from './invariants.js'
 import { duelling, progress } from './liveness.js'
 import { progressProperties } from './progress.js'
+import { implementsAgreedLog } from './refinement.js'
 import {
   commitIndexMonotonic,
   electionSafety,
@@ -70,6 +71,7 @@ export const raftSuite = catalogueSuite(
     forbidTransition('a pre-vote needs an up-to-date log and no active leader', 'preVote', {
       only: ({ preVote }) => preVote,
     }),
+    implementsAgreedLog,
     duelling,
     progress,
     ...progressProperties,
@@ -132,7 +134,7 @@ export const raftSuite = catalogueSuite(
         variant: model.commitsEarlierTerms,
         caughtBy: leaderCompleteness.name,
         config: 'figure-8-b',
-        about: 'a leader commits an entry of an earlier term because a majority has stored it: figure 8 of the paper',
+        about: 'a leader commits an entry of an earlier term because a majority has stored it (figure 8)',
         fix: "count replicas only for entries of the leader's own term: earlier ones are committed with them",
         exhaustive: raftExhaustiveBugs['commits-earlier-terms'],
       },

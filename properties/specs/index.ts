@@ -3,6 +3,7 @@ import { markShipped, predicateOf } from '../../kernel/index.js'
 import type { MachineSuite } from '../machine-suite.js'
 import type { Suite } from '../suite.js'
 import { transactionCommitSpecSuite, twoPhaseCommitSpecSuite } from './commit.js'
+import { agreedLogSpecSuite, effectOnceSpecSuite } from './logs.js'
 import { paxosSpecSuite } from './paxos.js'
 import { dieHardSpecSuite, riverCrossingSpecSuite } from './puzzles.js'
 import {
@@ -22,6 +23,8 @@ export const machineSpecs: readonly MachineSuite[] = [
   terminationDetectionSpecSuite,
   dieHardSpecSuite,
   riverCrossingSpecSuite,
+  agreedLogSpecSuite,
+  effectOnceSpecSuite,
 ]
 
 /** Actor systems, in the vocabulary of protocols. */

@@ -1,11 +1,15 @@
 /** Properties of atomic commitment. Source: Gray & Lamport, "Consensus on Transaction Commit" (2006), section 2. */
 import type { ViewOf } from '../../kernel/index.js'
+import { transactionCommitSpec } from '../../models/specs/index.js'
 import * as model from '../../models/two-phase-commit/index.js'
 import { type Decision, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { everyClientGetsResponse } from '../client-responses.js'
 import { leadsTo } from '../liveness.js'
+import { writtenOnce } from '../node-steps.js'
 import { always, finallyHolds, none, sometimes } from '../property.js'
+import { refines } from '../refinement.js'
+import { everyStep } from '../step.js'
 
 type View = ViewOf<typeof twoPhaseCommit>
 type Config = View['config']
@@ -91,6 +95,24 @@ const responseMatchesDecision = always<View>(
   },
 )
 
+function resourceManagerState({ vote, decision }: View['nodes']['participant'][number]) {
+  if (decision !== null) return decision === 'commit' ? 'committed' : 'aborted'
+  return vote === 'yes' ? 'prepared' : 'working'
+}
+
+const implementsTransactionCommit = refines(
+  transactionCommitSpec,
+  // Participant i is the resource manager `rm${i}`.
+  ({ nodes }: View) => ({
+    rmState: (rm: string) => resourceManagerState(nodes.participant[Number(rm.slice('rm'.length)) - 1]!),
+  }),
+  {
+    config: ({ participants }) => ({ rms: participants }),
+    // Three participants that recover need symbolic search, which cannot judge a mapping of node states.
+    only: ({ participants, crash }) => participants < 3 || crash === 'is final',
+  },
+)
+
 const unblocked = finallyHolds<View>(
   'every participant that voted yes learns the decision',
   none(blockedParticipants),
@@ -139,6 +161,10 @@ export const twoPhaseCommitSuite = catalogueSuite(
     valid,
     votesAreValid,
     responseMatchesDecision,
+    everyStep<View>('a vote is never changed', writtenOnce('participant', 'vote')),
+    everyStep<View>("a participant's decision is never changed", writtenOnce('participant', 'decision')),
+    everyStep<View>("the coordinator's decision is never changed", writtenOnce('coordinator', 'decision')),
+    implementsTransactionCommit,
     unblocked,
     noVotersAbort,
     everyClientGetsResponse<View>(),

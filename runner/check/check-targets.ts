@@ -7,6 +7,7 @@ import type { Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
+import { concludeAssertion } from './assertions.js'
 import { withBackgroundBudgets } from './background-budgets.js'
 import { BAIL_STOP, concludeBailed, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
 import type { ViolationListener, ViolationsSoFar } from './early-violations.js'
@@ -28,6 +29,7 @@ import {
 import { withShardFindings } from './shard-findings.js'
 import { concludeMissingTool, concludeTarget, type TargetOutcome, toError } from './target-outcome.js'
 import { concludeCheck } from './unexercised.js'
+import { withSupportedProperties } from './unsupported.js'
 import { ViolationQueue } from './violation-queue.js'
 
 export interface PlannedTarget {
@@ -144,8 +146,19 @@ export async function checkTargets(
   return [...outcomes.slice(0, last + 1), ...unstarted]
 }
 
+export async function checkTarget(...args: Parameters<typeof checkPhases>): Promise<TargetOutcome> {
+  const [pool, target, reruns, plan, stop, onBatch, onGuided, listener] = args
+  const onViolations = listener && ((found: ViolationsSoFar) => listener({ ...found, target }))
+  const checked = await withSupportedProperties(target, (supported) => {
+    const names = supported.properties.map(({ name }) => name)
+    const saved = supported === target ? reruns : reruns?.filter(({ property }) => names.includes(property))
+    return checkPhases(pool, supported, saved, plan, stop, onBatch, onGuided, onViolations)
+  })
+  return concludeAssertion(pool, concludeMissingTool(concludeCheck(checked, plan.faults)), reruns, plan, stop)
+}
+
 /** Properties that a saved failure already violates are not sampled. */
-export async function checkTarget(
+async function checkPhases(
   pool: WorkerPool,
   target: Target,
   reruns: readonly Rerun[] | undefined,
@@ -177,5 +190,5 @@ export async function checkTarget(
   const checked = hasBailed(guided)
     ? concludeBailed(await checkLiveness(pool, guided, plan, BAIL_STOP))
     : await findLassos(pool, await checkLiveness(pool, guided, plan, stop), plan, stop, onGuided)
-  return concludeMissingTool(concludeCheck(concludeTarget(settleInherited(checked)), plan.faults))
+  return concludeTarget(settleInherited(checked))
 }

@@ -7,11 +7,11 @@ import { Diagnostics } from '../../kernel/guards/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { exhaustiveProperties, exhaustiveSystem } from '../../properties/internal.js'
 import { type Trace, traceProperty } from '../../traces/index.js'
+import { searchErrorOf } from '../counterexamples/assertions.js'
 import { boundedSearchPlan } from '../exhaust/plan.js'
 import { type ExhaustOutcome, exhaustTarget } from '../exhaust/search.js'
 import { expected, type Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
-import { UsageError } from '../platform/errors.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -79,7 +79,7 @@ class LivenessSearch {
       this.activity = outcome.report?.activity ?? this.activity
       this.isComplete = outcome.report?.end === 'complete'
       for (const property of outcome.properties) this.#record(property, outcome)
-      if (outcome.report?.error !== undefined) throw new UsageError(outcome.report.error)
+      if (outcome.report?.error !== undefined) throw searchErrorOf(outcome.report)
       if (outcome.report?.end !== 'states') return
       await this.#searchDeclared(open, states)
       open = open.filter(({ name }) => {

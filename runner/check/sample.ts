@@ -14,11 +14,11 @@ import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { levelsAmong } from '../../properties/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
+import { searchErrorOf } from '../counterexamples/assertions.js'
 import { needsComparison } from '../counterexamples/inherited.js'
 import { expected, type Target } from '../loading/targets.js'
 import { type WireTarget, wireTarget } from '../loading/wire-target.js'
 import { warn } from '../platform/environment.js'
-import { UsageError } from '../platform/errors.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../workers/deadline.js'
 import type { CounterexampleRequest } from '../workers/messages.js'
 import { WorkerLost, type WorkerPool } from '../workers/pool.js'
@@ -111,6 +111,7 @@ export async function sampleTarget(
     counterexamples: new Map([...traces, ...(searched?.counterexamples ?? [])]),
     interrupted,
     ...(error && { error }),
+    ...(runs.error && { errorSource: { run: plan.start + findings.runs } }),
   })
 }
 
@@ -242,8 +243,7 @@ async function searchOpenProperties(
       return {}
     }
     // A search that had already found a violation reports a model error instead of throwing it.
-    const message = result.answer?.requested.error
-    return { value: result.answer ?? undefined, error: message === undefined ? undefined : new UsageError(message) }
+    return { value: result.answer ?? undefined, error: searchErrorOf(result.answer?.requested) }
   } catch (error) {
     return { error: toError(error) }
   }

@@ -1,4 +1,6 @@
 /** Adds to a merged outcome what the shards know beyond the answers to its jobs. */
+import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal.js'
+import { withAssertionVerdict } from '../counterexamples/assertions.js'
 import { configName } from '../loading/targets.js'
 import { warn } from '../platform/environment.js'
 import type { ShardFindings } from './options.js'
@@ -23,5 +25,14 @@ export function withShardFindings(outcome: TargetOutcome, findings: ShardFinding
     counterexamples.set(property.name, found.trace)
     return found.property
   })
-  return concludeTarget({ ...outcome, seconds, properties, counterexamples })
+  // A failed assertion has no verdict to replace.
+  const assertion = findings.violations.find(({ property }) =>
+    isAssertionsProperty(outcome.target.suite, property.name),
+  )
+  if (assertion === undefined || counterexamples.has(ASSERTIONS_HOLD))
+    return concludeTarget({ ...outcome, seconds, properties, counterexamples })
+  warn(`only a shard found that ${name} fails an assertion; the report includes it`)
+  counterexamples.set(ASSERTIONS_HOLD, assertion.trace)
+  const stopped = withAssertionVerdict(outcome.target, properties, assertion.property)
+  return concludeTarget({ ...outcome, seconds, properties: stopped, counterexamples })
 }

@@ -13,6 +13,8 @@ import type { Target } from '../loading/targets.js'
 import type { GuidedOutput } from './guided/result.js'
 import type { CheckedProperty, SavedFailure } from './result.js'
 
+export type ErrorSource = Pick<CheckedProperty, 'run' | 'guided'>
+
 export interface TargetOutcome extends AdvisedOutcome {
   readonly target: Target
   /** Undefined if sampling stopped before the cluster was built. */
@@ -50,6 +52,8 @@ export interface TargetOutcome extends AdvisedOutcome {
   readonly saved?: readonly SavedFailure[]
   /** The first error. It is recorded rather than thrown, so that earlier counterexamples survive. */
   readonly error?: Error
+  /** The random run or the guided search that met `error`, if one did. */
+  readonly errorSource?: ErrorSource
 }
 
 /** The file of the saved failure that decided a property, if one did. */

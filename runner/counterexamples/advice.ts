@@ -1,6 +1,7 @@
 /** Adds rechecked advice to the outcome of a check or a search. Callers select only the violations that they will show. */
 import { type RemedyAdvice, uncheckedAdvice } from '../../explore/advice/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import { isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
@@ -37,7 +38,7 @@ export async function addAdvice<Outcome extends Violations>(
   if (target.workload !== undefined) return outcome
   const known = outcome.advice ?? new Map<string, RemedyAdvice>()
   const traces = properties
-    .filter(({ name }) => !known.has(name))
+    .filter(({ name }) => !known.has(name) && !isAssertionsProperty(target.suite, name))
     .filter((property) => property.verdict === 'invalid' && property.kind !== 'sometimes' && isShown(property, outcome))
     .flatMap(({ name }) => counterexamples.get(name) ?? [])
   if (traces.length === 0) return outcome

@@ -1,9 +1,11 @@
 /** Finds the model that a trace was recorded on, and replays the trace on it. */
 
 import { dirname, resolve } from 'node:path'
+import { recordAssertions } from '../../explore/assertions/index.js'
 import { type AnyProtocol, protocolName, type Run, type System } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import { ReplayMismatch, type Trace, traceKind } from '../../traces/index.js'
+import { isAssertionsProperty } from '../../properties/internal.js'
+import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../traces/index.js'
 import { protocolIn } from '../loading/find-protocol.js'
 import { suitesOf } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'
@@ -23,6 +25,8 @@ export interface TracedModel {
 /** `file` is the path of the trace. Throws `UsageError` if the protocol, variant or property is missing. */
 export async function modelOf(trace: Trace, file: string, modelFile: string | undefined): Promise<TracedModel> {
   const found = await protocolOfTrace(trace, file, modelFile)
+  if (isAssertionsProperty(found.suite, trace.property.name))
+    return { ...found, ...recordAssertions(found.protocol, () => systemOf(trace, found.protocol)) }
   return { ...found, property: propertyOf(trace, file, found.suite) }
 }
 
@@ -44,8 +48,13 @@ export async function protocolOfTrace(trace: Trace, file: string, modelFile: str
   const path = modelFile ?? (trace.modelFile === null ? undefined : resolve(dirname(file), trace.modelFile))
   const { file: absolute } = currentEnvironment().inMemory ?? { file: path === undefined ? null : resolve(path) }
   const suites = await suitesOf(absolute, trace.protocol)
-  const findSuite = (variant: string | null) =>
-    [...suites].find(([, { protocol }]) => protocol.name === trace.protocol && protocol.variant === variant)
+  const findSuite = (variant: string | null) => {
+    const own = [...suites].filter(
+      ([, { protocol }]) => protocol.name === trace.protocol && protocol.variant === variant,
+    )
+    // A file may export several suites of one protocol.
+    return own.find(([, { properties }]) => properties.some(({ name }) => name === trace.property.name)) ?? own[0]
+  }
   const [key, suite] = findSuite(trace.variant) ?? findSuite(null) ?? []
   if (key === undefined || suite === undefined)
     throw unknownName('protocol', trace.protocol, [...suites.keys()], { where: `(named in ${file})` })

@@ -1,7 +1,9 @@
 /** Replays a trace on the current model and evaluates its property again. */
 
+import { replayAssertion } from '../../explore/assertions/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { noProgressVerdict } from '../../explore/progress/index.js'
+import { isAssertionsProperty } from '../../properties/internal.js'
 import { COMPARISON_KIND } from '../../traces/compare/index.js'
 import type { TraceExplanation } from '../../traces/explanation/index.js'
 import type { Trace } from '../../traces/index.js'
@@ -26,7 +28,11 @@ export async function runReplay({ trace, file, modelFile }: ReplayRequest): Prom
   if (trace.property.kind === COMPARISON_KIND)
     throw new UsageError(`expected --against with ${file}, which shows where two ${terms.kind}s differ, got none`)
   const model = await modelOf(trace, file, modelFile)
-  const verdict = withMismatchAsUsageError(trace, file, () => toModel(model.protocol).replay(trace, model.property))
+  const verdict = withMismatchAsUsageError(trace, file, () =>
+    isAssertionsProperty(model.suite, model.property.name)
+      ? replayAssertion(trace, model)
+      : toModel(model.protocol).replay(trace, model.property),
+  )
   if (verdict === undefined) throw kindMismatchError(model.property, trace, file)
   const { failsAt, explained, isStalled, followed, ...more } = verdict
   const stall = isStalled && { verdict: 'unknown' as const, reason: noProgressVerdict(model.property).reason }

@@ -3,6 +3,7 @@
 import type { SearchReport } from '../../explore/exhaust/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { concludeSearch } from '../check/unexercised.js'
+import { withSupportedProperties } from '../check/unsupported.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { uniqueNamer } from '../platform/file-names.js'
@@ -10,10 +11,11 @@ import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withinLimit } from '../workers/within-limit.js'
+import { exhaustWithAssertions } from './assertions.js'
 import type { ExhaustContext } from './json.js'
 import type { ExhaustFlags } from './options.js'
 import { type SearchPlan, searchPlan } from './plan.js'
-import { type ExhaustOutcome, exhaustTarget } from './search.js'
+import type { ExhaustOutcome } from './search.js'
 
 export interface ExhaustRun {
   readonly outcome: ExhaustOutcome
@@ -48,7 +50,8 @@ export function searchRunner(
 ): (plan: SearchPlan) => Promise<ExhaustRun> {
   const free = uniqueNamer()
   return async (plan) => {
-    const searched = concludeSearch(await exhaustTarget(pool, plan, stop, onProgress), plan)
+    const search = (target: SearchPlan['target']) => exhaustWithAssertions(pool, { ...plan, target }, stop, onProgress)
+    const searched = concludeSearch(await withSupportedProperties(plan.target, search), plan)
     const outcome = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)
     // The witness that `show` requests is not a failure.
     const database = flags.database && toModel(plan.target.protocol).savesSearchFailures && flags.show === undefined

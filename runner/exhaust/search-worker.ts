@@ -4,6 +4,7 @@ import { getHeapStatistics } from 'node:v8'
 import { AutomaticSearch, type SearchReport, searchOf, symbolicSearchOf } from '../../explore/exhaust/index.js'
 import { outlineOf } from '../../explore/exhaust/outline/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
+import { failedAssertionOf } from '../../kernel/assertions/index.js'
 import { protocolName } from '../../kernel/index.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { Answers } from '../workers/messages.js'
@@ -62,7 +63,14 @@ export async function searchStates(
     isOverMemoryLimit = memoryUsed() + exhaustion.unaccountedBytes > memoryLimitBytes
     return isOverMemoryLimit ? `memory limit of ${sizeText(memoryLimitBytes)} reached` : undefined
   }
-  const report = withCheckpointMismatchError(() => exhaustion.run(pulse))
+  let report: SearchReport
+  try {
+    report = withCheckpointMismatchError(() => exhaustion.run(pulse))
+  } catch (error) {
+    // It will be reported as a violation, along with the states that were judged before it.
+    if (failedAssertionOf(error) !== undefined) onProgress(exhaustion.report())
+    throw error
+  }
   if (checkpoint !== undefined && report.end !== 'stop') removeCheckpoint(checkpoint)
   onProgress(report)
   const counterexamples = new Map(

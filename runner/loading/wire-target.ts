@@ -1,6 +1,7 @@
 /** Converts a target to a serialisable form for workers, and back. */
+import { recordAssertions } from '../../explore/assertions/index.js'
 import { schedulerDefault } from '../../explore/index.js'
-import type { AnyProtocol, SystemOptions } from '../../kernel/index.js'
+import { type AnyProtocol, System, type SystemOptions } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
 import { type ProtocolReference, protocolIn } from './find-protocol.js'
@@ -14,6 +15,8 @@ export interface WireTarget {
   /** Name of the scheduler. */
   readonly scheduler: string
   readonly properties: readonly string[]
+  /** Loads the model in which a failed assertion is a step, with `assertions hold` as its only property. */
+  readonly recordsAssertions?: true
 }
 
 /** `scheduler` may be omitted for jobs that do not sample. */
@@ -40,10 +43,11 @@ export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
   const { reference, config, faults, workload, properties } = target
   const suites = await suitesOf(reference.file, reference.suite)
   const suite = suites.get(reference.suite)!
-  return {
-    suite,
-    protocol: protocolIn(suites, reference),
-    properties: suite.properties.filter(({ name }) => properties.includes(name)),
-    options: { config, ...(faults === undefined ? {} : { faults }), ...(workload && { workload }) },
+  const protocol = protocolIn(suites, reference)
+  const options = { config, ...(faults === undefined ? {} : { faults }), ...(workload && { workload }) }
+  if (target.recordsAssertions) {
+    const recording = recordAssertions(protocol, () => new System(protocol, options))
+    return { suite, protocol: recording.protocol, properties: [recording.property], options }
   }
+  return { suite, protocol, properties: suite.properties.filter(({ name }) => properties.includes(name)), options }
 }

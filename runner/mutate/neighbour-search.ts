@@ -89,6 +89,8 @@ async function catchingProperty(
     holding.length > 0 && findViolation(await check.trial(setting, 'neighbour', cpuMs, holding), reference)
   if (!violated) return undefined
   const effort = isCheap(baseline) ? 'default' : 'deep'
-  const { properties } = await original.run(setting, effort, [violated.name], timeLimitMs(20 * cpuMs))
-  return properties[0]!.verdict === 'valid' ? violated.name : undefined
+  // Assertions are checked along with the properties, and have a verdict only if one fails.
+  const names = holding.includes(violated.name) ? [violated.name] : holding
+  const { properties } = await original.run(setting, effort, names, timeLimitMs(20 * cpuMs))
+  return properties.every(({ verdict }) => verdict === 'valid') ? violated.name : undefined
 }

@@ -111,17 +111,18 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       const { groups, sampling } = await checkPlan([protocolName(protocol)], given)
       const whole = groups[0]!.targets[0]!
       const isWanted = ({ name, kind }: AnyProperty): boolean =>
-        effort === 'shallow' ? kind === 'always' || kind === 'history' : (names?.includes(name) ?? true)
+        effort === 'shallow'
+          ? kind === 'always' || kind === 'step' || kind === 'history'
+          : (names?.includes(name) ?? true)
       const target = {
         ...whole,
         properties: whole.properties.filter(isWanted),
         notSampled: whole.notSampled!.filter(isWanted),
       }
+      // A failed assertion is always shrunk, but need not be proved shortest.
+      const plan = { ...withEffort(sampling, effort), ...(inheriting.length === 0 && { proofStates: 0 }) }
       const ignore = (): void => {}
-      return trialOf(
-        await checkTarget(pool, target, undefined, withEffort(sampling, effort), stop, ignore, ignore),
-        request,
-      )
+      return trialOf(await checkTarget(pool, target, undefined, plan, stop, ignore, ignore), request)
     }),
   )
 }

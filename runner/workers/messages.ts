@@ -8,6 +8,7 @@ import type { SearchReport } from '../../explore/exhaust/index.js'
 import type { Outline } from '../../explore/exhaust/outline/index.js'
 import type { GuidedRequest, GuidedResult, PathStep } from '../../explore/guided/index.js'
 import type { BatchRequest, BatchResult, LassoRequest } from '../../explore/index.js'
+import type { FailedAssertion } from '../../kernel/assertions/index.js'
 import type { Budgets, ScheduledEvent } from '../../kernel/index.js'
 import type { ExperimentFinding, ExperimentName } from '../../properties/claims/data/index.js'
 import type { Trace } from '../../traces/index.js'
@@ -31,6 +32,12 @@ export interface CounterexampleRequest {
   readonly proofStates: number
   /** Number of threads for that search. */
   readonly workers: number
+}
+
+export interface AssertionRequest {
+  readonly failed: FailedAssertion
+  readonly origin: Pick<Trace['origin'], 'seed' | 'run'>
+  readonly proofStates: number
 }
 
 /** Identifies the run that reaches a `sometimes`. */
@@ -70,6 +77,7 @@ export type Job =
   | { readonly type: 'cost'; readonly target: WireTarget }
   | { readonly type: 'batch'; readonly target: WireTarget; readonly request: BatchRequest }
   | { readonly type: 'counterexample'; readonly target: WireTarget; readonly request: CounterexampleRequest }
+  | { readonly type: 'assertion'; readonly target: WireTarget; readonly request: AssertionRequest }
   /** Ends early at `deadline`, in epoch milliseconds, or once the shared flag `cancel` is set. */
   | {
       readonly type: 'guided'
@@ -123,6 +131,8 @@ export interface Answers extends CompareAnswers, VaryAnswers {
   /** The index of a run, by the liveness property that its continuation violates. */
   lassos: ReadonlyMap<string, number>
   counterexample: Trace
+  /** Null if the steps do not reproduce the failure. */
+  assertion: Trace | null
   masked: Trace | null
   witness: Trace
   advice: ReadonlyMap<string, RemedyAdvice>
@@ -157,6 +167,7 @@ export interface ProgressByJob {
   exhaust: SearchReport
   /** The counterexample before the proof of minimality, which may never finish. */
   counterexample: Trace
+  assertion: Trace
   rerun: { readonly trace: Trace; readonly budgets: Budgets }
   shrink: Trace
 }
@@ -167,8 +178,10 @@ export interface WireError {
   readonly message: string
   readonly place?: string
   readonly missingTool?: string | undefined
+  readonly failedAssertion?: FailedAssertion | undefined
   readonly schedule?: readonly ScheduledEvent[]
   readonly stack?: string
+  readonly unmapped?: { readonly property: string; readonly needs: string } | undefined
 }
 
 export interface WorkerSetup {

@@ -82,14 +82,24 @@ export class ThreadExecutor implements Executor {
 }
 
 /** Restores the class of an error, which structured cloning loses. */
-function restoreError({ name, message, place, schedule, missingTool, stack }: WireError): Error {
+function restoreError({
+  name,
+  message,
+  place,
+  schedule,
+  missingTool,
+  failedAssertion,
+  unmapped,
+  stack,
+}: WireError): Error {
   if (name === 'ModelError') {
     const error = new ModelError(place ?? '', '')
     error.message = message
     error.schedule = schedule ?? []
     if (missingTool !== undefined) error.missingTool = missingTool
     if (stack !== undefined) error.stack = stack
-    return error
+    if (unmapped !== undefined) error.unmapped = unmapped
+    return Object.assign(error, failedAssertion)
   }
   if (name === 'WorkerLost') return new WorkerLost(message)
   if (name === 'HistoryError') {

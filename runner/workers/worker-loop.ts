@@ -4,6 +4,7 @@ import { Console } from 'node:console'
 import { writeSync } from 'node:fs'
 import { Writable } from 'node:stream'
 import { parentPort, workerData } from 'node:worker_threads'
+import { failedAssertionOf } from '../../kernel/assertions/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { ownImage } from '../platform/image/index.js'
 import { stackOf } from '../platform/stack.js'
@@ -52,5 +53,6 @@ function wireError(error: unknown): WireError {
   const { name, message } = error
   const common = { name, message, stack: stackOf(error) }
   if (!(error instanceof ModelError)) return common
-  return { ...common, place: error.place, schedule: error.schedule, missingTool: error.missingTool }
+  const { place, schedule, missingTool, unmapped } = error
+  return { ...common, place, schedule, missingTool, unmapped, failedAssertion: failedAssertionOf(error) }
 }

@@ -113,6 +113,7 @@ test.each([
   'docs/modelling/suites.md',
   'docs/searching/symbolic.md',
   'docs/modelling/variants.md',
+  'docs/modelling/steps.md',
 ])(
   '%s: each command runs, and together they print what the page shows',
   async (page) => {

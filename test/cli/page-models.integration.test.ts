@@ -66,7 +66,9 @@ test.each(['two-phase-commit/impatient-participant', 'raft/leader-votes'])(
     // The portable digest must equal Node's.
     const text = await embedded.trace(setting, path)
     expect(parseTrace(text, 'page').fingerprint).toBe(trace.fingerprint)
-    expect(unpacked(html, 'model-gzip')!.length).toBeLessThan(600_000)
+    // A suite with a refinement also embeds the interpreter of machines.
+    const hasSteps = suite.properties.some(({ kind }) => kind === 'step')
+    expect(unpacked(html, 'model-gzip')!.length).toBeLessThan(hasSteps ? 640_000 : 600_000)
   },
 )
 

@@ -1,8 +1,8 @@
-/** Published libraries and the examples, through the command line. They need Go, and raftos (see tools/raftos.sh). */
+/** Published libraries and the examples, through the command line. They need Go, raftos and PySyncObj (see tools/). */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
@@ -38,7 +38,7 @@ test('the Python participant fails alike on one and two workers, and its failure
     expect(text).not.toMatch(/\$(memory|wire|real)/)
     return savedFailures('python-commit').map((file) => readFileSync(join(project, file), 'utf8'))
   })
-  expect(one).toHaveLength(2)
+  expect(one).toHaveLength(3)
   expect(two).toEqual(one)
   expect(faultline('exhaust commit.check.ts --config fixed --workers 2')).toMatchObject({ status: 0 })
 
@@ -64,6 +64,17 @@ test('etcd raft 3.1.0 has a stale read, and 3.6.0 passes', LONG, () => {
   expect(faultline(`replay ${savedFailures('etcd-raft')[0]}`).text).toContain('no longer fails')
   const { status, text } = faultline('check etcd.check.ts --config crashes --runs 200 --states 100 --workers 1')
   expect(status, text).toBe(0)
+})
+
+test('PySyncObj 0.3.17 counts a stale acknowledgement, which is found without naming a property', LONG, () => {
+  const python = execFileSync(join(ROOT, 'tools/pysyncobj.sh'), { encoding: 'utf8' }).trim()
+  const { status, text } = faultline('check pysyncobj.check.ts --runs 200 --states 100 --workers 1', {
+    PATH: `${dirname(python)}:${process.env.PATH}`,
+  })
+  expect(status, text).toBe(1)
+  const traces = savedFailures('pysyncobj').map((file) => JSON.parse(readFileSync(join(project, file), 'utf8')))
+  expect(traces.map(({ property }) => property.name)).toEqual(['matchIndex is true of the follower'])
+  expect(text).toContain("'only a candidate counts votes' is not checked: the mapping lacks vote from messages.toModel")
 })
 
 test('raftos has four bugs', LONG, () => {

@@ -12,6 +12,9 @@ export const KIND_TESTERS: Readonly<Record<string, string>> = {
   'traces/viewer/panels/model-display.ts': 'chooses the ModelDisplay',
   'explore/model/index.ts': 'chooses the Model',
   'explore/explanation/run-reads.ts': 'chooses the ReadTracker',
+  'explore/steps/system-steps.ts': 'chooses the StepSource',
+  'explore/assertions/recording.ts': 'chooses how a failed assertion is recorded',
+  'explore/assertions/follow.ts': 'chooses how the steps of a changed model are matched',
   'explore/coverage/diagnose.ts': 'chooses the tables to scan',
   'cli/pages/trace-page.ts': 'chooses the page of a trace',
 }

@@ -23,6 +23,7 @@ import { benchServers, SERVERS_USAGE } from './servers.js'
 import { benchShrinking, percentile } from './shrinking.js'
 import { benchSimulation, benchSimulationMemory } from './simulation.js'
 import { benchSpark, SPARK_USAGE } from './spark.js'
+import { benchSteps } from './steps.js'
 import { benchSymbolic } from './symbolic.js'
 import { formatCount, table } from './text.js'
 import { benchThreads } from './threads.js'
@@ -131,6 +132,7 @@ else if (what === 'simulation-memory') benchSimulationMemory(Number(only ?? 600)
 else if (what === 'implementation') await benchImplementation(process.argv.slice(3))
 else if (what === 'servers') await benchServers(process.argv.slice(3))
 else if (what === 'audit') benchAudit()
+else if (what === 'steps') benchSteps()
 else if (what === 'symbolic') benchSymbolic(only)
 else if (what === 'histories') benchHistories()
 else if (what === 'isolation') isolation(only)
@@ -143,7 +145,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|file], pages [once], peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|file], pages [once], peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }

@@ -12,7 +12,13 @@ import {
   type System,
   systemKind,
 } from '../../kernel/index.js'
-import { type ActionMessage, hasInitialState, MACHINE_NODE, START } from '../../kernel/machine/internal.js'
+import {
+  type ActionMessage,
+  hasInitialState,
+  MACHINE_NODE,
+  START,
+  selfLoopChoice,
+} from '../../kernel/machine/internal.js'
 import {
   citeStep,
   type ExplanationSentence,
@@ -93,7 +99,10 @@ export function machineTraceOf(whole: Trace): MachineTraceFile {
     searched: { states: searched?.states ?? states.length },
     // An absent origin means exhaustive search.
     ...(isUnshrunk ? {} : { origin }),
-    steps: states.map((state, i) => ({ action: i === 0 ? null : actionLabelOf(steps[i - 1]!.event), state })),
+    steps: states.map((state, i) => {
+      const { event, details } = steps[i - 1] ?? {}
+      return { action: event === undefined ? null : actionLabelOf(event), state, ...(details && { details }) }
+    }),
     why,
     ...(explanation === undefined ? {} : { explanation }),
     ...(lasso === undefined ? {} : { lasso: { start: lasso.start } }),
@@ -104,8 +113,9 @@ export function machineTraceOf(whole: Trace): MachineTraceFile {
 export function traceOfMachine(file: MachineTraceFile): Trace {
   const { machine, modelFile, config, property, verdict, minimality, searched, steps, why, explanation, lasso } = file
   const states = steps.map(({ state }) => state)
-  const taken = steps.slice(1).map(({ action }, i): Trace['steps'][number] => ({
+  const taken = steps.slice(1).map(({ action, details }, i): Trace['steps'][number] => ({
     event: { type: 'deliver', from: MACHINE_NODE, to: MACHINE_NODE, message: { type: action!, label: action! } },
+    ...(details && { details }),
     sent: [],
     lost: [],
     changes: [{ node: MACHINE_NODE, path: [], before: states[i]!, after: states[i + 1]! }],
@@ -155,7 +165,7 @@ export function runOfMachineTrace(
   const taken: number[] = []
   let stuckAt: number | undefined
   for (const [i, step] of steps.entries()) {
-    const { exact, all } = choicesLeadingTo(run, step.action ?? START, step.state)
+    const { exact = stutteringChoice(run, step), all } = choicesLeadingTo(run, step.action ?? START, step.state)
     // A machine with a single initial state starts there without a step.
     if (i === 0 && all.length === 0) {
       if (textAfter(run.system, run.last[0]!) !== canonicalText(step.state)) stuckAt ??= 0
@@ -168,6 +178,13 @@ export function runOfMachineTrace(
     taken.push(i)
   }
   return { run, taken, ...(stuckAt === undefined ? {} : { stuckAt }) }
+}
+
+/** The adapter enables no action that changes nothing, but such a step may violate a step property. */
+function stutteringChoice({ system, last }: Run, { action, state }: MachineTraceStep): ChosenEvent | undefined {
+  if (action === null || !hasInitialState(system, last) || textAfter(system, last[0]!) !== canonicalText(state))
+    return undefined
+  return selfLoopChoice(system, last, action)
 }
 
 /** Returns all choices for an action in the run's last state, and the one that leads to `state`, if any. */

@@ -19,5 +19,12 @@ export {
   type MachineTraceFile,
   parseMachineTrace,
 } from './machine-trace.js'
-export { describeMachineLasso, originPhrases, renderMachineTrace, stepRows, variableChanges } from './render.js'
+export {
+  describeMachineLasso,
+  originPhrases,
+  renderMachineTrace,
+  stateChanges,
+  stepRows,
+  variableChanges,
+} from './render.js'
 export { replayMachine } from './replay.js'

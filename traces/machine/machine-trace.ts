@@ -41,6 +41,8 @@ export interface MachineTraceFile {
 export interface MachineTraceStep {
   readonly action: string | null
   readonly state: { readonly [variable: string]: Json }
+  /** What a refined machine does in this step. */
+  readonly details?: readonly string[]
 }
 
 export function isMachineTrace(text: string): boolean {

@@ -1,4 +1,6 @@
 /** Renders a machine trace as text: the initial state in full, then the changes made by each action. */
+
+import { ASSERTION_MARKER } from '../../kernel/assertions/index.js'
 import { isRecord } from '../../kernel/base/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
 import type { Note } from '../headline.js'
@@ -67,8 +69,8 @@ export function renderMachineTrace(
 export function stepRows(steps: readonly MachineTraceStep[]): string[] {
   const actions = steps.map(({ action }) => actionWords(action ?? 'start'))
   const width = Math.max(...actions.map(({ length }) => length))
-  return steps.map(({ state }, i) => {
-    const words = stateChanges(steps[i - 1]?.state, state)
+  return steps.map(({ state, details = [] }, i) => {
+    const words = [stateChanges(steps[i - 1]?.state, state), ...details].join(' · ')
     return `${String(i).padStart(3)}  ${actions[i]!.padEnd(width)}  ${words}`
   })
 }
@@ -81,7 +83,11 @@ export const stateChanges = (before: MachineTraceStep['state'] | undefined, now:
 export const variableChanges = (
   before: MachineTraceStep['state'] | undefined,
   now: MachineTraceStep['state'],
-): string[] => Object.entries(now).flatMap(([variable, value]) => change(variable, before?.[variable], value))
+): string[] =>
+  Object.entries(now).flatMap(([variable, value]) => {
+    if (variable === ASSERTION_MARKER) return value === null ? [] : ['assertion failed']
+    return change(variable, before?.[variable], value)
+  })
 
 /** Formats `big 5→2`. For a function, record or set, lists only the entries that differ. */
 function change(name: string, before: Json | undefined, now: Json | undefined): string[] {

@@ -29,11 +29,7 @@ export function replayMachine({ steps }: MachineTraceFile, system: MachineSystem
   for (const [i, { action, state }] of steps.entries()) {
     const wanted = canonicalText(state)
     const before = states.at(-1)
-    const found = candidates(system, before).find(
-      (next) =>
-        canonicalText(system.traceOf([next])[0]!.state) === wanted &&
-        (before === undefined || system.traceOf([before, next])[1]!.action === action),
-    )
+    const found = candidates(system, before, action).find((next) => canonicalText(system.jsonOf(next)) === wanted)
     if (found === undefined)
       throw mismatch(
         i,
@@ -47,10 +43,13 @@ export function replayMachine({ steps }: MachineTraceFile, system: MachineSystem
   return states
 }
 
-function candidates(system: MachineSystem, before: MachineState | undefined): number[][] {
+function candidates(system: MachineSystem, before: MachineState | undefined, action: string | null): number[][] {
   const found: number[][] = []
   const emit = (words: Int32Array, length: number) => void found.push([...words.subarray(0, length)])
   if (before === undefined) system.initial(emit)
-  else system.successors(before, emit)
+  else
+    system.successors(before, (words, length) => {
+      if (system.actions[system.lastAction]!.label === action) emit(words, length)
+    })
   return found
 }

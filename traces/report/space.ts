@@ -63,7 +63,11 @@ export interface MachinePage {
   readonly property?: { readonly name: string; readonly kind: string }
   readonly facts: readonly string[]
   readonly why: readonly string[]
-  readonly steps: readonly { readonly action: string | null; readonly state: { readonly [variable: string]: Json } }[]
+  readonly steps: readonly {
+    readonly action: string | null
+    readonly state: { readonly [variable: string]: Json }
+    readonly details?: readonly string[]
+  }[]
   /** The states after index `start` repeat forever. */
   readonly lasso?: { readonly start: number }
 }

@@ -7,7 +7,7 @@
  * A path that is unknown, too long or nondeterministic becomes a rule that defers to the tree. Trees only grow at
  * unknown paths, so an outdated index is slower but never wrong. It is derived data and not part of a checkpoint.
  */
-import { ACTION_INDEX, ACTIONS } from './memory-map'
+import { ACTION_INDEX, ACTIONS, INDEX_BUILDS } from './memory-map'
 import { branchAt, keyShiftOf, maskOf, rootAt, treeVersion, UNKNOWN, WIDE } from './trees'
 
 /** Results up to this value mean a disabled action or an unmet constraint. */
@@ -16,10 +16,11 @@ export const DISABLED: u32 = 1
 /** Rules are stored in groups of 64, one bit each. */
 const GROUPS_MAX: u32 = 8
 const GROUP_COUNT: usize = ACTION_INDEX
-/** Rule record: masks of the bits to keep and to set, then its action plus 1 if it defers to the tree. */
+/** Rule record: masks of the bits to keep and to set, its action plus 1 if it defers to the tree, and its action. */
 const RULE: usize = 32
 export const RULE_SET: usize = 8
 export const RULE_DEFERRED: usize = 16
+export const RULE_ACTION: usize = 20
 const RULES: usize = ACTION_INDEX + 64
 const BYTE_TABLE: usize = 256 * 8
 const GROUP_TABLES: usize = 8 * BYTE_TABLE
@@ -78,6 +79,7 @@ export function refreshActionIndex(state: u32): void {
   if (state < nextBuild || builtVersion === treeVersion || actions > 64 * GROUPS_MAX) return
   nextBuild = state + BUILD_INTERVAL
   builtVersion = treeVersion
+  store<u32>(INDEX_BUILDS, load<u32>(INDEX_BUILDS) + 1)
   memory.fill(TABLES, 0, GROUP_TABLES * <usize>GROUPS_MAX)
   rules = 0
   for (let action: u32 = 0; action < actions; action++) {
@@ -136,6 +138,7 @@ function addRule(action: u32, outcome: usize, tested: u64, pattern: u64): void {
   const isDirect = outcome !== 0 && load<u32>(outcome) === 1 && load<u32>(outcome, 4) === 1
   if (isDirect) memory.copy(rule, outcome + 8, 16)
   store<u32>(rule, isDirect ? 0 : action + 1, RULE_DEFERRED)
+  store<u32>(rule, action, RULE_ACTION)
   const bit = (<u64>1) << (<u64>(rules & 63))
   for (let byte: u32 = 0; byte < 8; byte++) {
     const table = TABLES + <usize>(rules >> 6) * GROUP_TABLES + <usize>byte * BYTE_TABLE

@@ -22,6 +22,10 @@ export declare function queryTree(tree: u32, row: usize): u32
 export declare function reportImpure(tree: u32): void
 /** Reports a state that matches a watch. Returns `true` if the search may stop. */
 export declare function reportMatch(watch: u32, index: u32, row: usize): bool
+/** Reports a state with a transition that matches a step watch. */
+export declare function reportStep(watch: u32, index: u32): void
+/** Reports the first state in which a reaction is taken that the host has flagged. */
+export declare function reportReaction(reaction: u32, index: u32): void
 export declare function queryIsLess(word: u32, a: u32, b: u32): bool
 export declare function queryCanonical(row: usize): void
 export declare function reportOutOfMemory(): void

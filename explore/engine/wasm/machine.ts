@@ -1,10 +1,12 @@
 /** Successor generation for plain machines. Each action's decision tree maps the fields it reads to its writes. */
 
-import { DISABLED, groupCount, matchingRules, RULE_DEFERRED, RULE_SET, ruleAt } from './action-index'
+import { DISABLED, groupCount, matchingRules, RULE_ACTION, RULE_DEFERRED, RULE_SET, ruleAt } from './action-index'
 import { hasMissed, NO_NUMBER } from './host'
 import { ACTIONS, CHILD, CONSTRAINT, NEXT, PARENT } from './memory-map'
 import { copyRow } from './rows'
 import { emitKey, emitKeys, emitRow } from './search'
+import { cacheJudgedRules, judgedRules } from './step-cache'
+import { isWatching, judgeKeyStep, setEvent } from './steps'
 import { threadBase } from './thread-local'
 import { evaluateTree, evaluateTreeOnKey } from './trees'
 
@@ -21,6 +23,7 @@ export function expandMachine(): u32 {
   for (let action: u32 = 0; action < actions; action++) {
     const outcome = evaluateTree(action, row)
     if (outcome <= DISABLED) continue
+    setEvent(action)
     // Outcome record: coverage flag, branch count, then each branch's write count and writes.
     let branch = <usize>outcome + 8
     // Write the flag only once: other threads read the same cache line.
@@ -59,8 +62,14 @@ function expandAction(action: u32, key: u64): u32 {
   if (load<u32>(outcome) === 0) store<u32>(outcome, 1)
   const branches = load<u32>(outcome, 4)
   const end = <usize>outcome + 8 + <usize>branches * BRANCH_BYTES
-  for (let branch = <usize>outcome + 8; branch < end; branch += BRANCH_BYTES)
-    emitKey((key & load<u64>(branch)) | load<u64>(branch, 8))
+  for (let branch = <usize>outcome + 8; branch < end; branch += BRANCH_BYTES) {
+    const successor = (key & load<u64>(branch)) | load<u64>(branch, 8)
+    if (isWatching) {
+      setEvent(action)
+      judgeKeyStep(key, successor)
+    }
+    emitKey(successor)
+  }
   return branches
 }
 
@@ -71,7 +80,9 @@ export function expandIndexed(key: u64): u32 {
   let transitions: u32 = 0
   for (let group: u32 = 0; group < groups; group++) {
     let count: u32 = 0
-    for (let matches = matchingRules(group, key); matches !== 0; matches &= matches - 1) {
+    const matching = matchingRules(group, key)
+    if (isWatching) judgeRules(key, group, matching)
+    for (let matches = matching; matches !== 0; matches &= matches - 1) {
       const rule = ruleAt(group, <u32>ctz(matches))
       const deferred = load<u32>(rule, RULE_DEFERRED)
       if (deferred !== 0) {
@@ -88,4 +99,17 @@ export function expandIndexed(key: u64): u32 {
     if (count > 0) emitKeys(keys, count)
   }
   return transitions
+}
+
+/** Judges the steps of the matching rules. Those that defer to a tree are judged when it is evaluated. */
+function judgeRules(key: u64, group: u32, matching: u64): void {
+  const judged = judgedRules(key, group)
+  if ((matching & ~judged) === 0) return
+  for (let matches = matching & ~judged; matches !== 0; matches &= matches - 1) {
+    const rule = ruleAt(group, <u32>ctz(matches))
+    if (load<u32>(rule, RULE_DEFERRED) !== 0) continue
+    setEvent(load<u32>(rule, RULE_ACTION))
+    judgeKeyStep(key, (key & load<u64>(rule)) | load<u64>(rule, RULE_SET))
+  }
+  if (!hasMissed) cacheJudgedRules(key, group, judged | matching)
 }

@@ -93,8 +93,15 @@ export const CANDIDATES: usize = SUCCESSORS + 8
 /** Synchronisation fields (see `worker-pool.ts`). */
 export const POOL: usize = CANDIDATES + 8
 export const POOL_BYTES: usize = 128
+/** The number of step watches, the number of those that have not ended, and their records (see `steps.ts`). */
+export const STEP_WATCHES: usize = POOL + POOL_BYTES
+export const OPEN_STEP_WATCHES: usize = STEP_WATCHES + 4
+export const STEP_WATCH_LIST: usize = OPEN_STEP_WATCHES + 4
+/** The key bits that step watches have read, and the number of builds of the action index (see `step-cache.ts`). */
+export const STEP_BITS: usize = STEP_WATCH_LIST + 8
+export const INDEX_BUILDS: usize = STEP_BITS + 8
 
-/** Thread-local storage. `PARENT` to `NEXT_CANDIDATE` are offsets into it. */
+/** Thread-local storage. `PARENT` to `MAPPED` are offsets into it. */
 export const THREAD_STORAGE: usize = 0x20000
 export const THREAD_BYTES: usize = 0x8000
 const THREADS_MAX: usize = 64
@@ -123,6 +130,11 @@ export const WATCH_RESULTS: usize = ENVIRONMENTS + 8
 export const NON_VACUOUS_COUNTS: usize = WATCH_RESULTS + 8
 /** Index of the thread's next free candidate. */
 export const NEXT_CANDIDATE: usize = NON_VACUOUS_COUNTS + 8
+/** Address of the thread's cache of judged rules, or 0. */
+export const STEP_CACHE: usize = NEXT_CANDIDATE + 4
+/** The row of a transition, and the results of mappings in the current state (see `steps.ts`). */
+export const STEP_ROW: usize = (STEP_CACHE + 19) & ~15
+export const MAPPED: usize = STEP_ROW + 2 * ROW + 32
 
 export const BLOCKS: usize = THREAD_STORAGE + THREAD_BYTES * THREADS_MAX
 /** An eighth of the memory, whose size the host chooses: a power of two from 256 MiB to 4 GiB. */

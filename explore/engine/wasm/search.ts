@@ -5,7 +5,7 @@ import { expandCluster } from './cluster'
 import { clearMiss, hasMissed, isFrozen, NO_NUMBER, queryCanonical, recordMiss } from './host'
 import { expandIndexed, expandMachine, expandNarrow } from './machine'
 import { reserve } from './memory'
-import { ACTIONS, COUNTS, PARENT, PENDING_MAX, RENAMINGS, SIZE, SUCCESSORS } from './memory-map'
+import { ACTIONS, COUNTS, OPEN_STEP_WATCHES, PARENT, PENDING_MAX, RENAMINGS, SIZE, SUCCESSORS } from './memory-map'
 import { pack, unpack } from './rows'
 import { CANDIDATES_MAX } from './slots'
 import { keyOf } from './spill'
@@ -21,10 +21,12 @@ import {
   sizeAtMost,
   truncatePending,
 } from './states'
+import { reserveStepCaches } from './step-cache'
+import { beginSteps, isWatching, judgeStep } from './steps'
 import { canonicalise } from './symmetry'
 import { threadBase } from './thread-local'
 import { HOST_CANONICALISES, has, NARROW } from './traits'
-import { expandParallel, shouldRunParallel } from './worker-pool'
+import { expandParallel, shouldRunParallel, workerCount } from './worker-pool'
 
 /** The state being evaluated or expanded. The host reads it to locate errors. */
 export let at: u32 = 0
@@ -42,6 +44,7 @@ export function setCurrent(state: u32): void {
 }
 
 export function emitRow(row: usize): void {
+  if (isWatching) judgeStep(row)
   if (load<u32>(RENAMINGS) > 0) canonicalise(row)
   else if (has(HOST_CANONICALISES)) {
     if (isFrozen) {
@@ -78,7 +81,10 @@ export function emitKeys(keys: usize, count: u32): void {
 
 /** Expands [from, to) until the set holds `statesMax` states. Returns the first unexpanded state. */
 export function expand(from: u32, to: u32, statesMax: u32): u32 {
-  if (has(NARROW)) refreshActionIndex(from)
+  if (has(NARROW)) {
+    refreshActionIndex(from)
+    if (groupCount() > 0 && load<u32>(OPEN_STEP_WATCHES) > 0) reserveStepCaches(workerCount())
+  }
   let next = from
   while (next < to) {
     // Expand sequentially near the limit, so that the cutoff does not depend on the batch size.
@@ -143,7 +149,8 @@ export function drainPending(): void {
 
 function expandCurrent(): u32 {
   const key = keyOf(at)
+  if (!has(NARROW)) unpack(key, threadBase + PARENT)
+  beginSteps()
   if (has(NARROW)) return mode === LIST || groupCount() === 0 ? expandNarrow(key) : expandIndexed(key)
-  unpack(key, threadBase + PARENT)
   return load<u32>(ACTIONS) === 0 ? expandCluster() : expandMachine()
 }

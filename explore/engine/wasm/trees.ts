@@ -4,7 +4,7 @@
  */
 import { isFrozen, NO_NUMBER, queryTree, recordMiss, reportImpure } from './host'
 import { allocate, get, put, reserve } from './memory'
-import { ACTIONS, BRANCHES, NODES, TREES } from './memory-map'
+import { ACTIONS, BRANCHES, NODES, TREES, WORDS } from './memory-map'
 import { applyChange, inboxOf, localOf } from './nodes'
 import { unpack } from './rows'
 
@@ -106,7 +106,9 @@ function hashedBranchOf(fork: usize, value: u32): u32 {
 
 /** Projects a word for a fork. A node's projections apply to its local state unless they name its inbox. */
 function project(fork: usize, value: u32): u32 {
-  const node = load<u32>(fork) >> 2
+  const word = load<u32>(fork) >> 2
+  // In a step row, the words of the successor follow those of the parent.
+  const node = word < load<u32>(WORDS) ? word : word - load<u32>(WORDS)
   const projection = load<u32>(fork, 4)
   if (node >= load<u32>(NODES)) return projection === IDENTITY ? value : applyChange(projection, value)
   if (projection === INBOX) return inboxOf(node, value)

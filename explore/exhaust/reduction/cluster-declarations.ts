@@ -3,19 +3,24 @@ import { catchModelError, isShipped, ModelError, predicateOf, protocolName, type
 import { InapplicableReduction, ReductionError, type ReductionName } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judge.js'
+import { GeneralStepJudge, NodeStepJudge, type StepJudge } from '../../steps/index.js'
 import { SymmetryCheck } from './check-symmetry.js'
 import type { ReductionDeclaration } from './declarations.js'
 import type { ReducedSpace } from './reduced-space.js'
 import type { SearchedStates } from './searched-states.js'
 import { VerdictSymmetry, type Verdicts } from './verdict-symmetry.js'
 import { ObsoleteVerifier, suppressesTimers } from './verify-obsolete.js'
+import { verifyDroppedSteps, verifyFieldSymmetry } from './verify-steps.js'
 
 export const clusterVerdicts = (judge: Judge): Verdicts<AnyProperty> => ({
   name: protocolName(judge.system.cluster.protocol),
-  of: (property, state) =>
-    property.kind === 'history'
-      ? judge.verdict(property.checker, state).verdict
-      : judge.answer(property, state) === true,
+  of(property, state) {
+    if (property.kind === 'history') return judge.verdict(property.checker, state).verdict
+    if (property.kind !== 'step') return judge.answer(property, state) === true
+    // A handler may fail in a state that the search did not expand.
+    const violating = catchModelError(() => judge.stepsOf(property).violatingChoice(state))
+    return violating === undefined || violating instanceof ModelError
+  },
   textOf: () => 'the state that the schedule leads to',
 })
 
@@ -44,9 +49,9 @@ export class ClusterDeclarations {
 
   /**
    * Throws `ReductionError` unless the result also holds without reductions. `networkReaders` are the properties whose
-   * result depends on `inFlight`.
+   * result depends on `inFlight`. `taken` lists the reactions that occurred.
    */
-  verify(states: SearchedStates, networkReaders: readonly AnyProperty[]): void {
+  verify(states: SearchedStates, networkReaders: readonly AnyProperty[], taken: () => Iterable<number>): void {
     const { system, dropsDead, isRenamed } = this.space
     const { protocol } = system.cluster
     // The catalogue's declarations were written for its base protocols. A planted bug's counterexample needs none.
@@ -60,7 +65,22 @@ export class ClusterDeclarations {
         `property '${reader.name}' reads inFlight, which includes obsolete messages`,
       )
     if (isRenamed && !isTrusted) this.#verifyHandlers(states)
-    if (isRenamed) this.#verifyProperties(states, this.properties.filter(needsCheck))
+    const judges = this.properties.flatMap((each) =>
+      each.kind === 'step' && needsCheck(each) ? [this.judge.stepsOf(each).judge] : [],
+    )
+    if (isRenamed) {
+      const ofFields = judges
+        .filter((judge) => judge instanceof NodeStepJudge)
+        .filter(({ rule }) => rule.field !== undefined)
+      for (const judge of ofFields) verifyFieldSymmetry(this.space, judge, taken())
+      const others = judges
+        .filter((judge) => !(ofFields as StepJudge[]).includes(judge))
+        .map(({ property }) => property)
+      const ofStates = this.properties.filter((property) => property.kind !== 'step' && needsCheck(property))
+      this.#verifyProperties(states, [...ofStates, ...others])
+    }
+    if (dropsDead)
+      for (const judge of judges) if (judge instanceof GeneralStepJudge) verifyDroppedSteps(this.space, judge, states)
     if (isTrusted) return
     if (this.#usesObsolete) new ObsoleteVerifier(this.space, states).verify()
     this.#status = 'verified'

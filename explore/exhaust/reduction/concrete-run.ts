@@ -59,7 +59,7 @@ export function representative(space: ReducedSpace, state: State): number[] {
   return space.representative([...words])
 }
 
-function deadDelivery({ system, dropsDead }: ReducedSpace, state: State): ChosenEvent | undefined {
+export function deadDelivery({ system, dropsDead }: ReducedSpace, state: State): ChosenEvent | undefined {
   // Only FIFO links can be blocked. A repeated message stays in flight, so delivering it would never make progress.
   if (!dropsDead || !system.cluster.fifo || system.cluster.repeats) return undefined
   const isDue = (envelope: number) =>

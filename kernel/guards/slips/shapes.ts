@@ -67,3 +67,6 @@ export const OBSERVATION = fixed('the observation', [], {
   sent: listOf('the array sent', fixed('an entry of sent', [], { message })),
   completed: listOf('the array completed', fixed('an entry of completed', ['value'])),
 })
+
+const EVENT_MEMBERS = ['node', 'from', 'to', 'message', 'timer', 'client', 'operation', 'unsynced', 'by', 'groups']
+export const STEP_EVENT = fixed('the event', [...EVENT_MEMBERS, 'bridge', 'oneWay'], { message })

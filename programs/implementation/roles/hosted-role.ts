@@ -26,6 +26,7 @@ import {
   noteAssumptions,
   noteForeignMessage,
   noteReply,
+  noteTranslatedMessage,
   type RoleSetting,
   receiveInput,
   refuseMapping,
@@ -274,6 +275,7 @@ class HostedHandlers {
     const { name, realRoles, host } = this.role
     const mapped = this.mapping.messages?.toModel?.(real)
     if (mapped) this.refuseForeign('messages.toModel', this.role.words.misspeltField(mapped, context.config))
+    if (mapped) noteTranslatedMessage((mapped as KernelMessage).type)
     const isToReal = realRoles.some((role) => context.nodes[role]!.includes(to))
     if (mapped === undefined && !isToReal)
       host.reject(

@@ -35,7 +35,10 @@ export function hostedStateClass(
   const State = Record({ ...Object.fromEntries(fields.map((field) => [field, null])), ...HIDDEN })
   const prototype = State.prototype as { [method: string | symbol]: (...args: unknown[]) => unknown }
   const refuse = (field: string): never =>
-    refuseUnmapped(`reads ${role}.${field}, which the mapping does not fill; return it from ${role}.state`)
+    refuseUnmapped(
+      `${role}.${field}`,
+      `reads ${role}.${field}, which the mapping does not fill; return it from ${role}.state`,
+    )
   const traps = Object.fromEntries(unmapped.map((field) => [field, { get: () => refuse(field) }]))
   const missing = new Set<unknown>(unmapped)
   const { get, has, equals } = prototype

@@ -94,7 +94,18 @@ export function noteAssumptions(role: RoleSetting, specific: readonly string[] =
   note(role, 'adapter-assumptions', 'general', message)
 }
 
+const FOREIGN_MESSAGE = 'untranslated message'
+const translationFact = (type: string): string => `translated message ${type}`
+
+export function noteTranslatedMessage(type: string): void {
+  guardState.scope?.diagnostics.facts.add(translationFact(type))
+}
+
+export const isTranslated = (type: string, facts: readonly string[]): boolean =>
+  !facts.includes(FOREIGN_MESSAGE) || facts.includes(translationFact(type))
+
 export function noteForeignMessage(role: RoleSetting): void {
+  guardState.scope?.diagnostics.facts.add(FOREIGN_MESSAGE)
   const message = () =>
     `for properties and observers, the messages that ${role.name}.messages.toModel does not translate keep their real types`
   note(role, 'adapter-assumptions', 'messages', message)

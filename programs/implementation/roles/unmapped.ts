@@ -1,26 +1,39 @@
 /** Turns each read of something that the mapping does not supply into an error. A default value would pass unchecked. */
+import { Record } from 'immutable'
 import { captureStack, findUserCaller, guardState, locationSuffix } from '../../../kernel/guards/index.js'
-import { type AnyView, ModelError, type System } from '../../../kernel/index.js'
+import { type AnyView, ModelError } from '../../../kernel/index.js'
 import { isUnmappedMessage, type KernelMessage as Message } from './messages.js'
 
-/** While an observer runs, the first problem that it meets. */
-let observation: { problem?: string } | undefined
+/**
+ * The state of an observer from the event at which it read something unmapped. `needs` is what the mapping must supply,
+ * such as `server.votes`, and `problem` describes the read.
+ */
+const UnmappedRead = Record({ needs: '', problem: '' })
+type UnmappedRead = ReturnType<typeof UnmappedRead>
+
+/** While an observer runs, the first unmapped read that it makes. */
+let observation: { read?: UnmappedRead } | undefined
 
 export const isObserverRunning = (): boolean => observation !== undefined
 
 /** A method of an implementation's state: whether all fields of the model are known to equal those of another state. */
 export const IS_SAME_IN_MODEL = Symbol('is same in model')
 
-export function refuseUnmapped(problem: string): never {
+export function refuseUnmapped(needs: string, problem: string): never {
   if (observation !== undefined) {
-    observation.problem ??= problem
+    observation.read ??= UnmappedRead({ needs, problem })
     throw new Error(problem)
   }
   const { scope } = guardState
   guardState.scope = undefined
   const location = findUserCaller(captureStack(refuseUnmapped))
   guardState.scope = scope
-  if (scope !== undefined) scope.refuse(`it ${problem}`, location)
+  if (scope !== undefined) {
+    const error = new ModelError(scope.place, `it ${problem}${locationSuffix(location)}`)
+    if (scope.property !== undefined) error.unmapped = { property: scope.property, needs }
+    scope.failure ??= error
+    throw scope.failure
+  }
   throw new ModelError('implementation', `a property or its explanation ${problem}${locationSuffix(location)}`)
 }
 
@@ -33,14 +46,17 @@ function guardMessage(message: Message): Message {
   const problem = `reads the real message ${type} as one of the model's; translate it in messages.toModel${$foreign === undefined ? ', or return undefined there if the model has no such message' : ''}`
   const isReadable = (field: string | symbol) =>
     typeof field === 'symbol' || field === 'from' || (field === 'type' && $foreign !== undefined)
+  const refuse = () => refuseUnmapped('messages.toModel', problem)
   const get = (_: object, field: string | symbol): unknown =>
-    isReadable(field) ? Reflect.get(message, field) : refuseUnmapped(problem)
-  const refuse = () => refuseUnmapped(problem)
+    isReadable(field) ? Reflect.get(message, field) : refuse()
   return new Proxy({}, { get, has: refuse, ownKeys: refuse }) as Message
 }
 
 const guardEnvelope = <T extends { readonly message: Message }>(envelope: T): T =>
   isUnmappedMessage(envelope.message) ? { ...envelope, message: guardMessage(envelope.message) } : envelope
+
+export const guardEvent = <T extends object>(event: T): T =>
+  'message' in event && event.message ? guardEnvelope(event as never) : event
 
 interface Observation {
   readonly before?: { [IS_SAME_IN_MODEL]?(other: unknown): boolean }
@@ -54,20 +70,7 @@ interface ErasedObserver {
   observe(state: unknown, observation: Observation): unknown
 }
 
-/** What one system has learnt about its observers, by their names. */
-interface ObserverStatus {
-  readonly read: Set<string>
-  readonly problems: Map<string, string>
-}
-
-/** By the diagnostics of a system, which are all that an observer can know of it. */
-const statuses = new WeakMap<object, ObserverStatus>()
 const guardedObservations = new WeakMap<Observation, Observation>()
-
-function statusOf(diagnostics: object): ObserverStatus {
-  if (!statuses.has(diagnostics)) statuses.set(diagnostics, { read: new Set(), problems: new Map() })
-  return statuses.get(diagnostics)!
-}
 
 function guardObservation(seen: Observation): Observation {
   let guarded = guardedObservations.get(seen)
@@ -75,7 +78,7 @@ function guardObservation(seen: Observation): Observation {
     const { event, sent, before, after } = seen
     guarded = {
       ...seen,
-      event: event.message ? guardEnvelope(event as never) : event,
+      event: guardEvent(event),
       sent: sent.map(guardEnvelope),
       // Observers test `before === after`, for which a longer history of the node is no change.
       after: before?.[IS_SAME_IN_MODEL]?.(after) ? before : after,
@@ -85,37 +88,33 @@ function guardObservation(seen: Observation): Observation {
   return guarded
 }
 
-/** An observer may read what is not mapped as long as no property reads the observer. It then skips the event. */
-export function guardObserver(name: string, observer: ErasedObserver): ErasedObserver {
+/** An observer may read what is not mapped. It then stops, and no property may read it in the rest of that run. */
+export function guardObserver(observer: ErasedObserver): ErasedObserver {
   function observe(state: unknown, seen: Observation): unknown {
-    const current: { problem?: string } = {}
+    if (state instanceof UnmappedRead) return state
+    const current: { read?: UnmappedRead } = {}
     observation = current
     try {
       const next = observer.observe(state, guardObservation(seen))
-      if (current.problem === undefined) return next
+      return current.read ?? next
     } catch (error) {
-      if (current.problem === undefined) throw error
+      if (current.read === undefined) throw error
+      return current.read
     } finally {
       observation = undefined
     }
-    const { read, problems } = statusOf(guardState.scope?.diagnostics ?? observer)
-    if (read.has(name)) refuseUnmapped(current.problem!)
-    problems.set(name, current.problem!)
-    return state
   }
   return { init: observer.init, observe }
 }
 
-export function guardView(view: AnyView, { cluster }: System): AnyView {
-  const { read, problems } = statusOf(cluster.guards.diagnostics)
+export function guardView(view: AnyView): AnyView {
   const observers = Object.create(Object.getPrototypeOf(view.observers))
   for (const name of Object.keys(view.observers)) {
     const get = (): unknown => {
-      read.add(name)
-      const problem = problems.get(name)
-      return problem === undefined
-        ? view.observers[name]
-        : refuseUnmapped(`reads the observer ${name}, which ${problem}`)
+      const state: unknown = view.observers[name]
+      if (!(state instanceof UnmappedRead)) return state
+      const { needs, problem } = state as UnmappedRead
+      return refuseUnmapped(needs, `reads the observer ${name}, which ${problem}`)
     }
     Object.defineProperty(observers, name, { enumerable: true, get })
   }

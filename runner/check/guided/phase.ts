@@ -68,6 +68,7 @@ export async function searchGuided(
     diagnostics: diagnostics.toReport(),
     seconds: outcome.seconds + (performance.now() - begin) / 1000,
     ...(error && { error }),
+    ...(searches.errorSource && { errorSource: searches.errorSource }),
   })
 }
 

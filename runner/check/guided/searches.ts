@@ -6,7 +6,7 @@ import type { WireTarget } from '../../loading/wire-target.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import { toError } from '../target-outcome.js'
+import { type ErrorSource, toError } from '../target-outcome.js'
 import { type GuidedPlan, nthSearchPlan } from './plan.js'
 import type { GuidedOutput } from './result.js'
 
@@ -25,6 +25,7 @@ export class GuidedSearches {
   readonly undecided = new Map<string, string>()
   readonly diagnostics = new Diagnostics()
   error: Error | undefined
+  errorSource: ErrorSource | undefined
   /** Cancellation flags of the running searches, by index. Shared memory, since a busy worker reads no messages. */
   readonly #running = new Map<number, Int32Array>()
   readonly #growth: { seconds: number; steps: number; cells: number }[] = []
@@ -88,6 +89,7 @@ export class GuidedSearches {
       }
     } catch (error) {
       this.error ??= toError(error)
+      this.errorSource ??= { guided: { strategy: request.strategy, seed: request.seed, steps: request.steps } }
       this.#stopReason ??= 'an error in the model'
     }
     // Earlier searches run on after a finding, since they take precedence. Later ones are no longer needed.

@@ -3,6 +3,7 @@ import { basename, resolve } from 'node:path'
 import { noSuchName } from '../../../kernel/base/index.js'
 import { canonicalText, type Json, protocolName, toJson } from '../../../kernel/index.js'
 import type { Suite } from '../../../properties/index.js'
+import { isAssertionsProperty } from '../../../properties/internal.js'
 import { configName, suitesOf, type Target } from '../../loading/targets.js'
 import { traceName } from '../../platform/file-names.js'
 import { type DatabaseEntry, modelFileOf } from './entries.js'
@@ -30,7 +31,8 @@ export async function matchTarget(entry: DatabaseEntry, targets: readonly Target
       candidate.protocol.name === trace.protocol &&
       candidate.protocol.variant === trace.variant &&
       isConfigOf(candidate, entry) &&
-      candidate.properties.some(({ name }) => name === trace.property.name),
+      (isAssertionsProperty(candidate.suite, trace.property.name) ||
+        candidate.properties.some(({ name }) => name === trace.property.name)),
   )
   return { target }
 }
@@ -73,7 +75,7 @@ function modelMismatch({ file, trace }: DatabaseEntry, suites: readonly Suite[])
       known === property.name && (config.name === null || (only?.includes(config.name) ?? true)),
   )
   const names = properties.map((known) => known.name)
-  return applies
+  return applies || isAssertionsProperty({ properties }, property.name)
     ? undefined
     : noSuchName('property', property.name, names, { where: `of ${name} that applies (named in ${file})` })
 }

@@ -1,6 +1,7 @@
 /** Replays saved failures on the current model, before any sampling. */
 
 import { budgetsJson } from '../../../kernel/system/index.js'
+import { assertionsPlaceholder, isAssertionsProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { expected as expectationFor, type Target } from '../../loading/targets.js'
@@ -69,12 +70,14 @@ async function rerun(
 ): Promise<Rerun> {
   const { file, trace: saved } = entry
   const common = { entry, file, property: saved.property.name }
-  const property = target.properties.find(({ name }) => name === common.property)!
+  const isAssertion = isAssertionsProperty(target.suite, common.property)
+  const property = isAssertion ? assertionsPlaceholder : target.properties.find(({ name }) => name === common.property)!
   if (expectationFor(target, property) !== 'holds' && !needsComparison(target, property.name))
     return { ...common, status: 'expected' }
   let unproved: Answers['rerun'] | undefined
   const request = { property: property.name, saved, proofStates: options.proofStates }
-  const job = pool.run({ type: 'rerun', target: wireTarget(target, options.faults), request }, (result) => {
+  const wire = { ...wireTarget(target, options.faults), ...(isAssertion && { recordsAssertions: true as const }) }
+  const job = pool.run({ type: 'rerun', target: wire, request }, (result) => {
     unproved = result
   })
   const result = await awaitJob(pool, job, stop, STOP_GRACE).catch(toError)

@@ -80,6 +80,11 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
                     ) : (
                       <ChangeList found={differences(trees[i - 1]!, trees[i]!)} />
                     )}
+                    {page.steps[i]!.details?.map((text) => (
+                      <p key={text} class="aside">
+                        {isolatedText(text)}
+                      </p>
+                    ))}
                     {i === last && property !== undefined && <b class="bad"> ✗</b>}
                   </td>
                 </tr>

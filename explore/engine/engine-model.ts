@@ -1,0 +1,57 @@
+/** What the engine asks of a model and of its properties. */
+
+/**
+ * One read of a row: either a bit field (word, shift, mask), or a projection (word, `PROJECTION` or change id,
+ * `NO_NUMBER`).
+ */
+export type Read = readonly [word: number, look: number, mask: number]
+
+export interface RowAnswer {
+  readonly answer: number
+  readonly read: readonly Read[]
+}
+
+/**
+ * A conjunction evaluated in each state. If all functions return `SEEN`, `seen` is called; it returns `true` if the
+ * search may stop.
+ */
+export interface Watch {
+  readonly functions: readonly (() => RowAnswer)[]
+  seen(state: number): boolean
+  impure(): Error
+}
+
+/** A function of each transition, which reads a step row (see `wasm/steps.ts`). */
+export interface StepWatchFunctions {
+  /** Reduces a row to a number. `step` is then asked only about pairs of different numbers. */
+  readonly mapping?: () => RowAnswer
+  readonly step: () => RowAnswer
+  /** Receives a state with a transition for which `step` returns `SEEN`. */
+  seen(state: number): void
+  impure(): Error
+}
+
+/** The queries that the engine makes. Returned lists are copied into its memory and cached. */
+export interface EngineModel {
+  /** Row length. The first `nodes` words belong to nodes. */
+  readonly words: number
+  readonly nodes: number
+  readonly traits: number
+  /** Plain machines only: one state function per action. The constraint takes the next tree id. */
+  readonly actions?: readonly Watch['functions'][number][]
+  readonly constraint?: Watch['functions'][number] | undefined
+  reactions(local: number, stimulus: number): readonly number[]
+  events(local: number): readonly number[]
+  fieldEvents(word: number, value: number): readonly number[]
+  changed(change: number, value: number): number
+  isDead(local: number, envelope: number): boolean
+  mayHappen(event: number): boolean
+  /** Canonicalises the current row in place. Called only with `TRAIT.forms`. */
+  canonicalise(): void
+  /** Present if `canonicalise` may intern values. Returns the number of interned values. */
+  readonly internedCount?: (() => number) | undefined
+  isLess(word: number, a: number, b: number): boolean
+  impure(action: number): Error
+  /** Called when a reaction that the model has flagged is first taken, with the state. */
+  readonly onFlagged?: ((reaction: number, state: number) => void) | undefined
+}

@@ -1,0 +1,10 @@
+/** Step properties and refinement: their evaluation on transitions, and the explanation of a violation. */
+export { explainStep, machineStepValues } from './explain.js'
+export { withAbstractRun } from './explain-refinement.js'
+export { ExplainedSteps } from './explained-steps.js'
+export { refinementActivityOf } from './refinement-activity.js'
+export { RefinementJudge } from './refinement-judge.js'
+export { AFTER, DecisionTree, EVENT_READ, impurityOf, sideOf, slotOfRead } from './step-function.js'
+export { GeneralStepJudge, NodeStepJudge, type StepJudge } from './step-judge.js'
+export { NETWORK } from './step-source.js'
+export { firstViolation, machineStepJudge, type StepPath, type SystemSteps, violatingAction } from './system-steps.js'

@@ -1,0 +1,75 @@
+/** Leaves out the optional properties that need more than the mapping of an implementation supplies. */
+import type { PropertyVerdict } from '../../explore/index.js'
+import type { UnsupportedProperty } from '../../explore/unexercised/index.js'
+import { implementationOf, ModelError } from '../../kernel/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import type { Target } from '../loading/targets.js'
+
+interface Attempt {
+  readonly target: Target
+  readonly error?: Error
+}
+
+/** An outcome, with the properties that were left out of it. */
+export type WithUnsupported<Outcome> = Outcome & { readonly unsupported?: readonly UnsupportedProperty[] }
+
+const allProperties = ({ properties, notSampled = [] }: Target): AnyProperty[] => [...properties, ...notSampled]
+
+/**
+ * Repeats `check` without each optional property that reads something unmapped. What a property reads depends on the
+ * state, so only the check itself can tell. Starting again ensures that no verdict rests on a part of the states.
+ */
+export async function withSupportedProperties<Outcome extends Attempt>(
+  target: Target,
+  check: (supported: Target) => Promise<Outcome>,
+): Promise<WithUnsupported<Outcome>> {
+  const unsupported: UnsupportedProperty[] = []
+  for (let supported = target; ; ) {
+    let found: UnsupportedProperty | undefined
+    try {
+      const outcome = await check(supported)
+      found = unsupportedBy(outcome.error, supported)
+      if (found === undefined) return unsupported.length === 0 ? outcome : { ...outcome, target, unsupported }
+    } catch (error) {
+      found = unsupportedBy(error, supported)
+      if (found === undefined) throw error
+    }
+    unsupported.push(found)
+    supported = without(supported, found.property)
+  }
+}
+
+/** The only property of a target was selected by name, as with `--property`, so its error stands. */
+function unsupportedBy(error: unknown, target: Target): UnsupportedProperty | undefined {
+  if (!(error instanceof ModelError) || error.unmapped === undefined) return undefined
+  const { property: name, needs } = error.unmapped
+  const all = allProperties(target)
+  const property = all.find((each) => each.name === name)
+  return property?.isOptional && all.length > 1 && name !== target.caughtBy ? { property, needs } : undefined
+}
+
+function without(target: Target, property: AnyProperty): Target {
+  const isKept = (each: AnyProperty): boolean => each !== property
+  const { properties, notSampled } = target
+  return {
+    ...target,
+    properties: properties.filter(isKept),
+    ...(notSampled && { notSampled: notSampled.filter(isKept) }),
+  }
+}
+
+/** The optional properties that passed only because the mapping never produced the message that they are about. */
+export function untranslatedProperties(
+  target: Target,
+  verdicts: readonly PropertyVerdict[],
+  facts: readonly string[],
+): UnsupportedProperty[] {
+  const implementation = implementationOf(target.protocol.definition)
+  if (implementation === undefined) return []
+  return allProperties(target).flatMap((property) => {
+    const { name, isOptional, messageType } = property
+    if (!isOptional || messageType === undefined || implementation.isTranslated(messageType, facts)) return []
+    const isUnviolated = verdicts.some((each) => each.name === name && each.verdict !== 'invalid')
+    return isUnviolated ? [{ property, needs: `${messageType} from messages.toModel` }] : []
+  })
+}

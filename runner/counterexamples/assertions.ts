@@ -1,0 +1,75 @@
+/** Reports a failed assertion, which ends a check or a search like any model error, as a violation. */
+import type { SearchReport } from '../../explore/exhaust/index.js'
+import type { PropertyVerdict } from '../../explore/index.js'
+import type { FailedAssertion } from '../../kernel/assertions/index.js'
+import { ModelError } from '../../kernel/index.js'
+import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal.js'
+import type { Trace } from '../../traces/index.js'
+import { hasWitness } from '../check/target-outcome.js'
+import type { FaultBudgets } from '../loading/fault-budgets.js'
+import type { Target } from '../loading/targets.js'
+import { wireTarget } from '../loading/wire-target.js'
+import { UsageError } from '../platform/errors.js'
+import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
+import type { AssertionRequest } from '../workers/messages.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+
+const STOPPED_BY_ASSERTION = 'stopped by the failed assertion'
+
+/** Restores the error that ended a search after it had found a violation. */
+export function searchErrorOf(report: Pick<SearchReport, 'error' | 'failedAssertion'> | undefined): Error | undefined {
+  const { error: message, failedAssertion } = report ?? {}
+  if (message === undefined) return undefined
+  if (failedAssertion === undefined) return new UsageError(message)
+  return Object.assign(new ModelError('', ''), { message }, failedAssertion)
+}
+
+/**
+ * Returns the shrunk counterexample. Returns `undefined` if no run of the target reproduces the failure before the time
+ * limit, so that it stays a model error.
+ */
+export async function traceAssertion(
+  pool: WorkerPool,
+  target: Target,
+  failed: FailedAssertion | undefined,
+  { faults, proofStates, origin }: Omit<AssertionRequest, 'failed'> & { readonly faults: FaultBudgets },
+  stop: Stop,
+): Promise<Trace | undefined> {
+  if (failed === undefined || !isAssertionsProperty(target.suite, ASSERTIONS_HOLD)) return undefined
+  let unproved: Trace | undefined
+  const request = { failed, proofStates, origin }
+  const job = pool.run({ type: 'assertion', target: wireTarget(target, faults), request }, (trace) => {
+    unproved = trace
+  })
+  try {
+    const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
+    return ('answer' in result ? result.answer : unproved) ?? undefined
+  } catch (error) {
+    if (error instanceof ModelError) return unproved
+    throw error
+  }
+}
+
+/**
+ * Adds the violation. No run continues past the assertion, so only properties with a witness keep their verdict. A planted
+ * bug may fail an assertion too, unless that keeps it from being caught as declared.
+ */
+export function withAssertionVerdict<Verdict extends PropertyVerdict>(
+  { caughtBy }: Target,
+  properties: readonly Verdict[],
+  more: Partial<Verdict> = {},
+): Verdict[] {
+  const isCaught = properties.some(({ name, verdict }) => name === caughtBy && verdict === 'invalid')
+  const expected = caughtBy === ASSERTIONS_HOLD ? 'refuted' : isCaught ? null : 'holds'
+  const violation: PropertyVerdict = { name: ASSERTIONS_HOLD, kind: 'always', verdict: 'invalid', expected }
+  const others = properties
+    .filter(({ name }) => name !== ASSERTIONS_HOLD)
+    .map((property) => {
+      const { upTo: _, ...rest } = property as Verdict & { readonly upTo?: string }
+      return hasWitness(property)
+        ? property
+        : { ...rest, verdict: 'unknown', cause: 'interrupted', reason: STOPPED_BY_ASSERTION }
+    })
+  return [{ ...violation, ...more }, ...others] as Verdict[]
+}

@@ -1,0 +1,68 @@
+/** Runs a search, and reports a failed assertion that ends it as a violation. */
+import { exhaustVerdictOf, type SearchReport } from '../../explore/exhaust/index.js'
+import { PROOF_STATES } from '../../explore/index.js'
+import { failedAssertionOf } from '../../kernel/assertions/index.js'
+import { ASSERTIONS_HOLD } from '../../properties/internal.js'
+import { summariseTarget } from '../check/target-outcome.js'
+import { traceAssertion, withAssertionVerdict } from '../counterexamples/assertions.js'
+import { expected } from '../loading/targets.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+import type { SearchPlan } from './plan.js'
+import { type ExhaustOutcome, exhaustTarget } from './search.js'
+
+export async function exhaustWithAssertions(
+  pool: WorkerPool,
+  plan: SearchPlan,
+  stop: Stop,
+  onProgress: (report: SearchReport) => void,
+): Promise<ExhaustOutcome> {
+  const begin = performance.now()
+  let last: SearchReport | undefined
+  let thrown: unknown
+  const outcome = await exhaustTarget(pool, plan, stop, (report) => {
+    last = report
+    onProgress(report)
+  }).catch((error: unknown) => {
+    thrown = error
+    const failedAssertion = failedAssertionOf(error)
+    if (failedAssertion === undefined) throw error
+    return abortedOutcome(plan, last && { ...last, end: 'stop', failedAssertion }, begin)
+  })
+  const { target, report } = outcome
+  const failed = report?.failedAssertion ?? failedAssertionOf(thrown)
+  const options = { faults: plan.faults, proofStates: PROOF_STATES, origin: { seed: null, run: null } }
+  const trace = await traceAssertion(pool, target, failed, options, stop)
+  if (trace === undefined && thrown !== undefined) throw thrown
+  if (trace === undefined) return outcome
+  const properties = withAssertionVerdict(target, outcome.properties, { length: trace.steps.length })
+  const { error: _, ...rest } = report ?? {}
+  return {
+    ...outcome,
+    ...summariseTarget(target, properties),
+    report: report && (rest as SearchReport),
+    properties,
+    counterexamples: new Map([[ASSERTIONS_HOLD, trace], ...outcome.counterexamples]),
+    interrupted: undefined,
+  }
+}
+
+/** `report` is undefined if the assertion failed before the first state. */
+function abortedOutcome(
+  { target, request, isDeclared }: SearchPlan,
+  report: SearchReport | undefined,
+  begin: number,
+): ExhaustOutcome {
+  const properties = target.properties.map((each) => exhaustVerdictOf(each, report, expected(target, each), undefined))
+  return {
+    target,
+    ...summariseTarget(target, properties),
+    limits: request.limits,
+    isDeclared,
+    report,
+    properties,
+    counterexamples: new Map(),
+    interrupted: undefined,
+    seconds: (performance.now() - begin) / 1000,
+  }
+}
