@@ -19,6 +19,7 @@ function thrown(judge: Judge, run: Run, property: AnyProperty): string | undefin
     judge.verdict(property.checker, run.last)
     return undefined
   }
+  if (property.kind === 'step') return judge.thrownAt(run, run.length, property)
   return run.states.map((state) => judge.answer(property, state)).find((answer) => typeof answer === 'string')
 }
 

@@ -1,8 +1,10 @@
 /** Runs symbolic searches in tests, and compares them with explicit ones. */
 import { expect } from 'vitest'
 import { exhaustVerdictOf, type SearchReport, searchOf, symbolicSearchOf } from '../explore/exhaust/index.js'
+import { Judge } from '../explore/judge.js'
+import { NodeStepJudge } from '../explore/steps/index.js'
 import type { SymbolicOptions } from '../explore/symbolic/index.js'
-import type { AnyProtocol } from '../kernel/index.js'
+import { type AnyProtocol, System } from '../kernel/index.js'
 import { isLiveness } from '../properties/liveness.js'
 import type { AnyProperty } from '../properties/property.js'
 
@@ -26,9 +28,9 @@ export function runSymbolic(
 }
 
 /** The results that do not depend on the order of a complete search. */
-function comparable(report: SearchReport, properties: readonly AnyProperty[]) {
+function comparable(report: SearchReport, properties: readonly AnyProperty[], unjudged: readonly AnyProperty[]) {
   const { distinct, quiescentStates, budgetsSpent, never, findings } = report
-  const safety = properties.filter((property) => !isLiveness(property))
+  const safety = properties.filter((property) => !isLiveness(property) && !unjudged.includes(property))
   const isRestCounted = properties.some(({ kind }, i) => kind === 'finally' && findings[i]!.length === undefined)
   return {
     ...{ distinct, budgetsSpent, never, quiescentStates: isRestCounted ? quiescentStates : undefined },
@@ -66,6 +68,15 @@ export function expectSameAsExplicit(
   const isTrusted = explicit.declarations.some(({ status }) => status === 'assumed')
   if (isTrusted && symbolic.report.reductions.obsolete === null) explicit = searchExplicitly(false)
   if (explicit.end !== 'complete') return undefined
-  expect(comparable(symbolic.report, properties)).toEqual(comparable(explicit, properties))
+  // Of the step properties, symbolic search must judge the per-node ones. It may leave the others `unknown`.
+  const judge = new Judge(new System(protocol, options.system))
+  const unjudged = properties.filter(
+    (property, i) =>
+      property.kind === 'step' &&
+      !(judge.stepsOf(property).judge instanceof NodeStepJudge) &&
+      symbolic.report.findings[i]!.undecided !== undefined &&
+      symbolic.verdicts[i]!.verdict === 'unknown',
+  )
+  expect(comparable(symbolic.report, properties, unjudged)).toEqual(comparable(explicit, properties, unjudged))
   return symbolic
 }

@@ -47,13 +47,14 @@ export const ledger = {
   },
 }
 
-const withinIncarnation = (transitions: typeof illegalTransitions.former) => ({
-  init: transitions.init,
+/** Raft's illegal transitions, within one incarnation of a server. */
+export const misdeeds = {
+  init: illegalTransitions.init,
   observe: (known: Set<IllegalTransition>, observation: Observation): Set<IllegalTransition> => {
     const { before, after, event } = observation
     if (before === after || (event.type === 'invoke' && after.incarnation > before.incarnation)) return known
     const earlier = padded(before, after.compacted)
-    return transitions.observe(known, {
+    return illegalTransitions.observe(known, {
       ...observation,
       event: isOutage(observation) ? { type: 'crash' } : event,
       // One step may remove a member and add it again.
@@ -61,10 +62,4 @@ const withinIncarnation = (transitions: typeof illegalTransitions.former) => ({
       after: padded(after),
     })
   },
-})
-
-/** Raft's illegal transitions, within one incarnation of a server. */
-export const misdeeds = {
-  ...withinIncarnation(illegalTransitions),
-  former: withinIncarnation(illegalTransitions.former),
 }

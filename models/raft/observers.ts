@@ -2,7 +2,6 @@
 import { List, Map, Record, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
 import { type Entry, NoOp } from './log.js'
-import { trackVotes } from './lost-votes.js'
 import type { From, Message, PreVote } from './messages.js'
 import type { Server } from './state.js'
 
@@ -68,24 +67,11 @@ export const IllegalTransition = Record({ what: 'term' as Kind, told: '' })
 export type IllegalTransition = ReturnType<typeof IllegalTransition>
 type Kind = 'term' | 'vote' | 'commitIndex' | 'matchIndex' | 'log' | 'preVote' | 'sender' | 'tally' | 'read'
 
-/** The illegal transitions that two adjacent states of a server show. */
-const illegalChanges = {
+export const illegalTransitions = {
   init: () => Set<IllegalTransition>(),
   observe: onServers<Set<IllegalTransition>>((known, by, before, after, event) =>
     known.union(findIllegalTransitions(by, before, after, event.type)),
   ),
-}
-
-/** Also finds a second vote after a lost term. Traces of releases that did not are replayed with `former`. */
-export const illegalTransitions = {
-  init: illegalChanges.init,
-  former: illegalChanges,
-  observe: (known: Set<IllegalTransition>, observation: Observation): Set<IllegalTransition> => {
-    const found = illegalChanges.observe(known, observation)
-    if (observation.role !== 'server' || observation.before === observation.after) return found
-    const { known: tracked, secondVote: told } = trackVotes(found, observation as ServerStep)
-    return told === undefined ? tracked : tracked.add(IllegalTransition({ what: 'vote', told }))
-  },
 }
 
 function findIllegalTransitions(by: NodeId, before: Server, after: Server, event: string): IllegalTransition[] {
@@ -168,21 +154,19 @@ const STEP_CHECKS = [
   ['read', findUnconfirmedRead],
 ] as const
 
-const withStepChecks = (transitions: typeof illegalChanges) => ({
-  init: transitions.init,
+/** Also records illegal steps that only the messages and responses reveal. */
+export const illegalSteps = {
+  ...illegalTransitions,
   observe: (known: Set<IllegalTransition>, observation: Observation & Exchange): Set<IllegalTransition> => {
     if (observation.role !== 'server') return known
-    let found = transitions.observe(known, observation)
+    let found = illegalTransitions.observe(known, observation)
     for (const [what, find] of STEP_CHECKS) {
       const told = find(observation as ServerStep)
       if (told !== undefined) found = found.add(IllegalTransition({ what, told }))
     }
     return found
   },
-})
-
-/** Also records illegal steps that only the messages and responses reveal. */
-export const illegalSteps = { ...withStepChecks(illegalTransitions), former: withStepChecks(illegalChanges) }
+}
 
 /** Why a server must refuse a pre-vote (thesis, section 9.6), if it must. */
 export function objectionToPreVote(

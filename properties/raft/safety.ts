@@ -239,7 +239,18 @@ export const forbidTransition = (
 }
 
 export const appendOnly = forbidTransition('leader append-only', 'log')
-export const oneVote = forbidTransition('one vote per term', 'vote')
+/** A server that returns to an earlier term can vote in it again, so this holds only if no term is lost either. */
+export const oneVote = always<RaftView>(
+  'one vote per term',
+  ({ observers }) => !observers.misdeeds.some(({ what }) => what === 'vote' || what === 'term'),
+  {
+    explain: ({ observers }) =>
+      observers.misdeeds.toArray().flatMap(({ what, told }) => {
+        if (what === 'term') return `${told} It can vote again in a term that it had already reached.`
+        return what === 'vote' ? told : []
+      }),
+  },
+)
 export const termMonotonic = forbidTransition('currentTerm never decreases', 'term')
 export const commitIndexMonotonic = forbidTransition('commitIndex never decreases', 'commitIndex')
 export const matchIndexMonotonic = forbidTransition('matchIndex never decreases', 'matchIndex')

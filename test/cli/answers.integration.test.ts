@@ -7,7 +7,7 @@ test("a planted bug's report starts with the bug, its cause, and the divergence 
   const { stdout } = await quickly('check raft/commits-earlier-terms')
   const answer = stdout.split('\n').slice(0, 15).join('\n')
   expect(answer).toMatch(
-    /^✗ A leader commits an entry of an earlier term .*\n.*\n {2}VIOLATED: leader completeness \(always\) · raft\/commits-earlier-terms\nWHY {7}server1, leader of term 4, committed entry 2/,
+    /^✗ A leader commits an entry of an earlier term .*\n {2}VIOLATED: leader completeness \(always\) · raft\/commits-earlier-terms\nWHY {7}server1, leader of term 4, committed entry 2/,
   )
   expect(answer).toMatch(/^CHANGE {4}Count replicas only for entries of the leader's own term/m)
   expect(answer.replace(/\s+/g, ' ')).toMatch(

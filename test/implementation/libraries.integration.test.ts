@@ -38,7 +38,7 @@ test('the Python participant fails alike on one and two workers, and its failure
     expect(text).not.toMatch(/\$(memory|wire|real)/)
     return savedFailures('python-commit').map((file) => readFileSync(join(project, file), 'utf8'))
   })
-  expect(one).toHaveLength(3)
+  expect(one).toHaveLength(5)
   expect(two).toEqual(one)
   expect(faultline('exhaust commit.check.ts --config fixed --workers 2')).toMatchObject({ status: 0 })
 
