@@ -2,7 +2,6 @@
 
 import { relative } from 'node:path'
 import { expect } from 'vitest'
-import { isLiveness } from '../properties/index.js'
 import { isAssertionsProperty } from '../properties/internal.js'
 import {
   CHECK_OPTIONS,
@@ -18,14 +17,14 @@ import {
   scenarioWarningLines,
   type VaryRun,
 } from '../runner/check/vary/index.js'
-import { livenessScope } from '../runner/check/wording/index.js'
+import { passText } from '../runner/check/wording/index.js'
 import { counterexampleNotes } from '../runner/counterexamples/index.js'
 import { configName, expectedViolationReason, isShippedSuite, type Target } from '../runner/loading/index.js'
 import { flagOf, type OptionTable } from '../runner/options/index.js'
 import { shellCommand } from '../runner/platform/index.js'
 import { propertyStatus } from '../runner/summary/index.js'
 import { renderTrace } from '../traces/index.js'
-import { count, PLAIN_RENDERING } from '../traces/render/index.js'
+import { PLAIN_RENDERING } from '../traces/render/index.js'
 
 export type SuiteSettings = CheckFlags & { readonly file?: string; readonly verbose?: boolean }
 
@@ -46,10 +45,9 @@ export async function assertAsExpected(outcome: TargetOutcome, name: string, set
   if (assertion?.verdict === 'invalid' && assertion.expected === 'holds' && assertion !== property)
     await assertAsExpected(outcome, assertion.name, settings)
   if (error !== undefined) throw error
-  const scope = isLiveness(property) ? livenessScope(property) : `in ${count(outcome.runs, 'run')}`
   const because = expectedViolationReason(target, property)
   const why = because === undefined ? '' : `, but the suite expects a violation: ${because}`
-  const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${name}' holds ${scope}${why}`
+  const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${name}' ${passText(outcome, property)}${why}`
   const message = property.reason ?? (wanted === 'invalid' ? missed : `'${name}' is violated`)
   expect(propertyStatus(property, 'expectation'), message).toBe('passed')
 }

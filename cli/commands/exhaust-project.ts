@@ -12,8 +12,7 @@ import { ExhaustProgress } from '../text/exhaust-progress.js'
 import { exhaustText } from '../text/exhaust-text.js'
 import { checkFilesText, fileHeading } from '../text/project-text.js'
 import { type Style, styleOf } from '../text/style.js'
-import { headlineText } from '../text/summary-text.js'
-import { warningsText } from '../text/warnings-text.js'
+import { closingText } from '../text/summary-text.js'
 import { adviceFilter } from './exhaust.js'
 import { printErrors } from './target-errors.js'
 
@@ -36,7 +35,7 @@ export async function exhaustProjectCommand(
   const { searches, checkFiles, summary } = result
   const searched = `${count(searches.length, 'suite')} searched, in one configuration each.`
   if (flags.json) printJson({ verdict: summary.verdict, targets: searches.map(suiteJson), checkFiles }, flags)
-  else print(checkFilesText(checkFiles, style) + headlineText(summary, style, [searched]), flags)
+  else print(`${checkFilesText(checkFiles, style)}${searched}\n\n${closingText(summary, style)}`, flags)
   await printErrors(searches, checkFiles)
   return summary.exitCode
 }
@@ -46,7 +45,7 @@ const suiteFile = ({ target }: SuiteSearch): string => relativeTo('.', target.re
 const suiteText = ({ target, run }: SuiteSearch, style: Style, flags: OutputFlags): string =>
   run === undefined
     ? `${style.mark('unknown')} ${target.name} was stopped by an error\n`
-    : exhaustText(run.outcome, run.context, style, flags) + warningsText([run.outcome])
+    : exhaustText(run.outcome, run.context, style, flags)
 
 function suiteJson(search: SuiteSearch): object {
   const { target, run, error } = search

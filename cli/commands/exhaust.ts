@@ -10,7 +10,7 @@ import { runsToDraw } from '../text/counterexample-text.js'
 import { ExhaustProgress } from '../text/exhaust-progress.js'
 import { exhaustText } from '../text/exhaust-text.js'
 import { styleOf } from '../text/style.js'
-import { warningsText } from '../text/warnings-text.js'
+import { closingText } from '../text/summary-text.js'
 
 export const adviceFilter =
   ({ json, html, quiet }: ExhaustFlags & OutputFlags): AdviceFilter<ExhaustOutcome> =>
@@ -35,8 +35,9 @@ export async function exhaustCommand(
     const { writeSpacePages } = await import('../pages/space-page.js')
     await writeSpacePages(flags.html, outcome, context, summary)
   }
+  const style = styleOf(flags)
   const pageLine = flags.html === undefined || flags.quiet ? '' : `page: ${flags.html}\n`
   if (flags.json) printJson(exhaustJson(outcome, context), flags)
-  else print(exhaustText(outcome, context, styleOf(flags), flags) + warningsText([outcome]) + pageLine, flags)
+  else print(`${exhaustText(outcome, context, style, flags)}\n${closingText(summary, style)}${pageLine}`, flags)
   return summary.exitCode
 }

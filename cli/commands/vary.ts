@@ -31,8 +31,7 @@ export async function varyCommand(
   }).finally(() => progress.clear())
   const { outcomes, context, summary } = run
   if (context.checkFiles && !flags.json) print(`\n${checkFilesText(context.checkFiles, styleOf(flags))}`, flags)
-  const closing = closingText(summary, styleOf(flags), Boolean(context.checkFiles), [])
-  if (!flags.json && closing !== '') print(`\n${closing}`, flags)
+  if (!flags.json) print(`\n${closingText(summary, styleOf(flags))}`, flags)
   if (flags.json) printJson(varyJson(run), flags)
   else print(githubAnnotations(outcomes.flatMap(({ failure }) => failure?.outcome ?? [])), flags)
   await printErrors([], context.checkFiles)

@@ -7,7 +7,13 @@ import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { strongestHolding } from '../../properties/lattices/index.js'
 import { type CheckContext, type CheckRun, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
-import { budgetsText, coveredBudgets, searchedText, unexercisedWarnings } from '../../runner/check/wording/index.js'
+import {
+  budgetsText,
+  coveredBudgets,
+  proofRelianceText,
+  searchedText,
+  unexercisedWarnings,
+} from '../../runner/check/wording/index.js'
 import { brokenFiles, configName } from '../../runner/loading/index.js'
 import { fileNamePart, relativeTo, uniqueNamer } from '../../runner/platform/index.js'
 import {
@@ -21,6 +27,7 @@ import {
 import { findTitle } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
 import { summariseExpectations } from '../text/expectations.js'
+import { uncheckedSettings } from '../text/scope-text.js'
 import { asset, isolatedHtml, page } from './html.js'
 import { linkTo, propertiesHtml, propertyGroupHtml, type RunLinks, row, verdictLine } from './index-properties.js'
 
@@ -60,7 +67,7 @@ export function indexPage(run: CheckRun, runs: RunLinks, embedded?: ReadonlyMap<
       // Hidden until the script runs, because the filter needs it.
       '<p class="filter scripted" hidden><label for="-filter">Filter</label> <input type="search" id="-filter" placeholder="lost, crash, linearizable …"> <output for="-filter"></output></p>',
       protocols.length === 1 ? '' : `<nav aria-label="Protocols"><ul>${links.join('')}</ul></nav>`,
-      ...protocols.map(({ id, file, own }) => section(id, file, own, runs)),
+      ...protocols.map(({ id, file, own }) => section(id, file, own, runs, context)),
       '</main>',
       `<footer><p>${isolatedHtml(effortText(outcomes, context))}</p></footer>`,
     ].join('\n'),
@@ -109,7 +116,7 @@ function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks):
   const results = outcomes.flatMap((outcome, i) => {
     const { target, properties, interrupted, error } = outcome
     const own = summary.targets[i]!
-    if (!needsAttention(own)) return []
+    if (!needsAttention(own) || own.isCutByBail) return []
     const lines = properties.flatMap((property) => {
       const { name, kind, verdict, expected, reason = '' } = property
       const isJudged = own.basis === 'verdict' || expected !== null
@@ -122,8 +129,8 @@ function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks):
         return [
           verdictLine(
             'bad',
-            'holds',
-            `in ${isLiveness({ kind }) ? 'the states searched' : count(outcome.runs, 'run')}, but was expected not to: ${isolatedHtml(name)}`,
+            'passed',
+            `in ${isLiveness({ kind }) ? 'the states searched' : count(outcome.runs, 'run')}, but the suite expects a violation: ${isolatedHtml(name)}`,
           ),
         ]
       const where = run === undefined ? isolatedHtml(name) : `${linkTo(run, name)} in ${count(run.steps, 'step')}`
@@ -149,18 +156,27 @@ const problemRow = (name: string, lines: string): string => `<li><h3>${name}</h3
 const errorLine = (label: string, message: string): string =>
   verdictLine('bad', label, message.split('\n').map(isolatedHtml).join('<br>'))
 
-function section(id: string, file: string | null, own: readonly TargetOutcome[], runs: RunLinks): string {
+function section(
+  id: string,
+  file: string | null,
+  own: readonly TargetOutcome[],
+  runs: RunLinks,
+  context: CheckContext,
+): string {
   const { name, source } = own[0]!.target.suite.protocol.definition
   const [bugs, configs] = [
     own.filter(({ target }) => target.caughtBy !== null),
     own.filter(({ target }) => target.caughtBy === null),
   ]
+  const reliance = proofRelianceText(configs)
   return [
     `<section id="${id}" aria-labelledby="${id}-">`,
     `<h2 id="${id}-"><a href="#${id}">${isolatedHtml(name)}</a></h2>`,
     file === null ? '' : `<p class="soft">${isolatedHtml(file)}</p>`,
     source === undefined ? '' : `<p class="soft">${isolatedHtml(source)}</p>`,
     propertiesHtml(configs, runs),
+    reliance === undefined ? '' : `<p class="soft">Proved ${isolatedHtml(reliance)}.</p>`,
+    ...uncheckedHtml(configs, context),
     propertyGroupHtml(
       'Planted bugs',
       bugs.map((outcome) => bugRow(outcome, runs)),
@@ -171,6 +187,12 @@ function section(id: string, file: string | null, own: readonly TargetOutcome[],
     '</section>',
   ].join('\n')
 }
+
+const uncheckedHtml = (configs: readonly TargetOutcome[], context: CheckContext): string[] =>
+  (configs.length === 0 ? [] : uncheckedSettings(configs, context)).map(
+    ({ what, command }) =>
+      `<p class="soft">Not checked: ${isolatedHtml(what)}: <code>${isolatedHtml(command)}</code></p>`,
+  )
 
 function bugRow(outcome: TargetOutcome, runs: RunLinks): string {
   const { target, properties } = outcome

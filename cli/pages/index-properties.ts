@@ -2,11 +2,10 @@
  * The index page's summary of one protocol: each property's results over all configurations, with links to the runs.
  */
 
-import { relianceText } from '../../explore/exhaust/reduction/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { levelsAmong, strongestHolding } from '../../properties/lattices/index.js'
 import { holdsInAllStates, type TargetOutcome, violatingProperty } from '../../runner/check/index.js'
-import { constraintQualifier, livenessScope } from '../../runner/check/wording/index.js'
+import { constraintQualifier } from '../../runner/check/wording/index.js'
 import { configName, expectedViolationReason } from '../../runner/loading/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import { inheritedNote } from '../text/expectations.js'
@@ -96,14 +95,14 @@ function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean): str
   ) => (some.length === 0 ? [] : [verdictLine(tone, word, html(some))])
   return [
     ...lineFor('bad', 'violated', violated, (some) => `in ${configLinks(some)}${inheritedNotes(some)}`),
-    ...lineFor('bad', 'holds', held, (some) => `${boundsOf(some)}, but was expected not to${reasonsOf(some)}`),
+    ...passLines('bad', held, (some) => `, but the suite expects a violation${reasonsOf(some)}`),
     ...(cases[0]!.property.kind === 'sometimes'
-      ? lineFor('good', 'happens', valid, (some) => reachedIn(some, cases))
-      : lineFor('good', 'holds', valid, (some) => boundsOf(some) + inheritedNotes(some))),
+      ? lineFor('good', 'reached', valid, (some) => reachedIn(some, cases))
+      : passLines('good', valid, inheritedNotes)),
     ...[...groupRefutedByReason(refuted, isLevel)].map(([because, some]) =>
       verdictLine(
         'known',
-        'does not hold',
+        'violated',
         `in ${configLinks(some)}, as expected${inheritedNotes(some)}${because === '' ? '' : `: ${isolatedHtml(because)}`}`,
       ),
     ),
@@ -159,7 +158,7 @@ const NAMED_CONFIGS_MAX = 3
 const configsOf = (cases: readonly PropertyInConfig[]): string =>
   cases.length > NAMED_CONFIGS_MAX
     ? count(cases.length, 'configuration')
-    : cases.map(({ outcome }) => isolatedHtml(configName(outcome.target))).join(', ')
+    : cases.map(({ outcome }) => `<code>${isolatedHtml(configName(outcome.target))}</code>`).join(', ')
 
 function reachedIn(reached: readonly PropertyInConfig[], all: readonly PropertyInConfig[]): string {
   const run = reached.find((one) => one.run !== undefined)?.run
@@ -169,29 +168,32 @@ function reachedIn(reached: readonly PropertyInConfig[], all: readonly PropertyI
       : configsOf(reached)
   return run === undefined
     ? `in ${where}; no run is drawn`
-    : `${linkTo(run, `in ${count(run.steps, 'step')}`)}; reached in ${where}`
+    : `${linkTo(run, `in ${count(run.steps, 'step')}`)}, in ${where}`
 }
 
-/** Describes the bounds within which a property holds. */
-function boundsOf(cases: readonly PropertyInConfig[]): string {
-  if (isLiveness(cases[0]!.property))
-    return [...groupBy(cases, ({ property }) => livenessScope(property))]
-      .map(([scope, some]) => `in ${configsOf(some)} (${isolatedHtml(scope)})`)
-      .join(', ')
-  const isProved = ({ outcome, property }: PropertyInConfig) => holdsInAllStates(outcome, property)
-  const [proved, sampled] = [cases.filter(isProved), cases.filter((one) => !isProved(one))]
-  const reliance = relianceText(proved.flatMap(({ outcome }) => outcome.searched!.requested.declarations))
-  const runs = sampled.map(({ outcome }) => outcome.runs)
+/** One line for each extent to which a property holds. What proofs rely on is stated once, below the protocol. */
+function passLines(
+  tone: VerdictTone,
+  cases: readonly PropertyInConfig[],
+  suffixOf: (some: readonly PropertyInConfig[]) => string,
+): string[] {
+  return [...groupBy(cases, (one) => extentOf(one).join()).values()].map((some) => {
+    const [word, limits = runsText(some)] = extentOf(some[0]!)
+    return verdictLine(tone, word, `in ${configsOf(some)}${limits && ` (${isolatedHtml(limits)})`}${suffixOf(some)}`)
+  })
+}
+
+/** The limits of a sampled pass are its runs, which differ between configurations. */
+function extentOf({ outcome, property }: PropertyInConfig): [word: string, limits?: string] {
+  if (!isLiveness(property))
+    return holdsInAllStates(outcome, property) ? ['proved', constraintQualifier(outcome.target).trim()] : ['passed']
+  const { upTo, view } = property
+  const limits = [upTo && `up to ${upTo}`, view && `states compared by the view '${view}'`].filter(Boolean)
+  return [upTo === undefined ? 'proved' : 'passed', limits.join('; ')]
+}
+
+function runsText(cases: readonly PropertyInConfig[]): string {
+  const runs = cases.map(({ outcome }) => outcome.runs)
   const [min, max] = [Math.min(...runs), Math.max(...runs)]
-  const each = sampled.length > 1 ? ' each of' : ''
-  return [
-    ...(proved.length === 0
-      ? []
-      : [
-          `in every reachable state${constraintQualifier(proved[0]!.outcome.target)} of ${configsOf(proved)}${reliance && isolatedHtml(reliance)}`,
-        ]),
-    ...(sampled.length === 0
-      ? []
-      : [`in ${min === max ? '' : `${withCommas(min)} to `}${count(max, 'run')} of${each} ${configsOf(sampled)}`]),
-  ].join('; ')
+  return `${min === max ? '' : `${withCommas(min)} to `}${count(max, 'run')}${cases.length > 1 ? ' each' : ''}`
 }

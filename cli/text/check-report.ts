@@ -1,14 +1,14 @@
 /**
- * Streams the text report of `check`, one outcome at a time. A named target gets a full report; a file or the whole
- * catalogue gets one section per protocol.
+ * The text report of `check`: counterexamples as they are found, then the results, the warnings, what was not checked, and one
+ * sentence with the conclusion. A named target lists its properties, and a file its configurations.
  */
 
 import type { CheckContext, CheckPlan, TargetOutcome, ViolationsSoFar } from '../../runner/check/index.js'
-import type { Target, TargetGroup } from '../../runner/loading/index.js'
+import { configName, type Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { relativeTo } from '../../runner/platform/index.js'
+import { isVerbose, relativeTo } from '../../runner/platform/index.js'
 import type { RunSummary } from '../../runner/summary/index.js'
-import { targetText } from './check-text.js'
+import { targetLines } from './check-text.js'
 import {
   CounterexamplePrinter,
   type DrawnProperties,
@@ -16,16 +16,23 @@ import {
   type SharedRun,
   unexpectedRuns,
 } from './counterexample-text.js'
+import { catalogueLines } from './overview-text.js'
 import { checkFilesText, fileHeading } from './project-text.js'
-import { Section, type SectionPlan } from './section-text.js'
+import { filesScopeLines, knownViolationsLines, targetScopeLines } from './scope-text.js'
+import { type Section, sectionLines } from './section-text.js'
 import type { Style } from './style.js'
-import { closingText, effortText, expectedViolationsHint, totalsText } from './summary-text.js'
+import { closingText } from './summary-text.js'
+import { warningsText } from './warnings-text.js'
+
+type Files = ReadonlyMap<string, string> | undefined
 
 export class CheckReport {
-  readonly #outcomes: TargetOutcome[] = []
-  readonly #sections: readonly Section[]
-  readonly #drawn = new Map<Target, string | undefined>()
+  /** The targets that get one line each. */
+  readonly #listed: ReadonlySet<Target>
+  readonly #advised = new Map<Target, string | undefined>()
   readonly #printers = new Map<Target, CounterexamplePrinter>()
+  /** The target that the last counterexample belongs to. */
+  #current: Target | undefined
 
   constructor(
     readonly plan: Pick<CheckPlan, 'groups' | 'isOverview'>,
@@ -33,96 +40,112 @@ export class CheckReport {
     readonly style: Style,
     readonly flags: OutputFlags,
   ) {
-    this.#sections = plan.groups
-      .filter(
-        ({ isWholeSuite, targets }) =>
-          isWholeSuite && (plan.isOverview || targets.length > 1 || context.checkFiles !== undefined),
-      )
-      .flatMap((group) => sectionsOf(group, !plan.isOverview))
-      .map((section) => new Section(section, context, style, flags))
+    const isListed = ({ isWholeSuite, targets }: CheckPlan['groups'][number]): boolean =>
+      isWholeSuite && (plan.isOverview || targets.length > 1 || context.checkFiles !== undefined)
+    this.#listed = new Set(plan.groups.filter(isListed).flatMap(({ targets }) => targets))
   }
 
-  /** Returns the text for the violations so far of the target whose outcome is next. */
-  found(violations: ViolationsSoFar, files: ReadonlyMap<string, string>): string {
-    const { opening, printer } = this.#open(violations)
-    const section = this.#sectionOf(violations)
-    if (section !== undefined) return opening + section.found(violations, files, printer)
+  /** Returns the text for what is new in a target's violations so far. */
+  found(violations: ViolationsSoFar, files: Files, isFinal = false): string {
+    const { target } = violations
     const runs = this.#runsToDraw(violations)
-    return (
-      opening +
-      (violations.isPartial ? printer.diagram(runs, violations) : printer.next(runs, violations, files, false))
-    )
+    const printer = this.#printers.get(target) ?? new CounterexamplePrinter(this.style)
+    this.#printers.set(target, printer)
+    const hadDrawn = printer.hasDrawn
+    if (!hadDrawn && this.#listed.has(target) && this.#isDrawnElsewhere(target, runs)) return ''
+    const text = violations.isPartial
+      ? printer.diagram(runs, violations)
+      : printer.next(runs, violations, files, isFinal)
+    if (text === '' || target === this.#current) return text
+    const gap = this.#current === undefined ? '' : '\n'
+    this.#current = target
+    const heading = hadDrawn ? `More in ${target.name} (${configName(target)}):\n` : this.#fileHeading(target)
+    return gap + heading + text
   }
 
-  /** Returns the text for one outcome. Outcomes must arrive in the order of the plan's targets. */
-  next(outcome: TargetOutcome): string {
-    const { opening, printer } = this.#open(outcome)
-    const section = this.#sectionOf(outcome)
-    this.#outcomes.push(outcome)
-    if (section === undefined) return opening + targetText(outcome, this.context, this.style, this.flags, printer)
-    const isLast = section.plan.targets.at(-1) === outcome.target
-    return opening + section.next(outcome, printer) + (isLast ? section.end() : '')
-  }
-
-  /** Returns the printer of a target and, the first time, the text that precedes the target. */
-  #open(found: ViolationsSoFar): { readonly opening: string; readonly printer: CounterexamplePrinter } {
-    const opened = this.#printers.get(found.target)
-    if (opened !== undefined) return { opening: '', printer: opened }
-    const section = this.#sectionOf(found)
-    const isNew = section === undefined || section.plan.targets[0] === found.target
-    const printer = new CounterexamplePrinter(this.style)
-    this.#printers.set(found.target, printer)
-    return { opening: (isNew && this.#outcomes.length > 0 ? '\n' : '') + this.#fileHeading(found), printer }
-  }
-
-  /** Returns the summary that follows the last outcome. */
-  end(summary: RunSummary, seconds: number): string {
+  /** Returns everything that follows the counterexamples which `found` has returned. */
+  end(outcomes: readonly TargetOutcome[], summary: RunSummary): string {
     const { plan, context, style, flags } = this
-    const inSections = this.#outcomes.filter((outcome) => this.#sectionOf(outcome) !== undefined)
-    const undrawn = context.isByExpectation ? this.#outcomes : inSections
-    const { checkFiles } = context
-    const totals = totalsText(this.#outcomes, plan.isOverview ? seconds : undefined)
-    const paragraphs = [
-      checkFiles === undefined ? '' : checkFilesText(checkFiles, style),
-      inSections.length === 0 ? '' : effortText(inSections, context, style, plan.isOverview),
-      flags.quiet ? '' : expectedViolationsHint(undrawn, context),
-      closingText(summary, style, checkFiles !== undefined || inSections.length > 0, [totals]),
+    const remaining = flags.quiet ? [] : outcomes.map((each) => this.found(each, context.files.get(each), true))
+    const listed = outcomes.filter(({ target }) => this.#listed.has(target))
+    const sections = this.#sectionsOf(outcomes, summary)
+    const isBrief = plan.isOverview && !isVerbose()
+    const undrawn = context.isByExpectation ? outcomes : listed
+    const scope = [
+      ...filesScopeLines(listed, context, style, plan.isOverview),
+      ...knownViolationsLines(undrawn, context),
     ]
-    return paragraphs.flatMap((text) => (text === '' ? [] : [`\n${text}`])).join('')
+    const paragraphs = [
+      ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections)),
+      context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
+      warningsText(outcomes, style),
+      flags.quiet ? '' : linesText(scope),
+      closingText(summary, style),
+    ]
+    const gap = this.#current === undefined ? '' : '\n'
+    return remaining.join('') + gap + paragraphs.filter((text) => text !== '').join('\n')
   }
 
   drawnProperties(): DrawnProperties {
     return new Map([...this.#printers].map(([target, { drawn }]) => [target, drawn]))
   }
 
-  /** Whether this property's counterexample is drawn. The first violations that a target is asked about decide it. */
+  /** Whether this property's counterexample may be drawn. The first violations that a target is asked about decide it. */
   draws(found: ViolationsSoFar, property: string): boolean {
-    const drawn = this.#drawn.get(found.target) ?? this.#runsToDraw(found)[0]?.names[0]
-    this.#drawn.set(found.target, drawn)
+    const drawn = this.#advised.get(found.target) ?? this.#runsToDraw(found)[0]?.names[0]
+    this.#advised.set(found.target, drawn)
     return !this.flags.quiet && drawn === property
   }
 
+  #results(sections: readonly Section[]): string[] {
+    const { context, style, flags } = this
+    return sections.map((section, i) => {
+      const { outcome } = section[0]!
+      const { target } = outcome
+      const isNewFile = target.reference.file !== sections[i - 1]?.[0]?.outcome.target.reference.file
+      const heading = isNewFile ? this.#fileHeading(target) : ''
+      if (this.#listed.has(target)) return heading + linesText(sectionLines(section, context, style, flags))
+      const isDrawn = section[0]!.isDrawn
+      const scope = flags.quiet ? [] : targetScopeLines(outcome, context, style, isDrawn)
+      return (
+        heading + linesText([...targetLines(outcome, style, isDrawn), ...(scope.length === 0 ? [] : ['', ...scope])])
+      )
+    })
+  }
+
+  /** Groups the listed targets by suite. Any other target is a section of its own. */
+  #sectionsOf(outcomes: readonly TargetOutcome[], summary: RunSummary): Section[] {
+    const sections: Section[number][][] = []
+    for (const [i, outcome] of outcomes.entries()) {
+      const { target } = outcome
+      const previous = outcomes[i - 1]?.target
+      const continues = previous?.suite === target.suite && this.#listed.has(previous) && this.#listed.has(target)
+      const row = {
+        outcome,
+        status: summary.targets[i]!.status,
+        isDrawn: this.#printers.get(target)?.hasDrawn === true,
+      }
+      if (continues) sections.at(-1)!.push(row)
+      else sections.push([row])
+    }
+    return sections
+  }
+
+  /** Whether the diagram of another configuration of the suite has shown one of these violations. */
+  #isDrawnElsewhere({ suite }: Target, runs: readonly SharedRun[]): boolean {
+    const names = runs.flatMap((run) => run.names)
+    return [...this.#printers].some(([other, printer]) => other.suite === suite && names.some(printer.hasPrinted))
+  }
+
   #runsToDraw(found: ViolationsSoFar): SharedRun[] {
-    const onlySurprises = this.context.isByExpectation || this.#sectionOf(found) !== undefined
+    const onlySurprises = this.context.isByExpectation || this.#listed.has(found.target)
     return onlySurprises ? unexpectedRuns(found) : runsToDraw(found)
   }
 
-  /** In a project, names the file before its first target. */
-  #fileHeading({ target }: ViolationsSoFar): string {
-    const { file } = target.reference
-    const isFirst = file !== this.#outcomes.at(-1)?.target.reference.file
-    return this.context.checkFiles && file !== null && isFirst ? fileHeading(relativeTo('.', file)!, this.style) : ''
-  }
-
-  #sectionOf({ target }: ViolationsSoFar): Section | undefined {
-    return this.#sections.find((section) => section.plan.targets.includes(target))
+  /** Only the report of a project names files. */
+  #fileHeading({ reference: { file } }: Target): string {
+    return this.context.checkFiles && file !== null ? fileHeading(relativeTo('.', file)!, this.style) : ''
   }
 }
 
-function sectionsOf({ targets }: TargetGroup, isDetailed: boolean): SectionPlan[] {
-  const suites = [...new Set(targets.map(({ suite }) => suite))]
-  return suites.map((suite) => {
-    const isOwn = (target: Target) => target.suite === suite
-    return { suite, targets: targets.filter(isOwn), isDetailed }
-  })
-}
+const linesText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('')

@@ -102,6 +102,8 @@ export class CounterexamplePrinter {
     return this.#drawn !== undefined
   }
 
+  readonly hasPrinted = (property: string): boolean => this.#printed.has(property)
+
   /** Draws the first run, unless one has been drawn. */
   diagram([first]: readonly SharedRun[], found: TargetFindings): string {
     if (first === undefined || this.hasDrawn) return ''

@@ -3,10 +3,9 @@
 import type { CoverageReport } from '../../explore/index.js'
 import { type ModelTerms, modelKind } from '../../kernel/index.js'
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
-import { furtherSearch, furtherText, proofText, searchedText } from '../../runner/check/wording/index.js'
-import { isVerbose } from '../../runner/platform/index.js'
+import { searchedText } from '../../runner/check/wording/index.js'
 import { propertyTitle } from '../../traces/index.js'
-import { escapeInvisible, widthOf, withCommas } from '../../traces/render/index.js'
+import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
 import { guidedLines } from './guided-text.js'
 import type { Style } from './style.js'
 import { wrapWords } from './wrap.js'
@@ -19,10 +18,7 @@ const INDENT = 2
 /** Limits that are not faults. */
 export const BOUNDS = ['timeout', 'giveUp']
 
-/**
- * Returns what never ran, which weakens a check, the work of guided search, and what the bounds excluded. With
- * `--verbose`, returns the full coverage. Without a finished batch of runs, returns only the work of guided search.
- */
+/** For `--verbose`. Without a finished batch of runs, returns only the work of guided search. */
 export function coverageLines(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
   const { coverage, properties, target } = outcome
   const guided = guidedLines(outcome, context).map((line, i) =>
@@ -31,59 +27,18 @@ export function coverageLines(outcome: TargetOutcome, context: CheckContext, sty
   if (!coverage) return guided
   const { terms, hasFaults } = modelKind(target.protocol)
   const ran = ranText(coverage, terms)
-  if (!isVerbose()) {
-    const never = neverRanLine([terms.handlers, ran], coverage.handlersNever, style)
-    return [never, ...guided, ...remainingLine(outcome, context, style)]
-  }
   const lines: LabelledLine[] = [
     ['states', statesText(coverage)],
     [terms.handlers, neverText(ran, coverage.handlersNever)],
     ...messagesLine(coverage),
     ...(hasFaults ? [['faults', faultsText(coverage)] as const] : []),
-    ['runs', endsText(coverage, terms)],
+    ['runs', `${endsText(coverage, terms)}; ${count(outcome.steps, 'step')}`],
     ...notTriedLine(coverage, style),
     ...sometimesLine(properties),
   ]
-  return [...lines.flatMap((line) => wrappedLine(line, style)), ...guided, ...searchedLines(outcome, context, style)]
-}
-
-/** Returns one line with as many names as fit. */
-export function neverRanLine([label, text]: LabelledLine, never: readonly string[], style: Style): string {
-  const room = style.render.width - INDENT - LABEL_WIDTH
-  const textOf = (shown: number) => {
-    const more = never.length - shown
-    const names = [...never.slice(0, shown), ...(more === 0 ? [] : [`… +${more}`])]
-    return escapeInvisible(neverText(text, names))
-  }
-  const fitting = never.map((_, i) => never.length - i).find((shown) => widthOf(textOf(shown)) <= room)
-  return labelled(label, textOf(fitting ?? Math.min(1, never.length)), style)
-}
-
-/**
- * Lists the exhausted budgets, and the command that searches the remaining states. Not wrapped, so that it can be
- * pasted.
- */
-function remainingLine(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
-  const { budgets = {} } = outcome.coverage ?? {}
-  const limits = Object.keys(budgets).flatMap((name) =>
-    budgets[name]!.spent > 0 ? [[name, budgets[name]!.limit] as const] : [],
-  )
-  return spentBudgetsLine(limits, style, furtherText(outcome, context))
-}
-
-/** Lists exhausted budgets: `more than timeout ≤ 4, crash ≤ 1`. */
-export function spentBudgetsLine(
-  spent: readonly (readonly [name: string, limit: number | null])[],
-  style: Style,
-  further?: string,
-): string[] {
-  const limits = new Map(spent)
-  const names = boundsFirst([...limits.keys()]).map((name) => `${name} ${style.atMost} ${limits.get(name)}`)
-  const parts = [
-    ...(names.length === 0 ? [] : [`more than ${names.join(', ')}`]),
-    ...(further === undefined ? [] : [further]),
-  ]
-  return parts.length === 0 ? [] : [labelled('not tried', parts.join('; '), style)]
+  const search = searchedText(outcome)
+  const searched = search === undefined ? [] : wrappedLine(['searched', search], style)
+  return [...lines.flatMap((line) => wrappedLine(line, style)), ...guided, ...searched]
 }
 
 export const boundsFirst = (names: readonly string[]): string[] => [
@@ -169,21 +124,6 @@ function sometimesLine(properties: TargetOutcome['properties']): LabelledLine[] 
   const text =
     missed.length === 0 ? `all ${all.length} reached` : `${all.length - missed.length} of ${all.length} reached`
   return [['sometimes', neverText(text, missed)]]
-}
-
-/** States what a proof rests on. */
-export function proofLine(outcome: TargetOutcome, style: Style): string[] {
-  const text = proofText(outcome)
-  return text === undefined ? [] : [labelled('proof', escapeInvisible(text), style)]
-}
-
-/** Describes the bounded search, with the unwrapped command that continues it. */
-export function searchedLines(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
-  const text = searchedText(outcome)
-  const command = furtherSearch(outcome, context)
-  if (text === undefined) return []
-  const rest = `${' '.repeat(INDENT + LABEL_WIDTH)}all states: ${command}`
-  return [...wrappedLine(['searched', text], style), ...(command === undefined ? [] : [rest])]
 }
 
 /** Wraps with a hanging indent. Neutralises control characters, because names come from models. */

@@ -10,7 +10,13 @@ import {
 import { relianceText } from '../../explore/exhaust/reduction/index.js'
 import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
-import { budgetsText, constraintQualifier, coveredBudgets } from '../../runner/check/wording/index.js'
+import {
+  budgetsText,
+  constraintQualifier,
+  coveredBudgets,
+  findUnchecked,
+  livenessPassText,
+} from '../../runner/check/wording/index.js'
 import {
   compareWithRecord,
   derivationText,
@@ -28,46 +34,61 @@ import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import { expectedText, propertyRow, targetHead, thrownText } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
-import {
-  boundsFirst,
-  type LabelledLine,
-  neverRanLine,
-  neverText,
-  spentBudgetsLine,
-  wrappedLine,
-} from './coverage-text.js'
+import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
+import { limitsSentence, neverRanLine, uncheckedLines } from './scope-text.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
-import { wrapForTerminal } from './wrap.js'
+import { warningsText } from './warnings-text.js'
+import { wrapForTerminal, wrapped } from './wrap.js'
 
 type Property = ExhaustOutcome['properties'][number]
 
-/** Returns a counterexample, the verdict of every property, and the statistics of the search. */
+/** Returns a counterexample, the verdict of every property, the extent of the search, and the warnings. */
 export function exhaustText(
   outcome: ExhaustOutcome,
   context: ExhaustContext,
   style: Style,
   flags: OutputFlags,
 ): string {
-  const { properties } = outcome
   const { head, width } = targetHead(outcome, style)
-  const rows = properties.map(
+  const rows = outcome.properties.map(
     (property) => `  ${propertyRow(property, exhaustVerdictText(property, outcome), width, style)}`,
   )
   const derivation = isVerbose() ? undefined : derivationText(outcome)
-  const verdicts = [
+  const shown = flags.quiet ? [] : runsToDraw(outcome)
+  const space = isVerbose() ? stateSpaceLines(outcome, context, style) : briefLines(outcome, context, style)
+  const lines = [
     derivation === undefined ? head : `${head} ${style.colors.dim(`(${derivation})`)}`,
     ...rows,
     style.colors.dim(wrapForTerminal(searchText(outcome, style), style, 2)),
+    ...(flags.quiet ? [] : space.flatMap((line) => wrappedLine(line, style))),
   ]
-  if (flags.quiet) return `${verdicts.join('\n')}\n`
-  const space = isVerbose()
-    ? stateSpaceLines(outcome, context, style).flatMap((line) => wrappedLine(line, style))
-    : briefLines(outcome, context, style)
-  const shown = runsToDraw(outcome)
-  const drawn = shown.length === 0 ? '' : `${counterexamplesText(shown, outcome, context.files, style)}\n`
-  return `${drawn}${[...verdicts, ...space].join('\n')}\n`
+  const scope = flags.quiet ? [] : scopeLines(outcome, context, style, shown.length > 0)
+  return [
+    shown.length === 0 ? '' : counterexamplesText(shown, outcome, context.files, style),
+    `${lines.join('\n')}\n`,
+    scope.map((line) => `${line}\n`).join(''),
+    warningsText([outcome], style),
+  ]
+    .filter((text) => text !== '')
+    .join('\n')
+}
+
+/** Below a counterexample the next step is to fix it, so only the limits are stated. */
+function scopeLines(outcome: ExhaustOutcome, { faults }: ExhaustContext, style: Style, isDrawn: boolean): string[] {
+  const { report, target } = outcome
+  if (report === undefined || isRefused(report)) return []
+  const limits = limitsSentence(target, coveredBudgets(report.budgets, outcome)).flatMap((text) =>
+    wrapped(text, style, 0),
+  )
+  if (isDrawn || target.caughtBy !== null) return limits
+  const setting = { target, budgets: report.budgets, hasMessages: report.activity?.hasMessages === true }
+  return [
+    ...limits,
+    ...(isVerbose() ? [] : neverRanLine(target, report.never.handlersNever, style)),
+    ...uncheckedLines(findUnchecked('exhaust', [setting], faults)),
+  ]
 }
 
 /** Describes the verdict of a property. */
@@ -75,16 +96,16 @@ export const exhaustVerdictText = (property: Property, outcome: ExhaustOutcome):
   findingText(property, outcome) + missingViolationText(property, outcome)
 
 function findingText(property: Property, outcome: ExhaustOutcome): string {
-  const { kind, verdict, reason, length, upTo } = property
+  const { kind, verdict, reason, length } = property
   if (verdict === 'unknown') return `unknown: ${reason}`
   if (verdict === 'invalid') return violatedText(property, outcome) + expectedText(property, outcome)
-  if (isLiveness({ kind }))
-    return `valid ${upTo === undefined ? 'on every fair behaviour' : `up to ${upTo}`}${viewText(property)}`
+  if (isLiveness({ kind })) return livenessPassText(property)
   if (kind === 'sometimes' && outcome.report?.order === 'symbolic') return 'reached'
   if (kind === 'sometimes') return `reached in ${count(length!, 'step')}`
   if (property.probedStates !== undefined)
-    return `valid in every quiescent state; that runs can finish was checked from only ${count(property.probedStates, 'state')}`
-  return `valid ${describeLimitHit(outcome.report!) || `in every reachable state${constraintQualifier(outcome.target)}`}`
+    return `passed in every quiescent state; that runs can finish was checked from only ${count(property.probedStates, 'state')}`
+  const limit = describeLimitHit(outcome.report!)
+  return limit ? `passed ${limit}` : `proved${constraintQualifier(outcome.target)}`
 }
 
 const viewText = ({ view }: Property): string => (view === undefined ? '' : `; states compared by the view '${view}'`)
@@ -137,19 +158,25 @@ const DEPTH_FIRST_END_TEXTS: Partial<typeof SEARCH_END_TEXTS> = {
   running: (report) => `interrupted, depth first; ${count(report.judged, 'state')} judged`,
 }
 
-/** Example: `16,668 states · 32,971 generated · depth 21 · every reachable state · loss ≤ 1 · 0.3 s`. */
+/** Example: `16,668 states · 32,971 generated · depth 21 · every reachable state · 0.3 s`. */
 function searchText(outcome: ExhaustOutcome, { dot, atMost }: Style): string {
-  const phrases = searchPhrases(outcome, atMost)
+  const phrases = isVerbose() ? searchPhrases(outcome, atMost) : extentPhrases(outcome)
   return (outcome.report ? [...phrases, `${outcome.seconds.toFixed(1)} s`] : phrases).join(` ${dot} `)
 }
 
 /** Describes the extent of the search. Omits timings, so the result is deterministic. */
 export function searchPhrases(outcome: ExhaustOutcome, atMost: string): string[] {
-  const { report, interrupted, target } = outcome
+  const { report, target } = outcome
+  const hasFaults = report !== undefined && modelKind(target.protocol).hasFaults
+  return [
+    ...extentPhrases(outcome),
+    ...(hasFaults ? [budgetsText(coveredBudgets(report.budgets, outcome), { atMost })] : []),
+  ]
+}
+
+function extentPhrases({ report, interrupted, target }: ExhaustOutcome): string[] {
   if (!report) return [`no state was judged: ${interrupted ?? 'an assertion failed in init'}`]
-  const { hasFaults } = modelKind(target.protocol)
-  const faults = hasFaults ? [budgetsText(coveredBudgets(report.budgets, outcome), { atMost })] : []
-  if (report.order === 'symbolic') return [...symbolicPhrases(report), ...faults]
+  if (report.order === 'symbolic') return symbolicPhrases(report)
   return [
     `${count(report.distinct, 'state')}${(report.reductions.symmetry?.permutations ?? 1) > 1 ? ' up to symmetry' : ''}`,
     `${withCommas(report.generated)} generated`,
@@ -159,19 +186,11 @@ export function searchPhrases(outcome: ExhaustOutcome, atMost: string): string[]
     ) +
       (report.end === 'complete' ? constraintQualifier(target) : '') +
       relianceText(report.declarations),
-    ...faults,
   ]
 }
 
-/**
- * The lines shown without `--verbose`: unused handlers, exhausted budgets, caveats, and anything that a flag requested.
- */
-function briefLines(outcome: ExhaustOutcome, context: ExhaustContext, style: Style): string[] {
-  const { report, target } = outcome
-  if (report === undefined || isRefused(report)) return []
-  const { never, budgets, budgetsSpent, reductions } = report
-  const spent = Object.keys(budgetsSpent).filter((name) => budgetsSpent[name]! > 0)
-  const limits = spent.map((name) => [name, budgets[name as keyof typeof budgets]] as const)
+/** The lines shown without `--verbose`: caveats, and anything that a flag requested. */
+function briefLines(outcome: ExhaustOutcome, context: ExhaustContext, style: Style): LabelledLine[] {
   const briefLabels = new Set([
     'growth',
     'try',
@@ -179,15 +198,10 @@ function briefLines(outcome: ExhaustOutcome, context: ExhaustContext, style: Sty
     'dropped',
     'assumed',
     'resumed',
-    ...(reductions.checked ? ['reduced'] : []),
+    ...(outcome.report?.reductions.checked ? ['reduced'] : []),
     ...(compareWithRecord(outcome)?.same === false ? ['on record'] : []),
   ])
-  const others = stateSpaceLines(outcome, context, style).filter(([label]) => briefLabels.has(label))
-  return [
-    neverRanLine(handlersLine(never, target), never.handlersNever, style),
-    ...spentBudgetsLine(limits, style),
-    ...others.flatMap((line) => wrappedLine(line, style)),
-  ]
+  return stateSpaceLines(outcome, context, style).filter(([label]) => briefLabels.has(label))
 }
 
 /** Counts the handlers that ran, or the actions that occurred. */

@@ -1,218 +1,208 @@
-/** The section of the `check` report for a whole protocol: one line per configuration and per planted bug. */
+/** The section of the `check` report for a whole suite: one line per configuration, and one for its planted bugs. */
 
-import { modelKind, protocolName } from '../../kernel/index.js'
-import { isLiveness, type Suite } from '../../properties/index.js'
+import { protocolName } from '../../kernel/index.js'
+import { isLiveness } from '../../properties/index.js'
 import { levelsAmong, strongestHolding } from '../../properties/lattices/index.js'
-import { type CheckContext, isSkippedByBail, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
 import {
-  evidenceText,
-  furtherLivenessSearch,
-  furtherText,
-  livenessScope,
-  proofRelianceText,
-} from '../../runner/check/wording/index.js'
-import { configName, expectedViolationReason, type Target } from '../../runner/loading/index.js'
+  type CheckContext,
+  type CheckedProperty,
+  holdsInAllStates,
+  isCaught,
+  isCutByBail,
+  isSkippedByBail,
+  isUnstarted,
+  type TargetOutcome,
+} from '../../runner/check/index.js'
+import { constraintQualifier, passText } from '../../runner/check/wording/index.js'
+import { configName, expectedViolationReason } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
+import { isVerbose } from '../../runner/platform/index.js'
+import { type Status, statusVerdict } from '../../runner/summary/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
-import { count } from '../../traces/render/index.js'
+import { count, widthOf } from '../../traces/render/index.js'
 import { runSourceText, savedLines, thrownText } from './check-text.js'
-import {
-  type CounterexamplePrinter,
-  replayHint,
-  type SharedRun,
-  type TargetFindings,
-  unexpectedRuns,
-} from './counterexample-text.js'
-import { inheritedNote } from './expectations.js'
+import { replayHint, unexpectedRuns } from './counterexample-text.js'
+import { inheritedNote, missingViolationText, strongestText } from './expectations.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
 import type { Style } from './style.js'
 
-type Property = TargetOutcome['properties'][number]
-
-export interface SectionPlan {
-  readonly suite: Suite
-  readonly targets: readonly Target[]
-  /** Whether to include the reasons for expected violations, and the commands that search all states. */
-  readonly isDetailed: boolean
+interface Row {
+  readonly outcome: TargetOutcome
+  readonly status: Status
+  /** Whether the report has a diagram of this target. */
+  readonly isDrawn: boolean
 }
 
-/**
- * Formats outcomes one at a time. An unexpected violation is drawn before its line, and the heading is repeated after
- * the diagram.
- */
-export class Section {
-  readonly #outcomes: TargetOutcome[] = []
-  /** Properties whose violation has already been drawn. */
-  readonly #drawn = new Set<string>()
-  #hasHeading = false
-  #isInBugList = false
+/** The targets of one suite. */
+export type Section = readonly Row[]
 
-  constructor(
-    readonly plan: SectionPlan,
-    readonly context: CheckContext,
-    readonly style: Style,
-    readonly flags: Pick<OutputFlags, 'quiet'>,
-  ) {}
+const LABEL_WIDTH_MAX = 34
+/** Violated properties that one configuration lists without `--verbose`. */
+const VIOLATIONS_MAX = 3
 
-  /** Returns the text for a target's violations so far. */
-  found(violations: TargetFindings, files: ReadonlyMap<string, string>, printer: CounterexamplePrinter): string {
-    const surprises = unexpectedRuns(violations)
-    return this.#isKnown(surprises, printer) ? '' : this.#picture(surprises, violations, files, printer)
-  }
+export const isPlanted = ({ outcome }: Row): boolean => outcome.target.caughtBy !== null
 
-  next(outcome: TargetOutcome, printer: CounterexamplePrinter): string {
-    this.#outcomes.push(outcome)
-    const surprises = this.flags.quiet ? [] : unexpectedRuns(outcome)
-    const isKnown = this.#isKnown(surprises, printer)
-    const files = this.context.files.get(outcome)
-    const isDrawn = !isKnown && surprises.length > 0
-    const picture = isDrawn ? `${this.#picture(surprises, outcome, files, printer)}\n` : ''
-    if (isDrawn) for (const name of surprises.flatMap(({ names }) => names)) this.#drawn.add(name)
-    const heading = this.#heading(outcome.target.caughtBy !== null)
-    const lines = [
-      overviewLine(outcome, this.style, this.plan.isDetailed),
-      ...this.#guided(outcome),
-      ...this.#further(outcome),
-    ]
-    const again = isKnown ? surprises.flatMap(({ names }) => replayHint(names, files) ?? []) : []
-    return (
-      picture + linesOf([...heading, ...lines, ...again.map((command) => `    ${command}`), ...savedLines(outcome)])
-    )
-  }
+export const isCut = ({ outcome }: Row): boolean => isCutByBail(outcome)
 
-  /** Returns the lines that follow the last outcome. */
-  end(): string {
-    return linesOf([...this.#heading(false), ...this.#neverRan(), ...this.#reliance()])
-  }
-
-  #reliance(): string[] {
-    const text = proofRelianceText(this.#outcomes)
-    return text === undefined ? [] : [this.style.colors.dim(`  proofs: ${text}`)]
-  }
-
-  #guided(outcome: TargetOutcome): string[] {
-    if (this.flags.quiet || !isGuidedNotable(outcome)) return []
-    return guidedLines(outcome, this.context).map((line, i) => `    ${i === 0 ? 'guided: ' : ''}${line}`)
-  }
-
-  /** Suggests the commands that search the states which this check did not reach. */
-  #further(outcome: TargetOutcome): string[] {
-    if (!this.plan.isDetailed || this.flags.quiet) return []
-    const liveness = furtherLivenessSearch(outcome, this.context)
-    const texts = [furtherText(outcome, this.context), liveness && `liveness in all states: ${liveness}`]
-    return texts.flatMap((text) => (text === undefined ? [] : [`    not tried: ${text}`]))
-  }
-
-  /** Whether an earlier target's diagram has shown one of these violations. */
-  #isKnown(surprises: readonly SharedRun[], printer: CounterexamplePrinter): boolean {
-    return !printer.hasDrawn && surprises.some(({ names }) => names.some((name) => this.#drawn.has(name)))
-  }
-
-  #picture(
-    surprises: readonly SharedRun[],
-    found: TargetFindings,
-    files: ReadonlyMap<string, string> | undefined,
-    printer: CounterexamplePrinter,
-  ): string {
-    const text = (this.#hasHeading ? '\n' : '') + printer.next(surprises, found, files)
-    this.#hasHeading = false
-    return text
-  }
-
-  /** Returns the headings that have not been printed since the last diagram. */
-  #heading(isBug: boolean): string[] {
-    const { colors } = this.style
-    const { protocol } = this.plan.suite
-    const { source } = protocol.definition
-    const name = `${colors.bold(protocolName(protocol))}${source === undefined ? '' : colors.dim(`   ${source}`)}`
-    const bugs = isBug && !(this.#hasHeading && this.#isInBugList) ? [colors.dim('  planted bugs')] : []
-    const heading = [...(this.#hasHeading ? [] : [name]), ...bugs]
-    this.#hasHeading = true
-    this.#isInBugList = isBug
-    return heading
-  }
-
-  /** Lists the handlers that ran in no configuration, and so are untested. */
-  #neverRan(): string[] {
-    if (this.#outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return []
-    const base = this.#outcomes.filter(({ target }) => target.caughtBy === null)
-    const reports = base.flatMap(({ coverage }) => coverage ?? [])
-    const ran = new Set(
-      reports.flatMap(({ handlers }) => Object.keys(handlers).filter((name) => handlers[name]!.events > 0)),
-    )
-    const never = new Set(reports.flatMap(({ handlersNever }) => handlersNever).filter((name) => !ran.has(name)))
-    const what = modelKind(this.plan.suite.protocol).terms.hadEffect
-    return never.size === 0 ? [] : [this.style.colors.dim(`  never ${what}: ${[...never].join(', ')}`)]
-  }
+export function sectionLines(
+  section: Section,
+  context: CheckContext,
+  style: Style,
+  { quiet }: Pick<OutputFlags, 'quiet'>,
+): string[] {
+  const { protocol } = section[0]!.outcome.target.suite
+  const { source } = protocol.definition
+  const shown = section.filter((row) => !isCut(row) && (isVerbose() || !isPlanted(row) || !isCaught(row.outcome)))
+  const width = Math.min(LABEL_WIDTH_MAX, Math.max(0, ...shown.map(({ outcome }) => widthOf(labelOf(outcome)))))
+  const linesOf = (row: Row): string[] => [
+    ...rowLines(row, width, style),
+    ...(quiet ? [] : adviceLines(row, context).map((line) => `      ${line}`)),
+    ...savedLines(row.outcome),
+  ]
+  const bugs = section.filter(isPlanted)
+  const caught = bugs.filter(({ outcome }) => isCaught(outcome)).length
+  const hasMissed = bugs.some((row) => !isCut(row) && !isCaught(row.outcome))
+  const cut = section.filter(isCut)
+  return [
+    style.colors.bold(protocolName(protocol)) + (isVerbose() && source ? style.colors.dim(`   ${source}`) : ''),
+    ...shown.flatMap(linesOf),
+    ...(caught === 0 && !hasMissed
+      ? []
+      : [
+          `  ${caught === bugs.length ? style.mark('valid') : style.dot} ${caught} of ${count(bugs.length, 'planted bug')} caught`,
+        ]),
+    ...(cut.length === 0 ? [] : [`  ${style.mark('unknown')} ${cutText(cut)}`]),
+  ]
 }
 
-const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('')
-
-/** Summarises a target in one line. `withReasons` adds the reasons for expected violations. */
-function overviewLine(outcome: TargetOutcome, style: Style, withReasons: boolean): string {
-  const { target } = outcome
-  const label = target.caughtBy === null ? configName(target) : target.reference.variant!
-  const mark =
-    outcome.asExpected === null ? style.mark('unknown') : style.mark(outcome.asExpected ? 'valid' : 'invalid')
-  return `  ${mark} ${label.padEnd(26)} ${outcomeText(outcome, style, withReasons)}`
+export function cutText(cut: Section): string {
+  const bugs = cut.filter(isPlanted).length
+  const parts = [
+    ...(cut.length === bugs ? [] : [count(cut.length - bugs, 'configuration')]),
+    ...(bugs === 0 ? [] : [count(bugs, 'planted bug')]),
+  ]
+  const extent = cut.every(({ outcome }) => isUnstarted(outcome)) ? '' : ' to the end'
+  return `${parts.join(' and ')} not checked${extent} (--bail)`
 }
 
-function outcomeText(outcome: TargetOutcome, { colors }: Style, withReasons: boolean): string {
-  const { target, properties, counterexamples } = outcome
-  if (isUnstarted(outcome)) return 'not checked (--bail)'
-  const lengthOf = (name: string) => {
-    const trace = counterexamples.get(name)
-    return trace ? count(trace.steps.length, 'step') : 'a run that was not shrunk in time'
-  }
-  if (target.caughtBy !== null) {
-    const found = properties.find(({ name }) => name === target.caughtBy)
-    const by = findTitle(target.suite.properties, target.caughtBy)
-    if (found === undefined) return `NOT CHECKED: '${by}' does not apply in ${configName(target)}`
-    if (found.verdict !== 'invalid') return `NOT CAUGHT by '${by}'${found.reason ? `: ${found.reason}` : ''}`
-    return `caught by '${by}' in ${lengthOf(target.caughtBy)} (${runSourceText(outcome, found)}, ${configName(target)})${thrownText(found)}`
-  }
-  const levels = levelsAmong(properties)
-  const areAsExpected = levels.every(
-    ({ verdict, expected }) => verdict === (expected === 'refuted' ? 'invalid' : 'valid'),
-  )
-  // Levels that are as expected are summarised by the strongest one.
-  const listed = areAsExpected ? properties.filter((property) => !levels.includes(property)) : properties
-  // Violations come last, because their reasons are free text.
-  const isViolated = ({ verdict }: Property): boolean => verdict === 'invalid'
-  const parts = [...listed.filter((each) => !isViolated(each)), ...listed.filter(isViolated)].flatMap((property) => {
-    const { name, verdict, expected: wanted, reason } = property
-    const title = propertyTitle(property)
-    const because = withReasons || verdict === 'valid' ? expectedViolationReason(target, property) : undefined
-    const why = `${inheritedNote(property)}${because === undefined ? '' : `: ${because}`}`
-    if (isSkippedByBail(property)) return []
-    if (verdict === 'unknown') return [`'${title}' undecided: ${reason}`]
-    if (verdict === 'invalid')
-      return [
-        `'${title}' ${wanted === 'refuted' ? 'refuted, as expected,' : colors.bold('VIOLATED')} in ${lengthOf(name)} (${runSourceText(outcome, property)})${thrownText(property)}${why}`,
-      ]
-    if (isLiveness(property))
-      return [
-        `'${title}' ${wanted === 'refuted' ? 'was expected to be refuted, but ' : ''}holds ${livenessScope(property)}${why}`,
-      ]
-    if (wanted === 'refuted')
-      return [`'${title}' was expected to be refuted, but holds up to ${count(outcome.runs, 'run')}${why}`]
-    return property.inherited === undefined ? [] : [`'${title}' holds${why}`]
+const labelOf = ({ target }: TargetOutcome): string =>
+  target.caughtBy === null ? configName(target) : target.reference.variant!
+
+/** The first result shares the line of the label. A reason is not wrapped, so that it can be searched for. */
+export function rowLines({ outcome, status }: Row, width: number, style: Style): string[] {
+  const [first = '', ...others] = outcome.target.caughtBy === null ? resultTexts(outcome) : [plantedText(outcome)]
+  const head = `  ${style.mark(statusVerdict(status))} ${labelOf(outcome).padEnd(width)}`
+  const fits = (text: string): boolean =>
+    4 + Math.max(width, widthOf(labelOf(outcome))) + 2 + widthOf(text) <= style.render.width
+  const rest = others.map((text) => `      ${text}`)
+  return fits(first) || !fits('') ? [`${head}  ${first}`, ...rest] : [head.trimEnd(), `      ${first}`, ...rest]
+}
+
+function adviceLines({ outcome, isDrawn }: Row, context: CheckContext): string[] {
+  const [run] = isDrawn ? [] : unexpectedRuns(outcome)
+  const replay = run && replayHint(run.names, context.files.get(outcome))
+  const guided = isGuidedNotable(outcome) && (isVerbose() || outcome.guided?.growth !== undefined || isDrawn)
+  return [
+    ...(replay === undefined ? [] : [`to see it: ${replay}`]),
+    ...(guided ? guidedLines(outcome, context).map((line, i) => (i === 0 ? `guided: ${line}` : line)) : []),
+  ]
+}
+
+function plantedText(outcome: TargetOutcome): string {
+  const { target, properties } = outcome
+  const found = properties.find(({ name }) => name === target.caughtBy)
+  const by = findTitle(target.suite.properties, target.caughtBy!)
+  if (found === undefined) return `planted bug not checked: '${by}' does not apply in ${configName(target)}`
+  if (found.verdict !== 'invalid') return `planted bug not caught by '${by}'${found.reason ? `: ${found.reason}` : ''}`
+  return `planted bug caught by '${by}' (${originText(outcome, found)}, ${configName(target)})${thrownText(found)}`
+}
+
+/** Example: `5 steps, run 6`. */
+function originText(outcome: TargetOutcome, property: CheckedProperty): string {
+  const trace = outcome.counterexamples.get(property.name)
+  return `${trace ? `${count(trace.steps.length, 'step')}, ` : ''}${runSourceText(outcome, property)}`
+}
+
+/** What needs attention comes first, each on a line of its own, and then what passed. */
+function resultTexts(outcome: TargetOutcome): string[] {
+  const { properties } = outcome
+  const violated = properties.filter(({ verdict }) => verdict === 'invalid')
+  const [known, unexpected] = [violated.filter(isKnown), violated.filter((each) => !isKnown(each))]
+  const listed =
+    isVerbose() || unexpected.length <= VIOLATIONS_MAX + 1 ? unexpected : unexpected.slice(0, VIOLATIONS_MAX)
+  const missing = properties.filter((each) => each.verdict === 'valid' && isKnown(each))
+  const problems = [
+    ...listed.map((each) => violationText(outcome, each)),
+    ...(listed.length < unexpected.length
+      ? [`and ${unexpected.length - listed.length} more (--verbose lists them)`]
+      : []),
+    ...missing.map(
+      (each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${missingViolationText(each, outcome)}`,
+    ),
+    ...unknownTexts(properties),
+  ]
+  const summary = [...passedTexts(outcome), ...knownTexts(outcome, known)].join('; ')
+  const details = [
+    ...known.map((each) => violationText(outcome, each)),
+    ...properties
+      .filter((each) => each.verdict === 'valid' && !isKnown(each) && (isLiveness(each) || each.inherited))
+      .map((each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${inheritedNote(each)}`),
+  ]
+  const showsSummary = summary !== '' && (isVerbose() || unexpected.length === 0)
+  return [...problems, ...(showsSummary ? [summary] : []), ...(isVerbose() ? details : [])]
+}
+
+const isKnown = ({ expected }: CheckedProperty): boolean => expected === 'refuted'
+
+function violationText(outcome: TargetOutcome, property: CheckedProperty): string {
+  const because = expectedViolationReason(outcome.target, property)
+  const label = isKnown(property) ? 'known violation' : 'violated'
+  const why = `${thrownText(property)}${inheritedNote(property)}${because === undefined ? '' : `: ${because}`}`
+  return `${label}: '${propertyTitle(property)}' (${originText(outcome, property)})${why}`
+}
+
+/** One text for each reason. */
+function unknownTexts(properties: readonly CheckedProperty[]): string[] {
+  const unknown = properties.filter((each) => each.verdict === 'unknown' && !isSkippedByBail(each))
+  return [...new Set(unknown.map(({ reason }) => reason))].map((reason) => {
+    const [first, ...others] = unknown.filter((each) => each.reason === reason)
+    return `unknown: '${propertyTitle(first!)}'${others.length === 0 ? '' : ` and ${others.length} more`}: ${reason}`
   })
-  const sampled = properties.filter((property) => !isLiveness(property))
-  const skipped = properties.filter(isSkippedByBail).length
-  if (skipped > 0) return [...parts, `${count(skipped, 'property')} not checked to the end (--bail)`].join('; ')
-  if (sampled.length === 0) return parts.join('; ')
-  const holding = sampled.filter(({ verdict }) => verdict === 'valid').length
-  const held = `${holding} of ${count(sampled.length, 'property')} ${holding === 1 || sampled.length === 1 ? 'holds' : 'hold'} up to ${count(outcome.runs, 'run')}${evidenceText(outcome, sampled)}`
-  return [held, ...(areAsExpected ? levelsText(outcome, levels) : []), ...parts].join('; ')
 }
 
-/** Example: `strongest consistency causal, as expected (stronger levels are refuted in 9 steps)`. */
-function levelsText({ properties, counterexamples }: TargetOutcome, levels: readonly Property[]): string[] {
-  const strongest = strongestHolding(properties)
-  if (strongest === undefined) return []
-  const trace = levels.map(({ name }) => counterexamples.get(name)).find((found) => found !== undefined)
-  const above = trace === undefined ? '' : ` (stronger levels are refuted in ${count(trace.steps.length, 'step')})`
-  const inherited = [...new Set(levels.map(inheritedNote))].join('')
-  return [`strongest ${strongest.lattice} ${strongest.levels.join(', ') || 'none'}, as expected${above}${inherited}`]
+const passesOf = ({ properties }: TargetOutcome): CheckedProperty[] =>
+  properties.filter((each) => each.verdict === 'valid' && each.kind !== 'sometimes' && !isKnown(each))
+
+const isProved = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
+  isLiveness(property) ? property.upTo === undefined : holdsInAllStates(outcome, property)
+
+/** Whether there are passes, and a search has proved each of them. */
+export const areAllPassesProved = (outcome: TargetOutcome): boolean =>
+  passesOf(outcome).length > 0 && passesOf(outcome).every((each) => isProved(outcome, each))
+
+/** Example: `['12 properties proved', '1 passed within bounds']`. */
+function passedTexts(outcome: TargetOutcome): string[] {
+  const passes = passesOf(outcome)
+  const unproved = passes.filter((each) => !isProved(outcome, each))
+  const bounded = unproved.filter(isLiveness).length
+  const reached = outcome.properties.filter(({ kind, verdict }) => kind === 'sometimes' && verdict === 'valid').length
+  const counts: [number, string][] = [
+    [passes.length - unproved.length, `proved${constraintQualifier(outcome.target)}`],
+    [unproved.length - bounded, `passed ${count(outcome.runs, 'run')}`],
+    [bounded, 'passed within bounds'],
+    [passes.length === 0 ? reached : 0, 'reached'],
+  ]
+  const parts = counts.filter(([n]) => n > 0).map(([n, text], i) => `${i === 0 ? count(n, 'property') : n} ${text}`)
+  return parts.length === 0 ? [] : [parts.join(', ')]
+}
+
+/** Levels are summarised by the strongest that holds. */
+function knownTexts({ properties }: TargetOutcome, known: readonly CheckedProperty[]): string[] {
+  const levels = levelsAmong(properties)
+  const areLevelsAsExpected = levels.every((each) => each.verdict === (isKnown(each) ? 'invalid' : 'valid'))
+  const strongest = areLevelsAsExpected ? strongestHolding(properties) : undefined
+  return [
+    ...(known.length === 0 ? [] : [count(known.length, 'known violation')]),
+    ...(strongest === undefined ? [] : [strongestText(strongest)]),
+  ]
 }

@@ -2,8 +2,10 @@
 import { warningLines } from '../../runner/check/wording/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
+import type { Style } from './style.js'
+import { wrapForTerminal } from './wrap.js'
 
-export function warningsText(outcomes: Parameters<typeof warningLines>[0]): string {
-  const lines = warningLines(outcomes, isVerbose()).map((line) => `${escapeInvisible(line)}\n`)
-  return lines.length === 0 ? '' : `\n${lines.join('')}`
-}
+export const warningsText = (outcomes: Parameters<typeof warningLines>[0], style: Style): string =>
+  warningLines(outcomes, isVerbose())
+    .map((line) => `${wrapForTerminal(escapeInvisible(line), style, 0)}\n`)
+    .join('')

@@ -37,6 +37,8 @@ export interface RequestedSearch
     Pick<SearchReport, 'order' | 'declarations' | 'error' | 'failedAssertion' | 'diagnostics' | 'activity'> {
   /** The properties that hold, non-vacuously, in all checked states. */
   readonly holding: readonly string[]
+  /** The handlers, or the actions of a machine, that never ran. */
+  readonly handlersNever: readonly string[]
   /** The `sometimes` properties that no reachable state satisfies. */
   readonly unreachable: readonly string[]
   /** Properties for which there is a state that may never make progress. */
@@ -62,10 +64,10 @@ export interface BoundedSearch {
 }
 
 interface BoundedOptions {
-  /** State limit of the breadth-first search of the requested configuration. All other budgets are proportional to it. */
+  /** State limit of the breadth-first search of the requested configuration. The symbolic budget is proportional to it. */
   readonly states: number
-  /** Default: false. */
-  readonly skipsRestrictions?: boolean
+  /** State limit of all restrictions together; 0 skips them. Default: `states`. */
+  readonly restrictionStates?: number
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }
@@ -83,19 +85,21 @@ export function searchBounded(
   protocol: AnyProtocol,
   properties: readonly AnyProperty[],
   given: SystemOptions & { readonly config: string | object },
-  { states, skipsRestrictions = false, modelFile, shouldStop = () => false }: BoundedOptions,
+  { states, restrictionStates = states, modelFile, shouldStop = () => false }: BoundedOptions,
 ): BoundedSearch | undefined {
   const declared = suite.exhaustive?.find(({ name }) => name === given.config)
   const judged = properties.filter(({ name }) => !declared?.without?.includes(name))
   if (states < STATES_MIN || judged.length === 0) return undefined
-  const searcher = new Searcher(protocol, given, { states, modelFile, shouldStop })
+  const searcher = new Searcher(protocol, given, { states, restrictionStates, modelFile, shouldStop })
   // An expected violation must not keep the other properties from being proved.
   const untilDecided = judged.some((each) => expectationIn(suite, each, given.config)?.expected === 'refuted')
   const requested = searcher.searchRequested(judged, reductionsFor(judged, declared), untilDecided)
   const { decided, counterexamples } = searcher
   const isOpen = !requested.isComplete && counterexamples.size === 0 && modelKind(protocol).hasFaults
   const restricted =
-    isOpen && !skipsRestrictions ? searcher.searchRestrictions(judged.filter(({ kind }) => kind !== 'sometimes')) : []
+    isOpen && restrictionStates > 0
+      ? searcher.searchRestrictions(judged.filter(({ kind }) => kind !== 'sometimes'))
+      : []
   return { requested, restricted, decided, counterexamples }
 }
 
@@ -109,7 +113,7 @@ class Searcher {
   constructor(
     readonly protocol: AnyProtocol,
     readonly given: SystemOptions,
-    readonly options: Required<Omit<BoundedOptions, 'skipsRestrictions'>>,
+    readonly options: Required<BoundedOptions>,
   ) {
     this.#judge = new Judge(new System(protocol, given))
   }
@@ -154,6 +158,7 @@ class Searcher {
           kind === 'sometimes' && verdict === 'invalid' && length === undefined ? [name] : [],
         ),
         stalled,
+        handlersNever: report.never.handlersNever,
         probeErrors: Object.fromEntries(report.findings.map(({ property, probeError }) => [property, probeError])),
       }
     } finally {
@@ -168,7 +173,8 @@ class Searcher {
     const symmetry = system.cluster.nodes.filter(({ definition }) => definition.symmetric).length <= SYMMETRIC_NODES_MAX
     const searched: RestrictedSearch[] = []
     // The restrictions share a second budget. A small one is doubled, up to what one restriction needs.
-    let left = Math.max(this.options.states, Math.min(2 * this.options.states, RESTRICTION_STATES_MIN))
+    const { restrictionStates } = this.options
+    let left = Math.max(restrictionStates, Math.min(2 * restrictionStates, RESTRICTION_STATES_MIN))
     for (const [i, restriction] of restrictions.entries()) {
       if (left < STATES_MIN || this.counterexamples.size > 0 || this.options.shouldStop()) break
       const states = Math.min(left, Math.max(RESTRICTION_STATES_MIN, Math.floor(left / (restrictions.length - i))))

@@ -41,8 +41,10 @@ export interface ModelWarning {
   /** Relative to the working directory if the file is below it. Empty, with line 0, if no code of the user is involved. */
   readonly file: string
   readonly line: number
-  /** For `constant-field`: the state field or variable that a property reads. */
+  /** For `constant-field`: the state field or variable that a property reads. For `absent-resource`: the unset environment variable. */
   readonly field?: string
+  /** For an assumption that every result of its kind makes: a few words that stand for it in a brief report. */
+  readonly topic?: string
 }
 
 export const makeWarning = (code: WarningCode, message: string, { file, line }: SourceLocation): ModelWarning => ({

@@ -4,7 +4,7 @@ import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal
 import { traceAssertion, withAssertionVerdict } from '../counterexamples/assertions.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import type { SamplingPlan } from './plan.js'
+import type { SamplingPlan } from './budgets.js'
 import type { Rerun } from './saved-failures/rerun.js'
 import { concludeTarget, type TargetOutcome } from './target-outcome.js'
 

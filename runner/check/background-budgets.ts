@@ -5,7 +5,7 @@ import { wireTarget } from '../loading/wire-target.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import type { SamplingPlan } from './plan.js'
+import type { SamplingPlan } from './budgets.js'
 
 const RUNS_MIN = 10
 const BATCH_RUNS = 3
@@ -37,10 +37,15 @@ export function scaleBudgets(plan: SamplingPlan, cost: number): SamplingPlan {
   return {
     ...plan,
     batchRuns: BATCH_RUNS,
+    firstRound: undefined,
     // Another worker would start a server of its own, and repeat the pilot run.
     window: 1,
     ...(defaults?.runs && { runs: Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)) }),
-    ...(defaults?.states && { searchStates: forSearch(plan.searchStates), proofStates: forSearch(plan.proofStates) }),
+    ...(defaults?.states && {
+      searchStates: forSearch(plan.searchStates),
+      restrictionStates: forSearch(plan.restrictionStates),
+      proofStates: forSearch(plan.proofStates),
+    }),
     ...(guided?.isRequested === false && {
       guided: guidedSteps === 0 ? undefined : { ...guided, steps: guidedSteps },
     }),

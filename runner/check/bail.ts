@@ -1,6 +1,6 @@
 /**
- * `--bail`: a check ends at its first unexpected violation. "First" is by the order of the targets and of their runs, not
- * by time, so the result is the same for any number of workers.
+ * `--bail`: a check ends at its first unexpected violation. "First" is by the order of the rounds, the targets and their
+ * runs, not by time, so the result is the same for any number of workers.
  */
 import type { PropertyVerdict } from '../../explore/index.js'
 import { traceProperty } from '../../traces/index.js'
@@ -19,7 +19,12 @@ export const hasUnexpectedViolation = (properties: readonly PropertyVerdict[]): 
 export const isSkippedByBail = ({ cause }: PropertyVerdict): boolean => cause === 'bail'
 
 /** Whether the check ended before this target. */
-export const isUnstarted = ({ properties }: TargetOutcome): boolean => properties.every(isSkippedByBail)
+export const isUnstarted = ({ properties, runs }: TargetOutcome): boolean =>
+  runs === 0 && properties.every(isSkippedByBail)
+
+/** Whether the check ended before this target had a result. */
+export const isCutByBail = ({ asExpected, properties }: TargetOutcome): boolean =>
+  asExpected === null && properties.some(isSkippedByBail)
 
 /** Marks the properties that a bail left open. One that held so far did not get its full budget, so it is `unknown`. */
 export function concludeBailed(outcome: TargetOutcome): TargetOutcome {

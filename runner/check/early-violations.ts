@@ -5,7 +5,7 @@
 import { type PropertyFindings, type PropertyVerdict, verdictOf } from '../../explore/index.js'
 import type { Trace } from '../../traces/index.js'
 import { expected, type Target } from '../loading/targets.js'
-import type { SamplingPlan } from './plan.js'
+import type { SamplingPlan } from './budgets.js'
 import type { TargetOutcome } from './target-outcome.js'
 
 /** The violations of a target so far. */

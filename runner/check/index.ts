@@ -1,6 +1,6 @@
 /** `check`: its plan, its phases and its result. */
 
-export { isSkippedByBail, isUnstarted } from './bail.js'
+export { isCutByBail, isSkippedByBail, isUnstarted } from './bail.js'
 export type { ViolationsSoFar } from './early-violations.js'
 export { checkJson } from './json.js'
 export { checkResult } from './library-result.js'
@@ -11,5 +11,5 @@ export type { CheckContext } from './report-context.js'
 export type { CheckedProperty, CheckOutput } from './result.js'
 export { type CheckRun, runCheck } from './run.js'
 export { summariseCheck } from './summary.js'
-export { savedFailureFile, type TargetOutcome } from './target-outcome.js'
+export { isCaught, savedFailureFile, type TargetOutcome } from './target-outcome.js'
 export { violatingProperty, type Witnesses } from './witnesses.js'

@@ -1,10 +1,10 @@
 /** Liveness in `check`. No finite run violates it, so a bounded search without reductions looks for fair cycles. */
 
-import { type Activity, mergeActivities } from '../../explore/coverage/index.js'
+import type { Activity } from '../../explore/coverage/index.js'
 import { describeLimitHit, type SearchReport } from '../../explore/exhaust/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { Diagnostics } from '../../kernel/guards/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import { exhaustiveProperties, exhaustiveSystem } from '../../properties/internal.js'
 import { type Trace, traceProperty } from '../../traces/index.js'
 import { searchErrorOf } from '../counterexamples/assertions.js'
@@ -15,30 +15,35 @@ import { wireTarget } from '../loading/wire-target.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import type { SamplingPlan } from './plan.js'
+import type { SamplingPlan } from './budgets.js'
 import type { CheckedProperty } from './result.js'
-import { concludeTarget, type TargetOutcome, toError } from './target-outcome.js'
+import { concludeTarget, hasWitness, type TargetOutcome, toError } from './target-outcome.js'
 
 /** Factor by which the state limit grows while a property is undecided. */
 const STATE_LIMIT_GROWTH = 8
 
-/** Adds a verdict for every liveness property of the target. One that was not searched is `unknown`. */
+/**
+ * Adds a verdict for every liveness property of the target. One that was not searched is `unknown`.
+ * The violations of an `earlier` round stand, and so do all its verdicts if its search was complete.
+ */
 export async function checkLiveness(
   pool: WorkerPool,
   safety: TargetOutcome,
   plan: SamplingPlan,
   stop: Stop,
+  earlier?: TargetOutcome,
 ): Promise<TargetOutcome> {
   const begin = performance.now()
   const search = new LivenessSearch(pool, safety.target, plan, stop)
   search.diagnostics.merge(safety.diagnostics)
+  if (earlier !== undefined) search.resume(earlier)
   const error = safety.error ?? (await search.run().then(() => undefined, toError))
   return concludeTarget({
     ...safety,
     properties: [...safety.properties, ...search.verdicts()],
     counterexamples: new Map([...safety.counterexamples, ...search.counterexamples]),
     diagnostics: search.diagnostics.toReport(),
-    activity: mergeActivities([safety.activity, search.activity]),
+    livenessActivity: search.activity,
     isLivenessComplete: search.isComplete,
     unfinishedLiveness: search.unfinished(),
     unconfirmedLiveness: search.unconfirmed,
@@ -69,9 +74,20 @@ class LivenessSearch {
     this.#properties = target.notSampled ?? []
   }
 
+  resume({ properties, counterexamples, livenessActivity, isLivenessComplete = false }: TargetOutcome): void {
+    this.activity = livenessActivity
+    this.isComplete = isLivenessComplete
+    for (const property of properties) {
+      if (!isLiveness(property) || !(isLivenessComplete || hasWitness(property))) continue
+      this.#verdicts.set(property.name, property)
+      const trace = counterexamples.get(property.name)
+      if (trace !== undefined) this.counterexamples.set(property.name, trace)
+    }
+  }
+
   async run(): Promise<void> {
     const { initial, max } = this.plan.livenessStates
-    let open = this.#properties
+    let open = this.#properties.filter(({ name }) => !this.#verdicts.has(name))
     for (let states = initial; ; states = Math.min(max, states * STATE_LIMIT_GROWTH)) {
       const outcome = await this.#search(this.target, open, states)
       if (outcome === undefined) return

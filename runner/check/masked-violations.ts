@@ -3,7 +3,7 @@ import { findMaskedViolations } from '../counterexamples/masked.js'
 import { wireTarget } from '../loading/wire-target.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import type { SamplingPlan } from './plan.js'
+import type { SamplingPlan } from './budgets.js'
 import type { CheckedProperty } from './result.js'
 import { concludeTarget, type TargetOutcome, toError } from './target-outcome.js'
 

@@ -134,7 +134,7 @@ export const CHECK_OPTIONS = {
 export interface CheckFlags extends FlagsOf<typeof CHECK_OPTIONS> {
   /** Without `out`, the folder for traces that do not enter the database. If absent, they are not written. */
   readonly defaultOut?: string
-  /** For `testSuite`: skip the work that only explains expected violations. Verdicts are unaffected. */
+  /** Skip the work that only explains expected violations. Verdicts are unaffected. */
   readonly expectationsOnly?: boolean
   /** The files that folders and patterns among the targets were expanded to. */
   readonly project?: Project | undefined

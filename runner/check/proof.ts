@@ -5,7 +5,7 @@ import { toModel } from '../../explore/model/index.js'
 import { isShipped } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import type { Target } from '../loading/targets.js'
-import type { TargetOutcome } from './target-outcome.js'
+import { hasWitness, type TargetOutcome } from './target-outcome.js'
 
 export const isSafety = ({ kind }: Pick<PropertyVerdict, 'kind'>): boolean =>
   kind !== 'sometimes' && !isLiveness({ kind })
@@ -24,9 +24,21 @@ export function areAllProved<Verdict extends PropertyVerdict>(
   declarations: readonly ReductionDeclaration[] | undefined,
   holds: (property: Verdict) => boolean,
 ): boolean {
-  if (!isShipped(target.protocol) && declarations?.some(({ status }) => status === 'assumed')) return false
+  if (restsOnAssumption(target, declarations)) return false
   const promised = properties.filter((property) => isSafety(property) && property.expected === 'holds')
   return promised.length > 0 && promised.every(holds) && !toModel(target.protocol).hasConstraint
+}
+
+const restsOnAssumption = ({ protocol }: Target, declarations: readonly ReductionDeclaration[] = []): boolean =>
+  !isShipped(protocol) && declarations.some(({ status }) => status === 'assumed')
+
+/** Whether no further run could change the verdict of a property other than liveness. */
+export function isSafetySettled(outcome: TargetOutcome): boolean {
+  const search = outcome.searched?.requested
+  const isTrusted = search !== undefined && !restsOnAssumption(outcome.target, search.declarations)
+  const isProved = (property: PropertyVerdict): boolean =>
+    isTrusted && (holdsInAllStates(outcome, property) || search.unreachable.includes(property.name))
+  return outcome.properties.every((property) => isLiveness(property) || hasWitness(property) || isProved(property))
 }
 
 export const isTargetProved = (outcome: TargetOutcome): boolean =>

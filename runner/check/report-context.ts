@@ -1,8 +1,9 @@
 /** The settings and files that a report of `check` needs besides the outcomes. */
 
 import type { Target } from '../loading/targets.js'
+import type { SamplingPlan } from './budgets.js'
 import type { CheckFlags } from './options.js'
-import type { CheckPlan, SamplingPlan } from './plan.js'
+import type { CheckPlan } from './plan.js'
 import type { TargetOutcome } from './target-outcome.js'
 
 export interface CheckContext
@@ -31,8 +32,10 @@ export function checkContextOf(
 }
 
 /** The number of random runs that were planned for a target. */
-export const plannedRuns = (target: Target, { groups, runs }: CheckContext): number =>
-  groups?.find(({ targets }) => targets.includes(target))?.sampling?.runs ?? runs
+export function plannedRuns(target: Target, { groups, runs }: CheckContext): number {
+  const group = groups?.find(({ targets }) => targets.includes(target))
+  return (target.caughtBy === null ? group?.sampling : group?.planted)?.runs ?? runs
+}
 
 /** Whether a target's verdict counts towards that of the check. The planted bugs of a whole file do not. */
 export const countsTowardsVerdict = (target: Target, { groups = [] }: Pick<CheckContext, 'groups'>): boolean =>

@@ -21,8 +21,6 @@ interface CheckObserver {
   readonly onProgress?: (progress: RunProgress) => void
   /** Called with a target's violations so far, and the paths of their traces, before its outcome. */
   readonly onViolations?: ((violations: ViolationsSoFar, files: ReadonlyMap<string, string>) => void) | undefined
-  /** Called in the order of the targets, after the outcome's traces are saved. */
-  readonly onOutcome?: (outcome: TargetOutcome) => void
   /** Selects the violations whose remedies are rechecked. Default: all, except expected ones in a check of the catalogue. */
   readonly showsAdvice?: AdviceFilter<ViolationsSoFar>
 }
@@ -40,7 +38,7 @@ export function runCheck(
   words: readonly string[],
   flags: CheckFlags,
   pool: WorkerPool,
-  { onPlan, onProgress = () => {}, onViolations, onOutcome, showsAdvice = () => true }: CheckObserver = {},
+  { onPlan, onProgress = () => {}, onViolations, showsAdvice = () => true }: CheckObserver = {},
 ): Promise<CheckRun> {
   const makePlan = () => checkPlan(words, flags)
   return withinLimit(pool, words, flags, makePlan, async (plan, stop) => {
@@ -50,12 +48,9 @@ export function runCheck(
     const save = traceSaver({ ...flags, isOverview: plan.isOverview })
     const isAdvised: AdviceFilter<ViolationsSoFar> = (property, outcome) =>
       !(plan.isOverview && property.expected === 'refuted') && showsAdvice(property, outcome)
-    const onFinal = (outcome: TargetOutcome): void => {
-      files.set(outcome, save(outcome))
-      onOutcome?.(outcome)
-    }
     const onEarly = onViolations && ((found: ViolationsSoFar) => onViolations(found, save(found)))
-    const outcomes = await checkTargets(pool, plan, stop, onProgress, onFinal, isAdvised, onEarly)
+    const outcomes = await checkTargets(pool, plan, stop, onProgress, isAdvised, onEarly)
+    for (const outcome of outcomes) files.set(outcome, save(outcome))
     const hasBailed = outcomes.some(({ properties }) => properties.some(isSkippedByBail))
     const witnesses: Witnesses =
       flags.report === undefined || hasBailed ? new Map() : await witnessesOf(pool, plan, outcomes, stop)

@@ -7,7 +7,7 @@ import { protocolIn } from '../loading/find-protocol.js'
 import { allTargets, type Target } from '../loading/targets.js'
 import type { Job } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
-import type { SamplingPlan } from './plan.js'
+import type { SamplingPlan } from './budgets.js'
 import { sampleTarget } from './sample.js'
 
 const suites = new Map(catalogue.map((suite) => [suite.protocol.name, suite]))
@@ -37,6 +37,9 @@ const options = (change: Partial<SamplingPlan>): SamplingPlan => ({
   depth: DEPTH,
   scheduler: 'uniform',
   stepsMax: undefined,
+  restrictionStates: 0,
+  firstRound: undefined,
+  endsEarly: false,
   faults: undefined,
   untilCaught: false,
   proofStates: 0,

@@ -9,31 +9,28 @@ import {
   verdictOf,
 } from '../../explore/index.js'
 import { toModel } from '../../explore/model/index.js'
-import { noProgressVerdict } from '../../explore/progress/index.js'
-import { modelKind } from '../../kernel/index.js'
-import { isLiveness } from '../../properties/index.js'
+import { type Budgets, modelKind } from '../../kernel/index.js'
 import { levelsAmong } from '../../properties/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
-import { searchErrorOf } from '../counterexamples/assertions.js'
 import { needsComparison } from '../counterexamples/inherited.js'
 import { expected, type Target } from '../loading/targets.js'
 import { type WireTarget, wireTarget } from '../loading/wire-target.js'
-import { warn } from '../platform/environment.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../workers/deadline.js'
 import type { CounterexampleRequest } from '../workers/messages.js'
 import { WorkerLost, type WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { BAIL_REASON } from './bail.js'
+import { mergeSearch, searchOpenProperties, withEarlierSearch, withoutSearchedHandlers } from './bounded.js'
+import type { SamplingPlan } from './budgets.js'
 import { RunViolations, type ViolationListener } from './early-violations.js'
-import type { SamplingPlan } from './plan.js'
-import type { CheckedProperty } from './result.js'
-import { concludeTarget, hasWitness, type TargetOutcome, toError } from './target-outcome.js'
+import type { Round } from './rounds.js'
+import { type Attempt, concludeTarget, hasWitness, type TargetOutcome, toError } from './target-outcome.js'
 
 export const BATCH_RUNS = 500
-/** The first few runs catch most planted bugs. */
-const BATCH_RUNS_UNTIL_CAUGHT = 50
-/** Smaller batches limit the overshoot of the overview's step budget. */
-const BATCH_RUNS_OVERVIEW = 250
+/** The first batches end at these runs. Most bugs show early, and a violation is reported when its batch ends. */
+const FIRST_BATCH_ENDS = [20, 100]
+/** Smaller batches limit the runs beyond the overview's step budget, and beyond the one that catches a planted bug. */
+const BATCH_RUNS_OVERVIEW = 50
 /** Time for a batch to finish its current run after a stop. */
 const BATCH_FINISH_MS = 1_000
 
@@ -45,77 +42,132 @@ interface Sampling {
   readonly stop: Stop
 }
 
-/** A job that failed may still have produced a partial value. */
-interface Attempt<T> {
-  readonly value?: T | undefined
-  readonly error?: Error | undefined
-}
-
-/** Errors of the model are returned in the outcome, not thrown. */
-export async function sampleTarget(
+/** Runs a plan as a single round. Errors of the model are returned in the outcome, not thrown. */
+export const sampleTarget = (
   pool: WorkerPool,
   target: Target,
   plan: SamplingPlan,
   stop: Stop,
   onBatch: (batch: BatchResult) => void,
-  onViolations?: ViolationListener,
-): Promise<TargetOutcome> {
-  const begin = performance.now()
-  const wire = wireTarget(target, plan.faults, plan.scheduler)
-  const sampling = { pool, target, wire, plan, stop }
-  // The first batch or search reports the same error.
-  const setUp = pool.run({ type: 'budgets', target: wire }).catch(() => undefined)
-  const shrink = violationShrinker(sampling)
-  const early =
-    onViolations && new RunViolations(target, plan, async (found) => (await shrink(found, 1)).value, onViolations)
-  const runs = await runBatches(sampling, (batch, findings) => {
-    onBatch(batch)
-    early?.observe(findings)
-  })
-  await early?.reported
-  const { findings } = runs
-  const hasBailed = shouldBail(sampling, findings)
-  const interrupted = hasBailed ? BAIL_REASON : runs.interrupted
-  const { terms } = modelKind(target.protocol)
-  const sampled = target.properties.map((property) =>
-    verdictOf(property, findings, expected(target, property), interrupted, terms),
-  )
-  const violated = selectForShrinking(sampling, sampled)
-  // Workers that have nothing to shrink help with the proofs of minimality.
-  const workers = Math.max(1, Math.floor(plan.window / violated.length))
-  const startSearch = () => searchOpenProperties(sampling, runs.error === undefined && !hasBailed ? sampled : [])
-  // The first job gets the worker that ran the last batch. The search of a simulation gains most from its cached steps.
-  const isSearchFirst = target.protocol.definition.runtime !== undefined && violated.length < plan.window
-  const earlySearch = isSearchFirst ? startSearch() : undefined
-  const [shrunk, search] = await Promise.all([
-    Promise.all(violated.map((violation) => shrink(violation, workers))),
-    earlySearch ?? startSearch(),
-  ])
-  const traces = shrunk.flatMap(({ value }, i) => (value === undefined ? [] : [[violated[i]!.name, value] as const]))
-  const error = [runs, ...shrunk, search].find((attempt) => attempt.error !== undefined)?.error
-  const searched = search.value
-  const { handlerCalls, lookups } = findings
-  const { report } = findings.coverage
-  const budgets = await awaitJob(pool, setUp, stop)
-  return concludeTarget({
-    target,
-    budgets: 'answer' in budgets ? budgets.answer : undefined,
-    runs: findings.runs,
-    steps: findings.steps,
-    diagnostics: findings.diagnostics.toReport(),
-    activity: findings.activity,
-    stepsMax: stepsMaxOf(target, plan),
-    coverage: report && toModel(target.protocol).coverage(report),
-    seconds: (performance.now() - begin) / 1000,
-    memoHitRate: lookups === 0 ? 0 : 1 - Math.min(1, handlerCalls / lookups),
-    properties: mergeSearch(sampled, searched),
-    ...(searched && { searched }),
-    counterexamples: new Map([...traces, ...(searched?.counterexamples ?? [])]),
-    interrupted,
-    ...(error && { error }),
-    ...(runs.error && { errorSource: { run: runs.nextRun } }),
-  })
+): Promise<TargetOutcome> => new TargetSampler(pool, target, plan, stop, onBatch).sample({ ...plan, isLast: true })
+
+/** Keeps the runs and searches of one target from round to round. */
+export class TargetSampler {
+  readonly #sampling: Sampling
+  readonly #findings: PropertyFindings
+  readonly #shrink: ReturnType<typeof violationShrinker>
+  readonly #early: RunViolations | undefined
+  #budgets: Promise<Budgets | undefined> | undefined
+  #searched: BoundedSearch | undefined
+
+  constructor(
+    pool: WorkerPool,
+    target: Target,
+    plan: SamplingPlan,
+    stop: Stop,
+    private readonly onBatch: (batch: BatchResult) => void = () => {},
+    onViolations?: ViolationListener,
+  ) {
+    this.#sampling = { pool, target, wire: wireTarget(target, plan.faults, plan.scheduler), plan, stop }
+    this.#findings = new PropertyFindings(target.properties)
+    this.#shrink = violationShrinker(this.#sampling)
+    const shrink = async (found: PropertyVerdict) => (await this.#shrink(found, 1)).value
+    this.#early = onViolations && new RunViolations(target, plan, shrink, onViolations)
+  }
+
+  /**
+   * Returns the result of all rounds so far. `decided` names the properties that earlier rounds have a witness for, and is absent
+   * in the first. Errors of the model are returned in the outcome, not thrown.
+   */
+  async sample(round: Round, decided?: readonly string[]): Promise<TargetOutcome> {
+    const begin = performance.now()
+    const [findings, sampling] = [this.#findings, { ...this.#sampling, plan: round }]
+    const { pool, target, wire, stop } = sampling
+    // Even if the runs are finished, the searches of this round are not.
+    const stoppedBefore = decided && stop.reason()
+    const setUp = this.#setUp()
+    const runs = await runBatches(sampling, findings, decided ?? [], (batch) => {
+      this.onBatch(batch)
+      this.#early?.observe(findings)
+    })
+    await this.#early?.reported
+    const hasBailed = shouldBail(sampling, findings)
+    const interrupted = hasBailed ? BAIL_REASON : (runs.interrupted ?? stoppedBefore)
+    const { terms } = modelKind(target.protocol)
+    const sampled = target.properties.map((property) =>
+      verdictOf(property, findings, expected(target, property), interrupted, terms),
+    )
+    const isFinal = round.isLast || runs.error !== undefined
+    const violated = selectForShrinking(isFinal ? sampling : onlyUnexpected(sampling), sampled)
+    const needsSearch = runs.error === undefined && !hasBailed && this.#searched?.requested.isComplete !== true
+    const open = needsSearch ? sampled.filter(({ name }) => !decided?.includes(name)) : []
+    const startSearch = () => searchOpenProperties(pool, target, wire, round, stop, open)
+    // The first job gets the worker that ran the last batch. The search of a simulation gains most from its cached steps.
+    const isSearchFirst = target.protocol.definition.runtime !== undefined && violated.length < round.window
+    const earlySearch = isSearchFirst ? startSearch() : undefined
+    const [shrunk, search] = await Promise.all([this.#shrinkAll(violated), earlySearch ?? startSearch()])
+    const error = runs.error ?? shrunk.error ?? search.error
+    this.#searched = withEarlierSearch(search.value, this.#searched)
+    const searched = this.#searched
+    const isFoundByRun = (name: string): boolean => sampled.some((each) => each.name === name && hasWitness(each))
+    const searchTraces = [...(searched?.counterexamples ?? [])].filter(([name]) => !isFoundByRun(name))
+    const { handlerCalls, lookups } = findings
+    const { report } = findings.coverage
+    return concludeTarget({
+      target,
+      budgets: await setUp,
+      runs: findings.runs,
+      steps: findings.steps,
+      diagnostics: findings.diagnostics.toReport(),
+      activity: findings.activity,
+      stepsMax: stepsMaxOf(target, round),
+      coverage: report && withoutSearchedHandlers(toModel(target.protocol).coverage(report), searched),
+      seconds: (performance.now() - begin) / 1000,
+      memoHitRate: lookups === 0 ? 0 : 1 - Math.min(1, handlerCalls / lookups),
+      properties: mergeSearch(sampled, searched),
+      ...(searched && { searched }),
+      counterexamples: new Map([...shrunk.value, ...searchTraces]),
+      interrupted,
+      ...(error && { error }),
+      ...(runs.error && { errorSource: { run: runs.nextRun } }),
+    })
+  }
+
+  /** Shrinks the expected violations of a check that ends before its last round. */
+  async withCounterexamples(outcome: TargetOutcome): Promise<TargetOutcome> {
+    const isPending = ({ name, run }: PropertyVerdict): boolean =>
+      run !== undefined && !isLivenessOf(outcome, name) && !outcome.counterexamples.has(name)
+    const { value, error } = await this.#shrinkAll(
+      selectForShrinking(this.#sampling, outcome.properties).filter(isPending),
+    )
+    const counterexamples = new Map([...outcome.counterexamples, ...value])
+    return concludeTarget({ ...(error && { error }), ...outcome, counterexamples })
+  }
+
+  #setUp(): Promise<Budgets | undefined> {
+    const { pool, wire, stop } = this.#sampling
+    // The first batch or search reports the same error.
+    this.#budgets ??= pool.run({ type: 'budgets', target: wire }).catch(() => undefined)
+    return awaitJob(pool, this.#budgets, stop).then((result) => ('answer' in result ? result.answer : undefined))
+  }
+
+  async #shrinkAll(violated: readonly PropertyVerdict[]): Promise<Attempt<unknown> & { value: Map<string, Trace> }> {
+    // Workers that have nothing to shrink help with the proofs of minimality.
+    const workers = Math.max(1, Math.floor(this.#sampling.plan.window / violated.length))
+    const shrunk = await Promise.all(violated.map((violation) => this.#shrink(violation, workers)))
+    const traces = shrunk.flatMap(({ value }, i) => (value === undefined ? [] : [[violated[i]!.name, value] as const]))
+    return { value: new Map(traces), error: shrunk.find(({ error }) => error !== undefined)?.error }
+  }
 }
+
+const isLivenessOf = ({ target }: TargetOutcome, name: string): boolean =>
+  target.notSampled?.some((property) => property.name === name) === true
+
+/** Expected violations are shrunk last, since `--bail` may end the check before their report. */
+const onlyUnexpected = (sampling: Sampling): Sampling => ({
+  ...sampling,
+  plan: { ...sampling.plan, expectationsOnly: true },
+})
 
 /** The properties whose violation ends the check. */
 const bailingProperties = ({ target, plan }: Sampling): string[] =>
@@ -131,33 +183,42 @@ const shouldBail = (sampling: Sampling, findings: PropertyFindings): boolean =>
 const stepsMaxOf = ({ caughtBy }: Target, { stepsMax }: SamplingPlan): number | undefined =>
   caughtBy === null ? stepsMax : undefined
 
-/** Merges batches in the order of their runs, whatever order they finish in. */
+/** The end of the batch that starts at `next`. It does not depend on the first run of a shard, whose batches a merge reuses. */
+function batchEnd(next: number, { untilCaught, batchRuns = Infinity }: SamplingPlan): number {
+  const size = untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS
+  const first = FIRST_BATCH_ENDS.find((end) => end > next) ?? Infinity
+  return Math.min(first, (Math.floor(next / size) + 1) * size, next + batchRuns)
+}
+
+/** Adds the remaining runs of a round to `findings`, in the order of the runs, whatever order the batches finish in. */
 async function runBatches(
   sampling: Sampling,
-  onBatch: (batch: BatchResult, findings: PropertyFindings) => void,
-): Promise<{ findings: PropertyFindings; interrupted: string | undefined; error: Error | undefined; nextRun: number }> {
+  findings: PropertyFindings,
+  decided: readonly string[],
+  onBatch: (batch: BatchResult) => void,
+): Promise<{ interrupted: string | undefined; error: Error | undefined; nextRun: number }> {
   const { target, plan, stop } = sampling
-  const { seed, start, runs, depth, untilCaught, window } = plan
+  const { seed, depth, untilCaught, window } = plan
+  const [start, runs] = [plan.start + findings.runs, plan.runs - findings.runs]
   const stepsMax = stepsMaxOf(target, plan) ?? Infinity
-  const findings = new PropertyFindings(target.properties)
-  // The step limit does not apply while one of these lacks its witness.
+  // The step limit does not apply while one of these lacks its witness, or a pass would be vacuous.
   const awaited = target.properties
     .filter((property) => property.kind === 'sometimes' || expected(target, property) === 'refuted')
     .map(({ name }) => name)
-  const isDone = (): boolean =>
-    findings.open.length === 0 ||
+  const isVacuous = (name: string): boolean => findings.of(name).nonVacuousRuns === 0
+  const openNames = (): string[] => findings.open.filter((name) => !decided.includes(name))
+  const isDone = (open = openNames()): boolean =>
+    open.length === 0 ||
     shouldBail(sampling, findings) ||
-    (findings.steps >= stepsMax && !findings.open.some((name) => awaited.includes(name))) ||
-    (untilCaught && target.caughtBy !== null && !findings.open.includes(target.caughtBy))
+    (findings.steps >= stepsMax && !open.some((name) => awaited.includes(name) || isVacuous(name))) ||
+    (untilCaught && target.caughtBy !== null && !open.includes(target.caughtBy))
+  if (findings.runs > 0 && isDone()) return { interrupted: undefined, error: undefined, nextRun: start }
   const until = plan.bail && !plan.finishesBatches ? { until: bailingProperties(sampling) } : {}
   const begin = (next: number, left: number) => {
-    // A full report may be sharded, so its batches must not depend on the first run of the shard.
-    const isEarly = target.caughtBy !== null && next - (untilCaught ? start : 0) < BATCH_RUNS
-    const usual = untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS
-    const count = Math.min(isEarly ? BATCH_RUNS_UNTIL_CAUGHT : usual, plan.batchRuns ?? left, left)
+    const count = Math.min(left, plan.finishesBatches ? BATCH_RUNS : batchEnd(next, plan) - next)
     const { statesBelow } = findings.coverage
     const hint = statesBelow === undefined ? {} : { statesBelow }
-    const request = { seed, start: next, count, depth, open: findings.open, ...hint, ...until }
+    const request = { seed, start: next, count, depth, open: openNames(), ...hint, ...until }
     return { count, batch: runBatch(sampling, request).then((attempt) => ({ ...attempt, start: next })) }
   }
   let error: Error | undefined
@@ -168,13 +229,13 @@ async function runBatches(
     hasGap ||= batch.value?.isStopped === true
     if (batch.value !== undefined) {
       findings.add(batch.value)
-      onBatch(batch.value, findings)
+      onBatch(batch.value)
     }
     error = batch.error
     return error !== undefined || isDone()
   }
   const stopped = await consumeBatches({ start, runs, window, begin, take, finishMs: BATCH_FINISH_MS }, stop)
-  return { findings, interrupted: stopped ?? (hasGap ? stop.reason() : undefined), error, nextRun }
+  return { interrupted: stopped ?? (hasGap ? stop.reason() : undefined), error, nextRun }
 }
 
 async function runBatch({ pool, wire }: Sampling, request: BatchRequest): Promise<Attempt<BatchResult>> {
@@ -205,13 +266,14 @@ function selectForShrinking({ target, plan }: Sampling, properties: readonly Pro
   return violated.filter((property) => !levels.slice(1).includes(property) || needsComparison(target, property.name))
 }
 
-/** Returns a function that shrinks the violation of a random run, once for each property. */
+/** Returns a function that shrinks the violation of a random run, once for each property and run. */
 function violationShrinker(sampling: Sampling) {
   const started = new Map<string, Promise<Attempt<Trace>>>()
   return ({ name, run }: PropertyVerdict, workers: number): Promise<Attempt<Trace>> => {
-    if (!started.has(name))
-      started.set(name, shrinkViolation(sampling, { property: name, seed: sampling.plan.seed, run: run! }, workers))
-    return started.get(name)!
+    const key = `${run} ${name}`
+    if (!started.has(key))
+      started.set(key, shrinkViolation(sampling, { property: name, seed: sampling.plan.seed, run: run! }, workers))
+    return started.get(key)!
   }
 }
 
@@ -232,48 +294,4 @@ export async function shrinkViolation(
   } catch (error) {
     return { value: unproved, error: toError(error) }
   }
-}
-
-/** Searches for the witnesses that the runs missed; for a planted bug, only for the one that must catch it. */
-async function searchOpenProperties(
-  { pool, target: { caughtBy }, wire, plan: { searchStates: states, skipsRestrictions = false }, stop }: Sampling,
-  verdicts: readonly PropertyVerdict[],
-): Promise<Attempt<BoundedSearch>> {
-  const properties = verdicts
-    .filter(
-      (property) => !hasWitness(property) && !isLiveness(property) && (caughtBy ?? property.name) === property.name,
-    )
-    .map(({ name }) => name)
-  if (properties.length === 0 || states === 0 || stop.reason() !== undefined) return {}
-  try {
-    const job = pool.run({ type: 'bounded', target: { ...wire, properties }, states, skipsRestrictions })
-    const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
-    if ('lost' in result) {
-      const hasPass = verdicts.some(({ verdict }) => verdict === 'valid')
-      if (hasPass && stop.reason() === undefined)
-        warn(`the search after the random runs did not finish: ${result.lost}`)
-      return {}
-    }
-    // A search that had already found a violation reports a model error instead of throwing it.
-    return { value: result.answer ?? undefined, error: searchErrorOf(result.answer?.requested) }
-  } catch (error) {
-    return { error: toError(error) }
-  }
-}
-
-function mergeSearch(
-  verdicts: readonly PropertyVerdict[],
-  searched: BoundedSearch | undefined,
-): readonly CheckedProperty[] {
-  if (searched === undefined) return verdicts
-  const { decided, requested } = searched
-  return verdicts.map((property) => {
-    if (property.cause === 'limit' && requested.unreachable.includes(property.name))
-      return { ...property, reason: `${property.reason}, and no reachable state satisfies it` }
-    const found = decided.find(({ name }) => name === property.name)
-    if (found === undefined && !requested.stalled.includes(property.name)) return property
-    const { reason: _, cause: __, run: ___, ...known } = property
-    if (found === undefined) return { ...known, ...noProgressVerdict(property, requested.probeErrors[property.name]) }
-    return { ...known, verdict: found.verdict, searchedSteps: found.length }
-  })
 }

@@ -1,6 +1,6 @@
 /** Summarises the outcomes of a check. */
 import { type RunSummary, summarise } from '../summary/index.js'
-import { isUnstarted } from './bail.js'
+import { isCutByBail } from './bail.js'
 import { type CheckContext, countsTowardsVerdict } from './report-context.js'
 import type { TargetOutcome } from './target-outcome.js'
 
@@ -12,7 +12,7 @@ export function summariseCheck(
   const results = outcomes.map((outcome) => ({
     ...outcome,
     isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context),
-    isUnstarted: isUnstarted(outcome),
+    isCutByBail: isCutByBail(outcome),
   }))
   return summarise(results, context.isByExpectation ? 'expectation' : 'verdict', context.checkFiles)
 }

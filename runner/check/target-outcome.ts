@@ -15,6 +15,12 @@ import type { CheckedProperty, SavedFailure } from './result.js'
 
 export type ErrorSource = Pick<CheckedProperty, 'run' | 'guided'>
 
+/** A job that failed may still have produced a partial value. */
+export interface Attempt<T> {
+  readonly value?: T | undefined
+  readonly error?: Error | undefined
+}
+
 export interface TargetOutcome extends AdvisedOutcome {
   readonly target: Target
   /** Undefined if sampling stopped before the cluster was built. */
@@ -28,8 +34,9 @@ export interface TargetOutcome extends AdvisedOutcome {
   /** Undefined if no batch finished. */
   readonly coverage: CoverageReport | undefined
   readonly diagnostics?: DiagnosticReport
-  /** What occurred in the runs and in the liveness search. */
+  /** What occurred in the runs, and in the liveness search. */
   readonly activity?: Activity | undefined
+  readonly livenessActivity?: Activity | undefined
   /** Whether the liveness search visited every reachable state. */
   readonly isLivenessComplete?: boolean
   /** What was declared and never happened. Set after the last phase, unless an error ended the check. */
@@ -75,6 +82,10 @@ export function summariseTarget(
 /** Whether a run has settled the property for good: by violating it, or by reaching a `sometimes`. */
 export const hasWitness = ({ kind, verdict }: PropertyVerdict): boolean =>
   verdict === 'invalid' || (kind === 'sometimes' && verdict === 'valid')
+
+/** Whether a planted bug has violated the property that must catch it. */
+export const isCaught = ({ target, properties }: Pick<TargetOutcome, 'target' | 'properties'>): boolean =>
+  properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid')
 
 /** Computes the verdict. After an error, only properties with a witness keep theirs, and the target is not as expected. */
 export function concludeTarget(outcome: Omit<TargetOutcome, 'verdict' | 'asExpected'>): TargetOutcome {

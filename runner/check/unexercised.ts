@@ -25,7 +25,7 @@ export function concludeCheck(outcome: WithUnsupported<TargetOutcome>, faults: F
       ? outcome
       : { ...outcome, unexercised: unsupportedProperties(target.suite, unsupported, properties) }
   const search = outcome.searched?.requested
-  const activity = mergeActivities([outcome.activity, search?.activity])
+  const activity = mergeActivities([outcome.activity, outcome.livenessActivity, search?.activity])
   const isComplete = outcome.isLivenessComplete === true || search?.isComplete === true
   return withUnexercised(outcome, faults, activity, outcome.diagnostics?.facts, {
     isComplete,

@@ -1,10 +1,10 @@
 /** Passes on the early violations of concurrently checked targets, in the order of the targets. */
 import type { RemedyAdvice } from '../../explore/advice/index.js'
 import type { Trace } from '../../traces/index.js'
+import type { SamplingPlan } from './budgets.js'
 import { urgentViolations, type ViolationsSoFar } from './early-violations.js'
-import type { SamplingPlan } from './plan.js'
 
-/** The early violations of one target. They are held until the outcomes of all earlier targets are delivered. */
+/** The early violations of one target. They are held until all earlier targets have finished the round. */
 export class ViolationQueue {
   /** The advice that the reported violations got. */
   advice: ReadonlyMap<string, RemedyAdvice> | undefined
@@ -29,9 +29,14 @@ export class ViolationQueue {
     else this.#held.push(advised)
   }
 
-  /** Delivers the held reports, and from now on each new one. */
-  release(deliver: (violations: ViolationsSoFar) => void): void {
+  /** Delivers the held reports, and each new one until `round` settles. */
+  async releaseDuring<T>(round: Promise<T>, deliver: (violations: ViolationsSoFar) => void): Promise<T> {
     this.#deliver = deliver
     for (const violations of this.#held.splice(0)) deliver(violations)
+    try {
+      return await round
+    } finally {
+      this.#deliver = undefined
+    }
   }
 }

@@ -41,18 +41,18 @@ export async function witnessesOf(
     const wire = wireTarget(target, faults, scheduler)
     return properties.flatMap((property) => {
       const { name, verdict, run } = property
-      if (run === undefined || !isWanted(outcome, property)) return []
-      const request = { seed, run, depth, property: name }
+      if ((run === undefined && verdict !== 'valid') || !isWanted(outcome, property)) return []
+      const request = { seed, depth, property: name }
       const job: Job & { readonly type: 'witness' | 'counterexample' } =
         verdict === 'valid'
-          ? { type: 'witness', target: wire, request }
-          : { type: 'counterexample', target: wire, request: { ...request, proofStates: 0, workers: 1 } }
+          ? { type: 'witness', target: wire, request: { ...request, run } }
+          : { type: 'counterexample', target: wire, request: { ...request, run: run!, proofStates: 0, workers: 1 } }
       return [awaitJob(pool, pool.run(job), stop, SHRINK_GRACE).then((result) => ({ outcome, name, result }))]
     })
   })
   const found = new Map<TargetOutcome, Map<string, Trace>>()
   for (const { outcome, name, result } of await Promise.all(jobs)) {
-    if (!('answer' in result)) continue
+    if (!('answer' in result) || result.answer === null) continue
     const own = found.get(outcome) ?? new Map<string, Trace>()
     found.set(outcome, own.set(name, result.answer))
   }

@@ -19,6 +19,8 @@ export interface ExhaustContext {
   /** Files that traces were written to, by property. */
   readonly files: ReadonlyMap<string, string>
   readonly peakMemoryBytes: number
+  /** The budgets of `--faults`. */
+  readonly faults?: Readonly<Record<string, number>> | undefined
 }
 
 export function exhaustJson(outcome: ExhaustOutcome, { files, peakMemoryBytes }: ExhaustContext): ExhaustOutput {

@@ -56,7 +56,7 @@ export function searchRunner(
     // The witness that `show` requests is not a failure.
     const database = flags.database && toModel(plan.target.protocol).savesSearchFailures && flags.show === undefined
     const files = traceSaver({ ...flags, isOverview: false, database }, free)(outcome)
-    const context = { files, peakMemoryBytes: process.resourceUsage().maxRSS * 1024 }
+    const context = { files, faults: flags.faults, peakMemoryBytes: process.resourceUsage().maxRSS * 1024 }
     return { outcome, context, summary: summarise([outcome], 'verdict') }
   }
 }

@@ -3,9 +3,10 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { type AnyProtocol, type Budgets, ModelError, protocolName } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, type Suite } from '../../properties/index.js'
 import { inheritedFrom, withProtocol } from '../../properties/internal.js'
-import { checkTarget } from '../check/check-targets.js'
+import type { SamplingPlan } from '../check/budgets.js'
 import { CHECK_OPTIONS } from '../check/options.js'
-import { checkPlan, type SamplingPlan } from '../check/plan.js'
+import { checkPlan } from '../check/plan.js'
+import { TargetCheck } from '../check/target-check.js'
 import { hasWitness, type TargetOutcome } from '../check/target-outcome.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import { withDefaults } from '../options/library-call.js'
@@ -67,24 +68,25 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
     ...plan,
     runs,
     searchStates: states,
+    restrictionStates: 0,
     livenessStates: { initial: states, max: states },
     guided: guidedSteps === 0 ? undefined : plan.guided && { ...plan.guided, steps: guidedSteps },
   })
   switch (effort) {
     case 'shallow':
-      return { ...reduced(10, 200), depth: 12, skipsRestrictions: true }
+      return { ...reduced(10, 200), depth: 12 }
     case 'screen':
       return reduced(40, 0)
     case 'neighbour':
-      return { ...reduced(100, 1_000), skipsRestrictions: true }
+      return reduced(100, 1_000)
     case 'retrial':
-      return { ...reduced(20, 500), depth: 60, skipsRestrictions: true }
+      return { ...reduced(20, 500), depth: 60 }
     case 'search':
-      return { ...reduced(100, SEARCH_STATES), skipsRestrictions: true }
+      return reduced(100, SEARCH_STATES)
     case 'sample':
-      return { ...reduced(400, 2_000), skipsRestrictions: true }
+      return reduced(400, 2_000)
     case 'deep':
-      return reduced(2_500, 10_000, 60_000)
+      return { ...reduced(2_500, 10_000, 60_000), restrictionStates: 10_000 }
     case 'default':
       return plan
   }
@@ -122,11 +124,12 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       // A failed assertion is always shrunk, but need not be proved shortest.
       const plan = {
         ...withEffort(sampling, effort),
+        // The efforts are the rounds of a mutant.
+        firstRound: undefined,
         finishesBatches: true,
         ...(inheriting.length === 0 && { proofStates: 0 }),
       }
-      const ignore = (): void => {}
-      return trialOf(await checkTarget(pool, target, undefined, plan, stop, ignore, ignore), request)
+      return trialOf(await new TargetCheck(pool, target, undefined, plan, stop).run(), request)
     }),
   )
 }

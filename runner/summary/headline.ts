@@ -9,32 +9,50 @@ interface Headline {
   readonly notes: readonly string[]
 }
 
-const NAMED_MAX = 5
-const PROBLEM_LABELS = { failed: 'Failed', error: 'Stopped by an error', undecided: 'Undecided' } as const
+const NAMED_MAX = 3
+const PROBLEM_LABELS = { failed: 'Failed', error: 'Stopped by an error', undecided: 'Unknown' } as const
 
 export function summaryHeadline(summary: RunSummary): Headline {
   const { status, targets } = summary
   const problems = (['failed', 'error', 'undecided'] as const).flatMap((each) => {
     const names = namesWith(each, summary)
-    return names.length === 0 ? [] : `${PROBLEM_LABELS[each]}: ${listed(names)}.`
+    return names.length === 0 ? [] : `${PROBLEM_LABELS[each]}: ${listed(names)}${causeText(each, summary)}.`
   })
-  const unstarted = targets.filter(({ isUnstarted }) => isUnstarted).length
-  const [title = 'Undecided.', ...others] = status === 'passed' ? [passedText(summary)] : problems
+  const cut = targets.filter(({ isCutByBail }) => isCutByBail).length
+  const [title = 'Unknown.', ...others] = status === 'passed' ? [passedText(summary)] : problems
   return {
     title,
-    notes: [...others, ...(unstarted === 0 ? [] : [`${count(unstarted, 'target')} not checked (--bail).`])],
+    notes: [...others, ...(cut === 0 ? [] : [`${count(cut, 'other target')} not checked to the end (--bail).`])],
   }
 }
 
-function namesWith(status: Status, { targets, brokenFiles }: RunSummary): string[] {
-  const own = targets.filter((each) => each.status === status && each.isCounted && !each.isUnstarted)
-  return [...own.map(({ label }) => label), ...(status === 'error' ? brokenFiles : [])]
+const targetsWith = (status: Status, { targets }: RunSummary): TargetSummary[] =>
+  targets.filter((each) => each.status === status && each.isCounted && !each.isCutByBail)
+
+function namesWith(status: Status, summary: RunSummary): string[] {
+  return [...targetsWith(status, summary).map(({ label }) => label), ...(status === 'error' ? summary.brokenFiles : [])]
 }
 
-function passedText({ knownViolations }: RunSummary): string {
-  if (knownViolations === 0) return 'Passed.'
-  const were = knownViolations === 1 ? 'was' : 'were'
-  return `Passed. ${count(knownViolations, 'known violation')} ${were} found, as the suite expects.`
+/** Completes the sentence that names the targets with this status. */
+function causeText(status: Status, summary: RunSummary): string {
+  const own = targetsWith(status, summary)
+  const isOne = own.length === 1
+  if (status === 'error') return ''
+  if (status === 'undecided') return ` ${isOne ? 'has' : 'have'} neither passed nor failed`
+  if (own.every(({ violated }) => violated.length === 0))
+    return ` ${isOne ? 'lacks' : 'lack'} a violation that the suite expects`
+  if (own.some(({ violated }) => violated.length === 0)) return ''
+  const titles = [...new Set(own.flatMap(({ violated }) => violated))]
+  return ` ${isOne ? 'violates' : 'violate'} ${titles.length === 1 ? `'${titles[0]}'` : count(titles.length, 'property')}`
+}
+
+function passedText({ knownViolations, caughtBugs }: RunSummary): string {
+  const found = [
+    ...(knownViolations === 0 ? [] : [count(knownViolations, 'known violation')]),
+    ...(caughtBugs === 0 ? [] : [count(caughtBugs, 'planted bug')]),
+  ]
+  if (found.length === 0) return 'Passed. No violation was found.'
+  return `Passed. ${found.join(' and ')} ${knownViolations + caughtBugs === 1 ? 'was' : 'were'} found, as the suite expects.`
 }
 
 /** For `check`: says where `--expected` would give a different result. */
@@ -43,7 +61,7 @@ export function expectedFlagNotes({ basis, status, asExpected, targets }: RunSum
   if (status === 'failed' && asExpected === true)
     return ['The suite expects every violation that was found, so the check passes with --expected.']
   const isMissed = (each: TargetSummary): boolean =>
-    each.asExpected !== true && !each.isUnstarted && (each.status === 'passed' || !each.isCounted)
+    each.asExpected !== true && !each.isCutByBail && (each.status === 'passed' || !each.isCounted)
   const missed = targets.filter(isMissed).map(({ label }) => label)
   if (missed.length === 0) return []
   return [`An expected violation was not found in ${listed(missed)}. That counts only with --expected.`]

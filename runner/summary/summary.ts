@@ -3,6 +3,7 @@
  * this one value, so they cannot contradict each other.
  */
 import { type Verdict, worst } from '../../checkers/index.js'
+import { propertyTitle } from '../../traces/index.js'
 import { brokenFiles } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import { configName, type Target } from '../loading/targets.js'
@@ -27,12 +28,12 @@ export interface TargetResult {
   readonly label?: string
   readonly verdict: Verdict
   readonly asExpected: boolean | null
-  readonly properties: readonly PropertyResult[]
+  readonly properties: readonly (PropertyResult & { readonly name: string; readonly title?: string })[]
   readonly error?: Error | undefined
   /** Leaves the target out of the overall verdict, as the planted bugs of a whole file are. */
   readonly isExemptFromVerdict?: boolean
-  /** Whether `--bail` ended the check before this target. */
-  readonly isUnstarted?: boolean
+  /** Whether `--bail` ended the check before this target had a result. */
+  readonly isCutByBail?: boolean
 }
 
 export interface TargetSummary {
@@ -42,7 +43,9 @@ export interface TargetSummary {
   readonly status: Status
   /** Whether the status affects the exit code. */
   readonly isCounted: boolean
-  readonly isUnstarted: boolean
+  readonly isCutByBail: boolean
+  /** The titles of the violated properties that make it fail. */
+  readonly violated: readonly string[]
   readonly asExpected: boolean | null
 }
 
@@ -61,6 +64,7 @@ export interface RunSummary {
   readonly brokenFiles: readonly string[]
   /** Violations that the suites expect, apart from those of planted bugs. */
   readonly knownViolations: number
+  readonly caughtBugs: number
 }
 
 const VERDICT_STATUS = { valid: 'passed', invalid: 'failed', unknown: 'undecided' } as const
@@ -94,11 +98,14 @@ export function summarise(
     knownViolations: results
       .flatMap(({ target, properties }) => (target.caughtBy === null ? properties : []))
       .filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'refuted').length,
+    caughtBugs: results.filter(({ target, properties }) =>
+      properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid'),
+    ).length,
   }
 }
 
 function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean): TargetSummary {
-  const { target, verdict, asExpected, error, isExemptFromVerdict = false, isUnstarted = false } = result
+  const { target, verdict, asExpected, error, isExemptFromVerdict = false, isCutByBail = false } = result
   const isCounted = basis === 'expectation' || !isExemptFromVerdict
   const own = isCounted ? basis : 'expectation'
   const byExpectation = asExpected === null ? 'undecided' : asExpected ? 'passed' : 'failed'
@@ -110,7 +117,10 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
     basis: own,
     status: isError ? 'error' : status,
     isCounted: isCounted || isError,
-    isUnstarted,
+    isCutByBail,
+    violated: result.properties
+      .filter((property) => property.verdict === 'invalid' && propertyStatus(property, own) === 'failed')
+      .map(propertyTitle),
     asExpected,
   }
 }

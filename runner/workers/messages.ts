@@ -41,7 +41,10 @@ export interface AssertionRequest {
 }
 
 /** Identifies the run that reaches a `sometimes`. */
-export type WitnessRequest = Pick<CounterexampleRequest, 'seed' | 'depth' | 'property'> & { readonly run: number }
+/** Without `run`, because a search reached the property, the first random run that reaches it is used. */
+export type WitnessRequest = Pick<CounterexampleRequest, 'seed' | 'depth' | 'property'> & {
+  readonly run?: number | undefined
+}
 
 /** The operations on one object, to be searched from the start. */
 export interface ObjectSearchRequest {
@@ -107,7 +110,7 @@ export type Job =
       readonly type: 'bounded'
       readonly target: WireTarget
       readonly states: number
-      readonly skipsRestrictions: boolean
+      readonly restrictionStates: number
     }
   | { readonly type: 'replay'; readonly request: ReplayRequest }
   | { readonly type: 'advice'; readonly target: WireTarget; readonly traces: readonly Trace[] }
@@ -134,7 +137,7 @@ export interface Answers extends CompareAnswers, VaryAnswers {
   /** Null if the steps do not reproduce the failure. */
   assertion: Trace | null
   masked: Trace | null
-  witness: Trace
+  witness: Trace | null
   advice: ReadonlyMap<string, RemedyAdvice>
   history: FileOutcome
   share: TurnResult

@@ -100,7 +100,7 @@ function referenceExitCode({ project, expected }: CheckMix, { groups, outcomes }
 const HEADLINES: Readonly<Record<number, string>> = {
   0: '✓ Passed',
   1: '✗ Failed',
-  2: '? Undecided',
+  2: '? Unknown',
   254: '? Stopped by an error',
   255: '? Stopped by an error',
 }
@@ -108,7 +108,7 @@ const HEADLINES: Readonly<Record<number, string>> = {
 function textOf({ groups, context, outcomes, summary }: ReturnType<typeof runOf>, quiet: boolean): string {
   const flags = { color: false, quiet }
   const report = new CheckReport({ groups, isOverview: false }, context, styleOf(flags), flags)
-  return outcomes.map((outcome) => report.next(outcome)).join('') + report.end(summary, 0)
+  return report.end(outcomes, summary)
 }
 
 async function passesInVitest({ outcomes }: CheckRun): Promise<boolean> {
@@ -129,9 +129,8 @@ test('the exit code, text, JSON, JUnit, page and Vitest agree', async () => {
     expect(run.summary.exitCode).toBe(code)
 
     const text = textOf(run, mix.quiet)
-    const headlines = text.match(/^\S (Passed|Failed|Undecided|Stopped by an error)/gm)
-    if (headlines !== null) expect(headlines).toEqual([HEADLINES[code]])
-    else expect([run.outcomes.length, /^ +✗/m.test(text), /^ +[✗?]/m.test(text)]).toEqual([1, code === 1, code !== 0])
+    const headlines = text.match(/^\S (Passed|Failed|Unknown|Stopped by an error)/gm)
+    expect(headlines).toEqual([HEADLINES[code]])
 
     const json = checkJson(run.outcomes, run.context, run.summary)
     const byVerdict = { valid: true, invalid: false, unknown: null }[json.verdict]

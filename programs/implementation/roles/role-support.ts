@@ -70,12 +70,19 @@ export function refuseMapping({ name }: RoleSetting, problem: string): never {
 const noted = new WeakMap<object, Set<string>>()
 
 /** Adds a note or a warning to the result of the current check, once for each subject. */
-function note({ name, location }: RoleSetting, code: WarningCode, subject: string, message: () => string): void {
+function note(
+  { name, location }: RoleSetting,
+  code: WarningCode,
+  subject: string,
+  message: () => string,
+  topic?: string,
+): void {
   const diagnostics = guardState.scope?.diagnostics
   if (diagnostics === undefined) return
   if (!noted.has(diagnostics)) noted.set(diagnostics, new Set())
   const subjects = noted.get(diagnostics)!
-  if (subjects.size < subjects.add(`${name} ${subject}`).size) diagnostics.warn(makeWarning(code, message(), location))
+  if (subjects.size < subjects.add(`${name} ${subject}`).size)
+    diagnostics.warn({ ...makeWarning(code, message(), location), ...(topic !== undefined && { topic }) })
 }
 
 /** `specific` has the clauses that apply only to this kind of role. */
@@ -91,7 +98,8 @@ export function noteAssumptions(role: RoleSetting, specific: readonly string[] =
     ...specific,
   ]
   const message = () => `the result for role ${role.name} assumes that ${[...general, ...role.assumes].join('; ')}`
-  note(role, 'adapter-assumptions', 'general', message)
+  // What the user has declared stays visible.
+  note(role, 'adapter-assumptions', 'general', message, role.assumes.length === 0 ? 'the adapter' : undefined)
 }
 
 const FOREIGN_MESSAGE = 'untranslated message'

@@ -16,6 +16,7 @@ import { ConnectionTable } from './connections.js'
 import type { ServerAction, ServerSpec } from './driver.js'
 import { describeRowChanges, keyWording, ROW_WORDING } from './row-changes.js'
 import { SERVER_TIMER, type ServerMessage, ServerState, ServerTransition } from './server-transition.js'
+import { topicOf } from './standing-assumptions.js'
 import type { ServerGraph } from './state-graph.js'
 import { rememberStep, resultsOf, type StepInput } from './step-results.js'
 
@@ -205,7 +206,7 @@ class ServerHandlers {
   private note(assumptions: readonly string[], context: NodeContext): void {
     for (const assumption of assumptions) {
       const text = `${context.self} (${this.graphOf(context).version}) ${assumption}`
-      this.program.note('real-server', text, () => text)
+      this.program.note('real-server', text, () => text, topicOf(assumption))
     }
   }
 }

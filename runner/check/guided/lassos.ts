@@ -5,10 +5,10 @@ import { awaitJob } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import { hasUnexpectedViolation } from '../bail.js'
-import type { SamplingPlan } from '../plan.js'
+import type { SamplingPlan } from '../budgets.js'
 import type { CheckedProperty } from '../result.js'
 import { shrinkViolation } from '../sample.js'
-import { concludeTarget, type TargetOutcome, toError } from '../target-outcome.js'
+import { concludeTarget, isCaught, type TargetOutcome, toError } from '../target-outcome.js'
 import { searchGuided } from './phase.js'
 import type { GuidedListener } from './searches.js'
 
@@ -31,7 +31,7 @@ export async function findLassos(
     concludeTarget({ ...outcome, error: toError(error) }),
   )
   const open = openIn(sampled, plan, stop)
-  if (plan.guided === undefined || open.length === 0) return withoutDecided(sampled)
+  if (plan.guided === undefined || plan.guided.steps === 0 || open.length === 0) return withoutDecided(sampled)
   // A search for safety violations has already used the time of `fuzz`.
   const guided = sampled.guided?.end === 'time' ? { ...plan.guided, fuzzMs: undefined } : plan.guided
   const until = sampled.properties.filter(({ name, expected }) => open.includes(name) && expected === 'holds')
@@ -43,8 +43,8 @@ export async function findLassos(
 function openIn(outcome: TargetOutcome, { untilCaught }: SamplingPlan, stop: Stop): string[] {
   const { target, properties, error, unfinishedLiveness = [] } = outcome
   if (!modelKind(target.protocol).hasNetwork) return []
-  const isCaught = properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid')
-  if (error !== undefined || stop.reason() !== undefined || isCaught || hasUnexpectedViolation(properties)) return []
+  if (error !== undefined || stop.reason() !== undefined || isCaught(outcome) || hasUnexpectedViolation(properties))
+    return []
   return properties
     .filter(({ name, verdict }) => unfinishedLiveness.includes(name) && verdict !== 'invalid')
     .filter(({ name }) => !untilCaught || name === target.caughtBy)

@@ -5,7 +5,7 @@ import type { Trace } from '../../../traces/index.js'
 import { type WireTarget, wireTarget } from '../../loading/wire-target.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import type { SamplingPlan } from '../plan.js'
+import type { SamplingPlan } from '../budgets.js'
 import type { CheckedProperty } from '../result.js'
 import { shrinkViolation } from '../sample.js'
 import { concludeTarget, hasWitness, type TargetOutcome } from '../target-outcome.js'
@@ -25,12 +25,13 @@ export async function guideTarget(
 ): Promise<TargetOutcome> {
   if (plan.guided === undefined || outcome.error !== undefined) return outcome
   const { open, until } = goalsOf(outcome, plan)
-  const withoutWork = (how: Pick<GuidedOutput, 'end' | 'reason'>) => ({ ...outcome, guided: { ...how, ...NO_WORK } })
-  if (open.length === 0) return withoutWork({ end: 'skipped' })
+  if (open.length === 0 || plan.guided.steps === 0) return { guided: { end: 'skipped', ...NO_WORK }, ...outcome }
   const reason = outcome.interrupted ?? stop.reason()
-  if (reason !== undefined) return withoutWork({ end: 'stopped', reason })
+  if (reason !== undefined) return { ...outcome, guided: { ...NO_WORK, ...outcome.guided, end: 'stopped', reason } }
   const wire = wireTarget(outcome.target, plan.faults, plan.scheduler)
-  return searchGuided(pool, outcome, { ...plan, guided: plan.guided }, stop, { open, until, wire }, onProgress)
+  // This search extends that of the earlier round, so it replaces its counts.
+  const { guided: _, ...sampled } = outcome
+  return searchGuided(pool, sampled, { ...plan, guided: plan.guided }, stop, { open, until, wire }, onProgress)
 }
 
 /** Runs the searches, and adds their findings, counterexamples and work to the outcome. */

@@ -18,7 +18,7 @@ export interface GuidedPlan {
 /** About half of the steps of the random runs of a typical protocol. The configurations of a protocol share them. */
 export const STEPS_PER_RUN = 30
 /** The least that a configuration gets. */
-const STEPS_PER_RUN_MIN = 5
+const STEPS_PER_RUN_MIN = 1
 /** Below this the budget would be too small to beat random runs, and the user has asked for a quick check. */
 const RUNS_MIN = 2_000
 /** Unit length of the searches of `fuzz` if the runs give no budget. */

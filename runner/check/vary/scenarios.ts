@@ -83,7 +83,12 @@ async function reproduce(
     groups: [{ targets: [target], isWholeSuite: false }],
     sampling: { ...reproduction.sampling, seed, start: violated.run!, faults, untilCaught: false },
   }
-  const ignore = (): void => {}
-  const [outcome] = await checkTargets(pool, plan, stop, ignore, ignore, () => true)
+  const [outcome] = await checkTargets(
+    pool,
+    plan,
+    stop,
+    () => {},
+    () => true,
+  )
   return outcome!.counterexamples.size > 0 ? outcome : undefined
 }

@@ -1,6 +1,6 @@
 /** Formats fault budgets for reports. */
 import type { Budgets } from '../../../kernel/index.js'
-import { budgetsJson } from '../../../kernel/system/index.js'
+import { type BudgetName, budgetsJson } from '../../../kernel/system/index.js'
 
 /** For example `crash ≤ 1, drop without limit`. `budgets` is undefined if the cluster was never built. */
 export function budgetsText(budgets: Budgets | undefined, { atMost }: { readonly atMost: string }): string {
@@ -9,4 +9,44 @@ export function budgetsText(budgets: Budgets | undefined, { atMost }: { readonly
     limit === null ? `${name} without limit` : `${name} ${atMost} ${limit}`,
   )
   return limits.join(', ') || 'no faults'
+}
+
+/** Singular and plural. The end of a partition or of a pause has none, since it goes without saying. */
+const NOUNS: { readonly [name in BudgetName]?: readonly [string, string] } = {
+  crash: ['crash', 'crashes'],
+  restart: ['restart', 'restarts'],
+  loss: ['lost message', 'lost messages'],
+  duplication: ['duplicated message', 'duplicated messages'],
+  partition: ['partition', 'partitions'],
+  pause: ['pause', 'pauses'],
+  clock: ['clock jump', 'clock jumps'],
+  gray: ['gray failure', 'gray failures'],
+  slow: ['slow node', 'slow nodes'],
+  byzantine: ['forged message', 'forged messages'],
+  unsynced: ['loss of unsynced writes', 'losses of unsynced writes'],
+  wipe: ['wiped disk', 'wiped disks'],
+  callFailure: ['failed call', 'failed calls'],
+  timeout: ['timeout', 'timeouts'],
+  giveUp: ['abandoned operation', 'abandoned operations'],
+}
+
+/** Example: `a, b and c`. */
+export const listText = (parts: readonly string[]): string =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
+
+/** Example: `crashes and lost messages`. */
+export const faultKindsText = (kinds: readonly BudgetName[]): string =>
+  listText(kinds.flatMap((kind) => NOUNS[kind]?.[1] ?? []))
+
+/** Example: `at most 1 crash and 5 timeouts, and any number of lost messages`. Empty if nothing is allowed. */
+export function limitsText(budgets: Budgets): string {
+  const limits = Object.entries(budgetsJson(budgets)).filter(([name]) => name in NOUNS) as [BudgetName, number | null][]
+  const finite = limits.flatMap(([name, limit]) =>
+    limit === null ? [] : `${limit} ${NOUNS[name]![limit === 1 ? 0 : 1]}`,
+  )
+  const unlimited = limits.flatMap(([name, limit]) => (limit === null ? name : []))
+  return [
+    ...(finite.length === 0 ? [] : [`at most ${listText(finite)}`]),
+    ...(unlimited.length === 0 ? [] : [`any number of ${faultKindsText(unlimited)}`]),
+  ].join(', and ')
 }

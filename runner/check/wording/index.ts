@@ -1,16 +1,8 @@
-/** Text about a check that the command line, the pages and the Vitest adapter share. */
-
+/** Phrases and commands that the text report, the pages and JSON share. */
 export { commandForTarget, guidedCommand } from './commands.js'
-export { budgetsText } from './faults-text.js'
-export { furtherLivenessSearch, livenessScope } from './liveness-text.js'
-export {
-  constraintQualifier,
-  evidenceText,
-  furtherSearch,
-  furtherText,
-  proofRelianceText,
-  proofText,
-  searchedText,
-} from './searched-text.js'
+export { budgetsText, faultKindsText, limitsText, listText } from './faults-text.js'
+export { furtherLivenessSearch, livenessPassText } from './liveness-text.js'
+export { constraintQualifier, furtherSearch, passText, proofRelianceText, searchedText } from './searched-text.js'
+export { findUnchecked, type Unchecked } from './unchecked.js'
 export { coveredBudgets, unexercisedWarnings } from './unexercised.js'
-export { warningLines } from './warnings.js'
+export { warningLines, warningsJson } from './warnings.js'

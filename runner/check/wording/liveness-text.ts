@@ -5,9 +5,9 @@ import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
 
-/** Completes "valid …" or "holds …". */
-export function livenessScope({ upTo, view }: CheckedProperty): string {
-  const scope = upTo === undefined ? 'on every fair behaviour' : `up to ${upTo}`
+/** The outcome of a valid liveness property. */
+export function livenessPassText({ upTo, view }: Pick<CheckedProperty, 'upTo' | 'view'>): string {
+  const scope = upTo === undefined ? 'proved' : `passed up to ${upTo}`
   return view === undefined ? scope : `${scope}; states compared by the view '${view}'`
 }
 

@@ -2,14 +2,16 @@
 
 import type { RequestedSearch, RestrictedSearch } from '../../../explore/bounded/index.js'
 import { relianceText } from '../../../explore/exhaust/reduction/index.js'
-import type { PropertyVerdict } from '../../../explore/index.js'
 import { toModel } from '../../../explore/model/index.js'
+import { isLiveness } from '../../../properties/index.js'
 import { count } from '../../../traces/render/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
-import { holdsInAllStates, isSafety } from '../proof.js'
+import { holdsInAllStates } from '../proof.js'
 import type { CheckContext } from '../report-context.js'
+import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
+import { livenessPassText } from './liveness-text.js'
 
 /** Example: `every state within 9 steps (199,974 states); restricted to no operations, loss 0 (26 states)`. */
 export function searchedText({ searched, target }: TargetOutcome): string | undefined {
@@ -43,22 +45,12 @@ function restrictedText({ restriction, states }: RestrictedSearch): string {
   return `restricted to ${limits.join(', ')} (${count(states, 'state')})`
 }
 
-/** The words after `valid up to 10,000 runs`: whether the valid safety properties among these were proved or sampled. */
-export function evidenceText(outcome: TargetOutcome, properties: readonly PropertyVerdict[]): string {
-  const valid = properties.filter((property) => property.verdict === 'valid' && isSafety(property))
-  const proved = valid.filter((property) => holdsInAllStates(outcome, property)).length
-  const within = constraintQualifier(outcome.target)
-  if (valid.length === 0) return ''
-  if (proved === valid.length) return `, and in every reachable state${within || ' (proved)'}`
-  return proved === 0 ? ' (sampled)' : ` (${proved} proved${within}, ${valid.length - proved} sampled)`
-}
-
-/** Example: `1,246,822 states, symbolic, using server.obsolete (verified)`. Absent for a plain breadth-first proof. */
-export function proofText(outcome: TargetOutcome): string | undefined {
-  if (!outcome.properties.some((property) => holdsInAllStates(outcome, property))) return undefined
-  const { order, states, declarations } = outcome.searched!.requested
-  const basis = `${order === 'symbolic' ? ', symbolic' : ''}${relianceText(declarations)}`
-  return basis === '' ? undefined : `${count(states, 'state')}${basis}`
+/** The outcome of a valid property other than a `sometimes`: `proved`, or `passed` and within which limits. */
+export function passText(outcome: TargetOutcome, property: CheckedProperty): string {
+  if (isLiveness(property)) return livenessPassText(property)
+  return holdsInAllStates(outcome, property)
+    ? `proved${constraintQualifier(outcome.target)}`
+    : `passed ${count(outcome.runs, 'run')}`
 }
 
 /** Example: `assuming server.obsolete`. Names the declarations on which the proofs of these targets rest. */
@@ -79,10 +71,4 @@ export function furtherSearch({ target, searched }: TargetOutcome, { faults }: C
     ...(isOnly ? {} : { config }),
     faults: applicableFaults(target, faults),
   })
-}
-
-/** Like `furtherSearch`, with a description: `states beyond 3 steps: faultline exhaust …`. */
-export function furtherText(outcome: TargetOutcome, context: CheckContext): string | undefined {
-  const command = furtherSearch(outcome, context)
-  return command && `states beyond ${count(outcome.searched!.requested.steps, 'step')}: ${command}`
 }

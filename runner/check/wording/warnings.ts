@@ -9,6 +9,7 @@ import {
 import { suiteWarnings } from '../../../properties/internal.js'
 import { isSkippedByBail } from '../bail.js'
 import type { TargetOutcome } from '../target-outcome.js'
+import { listText } from './faults-text.js'
 import { unconfirmedNotes } from './unconfirmed-notes.js'
 import { unexercisedLines } from './unexercised.js'
 
@@ -42,22 +43,52 @@ function collectWarnings(outcomes: readonly OutcomeWithDiagnostics[]): ModelWarn
   return uniqueWarnings([...observed, ...declared, ...outcomes.flatMap(unconfirmedNotes)])
 }
 
+/** The topics of the codes whose every note is a standing assumption. */
+const TOPICS: { readonly [code in ModelWarning['code']]?: string } = {
+  'clock-horizon': 'clock ticks',
+  'driver-timing': 'driver timers',
+  'fixed-randomness': 'random values',
+  'idle-timers': 'idle timers',
+}
+
+/** Replaces the assumptions that do not depend on what the program does wrong or leaves out by one note, which comes last. */
+function mergeAssumptions(warnings: readonly ModelWarning[]): ModelWarning[] {
+  const topicOf = ({ topic, code }: ModelWarning): string | undefined => topic ?? TOPICS[code]
+  const topics = [...new Set(warnings.flatMap((warning) => topicOf(warning) ?? []))].sort()
+  if (topics.length === 0) return [...warnings]
+  const message = `the result rests on assumptions about ${listText(topics)} (--verbose states them)`
+  const standing: ModelWarning = { code: 'real-server', message, file: '', line: 0 }
+  return [...warnings.filter((warning) => topicOf(warning) === undefined), standing]
+}
+
 /** Maximum number of fields that one warning names. */
 const FIELDS_MAX = 4
 
-/** Merges the warnings about constant fields, since many properties read the same ones. */
+/** The message that replaces several warnings of one code, which differ only in their field. */
+const MERGED_MESSAGES: { readonly [code in ModelWarning['code']]?: (fields: string) => string } = {
+  'constant-field': (fields) =>
+    `properties read ${fields}, which never changed; if that is wrong, look for a lost update (--verbose names each property)`,
+  'absent-resource': (fields) =>
+    `the program reads the environment variables ${fields}, and the result covers only the case that none is set (option env)`,
+}
+
+function mergeFields(warnings: readonly ModelWarning[]): ModelWarning[] {
+  return warnings.flatMap((warning) => {
+    const alike = warnings.filter(({ code, field }) => code === warning.code && field !== undefined)
+    if (warning.field === undefined || alike.length < 2) return warning
+    if (warning !== alike[0]) return []
+    const fields = [...new Set(alike.map(({ field }) => field!))].sort()
+    const rest = fields.length - FIELDS_MAX
+    const named = listText(rest <= 1 ? fields : [...fields.slice(0, FIELDS_MAX), `${rest} more`])
+    return { code: warning.code, message: MERGED_MESSAGES[warning.code]!(named), file: '', line: 0 }
+  })
+}
+
 function briefWarnings(outcomes: readonly OutcomeWithDiagnostics[]): ModelWarning[] {
-  const all = collectWarnings(outcomes)
-  const constant = all.filter(({ field }) => field !== undefined)
-  const others = all.filter(({ field }) => field === undefined)
   // A field may change in the runs and configurations that were skipped.
-  if (outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return others
-  if (constant.length < 2) return all
-  const fields = [...new Set(constant.map(({ field }) => field!))].sort()
-  const rest = fields.length - FIELDS_MAX
-  const named = rest <= 1 ? fields.join(', ') : `${fields.slice(0, FIELDS_MAX).join(', ')} and ${rest} more`
-  const message = `properties read ${named}, which never changed; if ${fields.length === 1 ? 'it' : 'one'} should change, look for a lost update (--verbose names each property)`
-  return [...others, { code: 'constant-field', message, file: '', line: 0 }]
+  const hasBailed = outcomes.some(({ properties }) => properties.some(isSkippedByBail))
+  const warnings = collectWarnings(outcomes).filter(({ code }) => !(hasBailed && code === 'constant-field'))
+  return mergeAssumptions(mergeFields(warnings))
 }
 
 /** The lines that end a text report or a Vitest suite: the warnings, then what was declared and never exercised. */

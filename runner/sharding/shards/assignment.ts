@@ -1,8 +1,9 @@
 /**
  * Divides a check among shards. The division affects only speed: `merge` executes any job that no shard did.
  */
+
+import type { SamplingPlan } from '../../check/budgets.js'
 import type { PlannedTarget } from '../../check/check-targets.js'
-import type { SamplingPlan } from '../../check/plan.js'
 import { BATCH_RUNS } from '../../check/sample.js'
 import type { Shard } from '../../options/shard.js'
 
@@ -19,7 +20,7 @@ export interface TargetPart extends PlannedTarget {
 
 /** A step budget, or stopping once a planted bug is caught, makes the number of runs depend on the earlier ones. */
 const isDivisible = ({ target, plan }: PlannedTarget): boolean =>
-  target.caughtBy === null ? plan.stepsMax === undefined : !plan.untilCaught
+  target.caughtBy === null ? plan.stepsMax === undefined : !plan.untilCaught && !plan.endsEarly
 
 /** Returns this shard's parts in the order of the targets. Leads and undivided targets rotate over the shards. */
 export function partsOfShard(planned: readonly PlannedTarget[], { index, count }: Shard): TargetPart[] {
@@ -46,6 +47,7 @@ export function partsOfShard(planned: readonly PlannedTarget[], { index, count }
 /** The lead almost always finds the expected violations first, so other shards shrink only unexpected ones. */
 const withoutSearches = (plan: SamplingPlan): SamplingPlan => ({
   ...plan,
+  firstRound: undefined,
   searchStates: 0,
   guided: undefined,
   livenessStates: { initial: 0, max: 0 },

@@ -1,11 +1,12 @@
 /** Executes a shard's parts of a check with the ordinary runner. Saved failures are replayed, but not updated. */
 import { hasFailed } from '../../../explore/vary/index.js'
 import type { Trace } from '../../../traces/index.js'
-import { checkTarget, plannedTargets } from '../../check/check-targets.js'
+import { plannedTargets } from '../../check/check-targets.js'
 import type { ShardFindings } from '../../check/options.js'
 import type { CheckPlan } from '../../check/plan.js'
 import { countsTowardsVerdict } from '../../check/report-context.js'
 import { rerunSaved } from '../../check/saved-failures/rerun.js'
+import { TargetCheck } from '../../check/target-check.js'
 import type { TargetOutcome } from '../../check/target-outcome.js'
 import type { VaryPlan } from '../../check/vary/plan.js'
 import { varyScenarios } from '../../check/vary/scenarios.js'
@@ -65,7 +66,9 @@ export async function checkParts(whole: CheckPlan, context: PartContext): Promis
   const drainQueue = async (): Promise<void> => {
     for (const [i, part] of queue) {
       const { target, plan } = part
-      const outcome = await checkTarget(pool, target, saved?.get(target), { ...plan, window }, stop, count, () => {})
+      const outcome = await new TargetCheck(pool, target, saved?.get(target), { ...plan, window }, stop, {
+        onBatch: count,
+      }).run()
       await logAdvice(outcome, part, whole, context)
       const { properties, runs, steps, coverage } = outcome
       const violated = properties.filter(({ verdict }) => verdict === 'invalid')

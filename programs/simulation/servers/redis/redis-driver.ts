@@ -2,9 +2,11 @@
  * Operates a private Redis server, one input at a time. The server does nothing by itself: timeouts of blocking commands
  * and expiries happen when the simulation says so.
  */
+
 import { parseResp, parseRespValues, wordsOfCommand } from '../../guest/environment/resp.js'
 import { missingClock, type ServerClock } from '../clock.js'
 import type { ServerAction, ServerContents, ServerDriver, ServerEffects, ServerInput, ServerStep } from '../driver.js'
+import { REDIS_NEVER_FAILS } from '../standing-assumptions.js'
 import { type Aging, agingActions, agingOf } from './aging.js'
 import { expectSupported, expectWakeable, refusedCommand } from './command-rules.js'
 import type { Expiry } from './deadline-order.js'
@@ -53,7 +55,7 @@ export class RedisDriver implements ServerDriver {
 
   async start(): Promise<void> {
     const record = this.newRecord(false)
-    record.assumptions.add('is one server that never fails, evicts a key or loses a write')
+    record.assumptions.add(REDIS_NEVER_FAILS)
     await this.restore(record)
     this.initial = await this.observe(record, 0)
   }

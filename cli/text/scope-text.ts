@@ -1,0 +1,186 @@
+/** The lines of a report that say what was checked, what was not, and which command checks that. */
+
+import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
+import { BUDGETS, type Budgets, modelKind } from '../../kernel/index.js'
+import { type CheckContext, isSkippedByBail, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
+import {
+  commandForTarget,
+  constraintQualifier,
+  coveredBudgets,
+  faultKindsText,
+  findUnchecked,
+  furtherLivenessSearch,
+  furtherSearch,
+  limitsText,
+  listText,
+  proofRelianceText,
+  type Unchecked,
+} from '../../runner/check/wording/index.js'
+import type { Target } from '../../runner/loading/index.js'
+import { SEED_DEFAULT } from '../../runner/options/index.js'
+import { isVerbose } from '../../runner/platform/index.js'
+import { count, escapeInvisible, widthOf } from '../../traces/render/index.js'
+import { BOUNDS, coverageLines } from './coverage-text.js'
+import { guidedLines, isGuidedNotable } from './guided-text.js'
+import type { Style } from './style.js'
+import { wrapped } from './wrap.js'
+
+/** Below a counterexample the next step is to fix it, so only the effort is stated. */
+export function targetScopeLines(
+  outcome: TargetOutcome,
+  context: CheckContext,
+  style: Style,
+  isDrawn: boolean,
+): string[] {
+  if (isUnstarted(outcome)) return []
+  const { target, coverage, guided } = outcome
+  const cutOff = coverage?.ends.depth ?? 0
+  const sentences = [
+    effortSentence(outcome, context),
+    ...limitsSentence(target, coveredBudgets(outcome.budgets, outcome)),
+    ...(cutOff === 0
+      ? []
+      : [`${count(cutOff, 'run')} reached the limit of ${count(context.depth, 'step')} (--depth).`]),
+    ...relianceSentence([outcome]),
+  ]
+  const isGuidedShown = isGuidedNotable(outcome) || (guided?.end === 'skipped' && context.guided?.isRequested)
+  const details = isVerbose()
+    ? coverageLines(outcome, context, style)
+    : [
+        ...(isGuidedShown
+          ? guidedLines(outcome, context).map((line, i) =>
+              escapeInvisible(i === 0 ? `Guided search: ${line}` : `  ${line}`),
+            )
+          : []),
+        ...(isDrawn ? [] : neverRanLines([outcome], style)),
+      ]
+  const unchecked = isDrawn ? [] : [...uncheckedSettings([outcome], context), ...unsearched([outcome], context)]
+  return [...wrapped(escapeInvisible(sentences.join(' ')), style, 0), ...details, ...uncheckedLines(unchecked)]
+}
+
+function effortSentence({ runs, searched, guided, target }: TargetOutcome, context: CheckContext): string {
+  const search = searched?.requested
+  const states = search?.isComplete
+    ? `all ${count(search.states, 'reachable state')}${constraintQualifier(target)}`
+    : search && `every state within ${count(search.steps, 'step')}`
+  const parts = [
+    `${count(runs, 'random run')} (${settingsText(context)})`,
+    ...(guided?.steps ? [count(guided.steps, 'guided step')] : []),
+    ...(states === undefined ? [] : [states]),
+  ]
+  return `Checked ${listText(parts)}.`
+}
+
+const settingsText = ({ seed, scheduler, depth }: CheckContext): string =>
+  [
+    `seed ${seed}`,
+    ...(isVerbose() || scheduler !== schedulerDefault.name ? [`scheduler ${scheduler}`] : []),
+    ...(isVerbose() || depth !== DEPTH_DEFAULT ? [`depth ${depth}`] : []),
+  ].join(', ')
+
+/** Returns nothing for a machine, whose faults are actions. */
+export function limitsSentence({ protocol }: Target, budgets: Budgets | undefined): string[] {
+  if (budgets === undefined || !modelKind(protocol).hasFaults) return []
+  return [`Each run had ${limitsText(budgets) || 'no faults'}.`]
+}
+
+function relianceSentence(outcomes: readonly TargetOutcome[]): string[] {
+  const reliance = proofRelianceText(outcomes)
+  return reliance === undefined ? [] : [`Proved ${reliance}.`]
+}
+
+/** For the targets that got one line each: the configurations of files, or of the catalogue. */
+export function filesScopeLines(
+  outcomes: readonly TargetOutcome[],
+  context: CheckContext,
+  style: Style,
+  isOverview: boolean,
+): string[] {
+  const configs = outcomes.filter(({ target }) => target.caughtBy === null)
+  const hasFailed = configs.some(({ asExpected }) => asExpected === false)
+  if (configs.length === 0 || outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return []
+  const kinds = BUDGETS.filter(
+    (kind) => !BOUNDS.includes(kind) && configs.some((each) => (coveredBudgets(each.budgets, each)?.[kind] ?? 0) > 0),
+  )
+  const hasFaults = configs.some(({ target }) => modelKind(target.protocol).hasFaults)
+  const faults = hasFaults && !isOverview ? `, with ${faultKindsText(kinds) || 'no faults'}` : ''
+  const sentences = [
+    `Checked ${count(configs.length, 'configuration')} (${settingsText(context)})${faults}.`,
+    ...(isOverview ? ['Each got a short check: name a protocol for a full one.'] : relianceSentence(configs)),
+  ]
+  const suites = isOverview || hasFailed ? [] : [...new Set(configs.map(({ target }) => target.suite))]
+  const bySuite = suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
+  const unchecked = [
+    ...bySuite.flatMap((own) => uncheckedSettings(own, context)),
+    ...unsearched(bySuite.flat(), context),
+  ]
+  return [
+    ...wrapped(escapeInvisible(sentences.join(' ')), style, 0),
+    ...bySuite.flatMap((own) => neverRanLines(own, style)),
+    ...uncheckedLines(unchecked),
+  ]
+}
+
+export function uncheckedSettings(outcomes: readonly TargetOutcome[], { faults }: CheckContext): Unchecked[] {
+  if (outcomes[0]!.target.caughtBy !== null) return []
+  const settings = outcomes.map(({ target, budgets, activity }) => ({
+    target,
+    budgets,
+    hasMessages: activity?.hasMessages === true,
+  }))
+  return findUnchecked('check', settings, faults)
+}
+
+/** Of several configurations, the first stands for all. */
+function unsearched(outcomes: readonly TargetOutcome[], context: CheckContext): Unchecked[] {
+  const entryOf = (commandOf: typeof furtherSearch, whatOf: (first: TargetOutcome) => string): Unchecked[] => {
+    const open = outcomes.filter((outcome) => commandOf(outcome, context) !== undefined)
+    if (open.length === 0) return []
+    const where =
+      outcomes.length === 1 ? '' : ` of ${count(open.length, 'configuration')}${open.length > 1 ? ', for example' : ''}`
+    return [{ what: whatOf(open[0]!) + where, command: commandOf(open[0]!, context)! }]
+  }
+  const statesOf = ({ searched }: TargetOutcome): string =>
+    outcomes.length === 1 ? `all states beyond ${count(searched!.requested.steps, 'step')}` : 'all states'
+  return [...entryOf(furtherSearch, statesOf), ...entryOf(furtherLivenessSearch, () => 'liveness in all states')]
+}
+
+/** Commands are not wrapped, so that they can be pasted. */
+export const uncheckedLines = (unchecked: readonly Unchecked[]): string[] =>
+  unchecked.map(({ what, command }) => `Not checked: ${what}: ${command}`)
+
+/** Lists the handlers that ran in none of these configurations of a suite, and so are untested. */
+function neverRanLines(outcomes: readonly TargetOutcome[], style: Style): string[] {
+  const reports = outcomes.flatMap(({ coverage }) => coverage ?? [])
+  const hasRun = (name: string): boolean =>
+    reports.some(({ handlers, handlersNever }) => name in handlers && !handlersNever.includes(name))
+  const never = new Set(reports.flatMap(({ handlersNever }) => handlersNever).filter((name) => !hasRun(name)))
+  return neverRanLine(outcomes[0]!.target, [...never], style)
+}
+
+/** Returns one line with as many names as fit, or none without names. */
+export function neverRanLine({ protocol }: Target, never: readonly string[], style: Style): string[] {
+  const textOf = (shown: number): string => {
+    const more = shown === never.length ? '' : ` and ${never.length - shown} more`
+    return escapeInvisible(`Never ${modelKind(protocol).terms.hadEffect}: ${never.slice(0, shown).join(', ')}${more}`)
+  }
+  const fits = (shown: number): boolean => isVerbose() || widthOf(textOf(shown)) <= style.render.width
+  return never.length === 0 ? [] : [textOf(never.map((_, i) => never.length - i).find(fits) ?? 1)]
+}
+
+/** Names the command that draws one of the violations that the suites expect. */
+export function knownViolationsLines(outcomes: readonly TargetOutcome[], { scheduler, seed }: CheckContext): string[] {
+  const known = outcomes.flatMap(({ target, properties }) =>
+    properties
+      .filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'refuted')
+      .map(({ kind }) => ({ kind, target })),
+  )
+  // Prefer a history violation of an unmodified protocol, which interests most users.
+  const shown = (known.find(({ kind, target }) => target.caughtBy === null && kind === 'history') ?? known[0])?.target
+  if (shown === undefined || outcomes.some(({ asExpected }) => asExpected === false)) return []
+  const [what, setting] = shown.caughtBy === null ? ['known violation', { config: shown.config }] : ['planted bug', {}]
+  const how =
+    (seed === SEED_DEFAULT ? '' : ` --seed ${seed}`) +
+    (scheduler === schedulerDefault.name ? '' : ` --scheduler ${scheduler}`)
+  return [`To see a ${what}: ${commandForTarget('check', shown, setting)}${how}`]
+}

@@ -1,0 +1,20 @@
+/** The assumptions about real servers that ordinary use brings with it, and so say nothing about a particular program. */
+import type { ModelWarning } from '../../../kernel/guards/index.js'
+import { ASSUMPTIONS } from './postgres/assumptions.js'
+
+export const REDIS_NEVER_FAILS = 'is one server that never fails, evicts a key or loses a write'
+
+const TOPICS: ReadonlyMap<string, string> = new Map([
+  [ASSUMPTIONS.always, 'atomic SQL statements'],
+  [ASSUMPTIONS.clock, 'the SQL clock'],
+  [ASSUMPTIONS.tie, 'the SQL clock'],
+  [ASSUMPTIONS.timedWatch, 'the SQL clock'],
+  [ASSUMPTIONS.timeout, 'SQL timeouts'],
+  [ASSUMPTIONS.random, 'random values'],
+  [REDIS_NEVER_FAILS, 'a reliable Redis'],
+])
+
+export function topicOf(assumption: string): Pick<ModelWarning, 'topic'> {
+  const topic = TOPICS.get(assumption)
+  return topic === undefined ? {} : { topic }
+}

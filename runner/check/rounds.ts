@@ -1,0 +1,63 @@
+/**
+ * Divides the budgets of a target into rounds, so that every phase gets a small share before any gets a large one.
+ *
+ * Random runs continue from one round to the next. A search starts again with a higher limit, which repeats about a ninth of
+ * its work. The limits are counts, so the rounds are the same on any number of workers.
+ */
+import type { SamplingPlan } from './budgets.js'
+
+/** Cumulative limits of a round. */
+export interface RoundLimits {
+  readonly runs: number
+  readonly states: number
+  readonly guidedSteps: number
+}
+
+/** A search with a limit of 0 is skipped, and keeps its earlier result. */
+export interface Round extends SamplingPlan {
+  readonly isLast: boolean
+}
+
+/** For a pure handler. `npm run bench -- phases` measures what each phase finds within these limits. */
+export const FIRST_ROUND: RoundLimits = { runs: 100, states: 2_000, guidedSteps: 4_000 }
+export const ROUND_GROWTH = 10
+/** A phase whose whole budget is within this factor of a round's limit gets all of it, rather than start again for little more. */
+const ROUNDING_FACTOR = 2
+
+export function roundsOf(plan: SamplingPlan): Round[] {
+  const { firstRound } = plan
+  if (firstRound === undefined) return [{ ...plan, isLast: true }]
+  const whole = { runs: plan.runs, states: plan.searchStates, guidedSteps: plan.guided?.steps ?? 0 }
+  const rounds: Round[] = []
+  let earlier: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
+  for (let scale = 1; ; scale *= ROUND_GROWTH) {
+    const limitOf = (phase: keyof RoundLimits): number =>
+      whole[phase] <= ROUNDING_FACTOR * scale * firstRound[phase] ? whole[phase] : scale * firstRound[phase]
+    const limits = { runs: limitOf('runs'), states: limitOf('states'), guidedSteps: limitOf('guidedSteps') }
+    const isLast =
+      limits.runs === whole.runs && limits.states === whole.states && limits.guidedSteps === whole.guidedSteps
+    rounds.push(roundOf(plan, limits, earlier, isLast))
+    if (isLast) return rounds
+    earlier = limits
+  }
+}
+
+function roundOf(plan: SamplingPlan, limits: RoundLimits, earlier: RoundLimits, isLast: boolean): Round {
+  const { guided, livenessStates } = plan
+  const repeatsGuided = limits.guidedSteps > earlier.guidedSteps || (isLast && guided?.fuzzMs !== undefined)
+  const livenessMax = Math.min(livenessStates.initial, Math.max(limits.states, plan.firstRound!.states))
+  return {
+    ...plan,
+    isLast,
+    runs: limits.runs,
+    searchStates: limits.states > earlier.states ? limits.states : 0,
+    // A restriction gets deeper than the runs only with a large limit.
+    restrictionStates: limits.states < plan.searchStates ? 0 : plan.restrictionStates,
+    livenessStates: isLast ? livenessStates : { initial: livenessMax, max: livenessMax },
+    guided: guided && {
+      ...guided,
+      steps: repeatsGuided ? limits.guidedSteps : 0,
+      fuzzMs: isLast ? guided.fuzzMs : undefined,
+    },
+  }
+}

@@ -1,0 +1,95 @@
+/** Finds the common faults and the configurations that a check left out, and the commands that check them. */
+import { findObstacle } from '../../../explore/unexercised/index.js'
+import { type Budgets, catchModelError, implementationOf, modelKind } from '../../../kernel/index.js'
+import { type BudgetName, buildCluster, type Cluster } from '../../../kernel/system/index.js'
+import { propertiesFor } from '../../../properties/index.js'
+import { count } from '../../../traces/render/index.js'
+import type { FaultBudgets } from '../../loading/fault-budgets.js'
+import type { Target } from '../../loading/targets.js'
+import { commandForTarget } from './commands.js'
+import { faultKindsText } from './faults-text.js'
+
+export interface Unchecked {
+  /** A noun phrase, such as `crashes and partitions`. */
+  readonly what: string
+  readonly command: string
+}
+
+export interface CheckedSetting {
+  readonly target: Target
+  readonly budgets: Budgets | undefined
+  /** Whether some node sent a message. */
+  readonly hasMessages: boolean
+}
+
+/** The faults of any real deployment, each with the budgets that add it. */
+const PROTOCOL_FAULTS = {
+  crash: { crash: 1, restart: 1 },
+  loss: { loss: 1 },
+  duplication: { duplication: 1 },
+  partition: { partition: 1, heal: 1 },
+}
+/** A simulated program talks over connections, which fail as a whole. */
+const PROGRAM_FAULTS = { crash: PROTOCOL_FAULTS.crash, callFailure: { callFailure: 1 } }
+
+/** `checked` are configurations of one suite, without its planted bugs. `faults` are the overrides of the check. */
+export function findUnchecked(
+  verb: 'check' | 'exhaust',
+  checked: readonly CheckedSetting[],
+  faults: FaultBudgets,
+): Unchecked[] {
+  const { target } = checked[0]!
+  const others = Object.keys(target.protocol.definition.configs).filter(
+    (config) =>
+      propertiesFor(target.suite, config).length > 0 && !checked.some((each) => each.target.config === config),
+  )
+  const missing = missingFaults(checked)
+  const kinds = Object.keys(missing) as BudgetName[]
+  const hasAll = (config: string): boolean => kinds.every((kind) => (clusterOf(target, config)?.budgets[kind] ?? 0) > 0)
+  const general = kinds.length === 0 ? undefined : others.find(hasAll)
+  const added = { config: target.config, faults: Object.assign({ ...faults }, ...Object.values(missing)) }
+  // A configuration with more faults is often too large for `exhaust`.
+  const faultsCommand = commandForTarget('check', target, general === undefined ? added : { config: general })
+  return [
+    ...(kinds.length === 0 ? [] : [{ what: faultKindsText(kinds), command: faultsCommand }]),
+    ...(others.length === 0 || (verb === 'exhaust' && target.exhaustive !== undefined)
+      ? []
+      : [otherConfigs(verb, target, others, general)]),
+  ]
+}
+
+/** `check` of a file covers all its configurations. Otherwise each must be named. */
+function otherConfigs(
+  verb: 'check' | 'exhaust',
+  target: Target,
+  others: readonly string[],
+  suggested?: string,
+): Unchecked {
+  const what = count(others.length, 'other configuration')
+  if (verb === 'check' && target.reference.file !== null) return { what, command: commandForTarget(verb, target) }
+  const config = others.find((each) => each !== suggested) ?? others[0]!
+  return {
+    what: others.length === 1 ? what : `${what}, for example`,
+    command: commandForTarget(verb, target, { config }),
+  }
+}
+
+function missingFaults(checked: readonly CheckedSetting[]): Partial<Record<BudgetName, object>> {
+  const { target } = checked[0]!
+  const { definition } = target.protocol
+  const cluster = modelKind(target.protocol).hasFaults ? clusterOf(target, target.config) : undefined
+  if (cluster === undefined || checked.some(({ budgets }) => budgets === undefined)) return {}
+  const isProgram = definition.runtime !== undefined && implementationOf(definition) === undefined
+  const isMissing = (kind: BudgetName): boolean =>
+    checked.every(({ budgets }) => budgets![kind] === 0) &&
+    findObstacle(cluster, kind) === undefined &&
+    (kind === 'crash' || checked[0]!.hasMessages)
+  const entries = Object.entries(isProgram ? PROGRAM_FAULTS : PROTOCOL_FAULTS)
+  return Object.fromEntries(entries.filter(([kind]) => isMissing(kind as BudgetName)))
+}
+
+/** Undefined if the configuration cannot be built. Checking it reports the error. */
+function clusterOf({ protocol }: Target, config: string | object): Cluster | undefined {
+  const cluster = catchModelError(() => buildCluster(protocol, { config }))
+  return cluster instanceof Error ? undefined : cluster
+}
