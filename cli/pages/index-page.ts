@@ -6,7 +6,7 @@
 import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { strongestHolding } from '../../properties/lattices/index.js'
-import { type CheckContext, type CheckRun, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
+import { type CheckContext, type CheckRun, isCutByBail, type TargetOutcome } from '../../runner/check/index.js'
 import {
   budgetsText,
   coveredBudgets,
@@ -27,7 +27,7 @@ import {
 import { findTitle } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
 import { summariseExpectations } from '../text/expectations.js'
-import { uncheckedSettings } from '../text/scope-text.js'
+import { uncheckedLead, uncheckedSettings } from '../text/scope-text.js'
 import { asset, isolatedHtml, page } from './html.js'
 import { linkTo, propertiesHtml, propertyGroupHtml, type RunLinks, row, verdictLine } from './index-properties.js'
 
@@ -98,6 +98,8 @@ function scopeText(outcomes: readonly TargetOutcome[]): string {
   const bugs = outcomes.filter(({ target }) => target.caughtBy !== null)
   const caught = bugs.filter(({ asExpected }) => asExpected === true).length
   const protocols = count(new Set(outcomes.map(({ target }) => target.suite)).size, 'protocol')
+  const cut = outcomes.filter(isCutByBail).length
+  if (cut > 0) return `${count(cut, 'other target')} not checked to the end (--bail).`
   return `Checked ${protocols}${bugs.length === 0 ? '' : `; ${caught} of ${count(bugs.length, 'planted bug')} caught`}.`
 }
 
@@ -190,8 +192,8 @@ function section(
 
 const uncheckedHtml = (configs: readonly TargetOutcome[], context: CheckContext): string[] =>
   (configs.length === 0 ? [] : uncheckedSettings(configs, context)).map(
-    ({ what, command }) =>
-      `<p class="soft">Not checked: ${isolatedHtml(what)}: <code>${isolatedHtml(command)}</code></p>`,
+    (unchecked) =>
+      `<p class="soft">${isolatedHtml(uncheckedLead(unchecked))} <code>${isolatedHtml(unchecked.command)}</code></p>`,
   )
 
 function bugRow(outcome: TargetOutcome, runs: RunLinks): string {
@@ -206,7 +208,7 @@ function bugRow(outcome: TargetOutcome, runs: RunLinks): string {
   const run = drawn?.get(target.caughtBy!)
   const found = properties.find((property) => property.name === target.caughtBy)
   const by = `by ‘${isolatedHtml(findTitle(target.suite.properties, target.caughtBy!))}’ in ${isolatedHtml(configName(target))}`
-  if (isUnstarted(outcome)) return row(name, verdictLine('open', 'not checked', 'because of --bail'))
+  if (isCutByBail(outcome)) return row(name, verdictLine('open', 'not checked', 'because of --bail'))
   const others = properties.flatMap((property) => {
     const own = property === found ? undefined : drawn?.get(property.name)
     return own === undefined ? [] : [linkTo(own, property.title ?? property.name)]

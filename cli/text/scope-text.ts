@@ -136,18 +136,20 @@ function unsearched(outcomes: readonly TargetOutcome[], context: CheckContext): 
   const entryOf = (commandOf: typeof furtherSearch, whatOf: (first: TargetOutcome) => string): Unchecked[] => {
     const open = outcomes.filter((outcome) => commandOf(outcome, context) !== undefined)
     if (open.length === 0) return []
-    const where =
-      outcomes.length === 1 ? '' : ` of ${count(open.length, 'configuration')}${open.length > 1 ? ', for example' : ''}`
-    return [{ what: whatOf(open[0]!) + where, command: commandOf(open[0]!, context)! }]
+    const where = outcomes.length === 1 ? '' : ` of ${count(open.length, 'configuration')}`
+    return [{ what: whatOf(open[0]!) + where, command: commandOf(open[0]!, context)!, isExample: open.length > 1 }]
   }
   const statesOf = ({ searched }: TargetOutcome): string =>
-    outcomes.length === 1 ? `all states beyond ${count(searched!.requested.steps, 'step')}` : 'all states'
+    outcomes.length === 1 ? `states beyond ${count(searched!.requested.steps, 'step')}` : 'all states'
   return [...entryOf(furtherSearch, statesOf), ...entryOf(furtherLivenessSearch, () => 'liveness in all states')]
 }
 
 /** Commands are not wrapped, so that they can be pasted. */
 export const uncheckedLines = (unchecked: readonly Unchecked[]): string[] =>
-  unchecked.map(({ what, command }) => `Not checked: ${what}: ${command}`)
+  unchecked.map((each) => `${uncheckedLead(each)} ${each.command}`)
+
+export const uncheckedLead = ({ what, isExample }: Unchecked): string =>
+  `Not checked: ${what}. ${isExample ? 'Try one' : 'Try'}:`
 
 /** Lists the handlers that ran in none of these configurations of a suite, and so are untested. */
 function neverRanLines(outcomes: readonly TargetOutcome[], style: Style): string[] {

@@ -160,7 +160,7 @@ export class MachineInstance implements ModelInstance {
   verifyDeclarations(states: SearchedStates): void {
     const isTrusted = isShipped(this.rows.system.machine)
     if (isTrusted && this.properties.map(predicateOf).every(isShipped)) return
-    const reason = `symmetry is only partly verified beyond the first ${count(ORBIT_STATES_MAX, 'state')}; --reductions none does not rely on it`
+    const reason = `symmetry is only partly verified, since there are more than ${count(ORBIT_STATES_MAX, 'state')} without it; --reductions none does not rely on it`
     if (!this.reduction!.verify(states, this.#verdicts, !isTrusted)) this.#verification = { status: 'assumed', reason }
     else if (!isTrusted) this.#verification = { status: 'verified' }
   }

@@ -63,6 +63,13 @@ export function mergeSearch(
   })
 }
 
+/** Even a complete search may leave a property open: a symbolic one does not judge every kind. */
+export function isSettledBy(searched: BoundedSearch | undefined, verdicts: readonly PropertyVerdict[]): boolean {
+  if (searched?.requested.isComplete !== true) return false
+  const { holding, unreachable } = searched.requested
+  return verdicts.every((each) => hasWitness(each) || holding.includes(each.name) || unreachable.includes(each.name))
+}
+
 /** The few runs before a proof may miss a handler that the search ran. */
 export function withoutSearchedHandlers(coverage: CoverageReport, searched: BoundedSearch | undefined): CoverageReport {
   if (searched?.requested.isComplete !== true) return coverage

@@ -33,7 +33,8 @@ export function roundsOf(plan: SamplingPlan): Round[] {
   for (let scale = 1; ; scale *= ROUND_GROWTH) {
     const limitOf = (phase: keyof RoundLimits): number =>
       whole[phase] <= ROUNDING_FACTOR * scale * firstRound[phase] ? whole[phase] : scale * firstRound[phase]
-    const limits = { runs: limitOf('runs'), states: limitOf('states'), guidedSteps: limitOf('guidedSteps') }
+    // Guided search has a slow start, and small configurations do not need it.
+    const limits = { runs: limitOf('runs'), states: limitOf('states'), guidedSteps: scale === 1 ? 0 : limitOf('guidedSteps') }
     const isLast =
       limits.runs === whole.runs && limits.states === whole.states && limits.guidedSteps === whole.guidedSteps
     rounds.push(roundOf(plan, limits, earlier, isLast))

@@ -20,7 +20,7 @@ import type { CounterexampleRequest } from '../workers/messages.js'
 import { WorkerLost, type WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { BAIL_REASON } from './bail.js'
-import { mergeSearch, searchOpenProperties, withEarlierSearch, withoutSearchedHandlers } from './bounded.js'
+import { isSettledBy, mergeSearch, searchOpenProperties, withEarlierSearch, withoutSearchedHandlers } from './bounded.js'
 import type { SamplingPlan } from './budgets.js'
 import { RunViolations, type ViolationListener } from './early-violations.js'
 import type { Round } from './rounds.js'
@@ -99,8 +99,8 @@ export class TargetSampler {
     )
     const isFinal = round.isLast || runs.error !== undefined
     const violated = selectForShrinking(isFinal ? sampling : onlyUnexpected(sampling), sampled)
-    const needsSearch = runs.error === undefined && !hasBailed && this.#searched?.requested.isComplete !== true
-    const open = needsSearch ? sampled.filter(({ name }) => !decided?.includes(name)) : []
+    const undecided = sampled.filter(({ name }) => !decided?.includes(name))
+    const open = runs.error === undefined && !hasBailed && !isSettledBy(this.#searched, undecided) ? undecided : []
     const startSearch = () => searchOpenProperties(pool, target, wire, round, stop, open)
     // The first job gets the worker that ran the last batch. The search of a simulation gains most from its cached steps.
     const isSearchFirst = target.protocol.definition.runtime !== undefined && violated.length < round.window

@@ -13,17 +13,13 @@ const NAMED_MAX = 3
 const PROBLEM_LABELS = { failed: 'Failed', error: 'Stopped by an error', undecided: 'Unknown' } as const
 
 export function summaryHeadline(summary: RunSummary): Headline {
-  const { status, targets } = summary
+  const { status } = summary
   const problems = (['failed', 'error', 'undecided'] as const).flatMap((each) => {
     const names = namesWith(each, summary)
     return names.length === 0 ? [] : `${PROBLEM_LABELS[each]}: ${listed(names)}${causeText(each, summary)}.`
   })
-  const cut = targets.filter(({ isCutByBail }) => isCutByBail).length
-  const [title = 'Unknown.', ...others] = status === 'passed' ? [passedText(summary)] : problems
-  return {
-    title,
-    notes: [...others, ...(cut === 0 ? [] : [`${count(cut, 'other target')} not checked to the end (--bail).`])],
-  }
+  const [title = 'Unknown.', ...notes] = status === 'passed' ? [passedText(summary)] : problems
+  return { title, notes }
 }
 
 const targetsWith = (status: Status, { targets }: RunSummary): TargetSummary[] =>

@@ -18,6 +18,14 @@ export interface MachineSymmetry {
 
 /** States of the unreduced machine that verification may enumerate. Orbits grow factorially. */
 export const ORBIT_STATES_MAX = 50_000
+/** Otherwise the successors of about this many representatives are compared, and of at least one in `STRIDE_MAX`. */
+const SAMPLED_STATES_MIN = 4_000
+const STRIDE_MAX = 16
+/** Beyond this many successors, finding their orbits is cheaper than comparing each pair. */
+const PAIRWISE_STATES_MAX = 200
+
+/** `null` if an action fails. */
+type Successors = readonly MachineState[] | null
 
 export class MachineReduction implements MachineCanonicalForms {
   readonly #canonical: MachineCanonicaliser
@@ -74,27 +82,31 @@ export class MachineReduction implements MachineCanonicalForms {
 
   /**
    * Verifies that all states of an orbit have the same verdicts, and successors in the same orbits. Throws
-   * `ReductionError` otherwise. After `ORBIT_STATES_MAX` states, compares each representative only with the states that
-   * are one swap away, and returns false.
+   * `ReductionError` otherwise. Beyond `ORBIT_STATES_MAX` states that would cost more than the reduction saves, so it
+   * compares each representative with a state that is one swap away, only some of them by their successors, and returns false.
    */
   verify(states: SearchedStates, verdicts: VerdictSymmetry, checksActions: boolean): boolean {
-    let budget = ORBIT_STATES_MAX
+    let budget = states.size > ORBIT_STATES_MAX ? -1 : ORBIT_STATES_MAX
+    const stride = Math.min(STRIDE_MAX, Math.ceil(states.size / SAMPLED_STATES_MIN))
     for (let index = 0; index < states.size; index++) {
       const first = [...states.read(index)]
-      const expected = checksActions && index < states.expanded ? this.#successorOrbits(first, states) : undefined
-      const orbit = new Map([[first.join(), first]])
-      for (const state of orbit.values()) {
+      const hasActions = checksActions && index < states.expanded
+      if (budget < 0) {
+        const swapAt = (turn: number): StateRenaming => this.generators[turn % this.generators.length]!
+        verdicts.compare(first, swapAt(index))
+        if (hasActions && index % stride === 0) this.#compareSteps(first, swapAt(index / stride), states)
+        continue
+      }
+      const orbit = new Map([[first.join(), { state: first, successors: hasActions ? this.#trySuccessors(first) : null }]])
+      for (const { state, successors } of orbit.values()) {
         states.poll()
         for (const renaming of this.generators) {
           const image = permute(renaming, state)
           const key = image.join()
           if (orbit.has(key)) continue
-          orbit.set(key, image)
           budget--
           verdicts.compare(state, renaming)
-          if (expected === undefined || this.#successorOrbits(image, states) === expected) continue
-          const cause = catchModelError(() => this.#expectSameSteps(state, renaming))
-          throw cause instanceof ReductionError ? cause : this.#asymmetric('actions', renaming, state, 'an error')
+          orbit.set(key, { state: image, successors: hasActions ? this.#compareSteps(state, renaming, states, successors) : null })
         }
         if (budget < 0) break
       }
@@ -102,15 +114,34 @@ export class MachineReduction implements MachineCanonicalForms {
     return budget >= 0
   }
 
-  /** A key for the set of orbits that a state leads to; `null` if an action fails. */
-  #successorOrbits(state: MachineState, states: SearchedStates): string | null {
-    const orbits = new Set<number | string>()
-    const add = (words: Int32Array): void => {
+  /** Throws `ReductionError` unless a state and its image lead to the same orbits. Returns the successors of the image. */
+  #compareSteps(
+    state: MachineState,
+    renaming: StateRenaming,
+    states: SearchedStates,
+    own = this.#trySuccessors(state),
+  ): Successors {
+    const others = this.#trySuccessors(permute(renaming, state))
+    // Usually the successors are images of each other, which is much cheaper to see than their orbits.
+    if (own !== null && others !== null && areImages(own, others, renaming)) return others
+    if (this.#orbitsOf(own, states) === this.#orbitsOf(others, states)) return others
+    const cause = catchModelError(() => this.#expectSameSteps(state, renaming))
+    throw cause instanceof ReductionError ? cause : this.#asymmetric('actions', renaming, state, 'an error')
+  }
+
+  #trySuccessors(state: MachineState): Successors {
+    const successors = catchModelError(() => this.#successors(state))
+    return successors instanceof Error ? null : successors
+  }
+
+  /** A key for the set of orbits that these states belong to. */
+  #orbitsOf(successors: Successors, states: SearchedStates): string | undefined {
+    const orbitOf = (words: MachineState): number | string => {
       const form = this.of(words)
       const index = states.find(form)
-      orbits.add(index < 0 ? `[${form}]` : index)
+      return index < 0 ? `[${form}]` : index
     }
-    return catchModelError(() => this.system.successors(state, add)) ? null : [...orbits].sort().join()
+    return successors === null ? undefined : [...new Set(successors.map(orbitOf))].sort().join()
   }
 
   /** Debug mode: returns a validator that compares verdicts and successors under each generator. */
@@ -144,7 +175,7 @@ export class MachineReduction implements MachineCanonicalForms {
 
   #successors(state: MachineState): number[][] {
     const all: number[][] = []
-    this.system.successors(state, (words) => all.push([...words]))
+    this.system.successors(state, (words) => all.push(copyOf(words)))
     return all
   }
 
@@ -157,8 +188,29 @@ export class MachineReduction implements MachineCanonicalForms {
   }
 }
 
+/** Whether `others` is the set of the images of `own`. */
+function areImages(own: readonly MachineState[], others: readonly MachineState[], renaming: StateRenaming): boolean {
+  if (own.length > PAIRWISE_STATES_MAX) return false
+  const images = own.map((state) => permute(renaming, state))
+  const isAmong = (states: readonly MachineState[]) => (state: MachineState) =>
+    states.some((other) => isSameState(state, other))
+  return images.every(isAmong(others)) && others.every(isAmong(images))
+}
+
+function isSameState(a: MachineState, b: MachineState): boolean {
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
+  return true
+}
+
+/** Spreading a typed array goes through its iterator, which is several times slower. */
+function copyOf(words: Int32Array): number[] {
+  const copy = new Array<number>(words.length)
+  for (let i = 0; i < words.length; i++) copy[i] = words[i]!
+  return copy
+}
+
 function permute(renaming: StateRenaming, state: MachineState): number[] {
   const into = new Int32Array(state.length)
   renaming.apply(state, into, into.length)
-  return [...into]
+  return copyOf(into)
 }

@@ -5,7 +5,7 @@ import { type BudgetName, buildCluster, type Cluster } from '../../../kernel/sys
 import { propertiesFor } from '../../../properties/index.js'
 import { count } from '../../../traces/render/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
-import type { Target } from '../../loading/targets.js'
+import { configName, type Target } from '../../loading/targets.js'
 import { commandForTarget } from './commands.js'
 import { faultKindsText } from './faults-text.js'
 
@@ -13,6 +13,8 @@ export interface Unchecked {
   /** A noun phrase, such as `crashes and partitions`. */
   readonly what: string
   readonly command: string
+  /** Whether the command checks only one of them. */
+  readonly isExample?: boolean
 }
 
 export interface CheckedSetting {
@@ -39,22 +41,21 @@ export function findUnchecked(
   faults: FaultBudgets,
 ): Unchecked[] {
   const { target } = checked[0]!
-  const others = Object.keys(target.protocol.definition.configs).filter(
-    (config) =>
-      propertiesFor(target.suite, config).length > 0 && !checked.some((each) => each.target.config === config),
+  const named = Object.keys(target.protocol.definition.configs).filter(
+    (config) => propertiesFor(target.suite, config).length > 0 && !checked.some((each) => each.target.config === config),
   )
+  const declared = (target.suite.exhaustive ?? []).filter(({ large }) => !large).map(({ name }) => name)
+  const others = target.exhaustive === undefined ? named : declared.filter((name) => name !== configName(target))
   const missing = missingFaults(checked)
   const kinds = Object.keys(missing) as BudgetName[]
   const hasAll = (config: string): boolean => kinds.every((kind) => (clusterOf(target, config)?.budgets[kind] ?? 0) > 0)
-  const general = kinds.length === 0 ? undefined : others.find(hasAll)
+  const general = kinds.length === 0 ? undefined : named.find(hasAll)
   const added = { config: target.config, faults: Object.assign({ ...faults }, ...Object.values(missing)) }
   // A configuration with more faults is often too large for `exhaust`.
   const faultsCommand = commandForTarget('check', target, general === undefined ? added : { config: general })
   return [
     ...(kinds.length === 0 ? [] : [{ what: faultKindsText(kinds), command: faultsCommand }]),
-    ...(others.length === 0 || (verb === 'exhaust' && target.exhaustive !== undefined)
-      ? []
-      : [otherConfigs(verb, target, others, general)]),
+    ...(others.length === 0 ? [] : [otherConfigs(verb, target, others, general)]),
   ]
 }
 
@@ -68,10 +69,7 @@ function otherConfigs(
   const what = count(others.length, 'other configuration')
   if (verb === 'check' && target.reference.file !== null) return { what, command: commandForTarget(verb, target) }
   const config = others.find((each) => each !== suggested) ?? others[0]!
-  return {
-    what: others.length === 1 ? what : `${what}, for example`,
-    command: commandForTarget(verb, target, { config }),
-  }
+  return { what, command: commandForTarget(verb, target, { config }), isExample: others.length > 1 }
 }
 
 function missingFaults(checked: readonly CheckedSetting[]): Partial<Record<BudgetName, object>> {
