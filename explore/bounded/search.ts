@@ -68,6 +68,8 @@ interface BoundedOptions {
   readonly states: number
   /** State limit of all restrictions together; 0 skips them. Default: `states`. */
   readonly restrictionStates?: number
+  /** Default: false. */
+  readonly skipsSymbolic?: boolean
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }
@@ -85,12 +87,12 @@ export function searchBounded(
   protocol: AnyProtocol,
   properties: readonly AnyProperty[],
   given: SystemOptions & { readonly config: string | object },
-  { states, restrictionStates = states, modelFile, shouldStop = () => false }: BoundedOptions,
+  { states, restrictionStates = states, skipsSymbolic = false, modelFile, shouldStop = () => false }: BoundedOptions,
 ): BoundedSearch | undefined {
   const declared = suite.exhaustive?.find(({ name }) => name === given.config)
   const judged = properties.filter(({ name }) => !declared?.without?.includes(name))
   if (states < STATES_MIN || judged.length === 0) return undefined
-  const searcher = new Searcher(protocol, given, { states, restrictionStates, modelFile, shouldStop })
+  const searcher = new Searcher(protocol, given, { states, restrictionStates, skipsSymbolic, modelFile, shouldStop })
   // An expected violation must not keep the other properties from being proved.
   const untilDecided = judged.some((each) => expectationIn(suite, each, given.config)?.expected === 'refuted')
   const requested = searcher.searchRequested(judged, reductionsFor(judged, declared), untilDecided)
@@ -119,8 +121,8 @@ class Searcher {
   }
 
   searchRequested(properties: readonly AnyProperty[], reductions: Reductions, untilDecided: boolean): RequestedSearch {
-    const { states } = this.options
-    const options = { system: this.given, states, hasBudget: true, reductions, untilDecided }
+    const { states, skipsSymbolic } = this.options
+    const options = { system: this.given, states, hasBudget: true, skipsSymbolic, reductions, untilDecided }
     const search = new AutomaticSearch(this.protocol, properties, options)
     try {
       const report = search.run(this.#poll)

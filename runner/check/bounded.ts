@@ -19,7 +19,7 @@ export async function searchOpenProperties(
   pool: WorkerPool,
   { caughtBy }: Target,
   wire: WireTarget,
-  { searchStates: states, restrictionStates }: SamplingPlan,
+  { searchStates: states, restrictionStates, skipsSymbolic = false }: SamplingPlan,
   stop: Stop,
   verdicts: readonly PropertyVerdict[],
 ): Promise<Attempt<BoundedSearch>> {
@@ -30,7 +30,7 @@ export async function searchOpenProperties(
     .map(({ name }) => name)
   if (properties.length === 0 || states === 0 || stop.reason() !== undefined) return {}
   try {
-    const job = pool.run({ type: 'bounded', target: { ...wire, properties }, states, restrictionStates })
+    const job = pool.run({ type: 'bounded', target: { ...wire, properties }, states, restrictionStates, skipsSymbolic })
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) {
       const hasPass = verdicts.some(({ verdict }) => verdict === 'valid')

@@ -20,6 +20,8 @@ export interface Round extends SamplingPlan {
 
 /** For a pure handler. `npm run bench -- phases` measures what each phase finds within these limits. */
 export const FIRST_ROUND: RoundLimits = { runs: 100, states: 2_000, guidedSteps: 4_000 }
+/** With `--bail`, every target first gets this fraction of those runs, which find most bugs before any search starts. */
+const PROBE_DIVISOR = 5
 export const ROUND_GROWTH = 10
 /** A phase whose whole budget is within this factor of a round's limit gets all of it, rather than start again for little more. */
 const ROUNDING_FACTOR = 2
@@ -28,8 +30,9 @@ export function roundsOf(plan: SamplingPlan): Round[] {
   const { firstRound } = plan
   if (firstRound === undefined) return [{ ...plan, isLast: true }]
   const whole = { runs: plan.runs, states: plan.searchStates, guidedSteps: plan.guided?.steps ?? 0 }
-  const rounds: Round[] = []
   let earlier: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
+  const probe = { ...earlier, runs: Math.min(whole.runs, Math.ceil(firstRound.runs / PROBE_DIVISOR)) }
+  const rounds: Round[] = plan.bail ? [{ ...roundOf(plan, probe, earlier, false), livenessStates: { initial: 0, max: 0 } }] : []
   for (let scale = 1; ; scale *= ROUND_GROWTH) {
     const limitOf = (phase: keyof RoundLimits): number =>
       whole[phase] <= ROUNDING_FACTOR * scale * firstRound[phase] ? whole[phase] : scale * firstRound[phase]
@@ -52,8 +55,9 @@ function roundOf(plan: SamplingPlan, limits: RoundLimits, earlier: RoundLimits, 
     isLast,
     runs: limits.runs,
     searchStates: limits.states > earlier.states ? limits.states : 0,
-    // A restriction gets deeper than the runs only with a large limit.
+    // Restrictions and symbolic search gain something only with a large limit.
     restrictionStates: limits.states < plan.searchStates ? 0 : plan.restrictionStates,
+    skipsSymbolic: plan.skipsSymbolic === true || limits.states < plan.searchStates,
     livenessStates: isLast ? livenessStates : { initial: livenessMax, max: livenessMax },
     guided: guided && {
       ...guided,

@@ -206,7 +206,9 @@ async function runBatches(
     .filter((property) => property.kind === 'sometimes' || expected(target, property) === 'refuted')
     .map(({ name }) => name)
   const isVacuous = (name: string): boolean => findings.of(name).nonVacuousRuns === 0
-  const openNames = (): string[] => findings.open.filter((name) => !decided.includes(name))
+  // Nothing is expected of the other properties of a planted bug.
+  const only = plan.expectationsOnly && untilCaught ? target.caughtBy : null
+  const openNames = (): string[] => findings.open.filter((name) => !decided.includes(name) && (only ?? name) === name)
   const isDone = (open = openNames()): boolean =>
     open.length === 0 ||
     shouldBail(sampling, findings) ||

@@ -111,6 +111,7 @@ export type Job =
       readonly target: WireTarget
       readonly states: number
       readonly restrictionStates: number
+      readonly skipsSymbolic: boolean
     }
   | { readonly type: 'replay'; readonly request: ReplayRequest }
   | { readonly type: 'advice'; readonly target: WireTarget; readonly traces: readonly Trace[] }
