@@ -114,7 +114,17 @@ export function history<View>(
   checker: HistoryChecker,
   options: PropertyOptions<View> = {},
 ): Property<View> {
-  return declareProperty(history, options, { kind: 'history', name, checker, ...conditionsOf(options) })
+  return historyDeclaredBy(history, name, checker, options)
+}
+
+/** The caller of `callee` counts as the author of the property and its conditions. */
+export function historyDeclaredBy<View>(
+  callee: Parameters<typeof declareProperty>[0],
+  name: string,
+  checker: HistoryChecker,
+  options: PropertyOptions<View>,
+): Property<View> {
+  return declareProperty(callee, options, { kind: 'history', name, checker, ...conditionsOf(options) })
 }
 
 /**

@@ -7,7 +7,7 @@ import type { WorkerPool } from '../../runner/workers/index.js'
 import { currentIo } from '../io.js'
 import { claimsPage } from '../pages/claims-page.js'
 import { print, printJson } from '../print.js'
-import { claimDetailsText, claimVerdictsText, listText } from '../text/claims-text.js'
+import { claimDetailsText, claimListText, claimVerdictsText } from '../text/claims-text.js'
 import { styleOf } from '../text/style.js'
 
 /** Shows the number of finished checks while `run` works, if standard error is a terminal. */
@@ -32,7 +32,7 @@ export async function claimsCommand(
   if (flags.json) printJson(claimsJson(all, seed), flags)
   else if (flags.quiet) print(claimVerdictsText(all), flags)
   else {
-    print(id === undefined ? listText(all, styleOf(flags)) : claimDetailsText(all[0]!, styleOf(flags)), flags)
+    print(id === undefined ? claimListText(all, styleOf(flags)) : claimDetailsText(all[0]!, styleOf(flags)), flags)
     if (html !== undefined) print(`\npage: ${html}\n`, flags)
   }
   return exitCodeOf(overallClaimsVerdict(all))

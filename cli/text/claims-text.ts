@@ -63,7 +63,7 @@ function problemsOf({ verdict, asExpected }: JudgedClaim): string[] {
 export const claimVerdictsText = (all: readonly JudgedClaim[]): string =>
   paragraphs([all.map((each) => each.claim.id.padEnd(ID_WIDTH) + [each.verdict, ...problemsOf(each)].join(', '))])
 
-export function listText(all: readonly JudgedClaim[], style: Style): string {
+export function claimListText(all: readonly JudgedClaim[], style: Style): string {
   const chapters = chaptersOf(all)
   return paragraphs([
     ...chapters.map(({ title, claims }) => [

@@ -1,4 +1,5 @@
 /** The text report of `mutate`. */
+import { listText } from '../../runner/check/wording/index.js'
 import {
   type MutantOutput,
   type MutantStatus,
@@ -7,9 +8,10 @@ import {
   uncalledHandlerId,
 } from '../../runner/mutate/index.js'
 import { eventName } from '../../traces/index.js'
-import { count, escapeInvisible, truncateToWidth } from '../../traces/render/index.js'
+import { count, escapeInvisible, truncateToWidth, widthOf } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 import { UNVIOLATED_ADVICE, UNVIOLATED_TITLE, unviolatedLines } from './unviolated-text.js'
+import { wrapped } from './wrap.js'
 
 const GROUPS_MAX = 10
 /** Lines per list without `--verbose`. */
@@ -124,20 +126,23 @@ export function mutateText(
   style: Style,
   { quiet, verbose }: { readonly quiet?: boolean; readonly verbose?: boolean },
 ): string {
-  const { target, verdict, reason, mutants, groups, strict } = output
+  const { target, verdict, reason, mutants, groups } = output
   const { colors, dot, mark } = style
   if (mutants.length === 0) return `${mark(verdict)} ${target}: ${reason}\n`
-  const summary = `${strict || verdict !== 'valid' ? `${mark(verdict)} ` : ''}${target}: ${countPhrases(output).join(` ${dot} `)}`
+  const counts = wrapped(`${target}: ${countPhrases(output).join(` ${dot} `)}`, style, 0).join('\n')
+  const summary = `${counts}\n\n${mark(verdict)} ${conclusionText(output)}`
   if (quiet) return `${summary}\n`
   const byId = new Map(mutants.map((mutant) => [mutant.id, mutant]))
   const lineOf = (mutant: MutantOutput): string => {
-    const remarks = mutantRemarks(mutant).map(escapeInvisible)
-    return `${escapeInvisible(mutant.id)}${remarks.length === 0 ? '' : colors.dim(`   ${remarks.join('; ')}`)}`
+    const [id, remarks] = [escapeInvisible(mutant.id), escapeInvisible(mutantRemarks(mutant).join('; '))]
+    const gap = 5 + widthOf(id + remarks) <= style.render.width ? '   ' : '\n      '
+    return remarks === '' ? id : id + gap + colors.dim(remarks)
   }
   const section = (title: string, lines: readonly string[], max = LINES_MAX): string[] => {
     const shown = verbose || lines.length <= max + 1 ? lines : lines.slice(0, max)
     const rest = shown.length < lines.length ? [`and ${lines.length - shown.length} more (--verbose lists them)`] : []
-    return lines.length === 0 ? [] : [colors.bold(title), ...[...shown, ...rest].map((line) => `  ${line}`), '']
+    const heading = wrapped(title, style, 0).map((line) => colors.bold(line))
+    return lines.length === 0 ? [] : [...heading, ...[...shown, ...rest].map((line) => `  ${line}`), '']
   }
   const withStatus = (...statuses: MutantStatus[]): string[] =>
     mutants
@@ -169,10 +174,24 @@ export function mutateText(
     ...section('Acceptances that match no survivor', unusedAcceptanceLines(output)),
     ...section(ACCEPTANCE_ADVICE, open.map(acceptanceEntry), 3),
     ...section(UNCALLED_ADVICE, uncalledHandlerEntries(output).map(escapeInvisible)),
-    ...[...limitSentences(output), ...(reason === undefined ? [] : [`No pass: ${reason}.`])],
+    ...limitSentences(output).flatMap((sentence) => wrapped(sentence, style, 0)),
     summary,
   ]
   return `${lines.join('\n')}\n`
+}
+
+/** Starts with `Passed` if and only if the exit code is 0. */
+function conclusionText({ verdict, reason, counts, unusedAcceptances, uncalledHandlers }: MutateOutput): string {
+  const open = counts.undecided + counts['timed-out']
+  const gaps = listText([
+    ...(counts.survived === 0 ? [] : [`${count(counts.survived, 'mutant')} survived`]),
+    ...(open === 0 ? [] : [`${count(open, 'mutant')} did not finish`]),
+    ...(unusedAcceptances.length === 0 ? [] : [`${count(unusedAcceptances.length, 'acceptance')} went unused`]),
+    ...(uncalledHandlers.length === 0 ? [] : [`${count(uncalledHandlers.length, 'handler')} never ran`]),
+  ])
+  if (verdict !== 'valid')
+    return `${verdict === 'invalid' ? 'Failed' : 'Unknown'}: ${reason ?? (gaps || 'the check was stopped')}.`
+  return gaps === '' ? 'Passed. Every mutant was caught or accepted.' : `Passed without --strict: ${gaps}.`
 }
 
 function exampleLines({ example }: SurvivorGroup, { colors, render }: Style, isVerbose: boolean): string[] {

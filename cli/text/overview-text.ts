@@ -3,7 +3,7 @@ import { protocolName } from '../../kernel/index.js'
 import { isCaught } from '../../runner/check/index.js'
 import { type Status, statusVerdict } from '../../runner/summary/index.js'
 import { count } from '../../traces/render/index.js'
-import { areAllPassesProved, cutText, isCut, isPlanted, rowLines, type Section } from './section-text.js'
+import { areAllPassesProved, configLines, cutText, isCut, isPlanted, type Section } from './section-text.js'
 import type { Style } from './style.js'
 
 const PRECEDENCE: readonly Status[] = ['failed', 'error', 'undecided']
@@ -16,7 +16,7 @@ export function catalogueLines(sections: readonly Section[], style: Style): stri
     const problems = section.filter((row) => row.status !== 'passed' && !isCut(row))
     return [
       `${style.mark(statusVerdict(status))} ${nameOf(section).padEnd(width)}  ${countsText(section)}`,
-      ...problems.flatMap((row) => rowLines(row, 0, style)),
+      ...problems.flatMap((row) => configLines(row, 0, style)),
     ]
   })
 }

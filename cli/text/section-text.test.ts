@@ -1,4 +1,4 @@
-/** The overview reports the handlers that ran in no configuration, and the limits of the check. */
+/** The report of a file has one line per configuration, and names the handlers that ran in none. */
 
 import { expect, test } from 'vitest'
 import { PropertyFindings, Sampler } from '../../explore/index.js'
@@ -10,16 +10,21 @@ import { styleOf } from './style.js'
 
 const everyTarget = await allTargets()
 
-/** Returns the full text of an overview. */
 function reported(outcomes: readonly TargetOutcome[]): string {
-  const flags = { color: false, quiet: true }
-  const context = { seed: 1, depth: 200, runs: 10_000, scheduler: 'uniform', files: new Map(), isByExpectation: true }
+  const flags = { color: false, quiet: false }
+  const context = {
+    seed: 1,
+    depth: 200,
+    runs: 10_000,
+    scheduler: 'uniform',
+    files: new Map(),
+    isByExpectation: true,
+    faults: {},
+  }
   const targets = outcomes.map(({ target }) => target)
   const groups = [{ targets, isWholeSuite: true }]
-  const report = new CheckReport({ groups, isOverview: true }, context, styleOf(flags), flags)
-  return (
-    outcomes.map((outcome) => report.next(outcome)).join('') + report.end(summariseCheck(outcomes, context, true), 0)
-  )
+  const report = new CheckReport({ groups, isOverview: false }, context, styleOf(flags), flags)
+  return report.end(outcomes, summariseCheck(outcomes, context, true))
 }
 
 function outcomeOf(config: string, properties: TargetOutcome['properties'] = []): TargetOutcome {
@@ -48,14 +53,8 @@ function outcomeOf(config: string, properties: TargetOutcome['properties'] = [])
 const overview = (...configs: string[]): string => reported(configs.map((config) => outcomeOf(config)))
 
 test('reports a handler as never run only if no configuration ran it', () => {
-  expect(overview('majority')).toContain('\n  never ran: replica.receive.repair\n')
-  expect(overview('majority', 'majority-read-repair')).not.toContain('never ran')
-})
-
-test('reports both the run limit and the step limit', () => {
-  expect(overview('majority')).toContain(
-    'scheduler uniform · per configuration up to 10,000 runs, or 150,000 steps where no bug is planted · depth ≤ 200',
-  )
+  expect(overview('majority', 'weak')).toContain('\nNever ran: replica.receive.repair\n')
+  expect(overview('majority', 'majority-read-repair')).not.toContain('Never ran')
 })
 
 const level = (name: string, verdict: 'valid' | 'invalid', expected: 'holds' | 'refuted') => ({
@@ -65,17 +64,18 @@ const level = (name: string, verdict: 'valid' | 'invalid', expected: 'holds' | '
   expected,
   run: 3,
 })
-const linesOf = (...properties: TargetOutcome['properties']) => reported([outcomeOf('majority', properties)])
+const linesOf = (...properties: TargetOutcome['properties']) =>
+  reported([outcomeOf('majority', properties), outcomeOf('weak')])
 
 test('summarises levels that are as expected by the strongest that holds', () => {
   const [causal, sequential] = [level('causal', 'valid', 'holds'), level('sequential', 'invalid', 'refuted')]
   const text = linesOf(causal, sequential, level('linearizable', 'invalid', 'refuted'))
-  expect(text).toContain('strongest consistency causal, as expected')
+  expect(text).toContain('1 property passed 100 runs; 2 known violations; consistency: causal')
   expect(text).not.toContain("'linearizable'")
 })
 
 test('lists levels individually if one is not as expected', () => {
   const text = linesOf(level('causal', 'valid', 'holds'), level('sequential', 'invalid', 'holds'))
-  expect(text).toContain("'sequential' VIOLATED")
-  expect(text).not.toContain('strongest consistency')
+  expect(text).toContain("violated: 'sequential'")
+  expect(text).not.toContain('consistency:')
 })

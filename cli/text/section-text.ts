@@ -55,7 +55,7 @@ export function sectionLines(
   const shown = section.filter((row) => !isCut(row) && (isVerbose() || !isPlanted(row) || !isCaught(row.outcome)))
   const width = Math.min(LABEL_WIDTH_MAX, Math.max(0, ...shown.map(({ outcome }) => widthOf(labelOf(outcome)))))
   const linesOf = (row: Row): string[] => [
-    ...rowLines(row, width, style),
+    ...configLines(row, width, style),
     ...(quiet ? [] : adviceLines(row, context).map((line) => `      ${line}`)),
     ...savedLines(row.outcome),
   ]
@@ -89,8 +89,9 @@ const labelOf = ({ target }: TargetOutcome): string =>
   target.caughtBy === null ? configName(target) : target.reference.variant!
 
 /** The first result shares the line of the label. A reason is not wrapped, so that it can be searched for. */
-export function rowLines({ outcome, status }: Row, width: number, style: Style): string[] {
-  const [first = '', ...others] = outcome.target.caughtBy === null ? resultTexts(outcome) : [plantedText(outcome)]
+export function configLines({ outcome, status }: Row, width: number, style: Style): string[] {
+  const room = style.render.width - 6
+  const [first = '', ...others] = outcome.target.caughtBy === null ? resultTexts(outcome, room) : [plantedText(outcome)]
   const head = `  ${style.mark(statusVerdict(status))} ${labelOf(outcome).padEnd(width)}`
   const fits = (text: string): boolean =>
     4 + Math.max(width, widthOf(labelOf(outcome))) + 2 + widthOf(text) <= style.render.width
@@ -124,7 +125,7 @@ function originText(outcome: TargetOutcome, property: CheckedProperty): string {
 }
 
 /** What needs attention comes first, each on a line of its own, and then what passed. */
-function resultTexts(outcome: TargetOutcome): string[] {
+function resultTexts(outcome: TargetOutcome, width: number): string[] {
   const { properties } = outcome
   const violated = properties.filter(({ verdict }) => verdict === 'invalid')
   const [known, unexpected] = [violated.filter(isKnown), violated.filter((each) => !isKnown(each))]
@@ -141,16 +142,20 @@ function resultTexts(outcome: TargetOutcome): string[] {
     ),
     ...unknownTexts(properties),
   ]
-  const summary = [...passedTexts(outcome), ...knownTexts(outcome, known)].join('; ')
+  const summary = joinWithin([...passedTexts(outcome), ...knownTexts(outcome, known)], width)
   const details = [
     ...known.map((each) => violationText(outcome, each)),
     ...properties
       .filter((each) => each.verdict === 'valid' && !isKnown(each) && (isLiveness(each) || each.inherited))
       .map((each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${inheritedNote(each)}`),
   ]
-  const showsSummary = summary !== '' && (isVerbose() || unexpected.length === 0)
-  return [...problems, ...(showsSummary ? [summary] : []), ...(isVerbose() ? details : [])]
+  const showsSummary = isVerbose() || unexpected.length === 0
+  return [...problems, ...(showsSummary ? summary : []), ...(isVerbose() ? details : [])]
 }
+
+/** Returns one line if the parts fit, and otherwise one for each. */
+const joinWithin = (parts: string[], width: number): string[] =>
+  parts.length > 0 && widthOf(parts.join('; ')) <= width ? [parts.join('; ')] : parts
 
 const isKnown = ({ expected }: CheckedProperty): boolean => expected === 'refuted'
 

@@ -154,6 +154,8 @@ class Diagnoser {
     for (const [owner, fields] of this.#guards.propertyScope(property.name).reads ?? [])
       for (const field of this.#prefixes.has(owner) ? fields : []) {
         const name = `${this.#prefixes.get(owner)}${field}`
+        // The tag of a nested Record tells it from other values, and is constant by design.
+        if (/\..+\.(type|kind)$/.test(name)) continue
         if (this.#watches.checkRead(name, property.name, this.#location!)) continue
         const message = `property '${property.name}' reads ${name}, which never changed; if it should change, look for a lost update`
         this.#found.warn(

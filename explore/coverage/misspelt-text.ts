@@ -15,6 +15,9 @@ const TEST_AFTER = /^\s*[!=]=/
 /** Shorter strings are often one edit apart by design. */
 const LENGTH_MIN = 4
 
+/** The literals in the placeholders of a template. */
+const literalsIn = (template: string): string[] => [...template.matchAll(LITERAL)].map((match) => match[2]!)
+
 export class MisspeltTextDetector {
   /** Literals that the source only tests for, and that no value has matched so far. */
   readonly #candidates = new Map<string, SourceLocation>()
@@ -31,7 +34,7 @@ export class MisspeltTextDetector {
         const end = index + token.length
         const isTest =
           TEST_BEFORE.test(code.slice(Math.max(0, index - 40), index)) || TEST_AFTER.test(code.slice(end, end + 8))
-        if (!isTest) produced.push(text)
+        if (!isTest) produced.push(text, ...(token[0] === '`' ? literalsIn(text) : []))
         else if (text.length >= LENGTH_MIN && !/\$\{|\\/.test(text) && !this.#candidates.has(text))
           this.#candidates.set(text, locateOffset(file, index))
       }

@@ -137,7 +137,8 @@ function hookMethods(prototype: RecordInternals): void {
     if (scope === undefined) return result
     if (result === this && !this.has(field))
       reportUnknownWrite(String(field), this._keys, guardedSet, this.__ownerID !== undefined)
-    else scope.listener?.onUpdate(this, field, value, guardedSet)
+    // `delete` sets undefined, which restores the default.
+    else scope.listener?.onUpdate(this, field, value === undefined ? this._defaultValues[field] : value, guardedSet)
     return result
   }
   prototype.equals = function guardedEquals(other) {

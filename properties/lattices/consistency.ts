@@ -7,7 +7,7 @@ import {
   type SequentialSpecification,
 } from '../../checkers/index.js'
 import type { ConfigIn } from '../conditions.js'
-import { history, type Property } from '../property.js'
+import { historyDeclaredBy, type Property } from '../property.js'
 import type { RemedyOptions } from '../remedy.js'
 import { expectations, type Pins } from './pinned.js'
 import { strongestFirst } from './strongest-first.js'
@@ -29,5 +29,7 @@ export function consistencyLattice<View>(
   const own = consistencyLevels.map((level) => consistency(level, specification))
   const checkers = strongestFirst(own.at(-1)!, own)
   const expected = expectations<ConsistencyLevel, View>(consistencyLevels, pinned, impliesConsistency)
-  return consistencyLevels.map((level, i) => history<View>(level, checkers[i]!, { ...expected[i], ...advice }))
+  return consistencyLevels.map((level, i) =>
+    historyDeclaredBy<View>(consistencyLattice, level, checkers[i]!, { ...expected[i], ...advice }),
+  )
 }

@@ -2,7 +2,7 @@
 import { type IsolationLevel, implies, isolation, isolationLevels } from '../../checkers/index.js'
 import { hierarchyOf } from '../../checkers/isolation/index.js'
 import type { ConfigIn } from '../conditions.js'
-import { history, type Property } from '../property.js'
+import { historyDeclaredBy, type Property } from '../property.js'
 import type { RemedyOptions } from '../remedy.js'
 import { expectations, type Pinned, type Pins } from './pinned.js'
 import { strongestFirst } from './strongest-first.js'
@@ -32,5 +32,7 @@ export function isolationLattice<View>(
   // Only predicate reads separate repeatable read from serializable. Without the latter, it is the top of the lattice.
   const hierarchy = hierarchyOf({ hasPredicates: levels.includes('serializable') })
   const expected = expectations<IsolationLevel, View>(levels, pins, hierarchy)
-  return levels.map((level, i) => history<View>(level, checkers[i]!, { ...expected[i], ...advice }))
+  return levels.map((level, i) =>
+    historyDeclaredBy<View>(isolationLattice, level, checkers[i]!, { ...expected[i], ...advice }),
+  )
 }

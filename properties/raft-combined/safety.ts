@@ -7,6 +7,7 @@ import { linearizable, register } from '../../checkers/index.js'
 import type { NodeId, ViewOf } from '../../kernel/index.js'
 import type { Entry, Log } from '../../models/raft/index.js'
 import { type Peer, Roster, type raftCombined } from '../../models/raft-combined/index.js'
+import { derived } from '../derived.js'
 import type { Past } from '../past.js'
 import { always, forEachNode, history, type Property, type PropertyOptions } from '../property.js'
 import * as raft from '../raft/safety.js'
@@ -20,9 +21,14 @@ export const fullLog = (server: Peer, view: CombinedView): Log => raft.wholeLog(
 
 /** The latest membership in a whole log. */
 export const membershipIn = (log: Log, { ids, config }: CombinedView): Roster =>
-  log.toArray().findLast(isMembership) ?? Roster({ members: Set(ids.server.slice(0, config.members)) })
+  lastRoster(log) ?? firstRoster(ids.server)(config)
 
-export const votersOf = ({ members, outgoing }: Roster): Set<NodeId> => members.union(outgoing)
+const lastRoster = derived((log: Log) => log.toArray().findLast(isMembership))
+const firstRoster = derived((servers: readonly NodeId[]) =>
+  derived(({ members }: Config) => Roster({ members: Set(servers.slice(0, members)) })),
+)
+
+export const votersOf = derived(({ members, outgoing }: Roster): Set<NodeId> => members.union(outgoing))
 
 export const hasQuorum = ({ members, outgoing }: Roster, counts: (id: NodeId) => boolean): boolean =>
   [members, outgoing].every((voters) => voters.isEmpty() || voters.count(counts) > voters.size / 2)

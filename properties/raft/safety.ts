@@ -5,10 +5,12 @@
  *
  * They read no in-flight messages, because that would turn off the reduction of obsolete messages.
  */
+
 import { List, type Map, type Set } from 'immutable'
 import type { History } from '../../checkers/history/index.js'
 import type { NodeId } from '../../kernel/index.js'
 import type { Committed, Elections, Entry, IllegalTransition, Ledger, Log } from '../../models/raft/index.js'
+import { derived } from '../derived.js'
 import type { Past } from '../past.js'
 import { always, forEachNode, forEachPair, none, type Property, type PropertyOptions } from '../property.js'
 
@@ -48,16 +50,17 @@ export const wholeLog = <View>(
   { compacted, log }: Compacted,
   view: View,
   committed: (view: View) => List<Committed>,
-): Log =>
-  compacted.index === 0
-    ? log
-    : List([
-        ...committed(view)
-          .toArray()
-          .slice(0, compacted.index)
-          .map(({ entry }) => entry),
-        ...log.toArray(),
-      ])
+): Log => (compacted.index === 0 ? log : joinedLog(committed(view))(compacted)(log))
+
+const joinedLog = derived((committed: List<Committed>) =>
+  derived(({ index }: Compacted['compacted']) => {
+    const entries = committed
+      .toArray()
+      .slice(0, index)
+      .map(({ entry }) => entry)
+    return derived((log: Log): Log => List([...entries, ...log.toArray()]))
+  }),
+)
 
 type Compacted = PaperServer & { readonly compacted: { readonly index: number } }
 

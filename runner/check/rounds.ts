@@ -32,12 +32,18 @@ export function roundsOf(plan: SamplingPlan): Round[] {
   const whole = { runs: plan.runs, states: plan.searchStates, guidedSteps: plan.guided?.steps ?? 0 }
   let earlier: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
   const probe = { ...earlier, runs: Math.min(whole.runs, Math.ceil(firstRound.runs / PROBE_DIVISOR)) }
-  const rounds: Round[] = plan.bail ? [{ ...roundOf(plan, probe, earlier, false), livenessStates: { initial: 0, max: 0 } }] : []
+  const rounds: Round[] = plan.bail
+    ? [{ ...roundOf(plan, probe, earlier, false), livenessStates: { initial: 0, max: 0 } }]
+    : []
   for (let scale = 1; ; scale *= ROUND_GROWTH) {
     const limitOf = (phase: keyof RoundLimits): number =>
       whole[phase] <= ROUNDING_FACTOR * scale * firstRound[phase] ? whole[phase] : scale * firstRound[phase]
     // Guided search has a slow start, and small configurations do not need it.
-    const limits = { runs: limitOf('runs'), states: limitOf('states'), guidedSteps: scale === 1 ? 0 : limitOf('guidedSteps') }
+    const limits = {
+      runs: limitOf('runs'),
+      states: limitOf('states'),
+      guidedSteps: scale === 1 ? 0 : limitOf('guidedSteps'),
+    }
     const isLast =
       limits.runs === whole.runs && limits.states === whole.states && limits.guidedSteps === whole.guidedSteps
     rounds.push(roundOf(plan, limits, earlier, isLast))

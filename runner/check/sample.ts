@@ -20,7 +20,13 @@ import type { CounterexampleRequest } from '../workers/messages.js'
 import { WorkerLost, type WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { BAIL_REASON } from './bail.js'
-import { isSettledBy, mergeSearch, searchOpenProperties, withEarlierSearch, withoutSearchedHandlers } from './bounded.js'
+import {
+  isSettledBy,
+  mergeSearch,
+  searchOpenProperties,
+  withEarlierSearch,
+  withoutSearchedHandlers,
+} from './bounded.js'
 import type { SamplingPlan } from './budgets.js'
 import { RunViolations, type ViolationListener } from './early-violations.js'
 import type { Round } from './rounds.js'

@@ -29,7 +29,9 @@ export function findLostWitness(
   originals: readonly TrialResult[],
 ): { readonly property: string; readonly reason: string } | undefined {
   const completeRuns = mutant.runs - mutant.truncatedRuns
-  for (const property of mutant.properties) {
+  // A state that is no longer reached explains a mutant better than a known violation that is gone.
+  const rank = ({ kind }: TrialProperty): number => (kind === 'sometimes' ? 0 : 1)
+  for (const property of mutant.properties.toSorted((a, b) => rank(a) - rank(b))) {
     const { name, isFinal, isProved, cause } = property
     if (isAsExpected(property) || !isFinal || cause === 'undecided') continue
     if (isProved) return { property: name, reason: describeLoss(property) }

@@ -1,4 +1,11 @@
 /** The one conclusion from which the exit code and all headlines derive. */
 export { isBadInput } from './error-exit-code.js'
 export { expectedFlagNotes, summaryHeadline } from './headline.js'
-export { propertyStatus, type RunSummary, type Status, statusVerdict, summarise, type TargetSummary } from './summary.js'
+export {
+  propertyStatus,
+  type RunSummary,
+  type Status,
+  statusVerdict,
+  summarise,
+  type TargetSummary,
+} from './summary.js'

@@ -47,7 +47,7 @@ test('a puzzle is solved by its shortest counterexample, drawn action by action'
 test('reports depth, state and time limits', async () => {
   const deep = await quickly(['exhaust', 'specs/paxos', '--depth', '3'])
   expect(deep.code).toBe(2)
-  expect(deep.stdout).toContain('valid up to 3 steps')
+  expect(deep.stdout).toContain('passed up to 3 steps')
   const few = await exhausted([
     'specs/two-phase-commit',
     '--states',
@@ -105,7 +105,7 @@ test('in a file with both, the machine is the default and the protocol is select
 test('names the actions that never occurred', async () => {
   const lame = COUNTER.replace('n: n + 1 } }', 'n: n + 1 }, Fly: ({ n }) => n > 9 && {} }')
   const file = fileWith(lame, 'lame.ts')
-  expect((await quickly(['exhaust', file])).stdout).toMatch(/actions +1 of 2 happened.*Fly/)
+  expect((await quickly(['exhaust', file, '--verbose'])).stdout).toMatch(/actions +1 of 2 happened.*Fly/)
   expect(await exhausted([file])).toMatchObject({ actionsNever: ['Fly'] })
   expect((await quickly(['exhaust', 'specs/die-hard', '--all'])).stdout).toContain('all 6 happened')
 })
@@ -114,7 +114,7 @@ test('a machine with a constraint is valid within it, and the report says so', a
   const bounded = COUNTER.replace('init:', 'constraint: () => ({ n }) => n < 3,\n    init:')
   const { code, stdout } = await quickly(['exhaust', fileWith(bounded, 'bounded.ts')])
   expect(code).toBe(0)
-  expect(stdout).toContain('valid in every reachable state within the constraint')
+  expect(stdout).toContain('proved within the constraint')
   expect(stdout).toContain('3 states')
 })
 

@@ -14,6 +14,7 @@ import { watchLoad } from './load.js'
 import { benchLong } from './long.js'
 import { benchPages } from './pages.js'
 import { fromRoot } from './paths.js'
+import { benchPhases } from './phases.js'
 import { benchProvable, PROVABLE_USAGE } from './provable.js'
 import { benchRecord, RECORD_USAGE } from './record.js'
 import { machine } from './results.js'
@@ -131,6 +132,7 @@ else if (what === 'simulation') benchSimulation()
 else if (what === 'simulation-memory') benchSimulationMemory(Number(only ?? 600))
 else if (what === 'implementation') await benchImplementation(process.argv.slice(3))
 else if (what === 'servers') await benchServers(process.argv.slice(3))
+else if (what === 'phases') benchPhases()
 else if (what === 'audit') benchAudit()
 else if (what === 'steps') benchSteps()
 else if (what === 'symbolic') benchSymbolic(only)
@@ -145,7 +147,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, phases, steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }

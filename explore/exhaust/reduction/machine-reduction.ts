@@ -97,7 +97,9 @@ export class MachineReduction implements MachineCanonicalForms {
         if (hasActions && index % stride === 0) this.#compareSteps(first, swapAt(index / stride), states)
         continue
       }
-      const orbit = new Map([[first.join(), { state: first, successors: hasActions ? this.#trySuccessors(first) : null }]])
+      const orbit = new Map([
+        [first.join(), { state: first, successors: hasActions ? this.#trySuccessors(first) : null }],
+      ])
       for (const { state, successors } of orbit.values()) {
         states.poll()
         for (const renaming of this.generators) {
@@ -106,7 +108,10 @@ export class MachineReduction implements MachineCanonicalForms {
           if (orbit.has(key)) continue
           budget--
           verdicts.compare(state, renaming)
-          orbit.set(key, { state: image, successors: hasActions ? this.#compareSteps(state, renaming, states, successors) : null })
+          orbit.set(key, {
+            state: image,
+            successors: hasActions ? this.#compareSteps(state, renaming, states, successors) : null,
+          })
         }
         if (budget < 0) break
       }

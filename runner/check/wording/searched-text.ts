@@ -56,9 +56,8 @@ export function passText(outcome: TargetOutcome, property: CheckedProperty): str
 /** Example: `assuming server.obsolete`. Names the declarations on which the proofs of these targets rest. */
 export function proofRelianceText(outcomes: readonly TargetOutcome[]): string | undefined {
   const proofs = outcomes.filter((outcome) => outcome.properties.some((each) => holdsInAllStates(outcome, each)))
-  return (
-    relianceText(proofs.flatMap(({ searched }) => searched!.requested.declarations)).slice(', '.length) || undefined
-  )
+  const declarations = proofs.flatMap(({ searched }) => searched!.requested.declarations)
+  return relianceText(declarations.filter(({ status }) => status !== 'dropped')).slice(', '.length) || undefined
 }
 
 /** Returns the command that searches the remaining states, or `undefined` if none is needed. */

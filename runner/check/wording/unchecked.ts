@@ -42,7 +42,8 @@ export function findUnchecked(
 ): Unchecked[] {
   const { target } = checked[0]!
   const named = Object.keys(target.protocol.definition.configs).filter(
-    (config) => propertiesFor(target.suite, config).length > 0 && !checked.some((each) => each.target.config === config),
+    (config) =>
+      propertiesFor(target.suite, config).length > 0 && !checked.some((each) => each.target.config === config),
   )
   const declared = (target.suite.exhaustive ?? []).filter(({ large }) => !large).map(({ name }) => name)
   const others = target.exhaustive === undefined ? named : declared.filter((name) => name !== configName(target))

@@ -1,21 +1,23 @@
 /** Reports what was declared and never exercised: as lines of text, as JSON, and by its absence from the bounds. */
+import { mergeActivities } from '../../../explore/coverage/index.js'
 import type { Unexercised } from '../../../explore/unexercised/index.js'
 import type { Budgets } from '../../../kernel/index.js'
 import { configName } from '../../loading/targets.js'
 import type { TargetOutcome } from '../target-outcome.js'
 
 type WithUnexercised = Pick<TargetOutcome, 'unexercised'>
+type ExercisedOutcome = Pick<TargetOutcome, 'target' | 'properties' | 'unexercised' | 'activity' | 'searched'>
 
 /** Returns one line per message, with all the configurations that it concerns. `info` entries need `verbose`. */
-export function unexercisedLines(
-  outcomes: readonly Pick<TargetOutcome, 'target' | 'properties' | 'unexercised'>[],
-  verbose: boolean,
-): string[] {
+export function unexercisedLines(outcomes: readonly ExercisedOutcome[], verbose: boolean): string[] {
   const lines = new Map<string, { readonly head: string; readonly message: string; readonly configs: Set<string> }>()
   for (const { target, properties, unexercised = [] } of outcomes) {
     // A planted bug that was caught has served its purpose.
     if (properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid')) continue
-    for (const { severity, message } of unexercised) {
+    const siblings = outcomes.filter((each) => each.target.protocol === target.protocol && each.target !== target)
+    for (const entry of unexercised) {
+      const { message } = entry
+      const severity = entry.severity === 'warning' && isExercisedIn(siblings, entry) ? 'info' : entry.severity
       if (severity === 'info' && !verbose) continue
       const head = `${severity === 'info' ? 'note' : 'warning'}: ${target.name}`
       const line = lines.get(head + message) ?? { head, message, configs: new Set() }
@@ -24,6 +26,17 @@ export function unexercisedLines(
     }
   }
   return [...lines.values()].map(({ head, configs, message }) => `${head} (${[...configs].join(', ')}): ${message}`)
+}
+
+/** The configurations of a model divide the work, so an action or operation need only succeed in one of them. */
+function isExercisedIn(outcomes: readonly ExercisedOutcome[], { kind, names }: Unexercised): boolean {
+  const activities = outcomes
+    .flatMap(({ activity, searched }) => [activity ?? [], searched?.requested.activity ?? []])
+    .flat()
+  const { succeeded = [], refinements = [] } = mergeActivities(activities) ?? {}
+  if (kind === 'operation') return names.every((name) => succeeded.includes(name))
+  const isMapped = (name: string): boolean => refinements.every(({ actionsNever }) => !actionsNever.includes(name))
+  return kind === 'action' && refinements.length > 0 && names.every(isMapped)
 }
 
 export const unexercisedWarnings = ({ unexercised = [] }: WithUnexercised): string[] =>

@@ -14,7 +14,10 @@ import { unconfirmedNotes } from './unconfirmed-notes.js'
 import { unexercisedLines } from './unexercised.js'
 
 interface OutcomeWithDiagnostics
-  extends Pick<TargetOutcome, 'target' | 'properties' | 'searched' | 'unexercised' | 'unconfirmedLiveness'> {
+  extends Pick<
+    TargetOutcome,
+    'target' | 'properties' | 'searched' | 'activity' | 'unexercised' | 'unconfirmedLiveness'
+  > {
   readonly diagnostics?: DiagnosticReport
   readonly report?: { readonly diagnostics?: DiagnosticReport } | undefined
 }
