@@ -7,7 +7,7 @@ import type { CheckContext, CheckPlan, TargetOutcome, ViolationsSoFar } from '..
 import { configName, type Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose, relativeTo } from '../../runner/platform/index.js'
-import type { RunSummary } from '../../runner/summary/index.js'
+import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
 import { targetLines } from './check-text.js'
 import {
   CounterexamplePrinter,
@@ -80,7 +80,7 @@ export class CheckReport {
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
       warningsText(outcomes, style),
       flags.quiet ? '' : linesText(scope),
-      closingText(summary, style),
+      closingText(summary, style, expectedFlagNotes(summary)),
     ]
     const gap = this.#current === undefined ? '' : '\n'
     return remaining.join('') + gap + paragraphs.filter((text) => text !== '').join('\n')

@@ -129,7 +129,8 @@ export function mutateText(
   const { target, verdict, reason, mutants, groups } = output
   const { colors, dot, mark } = style
   if (mutants.length === 0) return `${mark(verdict)} ${target}: ${reason}\n`
-  const counts = wrapped(`${target}: ${countPhrases(output).join(` ${dot} `)}`, style, 0).join('\n')
+  const oneLine = `${target}: ${countPhrases(output).join(` ${dot} `)}`
+  const counts = widthOf(oneLine) <= style.render.width ? oneLine : `${target}: ${countPhrases(output).join('\n  ')}`
   const summary = `${counts}\n\n${mark(verdict)} ${conclusionText(output)}`
   if (quiet) return `${summary}\n`
   const byId = new Map(mutants.map((mutant) => [mutant.id, mutant]))

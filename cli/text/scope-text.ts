@@ -102,10 +102,14 @@ export function filesScopeLines(
   const kinds = BUDGETS.filter(
     (kind) => !BOUNDS.includes(kind) && configs.some((each) => (coveredBudgets(each.budgets, each)?.[kind] ?? 0) > 0),
   )
+  const stopped = configs.filter(({ interrupted }) => interrupted !== undefined).length
   const hasFaults = configs.some(({ target }) => modelKind(target.protocol).hasFaults)
   const faults = hasFaults && !isOverview ? `, with ${faultKindsText(kinds) || 'no faults'}` : ''
   const sentences = [
     `Checked ${count(configs.length, 'configuration')} (${settingsText(context)})${faults}.`,
+    ...(stopped === 0
+      ? []
+      : [`The check stopped before ${stopped} had ${stopped === 1 ? 'its' : 'their'} whole budget.`]),
     ...(isOverview ? ['Each got a short check: name a protocol for a full one.'] : relianceSentence(configs)),
   ]
   const suites = isOverview || hasFailed ? [] : [...new Set(configs.map(({ target }) => target.suite))]

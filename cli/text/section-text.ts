@@ -102,7 +102,10 @@ export function configLines({ outcome, status }: Row, width: number, style: Styl
 function adviceLines({ outcome, isDrawn }: Row, context: CheckContext): string[] {
   const [run] = isDrawn ? [] : unexpectedRuns(outcome)
   const replay = run && replayHint(run.names, context.files.get(outcome))
-  const guided = isGuidedNotable(outcome) && (isVerbose() || outcome.guided?.growth !== undefined || isDrawn)
+  const guided =
+    isGuidedNotable(outcome) &&
+    outcome.guided!.steps > 0 &&
+    (isVerbose() || outcome.guided?.growth !== undefined || isDrawn)
   return [
     ...(replay === undefined ? [] : [`to see it: ${replay}`]),
     ...(guided ? guidedLines(outcome, context).map((line, i) => (i === 0 ? `guided: ${line}` : line)) : []),
@@ -140,7 +143,7 @@ function resultTexts(outcome: TargetOutcome, width: number): string[] {
     ...missing.map(
       (each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${missingViolationText(each, outcome)}`,
     ),
-    ...unknownTexts(properties),
+    ...unknownTexts(outcome),
   ]
   const summary = joinWithin([...passedTexts(outcome), ...knownTexts(outcome, known)], width)
   const details = [
@@ -167,11 +170,12 @@ function violationText(outcome: TargetOutcome, property: CheckedProperty): strin
 }
 
 /** One text for each reason. */
-function unknownTexts(properties: readonly CheckedProperty[]): string[] {
+function unknownTexts({ properties, runs }: TargetOutcome): string[] {
   const unknown = properties.filter((each) => each.verdict === 'unknown' && !isSkippedByBail(each))
   return [...new Set(unknown.map(({ reason }) => reason))].map((reason) => {
     const [first, ...others] = unknown.filter((each) => each.reason === reason)
-    return `unknown: '${propertyTitle(first!)}'${others.length === 0 ? '' : ` and ${others.length} more`}: ${reason}`
+    const effort = first!.cause === 'interrupted' && runs > 0 ? `, after ${count(runs, 'run')}` : ''
+    return `unknown: '${propertyTitle(first!)}'${others.length === 0 ? '' : ` and ${others.length} more`}: ${reason}${effort}`
   })
 }
 

@@ -1,13 +1,14 @@
 /** The last lines of `check` and `exhaust`, which state the exit code in words. */
 
-import { expectedFlagNotes, type RunSummary, statusVerdict, summaryHeadline } from '../../runner/summary/index.js'
+import { type RunSummary, statusVerdict, summaryHeadline } from '../../runner/summary/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrap.js'
 
-export function closingText(summary: RunSummary, style: Style): string {
+/** `advice` are sentences that apply to only one of the commands. */
+export function closingText(summary: RunSummary, style: Style, advice: readonly string[] = []): string {
   const { title, notes } = summaryHeadline(summary)
-  const [first, ...others] = [title, ...notes, ...expectedFlagNotes(summary)].flatMap((sentence) =>
+  const [first, ...others] = [title, ...notes, ...advice].flatMap((sentence) =>
     wrapped(escapeInvisible(sentence), style, 2),
   )
   return `${[`${style.mark(statusVerdict(summary.status))} ${first!.trimStart()}`, ...others].join('\n')}\n`

@@ -36,8 +36,14 @@ const workload: OptionType<WorkloadJson, readonly (readonly unknown[])[]> = {
 
 /** The settings of the runs and searches. `testSuite` takes these too. */
 export const SAMPLING_OPTIONS = inGroup('Effort', {
-  /** Random runs per configuration, or fewer once every property is decided. Default: 10,000. */
-  runs: option(integer(1, 1e9), 'random runs per configuration', { defaultText: RUNS_DEFAULT }),
+  /**
+   * Random runs per configuration, or fewer once every property is decided. Default: 10,000; fewer for a configuration that is
+   * proved, or is one of several.
+   */
+  runs: option(integer(1, 1e9), 'random runs per configuration', {
+    defaultText: 'up to 10,000',
+    see: 'searching/how-check-searches.md#rounds',
+  }),
   ...SEED_OPTION,
   depth: option(integer(1, 1e6), 'maximum steps per run', { defaultText: 200 }),
   /**

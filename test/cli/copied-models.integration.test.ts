@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../properties/index.js'
 import type { TargetOutput } from '../../runner/check/result.js'
-import { some } from '../thorough.js'
+import { isThorough, some } from '../thorough.js'
 import { REPOSITORY, tool } from './docs-project.js'
 import { expectRefused, faultline, folder, LONG, quickly } from './run.js'
 
@@ -65,6 +65,23 @@ test.each(some(FLAGSHIPS, 3))(
     const bug = variants.find(({ exhaustive }) => exhaustive.length > 0)!.protocol.variant
     expect(await resultOf(`${name}.check.ts`)).toEqual(await resultOf(name))
     expect(await resultOf(`${name}.check.ts/${bug}`)).toEqual(await resultOf(`${name}/${bug}`))
+  },
+)
+
+// The others take up to four minutes each.
+const QUIET = isThorough ? [...FLAGSHIPS, 'raft-combined'] : ['two-phase-commit', 'crdt-operations']
+
+test.each(QUIET)(
+  'the check script of an untouched copy of %s passes on one screen, without a warning',
+  async (name) => {
+    const cwd = await copyOf(name)
+    const { check } = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8')).scripts
+    const { code, stdout, stderr } = await quickly(check.replace('faultline ', ''), { cwd })
+    const lines = stdout.trimEnd().split('\n')
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    expect(lines.filter((line) => /^(warning|note):/.test(line))).toEqual([])
+    expect(lines.length).toBeLessThanOrEqual(60)
+    expect(lines.filter((line) => line.replace(/ faultline .*/, '').length > 100)).toEqual([])
   },
 )
 

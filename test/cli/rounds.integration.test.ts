@@ -1,0 +1,91 @@
+/** `check` works in rounds: where the effort goes, and what is kept when it stops early. */
+import { expect, test } from 'vitest'
+import type { TargetOutput } from '../../runner/check/result.js'
+import { wordsOf } from './printed-command.js'
+import { faultline, LONG, model, quickly } from './run.js'
+import { observe, projectWith, runShards } from './sharded.js'
+
+const FILE = model('rounds.ts')
+/** Small enough to be quick, and large enough for two rounds of search. */
+const SMALL = '--states 5000 --guided 1000 --depth 20 --no-database'
+
+async function targetsOf(flags: string): Promise<Record<string, TargetOutput>> {
+  const { stdout, stderr } = await quickly(`check ${FILE} ${flags} --json`)
+  expect(stderr).toBe('')
+  const targets: TargetOutput[] = JSON.parse(stdout).targets
+  return Object.fromEntries(targets.map((each) => [each.target.includes('/') ? 'planted' : each.config, each]))
+}
+
+test('the configurations share the default runs, and a proved one or a caught bug gets only the first', async () => {
+  const { large, larger, small, planted } = await targetsOf(SMALL)
+  expect([large, larger]).toMatchObject([
+    { runs: 5_000, proved: false },
+    { runs: 5_000, proved: false },
+  ])
+  expect(small).toMatchObject({ runs: 100, proved: true })
+  expect(planted).toMatchObject({ runs: 20, verdict: 'invalid' })
+})
+
+test('a named configuration gets the whole budget, and --runs is taken as it is', async () => {
+  expect((await targetsOf(`${SMALL} --config large`)).large!.runs).toBe(10_000)
+  expect(await targetsOf(`${SMALL} --runs 1500`)).toMatchObject({ large: { runs: 1_500 }, small: { runs: 1_500 } })
+})
+
+test('--bail reaches a bug in the last configuration after a few runs of the others, which are not passes', async () => {
+  const { large, small, duplicating } = await targetsOf('--bail --no-database')
+  expect(duplicating).toMatchObject({ verdict: 'invalid' })
+  expect(duplicating!.runs).toBeLessThanOrEqual(20)
+  for (const cut of [large, small])
+    expect(cut).toMatchObject({ runs: 20, verdict: 'unknown', properties: [{ verdict: 'unknown', cause: 'bail' }] })
+})
+
+test.each([SMALL, '--bail --no-database'])(
+  'the report of check %s is the same on any number of workers',
+  async (flags) => {
+    const [one, three] = [1, 3].map((workers) => faultline(`check ${FILE} ${flags} --workers ${workers}`))
+    expect((await one!).stdout).toContain('✗ Failed')
+    expect((await three!).stdout).toBe((await one!).stdout)
+  },
+  LONG.testMs,
+)
+
+test('merged shards give the report of one check', async () => {
+  const [cwd, command] = [projectWith('rounds.ts'), `check rounds.ts ${SMALL}`]
+  const { results } = await runShards(command, 3, cwd)
+  const [whole, merged] = [
+    await observe(`${command} --json`, cwd),
+    await observe(`merge ${results} --no-database --json`, cwd),
+  ]
+  expect(merged.report.stdout).toBe(whole.report.stdout)
+})
+
+test('after Ctrl-C, the runs of every configuration count, and the violation of the last one is reported', async () => {
+  let output = ''
+  const { code, stdout } = await faultline(`check ${FILE} --runs 100000000 --workers 1 --no-database`, {
+    meanwhile: (child) =>
+      child.stdout!.on('data', (text: string) => {
+        if (!output.includes('\nFOUND') && (output + text).includes('\nFOUND')) child.kill('SIGINT')
+        output += text
+      }),
+  })
+  expect(stdout).toMatch(/\? large +unknown: 'bounded': interrupted, after [1-9][\d,]+ runs/)
+  expect(stdout).toContain("✗ Failed: counters (duplicating) violates 'bounded'.")
+  expect(code).toBe(1)
+})
+
+test.each(['check', 'exhaust'])('the commands that %s suggests run, and add what was not checked', async (verb) => {
+  const { stdout } = await quickly(`${verb} ${FILE} --config small --no-database`)
+  const [faults, others] = [...stdout.matchAll(/^Not checked: .* faultline (.*)$/gm)].map((match) => wordsOf(match[1]!))
+  expect(stdout).toContain('Not checked: crashes, lost messages, duplicated messages and partitions.')
+  const withFaults = await quickly([...faults!, '--runs', '100', '--states', '0', '--no-database'])
+  expect(withFaults.stdout.replace(/\s+/g, ' ')).toMatch(
+    /at most 1 crash, .*1 lost message, 1 duplicated message.*1 partition/,
+  )
+  expect((await quickly([...others!, '--states', '100', '--no-database'])).stdout).toMatch(/\blarge\b/)
+})
+
+test('exhaust does not suggest a flag of check', async () => {
+  const { stdout } = await quickly(`exhaust ${FILE}/counts-double --no-database`)
+  expect(stdout).toContain('✗ Failed')
+  expect(stdout).not.toContain('--expected')
+})
