@@ -22,7 +22,7 @@ const INTRO =
   'Each mutant removes one thing that a handler does, or loses one durable field in a crash. A survivor passes the suite: either a property or a configuration is missing, or the change is harmless.'
 
 /** A count of survivors alone would read as a pass when it is 0. */
-const VERDICT_PREFIXES = { valid: '', invalid: 'Failed. ', unknown: 'Undecided. ' } as const
+const VERDICT_PREFIXES = { valid: '', invalid: 'Failed. ', unknown: 'Unknown. ' } as const
 
 const TONES = {
   violation: 'good',

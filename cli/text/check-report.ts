@@ -18,7 +18,7 @@ import {
 } from './counterexample-text.js'
 import { catalogueLines } from './overview-text.js'
 import { checkFilesText, fileHeading } from './project-text.js'
-import { filesScopeLines, knownViolationsLines, targetScopeLines } from './scope-text.js'
+import { filesScopeLines, knownViolationsLines, targetAdviceLines, targetEffortLines } from './scope-text.js'
 import { type Section, sectionLines } from './section-text.js'
 import type { Style } from './style.js'
 import { closingText } from './summary-text.js'
@@ -72,14 +72,14 @@ export class CheckReport {
     const isBrief = plan.isOverview && !isVerbose()
     const undrawn = context.isByExpectation ? outcomes : listed
     const scope = [
-      ...filesScopeLines(listed, context, style, plan.isOverview),
-      ...knownViolationsLines(undrawn, context),
+      ...filesScopeLines(listed, context, style, { isOverview: plan.isOverview, quiet: flags.quiet }),
+      ...(flags.quiet ? [] : knownViolationsLines(undrawn, context)),
     ]
     const paragraphs = [
       ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
       warningsText(outcomes, style),
-      flags.quiet ? '' : linesText(scope),
+      linesText(scope),
       closingText(summary, style, expectedFlagNotes(summary)),
     ]
     const gap = this.#current === undefined ? '' : '\n'
@@ -106,7 +106,10 @@ export class CheckReport {
       const heading = isNewFile ? this.#fileHeading(target) : ''
       if (this.#listed.has(target)) return heading + linesText(sectionLines(section, context, style, flags))
       const isDrawn = section[0]!.isDrawn
-      const scope = flags.quiet ? [] : targetScopeLines(outcome, context, style, isDrawn)
+      const scope = [
+        ...targetEffortLines(outcome, context, style),
+        ...(flags.quiet ? [] : targetAdviceLines(outcome, context, style, isDrawn)),
+      ]
       return (
         heading + linesText([...targetLines(outcome, style, isDrawn), ...(scope.length === 0 ? [] : ['', ...scope])])
       )

@@ -64,7 +64,7 @@ export function exhaustText(
     style.colors.dim(wrapForTerminal(searchText(outcome, style), style, 2)),
     ...(flags.quiet ? [] : space.flatMap((line) => wrappedLine(line, style))),
   ]
-  const scope = flags.quiet ? [] : scopeLines(outcome, context, style, shown.length > 0)
+  const scope = scopeLines(outcome, context, style, shown.length > 0 || flags.quiet === true)
   return [
     shown.length === 0 ? '' : counterexamplesText(shown, outcome, context.files, style),
     `${lines.join('\n')}\n`,
@@ -75,14 +75,14 @@ export function exhaustText(
     .join('\n')
 }
 
-/** Below a counterexample the next step is to fix it, so only the limits are stated. */
-function scopeLines(outcome: ExhaustOutcome, { faults }: ExhaustContext, style: Style, isDrawn: boolean): string[] {
+/** Only the limits are stated with `--quiet`, and below a counterexample, where the next step is to fix it. */
+function scopeLines(outcome: ExhaustOutcome, { faults }: ExhaustContext, style: Style, onlyLimits: boolean): string[] {
   const { report, target } = outcome
   if (report === undefined || isRefused(report)) return []
   const limits = limitsSentence(target, coveredBudgets(report.budgets, outcome)).flatMap((text) =>
     wrapped(text, style, 0),
   )
-  if (isDrawn || target.caughtBy !== null) return limits
+  if (onlyLimits || target.caughtBy !== null) return limits
   const setting = { target, budgets: report.budgets, hasMessages: report.activity?.hasMessages === true }
   return [
     ...limits,

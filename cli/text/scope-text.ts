@@ -25,24 +25,30 @@ import { guidedLines, isGuidedNotable } from './guided-text.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrap.js'
 
-/** Below a counterexample the next step is to fix it, so only the effort is stated. */
-export function targetScopeLines(
+/** The effort and the limits of a target. They qualify its verdicts, so `--quiet` keeps them. */
+export function targetEffortLines(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
+  if (isUnstarted(outcome)) return []
+  const cutOff = outcome.coverage?.ends.depth ?? 0
+  const sentences = [
+    ...effortSentence(outcome, context),
+    ...limitsSentence(outcome.target, coveredBudgets(outcome.budgets, outcome)),
+    ...(cutOff === 0
+      ? []
+      : [`${count(cutOff, 'run')} reached the limit of ${count(context.depth, 'step')} (--depth).`]),
+    ...relianceSentence([outcome]),
+  ]
+  return sentences.length === 0 ? [] : wrapped(escapeInvisible(sentences.join(' ')), style, 0)
+}
+
+/** Below a counterexample the next step is to fix it, so what was not checked is left out. */
+export function targetAdviceLines(
   outcome: TargetOutcome,
   context: CheckContext,
   style: Style,
   isDrawn: boolean,
 ): string[] {
   if (isUnstarted(outcome)) return []
-  const { target, coverage, guided } = outcome
-  const cutOff = coverage?.ends.depth ?? 0
-  const sentences = [
-    effortSentence(outcome, context),
-    ...limitsSentence(target, coveredBudgets(outcome.budgets, outcome)),
-    ...(cutOff === 0
-      ? []
-      : [`${count(cutOff, 'run')} reached the limit of ${count(context.depth, 'step')} (--depth).`]),
-    ...relianceSentence([outcome]),
-  ]
+  const { guided } = outcome
   const isGuidedShown = isGuidedNotable(outcome) || (guided?.end === 'skipped' && context.guided?.isRequested)
   const details = isVerbose()
     ? coverageLines(outcome, context, style)
@@ -55,20 +61,23 @@ export function targetScopeLines(
         ...(isDrawn ? [] : neverRanLines([outcome], style)),
       ]
   const unchecked = isDrawn ? [] : [...uncheckedSettings([outcome], context), ...unsearched([outcome], context)]
-  return [...wrapped(escapeInvisible(sentences.join(' ')), style, 0), ...details, ...uncheckedLines(unchecked)]
+  return [...details, ...uncheckedLines(unchecked)]
 }
 
-function effortSentence({ runs, searched, guided, target }: TargetOutcome, context: CheckContext): string {
+function effortSentence({ runs, searched, guided, target }: TargetOutcome, context: CheckContext): string[] {
   const search = searched?.requested
   const states = search?.isComplete
-    ? `all ${count(search.states, 'reachable state')}${constraintQualifier(target)}`
+    ? `${search.states === 1 ? 'the only reachable state' : `all ${count(search.states, 'reachable state')}`}${constraintQualifier(target)}`
     : search && `every state within ${count(search.steps, 'step')}`
-  const parts = [
-    `${count(runs, 'random run')} (${settingsText(context)})`,
+  const seeded = [
+    ...(runs === 0 ? [] : [count(runs, 'random run')]),
     ...(guided?.steps ? [count(guided.steps, 'guided step')] : []),
+  ]
+  const parts = [
+    ...seeded.map((text, i) => (i === 0 ? `${text} (${settingsText(context)})` : text)),
     ...(states === undefined ? [] : [states]),
   ]
-  return `Checked ${listText(parts)}.`
+  return parts.length === 0 ? [] : [`Checked ${listText(parts)}.`]
 }
 
 const settingsText = ({ seed, scheduler, depth }: CheckContext): string =>
@@ -94,7 +103,7 @@ export function filesScopeLines(
   outcomes: readonly TargetOutcome[],
   context: CheckContext,
   style: Style,
-  isOverview: boolean,
+  { isOverview, quiet }: { readonly isOverview: boolean; readonly quiet?: boolean | undefined },
 ): string[] {
   const configs = outcomes.filter(({ target }) => target.caughtBy === null)
   const hasFailed = configs.some(({ asExpected }) => asExpected === false)
@@ -112,7 +121,7 @@ export function filesScopeLines(
       : [`The check stopped before ${stopped} had ${stopped === 1 ? 'its' : 'their'} whole budget.`]),
     ...(isOverview ? ['Each got a short check: name a protocol for a full one.'] : relianceSentence(configs)),
   ]
-  const suites = isOverview || hasFailed ? [] : [...new Set(configs.map(({ target }) => target.suite))]
+  const suites = isOverview || hasFailed || quiet ? [] : [...new Set(configs.map(({ target }) => target.suite))]
   const bySuite = suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
   const unchecked = [
     ...bySuite.flatMap((own) => uncheckedSettings(own, context)),

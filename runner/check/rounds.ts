@@ -38,7 +38,7 @@ export function roundsOf(plan: SamplingPlan): Round[] {
   for (let scale = 1; ; scale *= ROUND_GROWTH) {
     const limitOf = (phase: keyof RoundLimits): number =>
       whole[phase] <= ROUNDING_FACTOR * scale * firstRound[phase] ? whole[phase] : scale * firstRound[phase]
-    // Guided search has a slow start, and small configurations do not need it.
+    // A configuration of a large file has few guided steps in all, and a first round would repeat a large part of them.
     const limits = {
       runs: limitOf('runs'),
       states: limitOf('states'),

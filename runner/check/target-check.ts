@@ -93,6 +93,8 @@ export class TargetCheck {
 class Rounds {
   readonly #rounds: readonly Round[]
   readonly #sampler: TargetSampler
+  /** Applies to safety only: the search for fair cycles still continues the runs of its round. */
+  readonly #skipsSampling: boolean
   readonly #results: Promise<RoundResult>[] = []
   /** The outcome of the last round, before inherited expectations were settled. */
   #earlier: TargetOutcome | undefined
@@ -108,8 +110,8 @@ class Rounds {
     // Properties that a saved failure already violates are not sampled.
     const open = reruns ? withoutReproducedProperties(target, reruns) : target
     const failsAgain = plan.bail === true && reruns?.some(({ status }) => status === 'fails')
-    const skipsSampling = open.properties.length === 0 || failsAgain
-    this.#rounds = roundsOf(plan).map((round) => (skipsSampling ? { ...round, runs: 0, searchStates: 0 } : round))
+    this.#skipsSampling = open.properties.length === 0 || failsAgain === true
+    this.#rounds = roundsOf(plan)
     const { onBatch, onViolations } = listeners
     const onEarly = onViolations && ((found: ViolationsSoFar) => onViolations(this.#withSaved(found)))
     this.#sampler = new TargetSampler(pool, open, plan, stop, onBatch, onEarly)
@@ -131,7 +133,8 @@ class Rounds {
     if (earlier === undefined)
       await onViolations?.(this.#withSaved({ target, properties: [], counterexamples: new Map() }))
     const decidedNames = earlier?.properties.filter(hasWitness).map(({ name }) => name)
-    const sampled = await this.#sampler.sample(round, decidedNames)
+    const sampling = this.#skipsSampling ? { ...round, runs: 0, searchStates: 0 } : round
+    const sampled = await this.#sampler.sample(sampling, decidedNames)
     let outcome = withEarlierFindings(reruns ? mergeReproducedFailures(sampled, target, reruns) : sampled, earlier)
     await onViolations?.(settleInherited(outcome))
     if (!this.#hasBailed(outcome)) outcome = await guideTarget(pool, outcome, round, stop, onGuided)

@@ -26,13 +26,15 @@ const targetsWith = (status: Status, { targets }: RunSummary): TargetSummary[] =
   targets.filter((each) => each.status === status && each.isCounted && !each.isCutByBail)
 
 function namesWith(status: Status, summary: RunSummary): string[] {
-  return [...targetsWith(status, summary).map(({ label }) => label), ...(status === 'error' ? summary.brokenFiles : [])]
+  // Several suites may check one protocol.
+  const labels = new Set(targetsWith(status, summary).map(({ label }) => label))
+  return [...labels, ...(status === 'error' ? summary.brokenFiles : [])]
 }
 
 /** Completes the sentence that names the targets with this status. */
 function causeText(status: Status, summary: RunSummary): string {
   const own = targetsWith(status, summary)
-  const isOne = own.length === 1
+  const isOne = namesWith(status, summary).length === 1
   if (status === 'error') return ''
   if (status === 'undecided') return ` ${isOne ? 'has' : 'have'} neither passed nor failed`
   if (own.every(({ violated }) => violated.length === 0))
@@ -65,5 +67,6 @@ export function expectedFlagNotes({ basis, status, asExpected, targets }: RunSum
 
 function listed(names: readonly string[]): string {
   const rest = names.length - NAMED_MAX
-  return rest <= 1 ? names.join(', ') : `${names.slice(0, NAMED_MAX).join(', ')} and ${rest} more`
+  const shown = rest <= 1 ? names : [...names.slice(0, NAMED_MAX), `${rest} more`]
+  return shown.length === 1 ? shown[0]! : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
 }

@@ -90,7 +90,7 @@ describe('stopping', () => {
       { counterexample: { length: 1 } },
       { verdict: 'unknown', reason: 'interrupted' },
     ])
-    expect(seen.at(-1)).toMatchObject({ done: 1, total: 1, runs: 1000 })
+    expect(seen.at(-1)).toMatchObject({ done: 1, total: 1, runs: 100 })
     expect(getEventListeners(controller.signal, 'abort')).toEqual([])
   })
 

@@ -33,7 +33,7 @@ test('a failed assertion is saved, fails again, and is removed once it is fixed'
   expect(first.code).toBe(1)
   expect(first.stdout).toContain('An assertion failed @6: too far (grid.ts:10)')
   expect(readFileSync(join(cwd, 'pages/index.html'), 'utf8')).toContain('grid.one.assertions-hold.html')
-  expect((await faultline(check, { cwd })).stdout).toContain('violated again, from .faultline/')
+  expect((await faultline(check, { cwd })).stdout).toContain('(again, from .faultline/')
   writeFileSync(join(cwd, 'grid.ts'), grid(1000))
   const fixed = await faultline(check, { cwd })
   expect([fixed.code, fixed.stdout]).toEqual([0, expect.stringContaining('no longer fails: removed')])

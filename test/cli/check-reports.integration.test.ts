@@ -31,7 +31,7 @@ test.each([
   const cwd = projectWith({ 'a.check.ts': source, 'out/r.xml': 'stale', 'r.html': 'Passed.</h1>' })
   const ended = await quickly(`check . --runs 20 --junit out/r.xml --html r.html ${flags}`, { cwd })
   expect([ended.code, casesIn(join(cwd, 'out/r.xml'))]).toEqual([code, cases])
-  expect(readFileSync(join(cwd, 'r.html'), 'utf8').includes('Passed.</h1>')).toBe(code === 0)
+  expect(readFileSync(join(cwd, 'r.html'), 'utf8').search(/Passed\.[^<]*<\/h1>/) >= 0).toBe(code === 0)
 })
 
 test('JUnit is well-formed for any name', async () => {
@@ -64,15 +64,15 @@ test('--bail stops at the first violation in the order of the files, for any num
   const stopped = [1, 'invalid', 'bail', 'bail']
   expect(await bail('b.check.ts --workers 2')).toEqual([1, stopped])
   for (const workers of [1, 3])
-    expect(await bail(`. --runs 1500 --workers ${workers}`)).toEqual([1, [1500, 'valid'], stopped, [0, 'bail']])
+    expect(await bail(`. --runs 1500 --workers ${workers}`)).toEqual([1, [20, 'bail'], stopped, [0, 'bail']])
   expect(casesIn(join(cwd, 'r.xml')).map(([, problem]) => problem)).toEqual([
-    undefined,
+    'skipped',
     'failure',
     'skipped',
     'skipped',
     'skipped',
   ])
-  expect((await quickly('check . --runs 20 --bail', { cwd })).stdout).toContain('1 target not checked (--bail)')
+  expect((await quickly('check . --runs 20 --bail', { cwd })).stdout).toContain('1 configuration not checked (--bail)')
 })
 
 test('--seed random prints a seed that repeats the check', async () => {
@@ -80,7 +80,7 @@ test('--seed random prints a seed that repeats the check', async () => {
   const [first, second] = await Promise.all([1, 2].map(() => quickly('check . --runs 20 --seed random', { cwd })))
   const seed = /^seed (\d+) \(repeat with --seed \1\)\n$/.exec(first!.stderr)![1]
   expect(second!.stderr).not.toBe(first!.stderr)
-  expect(first!.stdout).toContain(`seed ${seed} `)
+  expect(first!.stdout).toContain(`(seed ${seed})`)
   expect((await quickly(`check . --runs 20 --seed ${seed}`, { cwd })).stdout).toBe(first!.stdout)
 })
 

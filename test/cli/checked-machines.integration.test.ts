@@ -21,8 +21,7 @@ test("a machine's violation is shrunk to a shortest run and described by its act
   expect(stdout).toMatch(
     /^✗ Nothing was paid, and 2 kinds of fruit were seen\n {2}VIOLATED: .* · basket\nWHY {7}Last changed: seen @2\.\n {4}0 {2}start +paid 0, held \{\}, seen \{\}\n {4}1 {2}Take\((apple|pear)\) +held \+ \1, seen \+ \1\n✗ {3}2 .*\nFOUND {5}seed 1, run \d+ · 2 steps \(shrunk from \d+\) · shortest \(proved, \d+ states\)\n/,
   )
-  expect(stdout).toMatch(/actions +3 of 4 changed anything; never: Haggle/)
-  expect(stdout).toMatch(/eventually +valid on every fair behaviour/)
+  expect(stdout).toMatch(/eventually +proved/)
   // Protocol terms must not appear.
   expect(stdout).not.toMatch(/message|handler|deliver|node|fault(?!line)|\(start\)/)
 })
@@ -88,7 +87,8 @@ test('a pass within a constraint says so', async () => {
     '--runs',
     '200',
   ])
-  expect(stdout).toContain('valid up to 200 runs, and in every reachable state within the constraint')
+  expect(stdout).toMatch(/always +proved within the constraint/)
+  expect(stdout).toContain('Never changed anything: Haggle')
 })
 
 test("a file's machines are checked along with its protocols, in every configuration", async () => {
@@ -119,7 +119,7 @@ test('a saved failure is replayed by the next check, until it is fixed', async (
     'basket.large.whoever-has-seen-both-has-paid.json',
     'basket.small.whoever-has-seen-both-has-paid.json',
   ])
-  expect((await check()).stdout).toMatch(/violated again, from .*basket\.small.*shrunk to 2/)
+  expect((await check()).stdout).toMatch(/violated in 2 steps \(again, from .*basket\.small/)
   expect((await quickly(['replay', `.faultline/${saved[1]}`], { cwd })).stdout).toContain('after step 2 of 2')
   const fixed = fileWith(text.replace('paid > 0 ||', 'paid >= 0 ||'), 'mended.ts')
   const { code, stdout } = await quickly(

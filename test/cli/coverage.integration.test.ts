@@ -18,21 +18,21 @@ const PARTLY = `\
   sometimes  1 of 2 reached; never: 'it ends'
 `
 
-const BRIEFLY = `\
-  1,200 runs · 9,222 steps · seed 1 · scheduler uniform · loss ≤ 1, duplication ≤ 1, timeout without limit
-  handlers   5 of 8 ran; never: a.timeout.patience, b.receive.stop, b.recover
-  not tried  more than loss ≤ 1, duplication ≤ 1
-`
-
-test('three lines report the effort, unused handlers and exhausted budgets; --verbose adds the rest, --quiet keeps the first', async () => {
+test('the report states the effort and unused handlers; --verbose adds the rest, --quiet keeps the effort', async () => {
   const [text, verbose, quiet] = await Promise.all([
     check('partly'),
     check('partly', '--verbose'),
     check('partly', '--quiet'),
   ])
-  expect(text.stdout.endsWith(`\n${BRIEFLY}`)).toBe(true)
+  for (const { stdout } of [text, quiet]) {
+    expect(stdout).toContain('Checked 1,200 random runs (seed 1, scheduler uniform)')
+    expect(stdout.replaceAll('\n', ' ')).toContain(
+      'at most 1 lost message and 1 duplicated message, and any number of timeouts.',
+    )
+  }
+  expect(text.stdout).toContain('\nNever ran: a.timeout.patience, b.receive.stop, b.recover\n')
   expect(verbose.stdout).toContain(PARTLY)
-  expect(quiet.stdout.endsWith(BRIEFLY.slice(0, BRIEFLY.indexOf('\n') + 1))).toBe(true)
+  expect(quiet.stdout).not.toMatch(/Never ran|Not checked/)
 })
 
 test('the JSON has the same coverage, and lists what never occurred', async () => {
@@ -74,10 +74,10 @@ test('a protocol without steps is unknown, and so is a property that reads no st
   const [lifeless, blind] = await Promise.all([check('lifeless'), check('blind')])
   expect([lifeless.code, blind.code]).toEqual([2, 2])
   expect(lifeless.stdout).toContain('unknown: vacuous: no run took a step, since nothing can happen at the start')
-  expect(lifeless.stdout).toContain('never: a.invoke.go, a.receive.pong, b.receive.ping')
+  expect(lifeless.stdout).toContain('Never ran: a.invoke.go, a.receive.pong, b.receive.ping')
   expect(lifeless.stdout).toContain('fault loss cannot occur: no message is sent')
   expect(blind.stdout).toContain('unknown: vacuous: it reads no part of the state')
-  expect(blind.stdout).toContain('handlers   all 5 ran')
+  expect(blind.stdout).not.toContain('Never ran')
 })
 
 test('zero budgets are accepted and reported as no faults', async () => {
@@ -87,8 +87,8 @@ test('zero budgets are accepted and reported as no faults', async () => {
     ...['--model-file', model('ping.ts'), '--runs', '100', '--faults', '{"loss":0}'],
   ])
   expect(none.code).toBe(0)
-  expect(none.stdout).toContain('· no faults\n')
-  expect(none.stdout).not.toContain('not tried')
+  expect(none.stdout).toContain('Each run had no faults.')
+  expect(none.stdout).toContain('Not checked: crashes, lost messages')
 })
 
 test('rejects a fractional budget, a workload for a missing node, and a role without nodes', async () => {

@@ -73,7 +73,7 @@ test('a saved failure is reproduced even if the random runs miss it, and the rep
     quickly(`${ONE} --json --path 0`, { cwd }),
   ])
   expect(text).toMatchObject({ code: 1, stderr: '' })
-  expect(text.stdout).toContain(`violated again, from ${BACKWARDS}: `)
+  expect(text.stdout).toContain(`(again, from ${BACKWARDS})`)
   expect(text.stdout).toContain(`${BACKWARDS} still fails`)
   expect(text.stdout).toContain('VIOLATED: never backwards')
   expect(json.code).toBe(1)
@@ -121,7 +121,7 @@ test('a fixed failure is reported and removed; the others stay', async () => {
   const ended = await quickly(ONE, { cwd })
   expect(ended).toMatchObject({ code: 1, stderr: '' })
   expect(ended.stdout).toContain(`${BACKWARDS} no longer fails: removed`)
-  expect(ended.stdout).toMatch(/✓ never backwards .* valid up to 1 run/)
+  expect(ended.stdout).toMatch(/✓ never backwards .* passed 1 run/)
   expect(entriesOf(cwd)).toEqual([ZERO_FIRST])
   const again = await quickly(`${ONE} --json`, { cwd })
   expect(savedOf(again)).toMatchObject([{ file: ZERO_FIRST, status: 'fails' }])

@@ -80,7 +80,7 @@ test(
     const { code, stdout } = await quickly(['exhaust', 'beacon.ts', '--ascii'], { cwd })
     expect(code).toBe(1)
     expect(stdout).toContain(blocks(page, 'text')[0]!.trimEnd())
-    expect(stdout).toMatch(/it is heard, unless all is lost +eventually +valid on every fair behaviour$/m)
+    expect(stdout).toMatch(/it is heard, unless all is lost +eventually +proved$/m)
   },
   LONG.testMs,
 )

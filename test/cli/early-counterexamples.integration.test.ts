@@ -52,7 +52,7 @@ test('prints and saves each counterexample while the runs continue, and only onc
   expect(readdirSync(join(cwd, '.faultline')).filter((name) => name.endsWith('.json'))).toHaveLength(2)
 
   const again = await faultline(`check ${file}/broken ${ENDLESS}`, { cwd, meanwhile })
-  expect(again.stdout.match(/violated again/g)).toHaveLength(2)
+  expect(again.stdout.match(/\(again, from /g)).toHaveLength(2)
 })
 
 test('prints the counterexample of a planted bug before the other properties are decided', async () => {
@@ -70,5 +70,5 @@ test('holds the counterexamples of a later target, so that any number of workers
       .stdout
   const [one, three] = [await check(1), await check(3)]
   expect(three).toBe(one)
-  expect(one).toMatch(/^sound[\s\S]*VIOLATED: at most 2 letters[\s\S]*Also violated.*never the rare word/)
+  expect(one).toMatch(/^✗ VIOLATED: at most 2 letters[\s\S]*Also violated.*never the rare word[\s\S]*\nsound/)
 })

@@ -25,9 +25,9 @@ test('a complete search is valid without bounds, and reports its counts', async 
   expect(found.statesPerDepth!.reduce((sum, states) => sum + states, 0)).toBe(found.distinct)
   expect(found.statesPerDepth).toHaveLength(found.depth)
   expect(found).toMatchObject({ distinct: 66, generated: 170, depth: 8 })
-  expect(text.stdout).toContain('valid in every reachable state')
-  expect(text.stdout).toMatch(/66 states · 170 generated · depth 8 · every reachable state · loss ≤ 1/)
-  expect(text.stdout).toMatch(/loss ≤ 1 · .* s\n {2}handlers +all \d+ ran\n {2}not tried +more than loss ≤ 1\n$/)
+  expect(text.stdout).toMatch(/always +proved\n/)
+  expect(text.stdout).toMatch(/66 states · 170 generated · depth 8 · every reachable state/)
+  expect(text.stdout).toContain('\nEach run had at most 1 lost message.\nNot checked: crashes, ')
 })
 
 test('a violation has a shortest trace that replays; --all decides the other properties too', async () => {
@@ -55,7 +55,7 @@ test('a violation has a shortest trace that replays; --all decides the other pro
   ])
   expect(replayed.code).toBe(1)
   expect(all.stdout).toContain('violated in 3 steps, and in no fewer')
-  expect(all.stdout).toMatch(/✓ fewer than nine pings arrive +always +valid in every reachable state/)
+  expect(all.stdout).toMatch(/✓ fewer than nine pings arrive +always +proved/)
   expect(Object.keys(filesIn(join(cwd, 'elsewhere')))).toHaveLength(1)
 })
 
@@ -87,10 +87,10 @@ test('a bounded pass states its bounds', async () => {
     at('--depth', '4', '--ascii', '--quiet'),
   ])
   expect([depth.code, states.code]).toEqual([0, 0])
-  expect(depth.stdout).toMatch(/valid up to 4 steps\n/)
-  expect(states.stdout).toMatch(/valid up to \d+ states \(all within \d+ steps?\)\n/)
+  expect(depth.stdout).toMatch(/passed up to 4 steps\n/)
+  expect(states.stdout).toMatch(/passed up to \d+ states \(all within \d+ steps?\)\n/)
   expect(ascii.stdout).toMatch(/^[\n -~]*$/)
-  expect(ascii.stdout.split('\n')).toHaveLength(4)
+  expect(ascii.stdout).not.toContain('Not checked')
 })
 
 test('the time limit and Ctrl-C stop an endless search, and the report gives the reason and the coverage', async () => {
@@ -217,7 +217,7 @@ test('depth-first search finds the same states, and does not claim shortest coun
   expect(counterexample).toMatchObject({ length: 3, minimality: '1-minimal' })
   expect(text!.stdout).toMatch(/violated in 3 steps \(first found(?: in \d+)?, not shortest\)/)
   expect(text!.stdout).toMatch(/stopped at the first violation, depth first/)
-  expect(stopped!.stdout).toMatch(/valid up to \d+ states, depth first\n/)
+  expect(stopped!.stdout).toMatch(/passed up to \d+ states, depth first\n/)
   await expectRefused('exhaust two-phase-commit --search sideways', /Allowed choices are breadth-first, depth-first/)
 })
 

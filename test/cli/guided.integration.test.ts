@@ -15,9 +15,9 @@ test('by default, guided search finds what the runs miss, and the printed comman
   expect((await quickly([...LOCK, '--runs', '2000', '--guided', '0', '--property', 'it stays shut'])).code).toBe(0)
   const { code, stdout } = await quickly([...LOCK, '--runs', '2000'], { cwd })
   expect(code).toBe(1)
-  expect(stdout).toMatch(/it stays shut .* violated in guided search: 22 steps/)
+  expect(stdout).toMatch(/it stays shut .* violated in 22 steps \(found by guided search\)/)
   expect(stdout).toMatch(/it almost opens .* reached in guided search/)
-  expect(stdout).toMatch(/guided +[\d,]+ steps in [\d,]+ rollouts, (about )?[\d,]+ coverage cells/)
+  expect(stdout).toMatch(/Guided search: [\d,]+ steps in [\d,]+ rollouts, (about )?[\d,]+ coverage cells/)
   const argumentsAfter = (label: string) => parse(new RegExp(`${label}faultline (.*)`).exec(stdout)![1]!) as string[]
   expect((await quickly(argumentsAfter('\nagain: '), { cwd })).code).toBe(1)
   const again = argumentsAfter('find it again: ')
@@ -89,7 +89,7 @@ test('the budget scales with the runs, and --fuzz follows the Luby sequence', ()
   expect([planOf(10_000)!.steps, planOf(100_000)!.steps]).toEqual([300_000, 3_000_000])
   const sharedBy = (configurations: number) =>
     guidedPlan(flags, { runs: 10_000, isOverview: false, targets: 1, configurations, factor: 1 })
-  expect([sharedBy(2)!.steps, sharedBy(12)!.steps]).toEqual([150_000, 50_000])
+  expect([sharedBy(2)!.steps, sharedBy(12)!.steps]).toEqual([150_000, 20_000])
   const searches = Array.from({ length: 7 }, (_, i) => nthSearchPlan(i, 1, planOf(10_000)!))
   expect(searches.map(({ steps }) => steps / 300_000)).toEqual([1, 1, 2, 1, 1, 2, 4])
   expect(new Set(searches.map(({ seed }) => seed)).size).toBe(7)
@@ -98,7 +98,7 @@ test('the budget scales with the runs, and --fuzz follows the Luby sequence', ()
 test('only a shipped protocol without further choices gets a reduced budget', async () => {
   const stepsOf = async (word: string, flags = {}) =>
     (await checkPlan([word], { seed: 1, workers: 1, database: false, ...flags })).groups[0]!.sampling!.guided!.steps
-  expect(await stepsOf('raft')).toBe(50_000)
+  expect(await stepsOf('raft')).toBe(10_000)
   expect(await stepsOf('raft', { config: 'three-nodes' })).toBe(300_000)
   expect(await stepsOf('raft', { faults: { loss: 1 } })).toBe(300_000)
   expect(await stepsOf('raft/commits-earlier-terms')).toBe(300_000)
@@ -108,11 +108,11 @@ test('only a shipped protocol without further choices gets a reduced budget', as
 test.each([
   [
     "raft/forgotten-vote --config crashes --property 'election safety' --seed 1 --runs 1 --guided 1908",
-    /election safety .* violated in guided search: 28 steps, shrunk to 8.*guided +1,922 steps in 58 rollouts, 732 coverage/s,
+    /guided search ·\s+8 steps \(shrunk from 28\).*Guided search: 1,922 steps in 58 rollouts, 732 coverage/s,
   ],
   [
     "raft/votes-for-old-logs --config three-nodes --property 'leader completeness' --seed 1 --path 5",
-    /leader completeness .* violated in run 5: 64 steps, shrunk to 8/,
+    /VIOLATED: leader completeness .*run 5 ·\s+8 steps \(shrunk from 64\)/s,
   ],
 ])('an earlier release printed: check %s', async (command, report) => {
   const words = ['check', ...(parse(command) as string[]), '--states', '0']

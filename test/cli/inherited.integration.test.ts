@@ -9,6 +9,6 @@ test.each([
   ['restated', 1, 'but the suite expects a violation: reads may be stale'],
 ])('the suite %s exits with %i', async (name, code, text) => {
   const ended = await quickly(['check', `${model('inheriting.ts')}/${name}`, '--expected', '--runs', '100'])
-  expect(ended.stdout).toContain(text)
+  expect(ended.stdout.replaceAll(/\s+/g, ' ')).toContain(text)
   expect(ended.code).toBe(code)
 })

@@ -187,7 +187,7 @@ describe.each(['check', 'exhaust'])('%s', (command) => {
     const source = protocolWith({ holds: 'desk.refunds <= desk.tickets', more })
     const warnings = async (...flags: string[]) =>
       (await run(source, command, ...flags)).stdout.match(/^warning: .*never changed/gm)
-    expect(await warnings()).toEqual(['warning: properties read desk.refunds, desk.seats, which never changed'])
+    expect(await warnings()).toEqual(['warning: properties read desk.refunds and desk.seats, which never changed'])
     expect(await warnings('--verbose')).toHaveLength(3)
   })
 

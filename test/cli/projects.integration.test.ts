@@ -12,7 +12,7 @@ test('a folder gets one summary and one exit code', async () => {
   const cwd = projectWith({ 'a.check.ts': PASSING, 'sub/b.check.ts': PASSING, 'dist/a.check.js': FAILING })
   const { code, stdout } = await quickly(`check . ${QUICK}`, { cwd })
   expect(stdout).toMatch(/^a\.check\.ts\n[\s\S]*\nsub\/b\.check\.ts\n[\s\S]*3 check files: 2 loaded, 1 skipped/)
-  expect(stdout).toContain('✓ Passed.\n  2 configurations')
+  expect(stdout).toMatch(/Checked 2 configurations[\s\S]*\n✓ Passed\. No violation was found\.\n$/)
   expect(code).toBe(0)
 })
 
@@ -20,7 +20,7 @@ test('the headline of several files covers those with one target, too', async ()
   const twoConfigs = PASSING.replace('{ default: {} }', '{ first: {}, second: {} }')
   const cwd = projectWith({ 'a.ts': twoConfigs, 'b.ts': FAILING })
   const { code, stdout } = await quickly(`check a.ts b.ts ${QUICK}`, { cwd })
-  expect([code, stdout]).toEqual([1, expect.stringContaining('\n✗ Failed: ticks (default).\n  3 configurations')])
+  expect([code, stdout]).toEqual([1, expect.stringContaining("\n✗ Failed: ticks (default) violates 'stays small'.\n")])
 })
 
 test('suites with equal names keep their own results and saved failures', async () => {
@@ -93,7 +93,7 @@ test('shards of a folder merge into the report of the whole', async () => {
     timeless(await quickly(`check . ${flags}`, { cwd })),
   )
   expect(readFileSync(join(cwd, 'r.xml'), 'utf8')).toContain('tests="2" failures="1"')
-  expect(readFileSync(join(cwd, 'r.html'), 'utf8')).toContain('Failed: ticks (default) in b.check.ts.</h1>')
+  expect(readFileSync(join(cwd, 'r.html'), 'utf8')).toContain('Failed: ticks (default) in b.check.ts violates')
 })
 
 test('exhaust searches every suite, and an error hides no other result', async () => {
@@ -114,7 +114,7 @@ test('exhaust searches every suite, and an error hides no other result', async (
   expect([code, Object.keys(filesIn(join(cwd, 'traces'))).length]).toEqual([1, 2])
   expect(await quickly('exhaust [ab].*', { cwd })).toMatchObject({
     code: 254,
-    stdout: expect.stringContaining('? Stopped by an error: ticks (default) in a.check.ts.\n  2 suites searched'),
+    stdout: expect.stringContaining('? Stopped by an error: ticks (default) in a.check.ts.\n'),
   })
   expect((await quickly('exhaust b.*', { cwd })).code).toBe(0)
   await expectRefused('exhaust . --html space.html', /one target with --html/, { cwd })

@@ -16,8 +16,8 @@ test('a configuration that is too large for breadth-first search is proved symbo
   expect(search.settings[0].states).toBeGreaterThan(30_000)
   expect(guided.end).toBe('skipped')
   const { stdout } = await faultline(command)
-  expect(stdout).toMatch(/valid up to 1,500 runs, and in every reachable state \(proved\)\n/)
-  expect(stdout).toMatch(/\n {2}proof +[\d,]+ states, symbolic/)
+  expect(stdout).toMatch(/charged at most once +always +proved\n/)
+  expect(stdout).toMatch(/Checked 1,500 random runs \(seed 1\) and all [\d,]+ reachable states/)
 })
 
 test('a restriction that is searched completely proves nothing', async () => {
@@ -32,8 +32,8 @@ test('a restriction that is searched completely proves nothing', async () => {
   expect(search.settings.at(-1)).toMatchObject({ requested: true, complete: false })
   expect(proved).toBe(false)
   const { stdout } = await faultline(command)
-  expect(stdout).toContain('valid up to 100 runs (sampled)')
-  expect(stdout).not.toContain('every reachable state')
+  expect(stdout).toContain('passed 100 runs')
+  expect(stdout).not.toMatch(/proved|reachable state/)
 })
 
 test('a vacuous pass is not a proof, although the search is complete', async () => {

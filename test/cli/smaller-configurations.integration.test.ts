@@ -50,7 +50,7 @@ const savedTrace = (cwd: string) => {
 
 test('a smaller cluster that violates the property is not searched', async () => {
   const { code, stdout, stderr } = await check(project(locks()))
-  expect(stdout, stderr).toContain('valid up to 200 runs, and in every reachable state (proved)')
+  expect(stdout, stderr).toMatch(/mutual exclusion +always +proved/)
   expect(stdout + stderr).not.toContain('servers 2')
   expect(code).toBe(0)
 })

@@ -34,7 +34,7 @@ test('fails if an expected violation is not found', async () => {
      process.exitCode = await runDemo([{ protocol: 'quorum-store', config: 'majority' }], { seed: 1, runs: 1, states: 0 })`,
   )
   const { code, stdout } = await run(process.execPath, [script])
-  expect(stdout).toMatch(/\n(Failed|Undecided): /)
+  expect(stdout).toMatch(/\n(Failed|Unknown): /)
   expect([1, 2]).toContain(code)
 })
 

@@ -18,7 +18,7 @@ describe.each(COMMANDS)('%s', (command) => {
     const { code, stdout } = await run(`${command} --quiet`, 'crashless')
     expect(code).toBe(2)
     expect(stdout).toContain('unknown: vacuous: faults restart and unsynced cannot occur: a crash must come first')
-    expect(stdout).toContain('· no faults')
+    expect(stdout).toContain('Each run had no faults.')
     expect(await jsonOf('crashless')).toMatchObject({
       verdict: 'unknown',
       asExpected: null,
@@ -36,7 +36,7 @@ describe.each(COMMANDS)('%s', (command) => {
     const { code, stdout } = await run(`${command} --quiet`, 'offline')
     expect(code).toBe(0)
     expect(stdout).toContain('warning: offline (one): faults loss and duplication cannot occur: no message is sent')
-    expect(stdout).toMatch(/· crash ≤ 1, restart ≤ 1( ·|\n)/)
+    expect(stdout.replaceAll('\n', ' ')).toMatch(/Each run had at most 1 crash and 1 restart(\.|, and any)/)
     const { bounds, unexercised } = await jsonOf('offline')
     expect(bounds).toMatchObject({ crash: 1, restart: 1, loss: 1 })
     expect(unexercised).toMatchObject([{ kind: 'fault', names: ['loss', 'duplication'], status: 'impossible' }])
@@ -61,7 +61,7 @@ test('a crash budget of 0 produces no warning, and a note only with --verbose', 
   const check = (...flags: string[]) => quickly([...command, 'no participant commits while another aborts', ...flags])
   const { code, stdout } = await check()
   expect(code).toBe(0)
-  expect(stdout).not.toMatch(/restart|warning/)
+  expect(stdout).not.toMatch(/1 restart|cannot occur|warning/)
   expect((await check('--verbose')).stdout).toContain('note: two-phase-commit (willing): fault restart cannot occur')
 })
 
@@ -87,6 +87,6 @@ test.each(['check --runs 200 --states 0', 'exhaust --faults {"loss":0,"duplicati
     const flags = '--config three-willing --workers 1 --no-database --quiet'.split(' ')
     const { code, stdout } = await quickly([...command.split(' '), model('unresolved.ts'), ...flags])
     expect(code).toBe(1)
-    expect(stdout).toMatch(/every participant that voted yes learns the decision +finally +violated/)
+    expect(stdout).toMatch(/every participant that voted yes learns the decision +finally\s+violated/)
   },
 )

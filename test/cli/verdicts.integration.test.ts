@@ -10,7 +10,7 @@ const named = (...targets: string[]) => quickly(['check', ...targets, '--model-f
 test('a protocol whose properties all hold exits with 0, and reports the number of runs', async () => {
   const { code, stdout, stderr } = await faultline(['check', model('ping.ts'), '--config', 'three', ...few])
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-  expect(stdout).toContain('valid up to 200 runs')
+  expect(stdout).toContain('Checked 200 random runs')
   expect(stdout).toContain('reached in run')
 })
 

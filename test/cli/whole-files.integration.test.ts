@@ -42,32 +42,36 @@ test('a planted liveness bug that is not searched is undecided, with a command t
   expect(ended.code).toBe(2)
   const { code, stdout } = await quickly(notTried![0]!.command.split(' ').slice(1).concat('--no-database'))
   expect(code).toBe(1)
-  expect(stdout).toMatch(/✗ the first server counts both .* violated by/)
+  expect(stdout).toMatch(/✗ the first server counts both +eventually\s+violated by/)
 })
 
-test('an unexpected violation is drawn once; other results get one line each, with reasons and bounds', async () => {
+test('an unexpected violation is drawn once; other results get one line each, and --verbose adds the reasons', async () => {
   const { stdout } = await check(FILE)
   expect(stdout.match(/VIOLATED: /g)).toHaveLength(1)
   expect(stdout).toMatch(/VIOLATED: .* · counting\n[\s\S]*\nFOUND {5}config repeated /)
-  expect(stdout).toMatch(/✓ repeated-twice .* refuted, as expected, .*: nobody looks whether a message came before\n/)
-  expect(stdout).toMatch(/✓ counts-double .* caught by 'nothing is counted twice'/)
-  expect(stdout).toMatch(/✓ never-counts .* caught by 'the first server counts both' .*found by search/)
-  expect(stdout).toMatch(/✓ once .*'the first server counts both' holds on every fair behaviour/)
-  expect(stdout).toContain('✗ Failed: counting (repeated), counting (repeated-twice).')
+  expect(stdout).toMatch(/repeated-twice .*1 known violation\n/)
+  expect(stdout).toContain('✓ 2 of 2 planted bugs caught')
+  expect(stdout).toContain(
+    "✗ Failed: counting (repeated) and counting (repeated-twice) violate 'nothing is counted twice'.",
+  )
+  const { stdout: verbose } = await check(FILE, '--verbose')
+  expect(verbose).toMatch(/known violation: .*: nobody looks whether a message came before\n/)
+  expect(verbose).toMatch(/✓ counts-double\s+planted bug caught by 'nothing is counted twice'/)
+  expect(verbose).toMatch(/✓ never-counts\s+planted bug caught by 'the first server counts both' .*found by search/)
+  expect(verbose).toContain("'the first server counts both' proved")
 })
 
-test('a violation is drawn before its summary line; expected ones are counted, with a command that draws one', async () => {
+test('a violation is drawn before the results; expected ones are counted, with a command that draws one', async () => {
   const { stdout } = await check(FILE, '--expected')
   const at = (text: string) => stdout.indexOf(text)
-  expect(at('✓ once ')).toBeGreaterThan(-1)
-  expect(at('VIOLATED: ')).toBeGreaterThan(at('✓ once '))
-  expect(at('✗ repeated ')).toBeGreaterThan(at('VIOLATED: '))
-  const [, command] = /\n3 violations were expected, and are not drawn\. To see one: faultline (.*)\n/.exec(stdout)!
-  const shown = await quickly([...command!.split(' '), ...few])
-  expect(shown.stdout).toMatch(/^✗ .*\n? *VIOLATED: nothing is counted twice/)
+  expect(at('VIOLATED: ')).toBeGreaterThan(-1)
+  expect(at('✓ once ')).toBeGreaterThan(at('VIOLATED: '))
+  expect(at('✗ repeated ')).toBeGreaterThan(at('✓ once '))
   const asExpected = await check(`${FILE}/counts-double`, '--expected')
   expect(asExpected.stdout).not.toContain('VIOLATED: ')
-  expect(asExpected.stdout).toContain('1 violation was expected, and is not drawn.')
+  const [, command] = /\nTo see a planted bug: faultline (.*)\n/.exec(asExpected.stdout)!
+  const shown = await quickly([...command!.split(' '), ...few])
+  expect(shown.stdout).toMatch(/^✗ .*\n? *VIOLATED: nothing is counted twice/)
 })
 
 test('the exit code is the verdict on the unmodified protocols, or with --expected whether all is as expected', async () => {
@@ -85,7 +89,7 @@ test('the exit code is the verdict on the unmodified protocols, or with --expect
   )
   expect(codes).toEqual([0, 1, 0, 1, 0, 1])
   const { stdout } = await check(suiteOf('counts-double'), '--expected')
-  expect(stdout).toContain('✓ Passed.\n  1 of 1 planted bug caught')
+  expect(stdout).toContain('✓ Passed. 1 planted bug was found, as the suite expects.')
 })
 
 test('file.ts/name selects a suite or variant in every command, and an ambiguous file lists the names', async () => {
@@ -104,7 +108,7 @@ test('file.ts/name selects a suite or variant in every command, and an ambiguous
   await expectRefused(['check', `${FILE}/countngSuite`], /no protocol 'countngSuite': did you mean countingSuite\?/)
 })
 
-test('a configuration is reported as soon as it is final, even if the next one hangs', async () => {
+test('a configuration keeps its result if the next one hangs', async () => {
   const file = fileWith(
     `import { always, suite, vocabulary } from 'faultline'
 import { Record } from 'immutable'
@@ -119,16 +123,13 @@ export const spins = suite(base, [always('small', ({ nodes }) => nodes.node[0].n
 `,
     'spins.ts',
   )
-  let atInterrupt = ''
-  const { code, stdout } = await faultline(['check', file, '--runs', '10', '--workers', '1', '--no-database'], {
-    meanwhile: (child) =>
-      child.stdout!.once('data', (text: string) => {
-        atInterrupt = text
-        child.kill('SIGINT')
-      }),
-  })
-  expect(atInterrupt).toMatch(/^spins\n {2}✓ ends /)
-  expect(stdout).toMatch(/\n {2}\? never .* undecided: interrupted/)
+  const { code, stdout } = await faultline([
+    'check',
+    file,
+    ...'--runs 10 --workers 1 --no-database --time-limit 10s'.split(' '),
+  ])
+  expect(stdout).toMatch(/^spins\n {2}✓ ends /)
+  expect(stdout).toMatch(/\n {2}\? never\s+unknown: .*time limit/)
   expect(code).toBe(2)
 })
 
@@ -140,7 +141,7 @@ test('the search finds a violation that needs one exact order, and reports it li
   const cwd = folder()
   const { code, stdout } = await quickly(['check', `${SAFE}/small`, '--runs', '50'], { cwd })
   expect(code).toBe(1)
-  expect(stdout).toMatch(/✗ the safe stays shut {2}always {5}violated in 8 steps, found by search\n/)
+  expect(stdout).toMatch(/✗ the safe stays shut {2}always {5}violated in 8 steps \(found by search\)\n/)
   expect(stdout).toContain('shortest (proved')
   const saved = Object.keys(filesIn(cwd))
   expect(saved).toEqual(['.faultline/small-safe.only.the-safe-stays-shut.json'])
@@ -156,7 +157,7 @@ test('a truncated search reports its extent, independent of the workers, and the
   const [one, three] = await Promise.all(['1', '3'].map((workers) => searched('large', '--workers', workers)))
   expect(one!.code).toBe(0)
   expect(three!.stdout).toBe(one!.stdout)
-  const command = /not tried {2}states beyond 3 steps: faultline (exhaust .*)\n/.exec(one!.stdout)![1]!
+  const command = /Not checked: states beyond 3 steps\. Try: faultline (exhaust .*)\n/.exec(one!.stdout)![1]!
   const exhausted = await quickly([...command.split(' '), '--no-database', '--quiet'], { cwd: folder() })
   expect(exhausted.stdout).toContain('violated in 14 steps, and in no fewer')
 })

@@ -126,7 +126,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       expect(diagramIn(await outputOf(shop, draws!, 1))).toBe(diagramIn(failed))
       expect(await outputOf(shop, replays!, 1)).toContain("reproduced: 'no seat is booked twice' is violated")
       writeFileSync(join(shop, 'booking.ts'), source)
-      expect(await outputOf(shop, proves!, 0)).toMatch(/booked twice +always +valid in every reachable state/)
+      expect(await outputOf(shop, proves!, 0)).toMatch(/booked twice +always +proved/)
     })
   })
 }

@@ -51,7 +51,7 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
             else if (!command.startsWith('npm install '))
               printed = await outputOf(cwd, command, command.includes('--config buggy') ? 1 : 0)
             if (command.includes(' exhaust '))
-              expect(printed).toMatch(/every reachable state[\s\S]*races inside one statement/)
+              expect(printed).toMatch(/every reachable state[\s\S]*assumptions about atomic SQL statements/)
           }
       }
     })

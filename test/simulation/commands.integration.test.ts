@@ -20,8 +20,8 @@ test(
     expect(code).toBe(1)
     expect(stdout).toMatch(/at saga.ts:18: await[^a-z]+ask\(\(\) => call\('bank', 'charge', key\)\)/)
     expect(stdout).toMatch(/charged at most once +always +violated/)
-    expect(stdout).toMatch(/no operation hangs +finally +valid up to 500 runs/)
-    expect(stdout).toMatch(/^note: .*shop draws random values/m)
+    expect(stdout).toMatch(/no operation hangs +finally +passed 500 runs/)
+    expect(stdout).toMatch(/^note: .*assumptions about random values/m)
   },
   LONG.testMs,
 )

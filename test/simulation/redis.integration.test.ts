@@ -259,8 +259,8 @@ describe('ioredis without resending leaves a command pending when its connection
         LONG,
       )
       expect(code).toBe(1)
-      expect(stdout).toMatch(/once .*'no operation hangs' VIOLATED/)
-      expect(stdout).toMatch(/resending .*'counts at most once' VIOLATED/)
+      expect(stdout).toMatch(/once .*violated: 'no operation hangs'/)
+      expect(stdout).toMatch(/resending .*violated: 'counts at most once'/)
       expect(stdout).toContain('ioredis-resend.mjs:6')
     },
     LONG.testMs,

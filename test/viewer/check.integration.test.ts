@@ -39,7 +39,7 @@ describe('check --report', () => {
     const cwd = folder()
     for (const [name, text] of Object.entries((await checkedOnce()).pages)) writeFileSync(join(cwd, name), text)
     const { page, complaints, requests } = await opened(join(cwd, 'index.html'))
-    expect(await page.locator('h1').textContent()).toBe('✗ Failed: snapshot-isolation (write-skew).')
+    expect(await page.locator('h1').textContent()).toMatch(/^✗ Failed: snapshot-isolation \(write-skew\) violates /)
     expect([complaints, requests]).toEqual([[], []])
     await page.keyboard.press('/')
     await page.keyboard.type('strict-serializable not hold')

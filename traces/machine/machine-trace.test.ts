@@ -87,5 +87,5 @@ test('shows added and removed entries of sets, functions and lists, even if they
     '\n',
   )
   expect(drawn[2]).toContain("seen {'1', a}, of {p→{x}}, log [a]")
-  expect(drawn[3]).toContain("seen + 1, seen − '1', of.p + y, log + b")
+  expect(drawn[3]).toContain("seen added 1, seen − '1', of.p + y, log + b")
 })

@@ -9,7 +9,7 @@ import { lengthWords, minimalityWords, originWords } from '../render/header.js'
 import { penFor } from '../render/pen.js'
 import { joinedLines, type RenderOptions, WIDTH_MIN } from '../render/render.js'
 import { section } from '../render/section.js'
-import { changeWords } from '../render/words/change.js'
+import { changeWords, memberChangeWords } from '../render/words/change.js'
 import { valueWords } from '../render/words/value.js'
 import { WidthLimit } from '../render/words/width-limit.js'
 import { phrase } from '../render/wrap.js'
@@ -97,8 +97,8 @@ function change(name: string, before: Json | undefined, now: Json | undefined): 
   const [had, has] = [membersOf(before), membersOf(now)]
   if (had !== undefined && has !== undefined)
     return [
-      ...without(has, had).map((value) => `${name} + ${valueWords(value)}`),
-      ...without(had, has).map((value) => `${name} − ${valueWords(value)}`),
+      ...without(has, had).map((value) => `${name} ${memberChangeWords(true, value)}`),
+      ...without(had, has).map((value) => `${name} ${memberChangeWords(false, value)}`),
     ]
   const [earlier, later] = [entriesOf(before), entriesOf(now)]
   if (earlier === undefined || later === undefined)

@@ -11,7 +11,7 @@ test.each([
   ['graphile-worker', 1, /addJob returns a job +always +violated/],
   ['knex', 1, /there is one lock row +always +violated/],
   ['pg-boss-old', 1, /a queued job can be fetched +always +violated/],
-  ['pg-boss-fixed', 0, /a queued job can be fetched +always +valid up to 100 runs/],
+  ['pg-boss-fixed', 0, /a queued job can be fetched +always +passed 100 runs/],
 ] as const)('%s exits with %i', async (name, code, verdict) => {
   const ended = await faultline(['check', programPath(`published/${name}.check.mjs`)], SLOW)
   expect(ended.stdout, ended.stderr).toMatch(verdict)

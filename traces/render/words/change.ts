@@ -17,7 +17,7 @@ export function changeWords(name: string, { before, after }: Change, limit: Widt
     return `${name} removed`
   }
   const appended = appendedTo(before, after)
-  if (appended !== null) return `${name} ${appended.map((item) => `+ ${valueWords(item, limit)}`).join(' ')}`
+  if (appended !== null) return `${name} ${appended.map((item) => memberChangeWords(true, item, limit)).join(' ')}`
   return `${name} ${pairWords(before, after, limit)}`
 }
 
@@ -28,13 +28,20 @@ export function lossWords(name: string, change: Change, limit: WidthLimit): stri
   return isGone ? `${name} ${valueWords(before, limit)}` : changeWords(name, change, limit)
 }
 
+/** Formats `+ entry` or `− entry`. Before a number a sign would read as arithmetic, so a word replaces it: `added 1`. */
+export function memberChangeWords(isAdded: boolean, member: Json | undefined, limit?: WidthLimit): string {
+  const text = valueWords(member, limit)
+  if (/^-?\d/.test(text)) return `${isAdded ? 'added' : 'removed'} ${text}`
+  return `${isAdded ? '+' : '−'} ${text}`
+}
+
 const MEMBERS_MAX = 4
 
 /** Formats members added to a set or list as `+ participant2`, and removed ones as `− participant2`. */
 export function memberWords(changes: readonly Change[], isLoss: boolean, limit: WidthLimit): string {
   const words = changes.slice(0, MEMBERS_MAX).map(({ before, after }) => {
-    const sign = before === undefined ? '+ ' : isLoss ? '' : '− '
-    return `${sign}${valueWords(before ?? after, limit)}`
+    if (before !== undefined && isLoss) return valueWords(before, limit)
+    return memberChangeWords(before === undefined, before ?? after, limit)
   })
   if (changes.length <= MEMBERS_MAX) return words.join(' ')
   limit.noteCut()

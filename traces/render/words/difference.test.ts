@@ -24,7 +24,7 @@ describe('a single change', () => {
   it.each<[StateChange, string]>([
     [change(['decision'], null, 'commit'), 'decision ∅→commit'],
     [change(['yes', 'participant1'], undefined, 'participant1'), 'yes + participant1'],
-    [change(['yes', '3'], 3), 'yes − 3'],
+    [change(['yes', '3'], 3), 'yes removed 3'],
     [change(['replica1'], undefined, 'replica1'), '+ replica1'],
     [change(['data', 'x'], undefined, 1), 'data.x = 1'],
     [change(['data', 'x'], 1), 'data.x removed (was 1)'],
