@@ -8,19 +8,19 @@ const few = [...MODELS, '--runs', '1200', '--workers', '1', '--scheduler', 'unif
 const check = (name: string, ...flags: string[]) => quickly(['check', name, ...few, ...flags])
 
 const PARTLY = `\
-  1,200 runs · 9,222 steps · seed 1 · scheduler uniform · depth ≤ 200 · loss ≤ 1, duplication ≤ 1, timeout without limit
   states     376 distinct; of single nodes: a 5, b 5
   handlers   5 of 8 ran; never: a.timeout.patience, b.receive.stop, b.recover
   messages   2 of 3 types arrived; never sent: stop
   faults     loss in 494, duplication in 430 of 1,200 runs
-  runs       1,200 became quiescent
+  runs       1,200 became quiescent; 9,222 steps
   not tried  more than loss ≤ 1 (spent in 494), duplication ≤ 1 (spent in 430) of 1,200 runs
   sometimes  1 of 2 reached; never: 'it ends'
 `
 
 test('the report states the effort and unused handlers; --verbose adds the rest, --quiet keeps the effort', async () => {
-  const [text, verbose, quiet] = await Promise.all([
+  const [text, passing, verbose, quiet] = await Promise.all([
     check('partly'),
+    check('partly', '--property', 'all pings are answered', '--property', 'it ends'),
     check('partly', '--verbose'),
     check('partly', '--quiet'),
   ])
@@ -30,7 +30,7 @@ test('the report states the effort and unused handlers; --verbose adds the rest,
       'at most 1 lost message and 1 duplicated message, and any number of timeouts.',
     )
   }
-  expect(text.stdout).toContain('\nNever ran: a.timeout.patience, b.receive.stop, b.recover\n')
+  expect(passing.stdout).toContain('\nNever ran: a.timeout.patience, b.receive.stop, b.recover\n')
   expect(verbose.stdout).toContain(PARTLY)
   expect(quiet.stdout).not.toMatch(/Never ran|Not checked/)
 })

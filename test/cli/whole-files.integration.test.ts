@@ -147,10 +147,10 @@ test('the search finds a violation that needs one exact order, and reports it li
   expect(saved).toEqual(['.faultline/small-safe.only.the-safe-stays-shut.json'])
   // The next check replays it first.
   const again = await quickly(['check', `${SAFE}/small`, '--runs', '1'], { cwd })
-  expect(again.stdout).toContain(`violated again, from ${saved[0]}`)
+  expect(again.stdout).toContain(`(again, from ${saved[0]})`)
   const none = await searched('small', '--states', '0')
   expect(none.code).toBe(0)
-  expect(none.stdout).not.toContain('searched')
+  expect(none.stdout).not.toMatch(/every state within|reachable state/)
 })
 
 test('a truncated search reports its extent, independent of the workers, and the command that finds the bug', async () => {

@@ -42,7 +42,7 @@ describe('check --report', () => {
     expect(await page.locator('h1').textContent()).toMatch(/^✗ Failed: snapshot-isolation \(write-skew\) violates /)
     expect([complaints, requests]).toEqual([[], []])
     await page.keyboard.press('/')
-    await page.keyboard.type('strict-serializable not hold')
+    await page.keyboard.type('strict-serializable violated')
     expect(await page.locator('output').textContent()).toMatch(/^1 of \d+$/)
     expect(await violations(page)).toEqual([])
     await page.locator('.group li:visible a').click()
