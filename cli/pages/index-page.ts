@@ -193,7 +193,7 @@ function section(
 const uncheckedHtml = (configs: readonly TargetOutcome[], context: CheckContext): string[] =>
   (configs.length === 0 ? [] : uncheckedSettings(configs, context)).map(
     (unchecked) =>
-      `<p class="soft">${isolatedHtml(uncheckedLead(unchecked))} <code>${isolatedHtml(unchecked.command)}</code></p>`,
+      `<p class="soft">${isolatedHtml(uncheckedLead(unchecked))} <code>${isolatedHtml(unchecked.command ?? '')}</code></p>`,
   )
 
 function bugRow(outcome: TargetOutcome, runs: RunLinks): string {

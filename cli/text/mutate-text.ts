@@ -19,7 +19,7 @@ const LINES_MAX = 8
 
 export const STATUS_LABELS: Readonly<Record<MutantStatus, string>> = {
   violation: 'caught by a property',
-  'witness-lost': 'caught only by a lost witness',
+  'witness-lost': 'caught only by an unreached `sometimes`',
   crash: 'caught only by a crash',
   accepted: 'accepted',
   survived: 'survived',

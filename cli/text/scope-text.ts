@@ -10,13 +10,14 @@ import {
   faultKindsText,
   findUnchecked,
   furtherLivenessSearch,
-  furtherSearch,
+  furtherProof,
   limitsText,
   listText,
   proofRelianceText,
   type Unchecked,
+  unprovedPasses,
 } from '../../runner/check/wording/index.js'
-import type { Target } from '../../runner/loading/index.js'
+import { applicableFaults, type Target } from '../../runner/loading/index.js'
 import { SEED_DEFAULT } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { count, escapeInvisible, widthOf } from '../../traces/render/index.js'
@@ -61,13 +62,25 @@ export function targetAdviceLines(
         ...(isDrawn ? [] : neverRanLines([outcome], style)),
       ]
   const unchecked = isDrawn ? [] : [...uncheckedSettings([outcome], context), ...unsearched([outcome], context)]
-  return [...details, ...uncheckedLines(unchecked)]
+  return [...details, ...uncheckedLines(unchecked), ...finishingAdvice([outcome])]
 }
 
-function effortSentence({ runs, searched, guided, target }: TargetOutcome, context: CheckContext): string[] {
+const isStopped = ({ interrupted, properties }: TargetOutcome): boolean =>
+  (interrupted !== undefined && !properties.some(isSkippedByBail)) ||
+  properties.some(({ cause }) => cause === 'interrupted')
+
+const finishingAdvice = (outcomes: readonly TargetOutcome[]): string[] =>
+  outcomes.some((each) => isStopped(each) && !each.lacksTool && each.error === undefined)
+    ? ['The check was stopped early. Run it again and let it finish, with a higher limit if one stopped it.']
+    : []
+
+function effortSentence(outcome: TargetOutcome, context: CheckContext): string[] {
+  const { runs, searched, guided, target } = outcome
+  const unjudged = target.caughtBy === null ? unprovedPasses(outcome).length : 0
+  const except = unjudged === 0 ? '' : ` (except for ${count(unjudged, 'property')})`
   const search = searched?.requested
   const states = search?.isComplete
-    ? `${search.states === 1 ? 'the only reachable state' : `all ${count(search.states, 'reachable state')}`}${constraintQualifier(target)}`
+    ? `${search.states === 1 ? 'the only reachable state' : `all ${count(search.states, 'reachable state')}`}${constraintQualifier(target)}${except}`
     : search && `every state within ${count(search.steps, 'step')}`
   const seeded = [
     ...(runs === 0 ? [] : [count(runs, 'random run')]),
@@ -111,15 +124,15 @@ export function filesScopeLines(
   const kinds = BUDGETS.filter(
     (kind) => !BOUNDS.includes(kind) && configs.some((each) => (coveredBudgets(each.budgets, each)?.[kind] ?? 0) > 0),
   )
-  const stopped = configs.filter(({ interrupted }) => interrupted !== undefined).length
+  const finished = configs.filter((each) => !isStopped(each)).length
+  const part = finished === configs.length ? 'Checked' : `Finished ${finished} of`
   const hasFaults = configs.some(({ target }) => modelKind(target.protocol).hasFaults)
   const faults = hasFaults && !isOverview ? `, with ${faultKindsText(kinds) || 'no faults'}` : ''
   const sentences = [
-    `Checked ${count(configs.length, 'configuration')} (${settingsText(context)})${faults}.`,
-    ...(stopped === 0
-      ? []
-      : [`The check stopped before ${stopped} had ${stopped === 1 ? 'its' : 'their'} whole budget.`]),
-    ...(isOverview ? ['Each got a short check: name a protocol for a full one.'] : relianceSentence(configs)),
+    `${part} ${count(configs.length, 'configuration')} (${settingsText(context)})${faults}.`,
+    ...(isOverview
+      ? ['Each got a short check: name a protocol for a full one.']
+      : relianceSentence(configs.filter(({ asExpected }) => asExpected !== false))),
   ]
   const suites = isOverview || hasFailed || quiet ? [] : [...new Set(configs.map(({ target }) => target.suite))]
   const bySuite = suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
@@ -131,7 +144,23 @@ export function filesScopeLines(
     ...wrapped(escapeInvisible(sentences.join(' ')), style, 0),
     ...bySuite.flatMap((own) => neverRanLines(own, style)),
     ...uncheckedLines(unchecked),
+    ...wholeBudgetAdvice(bySuite.flat(), context),
+    ...(quiet ? [] : finishingAdvice(outcomes)),
   ]
+}
+
+/** The configurations of a file share the default runs, so one that is not proved may deserve a check of its own. */
+function wholeBudgetAdvice(outcomes: readonly TargetOutcome[], context: CheckContext): string[] {
+  const wholeRuns = (target: Target): number =>
+    context.groups?.find(({ targets }) => targets.includes(target))?.sharedBy?.(1).runs ?? 0
+  const short = outcomes.find((each) => unprovedPasses(each).length > 0 && each.runs < wholeRuns(each.target))
+  if (short === undefined || outcomes.some(isStopped)) return []
+  const { target } = short
+  const command = commandForTarget('check', target, {
+    config: target.config,
+    faults: applicableFaults(target, context.faults ?? {}),
+  })
+  return [`The configurations shared the runs. To give one ${count(wholeRuns(target), 'run')}: ${command}`]
 }
 
 export function uncheckedSettings(outcomes: readonly TargetOutcome[], { faults }: CheckContext): Unchecked[] {
@@ -146,23 +175,29 @@ export function uncheckedSettings(outcomes: readonly TargetOutcome[], { faults }
 
 /** Of several configurations, the first stands for all. */
 function unsearched(outcomes: readonly TargetOutcome[], context: CheckContext): Unchecked[] {
-  const entryOf = (commandOf: typeof furtherSearch, whatOf: (first: TargetOutcome) => string): Unchecked[] => {
+  // After a stop, the next step is to finish this check.
+  if (outcomes.some(isStopped)) return []
+  const entryOf = (commandOf: typeof furtherProof, whatOf: (first: TargetOutcome) => string): Unchecked[] => {
     const open = outcomes.filter((outcome) => commandOf(outcome, context) !== undefined)
     if (open.length === 0) return []
     const where = outcomes.length === 1 ? '' : ` of ${count(open.length, 'configuration')}`
     return [{ what: whatOf(open[0]!) + where, command: commandOf(open[0]!, context)!, isExample: open.length > 1 }]
   }
-  const statesOf = ({ searched }: TargetOutcome): string =>
-    outcomes.length === 1 ? `states beyond ${count(searched!.requested.steps, 'step')}` : 'all states'
-  return [...entryOf(furtherSearch, statesOf), ...entryOf(furtherLivenessSearch, () => 'liveness in all states')]
+  const statesOf = (outcome: TargetOutcome): string => {
+    const search = outcome.searched?.requested
+    if (outcomes.length > 1 || search === undefined) return 'all states'
+    if (!search.isComplete) return `states beyond ${count(search.steps, 'step')}`
+    return `all states for ${count(unprovedPasses(outcome).length, 'property')}`
+  }
+  return [...entryOf(furtherProof, statesOf), ...entryOf(furtherLivenessSearch, () => 'liveness in all states')]
 }
 
 /** Commands are not wrapped, so that they can be pasted. */
 export const uncheckedLines = (unchecked: readonly Unchecked[]): string[] =>
-  unchecked.map((each) => `${uncheckedLead(each)} ${each.command}`)
+  unchecked.map((each) => [escapeInvisible(uncheckedLead(each)), each.command ?? []].flat().join(' '))
 
-export const uncheckedLead = ({ what, isExample }: Unchecked): string =>
-  `Not checked: ${what}. ${isExample ? 'Try one' : 'Try'}:`
+export const uncheckedLead = ({ what, command, isExample }: Unchecked): string =>
+  `Not checked: ${what}.${command === undefined ? '' : isExample ? ' Try one:' : ' Try:'}`
 
 /** Lists the handlers that ran in none of these configurations of a suite, and so are untested. */
 function neverRanLines(outcomes: readonly TargetOutcome[], style: Style): string[] {

@@ -44,6 +44,10 @@ export const isPlanted = ({ outcome }: Row): boolean => outcome.target.caughtBy 
 
 export const isCut = ({ outcome }: Row): boolean => isCutByBail(outcome)
 
+/** Whether a planted bug is not caught, and not merely because the whole check was stopped. */
+const isMissed = ({ outcome }: Row): boolean =>
+  !isCaught(outcome) && (outcome.interrupted === undefined || outcome.lacksTool === true || outcome.error !== undefined)
+
 export function sectionLines(
   section: Section,
   context: CheckContext,
@@ -52,7 +56,7 @@ export function sectionLines(
 ): string[] {
   const { protocol } = section[0]!.outcome.target.suite
   const { source } = protocol.definition
-  const shown = section.filter((row) => !isCut(row) && (isVerbose() || !isPlanted(row) || !isCaught(row.outcome)))
+  const shown = section.filter((row) => !isCut(row) && (isVerbose() || !isPlanted(row) || isMissed(row)))
   const width = Math.min(LABEL_WIDTH_MAX, Math.max(0, ...shown.map(({ outcome }) => widthOf(labelOf(outcome)))))
   const linesOf = (row: Row): string[] => [
     ...configLines(row, width, style),
@@ -61,15 +65,16 @@ export function sectionLines(
   ]
   const bugs = section.filter(isPlanted)
   const caught = bugs.filter(({ outcome }) => isCaught(outcome)).length
-  const hasMissed = bugs.some((row) => !isCut(row) && !isCaught(row.outcome))
+  const hasOpen = bugs.some((row) => !isCut(row) && !isCaught(row.outcome))
+  const unfinished = bugs.filter((row) => !isCut(row) && !isCaught(row.outcome) && !isMissed(row)).length
   const cut = section.filter(isCut)
   return [
     style.colors.bold(protocolName(protocol)) + (isVerbose() && source ? style.colors.dim(`   ${source}`) : ''),
     ...shown.flatMap(linesOf),
-    ...(caught === 0 && !hasMissed
+    ...(caught === 0 && !hasOpen
       ? []
       : [
-          `  ${caught === bugs.length ? style.mark('valid') : style.dot} ${caught} of ${count(bugs.length, 'planted bug')} caught`,
+          `  ${caught === bugs.length ? style.mark('valid') : style.dot} ${caught} of ${count(bugs.length, 'planted bug')} caught${unfinished === 0 ? '' : `, ${unfinished} unfinished`}`,
         ]),
     ...(cut.length === 0 ? [] : [`  ${style.mark('unknown')} ${cutText(cut)}`]),
   ]
@@ -189,7 +194,7 @@ const isProved = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
 export const areAllPassesProved = (outcome: TargetOutcome): boolean =>
   passesOf(outcome).length > 0 && passesOf(outcome).every((each) => isProved(outcome, each))
 
-/** Example: `['12 properties proved', '1 passed within bounds']`. */
+/** Example: `['12 properties proved', '1 passed up to a state limit']`. */
 function passedTexts(outcome: TargetOutcome): string[] {
   const passes = passesOf(outcome)
   const unproved = passes.filter((each) => !isProved(outcome, each))
@@ -198,7 +203,7 @@ function passedTexts(outcome: TargetOutcome): string[] {
   const counts: [number, string][] = [
     [passes.length - unproved.length, `proved${constraintQualifier(outcome.target)}`],
     [unproved.length - bounded, `passed ${count(outcome.runs, 'run')}`],
-    [bounded, 'passed within bounds'],
+    [bounded, 'passed up to a state limit'],
     [passes.length === 0 ? reached : 0, 'reached'],
   ]
   const parts = counts.filter(([n]) => n > 0).map(([n, text], i) => `${i === 0 ? count(n, 'property') : n} ${text}`)

@@ -64,10 +64,11 @@ export async function checkTargets(
       onViolations: onViolations && ((found: ViolationsSoFar) => queue.add(found)),
     }
     let check: TargetCheck | undefined
-    const nextRound = async (): Promise<RoundResult> => {
-      const budgets = check ? plan : await withBackgroundBudgets(pool, target, plan, stop)
+    const nextRound = async (share = plan): Promise<RoundResult> => {
+      // Scaled budgets are spent in one round.
+      const budgets = check ? share : await withBackgroundBudgets(pool, target, plan, stop)
       check ??= new TargetCheck(pool, target, saved.get(target), budgets, stop, listeners)
-      const { outcome, isFinished } = await check.nextRound()
+      const { outcome, isFinished } = await check.nextRound(budgets)
       const advised = { ...outcome, ...(queue.advice && { advice: queue.advice }) }
       if (!isFinished) return { outcome: advised, isFinished }
       const merged = withShardFindings(advised, shardFindings?.get(position))
@@ -86,8 +87,10 @@ export async function checkTargets(
   }
   const endsCheck = ({ outcome }: RoundResult): boolean =>
     checkPlan.sampling.bail === true && hasUnexpectedViolation(outcome.properties)
-  for (let open = entries; open.length > 0; open = open.filter(({ result }) => !result!.isFinished))
+  for (let open = entries; open.length > 0; open = open.filter(({ result }) => !result!.isFinished)) {
+    redivideBudgets(checkPlan, open)
     if (await runRound(open, pool.size, endsCheck, accept, onViolations)) break
+  }
   return entries.map(({ target, result }) =>
     result === undefined
       ? unstartedOutcome(target)
@@ -100,9 +103,20 @@ export async function checkTargets(
 interface Entry {
   readonly target: Target
   readonly queue: ViolationQueue
-  readonly nextRound: () => Promise<RoundResult>
+  readonly nextRound: (share?: SamplingPlan) => Promise<RoundResult>
+  /** Its budgets for the next round, if it shares them. */
+  share?: SamplingPlan | undefined
   /** Of the last round that was accepted. */
   result?: RoundResult
+}
+
+/** A finished configuration leaves its share to the others of its file. This happens only between rounds, so it is deterministic. */
+function redivideBudgets({ groups }: CheckPlan, open: readonly Entry[]): void {
+  for (const { targets, sharedBy } of groups) {
+    const sharing = open.filter(({ target }) => target.caughtBy === null && targets.includes(target))
+    const share = sharedBy?.(sharing.length)
+    for (const entry of sharing) entry.share = share
+  }
 }
 
 /**
@@ -119,8 +133,9 @@ async function runRound(
   const results: Promise<RoundResult>[] = []
   let isOver = false
   const startNext = (): void => {
-    const result = isOver ? undefined : entries[results.length]?.nextRound()
-    if (result === undefined) return
+    const entry = entries[results.length]
+    if (isOver || entry === undefined) return
+    const result = entry.nextRound(entry.share)
     results.push(result)
     const proceed = (finished: RoundResult): void => {
       isOver ||= endsCheck(finished)

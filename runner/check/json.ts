@@ -84,7 +84,8 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     proved: isTargetProved(outcome),
     // `steps` is a soft limit: no batch starts after it is reached.
     bounds: {
-      runs: plannedRuns(target, context),
+      // A share grows when other configurations are proved.
+      runs: Math.max(plannedRuns(target, context), outcome.runs),
       ...(outcome.stepsMax === undefined ? {} : { steps: outcome.stepsMax }),
       depth,
       ...budgetsJson(outcome.budgets),

@@ -6,16 +6,12 @@ import type { CheckFileOutput } from '../loading/project-result.js'
 import { allTargets, resolveTargetGroups, type Target, type TargetGroup } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
 import { expectWritableFolder } from '../platform/files.js'
-import { groupPlans, largestPlan, type SamplingPlan } from './budgets.js'
+import { type GroupPlans, groupPlans, largestPlan, type SamplingPlan } from './budgets.js'
 import type { CheckFlags, ShardFindings } from './options.js'
 import { planDigest } from './plan-digest.js'
 
-export interface PlannedGroup extends TargetGroup {
-  /** The budgets that the group would have if it were checked alone. Default: those of the plan. */
-  readonly sampling?: SamplingPlan
-  /** The budgets of its planted bugs. Default: `sampling`. */
-  readonly planted?: SamplingPlan
-}
+/** Without budgets of its own, a group has those of the plan. */
+export interface PlannedGroup extends TargetGroup, Partial<GroupPlans> {}
 
 export interface CheckPlan {
   readonly groups: readonly PlannedGroup[]

@@ -26,16 +26,24 @@ export const ROUND_GROWTH = 10
 /** A phase whose whole budget is within this factor of a round's limit gets all of it, rather than start again for little more. */
 const ROUNDING_FACTOR = 2
 
-export function roundsOf(plan: SamplingPlan): Round[] {
-  const { firstRound } = plan
-  if (firstRound === undefined) return [{ ...plan, isLast: true }]
-  const whole = { runs: plan.runs, states: plan.searchStates, guidedSteps: plan.guided?.steps ?? 0 }
-  let earlier: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
-  const probe = { ...earlier, runs: Math.min(whole.runs, Math.ceil(firstRound.runs / PROBE_DIVISOR)) }
-  const rounds: Round[] = plan.bail
-    ? [{ ...roundOf(plan, probe, earlier, false), livenessStates: { initial: 0, max: 0 } }]
-    : []
-  for (let scale = 1; ; scale *= ROUND_GROWTH) {
+const NO_WORK: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
+
+/** Hands out the rounds of one target. Its plan may grow between them, when other targets leave their shares unused. */
+export class RoundSchedule {
+  /** Of the last round; undefined before the first. */
+  #earlier: RoundLimits | undefined
+  #scale = 1
+
+  next(plan: SamplingPlan): Round {
+    const { firstRound } = plan
+    if (firstRound === undefined) return { ...plan, isLast: true }
+    const whole = { runs: plan.runs, states: plan.searchStates, guidedSteps: plan.guided?.steps ?? 0 }
+    if (plan.bail && this.#earlier === undefined) {
+      this.#earlier = NO_WORK
+      const probe = { ...NO_WORK, runs: Math.min(whole.runs, Math.ceil(firstRound.runs / PROBE_DIVISOR)) }
+      return { ...roundOf(plan, probe, NO_WORK, false), livenessStates: { initial: 0, max: 0 } }
+    }
+    const [scale, earlier] = [this.#scale, this.#earlier ?? NO_WORK]
     const limitOf = (phase: keyof RoundLimits): number =>
       whole[phase] <= ROUNDING_FACTOR * scale * firstRound[phase] ? whole[phase] : scale * firstRound[phase]
     // A configuration of a large file has few guided steps in all, and a first round would repeat a large part of them.
@@ -46,9 +54,9 @@ export function roundsOf(plan: SamplingPlan): Round[] {
     }
     const isLast =
       limits.runs === whole.runs && limits.states === whole.states && limits.guidedSteps === whole.guidedSteps
-    rounds.push(roundOf(plan, limits, earlier, isLast))
-    if (isLast) return rounds
-    earlier = limits
+    this.#earlier = limits
+    this.#scale *= ROUND_GROWTH
+    return roundOf(plan, limits, earlier, isLast)
   }
 }
 

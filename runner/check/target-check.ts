@@ -16,7 +16,7 @@ import type { GuidedListener } from './guided/searches.js'
 import { checkLiveness } from './liveness.js'
 import { unmaskViolations } from './masked-violations.js'
 import { isSafetySettled } from './proof.js'
-import { type Round, roundsOf } from './rounds.js'
+import { type Round, RoundSchedule } from './rounds.js'
 import { TargetSampler } from './sample.js'
 import {
   mergeReproducedFailures,
@@ -55,12 +55,13 @@ export class TargetCheck {
     private readonly listeners: TargetListeners = {},
   ) {}
 
-  async nextRound(): Promise<RoundResult> {
-    const { pool, reruns, plan, stop } = this
+  /** `plan` may raise the budgets. */
+  async nextRound(plan = this.plan): Promise<RoundResult> {
+    const { pool, reruns, stop } = this
     const round = this.#round++
     let isFinished = false
     const outcome = await withSupportedProperties(this.target, async (supported) => {
-      const result = await this.#attemptOf(supported).runThrough(round)
+      const result = await this.#attemptOf(supported).runThrough(round, plan)
       isFinished = result.isFinished
       return result.outcome
     })
@@ -91,7 +92,7 @@ export class TargetCheck {
 }
 
 class Rounds {
-  readonly #rounds: readonly Round[]
+  readonly #schedule = new RoundSchedule()
   readonly #sampler: TargetSampler
   /** Applies to safety only: the search for fair cycles still continues the runs of its round. */
   readonly #skipsSampling: boolean
@@ -111,16 +112,15 @@ class Rounds {
     const open = reruns ? withoutReproducedProperties(target, reruns) : target
     const failsAgain = plan.bail === true && reruns?.some(({ status }) => status === 'fails')
     this.#skipsSampling = open.properties.length === 0 || failsAgain === true
-    this.#rounds = roundsOf(plan)
     const { onBatch, onViolations } = listeners
     const onEarly = onViolations && ((found: ViolationsSoFar) => onViolations(this.#withSaved(found)))
     this.#sampler = new TargetSampler(pool, open, plan, stop, onBatch, onEarly)
   }
 
   /** Runs the rounds up to this index that have not run yet, unless the check finishes sooner. */
-  async runThrough(last: number): Promise<RoundResult> {
+  async runThrough(last: number, plan: SamplingPlan): Promise<RoundResult> {
     for (let index = 0; ; index++) {
-      this.#results[index] ??= this.#run(this.#rounds[index]!)
+      this.#results[index] ??= this.#run(this.#schedule.next(plan))
       const result = await this.#results[index]!
       if (result.isFinished || index === last) return result
     }

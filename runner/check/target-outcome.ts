@@ -55,6 +55,8 @@ export interface TargetOutcome extends AdvisedOutcome {
   /** One shrunk trace per violated property, by its name. */
   readonly counterexamples: ReadonlyMap<string, Trace>
   readonly interrupted: string | undefined
+  /** Whether the interruption is a missing tool, so that more time would not help. */
+  readonly lacksTool?: boolean
   /** The replayed failures of the example database, if it had any for this target. */
   readonly saved?: readonly SavedFailure[]
   /** The first error. It is recorded rather than thrown, so that earlier counterexamples survive. */
@@ -114,7 +116,7 @@ export function concludeMissingTool(outcome: TargetOutcome): TargetOutcome {
   const interrupted = missingToolOf(outcome.error)
   if (interrupted === undefined) return outcome
   const { error: _, ...concluded } = concludeTarget(outcome)
-  return { ...concluded, interrupted }
+  return { ...concluded, interrupted, lacksTool: true }
 }
 
 export const toError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)))

@@ -1,6 +1,6 @@
 /** Resolves targets to suites, and loads a user's model files. */
 
-export { expectApplicableFaults, expectKnownFaults, type FaultBudgets } from './fault-budgets.js'
+export { applicableFaults, expectApplicableFaults, expectKnownFaults, type FaultBudgets } from './fault-budgets.js'
 export type { ProtocolReference } from './find-protocol.js'
 export {
   attachTraces,

@@ -34,7 +34,7 @@ test('reports survivors with a run, a neighbour and an entry to copy, the same o
     "volatile total   'acknowledged means stored' catches it in default with crash: 1, restart: 1",
     'Caught, but no property states what broke\n  gateway.receive.added: drop cancelTimer retry',
     "{ mutants: ['gateway.receive.added: skip op'], differs: ['gateway.op'], because: '' },",
-    'counter: 17 mutants · 11 caught by a property · 1 caught only by a lost witness · 5 survived',
+    'counter: 17 mutants · 11 caught by a property · 1 caught only by an unreached `sometimes` · 5 survived',
   ])
     expect(one.stdout).toContain(line)
   expect(readFileSync(page, 'utf8')).toMatch(

@@ -7,7 +7,7 @@ import { observe, projectWith, runShards } from './sharded.js'
 
 const FILE = model('rounds.ts')
 /** Small enough to be quick, and large enough for two rounds of search. */
-const SMALL = '--states 5000 --guided 1000 --depth 20 --no-database'
+const SMALL = '--states 5000 --guided 1000 --depth 8 --no-database'
 
 async function targetsOf(flags: string): Promise<Record<string, TargetOutput>> {
   const { stdout, stderr } = await quickly(`check ${FILE} ${flags} --json`)
@@ -16,14 +16,43 @@ async function targetsOf(flags: string): Promise<Record<string, TargetOutput>> {
   return Object.fromEntries(targets.map((each) => [each.target.includes('/') ? 'planted' : each.config, each]))
 }
 
-test('the configurations share the default runs, and a proved one or a caught bug gets only the first', async () => {
+test('the open configurations share the default runs, and a proved one or a caught bug gets only the first', async () => {
   const { large, larger, small, planted } = await targetsOf(SMALL)
   expect([large, larger]).toMatchObject([
-    { runs: 5_000, proved: false },
-    { runs: 5_000, proved: false },
+    { runs: 10_000, proved: false },
+    { runs: 10_000, proved: false },
   ])
   expect(small).toMatchObject({ runs: 100, proved: true })
   expect(planted).toMatchObject({ runs: 20, verdict: 'invalid' })
+})
+
+const MANY = model('many-configurations.ts')
+
+test('proved configurations leave their share to the open one', async () => {
+  const { code, stdout } = await quickly(`check ${MANY}/oneOpen --guided 0 --no-database`)
+  expect(Number(/violated: 'no rare hash' \(30 steps, run (\d+)\)/.exec(stdout)![1])).toBeGreaterThan(20_000 / 8)
+  expect(code).toBe(1)
+})
+
+test('a report says when the runs were shared, with the command that gives all of them to one configuration', async () => {
+  const flags = ['--states', '0', '--guided', '0', '--depth', '3', '--no-database']
+  const { stdout } = await quickly(['check', `${MANY}/allOpen`, ...flags])
+  expect(stdout.match(/passed 5,000 runs/g)).toHaveLength(4)
+  expect(stdout).toContain('Not checked: all states of 4 configurations.')
+  const command = wordsOf(/To give one 10,000 runs: faultline (.*)/.exec(stdout)![1]!)
+  expect((await quickly([...command, ...flags])).stdout).toContain('passed 10,000 runs')
+})
+
+test('a configuration without properties is named', async () => {
+  const { stdout } = await quickly(`check ${MANY}/partlyCovered --no-database`)
+  expect(stdout).toContain('Not checked: 1 configuration to which no property applies (tiny1).\n')
+})
+
+test('a symbolic proof does not cover a property that it cannot judge', async () => {
+  const { stdout } = await quickly('check two-phase-commit --config willing --runs 1000 --states 20000 --no-database')
+  expect(stdout).toMatch(/refines .* passed 1,000 runs/)
+  expect(stdout.replace(/\s+/g, ' ')).toContain('reachable states (except for 1 property)')
+  expect(stdout).toContain('Not checked: all states for 1 property. Try: faultline exhaust')
 })
 
 test('a named configuration gets the whole budget, and --runs is taken as it is', async () => {
@@ -69,6 +98,7 @@ test('after Ctrl-C, the runs of every configuration count, and the violation of 
       }),
   })
   expect(stdout).toMatch(/\? large +unknown: 'bounded': interrupted, after [1-9][\d,]+ runs/)
+  expect(stdout).toMatch(/\nFinished \d of 4 configurations[\s\S]*\nThe check was stopped early\./)
   expect(stdout).toContain("✗ Failed: counters (duplicating) violates 'bounded'.")
   expect(code).toBe(1)
 })
@@ -81,7 +111,7 @@ test.each(['check', 'exhaust'])('the commands that %s suggests run, and add what
   expect(withFaults.stdout.replace(/\s+/g, ' ')).toMatch(
     /at most 1 crash, .*1 lost message, 1 duplicated message.*1 partition/,
   )
-  expect((await quickly([...others!, '--states', '100', '--no-database'])).stdout).toMatch(/\blarge\b/)
+  expect((await quickly([...others!, '--states', '100', '--depth', '8', '--no-database'])).stdout).toMatch(/\blarger\b/)
 })
 
 test('exhaust does not suggest a flag of check', async () => {

@@ -6,7 +6,7 @@ import { toModel } from '../../../explore/model/index.js'
 import { isLiveness } from '../../../properties/index.js'
 import { count } from '../../../traces/render/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
-import { holdsInAllStates } from '../proof.js'
+import { holdsInAllStates, isSafety } from '../proof.js'
 import type { CheckContext } from '../report-context.js'
 import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
@@ -61,8 +61,27 @@ export function proofRelianceText(outcomes: readonly TargetOutcome[]): string | 
 }
 
 /** Returns the command that searches the remaining states, or `undefined` if none is needed. */
-export function furtherSearch({ target, searched }: TargetOutcome, { faults }: CheckContext): string | undefined {
+export function furtherSearch(outcome: TargetOutcome, context: CheckContext): string | undefined {
+  const { searched } = outcome
   if (searched === undefined || searched.counterexamples.size > 0 || searched.requested.isComplete) return undefined
+  return exhaustCommand(outcome, context)
+}
+
+/** The safety properties that passed without a proof. Even a complete search may leave some: a symbolic one does not judge every kind. */
+export const unprovedPasses = (outcome: TargetOutcome): CheckedProperty[] =>
+  outcome.properties.filter((each) => isSafety(each) && each.verdict === 'valid' && !holdsInAllStates(outcome, each))
+
+/** Like `furtherSearch`, but also where the search was disabled, or ended without deciding every pass. */
+export function furtherProof(outcome: TargetOutcome, context: CheckContext): string | undefined {
+  const { target, searched } = outcome
+  // A program without a search is too slow for one, or cannot be searched.
+  const isSearchable = searched !== undefined || target.protocol.definition.runtime === undefined
+  if (target.caughtBy !== null || !isSearchable || unprovedPasses(outcome).length === 0)
+    return furtherSearch(outcome, context)
+  return exhaustCommand(outcome, context)
+}
+
+function exhaustCommand({ target }: TargetOutcome, { faults }: CheckContext): string {
   const { config } = target
   const { configs } = target.protocol.definition
   const isOnly = Object.keys(configs).length === 1 && typeof config === 'string' && target.suite.exhaustive.length === 0

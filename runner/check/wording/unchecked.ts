@@ -12,7 +12,8 @@ import { faultKindsText } from './faults-text.js'
 export interface Unchecked {
   /** A noun phrase, such as `crashes and partitions`. */
   readonly what: string
-  readonly command: string
+  /** Absent if no command could check it. */
+  readonly command?: string
   /** Whether the command checks only one of them. */
   readonly isExample?: boolean
 }
@@ -41,12 +42,13 @@ export function findUnchecked(
   faults: FaultBudgets,
 ): Unchecked[] {
   const { target } = checked[0]!
-  const named = Object.keys(target.protocol.definition.configs).filter(
-    (config) =>
-      propertiesFor(target.suite, config).length > 0 && !checked.some((each) => each.target.config === config),
+  const all = Object.keys(target.protocol.definition.configs)
+  const bare = all.filter((config) => propertiesFor(target.suite, config).length === 0)
+  const named = after(configName(target), all).filter(
+    (config) => !bare.includes(config) && !checked.some((each) => each.target.config === config),
   )
   const declared = (target.suite.exhaustive ?? []).filter(({ large }) => !large).map(({ name }) => name)
-  const others = target.exhaustive === undefined ? named : declared.filter((name) => name !== configName(target))
+  const others = target.exhaustive === undefined ? named : after(configName(target), declared)
   const missing = missingFaults(checked)
   const kinds = Object.keys(missing) as BudgetName[]
   const hasAll = (config: string): boolean => kinds.every((kind) => (clusterOf(target, config)?.budgets[kind] ?? 0) > 0)
@@ -57,7 +59,16 @@ export function findUnchecked(
   return [
     ...(kinds.length === 0 ? [] : [{ what: faultKindsText(kinds), command: faultsCommand }]),
     ...(others.length === 0 ? [] : [otherConfigs(verb, target, others, general)]),
+    ...(bare.length === 0 || target.reference.file === null || others.length > 0
+      ? []
+      : [{ what: `${count(bare.length, 'configuration')} to which no property applies (${bare.join(', ')})` }]),
   ]
+}
+
+/** The other names, starting after this one, so that following each suggestion visits them all. */
+function after(name: string, names: readonly string[]): string[] {
+  const index = names.indexOf(name)
+  return index < 0 ? [...names] : [...names.slice(index + 1), ...names.slice(0, index)]
 }
 
 /** `check` of a file covers all its configurations. Otherwise each must be named. */

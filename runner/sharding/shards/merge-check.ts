@@ -96,6 +96,7 @@ function missingJobReporter(): (job: Job) => void {
     logVerbose(() => `merge executes a job of type ${job.type} for ${target}`)
     const work = LONG_JOBS[job.type]
     const message = `merge executes ${work} of ${target} itself, because no shard has the result`
-    if (work !== undefined && reported.size < reported.add(message).size) warn(message)
+    // One warning for each kind of work: the configurations of a file usually lack a result for the same reason.
+    if (work !== undefined && reported.size < reported.add(work).size) warn(message)
   }
 }

@@ -1,0 +1,41 @@
+/** Machines with many configurations. A bug in a large one needs thousands of runs, and lies beyond the bounded search. */
+import { always } from 'faultline'
+import { anyValue, variables } from 'faultline/machine'
+import { machineSuite } from 'faultline/properties'
+
+type Config = { steps: number }
+const { machine, forSome } = variables((_: Config) => ({ time: anyValue<number>(), hash: anyValue<number>() }))
+
+const configsOf = (name: string, count: number, steps: number): Record<string, Config> =>
+  Object.fromEntries(Array.from({ length: count }, (_, i) => [`${name}${i}`, { steps }]))
+
+const hashing = (name: string, configs: Record<string, Config>) =>
+  machine({
+    name,
+    configs,
+    init: () => ({ time: 0, hash: 0 }),
+    actions: ({ steps }) => ({
+      Go: forSome(
+        [0, 1, 2, 3],
+        (choice) =>
+          ({ time, hash }) =>
+            time < steps && { time: time + 1, hash: (hash * 31 + choice * 7919 + 1) % 1_000_003 },
+      ),
+    }),
+  })
+
+type State = { time: number; hash: number }
+const noRareHash = always<State>('no rare hash', ({ time, hash }) => time < 30 || hash % 4001 !== 77)
+const isTimed = always<State>('time is not negative', ({ time }) => time >= 0)
+
+/** The first round proves the tiny configurations, and the second the small ones. */
+export const oneOpen = machineSuite(
+  hashing('one-open', { ...configsOf('tiny', 8, 2), ...configsOf('small', 7, 6), ...configsOf('large', 1, 30) }),
+  [noRareHash],
+)
+
+export const allOpen = machineSuite(hashing('all-open', configsOf('large', 4, 30)), [isTimed])
+
+export const partlyCovered = machineSuite(hashing('partly-covered', configsOf('tiny', 2, 2)), [
+  always<State>('time is short', ({ time }) => time < 3, { only: ['tiny0'] }),
+])
