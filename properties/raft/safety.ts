@@ -5,7 +5,6 @@
  *
  * They read no in-flight messages, because that would turn off the reduction of obsolete messages.
  */
-
 import { List, type Map, type Set } from 'immutable'
 import type { History } from '../../checkers/history/index.js'
 import type { NodeId } from '../../kernel/index.js'
@@ -54,11 +53,8 @@ export const wholeLog = <View>(
 
 const joinedLog = derived((committed: List<Committed>) =>
   derived(({ index }: Compacted['compacted']) => {
-    const entries = committed
-      .toArray()
-      .slice(0, index)
-      .map(({ entry }) => entry)
-    return derived((log: Log): Log => List([...entries, ...log.toArray()]))
+    const prefix = committed.toArray().slice(0, index)
+    return derived((log: Log): Log => List([...prefix.map(({ entry }) => entry), ...log.toArray()]))
   }),
 )
 

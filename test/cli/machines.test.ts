@@ -107,7 +107,7 @@ test('names the actions that never occurred', async () => {
   const file = fileWith(lame, 'lame.ts')
   expect((await quickly(['exhaust', file, '--verbose'])).stdout).toMatch(/actions +1 of 2 happened.*Fly/)
   expect(await exhausted([file])).toMatchObject({ actionsNever: ['Fly'] })
-  expect((await quickly(['exhaust', 'specs/die-hard', '--all'])).stdout).toContain('all 6 happened')
+  expect((await quickly(['exhaust', 'specs/die-hard', '--all', '--verbose'])).stdout).toContain('all 6 happened')
 })
 
 test('a machine with a constraint is valid within it, and the report says so', async () => {

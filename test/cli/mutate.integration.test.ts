@@ -30,11 +30,12 @@ test('reports survivors with a run, a neighbour and an entry to copy, the same o
   for (const line of [
     'gateway.op ends differently, and no property notices (1)',
     'shortest run: 3 steps in default, for gateway.receive.added: skip op',
-    "drop setTimer retry   'the client is answered' catches it in default with loss: 2",
-    "volatile total   'acknowledged means stored' catches it in default with crash: 1, restart: 1",
+    "drop setTimer retry\n      'the client is answered' catches it in default with loss: 2",
+    "volatile total\n      'acknowledged means stored' catches it in default with crash: 1, restart: 1",
     'Caught, but no property states what broke\n  gateway.receive.added: drop cancelTimer retry',
     "{ mutants: ['gateway.receive.added: skip op'], differs: ['gateway.op'], because: '' },",
-    'counter: 17 mutants · 11 caught by a property · 1 caught only by an unreached `sometimes` · 5 survived',
+    'counter: 17 mutants\n  11 caught by a property\n  1 caught only by an unreached `sometimes`\n  5 survived',
+    '✓ Passed without --strict: 5 mutants survived.',
   ])
     expect(one.stdout).toContain(line)
   expect(readFileSync(page, 'utf8')).toMatch(
@@ -127,7 +128,7 @@ test('the report writes values as traces do, says how a witness was lost, and su
   expect(stdout).toContain("It ends with ticker.seen = {}; the original's nearest outcome has {a}.")
   expect(stdout).toContain("skip isDone   'it is done' is no longer reached in default\n")
   expect(stdout).toContain("{ mutants: ['ticker.recover: never called'], because: '' },")
-  expect(stdout).toContain('1 survived · 1 unused acceptance · 1 handler never called')
+  expect(stdout).toContain('1 mutant survived, 1 acceptance went unused and 1 handler never ran.')
 })
 
 test('a handler that is never called fails --strict, unless it is accepted', async () => {
