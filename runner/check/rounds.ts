@@ -46,7 +46,7 @@ export class RoundSchedule {
     const [scale, earlier] = [this.#scale, this.#earlier ?? NO_WORK]
     const limitOf = (phase: keyof RoundLimits): number =>
       whole[phase] <= ROUNDING_FACTOR * scale * firstRound[phase] ? whole[phase] : scale * firstRound[phase]
-    // A configuration of a large file has few guided steps in all, and a first round would repeat a large part of them.
+    // Most small configurations are proved in the first round, and never need guided search.
     const limits = {
       runs: limitOf('runs'),
       states: limitOf('states'),
