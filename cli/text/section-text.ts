@@ -194,7 +194,7 @@ const isProved = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
 export const areAllPassesProved = (outcome: TargetOutcome): boolean =>
   passesOf(outcome).length > 0 && passesOf(outcome).every((each) => isProved(outcome, each))
 
-/** Example: `['12 properties proved', '1 passed up to a state limit']`. */
+/** Example: `['12 properties proved', '1 passed within bounds']`. */
 function passedTexts(outcome: TargetOutcome): string[] {
   const passes = passesOf(outcome)
   const unproved = passes.filter((each) => !isProved(outcome, each))
@@ -203,7 +203,7 @@ function passedTexts(outcome: TargetOutcome): string[] {
   const counts: [number, string][] = [
     [passes.length - unproved.length, `proved${constraintQualifier(outcome.target)}`],
     [unproved.length - bounded, `passed ${count(outcome.runs, 'run')}`],
-    [bounded, 'passed up to a state limit'],
+    [bounded, 'passed within bounds'],
     [passes.length === 0 ? reached : 0, 'reached'],
   ]
   const parts = counts.filter(([n]) => n > 0).map(([n, text], i) => `${i === 0 ? count(n, 'property') : n} ${text}`)
