@@ -38,7 +38,8 @@ export function targetEffortLines(outcome: TargetOutcome, context: CheckContext,
       : [`${count(cutOff, 'run')} reached the limit of ${count(context.depth, 'step')} (--depth).`]),
     ...relianceSentence([outcome]),
   ]
-  return sentences.length === 0 ? [] : wrapped(escapeInvisible(sentences.join(' ')), style, 0)
+  const lines = sentences.length === 0 ? [] : wrapped(escapeInvisible(sentences.join(' ')), style, 0)
+  return [...lines, ...finishingAdvice([outcome])]
 }
 
 /** Below a counterexample the next step is to fix it, so what was not checked is left out. */
@@ -62,10 +63,11 @@ export function targetAdviceLines(
         ...(isDrawn ? [] : neverRanLines([outcome], style)),
       ]
   const unchecked = isDrawn ? [] : [...uncheckedSettings([outcome], context), ...unsearched([outcome], context)]
-  return [...details, ...uncheckedLines(unchecked), ...finishingAdvice([outcome])]
+  return [...details, ...uncheckedLines(unchecked)]
 }
 
-const isStopped = ({ interrupted, properties }: TargetOutcome): boolean =>
+const isStopped = ({ interrupted, isCutShort, properties }: TargetOutcome): boolean =>
+  isCutShort === true ||
   (interrupted !== undefined && !properties.some(isSkippedByBail)) ||
   properties.some(({ cause }) => cause === 'interrupted')
 
@@ -145,7 +147,7 @@ export function filesScopeLines(
     ...bySuite.flatMap((own) => neverRanLines(own, style)),
     ...uncheckedLines(unchecked),
     ...wholeBudgetAdvice(bySuite.flat(), context),
-    ...(quiet ? [] : finishingAdvice(outcomes)),
+    ...finishingAdvice(outcomes),
   ]
 }
 

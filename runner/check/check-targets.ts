@@ -36,8 +36,8 @@ export function plannedTargets(checkPlan: CheckPlan): PlannedTarget[] {
 /**
  * Returns the outcomes in the order of the targets. Targets run concurrently, but their violations reach `onViolations` in
  * the order of the rounds and then of the targets, so that the output does not depend on the number of workers.
- * A target's error is thrown only if no violation comes before it in that order, and never in the check of a project, where it
- * would hide the results of the other files.
+ * A target's error is thrown once the targets before it have ended without a violation, or at once with `bail`. It is never thrown
+ * in the check of a project, where it would hide the results of the other files.
  */
 export async function checkTargets(
   pool: WorkerPool,
@@ -79,16 +79,23 @@ export async function checkTargets(
     return { target, queue, nextRound }
   })
   let hasViolation = false
+  /** The targets that may get more work. Those after a pending error wait, since only a violation would let them be reported. */
+  const runnable = (): Entry[] => {
+    const failed = hasViolation || checkFiles ? -1 : entries.findIndex(({ result }) => result?.outcome.error)
+    const open = (failed < 0 ? entries : entries.slice(0, failed)).filter(isUnfinished)
+    if (failed >= 0 && (open.length === 0 || checkPlan.sampling.bail)) throw entries[failed]!.result!.outcome.error
+    return open
+  }
   const accept = (entry: Entry, result: RoundResult): void => {
     const { properties, counterexamples, error } = result.outcome
     entry.result = result
     hasViolation ||= counterexamples.size > 0 || (!error && properties.some(({ verdict }) => verdict === 'invalid'))
-    if (error !== undefined && !hasViolation && checkFiles === undefined) throw error
+    if (error !== undefined) runnable()
   }
   const endsCheck = ({ outcome }: RoundResult): boolean =>
     checkPlan.sampling.bail === true && hasUnexpectedViolation(outcome.properties)
-  for (let open = entries; open.length > 0; open = open.filter(({ result }) => !result!.isFinished)) {
-    redivideBudgets(checkPlan, open)
+  for (let open = entries; open.length > 0; open = runnable()) {
+    redivideBudgets(checkPlan, entries.filter(isUnfinished))
     if (await runRound(open, pool.size, endsCheck, accept, onViolations)) break
   }
   return entries.map(({ target, result }) =>
@@ -109,6 +116,8 @@ interface Entry {
   /** Of the last round that was accepted. */
   result?: RoundResult
 }
+
+const isUnfinished = ({ result }: Entry): boolean => result?.isFinished !== true
 
 /** A finished configuration leaves its share to the others of its file. This happens only between rounds, so it is deterministic. */
 function redivideBudgets({ groups }: CheckPlan, open: readonly Entry[]): void {

@@ -142,6 +142,8 @@ class Rounds {
     if (this.#hasBailed(outcome)) outcome = await checkLiveness(pool, outcome, round, BAIL_STOP, earlier)
     else
       outcome = await findLassos(pool, await checkLiveness(pool, outcome, round, stop, earlier), round, stop, onGuided)
+    if (stop.reason() !== undefined && !isCaught(outcome) && !isSafetySettled(outcome))
+      outcome = { ...outcome, isCutShort: true }
     this.#earlier = outcome
     const isFinished = round.isLast || this.#needsNoMoreWork(outcome)
     if (isFinished && !this.#hasBailed(outcome))

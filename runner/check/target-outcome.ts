@@ -55,6 +55,8 @@ export interface TargetOutcome extends AdvisedOutcome {
   /** One shrunk trace per violated property, by its name. */
   readonly counterexamples: ReadonlyMap<string, Trace>
   readonly interrupted: string | undefined
+  /** Whether a stop came before the searches had ended. The passes of finished runs stand, and the report says so. */
+  readonly isCutShort?: boolean
   /** Whether the interruption is a missing tool, so that more time would not help. */
   readonly lacksTool?: boolean
   /** The replayed failures of the example database, if it had any for this target. */

@@ -43,6 +43,21 @@ test('a report says when the runs were shared, with the command that gives all o
   expect((await quickly([...command, ...flags])).stdout).toContain('passed 10,000 runs')
 })
 
+test('an early error does not hide the violation of a configuration before it', async () => {
+  const { code, stdout, stderr } = await faultline(`check ${MANY}/laterError --no-database`)
+  expect([code, stdout, stderr]).toEqual([
+    1,
+    expect.stringContaining("violated: 'no rare hash'"),
+    expect.stringContaining('negative steps'),
+  ])
+})
+
+test.each(['', '--config large0'])('a stop during the searches is reported, also with --quiet: %s', async (config) => {
+  const flags = `--runs 1 --states 0 --guided 1000000000 --time-limit 10s --quiet --no-database ${config}`
+  const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`.trim())
+  expect(stdout).toContain('\nThe check was stopped early.')
+})
+
 test('a configuration without properties is named', async () => {
   const { stdout } = await quickly(`check ${MANY}/partlyCovered --no-database`)
   expect(stdout).toContain('Not checked: 1 configuration to which no property applies (tiny1).\n')

@@ -15,12 +15,10 @@ const hashing = (name: string, configs: Record<string, Config>) =>
     configs,
     init: () => ({ time: 0, hash: 0 }),
     actions: ({ steps }) => ({
-      Go: forSome(
-        [0, 1, 2, 3],
-        (choice) =>
-          ({ time, hash }) =>
-            time < steps && { time: time + 1, hash: (hash * 31 + choice * 7919 + 1) % 1_000_003 },
-      ),
+      Go: forSome([0, 1, 2, 3], (choice) => ({ time, hash }) => {
+        if (steps < 0) throw new Error('negative steps')
+        return time < steps && { time: time + 1, hash: (hash * 31 + choice * 7919 + 1) % 1_000_003 }
+      }),
     }),
   })
 
@@ -35,6 +33,12 @@ export const oneOpen = machineSuite(
 )
 
 export const allOpen = machineSuite(hashing('all-open', configsOf('large', 4, 30)), [isTimed])
+
+/** The second configuration throws long before the bug of the first shows. */
+export const laterError = machineSuite(
+  hashing('later-error', { ...configsOf('large', 1, 30), ...configsOf('broken', 1, -1) }),
+  [noRareHash],
+)
 
 export const partlyCovered = machineSuite(hashing('partly-covered', configsOf('tiny', 2, 2)), [
   always<State>('time is short', ({ time }) => time < 3, { only: ['tiny0'] }),
