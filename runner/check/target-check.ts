@@ -120,24 +120,22 @@ class Rounds {
   /** Runs the rounds up to this index that have not run yet, unless the check finishes sooner. */
   async runThrough(last: number, plan: SamplingPlan): Promise<RoundResult> {
     for (let index = 0; ; index++) {
-      this.#results[index] ??= this.#run(this.#schedule.next(plan))
+      this.#results[index] ??= this.#run(this.#schedule.next(plan), plan)
       const result = await this.#results[index]!
       if (result.isFinished || index === last) return result
     }
   }
 
-  async #run(round: Round): Promise<RoundResult> {
-    const { pool, target, reruns, stop } = this
+  async #run(round: Round, whole: SamplingPlan): Promise<RoundResult> {
+    const { pool, target, stop } = this
     const { onViolations, onGuided = () => {} } = this.listeners
     const earlier = this.#earlier
     if (earlier === undefined)
       await onViolations?.(this.#withSaved({ target, properties: [], counterexamples: new Map() }))
-    const decidedNames = earlier?.properties.filter(hasWitness).map(({ name }) => name)
-    const sampling = this.#skipsSampling ? { ...round, runs: 0, searchStates: 0 } : round
-    const sampled = await this.#sampler.sample(sampling, decidedNames)
-    let outcome = withEarlierFindings(reruns ? mergeReproducedFailures(sampled, target, reruns) : sampled, earlier)
+    let outcome = await this.#sample(round, earlier)
     await onViolations?.(settleInherited(outcome))
     if (!this.#hasBailed(outcome)) outcome = await guideTarget(pool, outcome, round, stop, onGuided)
+    if (!round.isLast) outcome = await this.#finishRunsAfterSearchError(outcome, whole)
     await onViolations?.(settleInherited(outcome))
     if (this.#hasBailed(outcome)) outcome = await checkLiveness(pool, outcome, round, BAIL_STOP, earlier)
     else
@@ -154,6 +152,22 @@ class Rounds {
     // A violation that only the last phase found has cut nothing short.
     const isWhole = isFinished && !this.#hasBailed({ properties: outcome.properties.filter(isSafetyOrReachability) })
     return { outcome: isWhole ? settled : concludeBailed(settled), isFinished: true }
+  }
+
+  async #sample(round: Round, earlier: TargetOutcome | undefined): Promise<TargetOutcome> {
+    const { target, reruns } = this
+    const decidedNames = earlier?.properties.filter(hasWitness).map(({ name }) => name)
+    const sampling = this.#skipsSampling ? { ...round, runs: 0, searchStates: 0 } : round
+    const sampled = await this.#sampler.sample(sampling, decidedNames)
+    return withEarlierFindings(reruns ? mergeReproducedFailures(sampled, target, reruns) : sampled, earlier)
+  }
+
+  /** A bug often makes a declaration false, which ends a search. The runs rely on no declaration, and may still show the bug. */
+  async #finishRunsAfterSearchError(outcome: TargetOutcome, whole: SamplingPlan): Promise<TargetOutcome> {
+    const { error, errorSource } = outcome
+    if (error === undefined || (errorSource !== undefined && 'run' in errorSource)) return outcome
+    const sampled = await this.#sample({ ...whole, isLast: true, searchStates: 0 }, outcome)
+    return concludeTarget({ error, ...(errorSource && { errorSource }), ...sampled })
   }
 
   #needsNoMoreWork(outcome: TargetOutcome): boolean {

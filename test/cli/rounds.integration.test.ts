@@ -58,6 +58,14 @@ test.each(['', '--config large0'])('a stop during the searches is reported, also
   expect(stdout).toContain('\nThe check was stopped early.')
 })
 
+test('the error of an early search does not hide a violation that later runs find', async () => {
+  const check = (flags: string) => faultline(`check ${model('stale-declaration.ts')} ${flags}`)
+  const [few, whole] = [await check('--runs 100 --no-database'), await check('--no-database')]
+  expect([few.code, whole.code]).toEqual([254, 1])
+  expect(whole.stdout).toContain('VIOLATED: no rare order')
+  expect(whole.stderr).toContain('declared obsolete')
+})
+
 test('a configuration without properties is named', async () => {
   const { stdout } = await quickly(`check ${MANY}/partlyCovered --no-database`)
   expect(stdout).toContain('Not checked: 1 configuration to which no property applies (tiny1).\n')
