@@ -33,7 +33,8 @@ const findByRuns: Finder = ({ protocol, properties, config }, runs) => {
 }
 
 const findBySearch: Finder = ({ protocol, properties, config }, states) => {
-  const known = catalogue.find((each) => each.protocol.name === protocol.name) ?? suite(protocol as never, properties as never)
+  const known =
+    catalogue.find((each) => each.protocol.name === protocol.name) ?? suite(protocol as never, properties as never)
   const options = { states, restrictionStates: 0, skipsSymbolic: true, modelFile: null }
   return (searchBounded(known, protocol, properties, { config }, options)?.counterexamples.size ?? 0) > 0
 }

@@ -52,11 +52,11 @@ test('splits the changes of a diverging action into common and one-sided ones', 
         1-minimal (no step can be removed)
     ────────────────────────────────────────────────────────────────────────────────────────────────────
       0  start  n 0, seen {}
-      1  Add    n 0→1, seen + 0
-      2  Add    n 1→2, seen + 1
+      1  Add    n 0→1, seen added 0
+      2  Add    n 1→2, seen added 1
     ────────────────────────────────────────────────────────────────────────────────────────────────────
     STEP 3    Add
-    BOTH      seen + 2
+    BOTH      seen added 2
     ─────────────────────────────────────────────────┬──────────────────────────────────────────────────
     base: counter                                    │ variant: other
     ≠ n 2→3                                          │ ≠ n 2→5
