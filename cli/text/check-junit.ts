@@ -44,7 +44,8 @@ function targetSuite(outcome: TargetOutcome, summary: TargetSummary, context: Ch
   const cases = withTargetCase(propertyCases(outcome, summary, context), summary)
   // An error counts in any target, but the properties of a file's planted bugs count only with `--expected`.
   const isIgnored = summary.basis === 'expectation' && !context.isByExpectation
-  const warnings = warningLines([outcome], false).join('\n')
+  const stopped = outcome.isCutShort ? ['The check was stopped early, so its searches may be incomplete.'] : []
+  const warnings = [...stopped, ...warningLines([outcome], false)].join('\n')
   return {
     name: [...(file === undefined ? [] : [file]), target.name, configName(target)].join(' > '),
     file,

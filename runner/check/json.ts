@@ -82,6 +82,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     // Random runs never cover everything.
     complete: false,
     proved: isTargetProved(outcome),
+    ...(outcome.isCutShort && { stoppedEarly: true }),
     // `steps` is a soft limit: no batch starts after it is reached.
     bounds: {
       // A share grows when other configurations are proved.

@@ -50,6 +50,8 @@ export interface TargetOutput {
    * does so, not vacuously. False if there is no such property.
    */
   readonly proved: boolean
+  /** Present if a stop came before the searches had ended. A pass then rests on the runs, and on what was searched until then. */
+  readonly stoppedEarly?: true
   /** The limits on runs, depth and faults; null means unlimited. A fault that cannot occur is omitted. */
   readonly bounds: Readonly<Record<string, number | null>>
   /** Random runs executed. */

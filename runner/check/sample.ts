@@ -186,6 +186,17 @@ const bailingProperties = ({ target, plan }: Sampling): string[] =>
 const shouldBail = (sampling: Sampling, findings: PropertyFindings): boolean =>
   bailingProperties(sampling).some((name) => findings.of(name).run !== undefined)
 
+/**
+ * The runs that a target gets even if all its properties are decided: a handler may still throw, or an assertion fail. A target that
+ * promises a safety property needs none, since it has failed once that is decided.
+ */
+export function runsMin(target: Target, { untilCaught }: SamplingPlan): number {
+  const isPromised = (property: Target['properties'][number]): boolean =>
+    property.kind !== 'sometimes' && expected(target, property) === 'holds'
+  if (target.caughtBy !== null || target.properties.some(isPromised)) return 0
+  return untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS
+}
+
 const stepsMaxOf = ({ caughtBy }: Target, { stepsMax }: SamplingPlan): number | undefined =>
   caughtBy === null ? stepsMax : undefined
 
@@ -216,7 +227,7 @@ async function runBatches(
   const only = plan.expectationsOnly && untilCaught ? target.caughtBy : null
   const openNames = (): string[] => findings.open.filter((name) => !decided.includes(name) && (only ?? name) === name)
   const isDone = (open = openNames()): boolean =>
-    open.length === 0 ||
+    (open.length === 0 && findings.runs >= runsMin(target, plan)) ||
     shouldBail(sampling, findings) ||
     (findings.steps >= stepsMax && !open.some((name) => awaited.includes(name) || isVacuous(name))) ||
     (untilCaught && target.caughtBy !== null && !open.includes(target.caughtBy))

@@ -17,7 +17,7 @@ import { checkLiveness } from './liveness.js'
 import { unmaskViolations } from './masked-violations.js'
 import { isSafetySettled } from './proof.js'
 import { type Round, RoundSchedule } from './rounds.js'
-import { TargetSampler } from './sample.js'
+import { runsMin, TargetSampler } from './sample.js'
 import {
   mergeReproducedFailures,
   type Rerun,
@@ -173,6 +173,8 @@ class Rounds {
   #needsNoMoreWork(outcome: TargetOutcome): boolean {
     if (outcome.error !== undefined || outcome.interrupted !== undefined) return true
     if (isCaught(outcome)) return this.plan.untilCaught || this.plan.endsEarly === true
+    const isSearched = outcome.searched?.requested.isComplete === true
+    if (!isSearched && !this.#skipsSampling && outcome.runs < runsMin(this.target, this.plan)) return false
     return this.plan.endsEarly === true && isSafetySettled(outcome) && !outcome.unfinishedLiveness?.length
   }
 

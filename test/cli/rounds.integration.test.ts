@@ -52,6 +52,12 @@ test('an early error does not hide the violation of a configuration before it', 
   ])
 })
 
+test('a stop during the searches is stated in JSON', async () => {
+  const flags = '--runs 1 --states 0 --guided 1000000000 --time-limit 10s --json --no-database --config large0'
+  const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`)
+  expect(JSON.parse(stdout).targets).toMatchObject([{ stoppedEarly: true }])
+})
+
 test.each(['', '--config large0'])('a stop during the searches is reported, also with --quiet: %s', async (config) => {
   const flags = `--runs 1 --states 0 --guided 1000000000 --time-limit 10s --quiet --no-database ${config}`
   const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`.trim())
@@ -65,6 +71,15 @@ test('the error of an early search does not hide a violation that later runs fin
   expect(whole.stdout).toContain('VIOLATED: no rare order')
   expect(whole.stderr).toContain('declared obsolete')
 })
+
+test.each(['', '--runs 5000'])(
+  'runs continue after the last property is decided, and find an error: %s',
+  async (flags) => {
+    const check = (more: string) => quickly(`check ${MANY}/decidedAtOnce --no-database ${more}`.trim())
+    expect((await check('--runs 20')).code).toBe(0)
+    expect(await check(flags)).toMatchObject({ code: 254, stderr: expect.stringContaining('rare hash') })
+  },
+)
 
 test('a configuration without properties is named', async () => {
   const { stdout } = await quickly(`check ${MANY}/partlyCovered --no-database`)

@@ -26,7 +26,7 @@ export async function findGapInCopiedModel({ app, sh }: Pick<Installation, 'app'
     )
     expect(stdout).toMatch(/It ends with sink\.orderCount = 0; the original's nearest outcome has [1-9]/)
     // The copy keeps the suite's acceptances, so the gap is the only mutant left.
-    expect(stdout).toMatch(/ \d+ accepted · 0 survived · 1 undecided\n$/)
+    expect(stdout).toMatch(/ \d+ accepted\n {2}0 survived\n {2}1 undecided\n/)
   } finally {
     rmSync(copy, { recursive: true, force: true })
   }

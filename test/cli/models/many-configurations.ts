@@ -1,5 +1,5 @@
 /** Machines with many configurations. A bug in a large one needs thousands of runs, and lies beyond the bounded search. */
-import { always } from 'faultline'
+import { always, sometimes } from 'faultline'
 import { anyValue, variables } from 'faultline/machine'
 import { machineSuite } from 'faultline/properties'
 
@@ -9,6 +9,9 @@ const { machine, forSome } = variables((_: Config) => ({ time: anyValue<number>(
 const configsOf = (name: string, count: number, steps: number): Record<string, Config> =>
   Object.fromEntries(Array.from({ length: count }, (_, i) => [`${name}${i}`, { steps }]))
 
+/** After the choices 1, 3, 2. */
+const RARE_HASH = (((7919 + 1) * 31 + 3 * 7919 + 1) * 31 + 2 * 7919 + 1) % 1_000_003
+
 const hashing = (name: string, configs: Record<string, Config>) =>
   machine({
     name,
@@ -17,6 +20,7 @@ const hashing = (name: string, configs: Record<string, Config>) =>
     actions: ({ steps }) => ({
       Go: forSome([0, 1, 2, 3], (choice) => ({ time, hash }) => {
         if (steps < 0) throw new Error('negative steps')
+        if (steps === 3 && time === 3 && hash === RARE_HASH) throw new Error('rare hash')
         return time < steps && { time: time + 1, hash: (hash * 31 + choice * 7919 + 1) % 1_000_003 }
       }),
     }),
@@ -39,6 +43,11 @@ export const laterError = machineSuite(
   hashing('later-error', { ...configsOf('large', 1, 30), ...configsOf('broken', 1, -1) }),
   [noRareHash],
 )
+
+/** The first run decides the only property, and few runs reach the error. */
+export const decidedAtOnce = machineSuite(hashing('decided-at-once', configsOf('tiny', 1, 3)), [
+  sometimes<State>('time passes', ({ time }) => time > 0),
+])
 
 export const partlyCovered = machineSuite(hashing('partly-covered', configsOf('tiny', 2, 2)), [
   always<State>('time is short', ({ time }) => time < 3, { only: ['tiny0'] }),
