@@ -94,6 +94,9 @@ export interface RoleRuntime {
 /** The key under which a view holds the context of a node, by which a runtime finds what it stores for that system. */
 export const VIEW_CONTEXT = Symbol.for('faultline.view.context')
 
+/** The key under which the view of a simulation holds a `ViewSource`, for properties that explore other runs of it. */
+export const VIEW_SOURCE = Symbol.for('faultline.view.source')
+
 export type RuntimeEvent = 'proceed' | 'callFailure'
 
 /** A node of one state, with its context. */

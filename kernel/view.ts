@@ -20,7 +20,7 @@ import { implementationOf } from './implementation.js'
 import { modelKind } from './model-kind.js'
 import type { Protocol } from './protocol.js'
 import type { Run } from './run.js'
-import { VIEW_CONTEXT } from './runtime.js'
+import { VIEW_CONTEXT, VIEW_SOURCE } from './runtime.js'
 import { protocolName } from './system/cluster.js'
 import { NETWORK_BIT, type State, slotBit } from './system/layout.js'
 import type { System } from './system/system.js'
@@ -57,6 +57,13 @@ export interface AnyView {
   isUp(node: NodeId): boolean
   stateOf(node: NodeId): unknown
   readonly time: number
+}
+
+/** @internal The system behind the view of a simulation. */
+export interface ViewSource {
+  readonly system: System
+  /** The id of a node's local state. It counts as a read of that node. */
+  localOf(node: NodeId): number
 }
 
 const NETWORK = -1
@@ -135,6 +142,8 @@ function viewAt(system: System, cursor: Cursor): AnyView {
   const stateOf = (id: NodeId): unknown => stateAt(positionOf(id))
   if (runtime !== undefined) {
     Object.defineProperty(view, VIEW_CONTEXT, { value: cluster.nodes[0]!.context })
+    const source: ViewSource = { system, localOf: (id) => cursor.state[positionOf(id)]! }
+    Object.defineProperty(view, VIEW_SOURCE, { value: source })
     for (const index of cluster.nodes.keys())
       cluster.guards.slips?.noteBuiltInState(locals.stateOf(system.initial[index]!))
   }

@@ -1,4 +1,5 @@
 /** Records which faults, operations and roles occurred in some runs or in a search. Plain data, so it can cross threads. */
+import { mergeReservations, type Reservation } from '../../kernel/guards/index.js'
 import { BUDGETS, type System } from '../../kernel/index.js'
 import {
   type BudgetName,
@@ -49,6 +50,8 @@ export interface Activity {
   readonly routes?: RouteActivity
   /** Absent if no refinement was judged. */
   readonly refinements?: readonly RefinementActivity[]
+  /** @internal Absent if no property reported on its own answers. */
+  readonly reservations?: readonly Reservation[]
 }
 
 /** The activity of a model without nodes, faults or operations. */
@@ -93,7 +96,10 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
   const lists = { roles: [...roles], senders: [...senders], invoked: [...invoked], succeeded: [...succeeded] }
   const atServers = servers.length > 0 && { servers: mergeStatementActivities(servers) }
   const atRoutes = routes.length > 0 && { routes: mergeRouteActivities(routes) }
-  return mergeActivities([{ budgets, hasMessages, hasWaited, errors, ...lists, ...atServers, ...atRoutes }])!
+  const reservations = [...cluster.guards.reservations.values()]
+  return mergeActivities([
+    { budgets, hasMessages, hasWaited, errors, reservations, ...lists, ...atServers, ...atRoutes },
+  ])!
 }
 
 function statementActivityOf({ cluster, locals, messages }: System, reaction: Reaction): StatementActivity[] {
@@ -156,6 +162,7 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
   const servers = all.flatMap((each) => each.servers ?? [])
   const routes = all.flatMap((each) => each.routes ?? [])
   const refinements = all.flatMap((each) => each.refinements ?? [])
+  const reservations = all.flatMap((each) => each.reservations ?? [])
   const errors = new Map<string, OperationError>()
   for (const error of all.flatMap((each) => each.errors)) {
     if (succeeded.includes(error.operation)) continue
@@ -174,5 +181,6 @@ export function mergeActivities(given: readonly (Activity | undefined)[]): Activ
     ...(servers.length > 0 && { servers: mergeStatementActivities(servers) }),
     ...(routes.length > 0 && { routes: mergeRouteActivities(routes) }),
     ...(refinements.length > 0 && { refinements: mergeRefinementActivities(refinements) }),
+    ...(reservations.length > 0 && { reservations: mergeReservations(reservations) }),
   }
 }

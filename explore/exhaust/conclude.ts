@@ -4,6 +4,7 @@ import type { Expectation } from '../../properties/internal.js'
 import { traceProperty } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
 import { noProgressVerdict } from '../progress/index.js'
+import { withheldVerdictOf } from '../reservations.js'
 import type { PropertyVerdict } from '../sample/conclude.js'
 import { undecidedWaitOf } from '../undecided-wait.js'
 import { type UnknownCause, type UnknownVerdict, unknownVerdict } from '../unknown-cause.js'
@@ -75,6 +76,8 @@ export function exhaustVerdictOf(
   if (!report.isAlive) return unknown('vacuous', 'only faults are possible, and no handler ran')
   const wait = undecidedWaitOf(property, report.diagnostics)
   if (wait !== undefined) return unknown('no-progress', wait)
+  const withheld = withheldVerdictOf(property, report.activity)
+  if (withheld !== undefined) return { ...common, ...withheld }
   if (finding.nonVacuousStates > 0)
     return { ...common, verdict: 'valid', ...(finding.probedStates && { probedStates: finding.probedStates }) }
   if (property.kind === 'finally' && report.quiescentStates === 0 && report.end !== 'complete')

@@ -10,6 +10,7 @@ import { type Activity, mergeActivities } from '../coverage/activity.js'
 import { Coverage } from '../coverage/coverage.js'
 import type { InheritedExpectation } from '../inherited/result.js'
 import { noProgressVerdict } from '../progress/index.js'
+import { withheldVerdictOf } from '../reservations.js'
 import { undecidedWaitOf } from '../undecided-wait.js'
 import { type UnknownCause, unknownVerdict } from '../unknown-cause.js'
 import type { BatchResult, PropertyFinding } from './sampler.js'
@@ -111,6 +112,8 @@ export function verdictOf(
   if (!findings.coverage.hasRunHandler) return unknown('vacuous', 'only faults occurred, and no handler ran')
   const wait = undecidedWaitOf(property, findings.diagnostics.toReport())
   if (wait !== undefined) return unknown('no-progress', wait)
+  const withheld = withheldVerdictOf(property, findings.activity)
+  if (withheld !== undefined) return { ...common, ...withheld }
   if (nonVacuousRuns > 0) return { ...common, verdict: 'valid' }
   if (vacuous !== undefined) return unknown('vacuous', vacuous)
   if (property.kind === 'finally') return unknown('vacuous', `none of ${findings.runs} runs became quiescent`)

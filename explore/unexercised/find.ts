@@ -26,8 +26,17 @@ export function findUnexercised(
     ...(observations === undefined ? [] : unexercisedOperations(cluster, observations)),
     ...rolesWithoutFault(cluster, overrides),
     ...actions,
+    ...(observations === undefined ? [] : undecidedProperties(observations)),
   ]
 }
+
+/** The verdict repeats the message. It is also needed here, since a search may find what the runs before it did not. */
+const undecidedProperties = ({ activity }: ObservedActivity): Unexercised[] =>
+  (activity.reservations ?? []).flatMap(({ property, undecided: message }) =>
+    message === undefined
+      ? []
+      : { kind: 'property', names: [property], status: 'unobserved', severity: 'info', message },
+  )
 
 const unexercisedAbstractActions = (observations: ObservedActivity): Unexercised[] =>
   (observations.activity.refinements ?? [])

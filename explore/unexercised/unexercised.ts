@@ -48,15 +48,18 @@ export const namesText = (singular: string, plural: string, names: readonly stri
 export const isPass = ({ verdict, kind }: Pick<PropertyVerdict, 'verdict' | 'kind'>): boolean =>
   verdict === 'valid' && kind !== 'sometimes'
 
-/** Turns every pass into `unknown` if one of `unexercised` makes it vacuous. */
+/** Turns every pass into `unknown` if one of `unexercised` makes it vacuous, and that of a property which left a state undecided. */
 export function withoutVacuousPasses<V extends PropertyVerdict & { readonly upTo?: string }>(
   verdicts: readonly V[],
   unexercised: readonly Unexercised[],
 ): readonly V[] {
   const reason = unexercised.find(({ severity }) => severity === 'vacuous')?.message
-  if (reason === undefined) return verdicts
+  const undecided = unexercised.filter(({ kind, status }) => kind === 'property' && status === 'unobserved')
   return verdicts.map((verdict) => {
+    if (!isPass(verdict)) return verdict
     const { upTo: _, ...rest } = verdict
-    return isPass(verdict) ? ({ ...rest, ...unknownVerdict('vacuous', reason) } as V) : verdict
+    if (reason !== undefined) return { ...rest, ...unknownVerdict('vacuous', reason) } as V
+    const own = undecided.find(({ names }) => names.includes(verdict.name))
+    return own === undefined ? verdict : ({ ...rest, ...unknownVerdict('undecided', own.message) } as V)
   })
 }

@@ -11,6 +11,7 @@ const ASSUMPTION_CODES = [
   'idle-timers',
   'method-error',
   'real-server',
+  'serial-comparison',
   'undecided-wait',
   'untimed-clock',
 ] as const

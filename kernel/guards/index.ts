@@ -22,6 +22,7 @@ export {
   type SourceLocation,
 } from './location.js'
 export { ModelGuards } from './model-guards.js'
+export { mergeReservations, type Reservation } from './reservations.js'
 export { installGuards, runGuarded } from './run-guarded.js'
 export { callUntracked, GuardScope, guardState, inspectUnguarded } from './scope.js'
 export { watchValue } from './slips/index.js'

@@ -4,6 +4,7 @@ import { declarationOf } from './declaration.js'
 import { Diagnostics } from './diagnostics.js'
 import { ResultTracker } from './dropped-results.js'
 import { packageFolder } from './location.js'
+import type { Reservation } from './reservations.js'
 import { installGuards } from './run-guarded.js'
 import { GuardScope } from './scope.js'
 import { SlipDetector } from './slips/slip-detector.js'
@@ -25,6 +26,8 @@ declare const FAULTLINE_SHIPPED_SUITE: true | undefined
 
 export class ModelGuards {
   readonly diagnostics = new Diagnostics()
+  /** @internal By the name of the property. */
+  readonly reservations = new Map<string, Reservation>()
   readonly #scopes = new Map<string, GuardScope>()
   readonly #trackers = new Map<string, ResultTracker>()
 

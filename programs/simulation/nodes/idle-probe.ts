@@ -71,16 +71,17 @@ export function countIdleSteps(
   return probe.usesServer ? probe.stepCount + Math.floor(program.sandbox.bundle.code.length / CODE_PER_STEP) : 0
 }
 
-class IdleProbe {
+export class IdleProbe {
   stepCount = 0
   usesServer = false
-  private readonly states: Map<string, unknown>
+  firesServerTimeouts = true
+  readonly states: Map<string, unknown>
   private readonly network: Send[] = []
   /** For each program, the key of its step after each input. */
   private readonly visited = new Map<RestingNode, string[]>()
   private hasCompleted = false
   /** In ticks, or in seconds without a clock. */
-  private advance = 0
+  advance = 0
 
   constructor(
     private readonly program: LoadedProgram,
@@ -121,13 +122,13 @@ class IdleProbe {
   }
 
   private hasServerTimeout(): boolean {
-    return this.servers().some((node) => this.isTimeoutDue(node, Infinity))
+    return this.firesServerTimeouts && this.servers().some((node) => this.isTimeoutDue(node, Infinity))
   }
 
   /** Fires one due timeout of each real server. Returns whether nothing visible changed. */
   private fireServerTimeouts(): boolean {
     return this.servers().every((node) => {
-      if (!this.isTimeoutDue(node, node.now + this.advance)) return true
+      if (!this.firesServerTimeouts || !this.isTimeoutDue(node, node.now + this.advance)) return true
       this.run(node, this.program.roles.get(node.role)!.timeout![SERVER_TIMER] as Handler)
       return this.settle()
     })

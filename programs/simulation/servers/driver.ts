@@ -95,6 +95,27 @@ export interface ServerStep extends ServerEffects {
 /** Committed rows by table, and then by the text of their key. A row has one line for each other field. */
 export type ServerContents = Readonly<Record<string, Readonly<Record<string, string>>>>
 
+/** All committed data, unabridged. */
+export interface ServerRecords {
+  readonly tables: readonly ServerTable[]
+  /** The values of keys, without their deadlines. */
+  readonly keys: readonly (readonly [key: string, value: Json])[]
+  /** The names of the sequences, in the order of their ranges after `OFFSET_SEQUENCES`. */
+  readonly sequences: readonly string[]
+}
+
+export interface ServerTable {
+  readonly name: string
+  /** Absent while the table is locked exclusively. */
+  readonly rows?: readonly Json[]
+  /** The columns that hold the values of a sequence, by default or through a foreign key, with its name. */
+  readonly idColumns: readonly (readonly [column: string, sequence: string])[]
+}
+
+/** The id of an action that gives each sequence a range of its own, in which its values are recognised wherever they go. */
+export const OFFSET_SEQUENCES = 'offset-sequences'
+export const SEQUENCE_RANGES = { start: 700_000_000, size: 100_000 }
+
 export interface ServerDriver {
   /** Such as `PostgreSQL 15.8`. */
   readonly version: string
@@ -111,6 +132,7 @@ export interface ServerDriver {
   reset(): Promise<void>
   /** For the changed rows in traces. */
   contents(): Promise<ServerContents>
+  records(): Promise<ServerRecords>
 }
 
 /** Which server a role needs. */

@@ -45,6 +45,12 @@ export function serverRole<Data>(spec: ServerSpec, version: () => string): Serve
 /** A step that the server can take, by its label. `atMs` delays a request within its tick. */
 type Option = readonly [label: string, take: (atMs?: number) => ServerTransition]
 
+const handlersOfRole = new WeakMap<object, ServerHandlers>()
+
+/** The states of the server at a node; `undefined` if the node is no server. */
+export const serverGraphAt = ({ runtime }: ErasedRole, context: NodeContext): ServerGraph | undefined =>
+  runtime && handlersOfRole.get(runtime)?.graphOf(context)
+
 export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRole {
   const handlers = new ServerHandlers(program, { ...spec, isTimed: program.clockOf !== undefined })
   const unguarded =
@@ -77,6 +83,7 @@ export function serverRoleOf(program: LoadedProgram, spec: ServerSpec): ErasedRo
       resultsOf(before, message ?? choice!, after),
     traffic: (before: ServerState, _, stimulus, context: NodeContext) => handlers.traffic(before, stimulus, context),
   }
+  handlersOfRole.set(runtime, handlers)
   return {
     reliable: true,
     hidden: ['vertex', 'connections'],

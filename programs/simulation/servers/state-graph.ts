@@ -3,8 +3,9 @@
  * a state, it is reset and the inputs that first led there are replayed. Every replay is compared with the recording.
  */
 import { hash } from 'node:crypto'
+import { getOrInsert } from '../../../kernel/base/index.js'
 import { KernelBug } from '../../../kernel/index.js'
-import type { ServerContents, ServerEvent, ServerInput, ServerSpec, ServerStep } from './driver.js'
+import type { ServerContents, ServerEvent, ServerInput, ServerRecords, ServerSpec, ServerStep } from './driver.js'
 import { ServerThread, TransientServerError } from './server-thread.js'
 import type { RecordedStep, ServerJob, ServerStart } from './thread-protocol.js'
 
@@ -50,6 +51,9 @@ export class ServerGraph {
   /** The text behind each key, to rule out collisions. */
   private readonly texts = new Map<string, string>()
   private readonly replies = new Set<string>()
+  private readonly records = new Map<ServerVertex, ServerRecords>()
+  /** Most states differ only in their connections, and share their records. */
+  private readonly recordsByText = new Map<string, ServerRecords>()
   private textLength = 0
   private unverifiedReplies = 0
   private readonly threadId: string
@@ -103,10 +107,26 @@ export class ServerGraph {
   }
 
   contentsAt(vertex: ServerVertex): ServerContents {
+    return this.readAt(vertex, 'contents')
+  }
+
+  recordsAt(vertex: ServerVertex): ServerRecords {
+    if (!this.records.has(vertex)) {
+      const text = JSON.stringify(this.readAt(vertex, 'records'))
+      if (!this.recordsByText.has(text)) this.textLength += text.length
+      this.records.set(
+        vertex,
+        getOrInsert(this.recordsByText, text, () => JSON.parse(text)),
+      )
+    }
+    return this.records.get(vertex)!
+  }
+
+  private readAt<Result>(vertex: ServerVertex, task: 'contents' | 'records'): Result {
     const thread = this.thread()
-    const contents = this.performAt<ServerContents>(thread, vertex, 'contents')
+    const result = this.performAt<Result>(thread, vertex, task)
     thread.position = vertex.key
-    return contents
+    return result
   }
 
   private thread(): ServerThread {

@@ -42,7 +42,7 @@ async function perform({ resets, replays, task }: ServerJob): Promise<ServerAnsw
     if (comparedPartOf(effects) !== comparedPartOf(step)) throw new ServerRefusal(describeDifference(step, effects))
   }
   if (task === 'none') return { result: null }
-  return { result: await (task === 'contents' ? driver.contents() : driver.apply(task.input, task.origin)) }
+  return { result: await (typeof task === 'string' ? driver[task]() : driver.apply(task.input, task.origin)) }
 }
 
 function answer(message: ServerAnswer): void {

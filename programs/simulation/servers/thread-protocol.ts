@@ -1,5 +1,5 @@
 /** Messages between a simulation and the thread that owns its server. */
-import type { ServerContents, ServerInput, ServerStep } from './driver.js'
+import type { ServerContents, ServerInput, ServerRecords, ServerStep } from './driver.js'
 
 export interface RecordedStep {
   readonly input: ServerInput
@@ -10,7 +10,7 @@ export interface RecordedStep {
 export interface ServerJob {
   readonly resets: boolean
   readonly replays: readonly RecordedStep[]
-  readonly task: { readonly input: ServerInput; readonly origin: string } | 'start' | 'contents' | 'none'
+  readonly task: { readonly input: ServerInput; readonly origin: string } | 'start' | 'contents' | 'records' | 'none'
 }
 
 export interface ServerStart {
@@ -19,7 +19,7 @@ export interface ServerStart {
 }
 
 export type ServerAnswer =
-  | { readonly result: ServerStep | ServerStart | ServerContents | null }
+  | { readonly result: ServerStep | ServerStart | ServerContents | ServerRecords | null }
   /** `isExpected` if the message is for the user; otherwise it is a stack trace. */
   | {
       readonly error: string

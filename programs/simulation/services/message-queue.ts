@@ -103,3 +103,7 @@ export function messageQueue<Body = unknown>(): MessageQueue<Body> {
     },
   })
 }
+
+/** The unacknowledged messages without their ids; `undefined` if `state` is not that of a queue. */
+export const queuedBodiesOf = (state: unknown): unknown[] | undefined =>
+  state instanceof Queue ? [...(state as Queue).disk.values()] : undefined

@@ -1,6 +1,6 @@
 /** Reads the committed state of the database: the results of `watch`, the rows for traces, and all contents. */
 import type { Json } from '../../../../kernel/index.js'
-import { type ServerContents, ServerRefusal } from '../driver.js'
+import { type ServerContents, type ServerRecords, ServerRefusal, type ServerTable } from '../driver.js'
 import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady, resultRowsOf, SqlError, type TextRow } from './backend.js'
 import type { Database } from './database.js'
@@ -8,6 +8,7 @@ import { OWN_SCHEMA } from './instrumentation.js'
 import { replyUnlessBlocked } from './locks.js'
 import { showSqlValue } from './replies.js'
 import { type DatabaseSchema, TABLES_QUERY } from './schema.js'
+import { ID_COLUMNS_QUERY } from './sequences.js'
 import { type PostgresStatement, splitQuery } from './statements.js'
 import { columnProblemOf } from './watch-columns.js'
 import { parseWatchedRows } from './watch-values.js'
@@ -135,6 +136,21 @@ export class DatabaseObserver {
       contents[name!.replace(/^public\./, '')] = table
     }
     return contents
+  }
+
+  async records(): Promise<ServerRecords> {
+    const { monitor, schema } = this.database
+    const columns = await monitor.run(ID_COLUMNS_QUERY)
+    const tables: ServerTable[] = []
+    for (const [oid, name] of await monitor.run(TABLES_QUERY)) {
+      const result = await this.read(`select coalesce(json_agg(t.*), '[]') from only ${name} as t`, true)
+      tables.push({
+        name: name!.replace(/^public\./, '').replaceAll('"', ''),
+        ...(result && { rows: parseWatchedRows(result[0]![0]!).rows as Json[] }),
+        idColumns: columns.filter(([table]) => table === oid).map(([, column, sequence]) => [column!, sequence!]),
+      })
+    }
+    return { tables, keys: [], sequences: schema.sequences }
   }
 
   private async read(sql: string, mayBlock: boolean): Promise<TextRow[] | undefined> {

@@ -2,7 +2,15 @@
 import { hash } from 'node:crypto'
 import type { Json } from '../../../../kernel/index.js'
 import { missingClock, type ServerClock } from '../clock.js'
-import type { ServerContents, ServerDriver, ServerEffects, ServerInput, ServerStep } from '../driver.js'
+import {
+  OFFSET_SEQUENCES,
+  type ServerContents,
+  type ServerDriver,
+  type ServerEffects,
+  type ServerInput,
+  type ServerRecords,
+  type ServerStep,
+} from '../driver.js'
 import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady } from './backend.js'
 import { type Exchange, statementsIn } from './conversation.js'
@@ -14,6 +22,7 @@ import { OWN_SCHEMA } from './instrumentation.js'
 import type { DatabaseObserver } from './observer.js'
 import { realTimeout } from './real-timers.js'
 import { isInstrumentedBlock } from './rewrite.js'
+import { offsetSequences } from './sequences.js'
 import { PostgresSession } from './session.js'
 import { statementResultsOf } from './statement-result.js'
 import { beginsTransaction, controlsTransaction } from './statements.js'
@@ -115,6 +124,10 @@ export class PostgresDriver implements ServerDriver {
     return this.observer.contents()
   }
 
+  records(): Promise<ServerRecords> {
+    return this.observer.records()
+  }
+
   private sorted(): PostgresSession[] {
     return [...this.sessions.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
   }
@@ -127,6 +140,7 @@ export class PostgresDriver implements ServerDriver {
     this.expectNoExpiry()
     if (input.kind === 'close') for (const name of input.connections) await this.close(name, log)
     else if (input.kind === 'request') await this.run(await this.accept(input, log), input.nowMs, log)
+    else if (input.id === OFFSET_SEQUENCES) await offsetSequences(this.database)
     else {
       const [, kind, name] = /^(\S+) (.*)$/s.exec(input.id)!
       await this.run(this.sessions.get(name!)!, input.nowMs, log, kind)

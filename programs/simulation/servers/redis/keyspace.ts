@@ -1,9 +1,10 @@
 /** Reads all keys of the server, in every database. */
+import type { Json } from '../../../../kernel/index.js'
 import { type RespValue, wordsOfCommand } from '../../guest/environment/resp.js'
-import type { ServerContents } from '../driver.js'
+import type { ServerContents, ServerRecords } from '../driver.js'
 import { STRING_FIELD } from '../row-changes.js'
 import type { RespLink } from './resp-link.js'
-import { describeKey, describeReply, describeWord } from './text.js'
+import { describeKey, describeReply, describeWord, fromLatin1 } from './text.js'
 
 /** The serialised form of a stream also has its groups, and the layout on which approximate trimming depends. */
 const READ_ALL = `local reads = {
@@ -100,4 +101,21 @@ export function contentsOfKeyspace(entries: readonly KeyEntry[]): ServerContents
     ]
   })
   return { key: Object.fromEntries(rows) }
+}
+
+/** Bytes that are not UTF-8 stay as they are, so that different values remain different. */
+const decode = (bytes: string): string => (fromLatin1(bytes).includes('\uFFFD') ? bytes : fromLatin1(bytes))
+
+const jsonOfReply = ({ items, text }: RespValue): Json => items?.map(jsonOfReply) ?? decode(text ?? '')
+
+function jsonOfKey({ type, value }: KeyEntry): Json {
+  const json = jsonOfReply(value)
+  if (type === 'set') return { $set: json }
+  if (type !== 'hash' && type !== 'zset') return json
+  return Object.fromEntries((json as string[]).flatMap((word, i, words) => (i % 2 === 0 ? [[word, words[i + 1]]] : [])))
+}
+
+export function recordsOfKeyspace(entries: readonly KeyEntry[]): ServerRecords {
+  const nameOf = ({ database, key }: KeyEntry) => `${database === '0' ? '' : `db${database}.`}${decode(key)}`
+  return { tables: [], keys: entries.map((entry) => [nameOf(entry), jsonOfKey(entry)]), sequences: [] }
 }

@@ -4,12 +4,20 @@
  */
 import { parseResp, parseRespValues, wordsOfCommand } from '../../guest/environment/resp.js'
 import { missingClock, type ServerClock } from '../clock.js'
-import type { ServerAction, ServerContents, ServerDriver, ServerEffects, ServerInput, ServerStep } from '../driver.js'
+import type {
+  ServerAction,
+  ServerContents,
+  ServerDriver,
+  ServerEffects,
+  ServerInput,
+  ServerRecords,
+  ServerStep,
+} from '../driver.js'
 import { type Aging, agingActions, agingOf } from './aging.js'
 import { expectSupported, expectWakeable, refusedCommand } from './command-rules.js'
 import type { Expiry } from './deadline-order.js'
 import type { Fixture } from './fixture.js'
-import { contentsOfKeyspace, isLargeHash, keyspaceText, readKeyspace } from './keyspace.js'
+import { contentsOfKeyspace, isLargeHash, keyspaceText, readKeyspace, recordsOfKeyspace } from './keyspace.js'
 import type { RedisSession } from './session.js'
 import type { SessionPool } from './session-pool.js'
 import { StepRecord } from './step-record.js'
@@ -79,6 +87,10 @@ export class RedisDriver implements ServerDriver {
 
   async contents(): Promise<ServerContents> {
     return contentsOfKeyspace(await readKeyspace(this.pool.control, this.nowMs))
+  }
+
+  async records(): Promise<ServerRecords> {
+    return recordsOfKeyspace(await readKeyspace(this.pool.control, this.nowMs))
   }
 
   private newRecord(isReplay: boolean): StepRecord {

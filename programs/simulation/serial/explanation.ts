@@ -1,0 +1,44 @@
+/** Shows an outcome beside the nearest serial one. */
+import type { Json } from '../../../kernel/index.js'
+import { operationName, type SerialDifference } from './comparison.js'
+import type { Entry } from './entries.js'
+
+const LOCATIONS_MAX = 6
+const VALUES_MAX = 4
+const VALUE_LENGTH_MAX = 200
+
+/** A long object is cut after its fields that differ from `other`. */
+function showValue(value: Json, other: Json | undefined): string {
+  const whole = JSON.stringify(value)
+  if (whole.length <= VALUE_LENGTH_MAX) return whole
+  const isSame = ([name, field]: [string, unknown]) => JSON.stringify(field) === JSON.stringify(Object(other)[name])
+  const fields = typeof value === 'object' && !Array.isArray(value) ? Object.entries(value!) : undefined
+  const text = fields
+    ? JSON.stringify(Object.fromEntries(fields.sort((a, b) => Number(isSame(a)) - Number(isSame(b)))))
+    : whole
+  return `${text.slice(0, VALUE_LENGTH_MAX)}…`
+}
+
+function showValues(own: readonly Entry[], other: readonly Entry[]): string {
+  const shown = own.slice(0, VALUES_MAX).map(({ value }, i) => showValue(value, other[i]?.value))
+  return [...shown, ...(own.length > VALUES_MAX ? [`${own.length - VALUES_MAX} more`] : [])].join(' and ')
+}
+
+/** `claim` completes the sentence "No serial run …". */
+export function explainDifference(claim: string, { run, observed, serial, isAfterTimers }: SerialDifference): string[] {
+  const order = run.done.map(({ operation }) => operationName(operation)).join(', then ') || 'no operation'
+  const locations = [...new Set([...observed, ...serial].map(({ location }) => location))]
+  const lines = locations.slice(0, LOCATIONS_MAX).map((location) => {
+    const [own, other] = [observed, serial].map((entries) => entries.filter((entry) => entry.location === location))
+    const [here, there] = [showValues(own!, other!), showValues(other!, own!)]
+    if (here === '') return `${location}: ${there} is missing here`
+    return there === ''
+      ? `${location}: ${here} is only here`
+      : `${location}: ${here} here, but ${there} in the serial run`
+  })
+  return [
+    `No serial run ${claim}${isAfterTimers ? ', even after the pending timers have fired' : ''}. The nearest runs ${order}.`,
+    ...lines,
+    ...(locations.length > LOCATIONS_MAX ? [`and ${locations.length - LOCATIONS_MAX} more differences`] : []),
+  ]
+}

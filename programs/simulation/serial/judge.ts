@@ -1,0 +1,143 @@
+/** Judges the states of one system by comparison with its serial runs, and records what a pass does not cover. */
+import { makeWarning, mergeReservations, type Reservation } from '../../../kernel/guards/index.js'
+import { type AnyView, BUDGETS, isQuiescent, type System, VIEW_SOURCE, type ViewSource } from '../../../kernel/index.js'
+import { isServerState } from '../servers/server-transition.js'
+import { type Attempt, attemptsOf, type LogicalRequest, requestOf } from './attempts.js'
+import { type ComparisonSettings, type ObservedOutcome, SerialComparison } from './comparison.js'
+import { explainDifference } from './explanation.js'
+import type { SerialRun } from './serial-runs.js'
+import type { SimulatedPrograms } from './simulated-programs.js'
+import { hasDisk, UndecidedComparison } from './stored-data.js'
+
+export interface SerialRule {
+  readonly name: string
+  /** Completes the sentence "No serial run …". */
+  readonly claim: string
+  group(attempts: readonly Attempt[]): LogicalRequest[]
+  /** The requests whose effect the outcome puts to the test. `run` has the same outcome. */
+  tested(outcome: ObservedOutcome, run: SerialRun, system: System): readonly LogicalRequest[]
+  /** Why a pass is vacuous if no request was ever tested. */
+  readonly untested: string
+}
+
+const NO_EFFECT =
+  'the requests changed no compared data and no later reply; only tables, keys and disk are compared, without what is ignored'
+const NO_LOCATION = { file: '', line: 0, column: 0 }
+
+export const hasFaults = ({ cluster }: System): boolean =>
+  BUDGETS.some((name) => name !== 'timeout' && cluster.budgets[name] > 0)
+
+export class SerialJudge {
+  private known: SerialComparison | undefined
+  private readonly examinedFailures = new Set<string>()
+
+  constructor(
+    private readonly system: System,
+    private readonly programs: SimulatedPrograms,
+    private readonly rule: SerialRule,
+    private readonly settings: ComparisonSettings,
+  ) {}
+
+  /** Searches also ask about states that are not quiescent. There, `false` only means that the run has not finished. */
+  holds(view: AnyView, property: string): boolean {
+    const outcome = this.outcomeOf(view)
+    const attempts = outcome.requests.flat()
+    if (attempts.length === 0) return true
+    const isBusy = this.system.cluster.nodes.some(({ definition: { runtime }, context }, node) =>
+      runtime?.allows('proceed', outcome.nodes[node]!.state as never, context as never),
+    )
+    if (isBusy || (attempts.some(({ end }) => end === undefined) && !this.isAtRest(view))) return false
+    this.noteAssumptions(outcome)
+    try {
+      const run =
+        this.comparison().findPlainMatch(outcome) ??
+        (this.isAtRest(view) ? this.comparison().findMatch(outcome) : undefined)
+      if (run === undefined) return false
+      this.noteFailures(attempts)
+      const known = this.system.cluster.guards.reservations.get(property)
+      if ((known === undefined || known.vacuous) && this.isAtRest(view))
+        this.reserve({ property, ...this.vacuityOf(outcome, run) })
+    } catch (error) {
+      if (!(error instanceof UndecidedComparison)) throw error
+      if (this.isAtRest(view)) this.reserve({ property, undecided: error.message })
+    }
+    return true
+  }
+
+  explain(view: AnyView): string[] {
+    return explainDifference(this.rule.claim, this.comparison().findNearest(this.outcomeOf(view)))
+  }
+
+  private comparison(): SerialComparison {
+    this.known ??= new SerialComparison(this.system, this.programs, this.settings)
+    return this.known
+  }
+
+  private outcomeOf({ stateOf, isUp, time, history }: AnyView): ObservedOutcome {
+    const nodes = this.system.cluster.nodes.map(({ id, role, context }) => ({
+      id,
+      role,
+      context,
+      state: stateOf(id),
+      isUp: isUp(id),
+      now: time,
+    }))
+    return { nodes, history, requests: this.rule.group(attemptsOf(this.system, history)) }
+  }
+
+  /** Whether the nodes are quiescent. Answers are memoised on what is read, so the rest of the state must not count. */
+  private isAtRest(view: AnyView): boolean {
+    const { at, cluster, initial } = this.system
+    const { localOf }: ViewSource = Reflect.get(view, VIEW_SOURCE)
+    const state = initial.slice(0, at.network)
+    for (const [node, { id }] of cluster.nodes.entries()) state[node] = localOf(id)
+    for (const [client, { length }] of cluster.clients.entries()) state[at.clients + client] = length
+    if (at.time >= 0) state[at.time] = view.time
+    return isQuiescent(this.system, state)
+  }
+
+  /** The outcome could have been a violation only if it depends on a tested request. */
+  private vacuityOf(outcome: ObservedOutcome, run: SerialRun): Pick<Reservation, 'vacuous'> {
+    const tested = this.rule.tested(outcome, run, this.system)
+    if (tested.length === 0) return { vacuous: { reason: this.rule.untested, conditionsMet: 0 } }
+    const operations = run.done
+      .map(({ operation }) => operation)
+      .filter((each) => tested.includes(requestOf(outcome.requests, each)))
+    const omissions = operations.length === 0 ? [] : [operations, ...operations.map((each) => [each])]
+    const hasEffect = omissions.some((omitted) => this.comparison().dependsOn(outcome, run, omitted))
+    return hasEffect ? {} : { vacuous: { reason: NO_EFFECT, conditionsMet: 1 } }
+  }
+
+  private reserve(reservation: Reservation): void {
+    const { reservations } = this.system.cluster.guards
+    const known = reservations.get(reservation.property) ?? reservation
+    reservations.set(reservation.property, mergeReservations([known, reservation])[0]!)
+  }
+
+  /** A failed operation promises nothing, so a race that only causes an error is no violation. */
+  private noteFailures(attempts: readonly Attempt[]): void {
+    for (const { operation, end } of hasFaults(this.system) ? [] : attempts) {
+      if (end?.type !== 'info' || this.examinedFailures.has(operation.id + end.error)) continue
+      this.examinedFailures.add(operation.id + end.error)
+      if (this.comparison().neverFailsSerially(operation))
+        this.note(
+          `${operation.f} fails only when operations overlap or a timer fires early, which is no violation: ${end.error}`,
+        )
+    }
+  }
+
+  private noteAssumptions({ nodes }: ObservedOutcome): void {
+    const { ignore } = this.settings
+    const ignored = ignore.length === 0 ? '' : `, ignoring ${ignore.join(', ')}`
+    this.note(
+      `replies, tables, keys and disk are compared with serial runs up to generated ids and times${ignored}; memory is not`,
+    )
+    for (const { role, state } of nodes)
+      if (!isServerState(state) && !hasDisk(state))
+        this.note(`the state of the role ${role} is not compared with serial runs`)
+  }
+
+  private note(message: string): void {
+    this.system.cluster.guards.diagnostics.warn(makeWarning('serial-comparison', message, NO_LOCATION))
+  }
+}

@@ -1,0 +1,215 @@
+/**
+ * Enumerates the serial runs of a system: without faults, and with each operation invoked only when no other is pending
+ * and no message is in flight. Everything else remains a choice: the replica, the order of messages within an
+ * operation, and timers. Runs that deviate less from a default schedule come first.
+ */
+import type { HistoryEvent } from '../../../checkers/history/index.js'
+import { EVENT, eventOf, isQuiescent, kindOf, nodeOf, type State, type System } from '../../../kernel/index.js'
+import { clientWord } from '../../../kernel/system/index.js'
+
+export type ClientOperation = System['cluster']['clients'][number][number]
+
+export interface EndedOperation {
+  readonly operation: ClientOperation
+  readonly end: HistoryEvent
+}
+
+/** Selects the orders to run. */
+export interface OrderPlan {
+  candidates(done: readonly EndedOperation[]): readonly ClientOperation[]
+  accepts(ended: EndedOperation): boolean
+  isComplete(done: readonly EndedOperation[]): boolean
+}
+
+/** What may happen although the run could go on without it. */
+export interface TimeAllowance {
+  /** Firings of the timers of the nodes in `counted`. */
+  readonly countedTimers: number
+  readonly counted: ReadonlySet<number>
+  readonly timers: number
+  /** The latest tick. */
+  readonly time: number
+}
+
+export const NO_EARLY_TIMERS: TimeAllowance = { countedTimers: 0, counted: new Set(), timers: 0, time: 0 }
+
+export interface SerialRun {
+  readonly state: State
+  readonly done: readonly EndedOperation[]
+  /** Whether messages were in flight when an operation ended. */
+  readonly hasBackgroundWork: boolean
+  /** Whether a key expired before the last operation ended, although there is no clock. */
+  readonly hasUntimedExpiry: boolean
+}
+
+interface PartialRun extends SerialRun {
+  readonly pending?: ClientOperation | undefined
+  readonly allowance: TimeAllowance
+  /** The timers and ticks since the last invocation without which nothing could happen. */
+  readonly waits: number
+  readonly hasExpired: boolean
+}
+
+/** Why some serial runs are missing. */
+export type SerialGap =
+  | { readonly kind: 'states' }
+  | { readonly kind: 'stuck'; readonly operation: ClientOperation | undefined }
+
+const WAITS_MAX = 200
+/** Until then, a wait prefers the timers of programs to ticks and to the timeouts of stores. */
+const PREFERRED_WAITS = 20
+/** The client words of later incarnations differ by this. Each operation gets its own, and so its own process. */
+const INCARNATION = clientWord.abandon(0) - clientWord.end(0)
+
+const isTimed = (event: number): boolean => kindOf(event) === EVENT.timeout || kindOf(event) === EVENT.tick
+
+export class SerialRuns {
+  constructor(
+    readonly system: System,
+    private readonly statesMax: number,
+    /** Whether a timeout of this node has deleted data. */
+    private readonly isExpiry: (node: number, before: State, after: State) => boolean,
+  ) {}
+
+  /** Yields the quiescent runs that the plan selects, and returns the first gap. The order depends only on the arguments. */
+  *search(
+    plan: OrderPlan,
+    allowance: TimeAllowance,
+    start = this.system.initial,
+  ): Generator<SerialRun, SerialGap | undefined> {
+    const seen = new Set<string>()
+    const flags = { hasBackgroundWork: false, hasUntimedExpiry: false, hasExpired: false }
+    let gap: SerialGap | undefined
+    let level: PartialRun[] = [{ state: this.normalise(start), done: [], allowance, waits: 0, ...flags }]
+    // Deviations are kept as functions, so that a search that ends early never takes their steps.
+    const deviations: (() => PartialRun)[] = []
+    for (let next = 0; level.length > 0 || next < deviations.length; ) {
+      const run = level.pop() ?? deviations[next++]!()
+      const key = this.keyOf(run)
+      if (seen.has(key) || (run.pending === undefined && run.done.length > 0 && !plan.accepts(run.done.at(-1)!)))
+        continue
+      if (seen.add(key).size > this.statesMax) return { kind: 'states' }
+      const { isQuiescent, isStuck, defaults, others } = this.choicesOf(run, plan)
+      if (isQuiescent) yield run
+      if (isStuck) gap ??= { kind: 'stuck', operation: run.pending }
+      deviations.push(...others)
+      level = [...level, ...defaults.map((take) => take()).reverse()]
+    }
+    return gap
+  }
+
+  /** The run with the default schedule, or the nearest one that ends. */
+  first(plan: OrderPlan, start?: State): SerialRun | undefined {
+    const [run] = this.search(plan, NO_EARLY_TIMERS, start)
+    return run
+  }
+
+  private choicesOf(run: PartialRun, plan: OrderPlan) {
+    const { system } = this
+    const { state, pending, done, waits } = run
+    const events = this.eventsOf(state)
+    const takes = (from: PartialRun, event: number) =>
+      Array.from({ length: system.alternativeCount(from.state, event) }, (_, i) => () => this.take(from, event, i))
+    const timed = events.filter(isTimed)
+    const early = timed.flatMap((event) => {
+      const allowance = this.spend(run, event)
+      return allowance === undefined ? [] : takes({ ...run, allowance }, event)
+    })
+    const steps = events.filter((event) => !isTimed(event)).flatMap((event) => takes(run, event))
+    if (steps.length > 0) return { defaults: steps.slice(0, 1), others: [...steps.slice(1), ...early] }
+
+    const invocations = (pending === undefined ? plan.candidates(done) : []).map((operation) => {
+      const ready = { ...run, state: this.withNext(state, operation, done.length), pending: operation, waits: 0 }
+      return this.eventsOf(ready.state, true).flatMap((event) => takes(ready, event))
+    })
+    const isComplete = pending === undefined && plan.isComplete(done)
+    const isAtRest = isComplete && isQuiescent(system, state)
+    const mustWait = pending !== undefined || isComplete !== isAtRest || invocations.some(({ length }) => length === 0)
+    const awaited = mustWait && waits < WAITS_MAX ? this.awaitedEvent(timed, waits) : undefined
+    const groups =
+      awaited === undefined ? invocations : [...invocations, takes({ ...run, waits: waits + 1 }, awaited).slice(0, 1)]
+    return {
+      isQuiescent: isAtRest,
+      isStuck: mustWait && awaited === undefined,
+      defaults: groups.flatMap((group) => group.slice(0, 1)),
+      others: [...groups.flatMap((group) => group.slice(1)), ...early],
+    }
+  }
+
+  /** Only the client that `withNext` has prepared can invoke. */
+  private eventsOf(state: State, isInvocation = false): number[] {
+    const steps: number[] = []
+    this.system.enabled(state, steps, [])
+    return steps.filter((event) => (kindOf(event) === EVENT.invoke) === isInvocation)
+  }
+
+  /** Takes turns, so that a poll cannot starve the timer for which the run waits. Such a tick may pass the horizon. */
+  private awaitedEvent(timed: readonly number[], waits: number): number | undefined {
+    const { nodes, clock } = this.system.cluster
+    const timers = timed.filter((event) => kindOf(event) === EVENT.timeout)
+    const ofPrograms = timers.filter((event) => {
+      const { runtime } = nodes[nodeOf(event)]!.definition
+      return runtime !== undefined && !runtime.isServer
+    })
+    const ticks = clock === null || (timers.length > 0 && waits < PREFERRED_WAITS) ? [] : [eventOf(EVENT.tick, 0)]
+    const events = ofPrograms.length > 0 && waits < PREFERRED_WAITS ? ofPrograms : [...timers, ...ticks]
+    return events[waits % events.length]
+  }
+
+  private spend({ state, allowance }: PartialRun, event: number): TimeAllowance | undefined {
+    if (kindOf(event) === EVENT.tick) return state[this.system.at.time]! < allowance.time ? allowance : undefined
+    const countedTimers = allowance.countedTimers - Number(allowance.counted.has(nodeOf(event)))
+    const timers = allowance.timers - 1
+    return timers < 0 || countedTimers < 0 ? undefined : { ...allowance, countedTimers, timers }
+  }
+
+  private take(run: PartialRun, event: number, alternative: number): PartialRun {
+    const { system } = this
+    const { at, cluster } = system
+    const { pending, done } = run
+    const state = this.normalise(system.successor(run.state, event, alternative))
+    const isUntimed = kindOf(event) === EVENT.timeout && cluster.clock === null
+    const hasExpired = run.hasExpired || (isUntimed && this.isExpiry(nodeOf(event), run.state, state))
+    if (pending === undefined || clientWord.isPending(state[at.clients + pending.client]!))
+      return { ...run, state, hasExpired }
+    const process = pending.client + done.length * cluster.clients.length
+    const end = system.histories.eventsOf(state[at.history]!).findLast((each) => each.process === process)!
+    return {
+      ...run,
+      state: this.normalise(state),
+      pending: undefined,
+      done: [...done, { operation: pending, end }],
+      hasBackgroundWork: run.hasBackgroundWork || state.length > at.network,
+      hasUntimedExpiry: hasExpired,
+      hasExpired,
+    }
+  }
+
+  /** Lifts the bound on timeouts, which the allowance replaces, and lets every client that is not waiting be finished. */
+  private normalise(given: State): State {
+    const { at, cluster } = this.system
+    const state = [...given]
+    if (at.budgets.timeout >= 0) state[at.budgets.timeout] = 1
+    for (const [client, { length }] of cluster.clients.entries())
+      if (!clientWord.isPending(state[at.clients + client]!)) state[at.clients + client] = length
+    return state
+  }
+
+  private withNext(state: State, { client, position }: ClientOperation, count: number): State {
+    return state.with(this.system.at.clients + client, position + count * INCARNATION)
+  }
+
+  private keyOf({ state, done, allowance, hasExpired, hasUntimedExpiry, waits }: PartialRun): string {
+    const { at, cluster } = this.system
+    const network = cluster.fifo ? state.slice(at.network) : state.slice(at.network).sort()
+    const limits = [allowance.timers, allowance.countedTimers, waits, hasExpired, hasUntimedExpiry]
+    return `${state.slice(0, at.network)} ${network} ${done.map(({ operation }) => operation.id)} ${limits}`
+  }
+}
+
+/** Runs exactly these operations, in this order. */
+export const planOfOrder = (order: readonly ClientOperation[]): OrderPlan => ({
+  candidates: ({ length }) => order.slice(length, length + 1),
+  accepts: () => true,
+  isComplete: ({ length }) => length === order.length,
+})
