@@ -197,14 +197,14 @@ export class Reactions {
     const { definition, context } = this.cluster.nodes[this.locals.nodeOf(local)]!
     const state = this.locals.stateOf(local)
     const operand = stimulusOperand(stimulus)
+    const isCrashed = this.locals.isCrashedProgram(local)
     switch (stimulusKind(stimulus)) {
       case STIMULUS.receive:
-        if (this.locals.isCrashedProgram(local)) return withoutEffects(state)
         // A gray node silently drops everything but health checks.
         if (this.#isDroppedByGray(local, this.messages.typeOf(operand))) return withoutEffects(state)
         return this.#outcome(
           location,
-          definition.receive?.[this.messages.typeOf(operand)],
+          isCrashed ? definition.runtime!.loseMessage : definition.receive?.[this.messages.typeOf(operand)],
           [state, this.messages.receivedForm(operand), context],
           local,
         )
@@ -217,8 +217,7 @@ export class Reactions {
       }
       case STIMULUS.invoke: {
         const { f, invocation } = this.operations[operand]!
-        if (this.locals.isCrashedProgram(local))
-          return this.#outcome(location, definition.runtime!.loseOperation, [state, invocation], local)
+        if (isCrashed) return this.#outcome(location, definition.runtime!.loseOperation, [state, invocation], local)
         if (this.#isDroppedByGray(local, undefined)) return withoutEffects(state)
         return this.#outcome(location, definition.invoke?.[f], [state, invocation, context], local)
       }

@@ -2,7 +2,7 @@
 import { type AnyView, type NodeId, VIEW_CONTEXT } from '../../kernel/index.js'
 import { always, finallyHolds, type Property } from '../../properties/index.js'
 import { isProgramState, PROGRAMMING_ERROR, type ProgramState, pendingOperationsOf } from './nodes/node-state.js'
-import type { LoadedProgram } from './nodes/program.js'
+import type { LoadedProgram, NodeContext } from './nodes/program.js'
 import type { SourceLocator } from './nodes/source-locator.js'
 import { callText } from './nodes/values.js'
 
@@ -47,10 +47,14 @@ export const nothingUncaught: Property<unknown> = always<unknown>(
 )
 
 /** When nothing is left to happen, no program still owes a client its response. */
-export function nothingHangs(program: LoadedProgram, locator: SourceLocator): Property<unknown> {
+export function nothingHangs(
+  program: LoadedProgram,
+  locatorOf: (node: NodeId, context: NodeContext) => SourceLocator,
+): Property<unknown> {
   const explain: Property<unknown>['explain'] = (view, past) =>
     programNodesOf(view).flatMap(([id, state]) => {
-      const step = program.stepOf(state.step, Reflect.get(view as object, VIEW_CONTEXT))
+      const context: NodeContext = Reflect.get(view as object, VIEW_CONTEXT)
+      const step = program.stepOf(state.step, context)
       const waits = pendingOperationsOf(state).flatMap(([slot, operation]) => {
         const isServed = (earlier: unknown) =>
           pendingOperationsOf((earlier as AnyView).stateOf(id) as ProgramState).some(
@@ -59,7 +63,9 @@ export function nothingHangs(program: LoadedProgram, locator: SourceLocator): Pr
         const client = operation.id.replace(/#.*/, '')
         return [
           `${client}'s ${operation.method} (${past.at(past.since(isServed))}) never ends at ${id}`,
-          ...locator.describeWait(step, slot).map((line) => `it waits at ${line}`),
+          ...locatorOf(id, context)
+            .describeWait(step, slot)
+            .map((line) => `it waits at ${line}`),
         ]
       })
       if (waits.length === 0) return []

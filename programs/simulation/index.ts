@@ -1,5 +1,7 @@
 /** Checks async TypeScript as it is written: `simulation` turns the exports of a module into the roles of a protocol. */
 export { nothingUncaught } from './checks.js'
+export { type HttpRequestOptions, request } from './http/request.js'
+export { type HttpServiceOptions, httpService } from './http/service.js'
 export type { SimulatedProtocol, SimulationClock, SimulationOptions } from './options.js'
 export { type PostgresOptions, postgres } from './servers/postgres/postgres.js'
 export { type RedisOptions, redis } from './servers/redis/redis.js'

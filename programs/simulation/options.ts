@@ -15,6 +15,7 @@ import type {
   Simpler,
   StatesOf,
 } from '../../kernel/index.js'
+import type { HttpOperation } from './http/request.js'
 import type { OperationAt, ProgramFile, ProgramNodeState, ProgramPath } from './types.js'
 
 type PerConfig<Config, T> = T | ((config: Config) => T)
@@ -51,22 +52,25 @@ export type SimulatedProtocol<Exports, Cluster, Config extends object, Pure, Obs
 export interface SimulationOptions<Exports, Cluster, Config extends object, Pure, Observers> {
   /** Lower-case words joined by hyphens. */
   readonly name: string
-  /** The program: a module with one exported function for each role. A relative path starts at the calling file. */
-  readonly file: ProgramFile<Exports> | ProgramPath<Exports> | string
+  /**
+   * The program: a module with one exported function for each role. A relative path starts at the calling file. Not needed
+   * if all roles are in `roles`.
+   */
+  readonly file?: ProgramFile<Exports> | ProgramPath<Exports> | string
   /** The only configuration. Default: `{}`. */
   readonly config?: Config
   /** Named configurations, in place of `config`; the first is the default. */
   readonly configs?: Readonly<Record<string, Config>>
   /** The number of nodes of each role. A role in `roles` that is left out has one. */
-  readonly cluster: PerConfig<NoInfer<Config>, Cluster>
+  readonly cluster?: PerConfig<NoInfer<Config>, Cluster>
   /** Roles of the program that never crash. Their states merge where their memory is equal. */
-  readonly services?: readonly NoInfer<keyof Cluster & string>[]
-  /** Roles that are not in the program: the services of this package, and pure roles. */
+  readonly services?: readonly NoInfer<(keyof Cluster | keyof Pure) & string>[]
+  /** Roles that are not in the program: web services, servers, the services of this package, and pure roles. */
   readonly roles?: Pure
-  /** One list of operations for each client. `f` names a method. Default: no clients. */
+  /** One list of operations for each client. `f` names a method; `request` makes an HTTP request. Default: no clients. */
   readonly workload?: PerConfig<
     NoInfer<Config>,
-    readonly (readonly (NoInfer<OperationAt<Exports> | OperationAt<Pure>> & {
+    readonly (readonly (NoInfer<OperationAt<Exports> | OperationAt<Pure> | HttpOperation> & {
       readonly at?: NodeId | readonly NodeId[]
     })[])[]
   >
@@ -75,6 +79,8 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   /** Makes the clocks and timers of the nodes follow discrete time. Default: timers fire after any delay. */
   readonly clock?: PerConfig<NoInfer<Config>, SimulationClock>
   readonly network?: Network
+  /** The roles or nodes that outside names stand for, as in `{ 'api.stripe.com': 'psp', 'localhost:3001': 'loans' }`. */
+  readonly hosts?: Readonly<Record<string, string>>
   /** Replacements for imports: a package name, or a path from the folder of the program. */
   readonly alias?: Readonly<Record<string, string>>
   /** The variables of `process.env`, which is otherwise empty. With this option, a file such as `.env` counts as absent. */

@@ -42,6 +42,10 @@ type InputEvent =
       readonly servers?: Readonly<Record<string, ServerEndpoint>>
       /** Whether the search fires the timers of drivers like any others. */
       readonly driverTimers?: true
+      /** The roles or nodes that outside names stand for. Absent if there are none. */
+      readonly hosts?: Readonly<Record<string, string>>
+      /** Set if the program is an entry file, which has started once it listens, on `port` if that is given. */
+      readonly process?: { readonly port?: number | undefined }
     }
   | { readonly kind: 'invoke'; readonly id: number; readonly method: string; readonly args: readonly Encoded[] }
   | {
@@ -154,6 +158,13 @@ export interface WireHttpReply {
   readonly text: string
 }
 
+export interface WireStart {
+  /** The latest error that the program has logged or caught. */
+  readonly lastError: string | undefined
+  /** The ports on which it listens, none of which is the expected one. */
+  readonly ports: readonly number[]
+}
+
 export interface NodeOutput {
   readonly sends: readonly WireMessage[]
   /** Workload operations that ended in this step. */
@@ -169,8 +180,12 @@ export interface NodeOutput {
   readonly opensConnection?: true | undefined
   readonly disk: Encoded
   readonly show: Encoded
-  /** The methods of the node, after `start` only. */
+  /** The methods of the node, in the step that completes its start. */
   readonly methods?: readonly string[] | undefined
+  /** Present while the start awaits something. Requests wait meanwhile. */
+  readonly starting?: WireStart | undefined
+  /** The call, as in `process.exit(1) (main.ts:7)`, if the step ends the process. */
+  readonly exit?: string | undefined
   /** The first uncaught exception or unhandled rejection of this step. */
   readonly uncaught?: { readonly message: string; readonly site?: string | undefined } | undefined
   /** The first certain defect of this step, or else the first likely one. */

@@ -1,10 +1,11 @@
 /** The inputs that a crash of a program may drop: any request, and one operation of each client. */
 import { Transition } from '../../../kernel/index.js'
 import { CRASHED } from '../../../kernel/system/index.js'
-import { isReplyMessage } from './messages.js'
-import { type ProgramState, pendingOperationsOf } from './node-state.js'
+import { isCallMessage, isReplyMessage, replyMessageOf } from './messages.js'
+import { type Caller, type ProgramState, pendingOperationsOf } from './node-state.js'
 import type { LoadedProgram, NodeContext } from './program.js'
 import { isResponseSegment } from './segments.js'
+import { encodedError } from './values.js'
 
 const clientOf = (operation: string): string => operation.replace(/#.*/, '')
 const interruptedOperations = ({ interrupted }: ProgramState): string[] =>
@@ -27,8 +28,29 @@ export const crashLosses = {
     new Transition(withInterrupted(state, [id]), [{ effect: 'info', operation: id, error: CRASHED }]),
 }
 
+/** The end of a process resets the connections of its HTTP clients. Other callers learn nothing. */
+export function resetsOf(isProcess: boolean, self: string, callers: Iterable<Caller>) {
+  const error = encodedError(`connection to ${self} reset`, 'ECONNRESET')
+  return [...callers].flatMap(({ from, id, isRequest }) =>
+    from !== undefined && (isProcess || isRequest)
+      ? { effect: 'send' as const, to: from, message: replyMessageOf(id, 'fetch', { error }) }
+      : [],
+  )
+}
+
+/** The caller of a message, if it awaits a reply. */
+export function callerOf(message: { readonly type: string; readonly from: string }): Caller | undefined {
+  if (!isCallMessage(message) || message.$call === undefined) return undefined
+  const { from, $call: id, type, $operation } = message
+  return $operation === undefined ? { from, id, method: type } : { from, id, method: $operation, isRequest: true }
+}
+
 /** Tells each server to which the node has sent something that the connections of this life are gone. */
-export function crashNoticesOf(program: LoadedProgram, state: ProgramState, context: NodeContext) {
+export function crashNoticesOf(
+  program: LoadedProgram,
+  state: Pick<ProgramState, 'step' | 'partsLeft' | 'life'>,
+  context: NodeContext,
+) {
   if (program.servers.size === 0) return []
   // A connection that the step has closed stays open at the server if the crash comes before that effect.
   const step = program.stepOf(state.step, context)

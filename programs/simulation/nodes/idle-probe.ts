@@ -68,7 +68,9 @@ export function countIdleSteps(
 ): number {
   const probe = new IdleProbe(program, roles, nodes)
   probe.runRounds(rounds)
-  return probe.usesServer ? probe.stepCount + Math.floor(program.sandbox.bundle.code.length / CODE_PER_STEP) : 0
+  const sandboxes = new Set(Array.from(roles.values(), ({ sandbox }) => sandbox))
+  const codeLength = [...sandboxes].reduce((sum, { bundle }) => sum + bundle.code.length, 0)
+  return probe.usesServer ? probe.stepCount + Math.floor(codeLength / CODE_PER_STEP) : 0
 }
 
 class IdleProbe {
@@ -158,11 +160,15 @@ class IdleProbe {
 
   /** Whether every program that ran is back in an earlier state, or repeats the same steps. */
   isInCycle(): boolean {
-    return [...this.visited].every(([{ context }, keys]) => {
+    return [...this.visited].every(([{ role, context }, keys]) => {
       const last = keys.at(-1)!
       // Only the states of a service merge, and only if its whole memory is equal.
       if (keys.indexOf(last) < keys.length - 1) return true
-      return hasRepeatingReads(this.program.sandbox, this.program.stepOf(last, context as NodeContext), keys.length)
+      return hasRepeatingReads(
+        this.roles.get(role)!.sandbox,
+        this.program.stepOf(last, context as NodeContext),
+        keys.length,
+      )
     })
   }
 
@@ -172,7 +178,7 @@ class IdleProbe {
   }
 
   private deliver({ from, to, message }: Send): void {
-    const node = this.nodes.find(({ id }) => id === to)
+    const node = this.nodes.find(({ id, role, isUp }) => id === to || (role === to && isUp))
     // A node that is down in a resting state never restarts.
     if (!node?.isUp) return
     const handler = this.program.roles.get(node.role)!.receive![message.type] as Handler

@@ -39,6 +39,9 @@ export class InputStep {
   /** The packages whose pending timers do not fire. */
   readonly dormantOwners: readonly string[]
   readonly methods: readonly string[] | undefined
+  readonly starting: NodeOutput['starting']
+  /** Describes the call of `process.exit` that ends this step, and with it every timer and call. */
+  readonly exit: string | undefined
   /** The first uncaught error of this step, with its source line. */
   readonly uncaught: string | undefined
   readonly defect: NodeOutput['defect']
@@ -60,18 +63,21 @@ export class InputStep {
     readonly outputText: string,
   ) {
     const output = JSON.parse(outputText) as NodeOutput
-    const { timers, uncaught, sends } = output
+    const { uncaught, sends, exit } = output
+    const timers = exit === undefined ? output.timers : NONE
     this.parts = partsOf(output, facts.disk ?? parent!.parts.at(-1)!.disk)
     this.timers = timers.length === 0 ? NONE : timers
     const calls = [
       ...(parent?.calls ?? NONE).filter(({ id }) => id !== facts.answeredCall),
       ...sends.filter((message): message is WireRequest => message.kind === 'request' && message.id !== undefined),
     ]
-    this.calls = calls.length === 0 ? NONE : calls
+    this.calls = calls.length === 0 || exit !== undefined ? NONE : calls
     this.connections = output.connections ?? NONE
     this.opensConnection = output.opensConnection === true
     this.dormantOwners = output.dormantOwners ?? NONE
     this.methods = output.methods
+    this.starting = output.starting
+    this.exit = exit
     this.uncaught = uncaught && `${uncaught.message}${uncaught.site === undefined ? '' : ` (${uncaught.site})`}`
     this.defect = output.defect
     this.httpReplies = output.httpReplies ?? NONE

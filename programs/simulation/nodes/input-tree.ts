@@ -14,10 +14,16 @@ import { describeNondeterminism } from './nondeterminism.js'
 
 /** Running nodes that wait at the end of a history for its next input. */
 const LIVE_MAX = 128
+const LIVE_MIN = 8
+/** The memory of a node grows with its code, so this many characters of code limit the nodes too. */
+const LIVE_CODE_MAX = 24_000_000
 /** The first steps of a tree are all replayed, so that a model without branches is checked too. */
 const REPLAYED_FIRST = 50
+/** A replay loads the whole program, so a larger one replays only a share of those steps. */
+const CODE_PER_REPLAY = 100_000
 
 interface LiveNode {
+  readonly sandbox: Sandbox
   readonly instance: NodeInstance
   /** Present while its memory can be compared. */
   functions?: NodeFunctions | undefined
@@ -27,16 +33,19 @@ export class InputTree extends HistoryTree<InputStep> {
   /** The starts of nodes whose memory cannot be compared. */
   private readonly opaqueStarts = new Set<string>()
   private readonly live = new Map<InputStep, LiveNode>()
-
-  constructor(private readonly sandbox: Sandbox) {
-    super()
-  }
+  private liveCode = 0
 
   /**
    * Returns the step for an input after `parent`. `now` distinguishes steps only if they read the clock. For a service,
    * a step that leaves nothing pending is represented by the first one that left the same memory.
    */
-  extend(parent: InputStep | undefined, event: NodeInput, now: number | undefined, service?: ServiceTest): InputStep {
+  extend(
+    sandbox: Sandbox,
+    parent: InputStep | undefined,
+    event: NodeInput,
+    now: number | undefined,
+    service?: ServiceTest,
+  ): InputStep {
     const timeless = JSON.stringify(event)
     const timed = now === undefined ? timeless : `${timeless.slice(0, -1)},"now":${now}}`
     const anyTimeKey = historyKeyOf(parent, timeless)
@@ -46,33 +55,36 @@ export class InputTree extends HistoryTree<InputStep> {
     const atTime = this.known(timedKey, parent, timed)
     if (atTime !== undefined) return atTime
 
-    const { node, output } = this.execute(parent, timed, service !== undefined)
+    const { node, output } = this.execute(sandbox, parent, timed, service !== undefined)
     // The output ends with its flags, and a quote inside a string is escaped.
     const isTimed = /"readsClock":true(,"drawsRandom":true)?\}$/.test(output.slice(-40))
     const [key, input] = isTimed ? [timedKey, timed] : [anyTimeKey, timeless]
     const step = new InputStep(key, parent, input, factsOf(event), output)
     this.add(step)
     if (node.functions !== undefined && service?.(step)) step.representative = this.representativeOf(step, node)
-    if (this.size <= REPLAYED_FIRST) this.replay({ instance: this.sandbox.create() }, step.history(), [])
+    const interval = Math.min(REPLAYED_FIRST, Math.ceil(sandbox.bundle.code.length / CODE_PER_REPLAY))
+    if (this.size <= REPLAYED_FIRST && this.size % interval === 0)
+      this.replay({ sandbox, instance: sandbox.create() }, step.history(), [])
     this.keep(step.representative, node)
     return step
   }
 
   private execute(
+    sandbox: Sandbox,
     parent: InputStep | undefined,
     input: string,
     isService: boolean,
   ): { node: LiveNode; output: string } {
     const waiting = parent && this.live.get(parent)
     if (waiting !== undefined) {
-      this.live.delete(parent!)
+      this.release(parent!)
       return { node: waiting, output: this.replay(waiting, [], [input]) }
     }
-    const node: LiveNode = { instance: this.sandbox.create() }
+    const node: LiveNode = { sandbox, instance: sandbox.create() }
     const history = parent?.history() ?? []
     const start = history[0]?.input ?? input
     if (!isService || this.opaqueStarts.has(start)) return { node, output: this.replay(node, history, [input]) }
-    node.functions = new NodeFunctions(this.sandbox.bundle)
+    node.functions = new NodeFunctions(sandbox.bundle)
     const started = this.replay(node, history.slice(0, 1), parent ? [] : [input])
     if (snapshotOf(memoryOf(node), node.functions, true) === undefined) {
       this.opaqueStarts.add(start)
@@ -82,10 +94,14 @@ export class InputTree extends HistoryTree<InputStep> {
   }
 
   /** Applies recorded steps and then new inputs, and returns the last output. */
-  private replay({ instance, functions }: LiveNode, steps: readonly InputStep[], inputs: readonly string[]): string {
+  private replay(
+    { sandbox, instance, functions }: LiveNode,
+    steps: readonly InputStep[],
+    inputs: readonly string[],
+  ): string {
     // The changes of a node to the built-ins are part of its memory, and are known only after it has left.
     const stays = functions === undefined
-    const outputs = this.sandbox.run(instance, [...steps.map(({ input }) => input), ...inputs], stays)
+    const outputs = sandbox.run(instance, [...steps.map(({ input }) => input), ...inputs], stays)
     const differing = firstDivergence(steps, outputs)
     if (differing >= 0) throw new SandboxError(describeNondeterminism(steps[differing]!, outputs[differing]!))
     return outputs.at(-1)!
@@ -102,8 +118,16 @@ export class InputTree extends HistoryTree<InputStep> {
   }
 
   private keep(step: InputStep, node: LiveNode): void {
+    this.release(step)
     this.live.set(step, node)
-    if (this.live.size > LIVE_MAX) this.live.delete(this.live.keys().next().value!)
+    this.liveCode += node.sandbox.bundle.code.length
+    while (this.live.size > LIVE_MAX || (this.liveCode > LIVE_CODE_MAX && this.live.size > LIVE_MIN))
+      this.release(this.live.keys().next().value!)
+  }
+
+  private release(step: InputStep): void {
+    this.liveCode -= this.live.get(step)?.sandbox.bundle.code.length ?? 0
+    this.live.delete(step)
   }
 }
 

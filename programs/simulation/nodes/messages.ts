@@ -12,6 +12,8 @@ export interface CallMessage {
   readonly $args: readonly Json[]
   /** Absent if the sender expects no reply. */
   readonly $call?: string
+  /** The line of the request, if the call is an operation of the workload. */
+  readonly $operation?: string
   readonly $exact?: string
 }
 

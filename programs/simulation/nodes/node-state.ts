@@ -49,11 +49,13 @@ export interface Caller {
   readonly from?: string
   readonly id: string
   readonly method: string
+  /** Set for an HTTP request of the workload, whose line is `method`. It may come through the node of the clients. */
+  readonly isRequest?: true
 }
 
 /** The operations of clients that a node has not answered, by the id that the program knows. */
 export const pendingOperationsOf = ({ serving }: ProgramState): [number, Caller][] =>
   [...serving]
     .map(([slot, text]): [number, Caller] => [slot, JSON.parse(text)])
-    .filter(([, { from }]) => from === undefined)
+    .filter(([, { from, isRequest }]) => from === undefined || isRequest)
     .sort(([, a], [, b]) => (a.id < b.id ? -1 : 1))

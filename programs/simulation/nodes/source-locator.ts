@@ -3,10 +3,11 @@
  * trace are replayed once more with them.
  */
 import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { relative, resolve, sep } from 'node:path'
 import v8 from 'node:v8'
 import type { ServerTraffic } from '../../../kernel/index.js'
 import { PROGRAM_FILE } from '../guest/environment/boundary.js'
+import type { Sandbox } from '../sandbox/sandbox.js'
 import { createLocator } from '../sandbox/source-lines.js'
 import type { Located, NodeInput, NodeOutput, WireRequest, WireSegment } from '../wire.js'
 import type { InputStep } from './input-step.js'
@@ -35,12 +36,13 @@ export class SourceLocator {
   private readonly files = new Map<string, readonly string[]>()
   private readonly locate: ReturnType<typeof createLocator>
 
-  /** `folder` is that of the program's entry file. */
+  /** The names of files in descriptions start from `folder`. */
   constructor(
     private readonly program: LoadedProgram,
+    private readonly sandbox: Sandbox,
     private readonly folder: string,
   ) {
-    this.locate = createLocator(program.sandbox.bundle.sourceMap)
+    this.locate = createLocator(sandbox.bundle.sourceMap)
   }
 
   /** The source of the timer that fired, and of each call that the transition sends. */
@@ -51,7 +53,9 @@ export class SourceLocator {
     ]
     // A refusal applies to the first call only.
     const refusal = { isPending: before.isRefused && !after.isRefused }
-    if (step === previous) return this.callsOf(step, before.partsLeft, after.partsLeft, refusal)
+    const exits = step.exit !== undefined && after.partsLeft === 0 && (step !== previous || before.partsLeft > 0)
+    const exit = exits ? [`exits with ${step.exit}`] : []
+    if (step === previous) return [...this.callsOf(step, before.partsLeft, after.partsLeft, refusal), ...exit]
     // The step of a service may be represented by one with another history.
     if (this.program.treeOf(context).isRepresentative(step)) return []
     const history = step.history()
@@ -61,6 +65,7 @@ export class SourceLocator {
       step.parent &&
       this.outputOf(step.parent).timers.find(({ id }) => id === step.facts.firedTimer)
     return [
+      ...(previous.exit === undefined ? [] : ['starts again after its exit']),
       ...(!timer || timer.site === undefined ? [] : [`timer set at ${this.quote(timer)}`]),
       ...earlier.flatMap((each) =>
         this.callsOf(each, each === previous ? before.partsLeft : each.parts.length, 0, refusal),
@@ -70,7 +75,8 @@ export class SourceLocator {
       ...(after.partsLeft === step.parts.length
         ? [`is about to call ${callText(step.parts[0]!.message as WireRequest)}`]
         : []),
-      ...(step.parent !== undefined && isSilent(before, after, step) ? [describeSilence(step)] : []),
+      ...exit,
+      ...(step.parent !== undefined && !exits && isSilent(before, after, step) ? [describeSilence(step)] : []),
     ]
   }
 
@@ -90,7 +96,7 @@ export class SourceLocator {
           const connection = `${context.self}/${message.connection}`
           return this.framesOfRequests(step, message, sendIndex!).map(([source]) => ({
             connection,
-            ...(source !== undefined && { source }),
+            ...(source !== undefined && { source: this.shown(source) }),
           }))
         })
     })
@@ -135,7 +141,7 @@ export class SourceLocator {
     if (!this.requestSites.has(step))
       this.requestSites.set(
         step,
-        locateRequests(this.program.sandbox, step, () => this.userFrames()),
+        locateRequests(this.sandbox, step, () => this.userFrames()),
       )
     const fromHere = step.parts.flatMap(({ message, sendIndex: index }) =>
       message?.kind === 'segment' && message.connection === connection && index! >= sendIndex ? message.requests : [],
@@ -150,20 +156,24 @@ export class SourceLocator {
   private quote({ frames = [] }: Located): string {
     const site = frames.find((frame) => /\bawait\b/.test(this.lineAt(frame))) ?? frames[0]!
     const text = this.lineAt(site)
-    if (text === '') return site
+    if (text === '') return this.shown(site)
     const continues = text.length > LINE_WIDTH_MAX || /[([{,]$/.test(text)
-    return `${site}: ${text.slice(0, LINE_WIDTH_MAX)}${continues ? '…' : ''}`
+    return `${this.shown(site)}: ${text.slice(0, LINE_WIDTH_MAX)}${continues ? '…' : ''}`
+  }
+
+  private shown(site: string): string {
+    return relative(this.folder, resolve(this.sandbox.bundle.folder, site)).replaceAll(sep, '/')
   }
 
   private lineAt(site: string): string {
     const [, file = '', line] = /^(.*):(\d+)$/.exec(site) ?? []
-    if (!this.files.has(file)) this.files.set(file, readLines(resolve(this.folder, file)))
+    if (!this.files.has(file)) this.files.set(file, readLines(resolve(this.sandbox.bundle.folder, file)))
     return this.files.get(file)![Number(line) - 1]?.trim() ?? ''
   }
 
   private outputOf(step: InputStep): NodeOutput {
     if (!this.outputs.has(step)) {
-      const { sandbox } = this.program
+      const { sandbox } = this
       const history = step.history()
       const inputs = history.map(({ input }, i) =>
         i > 0 ? input : JSON.stringify({ ...JSON.parse(input), locates: true }),
@@ -176,7 +186,7 @@ export class SourceLocator {
 
   /** Replays a history, and follows each promise back to the input that caused it. In order of creation. */
   private openPromisesAfter(history: readonly InputStep[]): OpenPromise[] {
-    const { sandbox } = this.program
+    const { sandbox } = this
     const instance = sandbox.create()
     const origins = new WeakMap<object, number>()
     const open = new Map<object, OpenPromise>()

@@ -64,8 +64,8 @@ export const UNDEFINED: Encoded = { $type: 'undefined', value: null }
 export const isUndefined = (value: Encoded | undefined): boolean =>
   value === undefined || (value as { $type?: string } | null)?.$type === 'undefined'
 
-/** An encoded `Error`. `code` is set as on Node's system errors. */
-export const encodedError = (message: string, code?: string): Encoded => ({
+/** An encoded `Error`. `code` is set as on Node's system errors. `definite` says that the call had no effect. */
+export const encodedError = (message: string, code?: string, definite?: true): Encoded => ({
   $type: 'Error',
-  value: { name: 'Error', message, ...(code !== undefined && { fields: { code } }) },
+  value: { name: 'Error', message, ...(code !== undefined && { fields: { code, ...(definite && { definite }) } }) },
 })

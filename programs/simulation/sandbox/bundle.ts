@@ -5,12 +5,14 @@ import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
 import { buildOnce, bundleProjectSync } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
 import type { Aliases } from './aliases.js'
-import { type ComputedImports, entryWithImports, findComputedImports } from './computed-imports.js'
+import { type ComputedImports, entryWithImports, findComputedImports, moduleWithImports } from './computed-imports.js'
+import { LOG_ALIASES, withMainModule } from './entry-point.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
 import { LOCATION_MARKERS, ModulePaths, moduleStartsOf } from './module-paths.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
+import { needsModuleFormat, toAsyncScript } from './top-level-await.js'
 
 export interface ProgramBundle extends InstrumentedCode {
   /** The name of the entry file, which is its key in `modules`. */
@@ -22,6 +24,8 @@ export interface ProgramBundle extends InstrumentedCode {
   /** The import graph, by path relative to the folder of the entry file. */
   readonly modules: Metafile['inputs']
   readonly files: readonly string[]
+  /** Whether it has a top-level `await`. */
+  readonly isAsync: boolean
 }
 
 const RESOLUTION = {
@@ -36,8 +40,6 @@ const RESOLUTION = {
 
 function describeBuildError({ text, location }: Message): string {
   const prefix = location === null ? '' : `${location.file}:${location.line}: `
-  if (text.startsWith('Top-level await'))
-    return `${prefix}top-level await is not supported. Move the await into a role or one of its methods`
   const isUnresolved = text.startsWith('Could not resolve')
   return `${prefix}${text}${isUnresolved ? '. Install it, or replace it with the option alias' : ''}`
 }
@@ -66,28 +68,46 @@ function checkAliases(folder: string, alias: Readonly<Record<string, string>>): 
 }
 
 /** With `computed`, the program is a module of a generated entry file. */
-function build(folder: string, entry: string, alias: Aliases, computed?: ComputedImports) {
-  const { outputFiles, metafile, externals } = buildResolving(folder, entry, alias, (resolution) =>
-    bundleProjectSync({
-      ...RESOLUTION,
-      ...resolution,
-      absWorkingDir: folder,
-      ...(computed === undefined
-        ? { entryPoints: [`./${entry}`] }
-        : { stdin: { contents: entryWithImports(entry, computed), resolveDir: folder } }),
-      outfile: 'program.bundle.js',
-      target: 'node20.19',
-      // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
-      supported: { 'for-await': false, 'dynamic-import': false },
-      define: LOCATION_MARKERS,
-      // ES modules are strict, and the bundle cannot mix the two modes.
-      banner: { js: "'use strict';" },
-      sourcemap: 'external',
-      sourcesContent: false,
-    }),
+function build(folder: string, entry: string, alias: Aliases, isAsync: boolean, computed?: ComputedImports) {
+  const generated =
+    computed &&
+    (isAsync ? moduleWithImports(entry, computed, alias) : { contents: entryWithImports(entry, computed), alias: {} })
+  const { outputFiles, metafile, externals } = buildResolving(
+    folder,
+    entry,
+    { ...LOG_ALIASES, ...alias, ...generated?.alias },
+    (resolution) =>
+      bundleProjectSync({
+        ...RESOLUTION,
+        ...resolution,
+        ...(isAsync && { format: 'esm' }),
+        absWorkingDir: folder,
+        ...(generated === undefined
+          ? { entryPoints: [`./${entry}`] }
+          : { stdin: { contents: generated.contents, resolveDir: folder } }),
+        outfile: 'program.bundle.js',
+        target: 'node20.19',
+        // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
+        supported: { 'for-await': false, 'dynamic-import': false },
+        define: LOCATION_MARKERS,
+        // ES modules are strict, and the bundle cannot mix the two modes.
+        banner: { js: "'use strict';" },
+        sourcemap: 'external',
+        sourcesContent: false,
+      }),
   )
   const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
-  return { text: textOf('.js'), map: textOf('.js.map'), metafile, externals }
+  const text = isAsync ? toAsyncScript(textOf('.js')) : textOf('.js')
+  return { text, map: textOf('.js.map'), metafile, externals, isAsync }
+}
+
+function buildInEitherFormat(folder: string, entry: string, alias: Aliases) {
+  try {
+    return build(folder, entry, alias, false)
+  } catch (error) {
+    if (!needsModuleFormat(error)) throw error
+    return build(folder, entry, alias, true)
+  }
 }
 
 /** A computed import that cannot be bundled is refused only if the program asks for it. */
@@ -96,28 +116,30 @@ function completeBuild(folder: string, entry: string, alias: Aliases, plain: Ret
   const paths = new ModulePaths(folder, Object.keys(inputs), alias)
   const computed = findComputedImports(plain.text, inputs, folder, paths, Object.keys(alias))
   try {
-    if (Object.keys(computed).length > 0) return build(folder, entry, alias, computed)
+    if (Object.keys(computed).length > 0) return build(folder, entry, alias, plain.isAsync, computed)
   } catch (error) {
     if ((error as Partial<BuildFailure>).errors === undefined) throw error
   }
   // The bundler gives `exports` to every CommonJS module but the entry file.
-  return inputs[entry]?.format === 'esm' ? plain : build(folder, entry, alias, {})
+  return inputs[entry]?.format === 'esm' ? plain : build(folder, entry, alias, plain.isAsync, {})
 }
 
-/** Relative paths in `alias` start from the folder of `file`. */
-export function bundleProgram(file: string, alias: Readonly<Record<string, string>>): ProgramBundle {
+/** Relative paths in `alias` start from the folder of `file`. `isMain` makes it the main module. */
+export function bundleProgram(file: string, alias: Readonly<Record<string, string>>, isMain = false): ProgramBundle {
   if (!existsSync(file)) throw new SandboxError(`the program ${file} does not exist`)
   const path = realpathSync(file)
   const [folder, entry] = [dirname(path), basename(path)]
   checkAliases(folder, alias)
   try {
-    const plain = build(folder, entry, alias)
+    const plain = buildInEitherFormat(folder, entry, alias)
     expectInitialisedImports(plain.text, plain.map, plain.metafile.inputs, folder)
-    const { text, map, metafile, externals } = completeBuild(folder, entry, alias, plain)
-    const code = new ModulePaths(folder, Object.keys(metafile.inputs), alias).locateModules(completeGlobLookup(text))
-    const moduleStarts = moduleStartsOf(code, Object.keys(metafile.inputs))
+    const { text, map, metafile, externals, isAsync } = completeBuild(folder, entry, alias, plain)
+    const names = Object.keys(metafile.inputs)
+    const located = new ModulePaths(folder, names, alias).locateModules(completeGlobLookup(text))
+    const code = isMain ? withMainModule(located, names, entry) : located
+    const moduleStarts = moduleStartsOf(code, names)
     const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }))
-    const files = Object.keys(metafile.inputs).flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
+    const files = names.flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
     recordProgram({ entry: resolve(file), files, aliases: Object.values(alias) })
     return {
       ...instrumented,
@@ -126,6 +148,7 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
       externals,
       modules: metafile.inputs,
       files,
+      isAsync,
     }
   } catch (error) {
     if (error instanceof SyntaxError)

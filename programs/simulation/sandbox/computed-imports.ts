@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { posix, resolve } from 'node:path'
 import type { Metafile } from 'esbuild'
+import type { Aliases } from './aliases.js'
 import { type ModulePaths, moduleStartsOf, packageFolderOf } from './module-paths.js'
 
 /** What to bundle for each name that a program may pass to `require`. */
@@ -102,4 +103,21 @@ export function entryWithImports(entry: string, imports: ComputedImports): strin
     ([name, target]) => `${JSON.stringify(name)}: () => require(${JSON.stringify(target)})`,
   )
   return `module.provideImports({ ${loaders.join(', ')} }); module.exports = require(${JSON.stringify(`./${entry}`)})`
+}
+
+/**
+ * The same for a program with a top-level `await`, which cannot be required. The modules are offered by an import, which
+ * runs first. That import has no folder, so it reaches them through aliases.
+ */
+export function moduleWithImports(entry: string, imports: ComputedImports, given: Aliases) {
+  const entries = Object.entries(imports)
+  const loaders = entries.map(([name], i) => `${JSON.stringify(name)}: () => require("faultline-import-${i}")`)
+  const offer = `data:text/javascript,${encodeURIComponent(`export {}; module.provideImports({ ${loaders.join(', ')} })`)}`
+  return {
+    contents: `import "faultline-imports"; export * from ${JSON.stringify(`./${entry}`)}`,
+    alias: {
+      'faultline-imports': offer,
+      ...Object.fromEntries(entries.map(([, target], i) => [`faultline-import-${i}`, given[target] ?? target])),
+    },
+  }
 }

@@ -7,8 +7,11 @@ export class SandboxError extends Error {
   override readonly name = 'SandboxError'
 }
 
-/** The program can be simulated, but this machine lacks a tool for one of its steps. The verdict is `unknown`. */
-export class MissingToolError extends SandboxError {}
+/** The program can be simulated, but the check cannot go on. The verdict is `unknown`. */
+export class InconclusiveError extends SandboxError {}
+
+/** This machine lacks a tool for one of the program's steps. */
+export class MissingToolError extends InconclusiveError {}
 
 /** The shortest import chain from `entry` to each file, nearest files first. */
 function importChains(entry: string, modules: Metafile['inputs']): Map<string, string[]> {

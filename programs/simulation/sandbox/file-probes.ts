@@ -47,6 +47,11 @@ export class FileProbes {
         reason: `a package reads ${path}, probably to choose a native binary, which cannot run here`,
         advice: PLATFORM_ADVICE,
       }
+    // Collectors of metrics look here, and do without.
+    if (/^\/(proc|sys)\//.test(path)) {
+      this.absences.add('the program looks for files under /proc or /sys, which count as absent')
+      return undefined
+    }
     const callers = frames.map(({ file }) => file)
     const key = [path, ...callers].join('\0')
     if (!this.answers.has(key)) this.answers.set(key, this.search(path, callers))

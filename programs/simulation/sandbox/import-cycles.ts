@@ -10,6 +10,7 @@ import { packageTypeOf } from '../../../runner/loading/compiler/index.js'
 import { SandboxError } from './errors.js'
 import { isNode } from './mutable-names.js'
 import { createLocator } from './source-lines.js'
+import { moduleBodyOf } from './top-level-await.js'
 
 const isOwn = (file: string): boolean => !file.includes('node_modules/') && !file.startsWith('<')
 
@@ -58,7 +59,7 @@ const staticValueOf = (member: AnyNode): AnyNode | null | undefined =>
 /** Throws `SandboxError` if Node could not load the program. */
 export function expectInitialisedImports(code: string, map: string, modules: Metafile['inputs'], folder: string): void {
   if (!hasOwnCycle(modules)) return
-  const { body } = parse(code, { ecmaVersion: 'latest', sourceType: 'commonjs', locations: true })
+  const body = moduleBodyOf(parse(code, { ecmaVersion: 'latest', sourceType: 'commonjs', locations: true }))
   const locate = createLocator(map)
   const sourceOf = ({ loc }: AnyNode) => locate(loc!.start.line, loc!.start.column + 1)
   const declarators = body.flatMap((node) => (node.type === 'VariableDeclaration' ? node.declarations : []))

@@ -3,7 +3,7 @@
  * call is an `HttpResponseData`.
  */
 
-interface HttpContent {
+export interface HttpContent {
   /** Lower-case names, sorted. */
   readonly headers: readonly (readonly [string, string])[]
   /** Text if the bytes are valid UTF-8. */
@@ -15,7 +15,10 @@ export interface HttpRequestLine {
   readonly url: string
 }
 
-export interface HttpRequestData extends HttpRequestLine, HttpContent {}
+export interface HttpRequestData extends HttpRequestLine, HttpContent {
+  /** Set if it is an operation of the workload, whose failures are counted under that name and not as those of a route. */
+  readonly isOperation?: true
+}
 
 export interface HttpResponseData extends HttpContent {
   readonly status: number

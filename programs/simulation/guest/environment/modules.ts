@@ -21,6 +21,7 @@ const GLOBALS: Readonly<Record<string, readonly string[]>> = {
   fetch: ['fetch'],
   headers: ['Headers'],
   'http-classes': ['Request', 'Response'],
+  metrics: ['PerformanceObserver'],
   performance: ['performance'],
   process: ['process'],
   'structured-clone': ['structuredClone'],
@@ -38,7 +39,7 @@ const GLOBALS: Readonly<Record<string, readonly string[]>> = {
 
 const REFUSED_GLOBALS = [
   ...['Blob', 'BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'EventSource', 'File', 'FormData'],
-  ...['MessageChannel', 'PerformanceObserver', 'TextDecoderStream', 'TextEncoderStream', 'WebSocket'],
+  ...['MessageChannel', 'TextDecoderStream', 'TextEncoderStream', 'WebSocket'],
 ]
 
 const REFUSED_GLOBAL_CONSTANTS: Readonly<Record<string, object>> = {
@@ -58,6 +59,8 @@ const MODULES: Readonly<Record<string, readonly [part: string, name: string]>> =
   events: ['events', 'eventsModule'],
   fs: ['fs', 'fsModule'],
   'fs/promises': ['fs', 'fsPromisesModule'],
+  http: ['http', 'httpModule'],
+  https: ['http', 'httpsModule'],
   os: ['os', 'osModule'],
   path: ['path', 'pathModule'],
   'path/posix': ['path', 'pathModule'],
@@ -161,6 +164,8 @@ requireModule.resolve = (id: string) => {
   const folder = running.host.readFile(`/node_modules/${id}`)
   // Packages test whether an optional one is installed in this way.
   if (kind !== 'missing' && folder?.kind === 'folder' && folder.names !== undefined) return `/node_modules/${id}`
+  // Loggers name their transports in this way. Loading a package that is not bundled is still refused.
+  if (kind === 'computed' && /^[@\w]/.test(id)) return `/node_modules/${id}`
   return kind === 'missing' ? requireModule(id) : refuseUse('require.resolve is not simulated', id)
 }
 Object.freeze(requireModule)

@@ -6,7 +6,7 @@ import { loadPart, requireModule } from './modules.js'
 import type { NodePort } from './port.js'
 import { createRandomStream } from './random.js'
 import { refuseUse } from './refusals.js'
-import { running } from './running.js'
+import { type ProgramExports, running } from './running.js'
 
 /** Stands in for the node while shared modules load, so that they do not depend on which node starts first. */
 function createLoadingPort(node: NodePort): NodePort {
@@ -19,22 +19,29 @@ function createLoadingPort(node: NodePort): NodePort {
     reportReply() {},
     randomUint32: createRandomStream('shared modules'),
     setTimer: refuse('set a timer'),
+    http: { listen: refuse('listen'), freePort: refuse('listen') },
     call: refuse('call a node'),
     connect: refuse('open a connection'),
   })
 }
 
-export function loadProgram(): Record<string, unknown> {
+export function loadProgram(): ProgramExports | Promise<ProgramExports> {
   const { scope, host, node } = running
   if (scope.program === undefined) {
-    const module = { exports: {}, provideImports: (imports: object) => Object.assign(scope, { imports }) }
+    const module = {
+      exports: {},
+      loading: undefined as Promise<void> | undefined,
+      provideImports: (imports: object) => Object.assign(scope, { imports }),
+    }
     if (host.sharedModules) running.node = createLoadingPort(node)
     try {
       host.program(module, requireModule)
     } finally {
       running.node = node
     }
-    scope.program = module.exports
+    if (module.loading !== undefined && host.sharedModules)
+      refuseUse('with sharedModules, a module cannot await while it loads')
+    scope.program = module.loading?.then(() => module.exports) ?? module.exports
   }
   return scope.program
 }

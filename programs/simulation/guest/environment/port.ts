@@ -1,6 +1,6 @@
 /** The interface through which the environment reaches the running node. */
 import type { ServerEndpoint } from '../../wire.js'
-import type { HttpRequestLine } from './http-message.js'
+import type { HttpRequestData, HttpRequestLine, HttpResponseData } from './http-message.js'
 
 export interface TimerRequest {
   readonly callback: () => void
@@ -34,7 +34,31 @@ export interface ClientConnection {
   close(): void
 }
 
+/** Ends one request. Only the first call counts. */
+export interface HttpResponder {
+  /** `pattern` is that of the route, if the framework tells it. */
+  reply(response: HttpResponseData, pattern: string | undefined): void
+  /** Closes the connection without a response. */
+  reset(): void
+}
+
+export type HttpAcceptor = (request: HttpRequestData, responder: HttpResponder) => void
+
+export interface HttpPorts {
+  /** Whether the program has created a server. */
+  hasServer: boolean
+  /** Returns false if the port is taken. */
+  listen(port: number, accept: HttpAcceptor): boolean
+  close(port: number): void
+  freePort(): number
+}
+
 export interface NodePort {
+  readonly http: HttpPorts
+  /** The node or role that a host names: by the option `hosts`, by its own name, or as a port of this node. */
+  resolveHost(host: string, port: number): string | undefined
+  /** Ends the process. Nothing that the program does afterwards has an effect. */
+  exit(code: unknown): never
   /** The wall clock, in milliseconds since 1970. */
   now(): number
   /** The monotonic clock, in milliseconds since the node started. */

@@ -3,9 +3,12 @@ import type { Host } from './boundary.js'
 import type { BuiltInChange } from './built-ins.js'
 import type { NodePort } from './port.js'
 
+export type ProgramExports = Record<string, unknown>
+
 /** The loaded code of one node, or of all nodes if they share their modules. */
 export interface ModuleScope {
-  program: Record<string, unknown> | undefined
+  /** A promise while a top-level `await` is pending. */
+  program: ProgramExports | Promise<ProgramExports> | undefined
   /** Loads the bundled modules that the program asks for by a computed name. */
   imports?: Readonly<Record<string, () => unknown>>
   /** The exports of library parts by `./name.js`, and of `node:` modules by name. */
@@ -17,11 +20,19 @@ export interface ModuleScope {
 /** The store of each `AsyncLocalStorage`. A context is replaced, never modified. */
 export type AsyncContext = ReadonlyMap<object, unknown> | undefined
 
-export const running = { host: undefined, node: undefined, scope: undefined, context: undefined } as unknown as {
+export const running = {
+  host: undefined,
+  node: undefined,
+  scope: undefined,
+  context: undefined,
+  fileUses: new Map(),
+} as unknown as {
   host: Host
   node: NodePort
   scope: ModuleScope
   context: AsyncContext
+  /** Whether any node reads or writes a file, by path. */
+  fileUses: Map<string, 'reads' | 'writes'>
 }
 
 /** Returns a getter for a value that each node creates on first use, even if modules are shared. */

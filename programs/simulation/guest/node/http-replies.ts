@@ -28,14 +28,14 @@ function listedPattern(router: object, method: string, path: string): string | u
   return patterns.includes(path) ? path : patterns.find((pattern) => matches(pattern, path))
 }
 
-/** `router` is the object whose method `fetch` got the request. */
+/** `router` is the object whose method `fetch` got the request, or the pattern of the route. */
 export function httpReplyOf(
   { method, url }: HttpRequestLine,
   status: number | undefined,
   text: string,
-  router: object | undefined,
+  router: object | string | undefined,
 ): WireHttpReply {
   const path = url.replace(/^\w+:\/\/[^/]*|[?#].*/g, '')
-  const pattern = router && listedPattern(router, method, path)
+  const pattern = typeof router === 'object' ? listedPattern(router, method, path) : router
   return { method, path, pattern, status, text: text.slice(0, TEXT_LENGTH_MAX) }
 }

@@ -7,6 +7,15 @@ type LookupCallback = (error: null, address: unknown, family?: number) => void
 
 const ROLE_BY_PORT: Readonly<Record<string, string>> = { 5432: 'db: postgres()', 6379: 'cache: redis()' }
 const PROTOCOL_BY_PORT: Readonly<Record<string, ServerNode['protocol']>> = { 5432: 'postgres', 6379: 'redis' }
+const BROKER_BY_PORT: Readonly<Record<string, string>> = {
+  1883: 'MQTT',
+  4222: 'NATS',
+  5671: 'RabbitMQ',
+  5672: 'RabbitMQ',
+  9092: 'Kafka',
+  9093: 'Kafka',
+  29092: 'Kafka',
+}
 const LOOPBACK = /^(localhost|127\.0\.0\.1|::1|\[::1\])$/i
 
 /**
@@ -15,8 +24,20 @@ const LOOPBACK = /^(localhost|127\.0\.0\.1|::1|\[::1\])$/i
  */
 export function resolveServer(host: string, port?: unknown): ServerNode {
   const servers = running.node.servers()
-  const found = servers.find(({ node, ip }) => node.toLowerCase() === host.toLowerCase() || ip === host)
+  const target = running.node.resolveHost(host, Number(port))
+  const found = servers.find(({ node, ip }) => node === target || ip === host)
   if (found !== undefined) return found
+  const broker = BROKER_BY_PORT[String(port)]
+  if (broker !== undefined)
+    refuseUse(
+      `the program connects to ${host}:${port}, but message brokers such as ${broker} are not simulated. A fake of the client can pass each message to its consumer with fetch`,
+      'net',
+    )
+  if (target !== undefined && port !== undefined && !servers.some(({ node }) => node.startsWith(target)))
+    refuseUse(
+      `the program opens a socket to ${host}:${port}, but ${target} is reached only with fetch or node:http`,
+      'net',
+    )
   const ofKind = servers.filter(({ protocol }) => protocol === PROTOCOL_BY_PORT[String(port)])
   if (LOOPBACK.test(host) && ofKind.length === 1) return ofKind[0]!
   const cause = `the program connects to ${host}${port === undefined ? '' : `:${port}`}, which is not a server of the simulation; real hosts are never reached`
@@ -38,8 +59,8 @@ export const addressOf = ({ node }: ServerNode, host: string, port: unknown): st
 function lookup(host: string, ...rest: [LookupCallback] | [LookupOptions, LookupCallback]): void {
   const [callback, options] = rest.toReversed() as [LookupCallback, LookupOptions]
   expectFunction(callback)
-  const isLocal = LOOPBACK.test(host) && running.node.servers().some(({ node }) => node !== host)
-  const address = isLocal ? '127.0.0.1' : resolveServer(String(host)).ip
+  const isLocal = LOOPBACK.test(host) && !running.node.servers().some(({ node }) => node === host)
+  const address = isLocal ? '127.0.0.1' : host === '0.0.0.0' ? host : resolveServer(String(host)).ip
   const wantsAll = typeof options === 'object' && options?.all
   afterMicrotasks(() => (wantsAll ? callback(null, [{ address, family: 4 }]) : callback(null, address, 4)))
 }

@@ -13,6 +13,7 @@ import {
   type RequestOptions,
   Response,
 } from './http-classes.js'
+import { httpTargetOf } from './http-hosts.js'
 import { TextDecoder, TextEncoder } from './text.js'
 import { URL } from './url.js'
 
@@ -33,21 +34,12 @@ const fromWireBody = (body: string | Uint8Array | null): Uint8Array | null =>
 
 const networkError = (cause: unknown) => new TypeError('fetch failed', { cause })
 
-function addressOf(url: URL): string {
-  const addresses = running.node.addresses()
-  const address = addresses.find((name) => name.toLowerCase() === url.hostname)
-  if (address !== undefined && /^https?:$/.test(url.protocol)) return address
-  // The path and the query stay out of the message, because they may hold a secret.
-  return refuseUse(
-    `fetch of ${url.protocol}//${url.host} is not simulated. ` +
-      `Use an http URL whose host is a node: ${addresses.join(', ')}`,
-  )
-}
-
 /** An abort ends only the wait: the request may still take effect. */
 function exchange(request: HttpRequestData, signal: AbortSignal): Promise<HttpResponseData> {
   signal.throwIfAborted()
-  const reply = running.node.call(addressOf(new URL(request.url)), 'fetch', [request]) as Promise<HttpResponseData>
+  const reply = running.node.call(httpTargetOf(new URL(request.url), 'fetch of'), 'fetch', [
+    request,
+  ]) as Promise<HttpResponseData>
   return new Promise((resolve, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason))
     reply.then(resolve, (cause) => reject(networkError(cause)))

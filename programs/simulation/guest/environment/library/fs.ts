@@ -1,12 +1,13 @@
 /**
  * `node:fs` for reading the files of packages and of the project. A look for another file fails with `ENOENT` if it does
- * not exist, as in Node, and is refused if it does. So is any change.
+ * not exist, as in Node, and is refused if it does. So is any change, except to a log.
  */
 import type { FileEntry } from '../boundary.js'
 import { addStandIns, captureFrames, finishInPool, refuseApi, refuseUse, running } from '../core.js'
 import { hostModule } from './bridge.js'
 import { FILE_READS, throwFileError } from './file-reads.js'
 import { Dirent, Stats } from './file-stats.js'
+import { LOG_NAME, logMembers, logPromises, noteFileUse, openLog } from './log-files.js'
 import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
 type Options = string | number | { flag?: string | number; throwIfNoEntry?: boolean } | undefined
@@ -48,8 +49,11 @@ function lookUp(api: string, path: unknown): { text: string; entry: FileEntry } 
 function reading(name: string, syscall: string, api: string): (path: unknown, options?: Options) => unknown {
   return (path, options) => {
     const fields = typeof options === 'object' ? options : undefined
+    if (name === 'open' && !READ_FLAGS.includes(options) && !api.includes('promises'))
+      return openLog(api, path, options)
     if (!READ_FLAGS.includes(name === 'open' ? options : fields?.flag)) refuseApi(api, 'fs')
     const { text, entry } = lookUp(api, path)
+    if (name === 'readFile' || name === 'open') noteFileUse(text, 'reads')
     if (entry.kind !== 'missing') {
       const read = FILE_READS[name] ?? refuseApi(api, 'fs')
       if (typeof options === 'number') return read(entry, text, { mode: options })
@@ -67,24 +71,15 @@ function reading(name: string, syscall: string, api: string): (path: unknown, op
 const exists = (api: string, path: unknown): boolean =>
   path !== undefined && path !== null && path !== '' && lookUp(api, path).entry.kind !== 'missing'
 
-/** Packages read their own files while they start. A step for each read would only multiply the states. */
-const finisherFor = (path: unknown) => (isInPackage(path) ? finishInStep : finishInPool)
+/** Packages read their own files while they start, and look at their logs. A step for each would only multiply the states. */
+const finisherFor = (path: unknown) => (isInPackage(path) || LOG_NAME.test(String(path)) ? finishInStep : finishInPool)
 
-/** Loggers write to the standard streams by their descriptors. The output is discarded. */
-function writeOutput(api: string, fd: unknown, data: string | Uint8Array, offset?: unknown, length?: unknown): number {
-  if (fd !== 1 && fd !== 2) refuseApi(api, 'fs')
-  running.node.reportLogged(data, false)
-  if (typeof data === 'string') return Buffer.byteLength(data)
-  return typeof length === 'number' ? length : data.byteLength - (typeof offset === 'number' ? offset : 0)
-}
-
-const promises: Record<string, unknown> = {}
+const promises: Record<string, unknown> = { ...logPromises }
 const members: Record<string, unknown> = {
   Dirent,
   Stats,
   existsSync: (path: unknown) => exists('fs.existsSync', path),
-  writeSync: writeOutput.bind(undefined, 'fs.writeSync'),
-  write: withCallback(writeOutput.bind(undefined, 'fs.write')),
+  ...logMembers,
 }
 for (const [name, syscall] of Object.entries(SYSCALLS)) {
   members[`${name}Sync`] = reading(name, syscall, `fs.${name}Sync`)

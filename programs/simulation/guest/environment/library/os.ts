@@ -1,7 +1,9 @@
 /** `node:os` of a machine that is the same everywhere: a Linux container with one processor. */
 import { perNode, refuseApi, running } from '../core.js'
+import { osMetrics } from './metrics.js'
 
 export const osModule = {
+  ...osMetrics,
   EOL: '\n',
   devNull: '/dev/null',
   arch: () => 'x64',

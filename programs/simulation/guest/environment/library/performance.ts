@@ -1,6 +1,7 @@
 /** `performance` and `node:perf_hooks`, on the clock of the running node. */
 import { addStandIns, running } from '../core.js'
 import { hostModule } from './bridge.js'
+import { eventLoopUtilization, monitorEventLoopDelay, PerformanceObserver } from './metrics.js'
 
 const now = (): number => running.node.uptime()
 
@@ -10,8 +11,11 @@ export const performance = addStandIns(
     get timeOrigin(): number {
       return running.node.now() - now()
     },
-    // Marks are accepted but not kept. The functions that would read them are refused.
+    // Marks and measures are accepted but not kept. The functions that would read them are refused.
     mark: (name: string) => ({ name, entryType: 'mark', startTime: now(), duration: 0, detail: null }),
+    measure: (name: string) => ({ name, entryType: 'measure', startTime: 0, duration: 0, detail: null }),
+    markResourceTiming(): void {},
+    eventLoopUtilization,
     clearMarks(): void {},
     clearMeasures(): void {},
   },
@@ -19,4 +23,4 @@ export const performance = addStandIns(
   'performance',
 )
 
-export const perfHooksModule = { performance }
+export const perfHooksModule = { performance, monitorEventLoopDelay, PerformanceObserver }

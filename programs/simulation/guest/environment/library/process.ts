@@ -3,6 +3,7 @@ import type * as NodeModule from 'node:module'
 import type * as NodeStream from 'node:stream'
 import { addStandIns, createRefusingStub, lazyMember, nextTick, perNode, refuseApi, running } from '../core.js'
 import { hostModule } from './bridge.js'
+import { processMetrics } from './metrics.js'
 import { ENV_PROPERTY } from './variables.js'
 
 const USER_ID = 1000
@@ -96,13 +97,16 @@ function buildConfig(): object {
 function binding(name: string): unknown {
   if (name === 'util') return { ...require('./node-util.js').utilTypesModule }
   if (name === 'tty_wrap') return { TTY: createRefusingStub('tty_wrap.TTY'), isTTY: () => false }
-  return refuseApi(`process.binding('${name}')`)
+  // Such a call is a probe, with a fallback for the versions of Node that lack the binding.
+  running.host.noteAssumption(`the program asks for process.binding('${name}'), which counts as absent`)
+  throw new Error(`No such module: ${name}`)
 }
 
 export const process = {
   ...LISTENER_METHODS,
+  ...processMetrics,
   [Symbol.toStringTag]: 'process',
-  argv: ['node', 'faultline'],
+  argv: ['node', running.host.mainPath ?? 'faultline'],
   argv0: 'node',
   execArgv: [],
   execPath: '/usr/bin/node',
@@ -142,6 +146,8 @@ export const process = {
   getBuiltinModule: (id: string): unknown =>
     hostModule<typeof NodeModule>('module').isBuiltin(id) ? require(id) : undefined,
   binding,
+  exit: (code?: unknown): never => running.node.exit(code ?? process.exitCode ?? 0),
+  setSourceMapsEnabled(): void {},
   getuid: () => USER_ID,
   geteuid: () => USER_ID,
   getgid: () => USER_ID,
@@ -155,12 +161,10 @@ Object.defineProperty(process, 'env', ENV_PROPERTY)
 Object.defineProperty(process, 'config', lazyMember('config', 'process.config', true, buildConfig))
 
 // The host's `process` cannot serve as the list: its members depend on how it was started.
-const REFUSED_FUNCTIONS = `abort assert availableMemory chdir constrainedMemory cpuUsage dlopen exit getActiveResourcesInfo
-  initgroups kill loadEnvFile memoryUsage openStdin reallyExit resourceUsage setegid seteuid setgid setgroups
-  setSourceMapsEnabled setuid setUncaughtExceptionCaptureCallback`
+const REFUSED_FUNCTIONS = `abort assert chdir dlopen initgroups kill loadEnvFile openStdin reallyExit setegid seteuid setgid
+  setgroups setuid setUncaughtExceptionCaptureCallback`
 const REFUSED_VALUES = 'allowedNodeEnvironmentFlags debugPort moduleLoadList report stdin'
 
 for (const name of REFUSED_FUNCTIONS.split(/\s+/)) Reflect.set(process, name, createRefusingStub(`process.${name}`))
-Reflect.get(process, 'memoryUsage').rss = createRefusingStub('process.memoryUsage.rss')
 for (const name of REFUSED_VALUES.split(' '))
   Object.defineProperty(process, name, { configurable: true, get: () => refuseApi(`process.${name}`) })

@@ -1,6 +1,6 @@
 /** The modules that are not simulated as a whole: their members that need no machine, and the clients of `net`. */
-import { copyData, lazyMember } from '../core.js'
-import { bridgeFunctions, completeClass, hostModule } from './bridge.js'
+import { copyData, lazyMember, refuseUse } from '../core.js'
+import { bridgeFunctions, hostModule } from './bridge.js'
 import { bridgeClass } from './bridged-class.js'
 import type * as Sockets from './socket.js'
 
@@ -9,22 +9,11 @@ type Exports = Record<string, unknown>
 const simulatedModule = (name: string): unknown => require(name)
 const pure = (module: string, names: string) => bridgeFunctions(hostModule(module), names.split(' '))
 
-/** An agent only holds options until a request uses it, and requests are refused. */
-function httpAgent(module: string): Exports {
-  const { Agent: HostAgent } = hostModule<{ Agent: new (options?: object) => Exports }>(module)
-  const EventEmitter = require('node:events')
-  // Subclasses may call it without `new`.
-  function Agent(this: Exports | undefined, options?: object): Exports {
-    const agent: Exports = this instanceof Agent ? this : Object.create(Agent.prototype)
-    EventEmitter.call(agent)
-    for (const [key, value] of Object.entries(new HostAgent(options)))
-      if (!key.startsWith('_')) agent[key] = key === 'options' ? { ...(value as object) } : copyData(value)
-    return agent
-  }
-  Object.setPrototypeOf(Agent.prototype, EventEmitter.prototype)
-  Object.assign(Agent.prototype, { destroy() {} })
-  return { Agent: completeClass(Agent, HostAgent, `${module}.Agent`, module) }
-}
+const refuseHttp2 = (): never =>
+  refuseUse(
+    'HTTP/2 is not simulated. Turn it off in the settings of the server or client, or use a fake of a client that needs it',
+    'http2',
+  )
 
 /** Sockets load on first use, because they need streams. */
 const sockets = (): typeof Sockets => require('./socket.js')
@@ -55,13 +44,12 @@ const MEMBERS: Readonly<Record<string, () => Exports>> = {
   }),
   console: () => ({ ...console }),
   dns: () => ({ ...require('./dns.js').dnsMembers, promises: simulatedModule('dns/promises') }),
-  http: () => ({
-    ...pure('http', 'validateHeaderName validateHeaderValue'),
-    ...httpAgent('http'),
-    maxHeaderSize: 16_384,
+  http2: () => ({
+    ...pure('http2', 'getDefaultSettings getPackedSettings getUnpackedSettings'),
+    connect: refuseHttp2,
+    createServer: refuseHttp2,
+    createSecureServer: refuseHttp2,
   }),
-  http2: () => pure('http2', 'getDefaultSettings getPackedSettings getUnpackedSettings'),
-  https: () => httpAgent('https'),
   module: () => ({
     ...pure('module', 'isBuiltin'),
     globalPaths: [],
@@ -75,7 +63,7 @@ const MEMBERS: Readonly<Record<string, () => Exports>> = {
   }),
   tls: () => ({ ...pure('tls', 'getCiphers'), connect: (...args: unknown[]) => sockets().connectSecurely(...args) }),
   tty: () => ({ isatty: () => false }),
-  v8: () => pure('v8', 'deserialize serialize'),
+  v8: () => ({ ...pure('v8', 'deserialize serialize'), ...require('./metrics.js').v8Metrics }),
   worker_threads: () => ({ isMainThread: true, threadId: 0, parentPort: null, workerData: null, resourceLimits: {} }),
 }
 

@@ -10,6 +10,21 @@ for (const type of ['Readable', 'Writable', 'Duplex'])
   for (const name of ['fromWeb', 'toWeb'])
     streamModule[type][name] = createRefusingStub(`stream.${type}.${name}`, 'stream')
 
+streamModule.Readable.fromWeb = (source: ReadableStream, { objectMode = false } = {}) =>
+  streamModule.Readable.from(source, { objectMode })
+
+streamModule.Readable.toWeb = (source: Source) => {
+  const chunks = source[Symbol.asyncIterator]()
+  return new ReadableStream({
+    async pull(controller) {
+      const { done, value } = await chunks.next()
+      if (done) controller.close()
+      else controller.enqueue(value instanceof Uint8Array ? new Uint8Array(value) : value)
+    },
+    cancel: async () => void (await chunks.return?.()),
+  })
+}
+
 type Source = AsyncIterable<string | Uint8Array>
 
 async function buffer(source: Source): Promise<Buffer> {

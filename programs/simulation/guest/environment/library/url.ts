@@ -107,10 +107,37 @@ for (const name of 'href origin protocol username password host hostname port pa
 
 const unwrap = (url: unknown) => (url instanceof URL ? url[NATIVE] : url) as NodeUrl.URL
 
+const HostUrl = Reflect.get(host, 'Url') as new () => Members
+
+/** The class of the legacy API. */
+function Url(this: object): void {
+  Object.assign(this, new HostUrl())
+}
+
+const legacyUrlOf = (fields: unknown): object => Object.setPrototypeOf(fields, Url.prototype)
+
+Object.assign(Url.prototype, {
+  parse(this: object, ...args: unknown[]): object {
+    return Object.assign(
+      this,
+      callHost(() => new HostUrl().parse!(...args)),
+    )
+  },
+  format(this: NodeUrl.UrlObject): string {
+    return callHost(() => host.format(this))
+  },
+  resolve(this: NodeUrl.UrlObject, relative: string): string {
+    return callHost(() => host.resolve(host.format(this), relative))
+  },
+})
+
 export const urlModule = {
   URL,
   URLSearchParams,
-  ...bridgeFunctions(host, ['domainToASCII', 'domainToUnicode', 'parse', 'resolve']),
+  Url,
+  ...bridgeFunctions(host, ['domainToASCII', 'domainToUnicode', 'resolve']),
+  parse: (url: unknown, ...rest: [boolean]) =>
+    url instanceof Url ? url : legacyUrlOf(callHost(() => host.parse(url as string, ...rest))),
   urlToHttpOptions: (url: unknown) => callHost(() => host.urlToHttpOptions(unwrap(url))),
   format: (url: unknown, options?: object) => callHost(() => host.format(unwrap(url), options)),
   // Paths are POSIX paths on every machine, and the working directory is the root.
