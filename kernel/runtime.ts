@@ -73,6 +73,8 @@ export interface RoleRuntime {
   mayLoseMessage(message: never): boolean
   /** Whether the crash that led to this state may have dropped the operation with this id. */
   mayLoseOperation(state: never, operation: string): boolean
+  /** @internal Drops a message at a node that is down, and tells its sender if the connection would. */
+  readonly loseMessage?: Handler
   /** Drops an operation at a node that is down. */
   readonly loseOperation: Handler
   /** Returns the state of a crashed node after the loss of its disk. */
@@ -93,6 +95,9 @@ export interface RoleRuntime {
 
 /** The key under which a view holds the context of a node, by which a runtime finds what it stores for that system. */
 export const VIEW_CONTEXT = Symbol.for('faultline.view.context')
+
+/** The key under which the view of a simulation holds a `ViewSource`, for properties that explore other runs of it. */
+export const VIEW_SOURCE = Symbol.for('faultline.view.source')
 
 export type RuntimeEvent = 'proceed' | 'callFailure'
 
