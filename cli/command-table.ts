@@ -83,7 +83,7 @@ const MODEL_COMMANDS = [
     run: async ([target], flags) => (await import('./commands/list.js')).list(target, flags),
   }),
   defineCommand({
-    usage: 'init <dir>',
+    usage: 'init [dir]',
     summary: 'create a project in a new or empty folder: a model and its test',
     see: 'start/tutorial.md',
     options: INIT_OPTIONS,

@@ -5,6 +5,9 @@ import { exportNames } from '../traces/export/index.js'
 const { boolean, duration, file, folder, integer, path, textAs } = optionTypes
 
 export const INIT_OPTIONS = {
+  service: flagOnly(textAs('entry'), 'add a check of the web service with this entry file to an existing project', {
+    see: 'real-code/web-services.md',
+  }),
   postgres: flagOnly(boolean, 'start from code that runs against a real PostgreSQL', {
     see: 'real-code/postgresql.md',
   }),

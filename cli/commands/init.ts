@@ -2,8 +2,9 @@
 import { existsSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
-import { shellCommand, UsageError } from '../../runner/platform/index.js'
+import { expectWritableFolder, shellCommand, UsageError } from '../../runner/platform/index.js'
 import { PROJECT_TEMPLATES, type ProjectTemplate, scaffold } from '../init/scaffold.js'
+import { SERVICE_CHECK_FILE, serviceCheck } from '../init/service-check.js'
 import { expectEmptyFolder, filesToAdd, writeProjectFiles } from '../init/write-folder.js'
 import type { INIT_OPTIONS } from '../options.js'
 import { print, printJson } from '../print.js'
@@ -11,10 +12,12 @@ import { styleOf } from '../text/style.js'
 
 type InitFlags = FlagsOf<typeof INIT_OPTIONS> & OutputFlags
 
-export async function init(folder: string, flags: InitFlags): Promise<number> {
+export async function init(folder: string | undefined, flags: InitFlags): Promise<number> {
   const { from } = flags
-  const [first, second] = (['async', 'postgres', 'from'] as const).filter((name) => flags[name])
+  const [first, second] = (['async', 'postgres', 'from', 'service'] as const).filter((name) => flags[name])
   if (second !== undefined) throw new UsageError(`expected --${first} or --${second}, got both`)
+  if (flags.service !== undefined) return addServiceCheck(folder ?? '.', flags.service, flags)
+  if (folder === undefined) throw new UsageError("missing required argument 'dir', as in faultline init my-protocol")
   const starter =
     from === undefined
       ? PROJECT_TEMPLATES[flags.async ? 'async' : flags.postgres ? 'postgres' : 'protocol']
@@ -26,6 +29,18 @@ export async function init(folder: string, flags: InitFlags): Promise<number> {
   const names = [...files.keys()].sort()
   if (flags.json) printJson({ folder, files: names }, flags)
   else print(nextSteps(folder, names, starter, flags), flags)
+  return 0
+}
+
+function addServiceCheck(folder: string, entry: string, flags: InitFlags): number {
+  const [path, text] = [join(folder, SERVICE_CHECK_FILE), serviceCheck(folder, entry)]
+  if (existsSync(path)) throw new UsageError(`${path} exists: edit it, or rename it first (nothing was written)`)
+  expectWritableFolder(folder)
+  writeProjectFiles(folder, new Map([[SERVICE_CHECK_FILE, text]]))
+  const done = `${styleOf(flags).mark('valid')} ${path}\n`
+  const next = `\nPut two requests that change the same data in its workload, and review its env. Then:\n  ${shellCommand(['npx', 'faultline', 'check', path])}\n`
+  if (flags.json) printJson({ folder, files: [SERVICE_CHECK_FILE] }, flags)
+  else print(flags.quiet ? done : done + next, flags)
   return 0
 }
 

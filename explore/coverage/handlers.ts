@@ -32,7 +32,11 @@ export function isExpectedToRun({ cluster }: System, handler: string): boolean {
   const [role = '', table, name = ''] = handler.split('.')
   const definition = roles[role]?.definition
   if (definition?.runtime === undefined || definition.runtime.isServer) return false
-  return table === 'invoke' || (table === 'receive' && name !== 'reply' && definition.invoke?.[name] === undefined)
+  // Every role that serves HTTP accepts all requests of the workload, both from a client and from another node.
+  const isRequest = (f: string): boolean => /^[A-Z-]+ \//.test(f)
+  if (isRequest(name) || (name === 'fetch' && Object.keys(definition.invoke ?? {}).some(isRequest))) return false
+  const isAdapter = name === 'reply' || (name === 'response' && runtime.servers !== undefined)
+  return table === 'invoke' || (table === 'receive' && !isAdapter && definition.invoke?.[name] === undefined)
 }
 
 export function messageTypesOf({ cluster }: System): string[] {

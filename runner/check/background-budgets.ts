@@ -1,4 +1,4 @@
-/** Scales the default budgets of a check to the measured cost of a simulation's background work. */
+/** Scales the default budgets of a check to the cost of a simulation's background work, and of starting its processes. */
 import { DEPTH_DEFAULT } from '../../explore/index.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -16,23 +16,38 @@ export async function withBackgroundBudgets(
   plan: SamplingPlan,
   stop: Stop,
 ): Promise<SamplingPlan> {
-  if (plan.defaults === undefined || !target.protocol.definition.runtime?.adaptsBudgets) return plan
+  const { adaptsBudgets, startCost = 1 } = target.protocol.definition.runtime ?? {}
+  if (plan.defaults === undefined) return plan
+  if (!adaptsBudgets) return scaleToStart(plan, startCost)
   // The first batch reports the same error.
   const job = pool.run({ type: 'cost', target: wireTarget(target, plan.faults, plan.scheduler) }).catch(() => 1)
   const result = await awaitJob(pool, job, stop)
   const cost = 'answer' in result ? result.answer : 1
-  return cost === 1 ? plan : scaleBudgets(plan, cost)
+  return cost === 1
+    ? scaleToStart(plan, startCost)
+    : scaleBudgets(plan, Math.max(cost, Math.ceil(Math.sqrt(startCost))))
+}
+
+/** A run starts each process at most once, but a search does so for every branch. So only the searches shrink. */
+function scaleToStart(plan: SamplingPlan, cost: number): SamplingPlan {
+  if (cost === 1) return plan
+  const smaller = scaled(plan, plan.runs, (budget) => Math.ceil(budget / cost))
+  return plan.defaults?.runs ? smaller : { ...smaller, window: plan.window }
 }
 
 /** `cost` is that of a run, as a multiple of an ordinary one. Only the budgets that are defaults change. */
 export function scaleBudgets(plan: SamplingPlan, cost: number): SamplingPlan {
-  const { defaults, guided } = plan
   // A search replays the run up to each branch, so the length of runs counts twice. One that is smaller than a
   // run would not get past the start of the workers, and would still probe each of its states for progress.
   const forSearch = (budget: number): number => {
-    const scaled = Math.ceil(budget / cost ** 2)
-    return scaled < DEPTH_DEFAULT ? 0 : scaled
+    const share = Math.ceil(budget / cost ** 2)
+    return share < DEPTH_DEFAULT ? 0 : share
   }
+  return scaled(plan, Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)), forSearch)
+}
+
+function scaled(plan: SamplingPlan, runs: number, forSearch: (budget: number) => number): SamplingPlan {
+  const { defaults, guided } = plan
   const guidedSteps = forSearch(guided?.steps ?? 0)
   return {
     ...plan,
@@ -40,7 +55,7 @@ export function scaleBudgets(plan: SamplingPlan, cost: number): SamplingPlan {
     firstRound: undefined,
     // Another worker would start a server of its own, and repeat the pilot run.
     window: 1,
-    ...(defaults?.runs && { runs: Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)) }),
+    ...(defaults?.runs && { runs }),
     ...(defaults?.states && {
       searchStates: forSearch(plan.searchStates),
       restrictionStates: forSearch(plan.restrictionStates),

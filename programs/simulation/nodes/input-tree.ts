@@ -14,7 +14,7 @@ import { describeNondeterminism } from './nondeterminism.js'
 
 /** Running nodes that wait at the end of a history for its next input. */
 const LIVE_MAX = 128
-const LIVE_MIN = 8
+const LIVE_MIN = 4
 /** The memory of a node grows with its code, so this many characters of code limit the nodes too. */
 const LIVE_CODE_MAX = 24_000_000
 /** The first steps of a tree are all replayed, so that a model without branches is checked too. */

@@ -12,6 +12,7 @@ import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
 import { LOCATION_MARKERS, ModulePaths, moduleStartsOf } from './module-paths.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
+import { sharedWithWorkers } from './shared-bundle.js'
 import { needsModuleFormat, toAsyncScript } from './top-level-await.js'
 
 export interface ProgramBundle extends InstrumentedCode {
@@ -128,6 +129,12 @@ function completeBuild(folder: string, entry: string, alias: Aliases, plain: Ret
 export function bundleProgram(file: string, alias: Readonly<Record<string, string>>, isMain = false): ProgramBundle {
   if (!existsSync(file)) throw new SandboxError(`the program ${file} does not exist`)
   const path = realpathSync(file)
+  const bundle = sharedWithWorkers([path, alias, isMain], () => buildProgram(path, alias, isMain))
+  recordProgram({ entry: resolve(file), files: bundle.files, aliases: Object.values(alias) })
+  return bundle
+}
+
+function buildProgram(path: string, alias: Aliases, isMain: boolean): ProgramBundle {
   const [folder, entry] = [dirname(path), basename(path)]
   checkAliases(folder, alias)
   try {
@@ -140,7 +147,6 @@ export function bundleProgram(file: string, alias: Readonly<Record<string, strin
     const moduleStarts = moduleStartsOf(code, names)
     const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }))
     const files = names.flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
-    recordProgram({ entry: resolve(file), files, aliases: Object.values(alias) })
     return {
       ...instrumented,
       entry,

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { basename, dirname, join, posix, relative, resolve } from 'node:path'
 import type { FileObstacle, ProgramLine } from '../guest/environment/boundary.js'
+import { STANDING_NOTES } from '../guest/environment/standing-notes.js'
 import { fsAliasOf } from './aliases.js'
 import type { ProgramBundle } from './bundle.js'
 import { type ModulePaths, packageFolderOf } from './module-paths.js'
@@ -49,7 +50,7 @@ export class FileProbes {
       }
     // Collectors of metrics look here, and do without.
     if (/^\/(proc|sys)\//.test(path)) {
-      this.absences.add('the program looks for files under /proc or /sys, which count as absent')
+      this.absences.add(STANDING_NOTES.metrics)
       return undefined
     }
     const callers = frames.map(({ file }) => file)

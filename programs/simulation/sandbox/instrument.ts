@@ -116,9 +116,13 @@ function addInstrumentation(original: string, sourceMap: string): InstrumentedCo
     digest: hash('sha256', withInsertions(original, digested)),
     hasOpaqueCode,
     mutableNames: mutableNamesOf(program),
-    sourceMap: JSON.stringify({ ...map, mappings: encode(lines) }),
+    sourceMap: JSON.stringify({ ...map, mappings: encode(lines.map(withoutColumnDetail)) }),
   }
 }
+
+/** Only source lines are ever looked up. This leaves about a tenth of the segments, which every thread keeps in memory. */
+const withoutColumnDetail = (segments: SourceMapMappings[number]): SourceMapMappings[number] =>
+  segments.filter((segment, i) => i === 0 || segment[1] !== segments[i - 1]![1] || segment[2] !== segments[i - 1]![2])
 
 function withInsertions(original: string, insertions: readonly Insertion[]): string {
   const pieces = insertions.map(({ offset, text }, i) => original.slice(insertions[i - 1]?.offset ?? 0, offset) + text)

@@ -3,6 +3,7 @@
  * program may read them only after a match of its own in the same step. The matches of simulated APIs do not count.
  */
 import { refuseUse } from './refusals.js'
+import { running } from './running.js'
 import { isCalledByProgram } from './stack.js'
 
 // The program may replace these.
@@ -21,7 +22,8 @@ function recordMatches(): void {
   const patch = {
     exec(this: RegExp, text: string) {
       const match: RegExpExecArray | null = apply(exec, this, [text])
-      if (match !== null && isCalledByProgram(patch.exec))
+      // A look at the stack takes much longer than a match.
+      if (match !== null && (!running.host.isEnvironmentPattern(this.source) || isCalledByProgram(patch.exec)))
         lastMatch = { pattern: this, input: match.input, index: match.index }
       return match
     },

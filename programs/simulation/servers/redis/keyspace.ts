@@ -112,7 +112,9 @@ function jsonOfKey({ type, value }: KeyEntry): Json {
   const json = jsonOfReply(value)
   if (type === 'set') return { $set: json }
   if (type !== 'hash' && type !== 'zset') return json
-  return Object.fromEntries((json as string[]).flatMap((word, i, words) => (i % 2 === 0 ? [[word, words[i + 1]]] : [])))
+  return Object.fromEntries(
+    (json as string[]).flatMap((word, i, words) => (i % 2 === 0 ? [[word, words[i + 1]!]] : [])),
+  )
 }
 
 export function recordsOfKeyspace(entries: readonly KeyEntry[]): ServerRecords {

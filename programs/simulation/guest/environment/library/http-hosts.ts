@@ -2,8 +2,8 @@
 import { refuseUse, running } from '../core.js'
 
 /** Returns the node or role that a URL names. `use` begins the refusal of any other host. */
-export function httpTargetOf(url: Pick<URL, 'protocol' | 'host' | 'hostname' | 'port'>, use: string): string {
-  const { protocol, host, hostname, port } = url
+export function httpTargetOf(url: { readonly href: string }, use: string): string {
+  const { protocol, host, hostname, port } = url as URL
   const target = running.node.resolveHost(hostname, Number(port) || (protocol === 'https:' ? 443 : 80))
   if (target !== undefined && /^https?:$/.test(protocol)) return target
   // The path and the query stay out of the message, because they may hold a secret.

@@ -54,6 +54,7 @@ class IncomingMethods extends Readable {
   declare socket: Socket
   declare headers: Record<string, string | string[]>
   declare rawHeaders: string[]
+  declare method: string | null
   declare complete: boolean
   declare aborted: boolean
 

@@ -49,7 +49,7 @@ class ResponseMethods extends OutgoingMessage {
     this.statusMessage = typeof reason === 'string' ? reason : this.statusMessage || (STATUS_CODES[status] ?? 'unknown')
     const headers = (typeof reason === 'string' ? list : (list ?? reason)) ?? {}
     if (Array.isArray(headers)) this.setHeaders(Array.isArray(headers[0]) ? headers : pairsOf(headers))
-    else for (const [name, value] of Object.entries(headers)) this.setHeader(name, value)
+    else for (const [name, value] of Object.entries(headers)) this.setHeader(name, value as HeaderValue)
     if (status === 204 || status === 304 || status < 200) this._hasBody = false
     closeHead(this, `HTTP/1.1 ${status} ${this.statusMessage}`, this._hasBody)
     return this
@@ -76,7 +76,7 @@ Object.assign(ResponseMethods.prototype, { statusCode: 200, statusMessage: undef
 export const pairsOf = (flat: readonly unknown[]): [string, HeaderValue][] =>
   flat.flatMap((name, i) => (i % 2 === 0 ? [[name as string, flat[i + 1] as HeaderValue]] : []))
 
-export const ServerResponse = callableClass('ServerResponse', ResponseMethods, (self, req: { method?: unknown }) => {
+export const ServerResponse = callableClass('ServerResponse', ResponseMethods, (self, req: HttpIncoming) => {
   Reflect.apply(OutgoingMessage, self, [])
   Object.assign(self, { req, sendDate: true, _sent100: false, _hasBody: req.method !== 'HEAD' })
 })

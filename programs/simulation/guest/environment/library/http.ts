@@ -1,5 +1,5 @@
 /** `node:http` and `node:https`. Their classes load on first use, because they need streams. */
-import { copyData, lazyMember, running } from '../core.js'
+import { copyData, lazyMember, running, STANDING_NOTES } from '../core.js'
 import { bridgeFunctions, completeClass, hostModule } from './bridge.js'
 import type * as Client from './http-client.js'
 import type * as Server from './http-server.js'
@@ -29,8 +29,7 @@ function agentClass(module: ModuleName): new (options?: object) => Exports {
 
 function moduleOf(name: ModuleName, lazy: Readonly<Record<string, () => unknown>>): Exports {
   function noteTls(): void {
-    if (name === 'https')
-      running.host.noteAssumption('connections that ask for TLS are not encrypted; certificates are not checked')
+    if (name === 'https') running.host.noteAssumption(STANDING_NOTES.TLS)
   }
   function request(...args: unknown[]) {
     noteTls()

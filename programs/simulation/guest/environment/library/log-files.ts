@@ -2,7 +2,7 @@
  * The writes of `node:fs` that go to logs: appending to any file, and writing one whose name says that it is a log. They
  * are discarded like standard output. A program that also reads such a file keeps data in it, and is refused.
  */
-import { refuseApi, refuseUse, running } from '../core.js'
+import { refuseApi, refuseUse, running, STANDING_NOTES } from '../core.js'
 import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
 type Options =
@@ -34,7 +34,7 @@ export function openLog(api: string, path: unknown, flags: unknown): number {
   const isLog = /^as?x?$/.test(String(flags)) || (/^wx?$/.test(String(flags)) && LOG_NAME.test(text))
   if (!isLog) refuseApi(api, 'fs')
   noteFileUse(text, 'writes')
-  running.host.noteAssumption('the program writes log files, which are discarded; those writes never fail')
+  running.host.noteAssumption(STANDING_NOTES.logs)
   return LOG_FD
 }
 

@@ -1,13 +1,13 @@
-/** The functions that report on the process and its machine. Their values are constants: a process at ease. */
+/** The functions that report on the process and its machine. Their values are constants, those of an idle process. */
 import type * as NodeV8 from 'node:v8'
-import { running } from '../core.js'
+import { running, STANDING_NOTES } from '../core.js'
 import { hostModule } from './bridge.js'
 
 const MB = 2 ** 20
 
 function constant<T>(create: () => T): () => T {
   return () => {
-    running.host.noteAssumption('the program reads metrics of its process, such as its memory, which are constants')
+    running.host.noteAssumption(STANDING_NOTES.metrics)
     return create()
   }
 }

@@ -3,7 +3,15 @@
  * current step are done. With `driverTimers`, it first waits for a task of the thread pool, like Node's lookup of the host.
  */
 import type { Duplex as NodeDuplex } from 'node:stream'
-import { afterMicrotasks, bindContext, finishInPool, refuseUse, running, TIMER_FUNCTIONS } from '../core.js'
+import {
+  afterMicrotasks,
+  bindContext,
+  finishInPool,
+  refuseUse,
+  running,
+  STANDING_NOTES,
+  TIMER_FUNCTIONS,
+} from '../core.js'
 import type { Dialect } from '../dialect.js'
 import type { ClientConnection } from '../port.js'
 import type { Timeout } from '../timers.js'
@@ -202,7 +210,7 @@ export function connectSecurely(...args: unknown[]): Socket {
   const given = (args.find((arg) => typeof arg === 'object') as { socket?: unknown } | undefined)?.socket
   if (given !== undefined && !(given instanceof Socket)) refuseUse('TLS over a stream is not simulated', 'tls')
   const socket = given ?? connectSocket(...args.filter((arg) => typeof arg !== 'function'))
-  running.host.noteAssumption('connections that ask for TLS are not encrypted; certificates are not checked')
+  running.host.noteAssumption(STANDING_NOTES.TLS)
   Object.assign(socket, { encrypted: true, authorized: true, authorizationError: null })
   if (typeof args.at(-1) === 'function') socket.once('secureConnect', args.at(-1) as Callback)
   const finish = () => void socket.emit('secureConnect')

@@ -1,0 +1,9 @@
+/** The assumptions that almost every service brings with it, and so say nothing about a particular program. */
+export const STANDING_NOTES = {
+  logs: 'the program writes log files, which are discarded; those writes never fail',
+  metrics: 'the program reads metrics of its process, which are constants; files under /proc and /sys count as absent',
+  TLS: 'connections that ask for TLS are not encrypted; certificates are not checked',
+} as const
+
+export const topicOfNote = (sentence: string): string | undefined =>
+  Object.entries(STANDING_NOTES).find(([, text]) => text === sentence)?.[0]
