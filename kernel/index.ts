@@ -46,7 +46,6 @@ export {
   type ServerTraffic,
   type StatementResult,
   VIEW_CONTEXT,
-  VIEW_SOURCE,
 } from './runtime.js'
 export { type StepEffects, stepEffects } from './step.js'
 export type { Budgets } from './system/budgets.js'
@@ -71,7 +70,7 @@ export type { State } from './system/layout.js'
 export { isQuiescent, mayBeQuiescent } from './system/quiescence.js'
 export { System, type SystemOptions } from './system/system.js'
 export { canonicalText, compareJson, type Json, toJson } from './value/json.js'
-export { type AnyView, Memoised, type View, type ViewOf, type ViewSource, viewOf } from './view.js'
+export { type AnyView, Memoised, type View, type ViewOf, viewOf } from './view.js'
 export {
   Choice,
   type ConfigOf,

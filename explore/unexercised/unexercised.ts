@@ -53,10 +53,13 @@ export function withoutVacuousPasses<V extends PropertyVerdict & { readonly upTo
   verdicts: readonly V[],
   unexercised: readonly Unexercised[],
 ): readonly V[] {
-  const reason = unexercised.find(({ severity }) => severity === 'vacuous')?.message
+  const { message: reason, kind: cause } = unexercised.find(({ severity }) => severity === 'vacuous') ?? {}
   const undecided = unexercised.filter(({ kind, status }) => kind === 'property' && status === 'unobserved')
   return verdicts.map((verdict) => {
-    if (!isPass(verdict)) return verdict
+    // A request that never succeeds is the reason why an outcome tests nothing.
+    const isExplained =
+      (cause === 'operation' || cause === 'route') && verdict.kind === 'finally' && verdict.cause === 'vacuous'
+    if (!isPass(verdict) && !isExplained) return verdict
     const { upTo: _, ...rest } = verdict
     if (reason !== undefined) return { ...rest, ...unknownVerdict('vacuous', reason) } as V
     const own = undecided.find(({ names }) => names.includes(verdict.name))

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scaleBudgets } from './background-budgets.js'
+import { scaleBudgets, scaleToStart } from './background-budgets.js'
 
 const plan = (changes = {}) =>
   ({
@@ -33,5 +33,18 @@ describe('the budgets of a simulation with background work', () => {
       proofStates: 400_000,
       guided: given.guided,
     })
+  })
+})
+
+test('a large service keeps its runs, and its searches shrink in proportion', () => {
+  expect(scaleToStart(plan(), 10)).toMatchObject({
+    runs: 100,
+    searchStates: 2_000,
+    guided: { steps: 1_000 },
+    window: 1,
+  })
+  expect(scaleToStart(plan({ window: 4, defaults: { runs: false, states: false } }), 10)).toMatchObject({
+    searchStates: 20_000,
+    window: 4,
   })
 })

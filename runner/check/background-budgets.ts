@@ -29,7 +29,7 @@ export async function withBackgroundBudgets(
 }
 
 /** A run starts each process at most once, but a search does so for every branch. So only the searches shrink. */
-function scaleToStart(plan: SamplingPlan, cost: number): SamplingPlan {
+export function scaleToStart(plan: SamplingPlan, cost: number): SamplingPlan {
   if (cost === 1) return plan
   const smaller = scaled(plan, plan.runs, (budget) => Math.ceil(budget / cost))
   return plan.defaults?.runs ? smaller : { ...smaller, window: plan.window }

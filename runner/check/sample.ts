@@ -92,6 +92,8 @@ export class TargetSampler {
     // Even if the runs are finished, the searches of this round are not.
     const stoppedBefore = decided && stop.reason()
     const setUp = this.#setUp()
+    // Otherwise a second worker would load the model, and keep it in memory.
+    if (round.window === 1) await setUp
     const runs = await runBatches(sampling, findings, decided ?? [], (batch) => {
       this.onBatch(batch)
       this.#early?.observe(findings)

@@ -1,6 +1,5 @@
 /** The process and its machine: errors, files, paths, the environment and secrets. */
 export { ADDRESS_SPACE } from './address-space.js'
-export { cacheFolder, readCacheFile, writeCacheFile } from './cache-folder.js'
 export {
   currentEnvironment,
   defaultWorkers,
@@ -13,7 +12,7 @@ export {
 export { EXIT, exitCodeOf, UsageError, unknownName } from './errors.js'
 export { findExecutable } from './executable.js'
 export { fileNamePart, firstUnusedName, relativeTo, traceName, uniqueNamer } from './file-names.js'
-export { fileFingerprint, findInAncestors, realPathOrSelf, statOf } from './file-status.js'
+export { findInAncestors, realPathOrSelf, statOf } from './file-status.js'
 export { createText, expectWritableFolder, inBatches, makeFolder, readText, writePieces, writeText } from './files.js'
 export { expectNodeInternals } from './node-internals.js'
 export { DIGESTS, isBuilt, OWN_FOLDER, PACKAGE, PARTS, programUrl, TEMPLATE, VIEWER } from './package-paths.js'

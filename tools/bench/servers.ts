@@ -1,6 +1,6 @@
-/** Measures simulations with a real PostgreSQL, on the lost update of the examples. Needs an idle machine. */
-import { spawn } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+/** Measures simulations with a real PostgreSQL on the lost update of the examples, and on a web service. Needs an idle machine. */
+import { execFileSync, spawn } from 'node:child_process'
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { cpus, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -10,7 +10,7 @@ import { descendantsOf, processTable } from './processes.js'
 import { reportTable } from './results.js'
 import { formatCount, table } from './text.js'
 
-export const SERVERS_USAGE = 'servers [times|speed [command …]|memory [seconds]]'
+export const SERVERS_USAGE = 'servers [times|speed [command …]|memory [seconds]|service [command …]]'
 
 const EXAMPLE = fromRoot('examples/databases/lost-update.check.ts')
 const RUN_COUNTS = [100, 1_000, 10_000]
@@ -143,9 +143,40 @@ async function printMemory(seconds: number): Promise<void> {
   )
 }
 
+/** `other` is a `check` command for the same service, such as that of another version. */
+async function printService(other: readonly string[]): Promise<void> {
+  const project = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
+  try {
+    cpSync(fromRoot('test/simulation/frameworks'), project, { recursive: true })
+    const packages = execFileSync(fromRoot('tools/frameworks.sh'), { encoding: 'utf8' }).trim()
+    symlinkSync(packages, join(project, 'node_modules'))
+    const check = [process.execPath, COMMAND, 'check', join(project, 'ledger/ledger.check.mjs'), '--no-database']
+    const runs = ['--runs', '100', ...RANDOM_RUNS_ONLY]
+    const commands = { 'default check': check, '100 runs': [...check, ...runs] }
+    const rows: string[][] = []
+    for (const [name, command] of Object.entries({
+      ...commands,
+      ...(other.length > 0 && { other: [...other, ...runs] }),
+    })) {
+      const { seconds, cpuSeconds, memory } = await measure(command, 0, true)
+      const peak = Math.max(...memory.map(({ proportionalBytes }) => proportionalBytes))
+      rows.push([name, seconds.toFixed(1), cpuSeconds.toFixed(1), formatCount(peak / 2 ** 20)])
+    }
+    const about =
+      'A service on Express and Sequelize with 18 models and 72 routes (`test/simulation/frameworks/ledger`). Two clients make two requests each. CPU time and memory (PSS, sampled every two seconds) include the server.'
+    const header = ['work', 'seconds', 'CPU seconds', 'peak MiB']
+    if (other.length > 0) table(about, header, rows)
+    const own = rows.slice(0, Object.keys(commands).length)
+    reportTable('servers', { name: 'service', title: 'Real servers: a web service', about, header, rows: own }, true)
+  } finally {
+    rmSync(project, { recursive: true })
+  }
+}
+
 export async function benchServers([what = 'times', ...rest]: readonly string[]): Promise<void> {
   if (what === 'times') await printTimes()
   else if (what === 'speed') await printSpeed(rest)
   else if (what === 'memory') await printMemory(Number(rest[0] ?? RECORDED_SECONDS))
+  else if (what === 'service') await printService(rest)
   else throw new Error(`expected ${SERVERS_USAGE}, got ${what}`)
 }

@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
-import { buildOnce, bundleProjectSync } from '../../../runner/loading/compiler/index.js'
+import { buildOnce, bundleProjectSync, sharedWithWorkers } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
 import type { Aliases } from './aliases.js'
 import { type ComputedImports, entryWithImports, findComputedImports, moduleWithImports } from './computed-imports.js'
@@ -12,7 +12,6 @@ import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
 import { LOCATION_MARKERS, ModulePaths, moduleStartsOf } from './module-paths.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
-import { sharedWithWorkers } from './shared-bundle.js'
 import { needsModuleFormat, toAsyncScript } from './top-level-await.js'
 
 export interface ProgramBundle extends InstrumentedCode {

@@ -1,8 +1,9 @@
 /** Judges the states of one system by comparison with its serial runs, and records what a pass does not cover. */
 import { makeWarning, mergeReservations, type Reservation } from '../../../kernel/guards/index.js'
-import { type AnyView, BUDGETS, isQuiescent, type System, VIEW_SOURCE, type ViewSource } from '../../../kernel/index.js'
+import { type AnyView, BUDGETS, isQuiescent, type System } from '../../../kernel/index.js'
+import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
 import { isServerState } from '../servers/server-transition.js'
-import { type Attempt, attemptsOf, type LogicalRequest, requestOf } from './attempts.js'
+import { attemptsOf, type LogicalRequest, type RequestAttempt, requestOf } from './attempts.js'
 import { type ComparisonSettings, type ObservedOutcome, SerialComparison } from './comparison.js'
 import { explainDifference } from './explanation.js'
 import type { SerialRun } from './serial-runs.js'
@@ -13,7 +14,7 @@ export interface SerialRule {
   readonly name: string
   /** Completes the sentence "No serial run …". */
   readonly claim: string
-  group(attempts: readonly Attempt[]): LogicalRequest[]
+  group(attempts: readonly RequestAttempt[]): LogicalRequest[]
   /** The requests whose effect the outcome puts to the test. `run` has the same outcome. */
   tested(outcome: ObservedOutcome, run: SerialRun, system: System): readonly LogicalRequest[]
   /** Why a pass is vacuous if no request was ever tested. */
@@ -42,7 +43,10 @@ export class SerialJudge {
   holds(view: AnyView, property: string): boolean {
     const outcome = this.outcomeOf(view)
     const attempts = outcome.requests.flat()
-    if (attempts.length === 0) return true
+    if (attempts.length === 0) {
+      this.reserve({ property, vacuous: { reason: this.rule.untested, conditionsMet: 0 } })
+      return true
+    }
     const isBusy = this.system.cluster.nodes.some(({ definition: { runtime }, context }, node) =>
       runtime?.allows('proceed', outcome.nodes[node]!.state as never, context as never),
     )
@@ -115,7 +119,7 @@ export class SerialJudge {
   }
 
   /** A failed operation promises nothing, so a race that only causes an error is no violation. */
-  private noteFailures(attempts: readonly Attempt[]): void {
+  private noteFailures(attempts: readonly RequestAttempt[]): void {
     for (const { operation, end } of hasFaults(this.system) ? [] : attempts) {
       if (end?.type !== 'info' || this.examinedFailures.has(operation.id + end.error)) continue
       this.examinedFailures.add(operation.id + end.error)

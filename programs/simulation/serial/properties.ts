@@ -1,14 +1,8 @@
 /** Properties that need no specification: the program, serving one request at a time, is its own. */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { type Callee, Declaration, guardState } from '../../../kernel/guards/index.js'
-import {
-  type AnyView,
-  ModelError,
-  markShipped,
-  type System,
-  VIEW_SOURCE,
-  type ViewSource,
-} from '../../../kernel/index.js'
+import { type AnyView, ModelError, markShipped, type System } from '../../../kernel/index.js'
+import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
 import { finallyHolds, type Property, type PropertyOptions } from '../../../properties/index.js'
 import { groupRetries, hasOverlap } from './attempts.js'
 import { hasFaults, SerialJudge, type SerialRule } from './judge.js'

@@ -1,6 +1,6 @@
 /** Decides whether two multisets of entries are equal up to a one-to-one renaming of their generated ids. */
 import { getOrInsert } from '../../../kernel/base/index.js'
-import type { Entry, Variable } from './entries.js'
+import type { Entry, GeneratedValue } from './entries.js'
 
 /** Both directions of a renaming, by the side, the source and the id. */
 type Renaming = ReadonlyMap<string, string>
@@ -50,8 +50,8 @@ function canPair(left: readonly Entry[], right: readonly Entry[], renaming: Rena
 
 /** Returns what the renaming must add for the variables to be equal, or `undefined` if nothing makes them so. */
 function pairVariables(
-  left: readonly Variable[],
-  right: readonly Variable[],
+  left: readonly GeneratedValue[],
+  right: readonly GeneratedValue[],
   renaming: Renaming,
   toleranceMs: number,
 ): Renaming | undefined {

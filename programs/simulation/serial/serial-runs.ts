@@ -5,18 +5,17 @@
  */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { EVENT, eventOf, isQuiescent, kindOf, nodeOf, type State, type System } from '../../../kernel/index.js'
+import type { WorkloadOperation } from '../../../kernel/system/index.js'
 import { clientWord } from '../../../kernel/system/index.js'
 
-export type ClientOperation = System['cluster']['clients'][number][number]
-
 export interface EndedOperation {
-  readonly operation: ClientOperation
+  readonly operation: WorkloadOperation
   readonly end: HistoryEvent
 }
 
 /** Selects the orders to run. */
 export interface OrderPlan {
-  candidates(done: readonly EndedOperation[]): readonly ClientOperation[]
+  candidates(done: readonly EndedOperation[]): readonly WorkloadOperation[]
   accepts(ended: EndedOperation): boolean
   isComplete(done: readonly EndedOperation[]): boolean
 }
@@ -43,7 +42,7 @@ export interface SerialRun {
 }
 
 interface PartialRun extends SerialRun {
-  readonly pending?: ClientOperation | undefined
+  readonly pending?: WorkloadOperation | undefined
   readonly allowance: TimeAllowance
   /** The timers and ticks since the last invocation without which nothing could happen. */
   readonly waits: number
@@ -53,7 +52,7 @@ interface PartialRun extends SerialRun {
 /** Why some serial runs are missing. */
 export type SerialGap =
   | { readonly kind: 'states' }
-  | { readonly kind: 'stuck'; readonly operation: ClientOperation | undefined }
+  | { readonly kind: 'stuck'; readonly operation: WorkloadOperation | undefined }
 
 const WAITS_MAX = 200
 /** Until then, a wait prefers the timers of programs to ticks and to the timeouts of stores. */
@@ -195,7 +194,7 @@ export class SerialRuns {
     return state
   }
 
-  private withNext(state: State, { client, position }: ClientOperation, count: number): State {
+  private withNext(state: State, { client, position }: WorkloadOperation, count: number): State {
     return state.with(this.system.at.clients + client, position + count * INCARNATION)
   }
 
@@ -208,7 +207,7 @@ export class SerialRuns {
 }
 
 /** Runs exactly these operations, in this order. */
-export const planOfOrder = (order: readonly ClientOperation[]): OrderPlan => ({
+export const planOfOrder = (order: readonly WorkloadOperation[]): OrderPlan => ({
   candidates: ({ length }) => order.slice(length, length + 1),
   accepts: () => true,
   isComplete: ({ length }) => length === order.length,

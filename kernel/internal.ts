@@ -1,0 +1,3 @@
+/** What other folders need of the kernel, but no model does. */
+export { VIEW_SOURCE } from './runtime.js'
+export type { ViewSource } from './view.js'

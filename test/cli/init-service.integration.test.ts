@@ -1,0 +1,48 @@
+/** `init --service` in existing projects. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { expectRefused, faultline, folder, quickly } from './run.js'
+
+const COUNTER = `let count = 0
+require('node:http').createServer((req, res) => {
+  if (req.url !== process.env.ROUTE) return res.writeHead(404).end()
+  const seen = count
+  setTimeout(() => res.end(String((count = seen + 1))), 10)
+}).listen(3000)`
+
+function project(manifest: object, files: Record<string, string> = {}): string {
+  const cwd = folder()
+  mkdirSync(join(cwd, 'src'))
+  const all = { 'package.json': JSON.stringify(manifest), "src/it's.js": COUNTER, ...files }
+  for (const [name, text] of Object.entries(all)) writeFileSync(join(cwd, name), text)
+  return cwd
+}
+
+const INIT = "init --service src/it's.js"
+const written = (cwd: string) => readFileSync(join(cwd, 'service.check.mjs'), 'utf8')
+
+test('the file is no pass until its requests are filled in, and then finds a race', async () => {
+  const cwd = project({}, { '.env.example': 'ROUTE="/count"\r\n', '.env': 'KEY=private' })
+  expect((await quickly(INIT, { cwd })).stdout).toContain('npx faultline check service.check.mjs')
+  expect(written(cwd)).not.toContain('private')
+  const check = () => faultline('check service.check.mjs --no-database --workers 1', { cwd })
+  expect(await check()).toMatchObject({ code: 2, stdout: expect.stringContaining('404') })
+  writeFileSync(join(cwd, 'service.check.mjs'), written(cwd).replaceAll('/replace-me', '/count'))
+  expect(await check()).toMatchObject({ code: 1, stdout: expect.stringContaining('VIOLATED: behaves serially') })
+})
+
+test('the roles follow the dependencies', async () => {
+  const cwd = project({ dependencies: { pg: '*', ioredis: '*' } }, { 'schema.sql': '' })
+  await quickly(INIT, { cwd })
+  expect(written(cwd)).toContain(
+    "db: postgres({ setup: [new URL('schema.sql', import.meta.url)] }),\n    cache: redis(),",
+  )
+})
+
+test('a missing entry file and an existing check file are refused', async () => {
+  const cwd = project({}, { 'service.check.mjs': 'mine' })
+  await expectRefused('init --service main.js', /there is no such file/, { cwd })
+  await expectRefused(INIT, /exists: edit it/, { cwd })
+  expect(written(cwd)).toBe('mine')
+})
