@@ -1,3 +1,4 @@
 /** What other folders need of the kernel, but no model does. */
 export { VIEW_SOURCE } from './runtime.js'
+export type { WorkloadOperation } from './system/cluster.js'
 export type { ViewSource } from './view.js'

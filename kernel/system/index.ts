@@ -5,13 +5,7 @@ export { callOnce, type Handler } from './calls.js'
 export { ClientLog, CRASHED } from './client-log.js'
 export * as clientWord from './client-word.js'
 export { isPending, workloadPosition } from './client-word.js'
-export {
-  buildCluster,
-  type Cluster,
-  type ClusterOptions,
-  type WorkloadJson,
-  type WorkloadOperation,
-} from './cluster.js'
+export { buildCluster, type Cluster, type ClusterOptions, type WorkloadJson } from './cluster.js'
 export { losingNodeOf, mayLoseInCrash } from './crash-losses.js'
 export { isDeliverable, isEnabled, messageEvents, sendsNewMessage } from './enabled.js'
 export { type BudgetName, EVENT_TYPES, EVENTS, type EventDefinition, eventDefinitionOf, KINDS } from './events.js'

@@ -1,7 +1,7 @@
 /** Reads the operations of a run from its history, and derives the serial orders that could explain them. */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { canonicalText, type System } from '../../../kernel/index.js'
-import type { WorkloadOperation } from '../../../kernel/system/index.js'
+import type { WorkloadOperation } from '../../../kernel/internal.js'
 import type { EndedOperation, OrderPlan } from './serial-runs.js'
 
 export interface RequestAttempt {

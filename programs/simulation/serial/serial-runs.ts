@@ -5,7 +5,7 @@
  */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { EVENT, eventOf, isQuiescent, kindOf, nodeOf, type State, type System } from '../../../kernel/index.js'
-import type { WorkloadOperation } from '../../../kernel/system/index.js'
+import type { WorkloadOperation } from '../../../kernel/internal.js'
 import { clientWord } from '../../../kernel/system/index.js'
 
 export interface EndedOperation {
