@@ -5,13 +5,14 @@ import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
 import { buildOnce, bundleProjectSync, sharedWithWorkers } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
 import type { Aliases } from './aliases.js'
-import { type ComputedImports, entryWithImports, findComputedImports, moduleWithImports } from './computed-imports.js'
+import { type ComputedImports, entryWithImports, findComputedImports, moduleTextsOf, moduleWithImports } from './computed-imports.js'
 import { LOG_ALIASES, withMainModule } from './entry-point.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
 import { LOCATION_MARKERS, ModulePaths, moduleStartsOf } from './module-paths.js'
 import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
+import { findScannedModules } from './scanned-modules.js'
 import { needsModuleFormat, toAsyncScript } from './top-level-await.js'
 
 export interface ProgramBundle extends InstrumentedCode {
@@ -35,6 +36,8 @@ const RESOLUTION = {
   platform: 'node',
   // Unused code can be dropped only from ES modules, and each node evaluates all that is left.
   mainFields: ['module', 'main'],
+  // The installers of native add-ons require whole folders, which hold such files.
+  loader: { '.html': 'empty', '.cs': 'empty' },
   logLevel: 'silent',
 } satisfies BuildOptions
 
@@ -110,18 +113,39 @@ function buildInEitherFormat(folder: string, entry: string, alias: Aliases) {
   }
 }
 
+type Build = ReturnType<typeof build>
+
+/** A scanned module may load further ones. */
+const SCAN_ROUNDS_MAX = 3
+
 /** A computed import that cannot be bundled is refused only if the program asks for it. */
-function completeBuild(folder: string, entry: string, alias: Aliases, plain: ReturnType<typeof build>) {
-  const { inputs } = plain.metafile
-  const paths = new ModulePaths(folder, Object.keys(inputs), alias)
-  const computed = findComputedImports(plain.text, inputs, folder, paths, Object.keys(alias))
-  try {
-    if (Object.keys(computed).length > 0) return build(folder, entry, alias, plain.isAsync, computed)
-  } catch (error) {
-    if ((error as Partial<BuildFailure>).errors === undefined) throw error
+function completeBuild(folder: string, entry: string, alias: Aliases, plain: Build, isMain: boolean): Build {
+  const attempt = (computed: ComputedImports): Build | undefined => {
+    try {
+      return Object.keys(computed).length > 0 ? build(folder, entry, alias, plain.isAsync, computed) : undefined
+    } catch (error) {
+      if ((error as Partial<BuildFailure>).errors === undefined) throw error
+      return undefined
+    }
+  }
+  let [result, offered]: [Build, ComputedImports] = [plain, {}]
+  for (let round = 0; round < SCAN_ROUNDS_MAX; round++) {
+    const { inputs } = result.metafile
+    const paths = new ModulePaths(folder, Object.keys(inputs), alias)
+    const texts = moduleTextsOf(result.text, inputs)
+    const computed = { ...findComputedImports(texts, inputs, folder, paths, Object.keys(alias)), ...offered }
+    const scanned = isMain ? findScannedModules(texts, folder, paths) : {}
+    const all = { ...scanned, ...computed }
+    if (Object.keys(all).length === Object.keys(offered).length) break
+    const hasScanned = Object.keys(all).length > Object.keys(computed).length
+    const whole = attempt(all)
+    result = whole ?? (hasScanned ? attempt(computed) : undefined) ?? result
+    offered = all
+    if (whole === undefined || !hasScanned) break
   }
   // The bundler gives `exports` to every CommonJS module but the entry file.
-  return inputs[entry]?.format === 'esm' ? plain : build(folder, entry, alias, plain.isAsync, {})
+  const needsEntry = result === plain && plain.metafile.inputs[entry]?.format !== 'esm'
+  return needsEntry ? build(folder, entry, alias, plain.isAsync, {}) : result
 }
 
 /** Relative paths in `alias` start from the folder of `file`. `isMain` makes it the main module. */
@@ -139,7 +163,7 @@ function buildProgram(path: string, alias: Aliases, isMain: boolean): ProgramBun
   try {
     const plain = buildInEitherFormat(folder, entry, alias)
     expectInitialisedImports(plain.text, plain.map, plain.metafile.inputs, folder)
-    const { text, map, metafile, externals, isAsync } = completeBuild(folder, entry, alias, plain)
+    const { text, map, metafile, externals, isAsync } = completeBuild(folder, entry, alias, plain, isMain)
     const names = Object.keys(metafile.inputs)
     const located = new ModulePaths(folder, names, alias).locateModules(completeGlobLookup(text))
     const code = isMain ? withMainModule(located, names, entry) : located

@@ -77,17 +77,21 @@ function locatedImportsOf(file: string, text: string, folder: string, paths: Mod
   })
 }
 
+/** The bundled code of each module. */
+export function moduleTextsOf(code: string, modules: Metafile['inputs']): (readonly [file: string, text: string])[] {
+  const lines = code.split('\n')
+  return moduleStartsOf(code, Object.keys(modules)).map(
+    ([start, file], i, starts) => [file, lines.slice(start, starts[i + 1]?.[0]).join('\n')] as const,
+  )
+}
+
 export function findComputedImports(
-  code: string,
+  texts: ReturnType<typeof moduleTextsOf>,
   modules: Metafile['inputs'],
   folder: string,
   paths: ModulePaths,
   aliased: readonly string[],
 ): ComputedImports {
-  const lines = code.split('\n')
-  const texts = moduleStartsOf(code, Object.keys(modules)).map(
-    ([start, file], i, starts) => [file, lines.slice(start, starts[i + 1]?.[0]).join('\n')] as const,
-  )
   const loaders = texts.flatMap(([file, text]) => (COMPUTED_REQUIRE.test(text) ? (packageFolderOf(file) ?? []) : []))
   const codeOf = (loader: string) =>
     texts.flatMap(([file, text]) => (packageFolderOf(file) === loader ? text : [])).join('')

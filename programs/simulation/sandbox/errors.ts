@@ -22,7 +22,12 @@ function importChains(entry: string, modules: Metafile['inputs']): Map<string, s
   return chains
 }
 
+/** Native packages that have a replacement in JavaScript with the same interface. */
+const PORTABLE_PACKAGES: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' }
+
 const withoutFolder = (file: string): string => file.replace(/.*node_modules\//, '')
+
+const ADDON_LOADER = /node_modules\/(@mapbox\/)?(node-pre-gyp|node-gyp-build|bindings)\//
 
 const packageOf = (file: string): string | undefined => /.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(file)?.[1]
 
@@ -45,12 +50,18 @@ export function explainRefusal(refusal: Refusal, entry: string, modules: Metafil
     modules[file]?.imports.some(({ path, external }) => external && path.replace(/^node:/, '') === module)
   const onStack = frames.map(({ file }) => file)
   const importer = [...onStack, ...chains.keys()].find(importsModule) ?? onStack[0] ?? entry
-  const chain = chains.get(importer) ?? [importer]
-  const name = lastPackageOf(chain, modules) ?? module
+  const whole = chains.get(importer) ?? [importer]
+  // The loader of a native add-on serves several packages, and replacing it helps none.
+  const caller = onStack.find((file) => !ADDON_LOADER.test(file))
+  const chain = (ADDON_LOADER.test(importer) && chains.get(caller!)) || whole
+  const portable = chain.map(packageOf).find((each) => each !== undefined && Object.hasOwn(PORTABLE_PACKAGES, each))
+  const name = portable ?? lastPackageOf(chain, modules) ?? module
   if (name === undefined) return headline
   return [
     headline,
     `Import chain: ${[...chain.map(withoutFolder), ...(module === undefined ? [] : [module])].join(' > ')}`,
-    `Replace it with a fake in the options of the simulation: alias: { '${name}': './fake.ts' }`,
+    portable === undefined
+      ? `Replace it with a fake in the options of the simulation: alias: { '${name}': './fake.ts' }`
+      : `Install ${PORTABLE_PACKAGES[name]}, and name it in the options of the simulation: alias: { ${name}: '${PORTABLE_PACKAGES[name]}' }`,
   ].join('\n')
 }

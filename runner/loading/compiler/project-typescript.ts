@@ -82,10 +82,12 @@ const isAtLeast = ({ major, minor }: ProjectTypeScript, sinceMajor: number, sinc
 
 function emitOptions(options: CompilerOptions, typescript: ProjectTypeScript): object {
   const { baseUrl, paths } = options
+  // For a target that it does not know, TypeScript emits ES3.
+  const target = isAtLeast(typescript, 4, 6) ? 'es2022' : 'es2018'
   return {
     ...Object.fromEntries(FORWARDED_OPTIONS.map((name) => [name, options[name]])),
-    target: 'es2022',
-    lib: ['es2022'],
+    target,
+    lib: [target],
     module: isAtLeast(typescript, 5, 4) ? 'preserve' : 'esnext',
     moduleResolution: isAtLeast(typescript, 5, 0) ? 'bundler' : 'node',
     paths: { ...(baseUrl && { '*': [join(baseUrl, '*')] }), ...paths },

@@ -132,8 +132,8 @@ function packageDataOf(id: string): unknown {
 /** The `require` of the program, for the imports that the bundler left external. */
 export function requireModule(id: string): unknown {
   const { imports = {} } = running.scope
-  const isPath = String(id).startsWith('/')
-  const key = isPath ? (running.host.builtin('path') as typeof NodePath).posix.normalize(id) : id
+  const path = String(id).startsWith('file:///') ? decodeURIComponent(String(id).slice('file://'.length)) : String(id)
+  const key = path.startsWith('/') ? (running.host.builtin('path') as typeof NodePath).posix.normalize(path) : id
   if (Object.hasOwn(imports, key)) return imports[key]!()
   const data = packageDataOf(String(id))
   if (data !== undefined) return data
