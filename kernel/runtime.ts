@@ -139,6 +139,8 @@ export interface ProtocolRuntime {
   readonly allowsProgrammingErrors?: boolean
   /** @internal The operations and HTTP routes that need not succeed in a configuration. */
   expectedFailures(config: never): readonly string[]
+  /** @internal Whether a role is a whole process. Its packages keep many timers, which would dominate an unbiased run. */
+  readonly hasProcesses?: boolean
   /** @internal The cost of starting a process, which each branch of a search repeats, as a multiple of a small program's. */
   readonly startCost?: number
   /** Whether default budgets also shrink with the background work of the programs. */

@@ -1,6 +1,6 @@
 /** The check file that `init --service` adds to a project. Its roles and variables follow what the project shows. */
-import { existsSync, readdirSync } from 'node:fs'
-import { join, relative, resolve, sep } from 'node:path'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
 import { parseEnv } from 'node:util'
 import { findInAncestors, readText, statOf, UsageError } from '../../runner/platform/index.js'
 
@@ -28,6 +28,16 @@ function dependenciesOf(entry: string): string[] {
   }
 }
 
+function variablesReadBelow(folder: string): string[] {
+  const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name)
+    if (entry.isDirectory()) return /^(\.|node_modules$)/.test(entry.name) ? [] : variablesReadBelow(path)
+    const text = entry.isFile() && /\.[cm]?[jt]s$/.test(entry.name) ? readFileSync(path, 'utf8') : ''
+    return text.match(/(?<=\bprocess\.env(\.|\[['"]))[A-Z]\w*/g) ?? []
+  })
+  return [...new Set(names)].sort()
+}
+
 function postgresRole(folder: string): string {
   const hasSql = (path: string): boolean =>
     statOf(path)?.isDirectory()
@@ -49,11 +59,17 @@ export function serviceCheck(folder: string, given: string): string {
     names.some((name) => dependencies.includes(name)),
   )
   const example = EXAMPLE_VARIABLES.map((name) => join(folder, name)).find(existsSync)
-  const variables = Object.entries({
+  const read = variablesReadBelow(dirname(entry))
+  const mayRead = (name: string): boolean => read.length === 0 || read.includes(name)
+  const known = Object.entries({
     ...(example === undefined ? {} : parseEnv(readText(example))),
-    ...(hasPostgres && { DATABASE_URL: 'postgres://db/app' }),
-    ...(hasRedis && { REDIS_URL: 'redis://cache' }),
-  }).map(([name, value]) => `\n        ${/^[a-z_]\w*$/i.test(name) ? name : quote(name)}: ${quote(value)},`)
+    ...(hasPostgres && mayRead('DATABASE_URL') && { DATABASE_URL: 'postgres://db/app' }),
+    ...(hasRedis && mayRead('REDIS_URL') && { REDIS_URL: 'redis://cache' }),
+  })
+  const variables = [
+    ...known.map(([name, value]) => `${/^[a-z_]\w*$/i.test(name) ? name : quote(name)}: ${quote(value)},`),
+    ...read.filter((name) => !known.some(([each]) => each === name)).map((name) => `// ${name}: '',`),
+  ].map((line) => `\n        ${line}`)
   const servers = [...(hasPostgres ? [postgresRole(folder)] : []), ...(hasRedis ? ['cache: redis(),'] : [])]
   const imports = ['behavesSerially', 'httpService', hasPostgres && 'postgres', hasRedis && 'redis', 'request']
   return `import { suite } from 'faultline'

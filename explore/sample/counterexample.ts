@@ -25,6 +25,8 @@ import { backgroundCostOf } from './background.js'
  * shrunk in full, while a job queue, whose candidates take up to a second each and rarely fail, gets about ten.
  */
 const BACKGROUND_CANDIDATES = 8_000
+/** The same for a process, by the square of the cost of its start, which most candidates repeat. */
+const PROCESS_CANDIDATES = 40_000
 
 interface CounterexampleOptions extends ShrinkLimits {
   readonly seed: number
@@ -78,7 +80,11 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
   const { origin, modelFile, unshrunk, proofStates = 0, onUnproved, ...limits } = options
   const { system } = judge
   const cost = backgroundCostOf(system)
-  let candidatesLeft = cost === 1 ? Infinity : BACKGROUND_CANDIDATES / cost ** 3
+  const { startCost = 1 } = system.cluster.protocol.definition.runtime ?? {}
+  let candidatesLeft = Math.min(
+    cost === 1 ? Infinity : BACKGROUND_CANDIDATES / cost ** 3,
+    startCost === 1 ? Infinity : PROCESS_CANDIDATES / startCost ** 2,
+  )
   const shouldStop = () => candidatesLeft-- <= 0 || limits.shouldStop?.() === true
   const judges = new Map([[system, judge]])
   const failsAt = (run: Run) => judges.get(run.system)!.failsAt(run, property)

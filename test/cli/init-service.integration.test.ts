@@ -33,8 +33,15 @@ test('the file is no pass until its requests are filled in, and then finds a rac
 })
 
 test('the roles follow the dependencies', async () => {
-  const cwd = project({ dependencies: { pg: '*', ioredis: '*' } }, { 'schema.sql': '' })
+  const cwd = project(
+    { dependencies: { pg: '*', ioredis: '*' } },
+    {
+      'schema.sql': '',
+      'src/db.ts': 'process.env.DATABASE_URL + process.env.CACHE_HOST',
+    },
+  )
   await quickly(INIT, { cwd })
+  expect(written(cwd)).toMatch(/DATABASE_URL: 'postgres:\/\/db\/app',\s+\/\/ CACHE_HOST: '',\s+\/\/ ROUTE: '',\s+\}/)
   expect(written(cwd)).toContain(
     "db: postgres({ setup: [new URL('schema.sql', import.meta.url)] }),\n    cache: redis(),",
   )

@@ -51,6 +51,28 @@ describe('a process', () => {
     ])
   })
 
+  test.each([
+    [
+      'main.cjs',
+      "const load = (name) => require(path.join(__dirname, 'models', name)), folder = __dirname + '/models'",
+    ],
+    ['main.mjs', "const folder = new URL('models/', import.meta.url), load = (name) => import(folder.href + name)"],
+  ])('loads the files that it finds in a folder, from %s', (main, loading) => {
+    const imports = main.endsWith('.cjs')
+      ? "const fs = require('fs'), path = require('path'), http = require('http')"
+      : "import fs from 'fs'; import http from 'http'"
+    const entry = write({
+      [main]: `${imports}; ${loading}
+        Promise.all(fs.readdirSync(folder).map(load)).then((models) => {
+          http.createServer((_, res) => res.end(models.map((each) => each.default).join())).listen(3000)
+        })`,
+      'package.json': '{}',
+      'models/a.mjs': "export default 'a'",
+      'models/b.ts': "export default 'b' as string",
+    })
+    expect(repliesOf({ roles: { api: httpService({ entry }) } })).toEqual([ok('a,b')])
+  })
+
   test('may write logs and read its metrics', () => {
     const handler = "fs.appendFileSync('app.log', 'x'); return process.memoryUsage().rss > 0"
     expect(repliesOf({ roles: { api: service(serving(handler, "import fs from 'node:fs'")) } })).toEqual([ok(true)])

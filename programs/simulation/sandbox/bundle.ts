@@ -5,7 +5,13 @@ import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
 import { buildOnce, bundleProjectSync, sharedWithWorkers } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
 import type { Aliases } from './aliases.js'
-import { type ComputedImports, entryWithImports, findComputedImports, moduleTextsOf, moduleWithImports } from './computed-imports.js'
+import {
+  type ComputedImports,
+  entryWithImports,
+  findComputedImports,
+  moduleTextsOf,
+  moduleWithImports,
+} from './computed-imports.js'
 import { LOG_ALIASES, withMainModule } from './entry-point.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'

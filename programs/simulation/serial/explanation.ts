@@ -5,18 +5,25 @@ import type { Entry } from './entries.js'
 
 const LOCATIONS_MAX = 6
 const VALUES_MAX = 4
+const WHOLE_LENGTH_MAX = 80
 const VALUE_LENGTH_MAX = 200
 
-/** A long object is cut after its fields that differ from `other`. */
-function showValue(value: Json, other: Json | undefined): string {
+const isObject = (value: unknown): value is Record<string, Json> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** Of a long object, only the first field, which is usually its key, and those that differ from `other`. */
+function abridge(value: Json, other: Json | undefined): string {
   const whole = JSON.stringify(value)
-  if (whole.length <= VALUE_LENGTH_MAX) return whole
-  const isSame = ([name, field]: [string, unknown]) => JSON.stringify(field) === JSON.stringify(Object(other)[name])
-  const fields = typeof value === 'object' && !Array.isArray(value) ? Object.entries(value!) : undefined
-  const text = fields
-    ? JSON.stringify(Object.fromEntries(fields.sort((a, b) => Number(isSame(a)) - Number(isSame(b)))))
-    : whole
-  return `${text.slice(0, VALUE_LENGTH_MAX)}…`
+  if (whole.length <= WHOLE_LENGTH_MAX || !isObject(value) || !isObject(other)) return whole
+  const fields = Object.entries(value)
+  const kept = fields.filter(([name, field], i) => i === 0 || JSON.stringify(field) !== JSON.stringify(other[name]))
+  const texts = kept.map(([name, field]) => `${JSON.stringify(name)}:${abridge(field, other[name])}`)
+  return `{${[...texts, ...(kept.length < fields.length ? ['…'] : [])]}}`
+}
+
+function showValue(value: Json, other: Json | undefined): string {
+  const text = abridge(value, other)
+  return text.length > VALUE_LENGTH_MAX ? `${text.slice(0, VALUE_LENGTH_MAX)}…` : text
 }
 
 function showValues(own: readonly Entry[], other: readonly Entry[]): string {

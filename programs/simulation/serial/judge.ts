@@ -58,6 +58,8 @@ export class SerialJudge {
         (this.isAtRest(view) ? this.comparison().findMatch(outcome) : undefined)
       if (run === undefined) return false
       this.noteFailures(attempts)
+      for (const location of this.comparison().numericTimesOf(outcome))
+        this.note(`a number in ${location} is near the simulated date, so it counts as a time, and may differ slightly`)
       const known = this.system.cluster.guards.reservations.get(property)
       if ((known === undefined || known.vacuous) && this.isAtRest(view))
         this.reserve({ property, ...this.vacuityOf(outcome, run) })

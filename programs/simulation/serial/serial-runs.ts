@@ -1,7 +1,7 @@
 /**
  * Enumerates the serial runs of a system: without faults, and with each operation invoked only when no other is pending
  * and no message is in flight. Everything else remains a choice: the replica, the order of messages within an
- * operation, and timers. Runs that deviate less from a default schedule come first.
+ * operation, and timers, except that a timer from earlier work does not interrupt later work. Runs that deviate less from a default schedule come first.
  */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { EVENT, eventOf, isQuiescent, kindOf, nodeOf, type State, type System } from '../../../kernel/index.js'
@@ -35,7 +35,7 @@ export const NO_EARLY_TIMERS: TimeAllowance = { countedTimers: 0, counted: new S
 export interface SerialRun {
   readonly state: State
   readonly done: readonly EndedOperation[]
-  /** Whether messages were in flight when an operation ended. */
+  /** Whether an operation left messages in flight, or new timers. */
   readonly hasBackgroundWork: boolean
   /** Whether a key expired before the last operation ended, although there is no clock. */
   readonly hasUntimedExpiry: boolean
@@ -47,6 +47,16 @@ interface PartialRun extends SerialRun {
   /** The timers and ticks since the last invocation without which nothing could happen. */
   readonly waits: number
   readonly hasExpired: boolean
+  /** The timers that were pending when the current operation or job began. */
+  readonly olderTimers: readonly string[]
+}
+
+/** What the search must know about the timers of nodes. A program's timer is named by its node and its id. */
+export interface TimerFacts {
+  /** Whether a timeout of this node has deleted data. */
+  isExpiry(node: number, before: State, after: State): boolean
+  pendingIn(state: State): readonly string[]
+  firedAt(node: number, after: State): string
 }
 
 /** Why some serial runs are missing. */
@@ -66,8 +76,7 @@ export class SerialRuns {
   constructor(
     readonly system: System,
     private readonly statesMax: number,
-    /** Whether a timeout of this node has deleted data. */
-    private readonly isExpiry: (node: number, before: State, after: State) => boolean,
+    private readonly timers: TimerFacts,
   ) {}
 
   /** Yields the quiescent runs that the plan selects, and returns the first gap. The order depends only on the arguments. */
@@ -79,11 +88,13 @@ export class SerialRuns {
     const seen = new Set<string>()
     const flags = { hasBackgroundWork: false, hasUntimedExpiry: false, hasExpired: false }
     let gap: SerialGap | undefined
-    let level: PartialRun[] = [{ state: this.normalise(start), done: [], allowance, waits: 0, ...flags }]
+    const [state, olderTimers] = [this.normalise(start), this.timers.pendingIn(start)]
+    let level: PartialRun[] = [{ state, done: [], allowance, waits: 0, olderTimers, ...flags }]
     // Deviations are kept as functions, so that a search that ends early never takes their steps.
-    const deviations: (() => PartialRun)[] = []
+    const deviations: (() => PartialRun | undefined)[] = []
     for (let next = 0; level.length > 0 || next < deviations.length; ) {
       const run = level.pop() ?? deviations[next++]!()
+      if (run === undefined) continue
       const key = this.keyOf(run)
       if (seen.has(key) || (run.pending === undefined && run.done.length > 0 && !plan.accepts(run.done.at(-1)!)))
         continue
@@ -110,15 +121,24 @@ export class SerialRuns {
     const takes = (from: PartialRun, event: number) =>
       Array.from({ length: system.alternativeCount(from.state, event) }, (_, i) => () => this.take(from, event, i))
     const timed = events.filter(isTimed)
+    const steps = events.filter((event) => !isTimed(event)).flatMap((event) => takes(run, event))
+    const isIdle = steps.length === 0 && pending === undefined
+    const from = isIdle ? { ...run, olderTimers: this.timers.pendingIn(state) } : run
+    const interrupts = (event: number, after: PartialRun): boolean =>
+      steps.length > 0 &&
+      kindOf(event) === EVENT.timeout &&
+      run.olderTimers.includes(this.timers.firedAt(nodeOf(event), after.state))
     const early = timed.flatMap((event) => {
       const allowance = this.spend(run, event)
-      return allowance === undefined ? [] : takes({ ...run, allowance }, event)
+      return (allowance === undefined ? [] : takes({ ...from, allowance }, event)).map((take) => () => {
+        const after = take()
+        return interrupts(event, after) ? undefined : after
+      })
     })
-    const steps = events.filter((event) => !isTimed(event)).flatMap((event) => takes(run, event))
     if (steps.length > 0) return { defaults: steps.slice(0, 1), others: [...steps.slice(1), ...early] }
 
     const invocations = (pending === undefined ? plan.candidates(done) : []).map((operation) => {
-      const ready = { ...run, state: this.withNext(state, operation, done.length), pending: operation, waits: 0 }
+      const ready = { ...from, state: this.withNext(state, operation, done.length), pending: operation, waits: 0 }
       return this.eventsOf(ready.state, true).flatMap((event) => takes(ready, event))
     })
     const isComplete = pending === undefined && plan.isComplete(done)
@@ -126,7 +146,7 @@ export class SerialRuns {
     const mustWait = pending !== undefined || isComplete !== isAtRest || invocations.some(({ length }) => length === 0)
     const awaited = mustWait && waits < WAITS_MAX ? this.awaitedEvent(timed, waits) : undefined
     const groups =
-      awaited === undefined ? invocations : [...invocations, takes({ ...run, waits: waits + 1 }, awaited).slice(0, 1)]
+      awaited === undefined ? invocations : [...invocations, takes({ ...from, waits: waits + 1 }, awaited).slice(0, 1)]
     return {
       isQuiescent: isAtRest,
       isStuck: mustWait && awaited === undefined,
@@ -168,17 +188,18 @@ export class SerialRuns {
     const { pending, done } = run
     const state = this.normalise(system.successor(run.state, event, alternative))
     const isUntimed = kindOf(event) === EVENT.timeout && cluster.clock === null
-    const hasExpired = run.hasExpired || (isUntimed && this.isExpiry(nodeOf(event), run.state, state))
+    const hasExpired = run.hasExpired || (isUntimed && this.timers.isExpiry(nodeOf(event), run.state, state))
     if (pending === undefined || clientWord.isPending(state[at.clients + pending.client]!))
       return { ...run, state, hasExpired }
     const process = pending.client + done.length * cluster.clients.length
     const end = system.histories.eventsOf(state[at.history]!).findLast((each) => each.process === process)!
+    const hasNewTimer = this.timers.pendingIn(state).some((timer) => !run.olderTimers.includes(timer))
     return {
       ...run,
       state: this.normalise(state),
       pending: undefined,
       done: [...done, { operation: pending, end }],
-      hasBackgroundWork: run.hasBackgroundWork || state.length > at.network,
+      hasBackgroundWork: run.hasBackgroundWork || state.length > at.network || hasNewTimer,
       hasUntimedExpiry: hasExpired,
       hasExpired,
     }
@@ -198,10 +219,10 @@ export class SerialRuns {
     return state.with(this.system.at.clients + client, position + count * INCARNATION)
   }
 
-  private keyOf({ state, done, allowance, hasExpired, hasUntimedExpiry, waits }: PartialRun): string {
+  private keyOf({ state, done, allowance, hasExpired, hasUntimedExpiry, waits, olderTimers }: PartialRun): string {
     const { at, cluster } = this.system
     const network = cluster.fifo ? state.slice(at.network) : state.slice(at.network).sort()
-    const limits = [allowance.timers, allowance.countedTimers, waits, hasExpired, hasUntimedExpiry]
+    const limits = [allowance.timers, allowance.countedTimers, waits, hasExpired, hasUntimedExpiry, olderTimers]
     return `${state.slice(0, at.network)} ${network} ${done.map(({ operation }) => operation.id)} ${limits}`
   }
 }

@@ -125,7 +125,30 @@ const correct = {
   },
 }
 
+async function addUnsafely(table, amount) {
+  const [{ total }] = await sql(`select total from ${table}`)
+  await sql(`update ${table} set total = $1::numeric + $2`, total, amount)
+}
+
 const others = {
+  /** The other write keeps a pass from being vacuous. */
+  addToLarge: (amount) => charge(sql).then(() => addUnsafely('large', amount)),
+  addToPrecise: (amount) => charge(sql).then(() => addUnsafely('precise', amount)),
+  async addLater(amount) {
+    await charge(sql)
+    setTimeout(() => addUnsafely('precise', amount), 5000)
+  },
+  async addLaterAtomically(amount) {
+    setTimeout(() => sql('update precise set total = total + $1', amount), 5000)
+  },
+  async storePassword(user) {
+    const salted = Buffer.from(crypto.getRandomValues(new Uint8Array(39)))
+      .toString('base64')
+      .replaceAll('+', '.')
+    await sql('select 1')
+    await sql('insert into events (text) values ($1)', `${user} $2b$10$${salted}`)
+    await sql('insert into names values ($1)', `$2b$10$${Math.random().toString(36).padEnd(40, '/')}`)
+  },
   /** The lost update leaves 1 where a serial run has 2, and those are also the ids of the events. */
   async countVisit(user) {
     await sql('insert into events (text) values ($1)', user)

@@ -7,7 +7,8 @@ import { some } from '../../thorough.js'
 
 const SETUP = `create table accounts (id int primary key, balance int); insert into accounts values (1, 10), (2, 0);
   create table doctors (name text primary key, on_call bool); insert into doctors values ('ann', true), ('bob', true);
-  create table events (id serial, text text); create table names (name text primary key)`
+  create table events (id serial, text text); create table names (name text primary key);
+  create table large as select 1710000000000 as total; create table precise as select 100::numeric(38, 18) as total`
 
 const CRASH = { crash: 1, restart: 1 }
 
@@ -28,7 +29,7 @@ async function search([f, clients, faults = {}, config = {}]: Case) {
     roles: { db: postgres({ setup: SETUP }) },
     workload: clients.map((values) => values.map((value) => ({ f, value }))),
     faults,
-    bounds: { timeout: 0 },
+    bounds: { timeout: f.startsWith('addLater') ? 2 : 0 },
   })
   const hasRetries = clients.some(({ length }) => length > 1)
   return exhaust(suite(clinic, [hasRetries ? retriesAreIdempotent() : behavesSerially()]), { workers: 1 })
@@ -65,7 +66,17 @@ describe('programs with a bug', () => {
   })
 })
 
+test.each<[string, Case]>([
+  ['a number that could be a time', ['addToLarge', [[1], [2]]]],
+  ['a decimal beyond the precision of a double', ['addToPrecise', [['1e-18'], ['2e-18']]]],
+  ['work that is left to timers', ['addLater', [[1], [2]]]],
+])('a lost update is found in %s', async (_, given) => expect(await verdictOf(given)).toBe('invalid'))
+
 describe('correct programs', () => {
+  test.each(['addLaterAtomically', 'storePassword'])('%s passes', async (f) => {
+    expect(await verdictOf([f, [[1], [2]]])).toBe('valid')
+  })
+
   test.each(
     some<Case>(
       [

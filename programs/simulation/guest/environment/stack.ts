@@ -8,6 +8,8 @@ const CALL_SITE_DEPTH = 40
 const BUILT_IN_DEPTH = 8
 /** Deep enough to pass the frames of the environment, as from a write through a stream to its timer. */
 const CALLER_DEPTH = 16
+/** Deep enough to pass the frames that report a caught error. */
+const CATCHER_DEPTH = 4
 // The program may replace this.
 const { captureStackTrace } = Error
 
@@ -80,7 +82,8 @@ export const siteOfError = (error: unknown): string | undefined => linesOfError(
 
 /** Whether the running code is a file of a package, and `error` has reached it without leaving a frame of the user's code. */
 export function isConfinedToPackages(error: Error): boolean {
-  const catcher = captureFrames()[0]?.file
+  // Fast path: some packages catch thousands of errors while they load.
+  const catcher = (sourceLinesOf(captureSites(CATCHER_DEPTH, isConfinedToPackages))[0] ?? captureFrames()[0])?.file
   const first = linesOfError(error).find((line) => isUserFile(line) || line.startsWith(`${catcher}:`))
   return first !== undefined && !isUserFile(first)
 }

@@ -11,7 +11,7 @@ import { type DatabaseSchema, TABLES_QUERY } from './schema.js'
 import { ID_COLUMNS_QUERY } from './sequences.js'
 import { type PostgresStatement, splitQuery } from './statements.js'
 import { columnProblemOf } from './watch-columns.js'
-import { parseWatchedRows } from './watch-values.js'
+import { parseExactly, parseWatchedRows } from './watch-values.js'
 import { encodeQuery } from './wire.js'
 
 const UNDEFINED_TABLE = '42P01'
@@ -146,7 +146,7 @@ export class DatabaseObserver {
       const result = await this.read(`select coalesce(json_agg(t.*), '[]') from only ${name} as t`, true)
       tables.push({
         name: name!.replace(/^public\./, '').replaceAll('"', ''),
-        ...(result && { rows: parseWatchedRows(result[0]![0]!).rows as Json[] }),
+        ...(result && { rows: parseExactly(result[0]![0]!) as Json[] }),
         idColumns: columns.filter(([table]) => table === oid).map(([, column, sequence]) => [column!, sequence!]),
       })
     }

@@ -5,6 +5,14 @@ const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?[\d.]+(?:e[+-]?\d+)?/gi
 
 const significantDigits = (number: string): string => number.replace(/e.*|\D/gi, '').replace(/^0+|0+$/g, '')
 
+const isExact = (number: string): boolean => significantDigits(number) === significantDigits(String(Number(number)))
+
+/** For comparisons: every number that a double cannot hold stays exact as text. */
+export const parseExactly = (text: string): Json =>
+  JSON.parse(
+    text.replace(STRING_OR_NUMBER, (token) => (token.startsWith('"') || isExact(token) ? token : `"${token}"`)),
+  )
+
 /**
  * An integer that a double cannot hold stays exact as text. A decimal stays a number even if that rounds it, since properties
  * calculate with averages and quotients. Without rounding, different decimals give different doubles.
@@ -14,7 +22,7 @@ export function parseWatchedRows(text: string): { readonly rows: Json; readonly 
   const json = text.replace(STRING_OR_NUMBER, (token) => {
     if (token.startsWith('"')) return token
     if (/^-?\d+$/.test(token)) return Number.isSafeInteger(Number(token)) ? token : `"${token}"`
-    isRounded ||= significantDigits(token) !== significantDigits(String(Number(token)))
+    isRounded ||= !isExact(token)
     return token
   })
   return { rows: JSON.parse(json), isRounded }
