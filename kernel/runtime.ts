@@ -73,6 +73,8 @@ export interface RoleRuntime {
   mayLoseMessage(message: never): boolean
   /** Whether the crash that led to this state may have dropped the operation with this id. */
   mayLoseOperation(state: never, operation: string): boolean
+  /** @internal Present for a process. Whether it has a timer without a delay, such as work on the thread pool. */
+  hasPromptTimer?(state: never, context: never): boolean
   /** @internal Drops a message at a node that is down, and tells its sender if the connection would. */
   readonly loseMessage?: Handler
   /** Drops an operation at a node that is down. */

@@ -41,6 +41,8 @@ export const LONG_FILES = [
   'systems/audit/command/decide',
   // These mostly wait for other processes.
   'test/simulation/postgres/published-bugs',
+  'test/simulation/frameworks',
+  'test/simulation/serial/postgres',
   'test/package/pnpm-commonjs',
   'test/cli/docs',
   'test/cli/tutorial',

@@ -1,4 +1,5 @@
 /** Processes with an entry file, and requests as operations. */
+import { createRequire } from 'node:module'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { suite } from '../../index.js'
@@ -122,6 +123,19 @@ describe('the verdict is unknown', () => {
       expect(properties[0]!.reason).toMatch(reason)
     }
   })
+})
+
+test('random runs find a race after work on the thread pool, among timers that never stop', async () => {
+  const before = `import { promisify } from 'node:util'; import { pbkdf2 } from 'node:crypto'; import Redis from '${createRequire(import.meta.url).resolve('ioredis')}'
+    const cache = new Redis('redis://cache'); let beats = 0
+    for (const ms of [1000, 2000, 3000]) setInterval(() => beats++, ms)`
+  const handler = `await promisify(pbkdf2)('a', 'b', 1, 8, 'sha1')
+    return cache.set('n', Number(await cache.get('n')) + 1)`
+  const model = simulate({
+    roles: { api: service(serving(handler, before)), cache: redis() },
+    workload: [[get], [get]],
+  })
+  expect((await check(suite(model, [behavesSerially()]), { runs: 10, states: 0 })).verdict).toBe('invalid')
 })
 
 test('a workload without requests is no pass', async () => {

@@ -6,6 +6,7 @@ import { isServerState } from '../servers/server-transition.js'
 import { attemptsOf, type LogicalRequest, type RequestAttempt, requestOf } from './attempts.js'
 import { type ComparisonSettings, type ObservedOutcome, SerialComparison } from './comparison.js'
 import { explainDifference } from './explanation.js'
+import { splitTokens } from './generated-values.js'
 import type { SerialRun } from './serial-runs.js'
 import type { SimulatedPrograms } from './simulated-programs.js'
 import { hasDisk, UndecidedComparison } from './stored-data.js'
@@ -24,6 +25,14 @@ export interface SerialRule {
 const NO_EFFECT =
   'the requests changed no compared data and no later reply; only tables, keys and disk are compared, without what is ignored'
 const NO_LOCATION = { file: '', line: 0, column: 0 }
+
+const ERROR_LENGTH_MAX = 160
+
+function outlineOfError(error: string): string {
+  const tokens = splitTokens(error.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' '))
+  const text = tokens.map(({ kind, text }) => (kind === 'random' || kind === 'time' ? '…' : text)).join('')
+  return text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text
+}
 
 export const hasFaults = ({ cluster }: System): boolean =>
   BUDGETS.some((name) => name !== 'timeout' && cluster.budgets[name] > 0)
@@ -123,11 +132,14 @@ export class SerialJudge {
   /** A failed operation promises nothing, so a race that only causes an error is no violation. */
   private noteFailures(attempts: readonly RequestAttempt[]): void {
     for (const { operation, end } of hasFaults(this.system) ? [] : attempts) {
-      if (end?.type !== 'info' || this.examinedFailures.has(operation.id + end.error)) continue
-      this.examinedFailures.add(operation.id + end.error)
+      if (end?.type !== 'info') continue
+      // Without its ids and times, so that one failure gives one note.
+      const error = outlineOfError(String(end.error))
+      if (this.examinedFailures.has(operation.id + error)) continue
+      this.examinedFailures.add(operation.id + error)
       if (this.comparison().neverFailsSerially(operation))
         this.note(
-          `${operation.f} fails only when operations overlap or a timer fires early, which is no violation: ${end.error}`,
+          `${operation.f} fails only when operations overlap or a timer fires early, which is no violation: ${error}`,
         )
     }
   }

@@ -22,7 +22,7 @@ export interface OrderPlan {
 
 /** What may happen although the run could go on without it. */
 export interface TimeAllowance {
-  /** Firings of the timers of the nodes in `counted`. */
+  /** Firings of the timers of the nodes in `counted`, apart from those without a delay. */
   readonly countedTimers: number
   readonly counted: ReadonlySet<number>
   readonly timers: number
@@ -56,6 +56,8 @@ export interface TimerFacts {
   /** Whether a timeout of this node has deleted data. */
   isExpiry(node: number, before: State, after: State): boolean
   pendingIn(state: State): readonly string[]
+  /** Those without a delay. */
+  promptAt(node: number, state: State): readonly string[]
   firedAt(node: number, after: State): string
 }
 
@@ -124,17 +126,7 @@ export class SerialRuns {
     const steps = events.filter((event) => !isTimed(event)).flatMap((event) => takes(run, event))
     const isIdle = steps.length === 0 && pending === undefined
     const from = isIdle ? { ...run, olderTimers: this.timers.pendingIn(state) } : run
-    const interrupts = (event: number, after: PartialRun): boolean =>
-      steps.length > 0 &&
-      kindOf(event) === EVENT.timeout &&
-      run.olderTimers.includes(this.timers.firedAt(nodeOf(event), after.state))
-    const early = timed.flatMap((event) => {
-      const allowance = this.spend(run, event)
-      return (allowance === undefined ? [] : takes({ ...from, allowance }, event)).map((take) => () => {
-        const after = take()
-        return interrupts(event, after) ? undefined : after
-      })
-    })
+    const early = timed.flatMap((event) => this.earlyOptions(from, event, steps.length > 0))
     if (steps.length > 0) return { defaults: steps.slice(0, 1), others: [...steps.slice(1), ...early] }
 
     const invocations = (pending === undefined ? plan.candidates(done) : []).map((operation) => {
@@ -175,11 +167,23 @@ export class SerialRuns {
     return events[waits % events.length]
   }
 
-  private spend({ state, allowance }: PartialRun, event: number): TimeAllowance | undefined {
-    if (kindOf(event) === EVENT.tick) return state[this.system.at.time]! < allowance.time ? allowance : undefined
-    const countedTimers = allowance.countedTimers - Number(allowance.counted.has(nodeOf(event)))
-    const timers = allowance.timers - 1
-    return timers < 0 || countedTimers < 0 ? undefined : { ...allowance, countedTimers, timers }
+  /** The ways to take a tick or a timeout that the run does not need. One gives `undefined` if it proves not to be allowed. */
+  private earlyOptions(run: PartialRun, event: number, isBusy: boolean): (() => PartialRun | undefined)[] {
+    const { system, timers } = this
+    const { state, allowance, olderTimers } = run
+    if (kindOf(event) === EVENT.tick)
+      return state[system.at.time]! < allowance.time ? [() => this.take(run, event, 0)] : []
+    const node = nodeOf(event)
+    const prompt = timers.promptAt(node, state)
+    const isCounted = allowance.counted.has(node)
+    if (allowance.timers === 0 || (isCounted && allowance.countedTimers === 0 && prompt.length === 0)) return []
+    return Array.from({ length: system.alternativeCount(state, event) }, (_, alternative) => () => {
+      const after = this.take(run, event, alternative)
+      const fired = timers.firedAt(node, after.state)
+      const countedTimers = allowance.countedTimers - Number(isCounted && !prompt.includes(fired))
+      if (countedTimers < 0 || (isBusy && olderTimers.includes(fired))) return undefined
+      return { ...after, allowance: { ...allowance, countedTimers, timers: allowance.timers - 1 } }
+    })
   }
 
   private take(run: PartialRun, event: number, alternative: number): PartialRun {
