@@ -226,7 +226,7 @@ test('a package reads its own files, and cannot change them', () => {
 
 test.each([
   ["require('net').createServer()", 'net.createServer', ' > net'],
-  ['process.memoryUsage()', 'process.memoryUsage', ''],
+  ["process.chdir('/')", 'process.chdir', ''],
 ])('the advice for %s names the last package', (use, api, end) => {
   const files = {
     'main.mjs': mainWith('jobs.start()', "import jobs from 'jobs'"),

@@ -33,20 +33,19 @@ describe('a refusal cannot be caught', () => {
     ["require('dns').lookup('db.invalid', () => {})", 'connects to db.invalid, which is not a server'],
     ["require('tls').connect(1, 'db.invalid')", 'connects to db.invalid:1, which is not a server'],
     ["require('net').createServer()", 'net.createServer is not simulated'],
-    ["require('node:http').createServer()", 'http.createServer is not simulated'],
+    ["require('node:http2').createServer()", 'HTTP/2 is not simulated'],
     ["require('child_process').spawn('true')", 'child_process.spawn is not simulated'],
     ["new (require('worker_threads').Worker)('./worker.js')", 'worker_threads.Worker is not simulated'],
     ["require('crypto').generateKeyPairSync('ed25519')", 'crypto.generateKeyPairSync is not simulated'],
     ["require('fs').writeFileSync('orders.json', '')", 'fs.writeFileSync is not simulated'],
     ["require('fs').openSync('orders.json', 'w')", 'fs.openSync is not simulated'],
-    ["require('http').globalAgent.maxSockets === 5", 'http.globalAgent.maxSockets is not simulated'],
-    ["process.binding('fs')", "process.binding('fs') is not simulated"],
+    ['process.stdin.isTTY === true', 'process.stdin is not simulated'],
     ["require('./addon.node')", 'the native module ./addon.node is not simulated'],
     ["await import(['some', 'plugin'].join('-'))", 'some-plugin is not in the bundle: import it by a literal name'],
     ["require('module').createRequire(import.meta.url)('plugin')", 'plugin is not in the bundle'],
     ["await new Function('name', 'return import(name)')('plugin')", 'import() inside eval or new Function'],
     ['new WebSocket()', 'WebSocket is not simulated'],
-    ['process.exit(0)', 'process.exit is not simulated'],
+    ["process.chdir('/')", 'process.chdir is not simulated'],
     ["call('main', 'put', { items: [new (class Item {})()] })", 'items[0] is an instance of Item'],
   ]
   const methods = uses.map(([use], i) => `async use${i}() { try { ${use} } catch {} }`)
@@ -68,7 +67,7 @@ describe('a refusal cannot be caught', () => {
 test('fetch of a host that is no node is refused, without the rest of the URL', async () => {
   const { host, port } = await listenOnLoopback()
   expect(messageOf(() => runBody(`await fetch('http://${host}:${port}/charge?key=secret').catch(() => {})`))).toBe(
-    `fetch of http://${host}:${port} is not simulated. Use an http URL whose host is a node: main (at main.mjs:1)`,
+    `fetch of http://${host}:${port} is not simulated. Use an http URL whose host is a node: main. Or add a role that answers for this host, and name it in the options of the simulation: hosts: { '${host}:${port}': 'mock' } (at main.mjs:1)`,
   )
 })
 
@@ -146,7 +145,7 @@ test('a line keeps its number although the bundle joins it with others and adds 
     '.map((x) => ({ x }))',
     '.map(() => () => () => 1)',
     '.map(() =>',
-    'process.exit(',
+    'process.chdir(',
     '[].map(',
     '() => 1)))',
   ]
@@ -155,7 +154,6 @@ test('a line keeps its number although the bundle joins it with others and adds 
 
 describe('a program that cannot be bundled', () => {
   test.each([
-    ['await 1', 'main.mjs:1: top-level await is not supported'],
     ["import 'absent'", 'main.mjs:1: Could not resolve "absent". Install it, or replace it with the option alias'],
     ['export const = 1', 'main.mjs:1: Expected identifier'],
   ])('%s', (program, message) => {

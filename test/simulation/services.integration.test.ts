@@ -148,6 +148,7 @@ test.each([
   ["await fetch('https://api.example.invalid/')", "hosts: { 'api.example.invalid': 'mock' }"],
   ["http.get('http://api/', { headers: { upgrade: 'websocket' } })", 'HTTP upgrades'],
   ["(await import('node:http2')).connect('http://api')", 'HTTP/2 is not simulated'],
+  ["(await import('http2-wrapper')).default.auto('http://api')", 'HTTP/2 is not simulated'],
   ["(await import('node:net')).connect(9092, 'broker.invalid')", 'brokers such as Kafka'],
 ])('%s is refused by name', (handler, message) => {
   expect(() => repliesOf({ roles: { api: service(serving(handler)), cache: redis() } })).toThrow(message)

@@ -12,7 +12,7 @@ import {
   moduleTextsOf,
   moduleWithImports,
 } from './computed-imports.js'
-import { LOG_ALIASES, withMainModule } from './entry-point.js'
+import { BUILT_IN_ALIASES, withMainModule } from './entry-point.js'
 import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
@@ -84,7 +84,7 @@ function build(folder: string, entry: string, alias: Aliases, isAsync: boolean, 
   const { outputFiles, metafile, externals } = buildResolving(
     folder,
     entry,
-    { ...LOG_ALIASES, ...alias, ...generated?.alias },
+    { ...BUILT_IN_ALIASES, ...alias, ...generated?.alias },
     (resolution) =>
       bundleProjectSync({
         ...RESOLUTION,

@@ -13,11 +13,19 @@ export function withMainModule(code: string, files: readonly string[], entry: st
   return lines.join('\n')
 }
 
+const WITHOUT_HTTP2 = `data:text/javascript,const refuse = function () { require('http2').connect() };
+  module.exports = { auto: refuse, request: refuse, get: refuse, createServer: refuse, createAgent: refuse, Agent: refuse }`.replace(
+  /\s+/g,
+  ' ',
+)
+
 /**
- * Replacements for the packages that only carry logs to another thread. `thread-stream` is behind the transports of pino,
- * and its replacement writes to standard output.
+ * Replacements for packages that could not even load. `thread-stream` carries the logs of pino to another thread, and its
+ * replacement writes to standard output. The others add HTTP/2 to got and restify, and are refused when they are used.
  */
-export const LOG_ALIASES: Readonly<Record<string, string>> = {
+export const BUILT_IN_ALIASES: Readonly<Record<string, string>> = {
+  'http2-wrapper': WITHOUT_HTTP2,
+  spdy: WITHOUT_HTTP2,
   'thread-stream': `data:text/javascript,module.exports = class ThreadStream extends require('events') {
     ready = true; closed = false; writable = true; worker = { postMessage() {} };
     write(text) { return process.stdout.write(text) }

@@ -43,13 +43,14 @@ export class FileProbes {
     // The file may exist in the replacement.
     if (replaced !== undefined) return { reason: `the alias for ${replaced} does not provide it` }
     const path = posix.normalize(given)
-    if (PLATFORM_FILE.test(path))
+    const isCollector = frames.some(({ file }) => file.includes('node_modules/pidusage/'))
+    if (PLATFORM_FILE.test(path) && !isCollector)
       return {
         reason: `a package reads ${path}, probably to choose a native binary, which cannot run here`,
         advice: PLATFORM_ADVICE,
       }
     // Collectors of metrics look here, and do without.
-    if (/^\/(proc|sys)\//.test(path)) {
+    if (/^\/(proc|sys)\//.test(path) || PLATFORM_FILE.test(path)) {
       this.absences.add(STANDING_NOTES.metrics)
       return undefined
     }

@@ -1,7 +1,9 @@
 /** Reads the operations of a run from its history, and derives the serial orders that could explain them. */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
-import { canonicalText, type System } from '../../../kernel/index.js'
+import { canonicalText, type System, toJson } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
+import { isRequestLine, type RequestDetails } from '../http/request.js'
+import { placeholdersIn } from '../http/saved-values.js'
 import type { EndedOperation, OrderPlan } from './serial-runs.js'
 
 export interface RequestAttempt {
@@ -42,29 +44,56 @@ export function attemptsOf({ cluster: { clients } }: System, history: readonly H
 export const hasOverlap = (history: readonly HistoryEvent[]): boolean =>
   history.some(({ type }, i) => type === 'invoke' && history[i + 1]?.type === 'invoke')
 
-/** Equal for the operations that make the same call, at any node. */
-export const requestTextOf = ({ f, key = null, value = null }: WorkloadOperation): string =>
-  canonicalText([f, key, value])
+const detailsOf = ({ f, value }: WorkloadOperation): RequestDetails =>
+  isRequestLine(f) ? Object(toJson(value ?? {})) : {}
 
-export function groupRetries(attempts: readonly RequestAttempt[]): LogicalRequest[] {
-  const texts = attempts.map(({ operation }) => {
-    const text = requestTextOf(operation)
-    // A placeholder stands for what the client has saved, so the requests that saved it must be equal too.
-    const earlier = attempts
-      .map((each) => each.operation)
-      .filter(({ client, position }) => client === operation.client && position < operation.position)
-    const sources = earlier.filter(({ value }) => Object(value).save !== undefined).map(requestTextOf)
-    return text.includes('{{') ? [text, ...new Set(sources)].join() : text
+/** Equal for the operations that make the same call, at any node. What a client saves is no part of its request. */
+export function requestTextOf(operation: WorkloadOperation): string {
+  const { f, key = null, value = null } = operation
+  const { body = null, headers = {} } = detailsOf(operation)
+  return canonicalText([f, key, isRequestLine(f) ? { body, headers } : value])
+}
+
+/** For each placeholder of a request, the request that saved its value, and the value if the history shows it. */
+function sourcesOf({ operation }: RequestAttempt, attempts: readonly RequestAttempt[]) {
+  const { body, headers } = detailsOf(operation)
+  const earlier = attempts.filter((each) => each.operation.client === operation.client).slice(0, operation.position)
+  return placeholdersIn([operation.f, headers, body]).flatMap((name) => {
+    const source = earlier.findLast((each) => detailsOf(each.operation).save?.[name] !== undefined)
+    if (source === undefined) return []
+    const path = detailsOf(source.operation).save![name]!.split('.')
+    const reply: unknown = source.end?.type === 'ok' ? source.end.value : undefined
+    const saved = path.reduce((value, key) => Object(value)[key], reply)
+    return { request: requestTextOf(source.operation), value: JSON.stringify(saved) as string | undefined }
   })
-  return [...new Set(texts)].map((text) => attempts.filter((_, i) => texts[i] === text))
+}
+
+/** A placeholder has the same meaning in two requests if it has the same value, or if equal requests saved it, as with two logins. */
+export function groupRetries(attempts: readonly RequestAttempt[]): LogicalRequest[] {
+  function isRetry(one: RequestAttempt, other: RequestAttempt): boolean {
+    if (requestTextOf(one.operation) !== requestTextOf(other.operation)) return false
+    const others = sourcesOf(other, attempts)
+    return sourcesOf(one, attempts).every(
+      ({ request, value }, i) => request === others[i]?.request || (value !== undefined && value === others[i]?.value),
+    )
+  }
+  const groups: RequestAttempt[][] = []
+  for (const attempt of attempts) {
+    const group = groups.find((each) => each.some((other) => isRetry(attempt, other)))
+    if (group === undefined) groups.push([attempt])
+    else group.push(attempt)
+  }
+  return groups
 }
 
 export const requestOf = (requests: readonly LogicalRequest[], operation: WorkloadOperation): LogicalRequest =>
   requests.find((request) => request.some((attempt) => attempt.operation.id === operation.id))!
 
-/** The attempts of which one must have the reply of the serial run. None, if the true reply may have been lost. */
+/** The attempts of which one must have the reply of the serial run. After a lost reply, a retry may be refused, but must not mislead. */
 export const comparedAttemptsOf = (request: LogicalRequest): LogicalRequest =>
-  request.some(({ status }) => status === 'indeterminate') ? [] : request
+  request.some(({ status }) => status === 'indeterminate')
+    ? request.filter(({ status }) => status === 'certain')
+    : request
 
 /**
  * Each request runs at most once, and at least once if an attempt is certain. It follows the certain requests that its

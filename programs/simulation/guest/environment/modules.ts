@@ -39,7 +39,7 @@ const GLOBALS: Readonly<Record<string, readonly string[]>> = {
 
 const REFUSED_GLOBALS = [
   ...['Blob', 'BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'EventSource', 'File', 'FormData'],
-  ...['MessageChannel', 'TextDecoderStream', 'TextEncoderStream', 'WebSocket'],
+  ...['MessageChannel', 'MessagePort', 'TextDecoderStream', 'TextEncoderStream', 'WebSocket'],
 ]
 
 const REFUSED_GLOBAL_CONSTANTS: Readonly<Record<string, object>> = {

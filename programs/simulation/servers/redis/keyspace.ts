@@ -22,13 +22,14 @@ for database in string.gmatch(redis.call('info', 'keyspace'), 'db(%d+):') do
     local value = redis.call(read[1], key, unpack(read, 2))
     if kind == 'set' then table.sort(value) end
     local layout = kind == 'stream' and redis.call('dump', key) or ''
-    local pending = {}
+    local groups, pending = {}, {}
     for _, group in ipairs(kind == 'stream' and redis.call('xinfo', 'groups', key) or {}) do
+      table.insert(groups, { group[2], group[8] })
       for _, entry in ipairs(redis.call('xpending', key, group[2], '-', '+', 1000000000)) do
         table.insert(pending, { group[2], entry[1], entry[2], entry[3] })
       end
     end
-    table.insert(entries, { database, key, kind, redis.call('pttl', key), pending, value, layout })
+    table.insert(entries, { database, key, kind, redis.call('pttl', key), groups, pending, value, layout })
   end
 end
 return entries`
@@ -48,6 +49,8 @@ export interface KeyEntry {
   /** The deadline, in milliseconds since the start of the simulation. */
   readonly expiresAtMs: number | undefined
   readonly value: RespValue
+  /** The consumer groups of a stream. */
+  readonly groups: readonly (readonly [name: string, lastDelivered: string])[]
   readonly pending: readonly PendingEntry[]
   /** A canonical form of the value, for fingerprints. */
   readonly content: string
@@ -56,13 +59,14 @@ export interface KeyEntry {
 export async function readKeyspace(control: RespLink, nowMs: number): Promise<KeyEntry[]> {
   const [{ items, bytes }] = (await control.ask(['EVAL', READ_ALL, '0'])) as [RespValue & { bytes: string }]
   return items!.map((entry) => {
-    const [database, key, type, ttl, pending, value] = entry.items!
+    const [database, key, type, ttl, groups, pending, value] = entry.items!
     return {
       database: database!.text!,
       key: key!.text!,
       type: type!.text!,
       expiresAtMs: ttl!.text === '-1' ? undefined : nowMs + Number(ttl!.text),
       value: value!,
+      groups: groups!.items!.map((each) => wordsOfCommand(each) as [string, string]),
       pending: pending!.items!.map((each) => {
         const [group, id, consumer, idle] = wordsOfCommand(each)
         return { group: group!, entry: id!, consumer: consumer!, idleMs: Number(idle) }
@@ -108,8 +112,13 @@ const decode = (bytes: string): string => (fromLatin1(bytes).includes('\uFFFD') 
 
 const jsonOfReply = ({ items, text }: RespValue): Json => items?.map(jsonOfReply) ?? decode(text ?? '')
 
-function jsonOfKey({ type, value }: KeyEntry): Json {
+function jsonOfKey({ type, value, groups, pending }: KeyEntry): Json {
   const json = jsonOfReply(value)
+  if (type === 'stream') {
+    const pendingIn = (name: string) => pending.flatMap(({ group, entry }) => (group === name ? entry : []))
+    const states = groups.map(([name, delivered]) => [decode(name), { delivered, pending: pendingIn(name) }])
+    return { entries: json, groups: Object.fromEntries(states) }
+  }
   if (type === 'set') return { $set: json }
   if (type !== 'hash' && type !== 'zset') return json
   return Object.fromEntries(
