@@ -14,6 +14,8 @@ const HTTP_TIME = String.raw`[a-z]{3}, \d\d [a-z]{3} \d{4} \d\d:\d\d:\d\d GMT`
 const CRYPT = String.raw`\$[\w-]+\$[\w$=,./+-]{30,}`
 /** From the most specific to the least. Each pattern splits what the earlier ones have left. */
 const PATTERNS: readonly (readonly [RegExp, (text: string) => Token | undefined])[] = [
+  // The hexadecimal form of bytea looks random whatever it holds.
+  [/(^\\x[\da-f]*$)/, (text) => ({ kind: 'text', text })],
   [new RegExp(`(${UUID}|${CRYPT})`, 'i'), (text) => ({ kind: 'random', text })],
   [new RegExp(`(${ISO_TIME}|${HTTP_TIME})`, 'i'), (text) => timeToken(text, parseTime(text)) ?? { kind: 'text', text }],
   [/([\w+/-]{20,}={1,2}|[\w+/-]{40,})/, (text) => (isMixedThroughout(text) ? { kind: 'random', text } : undefined)],

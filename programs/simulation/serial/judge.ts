@@ -148,7 +148,7 @@ export class SerialJudge {
     const { ignore } = this.settings
     const ignored = ignore.length === 0 ? '' : `, ignoring ${ignore.join(', ')}`
     this.note(
-      `replies, tables, keys and disk are compared with serial runs up to generated ids and times${ignored}; memory is not`,
+      `replies, tables, keys and each role's disk are compared with serial runs up to generated ids and times${ignored}; memory and files are not`,
     )
     for (const { role, state } of nodes)
       if (!isServerState(state) && !hasDisk(state))

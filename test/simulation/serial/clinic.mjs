@@ -134,6 +134,7 @@ const others = {
   /** The other write keeps a pass from being vacuous. */
   addToLarge: (amount) => charge(sql).then(() => addUnsafely('large', amount)),
   addToPrecise: (amount) => charge(sql).then(() => addUnsafely('precise', amount)),
+  chargeThenRefresh: () => charge(sql).then(() => sql('refresh materialized view totals')),
   async addLater(amount) {
     await charge(sql)
     setTimeout(() => addUnsafely('precise', amount), 5000)

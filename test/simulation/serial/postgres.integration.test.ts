@@ -8,7 +8,8 @@ import { some } from '../../thorough.js'
 const SETUP = `create table accounts (id int primary key, balance int); insert into accounts values (1, 10), (2, 0);
   create table doctors (name text primary key, on_call bool); insert into doctors values ('ann', true), ('bob', true);
   create table events (id serial, text text); create table names (name text primary key);
-  create table large as select 1710000000000 as total; create table precise as select 100::numeric(38, 18) as total`
+  create table large as select 1710000000000 as total; create table precise as select 100::numeric(38, 18) as total;
+  create materialized view totals as select sum(balance) from accounts`
 
 const CRASH = { crash: 1, restart: 1 }
 
@@ -71,6 +72,10 @@ test.each<[string, Case]>([
   ['a decimal beyond the precision of a double', ['addToPrecise', [['1e-18'], ['2e-18']]]],
   ['work that is left to timers', ['addLater', [[1], [2]]]],
 ])('a lost update is found in %s', async (_, given) => expect(await verdictOf(given)).toBe('invalid'))
+
+test('a materialized view that a crash leaves stale is a violation', async () => {
+  expect(await verdictOf(['chargeThenRefresh', [[1]], CRASH])).toBe('invalid')
+})
 
 describe('correct programs', () => {
   test.each(['addLaterAtomically', 'storePassword'])('%s passes', async (f) => {

@@ -7,7 +7,7 @@ import type { Database } from './database.js'
 import { OWN_SCHEMA } from './instrumentation.js'
 import { replyUnlessBlocked } from './locks.js'
 import { showSqlValue } from './replies.js'
-import { type DatabaseSchema, TABLES_QUERY } from './schema.js'
+import { type DatabaseSchema, STORED_RELATIONS_QUERY, TABLES_QUERY } from './schema.js'
 import { ID_COLUMNS_QUERY } from './sequences.js'
 import { type PostgresStatement, splitQuery } from './statements.js'
 import { columnProblemOf } from './watch-columns.js'
@@ -142,8 +142,8 @@ export class DatabaseObserver {
     const { monitor, schema } = this.database
     const columns = await monitor.run(ID_COLUMNS_QUERY)
     const tables: ServerTable[] = []
-    for (const [oid, name] of await monitor.run(TABLES_QUERY)) {
-      const result = await this.read(`select coalesce(json_agg(t.*), '[]') from only ${name} as t`, true)
+    for (const [oid, name, only] of await monitor.run(STORED_RELATIONS_QUERY)) {
+      const result = await this.read(`select coalesce(json_agg(t.*), '[]') from ${only} ${name} as t`, true)
       tables.push({
         name: name!.replace(/^public\./, '').replaceAll('"', ''),
         ...(result && { rows: parseExactly(result[0]![0]!) as Json[] }),

@@ -30,6 +30,10 @@ const NAME = `format('%I.%I', n.nspname, c.relname)`
 const RELATIONS = 'pg_class c join pg_namespace n on n.oid = c.relnamespace'
 const IS_USERS = `n.nspname !~ '^(pg_|information_schema$|${OWN_SCHEMA}$)'`
 
+/** What holds rows, as a program names it: a partitioned table in place of its partitions. */
+export const STORED_RELATIONS_QUERY = `select c.oid, ${NAME}, case c.relkind when 'r' then 'only' else '' end
+  from ${RELATIONS} where c.relkind in ('r', 'p', 'm') and not c.relispartition and c.relispopulated and ${IS_USERS} order by 2`
+
 export const TABLES_QUERY = `select c.oid, ${NAME},
     (select string_agg(quote_ident(attname), ',' order by attnum) from pg_attribute
      where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''),

@@ -34,7 +34,8 @@ export function openLog(api: string, path: unknown, flags: unknown): number {
   const isLog = /^as?x?$/.test(String(flags)) || (/^wx?$/.test(String(flags)) && LOG_NAME.test(text))
   if (!isLog) refuseApi(api, 'fs')
   noteFileUse(text, 'writes')
-  running.host.noteAssumption(STANDING_NOTES.logs)
+  const unnamed = `the program appends to ${text}, which counts as a log: it is discarded, and no property sees it`
+  running.host.noteAssumption(LOG_NAME.test(text) ? STANDING_NOTES.logs : unnamed)
   return LOG_FD
 }
 
