@@ -27,7 +27,10 @@ export function walk(
 function extend(run: Run, random: RandomSource, depthMax: number, scheduler: Scheduler): void {
   const { system } = run
   const policy = scheduler.begin(system, random, depthMax)
-  const pacer = system.cluster.protocol.definition.runtime?.hasProcesses || backgroundCostOf(system) > 1 ? new TimerPacer(system, random) : undefined
+  const pacer =
+    system.cluster.protocol.definition.runtime?.hasProcesses || backgroundCostOf(system) > 1
+      ? new TimerPacer(system, random)
+      : undefined
   while (run.length < depthMax) {
     const steps: number[] = []
     const faults: number[] = []

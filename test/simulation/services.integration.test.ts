@@ -112,6 +112,7 @@ describe('a request', () => {
 describe('the verdict is unknown', () => {
   test.each([
     ['nothing listens', "console.error('KEY is missing')", /api never listens.*KEY is missing/],
+    ['a handler swallows the error', "Promise.reject(new Error('no key')).catch(() => {})", /never listens.*no key/],
     ['the start exits', 'process.exit(3)', /api never listens.*process\.exit\(3\)/],
     ['no request succeeds', serving("res.statusCode = 401; return 'no token'"), /401.*no token/],
     ['the requests change nothing', serving('await new Promise(setImmediate); return 1'), /changed no compared data/],

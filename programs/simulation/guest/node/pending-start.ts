@@ -19,8 +19,10 @@ export class PendingStart {
   }
 
   /** A package that catches its own error is usually testing for a feature. */
-  noteCaught(error: unknown): void {
-    if (error instanceof Error && !isConfinedToPackages(error)) this.lastError = describeProgramError(error)
+  noteCaught(error: unknown, by: 'clause' | 'handler'): void {
+    // The stack of a rejection handler has only the frames that await it, which the engine does not always list.
+    if (error instanceof Error && (by === 'handler' || !isConfinedToPackages(error)))
+      this.lastError = describeProgramError(error)
   }
 
   noteLogged(value: unknown, isErrorLevel: boolean): void {
