@@ -2,7 +2,7 @@
 export { nothingUncaught } from './checks.js'
 export { type HttpRequestOptions, request } from './http/request.js'
 export { type HttpServiceOptions, httpService } from './http/service.js'
-export type { SimulatedProtocol, SimulationClock, SimulationOptions } from './options.js'
+export type { SimulatedProtocol, SimulationClock, SimulationOptions, SimulationSettings } from './options.js'
 export { behavesSerially, retriesAreIdempotent, type SerialOptions } from './serial/properties.js'
 export { type PostgresOptions, postgres } from './servers/postgres/postgres.js'
 export { type RedisOptions, redis } from './servers/redis/redis.js'

@@ -49,7 +49,7 @@ export type SimulatedProtocol<Exports, Cluster, Config extends object, Pure, Obs
   Observers
 >
 
-export interface SimulationOptions<Exports, Cluster, Config extends object, Pure, Observers> {
+export interface SimulationSettings<Exports, Cluster, Config extends object, Pure, Observers> {
   /** Lower-case words joined by hyphens. */
   readonly name: string
   /**
@@ -126,4 +126,11 @@ export interface SimulationOptions<Exports, Cluster, Config extends object, Pure
   readonly conflict?: (config: NoInfer<Config>) => string | undefined
   readonly simpler?: Simpler<NoInfer<Config>>
   readonly source?: string
+}
+
+/** The options of a simulation that has a program. */
+export interface SimulationOptions<Exports, Cluster, Config extends object, Pure, Observers>
+  extends SimulationSettings<Exports, Cluster, Config, Pure, Observers> {
+  readonly file: ProgramFile<Exports> | ProgramPath<Exports> | string
+  readonly cluster: PerConfig<NoInfer<Config>, Cluster>
 }
