@@ -7,10 +7,10 @@ import { mutate } from '../../api/mutate.js'
 import type { MutateOutput } from '../../runner/mutate/index.js'
 import { isThorough } from '../thorough.js'
 import { beating, calledAccepted, looping, padded, reviewed, uncalled, uncalledAccepted } from './models/mutated.js'
-import { faultline, folder } from './run.js'
+import { faultline, folder, LONG } from './run.js'
 
 const FILE = fileURLToPath(new URL('./models/mutated.ts', import.meta.url))
-const run = (suite: string, ...flags: string[]) => faultline(['mutate', `${FILE}/${suite}`, ...flags])
+const run = (suite: string, ...flags: string[]) => faultline(['mutate', `${FILE}/${suite}`, ...flags], LONG)
 async function strictly(suite: string, ...flags: string[]) {
   const { code, stdout, stderr } = await run(suite, '--strict', '--json', ...flags)
   expect(stdout, stderr).not.toBe('')
