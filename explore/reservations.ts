@@ -3,7 +3,7 @@ import type { AnyProperty } from '../properties/index.js'
 import type { Activity } from './coverage/activity.js'
 import { type UnknownVerdict, unknownVerdict } from './unknown-cause.js'
 
-/** Returns the verdict that replaces a pass, if any does. */
+/** Returns `unknown` if the property reported an undecided state or a vacuous pass. */
 export function withheldVerdictOf({ name }: AnyProperty, activity: Activity | undefined): UnknownVerdict | undefined {
   const { undecided, vacuous } = activity?.reservations?.find(({ property }) => property === name) ?? {}
   if (undecided !== undefined) return unknownVerdict('undecided', undecided)

@@ -182,7 +182,7 @@ export interface NodeOutput {
   readonly show: Encoded
   /** The methods of the node, in the step that completes its start. */
   readonly methods?: readonly string[] | undefined
-  /** Present while the start awaits something. Requests wait meanwhile. */
+  /** Present until start-up completes. Requests are queued until then. */
   readonly starting?: WireStart | undefined
   /** The call, as in `process.exit(1) (main.ts:7)`, if the step ends the process. */
   readonly exit?: string | undefined

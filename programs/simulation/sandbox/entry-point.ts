@@ -3,7 +3,7 @@ import { moduleStartsOf } from './module-paths.js'
 
 const MAIN_TEST = /\brequire\.main(?= [!=]==? (module\d*)\b)|(?<=\b(module\d*) [!=]==? )require\.main\b/g
 
-/** Makes `require.main === module` hold in the entry file, which often guards the call of `listen`. No line moves. */
+/** Makes `require.main === module` hold in the entry file, which often guards the call of `listen`. Preserves line numbers. */
 export function withMainModule(code: string, files: readonly string[], entry: string): string {
   const lines = code.split('\n')
   const starts = moduleStartsOf(code, files)

@@ -51,7 +51,7 @@ export function explainRefusal(refusal: Refusal, entry: string, modules: Metafil
   const onStack = frames.map(({ file }) => file)
   const importer = [...onStack, ...chains.keys()].find(importsModule) ?? onStack[0] ?? entry
   const whole = chains.get(importer) ?? [importer]
-  // The loader of a native add-on serves several packages, and replacing it helps none.
+  // Blame the package that called the add-on loader: several packages share the loader, so aliasing it would not help.
   const caller = onStack.find((file) => !ADDON_LOADER.test(file))
   const chain = (ADDON_LOADER.test(importer) && chains.get(caller!)) || whole
   const portable = chain.map(packageOf).find((each) => each !== undefined && Object.hasOwn(PORTABLE_PACKAGES, each))

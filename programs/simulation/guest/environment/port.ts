@@ -36,7 +36,7 @@ export interface ClientConnection {
 
 /** Ends one request. Only the first call counts. */
 export interface HttpResponder {
-  /** `pattern` is that of the route, if the framework tells it. */
+  /** `pattern` is the matched route, such as `/orders/:id`, if the framework exposes it. */
   reply(response: HttpResponseData, pattern: string | undefined): void
   /** Closes the connection without a response. */
   reset(): void
