@@ -151,6 +151,8 @@ export class PostgresDriver implements ServerDriver {
     const { actions, blockers } = await findWaits(this.database.monitor, sessions)
     const { session, outputs, activity } = log
     if (session?.awaitsLock) {
+      // The server leaves the alarm of an earlier statement armed. It can end this wait just before the session is suspended.
+      if (blockers.get(session)!.length === 0) throw realTimeout()
       const text = session.runningText(session.blocked!)
       activity.push({ connection: session.name, text, outcome: `waits for ${blockers.get(session)!.join(' and ')}` })
     }
