@@ -25,14 +25,18 @@ export interface CommandIo extends Pick<RunEnvironment, 'startedAt' | 'inProcess
 
 type Invocation = CommandIo & { readonly argv: readonly string[] }
 
-const storage = new AsyncLocalStorage<Invocation>()
-let processIo: Invocation = process
+/** Created on first use, because a browser has none. */
+let storage: AsyncLocalStorage<Invocation> | undefined
+let processIo: Invocation = globalThis.process
 
-export const currentIo = (): Invocation => storage.getStore() ?? processIo
+export const currentIo = (): Invocation => storage?.getStore() ?? processIo
 
 /** The counterpart of `setProcessEnvironment`. */
 export function setProcessIo(invocation: Invocation): void {
   processIo = invocation
 }
 
-export const withIo = <T>(invocation: Invocation, action: () => T): T => storage.run(invocation, action)
+export function withIo<T>(invocation: Invocation, action: () => T): T {
+  storage ??= new AsyncLocalStorage()
+  return storage.run(invocation, action)
+}

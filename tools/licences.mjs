@@ -9,8 +9,10 @@ export function collectLicences(root, inputs) {
     const read = (file) => readFileSync(join(root, folder, file), 'utf8')
     const { name, version } = JSON.parse(read('package.json'))
     const file = readdirSync(join(root, folder)).find((each) => /^licen[cs]e/i.test(each))
-    if (file === undefined) throw new Error(`${name} has no licence file`)
-    return `${name} ${version}\n\n${read(file).trim()}\n`
+    // Some packages end their README with the licence.
+    const text = file === undefined ? /^#* ?licen[cs]e\b[\s\S]*/im.exec(read('README.md'))?.[0] : read(file)
+    if (text === undefined) throw new Error(`${name} has no licence text`)
+    return `${name} ${version}\n\n${text.trim()}\n`
   })
   return texts.join('\n\n')
 }

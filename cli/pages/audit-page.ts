@@ -22,7 +22,8 @@ import {
 import { pageExports } from './exports.js'
 import { asset, escaped, isolatedHtml, page, reportPage } from './html.js'
 import { propertyGroupHtml, row, verdictLine } from './index-properties.js'
-import { fullReport, withModel } from './trace-report.js'
+import { fullReport } from './page-data.js'
+import { withModel } from './trace-report.js'
 
 const TONES = { valid: 'good', invalid: 'bad', unknown: 'open' } as const
 const SEVERITY = { invalid: 0, unknown: 1, valid: 2 } as const

@@ -3,7 +3,6 @@
 import { join } from 'node:path'
 import { uncheckedAdvice } from '../../explore/advice/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { assertionsPlaceholder } from '../../properties/internal.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { configName } from '../../runner/loading/index.js'
@@ -12,8 +11,9 @@ import type { Trace } from '../../traces/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
 import { indexPage } from './index-page.js'
 import type { RunLink } from './index-properties.js'
+import { fullReport, violatedProperty } from './page-data.js'
 import { tracePage } from './trace-page.js'
-import { fullReport, type PageParts, withModel } from './trace-report.js'
+import { type PageParts, withModel } from './trace-report.js'
 
 type PageSource = Pick<TargetOutcome, 'target' | 'counterexamples' | 'advice'>
 
@@ -74,9 +74,7 @@ async function counterexamplePage(
   index?: string,
 ): Promise<string | undefined> {
   const { target, counterexamples } = source
-  const property = [...target.properties, ...(target.notSampled ?? []), assertionsPlaceholder].find(
-    (each) => each.name === name,
-  )
+  const property = violatedProperty(target, name)
   const trace = counterexamples.get(name)
   if (property === undefined || trace === undefined) return undefined
   const relocated = { ...trace, modelFile: relativeTo(folder, trace.modelFile) }

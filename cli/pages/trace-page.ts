@@ -1,16 +1,11 @@
 /** The page of one trace: a diagram for a protocol, and a table of states for a plain machine or another tool. */
 import type { Trace } from '../../traces/index.js'
 import { aboutTexts, type ItfTrace, itfSteps } from '../../traces/itf/index.js'
-import {
-  describeMachineLasso,
-  type MachineTraceFile,
-  machineTraceOf,
-  originPhrases,
-} from '../../traces/machine/index.js'
-import { count } from '../../traces/render/index.js'
+import { type MachineTraceFile, machineTraceOf } from '../../traces/machine/index.js'
 import { type MachinePage, type ReportSources, SPACE_PAGE_VERSION } from '../../traces/report/index.js'
 import { pageExports } from './exports.js'
 import { recordedPage, reportPage } from './html.js'
+import { machinePageOf } from './page-data.js'
 import type { PageParts } from './trace-report.js'
 
 /** Loads the parts of a page that need the model. Only those that the page shows are loaded. */
@@ -27,28 +22,8 @@ export async function tracePage(trace: Trace, load: PageLoader, overview?: strin
 }
 
 function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined, overview?: string): string {
-  const { machine, property, config, steps, why, lasso, minimality, searched, origin } = trace
-  const last = steps.length - 1
-  const page: MachinePage = {
-    kind: 'machine',
-    version: SPACE_PAGE_VERSION,
-    machine,
-    property,
-    facts: [
-      ...(config.name === null ? [] : [`config ${config.name}`]),
-      ...(origin === undefined
-        ? [
-            count(last, 'step'),
-            ...(minimality === 'shortest' ? ['shortest (proved)'] : []),
-            ...(lasso === undefined ? [] : [describeMachineLasso(lasso.start, last)]),
-            `found among ${count(searched.states, 'state')}`,
-          ]
-        : originPhrases(trace)),
-    ],
-    why,
-    steps,
-    ...(lasso === undefined ? {} : { lasso }),
-  }
+  const { machine, property } = trace
+  const page = machinePageOf(trace)
   return recordedPage(`${property.title ?? property.name} · ${machine}`, page, sources, overview)
 }
 

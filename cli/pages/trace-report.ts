@@ -1,9 +1,8 @@
 /** Builds the data for a trace's page. */
 
 import { HistoryError } from '../../checkers/history/index.js'
-import { alternativesOf, evidenceOf, Judge, sampleViolationOdds } from '../../explore/index.js'
+import { alternativesOf, Judge, sampleViolationOdds } from '../../explore/index.js'
 import { ModelError } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
 import { UsageError } from '../../runner/platform/index.js'
 import { systemOf, type Trace } from '../../traces/index.js'
@@ -11,16 +10,11 @@ import type { Note } from '../../traces/render/index.js'
 import { createEventDescriber, type Report, type ReportSources, reportOf } from '../../traces/report/index.js'
 import { NO_MODEL_NOTICE } from './html.js'
 import { embedModel, type PageModel } from './model.js'
+import { fullReport } from './page-data.js'
 import { sourcesOfTrace } from './source/sources.js'
 
 /** Budget of model steps for computing a page, beyond those of the trace. */
 const STEPS_MAX = 60_000
-
-export function fullReport(trace: Trace, property: AnyProperty): Report {
-  const report = reportOf(trace)
-  const evidence = property.kind === 'history' ? evidenceOf(trace, report, property.checker) : undefined
-  return evidence === undefined ? report : { ...report, evidence }
-}
 
 const isEndless = ({ lasso, verdict }: Trace): boolean => lasso !== undefined || verdict === 'unknown'
 

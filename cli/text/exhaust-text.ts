@@ -236,7 +236,7 @@ export function stateSpaceLines(
     ...notTriedLine(report, style),
     [
       'memory',
-      `${sizeText(storage.bytes)} for the states (${storage.wordBits} bits a word), ${sizeText(peakMemoryBytes)} in all; ` +
+      `${sizeText(storage.bytes)} for the states (${storage.wordBits} bits a word)${peakMemoryBytes === 0 ? '' : `, ${sizeText(peakMemoryBytes)} in all`}; ` +
         `${storage.onDisk === 0 ? '' : `${sizeText(storage.onDisk)} on disk; `}` +
         `${handlers} answered from the cache ${(memoHitRate(report) * 100).toFixed(1)}% of the time`,
     ],

@@ -18,6 +18,7 @@ export {
   captureStack,
   displayPath,
   findUserCaller,
+  findUserFrame,
   locationSuffix,
   type SourceLocation,
 } from './location.js'
@@ -27,4 +28,5 @@ export { installGuards, runGuarded } from './run-guarded.js'
 export { callUntracked, GuardScope, guardState, inspectUnguarded } from './scope.js'
 export { watchValue } from './slips/index.js'
 export { STEP_EVENT } from './slips/shapes.js'
+export { type SourceHost, setSourceHost } from './source-host.js'
 export { findKeyInCall, findKeyInFile, locateOffset, readCode } from './source.js'

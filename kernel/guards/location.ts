@@ -1,4 +1,5 @@
-/** Source locations in the user's code, taken from stack traces. Unavailable in browsers. */
+/** Source locations in the user's code, taken from stack traces. In a browser they need a `SourceHost`. */
+import { sourceHost } from './source-host.js'
 
 export interface SourceLocation {
   /** Absolute path. */
@@ -23,16 +24,22 @@ const IMMUTABLE = /\/node_modules\/immutable\/|\/immutable(\.\w+)?\.js$/
 const LIBRARY_FOLDER = /^(dist[^/]*|api|checkers|explore|kernel|models|programs|properties|runner|systems|traces)\//
 
 export function captureStack(callee: Callee, limit = 24): StackHolder {
-  const holder = {}
+  const holder: { stack?: string } = {}
   const previous = Error.stackTraceLimit
   Error.stackTraceLimit = limit
   Error.captureStackTrace?.(holder, callee)
   Error.stackTraceLimit = previous
-  return holder
+  const host = sourceHost
+  if (host === undefined) return holder
+  return {
+    get stack() {
+      return host.translateStack(String(holder.stack), limit)
+    },
+  }
 }
 
 function parseFrames({ stack }: StackHolder): SourceLocation[] {
-  return String(stack)
+  return (sourceHost?.translateStack(String(stack)) ?? String(stack))
     .split('\n')
     .flatMap((text) => {
       const [, address, line, column] = FRAME.exec(text) ?? []
@@ -81,6 +88,8 @@ export function findUserCaller(holder: StackHolder): SourceLocation | undefined 
 
 /** Enough to pass through any operation of Immutable. */
 const CALLER_FRAMES_MAX = 32
+/** Enough to pass through the guards' own wrappers. */
+const READER_FRAMES_MAX = 4
 
 const isWrapper = (site: NodeJS.CallSite): boolean =>
   WRAPPER_NAME.test(site.getFunctionName() ?? '') &&
@@ -95,12 +104,22 @@ export class CallSites {
 
   /** Returns the caller of `hook`, directly or through Immutable, provided that it is in the user's code. */
   findCaller(hook: Callee): SourceLocation | undefined {
+    if (sourceHost !== undefined) return this.#intern(findUserCaller(captureStack(hook, CALLER_FRAMES_MAX)))
     return this.#find(hook, CALLER_FRAMES_MAX, (site, file) => !IMMUTABLE.test(file) && !isWrapper(site))
   }
 
   /** Returns the code that read a property, provided that it is the user's. Immutable probes properties too. */
   findReader(hook: Callee): SourceLocation | undefined {
-    return this.#find(hook, 4, (site) => !isWrapper(site))
+    if (sourceHost !== undefined)
+      return this.#intern(parseFrames(captureStack(hook, READER_FRAMES_MAX)).slice(0, 1).find(isUserCode))
+    return this.#find(hook, READER_FRAMES_MAX, (site) => !isWrapper(site))
+  }
+
+  #intern(location: SourceLocation | undefined): SourceLocation | undefined {
+    if (location === undefined) return undefined
+    const key = `${location.file}:${location.line}:${location.column}`
+    if (!this.#locations.has(key)) this.#locations.set(key, location)
+    return this.#locations.get(key)
   }
 
   #find(hook: Callee, frames: number, isCaller: (site: NodeJS.CallSite, file: string) => boolean) {
@@ -134,7 +153,7 @@ function captureCallSites(callee: Callee, limit: number): readonly NodeJS.CallSi
 
 /** Shortens a path below the working directory. */
 export function displayPath(file: string): string {
-  const folder = `${toPath(globalThis.process?.cwd?.() ?? '.')}/`
+  const folder = sourceHost?.folder ?? `${toPath(globalThis.process?.cwd?.() ?? '.')}/`
   return folder !== '//' && file.startsWith(folder) ? file.slice(folder.length) : file
 }
 

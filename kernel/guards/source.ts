@@ -3,20 +3,24 @@
  * same runtime behaviour. An unreadable file counts as empty.
  */
 import type { SourceLocation } from './location.js'
+import { sourceHost } from './source-host.js'
 
 const STRING_OR_COMMENT = /'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|`(?:[^`\\]|\\.)*`|\/\/.*|\/\*[\s\S]*?\*\//g
 
-const cache = new Map<string, { readonly modified: number; readonly code: string }>()
+/** The version of a file is its modification time, or its text if a host supplies it. */
+const cache = new Map<string, { readonly version: number | string; readonly code: string }>()
 
 /** Returns a file's text with comments blanked out, which preserves positions. */
 export function readCode(file: string): string {
   try {
     // A static import would break the browser bundle.
-    const fs = globalThis.process.getBuiltinModule('node:fs')
-    const modified = fs.statSync(file).mtimeMs
-    if (cache.get(file)?.modified !== modified) {
+    const fs = globalThis.process?.getBuiltinModule('node:fs')
+    const version = sourceHost ? sourceHost.readText(file) : fs.statSync(file).mtimeMs
+    if (version === undefined) return ''
+    if (cache.get(file)?.version !== version) {
+      const text = typeof version === 'string' ? version : fs.readFileSync(file, 'utf8')
       const blank = (token: string): string => (token.startsWith('/') ? token.replace(/./g, ' ') : token)
-      cache.set(file, { modified, code: fs.readFileSync(file, 'utf8').replace(STRING_OR_COMMENT, blank) })
+      cache.set(file, { version, code: text.replace(STRING_OR_COMMENT, blank) })
     }
     return cache.get(file)!.code
   } catch {

@@ -1,7 +1,7 @@
 /** Plans an exhaustive search from the flags, with defaults from the configuration. */
-import { totalmem } from 'node:os'
 import { resolve } from 'node:path'
 import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } from '../../explore/exhaust/index.js'
+import { currentHost } from '../host/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
 import { namedTarget, type Target } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
@@ -124,7 +124,7 @@ function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): 
       order: flags.search === 'auto' && needsExplicit(flags) ? 'breadth-first' : flags.search,
       untilDecided: flags.all === true,
       checkReductions: flags.checkReductions === true,
-      memoryLimitBytes: flags.memoryLimit ?? availableMemory() * MEMORY_SHARE,
+      memoryLimitBytes: flags.memoryLimit ?? currentHost().memory.available() * MEMORY_SHARE,
       showsReached: flags.show !== undefined,
       outline: flags.html !== undefined,
       workers: flags.workers,
@@ -167,10 +167,4 @@ function diskFolder({ disk, search, states }: ExhaustFlags): string | undefined 
     throw new UsageError('expected --disk or --states, got both: use --depth to bound a search on disk')
   expectWritableFolder(disk)
   return resolve(disk)
-}
-
-/** Physical memory in bytes, or the container's limit if that is lower. */
-function availableMemory(): number {
-  const limit = process.constrainedMemory()
-  return limit > 0 ? Math.min(limit, totalmem()) : totalmem()
 }

@@ -6,6 +6,7 @@ import { concludeSearch } from '../check/unexercised.js'
 import { withSupportedProperties } from '../check/unsupported.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
+import { currentHost } from '../host/index.js'
 import { uniqueNamer } from '../platform/file-names.js'
 import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -56,7 +57,7 @@ export function searchRunner(
     // The witness that `show` requests is not a failure.
     const database = flags.database && toModel(plan.target.protocol).savesSearchFailures && flags.show === undefined
     const files = traceSaver({ ...flags, isOverview: false, database }, free)(outcome)
-    const context = { files, faults: flags.faults, peakMemoryBytes: process.resourceUsage().maxRSS * 1024 }
+    const context = { files, faults: flags.faults, peakMemoryBytes: currentHost().memory.peak() }
     return { outcome, context, summary: summarise([outcome], 'verdict') }
   }
 }

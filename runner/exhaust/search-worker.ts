@@ -1,11 +1,11 @@
 /** Runs an exhaustive search in a worker, with progress reports, a memory limit and cancellation. */
 
-import { getHeapStatistics } from 'node:v8'
 import { AutomaticSearch, type SearchReport, searchOf, symbolicSearchOf } from '../../explore/exhaust/index.js'
 import { outlineOf } from '../../explore/exhaust/outline/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
 import { failedAssertionOf } from '../../kernel/assertions/index.js'
 import { protocolName } from '../../kernel/index.js'
+import { currentHost } from '../host/index.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { Answers } from '../workers/messages.js'
 import { openCheckpointStore, removeCheckpoint, withCheckpointMismatchError } from './checkpoints.js'
@@ -60,7 +60,8 @@ export async function searchStates(
     if (shouldStop()) return 'stopped'
     if (now - lastMemoryCheckAt < MEMORY_CHECK_INTERVAL_MS) return undefined
     lastMemoryCheckAt = now
-    isOverMemoryLimit = memoryUsed() + exhaustion.unaccountedBytes > memoryLimitBytes
+    const heapBytes = currentHost().memory.heapUsed(() => exhaustion.report())
+    isOverMemoryLimit = heapBytes + exhaustion.unaccountedBytes > memoryLimitBytes
     return isOverMemoryLimit ? `memory limit of ${sizeText(memoryLimitBytes)} reached` : undefined
   }
   let report: SearchReport
@@ -104,13 +105,6 @@ function propertiesToTrace(
   return findings.flatMap(({ property, length, threw, isStalled }) =>
     (length === undefined && !isStalled) || (hiddenWitnesses.has(property) && threw === undefined) ? [] : [property],
   )
-}
-
-/** Heap and external memory of this thread, in bytes. Excludes the state set. */
-function memoryUsed(): number {
-  // `process.memoryUsage` also reads the resident size, which takes a system call.
-  const { used_heap_size, external_memory } = getHeapStatistics()
-  return used_heap_size + external_memory
 }
 
 export const sizeText = (bytes: number): string =>

@@ -1,28 +1,14 @@
 /** Loads a user's TypeScript file and finds the suites that it exports. */
 
-import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { inspect } from 'node:util'
-import type { BuildFailure } from 'esbuild'
 import { shownNames } from '../../kernel/base/index.js'
 import type { MachineSuite, Suite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
+import { currentHost } from '../host/index.js'
 import { UsageError } from '../platform/errors.js'
-import { OWN_FOLDER } from '../platform/package-paths.js'
 import { stackOf } from '../platform/stack.js'
 import { logVerbose } from '../platform/verbose.js'
-
-let loader: Promise<typeof import('./compiler/register.js')> | undefined
-
-/** Registers the loader on first use, because most commands and workers load no file. A worker may call it early. */
-export function startLoader(): Promise<typeof import('./compiler/register.js')> {
-  loader ??= import('./compiler/register.js').then((module) => {
-    module.registerLoader()
-    return module
-  })
-  return loader
-}
 
 const loaded = new Map<string, number>()
 
@@ -32,14 +18,15 @@ export const loadedAt = (file: string | null): number => (file === null ? 0 : (l
 /** Returns a file's exports. Throws `UsageError` if the file is missing, does not compile, or throws. */
 export async function importFile(file: string, what: string): Promise<Record<string, unknown>> {
   const path = resolve(file)
-  const found = statSync(path, { throwIfNoEntry: false })
-  if (!found?.isFile())
+  const { files } = currentHost()
+  const found = files.kindOf(path)
+  if (found !== 'file')
     throw new UsageError(`expected ${what}, got ${file}: ${found ? 'it is not a file' : 'there is no such file'}`)
-  const { importSource } = await startLoader()
+  await files.startLoader()
   const start = performance.now()
   if (!loaded.has(path)) loaded.set(path, Date.now())
   try {
-    const exported = await rejectIfStuck(importSource(path))
+    const exported = await files.import(path)
     logVerbose(
       () =>
         `loaded ${path} in ${Math.round(performance.now() - start)} ms: exports ${Object.keys(exported).join(', ')}`,
@@ -91,17 +78,6 @@ export async function loadSignature(file: string): Promise<string> {
   return inspect(suites, { depth: null, maxArrayLength: null })
 }
 
-/**
- * Rejects if the event loop drains first. Node would otherwise exit silently on a top-level `await` that never settles.
- */
-function rejectIfStuck<T>(loading: Promise<T>): Promise<T> {
-  return new Promise((settle, reject) => {
-    const onIdle = () => reject(new Error('its top-level await never ends'))
-    process.once('beforeExit', onIdle)
-    loading.then(settle, reject).finally(() => process.off('beforeExit', onIdle))
-  })
-}
-
 /** Checks the shape rather than the class, because the file may use its own copy of Faultline. */
 function isSuite(value: unknown): value is Suite {
   if (typeof value !== 'object' || value === null) return false
@@ -121,31 +97,12 @@ const MISSING_PACKAGE = /^Cannot find (package '|module '[@\w][^:]*?')/
 
 async function describeLoadError(error: unknown, path: string): Promise<string> {
   if (!(error instanceof Error)) return String(error)
-  const ownFolder = fileURLToPath(OWN_FOLDER)
+  const location = await currentHost().files.locateError(error, path)
   // A compiler error already has the file, line and column in its message.
-  const location =
-    error.stack
-      ?.split('\n')
-      .find((line) => /\.[cm]?[jt]sx?[:?]/.test(line) && !line.includes('node_modules') && !line.includes(ownFolder)) ??
-    (error instanceof SyntaxError ? await syntaxErrorIn(path) : undefined)
   const where = error.name === 'CompileError' || location === undefined ? '' : `\n  ${location.trim()}`
   const hint = MISSING_PACKAGE.test(error.message)
     ? ' (install it beside the file; faultline and immutable need not be installed)'
     : ''
   const name = ['Error', 'CompileError', 'ModelError'].includes(error.name) ? '' : `${error.name}: `
   return `${name}${error.message.replace(/\nRequire stack:\n- (.*)[\s\S]*/, ' imported from $1')}${hint}${where}`
-}
-
-/** Locates a syntax error in the file or its imports with esbuild, because Node reports no position. */
-async function syntaxErrorIn(path: string): Promise<string | undefined> {
-  const { build } = await import('esbuild')
-  const options = { bundle: true, packages: 'external', platform: 'node', write: false, logLevel: 'silent' } as const
-  try {
-    await build({ ...options, entryPoints: [path] })
-    return undefined
-  } catch (error) {
-    const { errors = [] } = error as Partial<BuildFailure>
-    const found = errors.find(({ location }) => location !== null)?.location
-    return found ? `at ${resolve(found.file)}:${found.line}:${found.column + 1}` : undefined
-  }
 }

@@ -30,11 +30,12 @@ export interface RunEnvironment {
   readonly onVerbose?: ((line: string) => void) | undefined
 }
 
-const storage = new AsyncLocalStorage<RunEnvironment>()
+/** Created on first use, because a browser has none. */
+let storage: AsyncLocalStorage<RunEnvironment> | undefined
 let processEnvironment: RunEnvironment = {}
 const DEFAULT_WORKERS_MAX = 8
 
-export const currentEnvironment = (): RunEnvironment => storage.getStore() ?? processEnvironment
+export const currentEnvironment = (): RunEnvironment => storage?.getStore() ?? processEnvironment
 
 /**
  * Sets the environment of a process that makes a single call. `withEnvironment` would work too, but it relies on
@@ -44,7 +45,10 @@ export function setProcessEnvironment(environment: RunEnvironment): void {
   processEnvironment = environment
 }
 
-export const withEnvironment = <T>(environment: RunEnvironment, action: () => T): T => storage.run(environment, action)
+export function withEnvironment<T>(environment: RunEnvironment, action: () => T): T {
+  storage ??= new AsyncLocalStorage()
+  return storage.run(environment, action)
+}
 
 /** Milliseconds since the start of the call. */
 export const elapsedMs = (): number => performance.now() - (currentEnvironment().startedAt ?? 0)

@@ -1,5 +1,5 @@
 /** Runs jobs in the calling thread. Suite objects need this, because functions cannot be sent to a worker thread. */
-import { setImmediate } from 'node:timers/promises'
+import { currentHost } from '../host/index.js'
 import { type Executor, type JobAnswer, type JobHandler, type ProgressListener, WorkerLost } from './executor.js'
 import type { Job } from './messages.js'
 
@@ -14,7 +14,7 @@ export class InlineExecutor implements Executor {
   async run(job: Job, onProgress: ProgressListener): Promise<JobAnswer> {
     const handle = await this.handler
     // Yield between jobs, so that timers and abort signals can fire.
-    await setImmediate()
+    await currentHost().threads.yield()
     if (!this.isAlive) throw new WorkerLost('the pool was closed')
     return handle(job, { onProgress, shouldStop: () => !this.isAlive || this.shouldStop(job) })
   }

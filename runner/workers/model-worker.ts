@@ -1,6 +1,6 @@
 /** Entry point of the worker threads that run models. */
 import { workerData } from 'node:worker_threads'
-import { startLoader } from '../loading/load-model.js'
+import { currentHost } from '../host/index.js'
 import { shippedSuites } from '../loading/shipped.js'
 import type { WorkerSetup } from './messages.js'
 import { createModelJobHandler } from './model-jobs.js'
@@ -8,7 +8,7 @@ import { answerJobs } from './worker-loop.js'
 
 export async function startModelWorker(): Promise<void> {
   const { preload } = workerData as WorkerSetup
-  if (preload === 'loader') await startLoader()
+  if (preload === 'loader') await currentHost().files.startLoader()
   else if (preload !== undefined) await shippedSuites(preload.shipped)
 
   answerJobs(createModelJobHandler())

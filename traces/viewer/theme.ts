@@ -5,7 +5,8 @@ import type { TraceView } from './view.js'
 const KEY = 'faultline theme'
 
 export function keepTheme({ theme }: Pick<TraceView, 'theme'>, page: Document): void {
-  const saved = readStoredTheme()
+  // A page that embeds the viewer may have chosen the theme.
+  const saved = page.documentElement.dataset.theme ?? readStoredTheme()
   if (saved === 'light' || saved === 'dark') theme.value = saved
   effect(() => {
     if (theme.value === 'system') delete page.documentElement.dataset.theme

@@ -1,0 +1,44 @@
+/** The data of a counterexample's page, as far as it needs no files. The playground uses it too. */
+import { evidenceOf } from '../../explore/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import { assertionsPlaceholder } from '../../properties/internal.js'
+import type { Target } from '../../runner/loading/index.js'
+import type { Trace } from '../../traces/index.js'
+import { describeMachineLasso, type MachineTraceFile, originPhrases } from '../../traces/machine/index.js'
+import { count } from '../../traces/render/index.js'
+import { type MachinePage, type Report, reportOf, SPACE_PAGE_VERSION } from '../../traces/report/index.js'
+
+/** Finds the property that a counterexample of `target` violates. */
+export const violatedProperty = (target: Target, name: string): AnyProperty | undefined =>
+  [...target.properties, ...(target.notSampled ?? []), assertionsPlaceholder].find((each) => each.name === name)
+
+export function fullReport(trace: Trace, property: AnyProperty): Report {
+  const report = reportOf(trace)
+  const evidence = property.kind === 'history' ? evidenceOf(trace, report, property.checker) : undefined
+  return evidence === undefined ? report : { ...report, evidence }
+}
+
+export function machinePageOf(trace: MachineTraceFile): MachinePage {
+  const { machine, property, config, steps, why, lasso, minimality, searched, origin } = trace
+  const last = steps.length - 1
+  return {
+    kind: 'machine',
+    version: SPACE_PAGE_VERSION,
+    machine,
+    property,
+    facts: [
+      ...(config.name === null ? [] : [`config ${config.name}`]),
+      ...(origin === undefined
+        ? [
+            count(last, 'step'),
+            ...(minimality === 'shortest' ? ['shortest (proved)'] : []),
+            ...(lasso === undefined ? [] : [describeMachineLasso(lasso.start, last)]),
+            `found among ${count(searched.states, 'state')}`,
+          ]
+        : originPhrases(trace)),
+    ],
+    why,
+    steps,
+    ...(lasso === undefined ? {} : { lasso }),
+  }
+}

@@ -1,0 +1,42 @@
+/** The default host. It loads `vm` and `v8` on first use, because every command starts with it. */
+import { totalmem } from 'node:os'
+import { setImmediate } from 'node:timers/promises'
+import type { Context, Script } from 'node:vm'
+import { engineBytes } from '../platform/address-space.js'
+import { defaultWorkers } from '../platform/environment.js'
+import type { Host } from './host.js'
+import { nodeFiles } from './node-files.js'
+
+/** Reused, because a new context costs more than most actions. */
+let caller: { readonly script: Script; readonly context: Context } | undefined
+
+const threads: Host['threads'] = {
+  yield: () => setImmediate(),
+  runWithTimeout<T>(action: () => T, timeoutMs: number): T {
+    const vm = process.getBuiltinModule('node:vm')
+    caller ??= { script: new vm.Script('action()'), context: vm.createContext() }
+    caller.context.action = action
+    try {
+      return caller.script.runInContext(caller.context, { timeout: timeoutMs }) as T
+    } finally {
+      caller.context.action = undefined
+    }
+  },
+}
+
+const memory: Host['memory'] = {
+  /** Physical memory, or the container's limit if that is lower. */
+  available() {
+    const [total, limit] = [totalmem(), process.constrainedMemory()]
+    return limit > 0 ? Math.min(limit, total) : total
+  },
+  perEngine: () => engineBytes(defaultWorkers()),
+  heapUsed() {
+    // `process.memoryUsage` also reads the resident size, which takes a system call.
+    const { used_heap_size, external_memory } = process.getBuiltinModule('node:v8').getHeapStatistics()
+    return used_heap_size + external_memory
+  },
+  peak: () => process.resourceUsage().maxRSS * 1024,
+}
+
+export const nodeHost: Host = { files: nodeFiles, threads, memory }
