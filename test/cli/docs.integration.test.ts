@@ -3,7 +3,7 @@
  * output.
  */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { blocks, createProject, REPOSITORY, read, tool, vitest } from './docs-project.js'
 import { folder, LONG, quickly } from './run.js'
@@ -34,7 +34,7 @@ test(
     const cwd = folder()
     writeFileSync(join(cwd, 'tsconfig.json'), read('cli/init/template/tsconfig.json'))
     // Check all pages at once, because loading the packages' types dominates the time.
-    for (const page of withCode) project(page, join(cwd, basename(page, '.md')))
+    for (const page of withCode) project(page, join(cwd, page.replaceAll(/\W/g, '-')))
     const { code, stdout } = await tool(cwd, 'typescript/bin/tsc', ['--checkers', '1'])
     expect({ code, stdout }).toEqual({ code: 0, stdout: '' })
   },
@@ -162,7 +162,8 @@ test(
 
 test('every page with code is tested', () => {
   const own = read('test/cli/docs.integration.test.ts') + read('test/cli/tutorial.integration.test.ts')
-  for (const page of withCode) expect(own).toContain(`'${page}'`)
+  // The tour has its own test, which follows every page in its folder.
+  for (const page of withCode.filter((each) => !each.startsWith('docs/tour/'))) expect(own).toContain(`'${page}'`)
 })
 
 test(

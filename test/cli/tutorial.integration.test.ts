@@ -8,7 +8,7 @@ import { marked, type Token, type Tokens } from 'marked'
 import { parse } from 'shell-quote'
 import { expect, test } from 'vitest'
 import { opened } from '../viewer/browser.js'
-import { createProject, read, vitest } from './docs-project.js'
+import { blocks, createProject, read, vitest } from './docs-project.js'
 import { type Ended, faultline, LONG, quickly } from './run.js'
 
 /** These build or install the package, as the tests in test/package/ and start.integration.test.ts do. */
@@ -40,7 +40,7 @@ function stepsOf(markdown: string, subcommands: readonly string[]): Step[] {
       else if (subcommands.includes(first!) && rest.length > 0) add([`faultline ${text}`])
       else if (/(^|\s)--\w/.test(text)) throw new Error(`expected a whole command, got ${text}`)
     }
-    if (type !== 'code' || lang === 'ts') return
+    if (type !== 'code' || /^ts( playground)?$/.test(lang)) return
     if (lang === 'diff') steps.push({ diff: text })
     else if (lang === 'text') Object.assign(steps.at(-1)!, { output: text })
     else if (lang === 'yaml') add([...text.matchAll(/\brun: (.*)/g)].map(([, line]) => line!))
@@ -91,7 +91,7 @@ test.each([
     const cwd = createProject(page)
     if (page === 'README.md')
       for (const [name, text] of Object.entries(READERS_FILES)) writeFileSync(join(cwd, name), text)
-    const model = join(cwd, /```ts\n\/\/ (\S+)/.exec(read(page))![1]!)
+    const model = join(cwd, /^\/\/ (\S+)/.exec(blocks(page, 'ts')[0]!)![1]!)
     const steps = stepsOf(read(page), await subcommands())
     expect(steps.filter((step) => 'output' in step)).toHaveLength(outputCount)
     let isFixed = false

@@ -13,7 +13,10 @@ export interface Installation {
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
 const blocksOf = (page: string) =>
-  [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```/gm)].map(([, language, text]) => ({ language, text: text! }))
+  [...page.matchAll(/^```(\w+)(?: playground)?\n([\s\S]*?)^```/gm)].map(([, language, text]) => ({
+    language,
+    text: text!,
+  }))
 
 /** Returns the first counterexample, from its heading to the end of its diagram. */
 function diagramIn(output: string): string {

@@ -7,7 +7,10 @@ import type { Installation } from './async-guide.js'
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
 const blocksOf = (page: string) =>
-  [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```/gm)].map(([, language, text]) => ({ language, text: text! }))
+  [...page.matchAll(/^```(\w+)(?: playground)?\n([\s\S]*?)^```/gm)].map(([, language, text]) => ({
+    language,
+    text: text!,
+  }))
 const withoutVersion = (text: string): string => text.replace(/PostgreSQL [\d.]+/, 'PostgreSQL')
 
 export function describePostgresGuide({ app, sh, install }: Installation): void {
