@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
+import { catalogue } from '../properties/index.js'
 import { filesBelow } from './tidy/source.js'
 
 const ROOT = new URL('../', import.meta.url)
@@ -73,6 +74,12 @@ test('every source path that a page names exists', () => {
 test('the index lists every page of the manual', () => {
   const listed = ['docs/README.md', ...linksOf('docs/README.md').map(({ path }) => path)]
   expect(pages.filter((page) => page.startsWith('docs/') && !listed.includes(page))).toEqual([])
+})
+
+test('the table of shipped protocols names each protocol of the catalogue once', () => {
+  const [table] = /^\| topic \|.*(?:\n.+)*/m.exec(read('docs/start/shipped-protocols.md'))!
+  const listed = [...table.matchAll(/`([^`]+)`/g)].map(([, name]) => name)
+  expect(listed.sort()).toEqual(catalogue.map(({ protocol }) => protocol.name).sort())
 })
 
 test('the changelog has an entry for the present version', () => {

@@ -15,16 +15,15 @@ const pages = readdirSync(join(REPOSITORY, 'docs'), { recursive: true, encoding:
 const withCode = [...pages, 'README.md'].filter((page) => blocks(page, 'ts').length > 0)
 
 const VITEST = 'docs/start/vitest.md'
-/** The counting protocol of the fast-check page, re-exported by a file other than the one that creates the suite. */
-const MADE = `${blocks('docs/start/fast-check.md', 'ts')[0]}
-import { suite } from 'faultline'
-export const countingSuite = suite(counting, [once])
-`
+const FAST_CHECK = 'docs/start/fast-check.md'
+/** The model that the pages on Vitest and fast-check build on. */
+const COUNTER = blocks('docs/start/checking-a-model.md', 'ts')[0]!
 
 function project(page: string, cwd = folder()): string {
   createProject(page, cwd)
-  if (page === VITEST) writeFileSync(join(cwd, 'made.ts'), MADE)
-  if (page === VITEST) writeFileSync(join(cwd, 'told.ts'), "export { countingSuite } from './made.js'\n")
+  if (page === VITEST || page === FAST_CHECK) writeFileSync(join(cwd, 'counter.ts'), COUNTER)
+  // The suite is re-exported by a file other than the one that creates it.
+  if (page === VITEST) writeFileSync(join(cwd, 'told.ts'), "export { countingSuite } from './counter.js'\n")
   return cwd
 }
 
@@ -44,11 +43,10 @@ test(
 test(
   'fast-check: the property fails as the page shows, and the other examples pass',
   async () => {
-    const page = 'docs/start/fast-check.md'
-    const cwd = project(page)
+    const cwd = project(FAST_CHECK)
     const ended = await vitest(cwd, './counting.test', './replay', './together')
     expect(ended.code).toBe(1)
-    const shown = blocks(page, 'text').map((text) => text.trimEnd())
+    const shown = blocks(FAST_CHECK, 'text').map((text) => text.trimEnd())
     expect(shown).toHaveLength(2)
     for (const text of shown) expect(`${ended.stdout}${ended.stderr}`).toContain(text)
     expect(ended.stdout).toMatch(/❯ counting\.test\.ts/)
