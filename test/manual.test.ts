@@ -2,7 +2,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
-import { catalogue } from '../properties/index.js'
 import { filesBelow } from './tidy/source.js'
 
 const ROOT = new URL('../', import.meta.url)
@@ -79,7 +78,9 @@ test('the index lists every page of the manual', () => {
 test('the table of shipped protocols names each protocol of the catalogue once', () => {
   const [table] = /^\| topic \|.*(?:\n.+)*/m.exec(read('docs/start/shipped-protocols.md'))!
   const listed = [...table.matchAll(/`([^`]+)`/g)].map(([, name]) => name)
-  expect(listed.sort()).toEqual(catalogue.map(({ protocol }) => protocol.name).sort())
+  // test/readme.test.ts compares the generated page with the catalogue.
+  const shipped = [...read('models/README.md').matchAll(/^\| \[`([^`]+)`\]\(#/gm)].map(([, name]) => name)
+  expect(listed.sort()).toEqual(shipped.sort())
 })
 
 test('the changelog has an entry for the present version', () => {
