@@ -75,6 +75,14 @@ test('the index lists every page of the manual', () => {
   expect(pages.filter((page) => page.startsWith('docs/') && !listed.includes(page))).toEqual([])
 })
 
+test('the table of shipped protocols names each protocol of the catalogue once', () => {
+  const [table] = /^\| topic \|.*(?:\n.+)*/m.exec(read('docs/start/shipped-protocols.md'))!
+  const listed = [...table.matchAll(/`([^`]+)`/g)].map(([, name]) => name)
+  // test/readme.test.ts compares the generated page with the catalogue.
+  const shipped = [...read('models/README.md').matchAll(/^\| \[`([^`]+)`\]\(#/gm)].map(([, name]) => name)
+  expect(listed.sort()).toEqual(shipped.sort())
+})
+
 test('the changelog has an entry for the present version', () => {
   expect(read('CHANGELOG.md')).toContain(`\n## ${JSON.parse(read('package.json')).version}\n`)
 })

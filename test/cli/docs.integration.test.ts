@@ -3,7 +3,7 @@
  * output.
  */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { blocks, createProject, REPOSITORY, read, tool, vitest } from './docs-project.js'
 import { folder, LONG, quickly } from './run.js'
@@ -15,16 +15,15 @@ const pages = readdirSync(join(REPOSITORY, 'docs'), { recursive: true, encoding:
 const withCode = [...pages, 'README.md'].filter((page) => blocks(page, 'ts').length > 0)
 
 const VITEST = 'docs/start/vitest.md'
-/** The counting protocol of the fast-check page, re-exported by a file other than the one that creates the suite. */
-const MADE = `${blocks('docs/start/fast-check.md', 'ts')[0]}
-import { suite } from 'faultline'
-export const countingSuite = suite(counting, [once])
-`
+const FAST_CHECK = 'docs/start/fast-check.md'
+/** The model that the pages on Vitest and fast-check build on. */
+const COUNTER = blocks('docs/start/checking-a-model.md', 'ts')[0]!
 
 function project(page: string, cwd = folder()): string {
   createProject(page, cwd)
-  if (page === VITEST) writeFileSync(join(cwd, 'made.ts'), MADE)
-  if (page === VITEST) writeFileSync(join(cwd, 'told.ts'), "export { countingSuite } from './made.js'\n")
+  if (page === VITEST || page === FAST_CHECK) writeFileSync(join(cwd, 'counter.ts'), COUNTER)
+  // The suite is re-exported by a file other than the one that creates it.
+  if (page === VITEST) writeFileSync(join(cwd, 'told.ts'), "export { countingSuite } from './counter.js'\n")
   return cwd
 }
 
@@ -34,7 +33,7 @@ test(
     const cwd = folder()
     writeFileSync(join(cwd, 'tsconfig.json'), read('cli/init/template/tsconfig.json'))
     // Check all pages at once, because loading the packages' types dominates the time.
-    for (const page of withCode) project(page, join(cwd, basename(page, '.md')))
+    for (const page of withCode) project(page, join(cwd, page.replaceAll(/\W/g, '-')))
     const { code, stdout } = await tool(cwd, 'typescript/bin/tsc', ['--checkers', '1'])
     expect({ code, stdout }).toEqual({ code: 0, stdout: '' })
   },
@@ -44,11 +43,10 @@ test(
 test(
   'fast-check: the property fails as the page shows, and the other examples pass',
   async () => {
-    const page = 'docs/start/fast-check.md'
-    const cwd = project(page)
+    const cwd = project(FAST_CHECK)
     const ended = await vitest(cwd, './counting.test', './replay', './together')
     expect(ended.code).toBe(1)
-    const shown = blocks(page, 'text').map((text) => text.trimEnd())
+    const shown = blocks(FAST_CHECK, 'text').map((text) => text.trimEnd())
     expect(shown).toHaveLength(2)
     for (const text of shown) expect(`${ended.stdout}${ended.stderr}`).toContain(text)
     expect(ended.stdout).toMatch(/❯ counting\.test\.ts/)
@@ -162,7 +160,8 @@ test(
 
 test('every page with code is tested', () => {
   const own = read('test/cli/docs.integration.test.ts') + read('test/cli/tutorial.integration.test.ts')
-  for (const page of withCode) expect(own).toContain(`'${page}'`)
+  // The tour has its own test, which follows every page in its folder.
+  for (const page of withCode.filter((each) => !each.startsWith('docs/tour/'))) expect(own).toContain(`'${page}'`)
 })
 
 test(
