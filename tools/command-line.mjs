@@ -1,36 +1,45 @@
-// Prints docs/reference/command-line.md, with its tables of commands and options generated from their declarations.
+// Prints docs/reference/command-line.md, with its section "Commands" generated from their declarations.
 import { readFileSync } from 'node:fs'
 import { COMMAND_GROUPS, commandNameOf, listFlags } from '../dist/cli/program.js'
 
 const commands = Object.values(COMMAND_GROUPS)
   .flat()
   .filter(({ run }) => run !== undefined)
-const code = (text) => `\`${text.replaceAll('|', ' or ')}\``
+const code = (text) => `\`${text}\``
+/** A bar ends a cell even inside a code span, unless it is escaped. */
+const row = (...cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`
+const markCode = (text) => text.replace(/--[a-z-]+|\{.*\}|local\[\*\]/g, code)
 
 function describe(text, see) {
-  const marked = text.replace(/--[a-z-]+|\{.*\}|local\[\*\]/g, code)
-  return see === undefined ? marked : `${marked} ([${/([\w-]+)\.md/.exec(see)[1].replaceAll('-', ' ')}](../${see}))`
+  if (see === undefined) return markCode(text)
+  return `${markCode(text)} ([${/([\w-]+)\.md/.exec(see)[1].replaceAll('-', ' ')}](../${see}))`
 }
 
-/** Commands in which an option means the same share a row. */
-function optionRows() {
-  const flags = commands.flatMap((command) => listFlags(command).map((flag) => ({ ...flag, command })))
-  const rows = new Map()
-  for (const { syntax, help, declared, command } of flags) {
-    const key = `${code(syntax)}\n${describe(help, declared.see)}`
-    rows.set(key, [...(rows.get(key) ?? []), code(commandNameOf(command))])
-  }
-  return [...rows.keys()].sort().map((key) => key.split('\n').toSpliced(1, 0, rows.get(key).sort().join(', ')))
+/** Returns the first command in which the flag has the same syntax and meaning. Only that command describes it. */
+const ownerOf = ({ syntax, help }) =>
+  commands.find((command) => listFlags(command).some((flag) => flag.syntax === syntax && flag.help === help))
+
+function flagTable(flags) {
+  const rows = flags.map(({ syntax, help, declared }) => row(code(syntax), describe(help, declared.see)))
+  return [row('flag', 'meaning'), '|---|---|', ...rows].join('\n')
 }
 
-const TABLES = {
-  '| command | purpose |': commands.map(({ usage, summary, see }) => [code(usage), describe(summary, see)]),
-  '| option | commands | meaning |': optionRows(),
+function sharedFlags(flags, owner) {
+  const name = commandNameOf(owner)
+  const names = flags.map(({ syntax }) => code(syntax.split(' ')[0]))
+  return `As in [${code(name)}](#${name.replaceAll(' ', '-')}): ${names.join(', ')}.`
+}
+
+function section(command) {
+  const flags = listFlags(command)
+  const flagsOf = (owner) => flags.filter((flag) => ownerOf(flag) === owner)
+  const lists = [...new Set([command, ...commands])]
+    .filter((owner) => flagsOf(owner).length > 0)
+    .map((owner) => (owner === command ? flagTable(flagsOf(owner)) : sharedFlags(flagsOf(owner), owner)))
+  const purpose = `${code(command.usage)}: ${describe(command.summary, command.see)}.`
+  return [`### ${code(commandNameOf(command))}`, purpose, ...lists].join('\n\n')
 }
 
 const page = readFileSync(new URL('../docs/reference/command-line.md', import.meta.url), 'utf8')
-process.stdout.write(
-  page.replace(/^(\|.*\|)\n(\|[-|]+)\n(?:\|.*\n)*/gm, (table, header, rule) =>
-    header in TABLES ? [header, rule, ...TABLES[header].map((row) => `| ${row.join(' | ')} |`), ''].join('\n') : table,
-  ),
-)
+const [before, after] = page.split(/^## Commands\n[\s\S]*?(?=^## )/m)
+process.stdout.write(`${before}## Commands\n\n${commands.map(section).join('\n\n')}\n\n${after}`)

@@ -218,16 +218,22 @@ const COMMANDS = [
   'worker',
 ]
 
-test("the table of options matches every command's help, and examples use no other options", async () => {
+test("each command's section lists the options of its help, and examples use no other options", async () => {
   const page = read('docs/reference/command-line.md')
   const general = optionsIn(/^Every command takes .*(?:\n.+)*/m.exec(page)![0])
-  const rows = [...page.matchAll(/^\| `(--[a-z-]+)[^|]*\| ([^|]*) \|/gm)]
+  const sectionOf = (command: string) => page.split(`\n### \`${command}\`\n`)[1]!.split('\n#')[0]!
+  const describedIn = (command: string) =>
+    [...sectionOf(command).matchAll(/^\| `(--[a-z-]+)/gm)].map(([, name]) => name!)
   const examples = [...pages, 'README.md'].flatMap((each) => blocks(each, 'sh').flatMap((text) => text.split('\n')))
   for (const command of COMMANDS) {
-    const listed = rows.filter(([, , commands]) => commands!.split(', ').includes(`\`${command}\``))
+    const listed = describedIn(command)
+    for (const [, owner, names] of sectionOf(command).matchAll(/^As in \[`(.*?)`\]\(.*?\): (.*)/gm)) {
+      expect(describedIn(owner!), command).toEqual(expect.arrayContaining(optionsIn(names!)))
+      listed.push(...optionsIn(names!))
+    }
     // Only a name at the start of a line is an option; descriptions may mention others.
     const known = [...(await helpOf(command)).matchAll(/^ {2}(?:-\w, )?(--[a-z-]+)/gm)].map(([, name]) => name!)
-    expect([...general, ...listed.map(([, name]) => name)].sort(), command).toEqual(known.sort())
+    expect([...general, ...listed].sort(), command).toEqual(known.sort())
     for (const example of examples.filter((line) => line.startsWith(`npx faultline ${command} `)))
       if (command !== 'history' || !example.includes('convert'))
         for (const option of optionsIn(example.replace(/ # .*/, ''))) expect(known, example).toContain(option)
