@@ -2,13 +2,8 @@
 
 import { settingsToFields } from '../../kernel/index.js'
 import { catalogue } from '../../properties/index.js'
-import { formatAssignment, summarizeChange } from '../../systems/audit/advice/index.js'
-import {
-  type AnswerAfterChange,
-  type AuditedPromise,
-  describeFinding,
-  describeViolation,
-} from '../../systems/audit/command/index.js'
+import { formatAssignment } from '../../systems/audit/advice/index.js'
+import { type AnswerAfterChange, type AuditedPromise, isBoundedPass } from '../../systems/audit/command/index.js'
 import {
   type AnySystem,
   defaultForVersion,
@@ -53,7 +48,9 @@ export function systemText(system: AnySystem, style: Style): string {
 /** Returns the part of the page that needs no search. */
 export function settingsMarkdown(system: AnySystem): string {
   const rows = Object.entries(system.settings).map(([name, setting]) => {
-    const { about, aliases = [], source, since } = setting
+    const { about, source, since } = setting
+    const mentioned = about.split(/[\s(),;:]+/)
+    const aliases = (setting.aliases ?? []).filter((alias) => !mentioned.includes(alias))
     return tableRow([
       `[${code(name)}](${source})${since === undefined ? '' : ` (since ${since})`}`,
       prose(about) + (aliases.length === 0 ? '' : `. Also written ${aliases.map(code).join(', ')}`),
@@ -63,10 +60,8 @@ export function settingsMarkdown(system: AnySystem): string {
   })
   return `# ${system.title}
 
-What [\`faultline audit ${system.name}\`](../audit.md) knows of versions ${system.versions.oldest} to ${system.versions.newest}. This page is the output of
-\`faultline audit ${system.name} --markdown\`.
-
-Files: ${prose(system.files)}.
+The output of \`faultline audit ${system.name} --markdown\`, for versions ${system.versions.oldest} to ${system.versions.newest}.
+See [how to read it](../audit.md#systems).
 
 ## Settings
 
@@ -82,60 +77,83 @@ ${listAllAssumptions(system)
 `
 }
 
-/** `pitfalls` has one list per promise. */
+/** `pitfalls` has one list per promise. Counterexamples, costs and budgets are left to the audit's own report. */
 export function systemMarkdown(
   setup: Setup,
   audited: readonly AuditedPromise[],
   pitfalls: readonly (readonly AnswerAfterChange[])[],
 ): string {
-  const assumed = Object.entries(setup.values).flatMap(([name, value]) =>
+  const given = Object.entries(setup.values).flatMap(([name, value]) =>
     setup.origins[name] === 'default' ? [] : [code(formatAssignment(name, value))],
   )
   return `${settingsMarkdown(setup.system)}
 ## Promises
 
-With the defaults of ${setup.version}${assumed.length === 0 ? '' : `, and ${assumed.join(', ')}`}. Run the audit for the steps that apply a change: their order matters. \`--show <promise>\` draws a run; \`@3\` is its third step.
+With the defaults of ${setup.version}${given.length === 0 ? '' : `, and ${given.join(', ')}`}:
 
-${audited.map((each, i) => promiseMarkdown(each, pitfalls[i]!)).join('\n\n')}
+| promise | verdict | changes that break it |
+|---|---|---|
+${audited.map((each, i) => promiseRow(each, pitfalls[i]!)).join('\n')}
+
+${describeModels(audited)}
 `
 }
 
-function promiseMarkdown(audited: AuditedPromise, pitfalls: readonly AnswerAfterChange[]): string {
-  const { subject, promise, answer, repair } = audited
-  const byRun = new Map<string, string[]>()
-  for (const { change, answer } of pitfalls) {
-    const run = describeViolation(answer.trace!)
-    byRun.set(run, [...(byRun.get(run) ?? []), code(summarizeChange(subject, change))])
-  }
-  const table = [
-    '',
-    tableRow([repair === undefined ? 'with' : 'after that change, with', 'it is broken']),
-    '|---|---|',
-    ...[...byRun].map(([run, changes]) => tableRow([changes.join(' or '), prose(run)])),
-  ]
-  return [
-    `### ${code(promise.name)}: ${promise.text}`,
-    '',
-    ...describeFinding(audited).flatMap(({ label, text }) =>
-      ['', 'apply', 'given', 'defaults', 'assumes'].includes(label) ? [] : [`- **${label}** ${prose(text)}`],
-    ),
-    `- **depends on** ${promise.settings.map(code).join(', ') || 'no setting'}`,
-    ...(answer.question === undefined ? [] : [`- **model** ${code(answer.question.protocol)}`]),
-    ...(byRun.size === 0 ? [] : table),
-  ].join('\n')
+function promiseRow(audited: AuditedPromise, pitfalls: readonly AnswerAfterChange[]): string {
+  const { promise, subject } = audited
+  // A pitfall that only undoes the proposed change repeats the verdict.
+  const others = pitfalls.filter(({ change }) =>
+    Object.entries(change.settings).some(([name, value]) => value !== subject.setup.values[name]),
+  )
+  return tableRow([
+    `${code(promise.name)}: ${promise.text}`,
+    describeVerdict(audited),
+    others.map(describeChange).join(', '),
+  ])
 }
 
-/** Example: `1, from 3.0 all`. */
+function describeVerdict({ answer, repair }: AuditedPromise): string {
+  if (answer.verdict === 'unknown') return `undecided: ${prose(answer.reason!)}`
+  if (answer.verdict === 'valid') return describePass(answer)
+  if (repair === undefined) return '**broken**'
+  if (typeof repair === 'string') return `**broken**; ${prose(repair)}`
+  const breaks = repair.breaks.map(({ name }) => `, which breaks ${code(name)}`).join('')
+  return `**broken**; ${describePass(repair.answer)} with ${describeChange(repair)}${breaks}`
+}
+
+const describePass = (answer: AuditedPromise['answer']): string => (isBoundedPass(answer) ? 'holds (bounded)' : 'holds')
+
+const describeChange = ({ change: { settings, upgrade } }: AnswerAfterChange): string =>
+  [
+    ...Object.entries(settings).map(([name, value]) => code(formatAssignment(name, value))),
+    ...(upgrade === undefined ? [] : [`an upgrade to ${upgrade}`]),
+  ].join(' and ')
+
+/** Names the models that were searched, and the unverified declarations that any pass relies on. */
+function describeModels(audited: readonly AuditedPromise[]): string {
+  const answers = audited.map(({ answer, repair }) => (typeof repair === 'object' ? repair.answer : answer))
+  const models = answers.flatMap(({ question }) => question?.protocol ?? [])
+  const assumed = answers
+    .filter(({ verdict }) => verdict === 'valid')
+    .flatMap(({ declarations = [] }) => declarations.flatMap(({ name, status }) => (status === 'assumed' ? name : [])))
+  const list = (names: readonly string[]): string => [...new Set(names)].map(code).join(', ')
+  return [
+    ...(models.length === 0 ? [] : [`Models: ${list(models)}.`]),
+    ...(assumed.length === 0 ? [] : [`Assumed [reductions](../../searching/reductions.md): ${list(assumed)}.`]),
+  ].join(' ')
+}
+
+/** Lists only the versions that change the default. Example: `1, from 3.0 all`. */
 function defaultsOf(
   setting: Setting,
   { versions: { oldest } }: AnySystem,
   written: (value: SettingValue) => string,
 ): string {
-  const later = setting.defaults.filter(([since]) => !isVersionAtLeast(oldest, since))
-  return [
-    written(defaultForVersion(setting, oldest)),
-    ...later.map(([since, value]) => `from ${since} ${written(value)}`),
-  ].join(', ')
+  const first = defaultForVersion(setting, oldest)
+  const changes = setting.defaults
+    .filter(([since]) => !isVersionAtLeast(oldest, since))
+    .filter(([, value], i, later) => value !== (later[i - 1]?.[1] ?? first))
+  return [written(first), ...changes.map(([since, value]) => `from ${since} ${written(value)}`)].join(', ')
 }
 
 /**

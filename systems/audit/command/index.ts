@@ -20,7 +20,6 @@ export {
   annotateViolation,
   describeFinding,
   describeRemedy,
-  describeViolation,
   type FindingRow,
   isBoundedPass,
 } from './wording.js'

@@ -44,7 +44,7 @@ export const AUDIT_OPTIONS = {
   }),
   ...inGroup('Report', {
     show: flagOnly(text, 'draw the shortest run that breaks this promise'),
-    markdown: flagOnly(boolean, 'print the reference of the system: settings, versions, promises, counterexamples'),
+    markdown: flagOnly(boolean, 'print the reference of the system: settings, defaults by version, promises'),
     ...PAGE_OPTION,
   }),
   ...PARALLEL_OPTIONS,

@@ -113,7 +113,7 @@ export const listHazards = ({
   alternatives.every((other) => name in other.hazards) ? (hazards[name] ?? []) : []
 
 /** Omits the model's last changed fields, which mean nothing to an operator. */
-export function describeViolation(trace: Trace): string {
+function describeViolation(trace: Trace): string {
   const sentences = sentencesOf(trace).filter(({ kind }) => kind !== 'changes')
   return `in ${count(trace.steps.length, 'step')}: ${sentences.map(({ parts }) => partsToText(parts)).join(' ')}`
 }
