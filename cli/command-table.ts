@@ -84,7 +84,7 @@ const MODEL_COMMANDS = [
   }),
   defineCommand({
     usage: 'init [dir]',
-    summary: 'create a project in a new or empty folder: a model and its test',
+    summary: 'create a project with a model and its test, or add a check of a web service with --service',
     see: 'start/tutorial.md',
     options: INIT_OPTIONS,
     run: async ([folder], flags) => (await import('./commands/init.js')).init(folder, flags),
