@@ -9,8 +9,11 @@ import { type Ended, folder, LONG, run } from './run.js'
 export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
 export const read = (path: string) => readFileSync(join(REPOSITORY, path), 'utf8')
 
+/** Returns the code blocks of a page in one language. A block that opens in the playground counts as any other. */
 export const blocks = (page: string, language: string): string[] =>
-  [...read(page).matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'))].map(([, block]) => block!)
+  [...read(page).matchAll(new RegExp(`\`\`\`${language}(?: playground)?\\n([\\s\\S]*?)\`\`\``, 'g'))].map(
+    ([, block]) => block!,
+  )
 
 /** Creates a project with the files of a page, and links to the packages that they import. */
 export function createProject(page: string, cwd = folder()): string {

@@ -146,16 +146,15 @@ test(
 )
 
 test(
-  'api: the examples have the results that their comments state',
+  'api: the cancelled search has the result that its comment states',
   async () => {
     const cwd = project('docs/reference/library.md')
-    const script = [
-      "const [commits, bounded] = [await import('./commits.ts'), await import('./bounded.ts')]",
-      'console.log(JSON.stringify([commits.verdict, commits.failsAt > 0, bounded.verdict, bounded.reason]))',
-    ]
-    writeFileSync(join(cwd, 'print.mjs'), script.join('\n'))
+    writeFileSync(
+      join(cwd, 'print.mjs'),
+      "const { verdict, reason } = await import('./bounded.ts')\nconsole.log(verdict, reason)",
+    )
     const { stdout, stderr } = await tool(cwd, 'tsx/dist/cli.mjs', ['print.mjs'])
-    expect(stdout.trim(), stderr).toMatch(/^\["invalid",true,"unknown",".*interrupted.*"\]$/)
+    expect(stdout, stderr).toMatch(/^unknown .*interrupted/)
   },
   LONG.testMs,
 )

@@ -13,7 +13,6 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -28,9 +27,9 @@ import { followImplementationGuide } from './implementation-guide.js'
 import { describePostgresGuide } from './postgres-guide.js'
 import { followScalingOut } from './scaling-out.js'
 import { describeSpark } from './spark.js'
+import { describeTsxScripts, TSX } from './tsx-scripts.js'
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
-const TSX = pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href
 const PACK = ['pack', '--ignore-scripts', '--silent', '--pack-destination']
 const INSTALL = ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', '--fetch-retries=0']
 
@@ -120,6 +119,7 @@ async function installFromGit(): Promise<string> {
   return cwd
 }
 
+describeTsxScripts(empty)
 describeReleases('compatibility, installed from a tarball', async () => empty)
 describeReleases('compatibility, installed from a git URL', installFromGit)
 
@@ -155,8 +155,8 @@ test('every relative link in the packaged docs resolves', () => {
     ),
   )
   expect(links.length).toBeGreaterThan(100)
-  // The template's links resolve in a generated project. Screenshots are omitted to keep the package small.
-  const inside = links.filter((link) => !/^(dist\/cli\/init\/template|docs\/images)/.test(link))
+  // The template's links resolve in a generated project. Screenshots and tests are omitted to keep the package small.
+  const inside = links.filter((link) => !/^(dist\/cli\/init\/template|docs\/images|test\/.*\.test\.ts$)/.test(link))
   expect([...new Set(inside)].filter((link) => !existsSync(join(home, link)))).toEqual([])
 })
 
@@ -235,7 +235,7 @@ test(
     )
 
     // The last line says how to get the long form, which differs between the three.
-    const diagram = (await succeeds(sh(cwd, `node --import '${TSX}' votes-api.ts`))).stdout
+    const diagram = (await succeeds(sh(cwd, `node '${TSX}' votes-api.ts`))).stdout
       .trim()
       .replace(/\nSHORTENED .*$/s, '')
     expect(diagram).toMatch(/VIOLATED: [\s\S]* 7 steps/)

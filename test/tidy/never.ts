@@ -5,8 +5,8 @@ import { codeOf, complaints, isTest, type Source } from './source.js'
 const IMPURE_FOLDERS =
   /^(api|cli|runner|programs|systems\/(audit\/command|recording|servers)|examples\/(async|services)|kernel\/guards|tools|traces\/viewer|test)\/|\.config\.ts$/
 
-/** Recording a live program needs the clock, and so does the example that does it. */
-const RECORDERS = ['checkers/history/record.ts', 'examples/record-http-store.ts']
+/** Recording a live program needs the clock, and the examples that are scripts need the process. */
+const IMPURE_FILES = ['checkers/history/record.ts', 'examples/record-http-store.ts', 'examples/library-script.ts']
 
 const IMPURE_APIS: readonly (readonly [RegExp, string])[] = [
   [/\bDate\.now\b|\bnew Date\b|\bperformance\.now\b/g, 'a clock'],
@@ -21,7 +21,7 @@ const IMPURE_APIS: readonly (readonly [RegExp, string])[] = [
 
 /** Flags the use of clocks, randomness, the process or the console outside `IMPURE_FOLDERS`. */
 export function touchesWorld(source: Source): string[] {
-  if (IMPURE_FOLDERS.test(source.path) || isTest(source.path) || RECORDERS.includes(source.path)) return []
+  if (IMPURE_FOLDERS.test(source.path) || isTest(source.path) || IMPURE_FILES.includes(source.path)) return []
   const code = codeOf(source, { texts: false })
   return IMPURE_APIS.flatMap(([pattern, what]) =>
     complaints(source, code, pattern, (found) => `expected no use of ${what}, got ${found}`),

@@ -1,0 +1,66 @@
+/** Runs library scripts with tsx, as docs/reference/library.md describes, in both module formats. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { blocks, REPOSITORY } from '../cli/docs-project.js'
+import { LONG, run } from '../cli/run.js'
+
+export const TSX = join(REPOSITORY, 'node_modules/tsx/dist/cli.mjs')
+
+const PAYMENTS = blocks('README.md', 'ts')[0]!
+const CHARGE = "send('bank', { type: 'charge' })"
+
+/** Mistakes in the README's model, as [name, original text, replacement, error]. Each would hide the model's bug. */
+const MISTAKES = [
+  ['misspelt', 'nodes.bank[0]!.charges <= 1', '!(nodes.bank[0]!.chrages > 1)', 'did you mean charges'],
+  ['dropped', `next(state, ${CHARGE})`, `{ ${CHARGE}; return next(state) }`, 'created but not returned'],
+] as const
+
+/** Prints a line for `check` and for `exhaust`: first of the script's own suite, then of a file on worker threads. */
+const script = (model: string, file: string): string => `${model}
+import { check, exhaust } from 'faultline/api'
+async function main() {
+  for (const [target, options] of [[checks, {}], ['${file}', { workers: 2 }]])
+    for (const search of [check, exhaust])
+      console.log(await search(target, options).then(({ verdict }) => verdict, ({ message }) => message.split('\\n')[0]))
+}
+main()
+`
+
+/** `installed` is a project that has the package. */
+export function describeTsxScripts(installed: string): void {
+  describe.each(['module', 'commonjs'])('tsx in a project of type %s', (type) => {
+    const cwd = join(installed, `tsx-${type}`)
+
+    /** Writes the files, and runs the first. */
+    async function tsx(files: Readonly<Record<string, string>>): Promise<string> {
+      mkdirSync(cwd, { recursive: true })
+      for (const [name, text] of Object.entries({ ...files, 'package.json': JSON.stringify({ type }) }))
+        writeFileSync(join(cwd, name), text)
+      const args = [TSX, Object.keys(files)[0]!]
+      const { code, stdout, stderr } = await run(process.execPath, args, { cwd, env: { NO_COLOR: '1' }, ...LONG })
+      expect(code, stderr).toBe(0)
+      return stdout
+    }
+
+    test('runs the script of the manual', async () => {
+      const printed = await tsx({ 'commits.ts': blocks('docs/reference/library.md', 'ts')[0]! })
+      expect(printed).toMatch(/^invalid\n✗ VIOLATED: nobody commits[\s\S]*\nfails at step [1-9]\d*\n$/)
+    })
+
+    test('finds a bug in a suite of the script, and in a model file', async () => {
+      const printed = await tsx({ 'script.ts': script(PAYMENTS, 'payments.ts'), 'payments.ts': PAYMENTS })
+      expect(printed).toBe('invalid\n'.repeat(4))
+    })
+
+    test.each(MISTAKES)('refuses the %s model at its line', async (name, original, replacement, error) => {
+      const model = PAYMENTS.replace(original, replacement)
+      const line = model.split('\n').findIndex((text) => text.includes(replacement)) + 1
+      const [own, other] = [`${name}-script.ts`, `${name}.ts`]
+      const printed = await tsx({ [own]: script(model, other), [other]: model })
+      expect(printed.trimEnd().split('\n')).toEqual(
+        [own, own, other, other].map((file) => expect.stringMatching(`${error}.*\\(${file}:${line}\\)$`)),
+      )
+    })
+  })
+}
