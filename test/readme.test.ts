@@ -32,3 +32,15 @@ test('the protocols, variants and configurations that the README names exist', (
     if (config) expect(Object.keys(suite!.protocol.definition.configs)).toContain(config)
   }
 })
+
+test('each bug in the README links to a test of that software', () => {
+  const rows = [...readme.matchAll(/^\| \[([\w-]+)[^\]]* [\d.]+\]\((test\/[^)]+)\) \|/gm)]
+  expect(rows.length).toBeGreaterThan(5)
+  for (const [, name, file] of rows) expect(read(file!).toLowerCase(), file).toContain(name!.toLowerCase())
+})
+
+test('the scripts that the README runs are tested', () => {
+  const scripts = [...readme.matchAll(/npx tsx (examples\/[\w-]+\.ts)/g)]
+  expect(scripts).not.toEqual([])
+  for (const [, file] of scripts) expect(read('examples/scripts.integration.test.ts')).toContain(`tsx('${file}'`)
+})

@@ -2,17 +2,19 @@
  * Follows the tutorial and the README in order: writes each file, applies each edit and runs each command, whether it is in a
  * shell block, a workflow or a sentence.
  */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { marked, type Token, type Tokens } from 'marked'
 import { parse } from 'shell-quote'
 import { expect, test } from 'vitest'
 import { opened } from '../viewer/browser.js'
-import { createProject, read, vitest } from './docs-project.js'
-import { type Ended, faultline, LONG, quickly } from './run.js'
+import { blocks, createProject, read, vitest } from './docs-project.js'
+import { type Ended, faultline, folder, LONG, quickly } from './run.js'
 
 /** These build or install the package, as the tests in test/package/ and start.integration.test.ts do. */
 const INSTALLS = /^(npm ci( && npm start)?|npm test|npm pack|(npm install|pnpm add|yarn add) .*)$/
+/** These need a checkout. The tests of the site and of examples/ run them. */
+const IN_CHECKOUT = /^(npm run site|npx tsx examples\/\S+)$/
 /** These take minutes. A time limit shortens them, and changes nothing else. */
 const LENGTHY = /^faultline (check|claims.*|systems .*|check .* --runs 50000)$/
 /** What the reader is assumed to have. */
@@ -40,7 +42,7 @@ function stepsOf(markdown: string, subcommands: readonly string[]): Step[] {
       else if (subcommands.includes(first!) && rest.length > 0) add([`faultline ${text}`])
       else if (/(^|\s)--\w/.test(text)) throw new Error(`expected a whole command, got ${text}`)
     }
-    if (type !== 'code' || lang === 'ts') return
+    if (type !== 'code' || /^ts( playground)?$/.test(lang)) return
     if (lang === 'diff') steps.push({ diff: text })
     else if (lang === 'text') Object.assign(steps.at(-1)!, { output: text })
     else if (lang === 'yaml') add([...text.matchAll(/\brun: (.*)/g)].map(([, line]) => line!))
@@ -49,13 +51,22 @@ function stepsOf(markdown: string, subcommands: readonly string[]): Step[] {
   return steps
 }
 
+/** A separate project, because the check that `init --service` writes cannot run until the reader has filled it in. */
+function serviceProject(entry: string): string {
+  const cwd = folder()
+  mkdirSync(dirname(join(cwd, entry)), { recursive: true })
+  writeFileSync(join(cwd, 'package.json'), '{"type":"module"}')
+  writeFileSync(join(cwd, entry), "import { createServer } from 'node:http'\ncreateServer().listen(3000)\n")
+  return cwd
+}
+
 function runCommand(command: string, cwd: string): Promise<Ended> {
   const line = command.replace(/^(npx|pnpm exec) /, '').replace('<file>', 'history.jsonl')
   if (line === 'vitest run') return vitest(cwd)
   const [program, ...args] = parse(LENGTHY.test(line) ? `${line} --time-limit 5s` : line) as string[]
   expect(program, command).toBe('faultline')
   return faultline(args, {
-    cwd,
+    cwd: args.includes('--service') ? serviceProject(args.at(-1)!) : cwd,
     ...LONG,
     // The explorer serves until it is interrupted.
     meanwhile: (child) => args[0] === 'explore' && child.stdout!.once('data', () => child.kill('SIGINT')),
@@ -91,7 +102,7 @@ test.each([
     const cwd = createProject(page)
     if (page === 'README.md')
       for (const [name, text] of Object.entries(READERS_FILES)) writeFileSync(join(cwd, name), text)
-    const model = join(cwd, /```ts\n\/\/ (\S+)/.exec(read(page))![1]!)
+    const model = join(cwd, /^\/\/ (\S+)/.exec(blocks(page, 'ts')[0]!)![1]!)
     const steps = stepsOf(read(page), await subcommands())
     expect(steps.filter((step) => 'output' in step)).toHaveLength(outputCount)
     let isFixed = false
@@ -102,7 +113,7 @@ test.each([
         expect(source).toContain(before)
         writeFileSync(model, source.replace(before!, after!))
         isFixed = true
-      } else if (!INSTALLS.test(step.command)) {
+      } else if (!INSTALLS.test(step.command) && !IN_CHECKOUT.test(step.command)) {
         const { command, output = '' } = step
         const { code, stdout, stderr } = await runCommand(command, cwd)
         const codes = output.includes('✗') ? [1] : isFixed ? [0] : [0, 1, 2]
