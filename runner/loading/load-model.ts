@@ -3,6 +3,7 @@
 import { resolve } from 'node:path'
 import { inspect } from 'node:util'
 import { shownNames } from '../../kernel/base/index.js'
+import { installGuards } from '../../kernel/guards/index.js'
 import type { MachineSuite, Suite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
 import { currentHost } from '../host/index.js'
@@ -41,7 +42,11 @@ export async function importFile(file: string, what: string): Promise<Record<str
   }
 }
 
-export const loadExports = (file: string): Promise<Record<string, unknown>> => importFile(file, 'a model file')
+export function loadExports(file: string): Promise<Record<string, unknown>> {
+  // Before the file can take an alias, as in `const { random } = Math`.
+  installGuards()
+  return importFile(file, 'a model file')
+}
 
 /** Returns the suites by export name, with machines wrapped as protocols. Throws `UsageError` if there are none. */
 export async function loadSuites(file: string): Promise<Map<string, Suite>> {

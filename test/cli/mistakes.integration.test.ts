@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import type { ModelWarning } from '../../index.js'
-import { quickly } from './run.js'
+import { faultline, quickly } from './run.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-mistakes-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -76,6 +76,13 @@ function run(source: string, command: string, ...flags: string[]) {
 }
 
 const lineOf = (source: string, text: string): number => source.slice(0, source.lastIndexOf(text)).split('\n').length
+
+test('a new process refuses an alias of Math.random that is taken before the protocol is declared', async () => {
+  writeFileSync(join(folder, 'alias.ts'), protocolWith({ top: 'const { random } = Math', step: 'random()' }))
+  const { code, stderr } = await faultline('check alias.ts --no-database', { cwd: folder })
+  expect(stderr).toContain('it calls Math.random()')
+  expect(code).toBe(254)
+})
 
 describe.each(['check', 'exhaust'])('%s', (command) => {
   // The first column occurs in the message, and on the line that the message must name.
