@@ -19,7 +19,17 @@ function filesOf(mode: string): { include: string[]; exclude: string[] } {
     mode === 'integration' ? INTEGRATION : '*.test.ts',
   )
   const otherTier = mode === 'unit' ? [`**/${INTEGRATION}`] : []
-  return { include, exclude: ['node_modules/**', 'dist/**', 'dist-*/**', ...otherTier, ...exclude] }
+  return {
+    include,
+    exclude: [
+      'node_modules/**',
+      'dist/**',
+      'dist-*/**',
+      'site/{node_modules,dist,dist-*}/**',
+      ...otherTier,
+      ...exclude,
+    ],
+  }
 }
 
 /** The mode is part of the key of Vitest's module cache. Here it only selects files, so the tiers can share the cache. */

@@ -3,7 +3,7 @@
 /** A file belongs to the first area that lists a folder above it. The last area has all remaining files. */
 export const AREAS: Readonly<Record<string, readonly string[]>> = {
   package: ['test/package', 'test/compatibility', 'test/loader'],
-  pages: ['test/viewer', 'cli/pages', 'traces'],
+  pages: ['test/viewer', 'test/site', 'cli/pages', 'traces'],
   'real-code': ['programs', 'test/simulation', 'test/implementation', 'examples'],
   'real-systems': ['checkers', 'systems', 'test/conformance', 'test/local', 'test/recording', 'test/servers'],
   catalogue: ['models', 'properties'],

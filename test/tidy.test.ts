@@ -39,7 +39,7 @@ describe('imports', () => {
   // The viewer and the portable digest ship as bundles that include their dependencies.
   test('shipped code imports only runtime dependencies', () => {
     const isShipped = ({ path }: Source) =>
-      !/\.test(-d)?\.ts$|^(test|examples|traces\/viewer|cli\/init\/template)\/|\.config\.ts$|\/portable-crypto\.ts$/.test(
+      !/\.test(-d)?\.ts$|^(test|examples|site|traces\/viewer|cli\/init\/template)\/|\.config\.ts$|\/portable-crypto\.ts$/.test(
         path,
       )
     const npm = sources.filter(isShipped).flatMap(importsOf)
@@ -121,8 +121,8 @@ describe('never', () => {
     expect(others.filter(({ path }) => path !== 'package-lock.json').flatMap(namesMachine)).toEqual([])
   })
 
-  test('the address of a package registry in the lock file', () => {
-    const lock = readFileSync(new URL('package-lock.json', top), 'utf8')
+  test.each(['package-lock.json', 'site/package-lock.json'])('the address of a package registry in %s', (path) => {
+    const lock = readFileSync(new URL(path, top), 'utf8')
     expect(lock.match(/"resolved": "[^"]*/g)).toBeNull()
     expect(lock.match(/https?:\/\/[^"]*registry[^"]*/g)).toBeNull()
   })

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 /** Top-level entries that do not affect the build. */
-const OTHERS = /^(node_modules|dist.*|test|docs|history|faultline-traces|.*\.(tgz|md|html)|\..*)$/
+const OTHERS = /^(node_modules|dist.*|test|docs|site|history|faultline-traces|.*\.(tgz|md|html)|\..*)$/
 
 export function digestOfSources(root) {
   const digest = createHash('sha256').update(process.version)

@@ -60,7 +60,7 @@ export function withoutFacade(sources: readonly Source[]): string[] {
   const folders = new Set(
     sources.flatMap(({ path }) => {
       const [first, second, third] = path.split('/')
-      if (second === undefined || isTest(path) || ['cli', 'examples', 'tools'].includes(first!)) return []
+      if (second === undefined || isTest(path) || ['cli', 'examples', 'site', 'tools'].includes(first!)) return []
       if (!['models', 'programs', 'runner', 'systems'].includes(first!)) return [first!]
       return third === undefined || second === 'sharding' ? [] : [`${first}/${second}`]
     }),
@@ -75,7 +75,7 @@ export function withoutFacade(sources: readonly Source[]): string[] {
  * Exempt folders: each model is its own namespace, the engine is AssemblyScript, the simulation's library uses standard
  * names, and the rest is not product code.
  */
-const OWN_NAMESPACE = /^(models|tools|examples)\/|\/(wasm|environment\/library|testing|reference|template)\//
+const OWN_NAMESPACE = /^(models|tools|examples|site)\/|\/(wasm|environment\/library|testing|reference|template)\//
 
 /** Exported names that more than one file declares. */
 export function declaredTwice(sources: readonly Source[]): string[] {

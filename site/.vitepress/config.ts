@@ -1,0 +1,54 @@
+/** Configures VitePress. Loading this file copies the pages to a staging folder, where VitePress reads them. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { defineConfig } from 'vitepress'
+import { accessibleTheme } from './accessibility.js'
+import { BASE_PLACEHOLDER, makeRelocatable } from './base-path.js'
+import { GITHUB_MARKDOWN, renderLikeGitHub } from './markdown.js'
+import { addEntryLinks, entriesOf, sidebarOf } from './navigation.js'
+import { addPlaygroundButtons } from './playground-blocks.js'
+import { findPublished, ROOT, stage } from './published.js'
+
+const staging = join(ROOT, 'site/dist-staging')
+const published = findPublished(['README.md', 'docs/README.md'])
+mkdirSync(staging, { recursive: true })
+writeFileSync(join(staging, 'published.json'), JSON.stringify(published))
+stage(published, join(staging, 'pages'))
+
+const sidebar = sidebarOf(readFileSync(join(ROOT, 'docs/README.md'), 'utf8'))
+const entries = entriesOf(sidebar)
+const icon = readFileSync(new URL('theme/icon.svg', import.meta.url), 'base64')
+
+export default defineConfig({
+  title: 'Faultline',
+  description: JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).description,
+  lang: 'en',
+  head: [['link', { rel: 'icon', href: `data:image/svg+xml;base64,${icon}` }]],
+  base: BASE_PLACEHOLDER,
+  srcDir: join(staging, 'pages'),
+  outDir: join(staging, 'output'),
+  cacheDir: join(staging, 'cache'),
+  // This moves the site's data, which includes the base path, from every page into one script.
+  metaChunk: true,
+  ignoreDeadLinks: 'localhostLinks',
+  markdown: {
+    ...GITHUB_MARKDOWN,
+    theme: { light: 'github-light-high-contrast', dark: 'github-dark-default' },
+    config(md) {
+      renderLikeGitHub(md)
+      addPlaygroundButtons(md)
+      addEntryLinks(md, entries)
+    },
+  },
+  transformPageData({ relativePath, frontmatter }) {
+    if (relativePath === 'index.md')
+      Object.assign(frontmatter, { sidebar: false, next: false, pageClass: 'front-page' })
+  },
+  themeConfig: {
+    nav: entries,
+    sidebar,
+    search: { provider: 'local' },
+  },
+  vite: { plugins: [accessibleTheme()], build: { chunkSizeWarningLimit: 2000 } },
+  buildEnd: ({ outDir }) => makeRelocatable(outDir),
+})
