@@ -54,7 +54,7 @@ export const LONG_FILES = [
 
 const SHARED_GROUPS = [
   // A page is built with V8's inspector, which visits every script of its process.
-  /^test\/(viewer\/|cli\/page-models)/,
+  /^test\/(viewer\/|site\/|cli\/page-models)/,
   // A simulation makes its whole process collect garbage more often.
   /^(test|programs)\/simulation\//,
 ]

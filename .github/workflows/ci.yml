@@ -5,7 +5,7 @@ permissions:
 jobs:
   areas:
     # Linux only, because `.ci/run` installs servers with apt-get. The conformance data is not part of the repository,
-    # so `real-systems` reports those tests as not run.
+    # so `real-systems` reports those tests as not run. `pages` builds and tests the site.
     name: ${{ matrix.area }} (Node ${{ matrix.node }})
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -20,6 +20,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+          cache-dependency-path: |
+            package-lock.json
+            site/package-lock.json
       - uses: actions/setup-go@v5
         with:
           go-version-file: examples/implementation/etcd/go.mod

@@ -11,7 +11,13 @@ const CORRECTIONS: Readonly<Record<string, readonly (readonly [string, string])[
     ['@keydown.enter="onCaretClick"\n        tabindex="0"', ''],
   ],
   'VPLocalNav.vue': [[':class="classes"', ':class="classes" role="navigation" aria-label="Menu and outline"']],
+  'VPNavBarSearchButton.vue': [
+    [':aria-label=', ':title='],
+    ['class="DocSearch-Button-Keys"', 'class="DocSearch-Button-Keys" aria-hidden="true"'],
+  ],
   'VPLocalSearchBox.vue': [
+    ['<kbd :aria-label', '<kbd role="img" :aria-label'],
+    [`role="img" :aria-label="translate('modal.footer.closeKeyAriaLabel')"`, ''],
     ['role="button"', 'role="dialog" aria-modal="true"'],
     [`:aria-owns="results?.length ? 'localsearch-list' : undefined"`, ''],
     ['aria-expanded="true"', ''],
@@ -34,7 +40,7 @@ export function accessibleTheme(): Plugin {
     transform(source, id) {
       return CORRECTIONS[basename(id)]?.reduce((code, [before, after]) => {
         if (!code.includes(before)) throw new Error(`Expected ${before} in ${id}: review the corrections of the theme`)
-        return code.replace(before, after)
+        return code.replaceAll(before, after)
       }, source)
     },
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { defineConfig } from 'vitepress'
 import { accessibleTheme } from './accessibility.js'
 import { BASE_PLACEHOLDER, makeRelocatable } from './base-path.js'
-import { GITHUB_MARKDOWN, renderLikeGitHub } from './markdown.js'
+import { GITHUB_MARKDOWN, renderForSearch, renderLikeGitHub } from './markdown.js'
 import { addEntryLinks, entriesOf, sidebarOf } from './navigation.js'
 import { addPlaygroundButtons } from './playground-blocks.js'
 import { findPublished, ROOT, stage } from './published.js'
@@ -47,8 +47,9 @@ export default defineConfig({
   themeConfig: {
     nav: entries,
     sidebar,
-    search: { provider: 'local' },
+    search: { provider: 'local', options: { _render: renderForSearch } },
   },
-  vite: { plugins: [accessibleTheme()], build: { chunkSizeWarningLimit: 2000 } },
+  // The API reference is one large page.
+  vite: { plugins: [accessibleTheme()], build: { chunkSizeWarningLimit: 4000 } },
   buildEnd: ({ outDir }) => makeRelocatable(outDir),
 })

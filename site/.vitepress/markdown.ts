@@ -1,6 +1,7 @@
 /** Makes VitePress read Markdown as GitHub does, so that the same text serves the repository and the site. */
 import { slug } from 'github-slugger'
-import type { MarkdownOptions, MarkdownRenderer } from 'vitepress'
+import type { MarkdownEnv, MarkdownOptions, MarkdownRenderer } from 'vitepress'
+import { BASE_PLACEHOLDER } from './base-path.js'
 import { linkedPath, publishedName } from './published.js'
 
 /** Without HTML and attribute lists, `<file>` and `{ a: 1 }` are text. */
@@ -13,10 +14,18 @@ export const GITHUB_MARKDOWN: MarkdownOptions = {
 export function renderLikeGitHub(md: MarkdownRenderer): void {
   hideComments(md)
   linkToPublishedFiles(md)
-  // `v-pre` keeps Vue from evaluating `{{ }}`.
+  md.core.ruler.push('default-language', ({ tokens }) => {
+    for (const token of tokens) if (token.type === 'fence') token.info ||= 'text'
+  })
+  // As a string, a page is not compiled as a Vue template, which is slow and would evaluate `{{ }}`.
   const render = md.render.bind(md)
-  md.render = (source, env) => `<div v-pre>${render(source, env)}</div>`
+  md.render = (source, env) => `<div v-html="${md.utils.escapeHtml(JSON.stringify(render(source, env)))}"></div>`
 }
+
+/** Returns the HTML of a page for the search index. */
+export const renderForSearch = (source: string, env: MarkdownEnv, md: MarkdownRenderer): string =>
+  // The index has no use for highlighting.
+  md.renderer.render(md.parse(source, env), { ...md.options, highlight: null }, env)
 
 /** Generated sections are delimited by comments on lines of their own. */
 function hideComments(md: MarkdownRenderer): void {
@@ -38,8 +47,10 @@ function linkToPublishedFiles(md: MarkdownRenderer): void {
       const attribute = token.type === 'image' ? 'src' : 'href'
       const href = token.attrGet(attribute) ?? ''
       const path = linkedPath(env.relativePath, href)
-      // VitePress adds the base path to addresses that start with a slash.
-      if (path !== undefined) token.attrSet(attribute, `/${publishedName(path)}${href.replace(/^[^#]*/, '')}`)
+      if (path === undefined) continue
+      // VitePress adds the base path to links, but not to images.
+      const base = token.type === 'image' ? BASE_PLACEHOLDER : '/'
+      token.attrSet(attribute, base + publishedName(path) + href.replace(/^[^#]*/, ''))
     }
   })
 }
