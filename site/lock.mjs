@@ -23,8 +23,8 @@ export async function withLock(folder, action) {
   mkdirSync(folder, { recursive: true })
   for (;;) {
     writeFileSync(own, '')
-    const others = readdirSync(folder).map(Number)
-    if (!others.some((pid) => pid !== process.pid && isRunning(pid))) break
+    for (const pid of readdirSync(folder)) if (!isRunning(Number(pid))) rmSync(join(folder, pid), { force: true })
+    if (readdirSync(folder).length === 1) break
     rmSync(own, { force: true })
     await setTimeout(100 + 400 * Math.random())
   }

@@ -22,6 +22,8 @@ const CORRECTIONS: Readonly<Record<string, readonly (readonly [string, string])[
     [`:aria-owns="results?.length ? 'localsearch-list' : undefined"`, ''],
     ['aria-expanded="true"', ''],
     ['aria-haspopup="listbox"', ''],
+    [`:aria-label="[...p.titles, p.title].join(' > ')"`, ''],
+    ['class="title-icon"', 'class="title-icon" aria-hidden="true"'],
     // An option cannot contain a link, so the link becomes the option.
     [`:id="'localsearch-item-' + index"`, ''],
     [`:aria-selected="selectedIndex === index ? 'true' : 'false'"`, ''],

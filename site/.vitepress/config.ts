@@ -1,5 +1,5 @@
 /** Configures VitePress. Loading this file copies the pages to a staging folder, where VitePress reads them. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig } from 'vitepress'
 import { accessibleTheme } from './accessibility.js'
@@ -47,9 +47,19 @@ export default defineConfig({
   themeConfig: {
     nav: entries,
     sidebar,
-    search: { provider: 'local', options: { _render: renderForSearch } },
+    search: {
+      provider: 'local',
+      options: {
+        _render: renderForSearch,
+        // The API reference's hundreds of short sections would otherwise outrank the guides.
+        miniSearch: { searchOptions: { boostDocument: (id: string) => (id.includes('/api-reference') ? 0.4 : 1) } },
+      },
+    },
   },
   // The API reference is one large page.
   vite: { plugins: [accessibleTheme()], build: { chunkSizeWarningLimit: 4000 } },
-  buildEnd: ({ outDir }) => makeRelocatable(outDir),
+  buildEnd({ outDir }) {
+    makeRelocatable(outDir)
+    copyFileSync(join(ROOT, 'site/node_modules/@fontsource/dejavu-mono/LICENSE'), join(outDir, 'font-licence.txt'))
+  },
 })

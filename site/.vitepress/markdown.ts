@@ -1,6 +1,6 @@
 /** Makes VitePress read Markdown as GitHub does, so that the same text serves the repository and the site. */
 import { slug } from 'github-slugger'
-import type { MarkdownEnv, MarkdownOptions, MarkdownRenderer } from 'vitepress'
+import type { DefaultTheme, MarkdownOptions, MarkdownRenderer } from 'vitepress'
 import { BASE_PLACEHOLDER } from './base-path.js'
 import { linkedPath, publishedName } from './published.js'
 
@@ -23,7 +23,7 @@ export function renderLikeGitHub(md: MarkdownRenderer): void {
 }
 
 /** Returns the HTML of a page for the search index. */
-export const renderForSearch = (source: string, env: MarkdownEnv, md: MarkdownRenderer): string =>
+export const renderForSearch: NonNullable<DefaultTheme.LocalSearchOptions['_render']> = (source, env, md) =>
   // The index has no use for highlighting.
   md.renderer.render(md.parse(source, env), { ...md.options, highlight: null }, env)
 

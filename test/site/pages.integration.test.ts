@@ -100,7 +100,9 @@ test('the top bar leads to the playground', async () => {
 
 test('100 columns fit on a desktop, and every character of a diagram is one column wide', async () => {
   const { page } = await visit(DIAGRAM, { viewport: DESKTOP })
-  const diagrams = manual.flatMap(({ text }) => text.match(/^```.*?^```$/gms) ?? []).filter((block) => /[─│]/.test(block))
+  const diagrams = manual
+    .flatMap(({ text }) => text.match(/^```.*?^```$/gms) ?? [])
+    .filter((block) => /[─│]/.test(block))
   const characters = [...new Set(diagrams.join('').replaceAll(/\s/g, ''))]
   expect(characters).toContain('─')
   const misfits = await page.evaluate(async (characters) => {
@@ -127,7 +129,10 @@ function overflows(page: Page): Promise<string[]> {
         block.getBoundingClientRect().right > clientWidth ||
         (block.scrollWidth > block.clientWidth && getComputedStyle(block).overflowX !== 'auto'),
     )
-    return [...(scrollWidth > clientWidth ? ['the page'] : []), ...clipped.map((block) => block.outerHTML.slice(0, 200))]
+    return [
+      ...(scrollWidth > clientWidth ? ['the page'] : []),
+      ...clipped.map((block) => block.outerHTML.slice(0, 200)),
+    ]
   })
 }
 
