@@ -10,7 +10,7 @@ const pages = [
   ...readdirSync(`${FOLDER}counterexamples`).map((name) => `counterexamples/${name}`),
 ]
 
-/** Matches a command block and the output block that follows it. */
+/** Matches a command block and the output block that follows it. A line with only `…` stands for omitted output. */
 const SHOWN = /```sh\n(?:npx )?faultline ([^\n]*)\n```[\s\S]*?```(?:text)?\n([\s\S]*?)```/g
 
 test.each(pages)('%s matches the real output', async (page) => {
@@ -19,7 +19,8 @@ test.each(pages)('%s matches the real output', async (page) => {
   for (const [, command, output] of shown) {
     const { code, stdout } = await quickly(command!)
     expect(code).toBe(1)
-    expect(output).toMatch(/VIOLATED/)
-    expect(stdout).toContain(output!.trimEnd())
+    expect(stdout).toMatch(/VIOLATED/)
+    expect(output).toMatch(/✗ violated here/)
+    for (const excerpt of output!.split(/^…\n/m)) expect(stdout).toContain(excerpt.trimEnd())
   }
 })

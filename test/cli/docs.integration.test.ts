@@ -44,13 +44,13 @@ test(
   'fast-check: the property fails as the page shows, and the other examples pass',
   async () => {
     const cwd = project(FAST_CHECK)
-    const ended = await vitest(cwd, './counting.test', './replay', './together')
+    const ended = await vitest(cwd, './counting.test', './replay')
     expect(ended.code).toBe(1)
     const shown = blocks(FAST_CHECK, 'text').map((text) => text.trimEnd())
     expect(shown).toHaveLength(2)
     for (const text of shown) expect(`${ended.stdout}${ended.stderr}`).toContain(text)
     expect(ended.stdout).toMatch(/❯ counting\.test\.ts/)
-    expect(ended.stdout).toMatch(/Tests +1 failed \| 3 passed/)
+    expect(ended.stdout).toMatch(/Tests +1 failed \| 1 passed/)
   },
   LONG.testMs,
 )
@@ -123,22 +123,31 @@ test.each([
   LONG.testMs,
 )
 
+const STALE_READ = `{"process":0,"type":"invoke","f":"write","value":1,"time":0}
+{"process":0,"type":"ok","f":"write","value":1,"time":14}
+{"process":"nemesis","type":"info","f":"start","value":"n1 cut off","time":20}
+{"process":0,"type":"invoke","f":"write","value":2,"time":25}
+{"process":0,"type":"ok","f":"write","value":2,"time":40}
+{"process":1,"type":"invoke","f":"read","time":45}
+{"process":1,"type":"ok","f":"read","value":1,"time":60}
+`
+
 test(
   'pages: the commands for histories and state spaces write what the page says',
   async () => {
     const page = 'docs/results/viewer.md'
     const cwd = folder()
-    writeFileSync(join(cwd, 'register.jsonl'), blocks(page, 'json')[0]!)
+    writeFileSync(join(cwd, 'register.jsonl'), STALE_READ)
     const commands = blocks(page, 'sh').flatMap((block) => block.trim().split('\n'))
-    // Skip commands that need the reader's own trace, `check`, and `explore`, which runs until interrupted.
-    const complete = commands.filter((command) => !/[<>]|faultline (check|explore)/.test(command))
-    expect(complete).toHaveLength(5)
+    // Skip commands that need the reader's own trace, and the check of the whole catalogue.
+    const complete = commands.filter((command) => !/[<>]|faultline check/.test(command))
+    expect(complete).toHaveLength(3)
     for (const command of complete) {
       const { code, stderr } = await quickly(command.replace('npx faultline ', ''), { cwd })
       expect([0, 1], `${command}: ${stderr}`).toContain(code)
       expect(existsSync(join(cwd, / --html (\S+)/.exec(command)![1]!)), command).toBe(true)
     }
-    expect(existsSync(join(cwd, 'skew.serializable.html'))).toBe(true)
+    expect(existsSync(join(cwd, 'space.the-big-jug-never-holds-4-gallons.html'))).toBe(true)
   },
   LONG.testMs,
 )
@@ -181,16 +190,15 @@ test(
 )
 
 test(
-  'families: each block prints what the page shows after it',
+  'families: the example prints what the page shows after it',
   async () => {
     const page = 'docs/real-systems/sessions-delivery-convergence.md'
     const cwd = project(page)
     const shown = blocks(page, 'text')
-    expect(shown).toHaveLength(3)
-    const told = ['sessions', 'delivery', 'convergence'].map((name) => `...(await import('./${name}.ts')).told`)
-    writeFileSync(join(cwd, 'print.mjs'), `console.log([${told.join(", '', ")}].join('\\n'))\n`)
+    expect(shown).toHaveLength(1)
+    writeFileSync(join(cwd, 'print.mjs'), "console.log((await import('./sessions.ts')).told.join('\\n'))\n")
     const { code, stdout, stderr } = await tool(cwd, 'tsx/dist/cli.mjs', ['print.mjs'])
-    expect({ code, stdout }, stderr).toEqual({ code: 0, stdout: shown.join('\n') })
+    expect({ code, stdout }, stderr).toEqual({ code: 0, stdout: shown[0] })
   },
   LONG.testMs,
 )
@@ -238,19 +246,26 @@ test("each command's section lists the options of its help, and examples use no 
   }
 })
 
-test('the JSON output has the fields that the page names', async () => {
-  const page = read('docs/reference/command-line.md')
-  /** Returns the names in the first column of the table with this title. */
-  const named = (title: string): string[] => {
-    const rows = page.split(`| \`${title}\` |`)[1]!.split('\n\n')[0]!.split('\n').slice(2)
-    return rows.flatMap((row) => [...row.split('|')[1]!.matchAll(/`(\w+)`/g)].map(([, name]) => name!))
+/** The fields that `StateSpaceOutput` picks from another interface, and that every search reports. */
+const SEARCH_FIELDS = ['end', 'reductions', 'declarations', 'statesPerDepth']
+
+test('the JSON output has the fields that the API reference names', async () => {
+  const reference = read('docs/reference/api-reference.md')
+  /** Returns the required fields of an interface. */
+  const named = (type: string): string[] => {
+    const declaration = reference.split(`\ninterface ${type} `)[1]!.split('\n}')[0]!
+    const fields = [...declaration.matchAll(/^ {2}readonly (\w+):/gm)].map(([, name]) => name!)
+    expect(fields, type).not.toEqual([])
+    return fields
   }
   const printed = async (command: string) => JSON.parse((await quickly(command)).stdout)
   const checked = await printed('check idempotent-sink --runs 100 --json')
-  expect(Object.keys(checked)).toEqual(expect.arrayContaining(named('check --json')))
-  expect(Object.keys(checked.targets[0])).toEqual(expect.arrayContaining(named('targets[…]')))
+  expect(Object.keys(checked)).toEqual(expect.arrayContaining(named('CheckOutput')))
+  expect(Object.keys(checked.targets[0])).toEqual(expect.arrayContaining(named('TargetOutput')))
   const searched = await printed('exhaust idempotent-sink --json')
-  expect(Object.keys(searched)).toEqual(expect.arrayContaining(named('exhaust --json')))
+  expect(Object.keys(searched)).toEqual(
+    expect.arrayContaining([...named('ExhaustOutput'), ...named('StateSpaceOutput'), ...SEARCH_FIELDS]),
+  )
 })
 
 test(
