@@ -1,4 +1,5 @@
 /** Source locations in the user's code, taken from stack traces. In a browser they need a `SourceHost`. */
+import { hiddenPathOf, refuseHiddenSource } from './hidden-source.js'
 import { sourceHost } from './source-host.js'
 
 export interface SourceLocation {
@@ -16,7 +17,8 @@ export interface StackHolder {
 
 export type Callee = (...args: never[]) => unknown
 
-const FRAME = /^\s+at (?:async )?(?:.*? \()??((?:file:\/\/|node:|\/|[A-Za-z]:[\\/]).*?):(\d+):(\d+)\)?$/
+const FRAME =
+  /^\s+at (?:async )?(?:.*? \()??((?:file:\/\/|node:|data:\S*\?filePath=|\/|[A-Za-z]:[\\/]).*?):(\d+):(\d+)\)?$/
 /** The guards' own wrappers of methods stand between the user's code and a hook. Their names start with `guarded`. */
 const WRAPPER_NAME = /^guarded[A-Z]/
 const WRAPPER_FRAME = /^\s+at ([\w$]+\.)?guarded[A-Z]/
@@ -39,14 +41,12 @@ export function captureStack(callee: Callee, limit = 24): StackHolder {
 }
 
 function parseFrames({ stack }: StackHolder): SourceLocation[] {
-  return (sourceHost?.translateStack(String(stack)) ?? String(stack))
-    .split('\n')
-    .flatMap((text) => {
-      const [, address, line, column] = FRAME.exec(text) ?? []
-      if (address === undefined) return []
-      const location = { file: toPath(address), line: Number(line), column: Number(column) }
-      return WRAPPER_FRAME.test(text) && !isUserCode(location) ? [] : [location]
-    })
+  return (sourceHost?.translateStack(String(stack)) ?? String(stack)).split('\n').flatMap((text) => {
+    const [, address, line, column] = FRAME.exec(text) ?? []
+    if (address === undefined) return []
+    const location = { file: toPath(address), line: Number(line), column: Number(column) }
+    return WRAPPER_FRAME.test(text) && !isUserCode(location) ? [] : [location]
+  })
 }
 
 function toPath(address: string): string {
@@ -72,9 +72,12 @@ export function isToolSource(path: string): boolean {
   return LIBRARY_FOLDER.test(path.slice(root.length)) && !path.startsWith(`${root}models/`)
 }
 
+/** Throws `ModelError` for the user's code if tsx hides its source. */
 function isUserCode({ file }: SourceLocation): boolean {
   const root = packageFolder()
-  if (root === null || file.startsWith('node:') || file.includes('/node_modules/')) return false
+  const hidden = hiddenPathOf(file)
+  if (root === null || file.startsWith('node:') || (hidden ?? file).includes('/node_modules/')) return false
+  if (hidden !== undefined) refuseHiddenSource(displayPath(hidden))
   return !file.startsWith(root) || file.endsWith('.test.ts') || !LIBRARY_FOLDER.test(file.slice(root.length))
 }
 

@@ -30,12 +30,16 @@ export interface RunEnvironment {
   readonly onVerbose?: ((line: string) => void) | undefined
 }
 
-/** Created on first use, because a browser has none. */
-let storage: AsyncLocalStorage<RunEnvironment> | undefined
+/**
+ * The storage is global because one call can span two copies of this module: tsx compiles a required Faultline to
+ * CommonJS, and its dynamic imports then load ES modules. It is created on first use, because a browser has none.
+ */
+const shared = globalThis as { [key: symbol]: AsyncLocalStorage<RunEnvironment> | undefined }
+const STORAGE = Symbol.for('faultline.environment.1')
 let processEnvironment: RunEnvironment = {}
 const DEFAULT_WORKERS_MAX = 8
 
-export const currentEnvironment = (): RunEnvironment => storage?.getStore() ?? processEnvironment
+export const currentEnvironment = (): RunEnvironment => shared[STORAGE]?.getStore() ?? processEnvironment
 
 /**
  * Sets the environment of a process that makes a single call. `withEnvironment` would work too, but it relies on
@@ -46,8 +50,8 @@ export function setProcessEnvironment(environment: RunEnvironment): void {
 }
 
 export function withEnvironment<T>(environment: RunEnvironment, action: () => T): T {
-  storage ??= new AsyncLocalStorage()
-  return storage.run(environment, action)
+  shared[STORAGE] ??= new AsyncLocalStorage()
+  return shared[STORAGE].run(environment, action)
 }
 
 /** Milliseconds since the start of the call. */
