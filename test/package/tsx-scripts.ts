@@ -27,6 +27,15 @@ async function main() {
 main()
 `
 
+/** Has the name of a shipped suite and of its first property, which holds in the original. */
+const CHANGED_COPY = `import { always } from 'faultline'
+import { check } from 'faultline/api'
+import { catalogue } from 'faultline/properties'
+const shipped = catalogue.find(({ protocol }) => protocol.name === 'two-phase-commit')
+const copy = { ...shipped, variants: [], properties: [always(shipped.properties[0].name, () => false)] }
+check(copy, { config: 'willing', runs: 50, states: 100 }).then(({ verdict }) => console.log(verdict))
+`
+
 /** `installed` is a project that has the package. */
 export function describeTsxScripts(installed: string): void {
   describe.each(['module', 'commonjs'])('tsx in a project of type %s', (type) => {
@@ -53,6 +62,10 @@ export function describeTsxScripts(installed: string): void {
       expect(printed).toBe('invalid\n'.repeat(4))
     })
 
+    test('checks a changed copy of a shipped suite, not the original', async () => {
+      expect(await tsx({ 'copy.ts': CHANGED_COPY })).toBe('invalid\n')
+    })
+
     test.each(MISTAKES)('refuses the %s model at its line', async (name, original, replacement, error) => {
       const model = PAYMENTS.replace(original, replacement)
       const line = model.split('\n').findIndex((text) => text.includes(replacement)) + 1
@@ -61,6 +74,26 @@ export function describeTsxScripts(installed: string): void {
       expect(printed.trimEnd().split('\n')).toEqual(
         [own, own, other, other].map((file) => expect.stringMatching(`${error}.*\\(${file}:${line}\\)$`)),
       )
+    })
+
+    if (type === 'module') return
+
+    const located = (file: string, error: string) => `${error}.*\\(${file}:\\d+\\)$`
+    // Where tsx keeps the source lines, which depends on the release of Node, the mistake itself is reported.
+    const refused = (file: string, error: string) =>
+      expect.stringMatching(`^${file}: cannot be checked for mistakes, because tsx hides|${located(file, error)}`)
+
+    test.each(MISTAKES)('refuses the %s model in an .mts script, with advice that works', async (name, ...mistake) => {
+      const [original, replacement, error] = mistake
+      async function importInto(own: string, file: string): Promise<string[]> {
+        const text = script(`import { checks } from './${file}'`, file)
+        return (await tsx({ [own]: text, [file]: PAYMENTS.replace(original, replacement) })).trimEnd().split('\n')
+      }
+      const [ts, mts] = [`${name}-imported.ts`, `${name}-imported.mts`]
+      const [inTs, inMts] = [ts, mts].map((file) => expect.stringMatching(located(file, error)))
+      expect(await importInto('mixed.mts', ts)).toEqual([refused(ts, error), refused(ts, error), inTs, inTs])
+      expect(await importInto('same.ts', ts)).toEqual(Array(4).fill(inTs))
+      expect(await importInto('same.mts', mts)).toEqual(Array(4).fill(inMts))
     })
   })
 }
