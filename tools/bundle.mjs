@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { decode, encode } from '@jridgewell/sourcemap-codec'
 import { build } from 'esbuild'
 import { collectLicences } from './licences.mjs'
+import { linkOwnImports } from './own-imports.mjs'
 import { resolveReExports } from './re-exports.mjs'
 import { BUNDLED, linkProxies, markProxies, writeProxies } from './require-proxies.mjs'
 
@@ -31,7 +32,9 @@ export async function bundleLibrary(root, outdir, entryPoints) {
     write: false,
   })
   for (const { path, text } of outputFiles) {
-    const contents = path.endsWith('.map') ? compactSourceMap(text) : linkProxies(text, path, outdir)
+    const contents = path.endsWith('.map')
+      ? compactSourceMap(text)
+      : linkOwnImports(linkProxies(text, path, outdir), path, outdir)
     if (contents === undefined) continue
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, contents)

@@ -36,6 +36,27 @@ const copy = { ...shipped, variants: [], properties: [always(shipped.properties[
 check(copy, { config: 'willing', runs: 50, states: 100 }).then(({ verdict }) => console.log(verdict))
 `
 
+/** Each suite depends on something that a second copy of Faultline would not share: a symbol, an error class, a table. */
+const MACHINES = `import { always, assert } from 'faultline'
+import { check, exhaust } from 'faultline/api'
+import { ANY, oneOf, variables } from 'faultline/machine'
+import { eventually, machineSuite } from 'faultline/properties'
+const { machine } = variables(() => ({ x: oneOf(0, 1, 2) }))
+const suiteOf = (step, property) =>
+  machineSuite(machine({ name: 'm', configs: { only: {} }, init: () => ({ x: 0 }), actions: () => ({ step }) }), [property])
+const toggle = ({ x }) => ({ x: 1 - x })
+async function main() {
+  for (const target of [
+    suiteOf(toggle, always('below 2', ({ x }) => x < 2)),
+    suiteOf(() => ({ x: ANY }), always('below 2', ({ x }) => x < 2)),
+    suiteOf(({ x }) => { assert(x === 0); return { x: 1 } }, always('below 2', ({ x }) => x < 2)),
+    suiteOf(toggle, eventually('reaches 2', ({ x }) => x === 2)),
+  ])
+    console.log((await check(target, { runs: 30 })).verdict, (await exhaust(target)).verdict)
+}
+main()
+`
+
 /** `installed` is a project that has the package. */
 export function describeTsxScripts(installed: string): void {
   describe.each(['module', 'commonjs'])('tsx in a project of type %s', (type) => {
@@ -76,6 +97,10 @@ export function describeTsxScripts(installed: string): void {
       )
     })
 
+    test('checks plain machines, with assertions and liveness', async () => {
+      expect(await tsx({ 'machines.ts': MACHINES })).toBe(`valid valid\n${'invalid invalid\n'.repeat(3)}`)
+    })
+
     if (type === 'module') return
 
     const located = (file: string, error: string) => `${error}.*\\(${file}:\\d+\\)$`
@@ -94,6 +119,17 @@ export function describeTsxScripts(installed: string): void {
       expect(await importInto('mixed.mts', ts)).toEqual([refused(ts, error), refused(ts, error), inTs, inTs])
       expect(await importInto('same.ts', ts)).toEqual(Array(4).fill(inTs))
       expect(await importInto('same.mts', mts)).toEqual(Array(4).fill(inMts))
+    })
+
+    test('refuses a mistake in a CommonJS helper of a property, rather than report a violation', async () => {
+      const model = PAYMENTS.replace(MISTAKES[0][1], 'isChargedOnce(nodes.bank[0]!)')
+      const printed = await tsx({
+        'with-helper.mts': script(`import { isChargedOnce } from './helper.ts'\n${model}`, 'payments.ts'),
+        'helper.ts': 'export const isChargedOnce = (bank: any) => !(bank.chrages > 1)\n',
+        'payments.ts': PAYMENTS,
+      })
+      const refusal = refused('helper.ts', MISTAKES[0][3])
+      expect(printed.trimEnd().split('\n')).toEqual([refusal, refusal, 'invalid', 'invalid'])
     })
   })
 }
