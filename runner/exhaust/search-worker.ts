@@ -51,17 +51,19 @@ export async function searchStates(
   let lastProgressAt = -Infinity
   let lastMemoryCheckAt = -Infinity
   let isOverMemoryLimit = false
+  let handlerCalls = 0
   const pulse = (): string | undefined => {
     const now = performance.now()
     if (now - lastProgressAt >= PROGRESS_INTERVAL_MS) {
       lastProgressAt = now
-      onProgress(exhaustion.report())
+      const progress = exhaustion.report()
+      handlerCalls = progress.handlerCalls
+      onProgress(progress)
     }
     if (shouldStop()) return 'stopped'
     if (now - lastMemoryCheckAt < MEMORY_CHECK_INTERVAL_MS) return undefined
     lastMemoryCheckAt = now
-    const heapBytes = currentHost().memory.heapUsed(() => exhaustion.report())
-    isOverMemoryLimit = heapBytes + exhaustion.unaccountedBytes > memoryLimitBytes
+    isOverMemoryLimit = currentHost().memory.heapUsed(handlerCalls) + exhaustion.unaccountedBytes > memoryLimitBytes
     return isOverMemoryLimit ? `memory limit of ${sizeText(memoryLimitBytes)} reached` : undefined
   }
   let report: SearchReport

@@ -1,7 +1,7 @@
 /** What `check` and `exhaust` need from the place where they run, when they start no threads and write no files. */
 import type { SourceHost } from '../../kernel/guards/index.js'
 
-export interface Host {
+export interface RunnerHost {
   readonly files: {
     /** Returns undefined if nothing has this absolute path. */
     kindOf(path: string): 'file' | 'other' | undefined
@@ -23,8 +23,8 @@ export interface Host {
     available(): number
     /** The address space that one search engine may reserve. */
     perEngine(): number
-    /** The heap of this thread, without the state set. A host that cannot measure it estimates it from `search`. */
-    heapUsed(search: () => { readonly handlerCalls: number }): number
+    /** The heap of this thread, without the state set. A host that cannot measure it estimates it from the search's handler calls. */
+    heapUsed(handlerCalls: number): number
     /** 0 if it is not known. */
     peak(): number
   }

@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { BuildFailure } from 'esbuild'
 import { OWN_FOLDER } from '../platform/package-paths.js'
-import type { Host } from './host.js'
+import type { RunnerHost } from './host.js'
 
 let loader: Promise<typeof import('../loading/compiler/register.js')> | undefined
 
@@ -17,7 +17,7 @@ function startLoader(): Promise<typeof import('../loading/compiler/register.js')
   return loader
 }
 
-export const nodeFiles: Host['files'] = {
+export const nodeFiles: RunnerHost['files'] = {
   kindOf(path) {
     const found = statSync(path, { throwIfNoEntry: false })
     return found && (found.isFile() ? 'file' : 'other')
@@ -31,7 +31,9 @@ export const nodeFiles: Host['files'] = {
     const ownFolder = fileURLToPath(OWN_FOLDER)
     const isUserFrame = (line: string): boolean =>
       /\.[cm]?[jt]sx?[:?]/.test(line) && !line.includes('node_modules') && !line.includes(ownFolder)
-    return error.stack?.split('\n').find(isUserFrame) ?? (error instanceof SyntaxError ? syntaxErrorIn(path) : undefined)
+    return (
+      error.stack?.split('\n').find(isUserFrame) ?? (error instanceof SyntaxError ? syntaxErrorIn(path) : undefined)
+    )
   },
 }
 

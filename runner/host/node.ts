@@ -4,13 +4,13 @@ import { setImmediate } from 'node:timers/promises'
 import type { Context, Script } from 'node:vm'
 import { engineBytes } from '../platform/address-space.js'
 import { defaultWorkers } from '../platform/environment.js'
-import type { Host } from './host.js'
+import type { RunnerHost } from './host.js'
 import { nodeFiles } from './node-files.js'
 
 /** Reused, because a new context costs more than most actions. */
 let caller: { readonly script: Script; readonly context: Context } | undefined
 
-const threads: Host['threads'] = {
+const threads: RunnerHost['threads'] = {
   yield: () => setImmediate(),
   runWithTimeout<T>(action: () => T, timeoutMs: number): T {
     const vm = process.getBuiltinModule('node:vm')
@@ -24,7 +24,7 @@ const threads: Host['threads'] = {
   },
 }
 
-const memory: Host['memory'] = {
+const memory: RunnerHost['memory'] = {
   /** Physical memory, or the container's limit if that is lower. */
   available() {
     const [total, limit] = [totalmem(), process.constrainedMemory()]
@@ -39,4 +39,4 @@ const memory: Host['memory'] = {
   peak: () => process.resourceUsage().maxRSS * 1024,
 }
 
-export const nodeHost: Host = { files: nodeFiles, threads, memory }
+export const nodeHost: RunnerHost = { files: nodeFiles, threads, memory }

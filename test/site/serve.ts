@@ -7,8 +7,9 @@ import type { AddressInfo } from 'node:net'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { PACKAGE } from '../../runner/platform/index.js'
 
-const SITE = fileURLToPath(new URL('../../site/', import.meta.url))
+const SITE = fileURLToPath(new URL('site/', PACKAGE))
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',

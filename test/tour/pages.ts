@@ -1,8 +1,9 @@
 /** Reads the models of the tour from its pages, with their fixes and the output that the pages show. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { marked, type Tokens } from 'marked'
+import { PACKAGE } from '../../runner/platform/index.js'
 
-const ROOT = new URL('../../', import.meta.url)
+const ROOT = new URL('.', PACKAGE)
 const TOUR = 'docs/tour/'
 
 export interface TourModel {

@@ -139,6 +139,7 @@ else if (what === 'symbolic') benchSymbolic(only)
 else if (what === 'histories') benchHistories()
 else if (what === 'isolation') isolation(only)
 else if (what === 'pages') await benchPages(only)
+else if (what === 'playground') await (await import('./playground.js')).benchPlayground()
 else if (what === 'record') await benchRecord(process.argv.slice(3))
 else if (what === 'threads') benchThreads()
 else if (what === 'provable') benchProvable(process.argv.slice(3))
@@ -147,7 +148,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, phases, steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, phases, steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], playground, peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }

@@ -27,6 +27,8 @@ const BROWSERS = [
   '/usr/bin/google-chrome-stable',
 ]
 
+export const BROWSER = process.env.FAULTLINE_BROWSER ?? BROWSERS.find((path) => existsSync(path))
+
 /** A development dependency. Imported through a variable, so that shipped code does not depend on it. */
 const DRIVER: string = 'playwright-core'
 
@@ -41,17 +43,15 @@ export async function benchPages(only: string | undefined): Promise<void> {
     writeFileSync(join(folder, 'trace.json'), formatTrace(longTrace(STEPS)))
     execFileSync(process.execPath, [COMMAND, 'show', 'trace.json', '--html', file], { cwd: folder })
     const size = ['size, MB', (statSync(file).size / 1e6).toFixed(2)]
-    const executable = process.env.FAULTLINE_BROWSER ?? BROWSERS.find((path) => existsSync(path))
     const rounds = only === undefined ? ROUNDS : 1
-    const { versions = [], rows = [] } =
-      executable === undefined ? {} : await measureInBrowser(executable, file, rounds)
+    const { versions = [], rows = [] } = BROWSER === undefined ? {} : await measureInBrowser(BROWSER, file, rounds)
     const what = `The page of a trace with ${formatCount(STEPS)} steps on 9 lanes`
     table(what, header, [size, ...rows])
     const absent =
       'No browser: install Chromium, or name one in FAULTLINE_BROWSER. How fast the page is was not measured.'
-    if (executable === undefined) process.stdout.write(`\n${absent}\n`)
+    if (BROWSER === undefined) process.stdout.write(`\n${absent}\n`)
     if (only !== undefined) return
-    const about = executable === undefined ? absent : REMARK
+    const about = BROWSER === undefined ? absent : REMARK
     const body = [`${what}.`, markdown(header, [size, ...rows]), about].join('\n\n')
     writeSection({ name: 'pages', title, command: 'npm run bench -- pages', versions, body })
   } finally {

@@ -1,0 +1,96 @@
+/** Bundles the runner for a web worker, and Immutable as a separate script. */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+// From the root, because VitePress brings an older esbuild.
+const fromRoot = createRequire(new URL('../../package.json', import.meta.url))
+export const { build } = fromRoot('esbuild')
+const { minifySync } = fromRoot('rolldown/utils')
+const at = (path) => fileURLToPath(new URL(path, import.meta.url))
+
+export const ROOT = at('../..')
+/** The first versions with `light-dark()`, which the viewer's colours use. */
+export const BROWSER = { charset: 'utf8', target: ['chrome123', 'firefox128', 'safari17.5'], legalComments: 'none' }
+
+/** The guards recognise their own stack frames by name. esbuild would drop names, or keep them with a call for every closure. */
+function minify(code) {
+  const keepNames = { function: true, class: true }
+  const result = minifySync('script.js', code, { compress: false, mangle: { keepNames } })
+  if (result.errors.length > 0) throw new Error(result.errors[0].message)
+  return result.code
+}
+
+/** What the runner imports on demand for files, other modes and the catalogue. */
+const LEFT_OUT = /^esbuild$|\/(compiler|properties|vary)\/|\/(checkpoints|build-output|check-files)\.js$/
+/** The exports of `faultline/properties` that would load every shipped model, by module. */
+const CATALOGUE = {
+  './catalogue.js': ['catalogue'],
+  './shipped.js': ['propertiesOf'],
+  './specs/index.js': ['actorSpecs', 'machineSpecs'],
+}
+const PORTABLE = readFileSync(at('worker/node-modules.ts'), 'utf8')
+
+const refusal = (what) => `throw new Error(${JSON.stringify(`${what} is not available in the playground`)})`
+
+const unavailableExport = (name) =>
+  `export const ${name} = new Proxy(() => {}, { get() { ${refusal(name)} }, apply() { ${refusal(name)} } })`
+
+/** Each export of a Node module is the portable one, or a function that throws. */
+function nodeModule(name) {
+  const stubs = Object.keys(fromRoot(name)).map((key) =>
+    new RegExp(`(const|[{,]) ${key}\\b`).test(PORTABLE)
+      ? `export { ${key} } from './worker/node-modules.ts'`
+      : `function _${key}() { ${refusal(`${key} of ${name}`)} }\nexport { _${key} as ${key} }`,
+  )
+  return stubs.join('\n')
+}
+
+const immutableModule = () => {
+  const names = Object.keys(fromRoot('immutable')).filter((name) => name !== 'default')
+  return `export const { ${names} } = globalThis.Immutable`
+}
+
+const browserModules = {
+  name: 'browser-modules',
+  setup({ onResolve, onLoad }) {
+    const generate = (path, contents) => ({ path, namespace: 'generated', pluginData: contents, sideEffects: false })
+    onResolve({ filter: /./ }, ({ path, kind, importer }) => {
+      if (path === 'immutable') return generate(path, immutableModule())
+      if (path.startsWith('node:')) return generate(path, nodeModule(path))
+      if (importer === at('../../properties/index.ts') && path in CATALOGUE)
+        return generate(path, CATALOGUE[path].map(unavailableExport).join('\n'))
+      // It only validates trace files.
+      if (path.startsWith('ajv/')) return generate(path, `export function Ajv2020() { ${refusal('ajv')} }`)
+      if (kind === 'dynamic-import' && LEFT_OUT.test(path)) return generate(path, refusal(path))
+      // The package declares that its modules have no side effects.
+      if (path === './globals.js') return { path: at('worker/globals.ts'), sideEffects: true }
+      return undefined
+    })
+    onLoad({ filter: /./, namespace: 'generated' }, ({ pluginData }) => ({ contents: pluginData, resolveDir: at('.') }))
+  },
+}
+
+/** Returns the texts of both scripts, and the files that they were made from. */
+export async function bundleWorker() {
+  const { outputFiles, metafile } = await build({
+    ...BROWSER,
+    absWorkingDir: ROOT,
+    entryPoints: [at('worker/main.ts')],
+    bundle: true,
+    write: false,
+    metafile: true,
+    format: 'iife',
+    platform: 'browser',
+    define: { 'import.meta.url': '"file:///faultline/dist/cli/runner.js"', 'process.platform': '"linux"' },
+    plugins: [browserModules],
+  })
+  const immutableFile = fromRoot.resolve('immutable')
+  const immutable = minify(readFileSync(immutableFile, 'utf8'))
+  return {
+    runner: minify(outputFiles[0].text),
+    immutable,
+    inputs: [...Object.keys(metafile.inputs), relative(ROOT, immutableFile)],
+  }
+}

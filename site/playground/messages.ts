@@ -1,0 +1,51 @@
+/**
+ * The messages between the page, the worker that runs a model, and the viewer. A model shares the worker with the runner
+ * and can forge any of its messages, so the page shows them only as text, or passes them to the viewer's sandbox.
+ */
+import type { Status } from '../../runner/summary/index.js'
+
+export type Command = 'check' | 'exhaust'
+
+export interface RunRequest {
+  readonly command: Command
+  /** The name of the model's file, without a folder. */
+  readonly file: string
+  readonly source: string
+  /** Flags, as on a command line. */
+  readonly options: string
+}
+
+/** `step` comes with the port on which the viewer calls the stepper of the counterexample with this index. */
+export type ToWorker = ({ readonly type: 'run' } & RunRequest) | { readonly type: 'step'; readonly index: number }
+
+export interface Counterexample {
+  readonly label: string
+  /** The viewer's page that shows it. */
+  readonly page: 'trace' | 'machine'
+  /** The data of that page, as JSON. */
+  readonly data: string
+  /** The page's exports, as JSON in gzip and base64. */
+  readonly exports: string
+  readonly hasStepper: boolean
+  /** The text of its trace file. */
+  readonly trace: string
+}
+
+export type FromWorker =
+  | { readonly type: 'ready' }
+  | { readonly type: 'progress'; readonly text: string }
+  /** A part of the command line's report. */
+  | { readonly type: 'output'; readonly kind: 'violation' | 'report' | 'error'; readonly text: string }
+  | { readonly type: 'counterexample'; readonly counterexample: Counterexample }
+  | { readonly type: 'result'; readonly status: Status; readonly headline: string }
+
+/** The texts of the scripts that make up the worker. */
+export type WorkerScripts = Readonly<Record<'immutable' | 'runner', string>>
+
+export interface StepperCall {
+  readonly id: number
+  readonly method: string
+  readonly args: readonly unknown[]
+}
+
+export type StepperReply = { readonly id: number } & ({ readonly answer: unknown } | { readonly error: string })

@@ -1,0 +1,23 @@
+/** The elements of index.html, by id. */
+
+const byId = <Element extends HTMLElement = HTMLElement>(id: string): Element => document.getElementById(id) as Element
+
+export const elements = {
+  check: byId<HTMLButtonElement>('check'),
+  prove: byId<HTMLButtonElement>('prove'),
+  stop: byId<HTMLButtonElement>('stop'),
+  share: byId<HTMLButtonElement>('share'),
+  options: byId<HTMLInputElement>('options'),
+  examples: byId<HTMLSelectElement>('examples'),
+  editor: byId('editor'),
+  status: byId('status'),
+  progress: byId('progress'),
+  result: byId('result'),
+  views: byId('views'),
+  showDiagram: byId<HTMLButtonElement>('show-diagram'),
+  showReport: byId<HTMLButtonElement>('show-report'),
+  counterexamples: byId<HTMLSelectElement>('counterexamples'),
+  download: byId<HTMLAnchorElement>('download'),
+  diagram: byId('diagram'),
+  report: byId('report'),
+}

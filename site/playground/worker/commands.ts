@@ -1,0 +1,63 @@
+/** Check and Prove: the runner of `check` and `exhaust`, with the command line's report. */
+import { reportError } from '../../../cli/report-error.js'
+import { CheckReport } from '../../../cli/text/check-report.js'
+import { runsToDraw } from '../../../cli/text/counterexample-text.js'
+import { exhaustText } from '../../../cli/text/exhaust-text.js'
+import { styleOf } from '../../../cli/text/style.js'
+import { closingText } from '../../../cli/text/summary-text.js'
+import { runCheck, type TargetOutcome } from '../../../runner/check/index.js'
+import { type ExhaustOutcome, runExhaust } from '../../../runner/exhaust/index.js'
+import { setVerbose } from '../../../runner/platform/index.js'
+import type { RunSummary } from '../../../runner/summary/index.js'
+import { WorkerPool } from '../../../runner/workers/index.js'
+import { withCommas } from '../../../traces/render/index.js'
+import type { FromWorker, RunRequest } from '../messages.js'
+import { parseFlags } from './flags.js'
+
+export interface CommandRun {
+  readonly summary: RunSummary
+  readonly outcomes: readonly (TargetOutcome | ExhaustOutcome)[]
+  /** The rest of the report. */
+  readonly text: string
+}
+
+type Send = (message: FromWorker) => void
+
+async function check(request: RunRequest, pool: WorkerPool, send: Send): Promise<CommandRun> {
+  const { target, flags } = parseFlags('check', request)
+  setVerbose(flags.verbose === true, false)
+  let report!: CheckReport
+  const { outcomes, summary } = await runCheck([target], flags, pool, {
+    onPlan: (plan, context) => {
+      report = new CheckReport(plan, context, styleOf(flags), flags)
+    },
+    onProgress: ({ runs = 0, steps = 0, guidedSteps = 0 }) =>
+      send({ type: 'progress', text: `${withCommas(runs)} runs · ${withCommas(steps + guidedSteps)} steps` }),
+    showsAdvice: ({ name }, outcome) => report.draws(outcome, name),
+    onViolations: (violations, files) => {
+      const text = report.found(violations, files)
+      if (text !== '') send({ type: 'output', kind: 'violation', text })
+    },
+  })
+  const errors = new Map(outcomes.flatMap(({ error }) => (error === undefined ? [] : [[error.message, error]])))
+  for (const error of errors.values()) await reportError(error)
+  return { summary, outcomes, text: report.end(outcomes, summary) }
+}
+
+async function exhaust(request: RunRequest, pool: WorkerPool, send: Send): Promise<CommandRun> {
+  const { target, flags } = parseFlags('exhaust', request)
+  setVerbose(flags.verbose === true, false)
+  const { outcome, context, summary } = await runExhaust(
+    target,
+    flags,
+    pool,
+    ({ distinct }) => send({ type: 'progress', text: `${withCommas(distinct)} states` }),
+    ({ name }, found) => runsToDraw(found)[0]?.names[0] === name,
+  )
+  const style = styleOf(flags)
+  const text = `${exhaustText(outcome, context, style, flags)}\n${closingText(summary, style)}`
+  return { summary, outcomes: [outcome], text }
+}
+
+export const runCommand = (request: RunRequest, send: Send): Promise<CommandRun> =>
+  new WorkerPool(1, undefined).use((pool) => ({ check, exhaust })[request.command](request, pool, send))
