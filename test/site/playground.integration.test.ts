@@ -144,8 +144,10 @@ describe('a run that cannot end', () => {
   })
 
   test('is unknown if the browser ends its frame', async () => {
-    const { page } = await open(modelWith({ top: 'await new Promise(() => {})' }))
+    const { page } = await open(modelWith({ top: "console.log('started'); await new Promise(() => {})" }))
+    const started = page.waitForEvent('console')
     await page.getByRole('button', { name: 'Check' }).click()
+    await started
     // Like a frame whose process has run out of memory, an empty one does not answer.
     await page.frames()[1]!.goto('about:blank')
     expect(await resultOf(page)).toMatchObject({ status: 'undecided', headline: expect.stringContaining('memory') })
