@@ -258,11 +258,12 @@ test.each([
   const { page } = await open(VIOLATED, { colorScheme, viewport })
   const expectSound = async () => {
     expect(await violations(page)).toEqual([])
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width)
+    const size = await page.locator('html').evaluate((root) => ({ width: root.scrollWidth, height: root.scrollHeight }))
+    expect(size).toEqual(viewport)
   }
   await press(page, 'Check')
   await expectSound()
-  await page.getByRole('button', { name: 'Report' }).click()
+  await page.getByRole('button', { name: /report/i }).click()
   await expectSound()
   await replaceModel(page, modelWith({ holds: '!(desk.tikets > 1)' }))
   await press(page, 'Check')

@@ -25,6 +25,8 @@ export async function untilReady(playground: Page | Frame): Promise<void> {
 
 export async function replaceModel(playground: Page | Frame, source: string): Promise<void> {
   const { keyboard } = 'page' in playground ? playground.page() : playground
+  // In one column, a diagram hides the editor.
+  if (!(await playground.isVisible('.cm-content'))) await playground.click('#show-report')
   await playground.focus('.cm-content')
   await keyboard.press('ControlOrMeta+a')
   await keyboard.insertText(source)

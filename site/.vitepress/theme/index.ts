@@ -17,9 +17,12 @@ function openPlayground(button: Element): void {
   const frame = document.createElement('iframe')
   frame.className = 'playground'
   frame.title = `Playground: ${block.dataset.name}`
-  frame.src = `${block.querySelector('a')!.href}&theme=${theme}`
+  const link = block.querySelector('a')!
+  frame.src = `${link.href}&theme=${theme}`
   block.querySelector('.language-ts')!.replaceWith(frame)
   button.remove()
+  // The playground keeps the edited model in its address.
+  link.addEventListener('click', () => link.setAttribute('href', frame.contentWindow!.location.href))
   block.scrollIntoView()
   frame.focus({ preventScroll: true })
 }

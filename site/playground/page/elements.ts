@@ -12,7 +12,6 @@ export const elements = {
   editor: byId('editor'),
   status: byId('status'),
   progress: byId('progress'),
-  result: byId('result'),
   views: byId('views'),
   showDiagram: byId<HTMLButtonElement>('show-diagram'),
   showReport: byId<HTMLButtonElement>('show-report'),

@@ -106,8 +106,6 @@ export class Runs {
     elements.progress.dataset.ms = String(elapsedMs)
     run.results.finish(status === 'failed')
     this.#setBusy(false)
-    // In one column, the result is below the editor.
-    if (status !== 'error') elements.result.scrollIntoView({ block: 'nearest' })
     this.#spare = new Sandbox()
   }
 
