@@ -11,6 +11,7 @@ export {
   uniqueWarnings,
   type WarningCode,
 } from './diagnostics.js'
+export { messageWithLine } from './error-location.js'
 export { recordKeys } from './immutable-hooks.js'
 export { findDiscardedResults, findSharedState } from './lint.js'
 export {

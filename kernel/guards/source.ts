@@ -34,14 +34,17 @@ export const blankStrings = (code: string): string =>
     token.startsWith('/') ? token.replace(/./g, ' ') : token.replace(/[^'"`\n]/g, ' '),
   )
 
+/** As stack traces count lines. */
+const LINE_BREAK = /[\n\u2028\u2029]/
+
 export function splitCode({ file, line, column }: SourceLocation): readonly [before: string, after: string] {
   const code = readCode(file)
-  const offset = code.split('\n', line - 1).reduce((sum, text) => sum + text.length + 1, column - 1)
+  const offset = code.split(LINE_BREAK, line - 1).reduce((sum, text) => sum + text.length + 1, column - 1)
   return [code.slice(0, offset), code.slice(offset)]
 }
 
 export function locateOffset(file: string, offset: number): SourceLocation {
-  const lines = readCode(file).slice(0, offset).split('\n')
+  const lines = readCode(file).slice(0, offset).split(LINE_BREAK)
   return { file, line: lines.length, column: lines.at(-1)!.length + 1 }
 }
 

@@ -1,4 +1,5 @@
 /** Bundles the runner for a web worker, and Immutable as a separate script. */
+import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { relative } from 'node:path'
@@ -72,6 +73,13 @@ const browserModules = {
   },
 }
 
+/** Asks a new process, because the tools in this one add globals of their own. */
+const nodeGlobals = () =>
+  execFileSync(process.execPath, ['--input-type=module', '--no-warnings'], {
+    input: 'console.log(JSON.stringify(Object.getOwnPropertyNames(globalThis)))',
+    encoding: 'utf8',
+  })
+
 /** Returns the texts of both scripts, and the files that they were made from. */
 export async function bundleWorker() {
   const { outputFiles, metafile } = await build({
@@ -83,7 +91,11 @@ export async function bundleWorker() {
     metafile: true,
     format: 'iife',
     platform: 'browser',
-    define: { 'import.meta.url': '"file:///faultline/dist/cli/runner.js"', 'process.platform': '"linux"' },
+    define: {
+      NODE_GLOBALS: nodeGlobals(),
+      'import.meta.url': '"file:///faultline/dist/cli/runner.js"',
+      'process.platform': '"linux"',
+    },
     plugins: [browserModules],
   })
   const immutableFile = fromRoot.resolve('immutable')

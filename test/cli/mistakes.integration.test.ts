@@ -84,6 +84,11 @@ test('a new process refuses an alias of Math.random that is taken before the pro
   expect(code).toBe(254)
 })
 
+test('a line separator in a string does not hide a dropped effect', async () => {
+  const source = protocolWith({ top: "export const text = 'a\u2028b'", step: "send('desk', { type: 'note' })" })
+  expect(await run(source, 'exhaust')).toMatchObject({ code: 254, stderr: expect.stringContaining('not returned') })
+})
+
 describe.each(['check', 'exhaust'])('%s', (command) => {
   // The first column occurs in the message, and on the line that the message must name.
   test.each([

@@ -71,7 +71,12 @@ describe('a mistake', () => {
     ['= =', 'Unexpected token', modelWith({ step: 'const seats: number = = 1' })],
     ['const after', "'after' has already been declared", modelWith({ step: 'const after = 1' })],
     ['nothing', 'nothing is not defined', modelWith({ top: 'const seats: number = nothing' })],
-    ['alwys', "no export named 'alwys'", CORRECT.replace('always,', 'alwys,').replace('always(', 'alwys(')],
+    ['alwys', 'did you mean always?', CORRECT.replace('always,', 'alwys,').replace('always(', 'alwys(')],
+    ['nowhere', "no export 'nowhere'", modelWith({ top: "import { nowhere } from 'faultline'; () => nowhere" })],
+    ['open', 'Unterminated string', modelWith({ top: "const text = 'open" })],
+    ['twice', 'already been declared', modelWith({ top: 'function twice() {}\nfunction twice() {}' })],
+    ['checks', 'Duplicate export', modelWith({ top: 'const first = 1; export { first as checks }' })],
+    ['namespace', 'cannot compile', modelWith({ top: 'class Limit {}\nnamespace Limit { export const most = 1 }' })],
     ['node:fs', "no module 'node:fs'", modelWith({ top: "import fs from 'node:fs'; fs" })],
   ])('that prevents loading is marked at its line: %s', async (text, message, source) => {
     const { page } = await open(source)
@@ -89,6 +94,7 @@ describe('a mistake', () => {
     ['random()', modelWith({ top: 'const { random } = Math', step: 'random()' })],
     ['.size', modelWith({ holds: '!(desk.log.toSeq().filter((entry) => entry !== "").size > 0)' })],
     ['.length', modelWith({ step: 'state.log.first()!.length' })],
+    ['self', modelWith({ step: "if (self === 'desk1') return next(state)" })],
     ['levle', machineWith('!(s.levle > 1)')],
   ])('gets the error of the command line: %s (%#)', async (text, source) => {
     const [cwd, file] = [folder(), /\w+\.ts/.exec(source)![0]]
@@ -116,6 +122,14 @@ describe('a mistake', () => {
     expect(report).toContain(`.ts:${lineOf(source, text)})`)
   })
 
+  test('that leaves a promise rejected is an error', async () => {
+    const { page } = await open(modelWith({ top: "Promise.reject(new Error('late'))" }))
+    expect(await press(page, 'Prove')).toMatchObject({
+      status: 'error',
+      report: expect.stringContaining('late (desk.ts:4)'),
+    })
+  })
+
   test('cannot pass in a browser whose stack traces do not locate it', async () => {
     const { page } = await open(modelWith({ holds: '!(desk.tikets > 1)' }))
     await Promise.all(page.workers().map((worker) => worker.evaluate('Error.captureStackTrace = () => {}')))
@@ -124,6 +138,23 @@ describe('a mistake', () => {
       report: expect.stringContaining('misspelt'),
     })
   })
+})
+
+test('TypeScript keeps its meaning', async () => {
+  const top = `
+    namespace Shapes { export type Count = number }
+    enum Level { Low = 1, High }
+    abstract class Base { abstract get(): number; declare label: string; constructor(protected readonly start: number) {} }
+    class Counter extends Base { #step = 1; get(): number; get(by?: number) { return this.start + (by ?? this.#step) } }
+    export const { one } = { one: <number>1 } satisfies { one: Shapes.Count }
+    let same = (value: number) => value
+    const alias = same
+    type Between = string
+    (same = () => 0)
+    const LIMIT = alias(new Counter(Level.Low).get()) * one
+    export default LIMIT`
+  const { page } = await open(modelWith({ top, holds: 'desk.tickets < LIMIT' }))
+  expect((await press(page, 'Prove')).report).toContain('desk.tickets = 2')
 })
 
 describe('a run that cannot end', () => {

@@ -10,6 +10,9 @@ function makeLinksAbsolute(): void {
     link.setAttribute('href', link.pathname + link.hash)
 }
 
+/** The address of each playground when the reader left its page, by its first address. */
+const edited = new Map<string, string>()
+
 /** Replaces the code of an editable block by the playground. */
 function openPlayground(button: Element): void {
   const block = button.closest<HTMLElement>('.editable')!
@@ -18,7 +21,12 @@ function openPlayground(button: Element): void {
   frame.className = 'playground'
   frame.title = `Playground: ${block.dataset.name}`
   const link = block.querySelector('a')!
-  frame.src = `${link.href}&theme=${theme}`
+  const original = link.href
+  frame.src = `${edited.get(original) ?? original}&theme=${theme}`
+  frame.addEventListener('load', () => {
+    const inner = frame.contentWindow!
+    inner.addEventListener('pagehide', () => edited.set(original, inner.location.href.replace(/&theme=.*/, '')))
+  })
   block.querySelector('.language-ts')!.replaceWith(frame)
   button.remove()
   // The playground keeps the edited model in its address.

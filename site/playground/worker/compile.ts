@@ -1,72 +1,70 @@
-/** Compiles a model's TypeScript to the body of a CommonJS module, and maps positions back to the source. */
-import { decode } from '@jridgewell/sourcemap-codec'
-import { getLineInfo, type Program, parse } from 'acorn'
-import { transform } from 'sucrase'
-import { type ParseError, withFurthestError } from './furthest-error.js'
-import { exposeReadPositions } from './read-positions.js'
+/** Compiles a model to an ES module that imports the playground's modules, and maps positions back to the source. */
+import { type Identifier, type Literal, type Program, parse } from 'acorn'
+import { noSuchName } from '../../../kernel/base/index.js'
+import { applyEdits, type DerivedCode, type Edit, lineStartsOf, parsing, SourceError } from './edits.js'
+import { KEY_FUNCTION, readPositionEdits } from './read-positions.js'
 import type { Position } from './stack-frames.js'
+import { stripTypes } from './strip-types.js'
 
 export interface CompiledModel {
   readonly code: string
   readonly toSource: (position: Position) => Position
 }
 
+/** By the name that a model imports. */
+export type ProvidedModules = ReadonlyMap<string, { readonly url: string; readonly exports: readonly string[] }>
+
 class CompileError extends Error {
   override readonly name = 'CompileError'
 }
 
 function positionAt(text: string, offset: number): Position {
-  const { line, column } = getLineInfo(text, offset)
-  return { line, column: column + 1 }
+  const lines = text.slice(0, offset).split('\n')
+  return { line: lines.length, column: lines.at(-1)!.length + 1 }
 }
 
-/** Sucrase and Acorn both give an offset into the text that they parsed, and may repeat it in the message. */
-function compileError(error: unknown, text: string, file: string, toSource: CompiledModel['toSource']): unknown {
-  const { pos, message } = error as Partial<ParseError>
-  if (pos === undefined) return error
-  const position = toSource(positionAt(text, pos))
-  const problem = message!.replace(/^Error transforming \S+ /, '').replace(/ \(\d+:\d+\)$/, '')
-  return new CompileError(`${problem} (${file}:${position.line}:${position.column})`)
-}
+const nameOf = (node: Identifier | Literal): string => (node.type === 'Identifier' ? node.name : String(node.value))
 
-function stripTypes(source: string, file: string): CompiledModel {
-  try {
-    const { code, sourceMap } = withFurthestError(() =>
-      transform(source, {
-        transforms: ['typescript', 'imports'],
-        disableESTransforms: true,
-        filePath: file,
-        sourceMapOptions: { compiledFilename: file },
-      }),
-    )
-    const lines = decode(sourceMap!.mappings)
-    const toSource = ({ line, column }: Position): Position => {
-      const segment = lines[line - 1]?.findLast(([start]) => start < column)
-      return segment?.[2] === undefined ? { line, column: 1 } : { line: segment[2] + 1, column: segment[3]! + 1 }
+/** A browser would report a missing module or export without its line. */
+function importEdits({ body }: Program, { toSource }: DerivedCode, modules: ProvidedModules): Edit[] {
+  return body.flatMap((statement) => {
+    if (!('source' in statement) || !statement.source) return []
+    const { start, end, value } = statement.source
+    const provided = modules.get(String(value))
+    if (provided === undefined)
+      throw new SourceError(
+        `the playground has no module '${value}'. It has ${[...modules.keys()].join(', ')}`,
+        toSource(start),
+      )
+    for (const specifier of 'specifiers' in statement ? statement.specifiers : []) {
+      if (specifier.type === 'ImportNamespaceSpecifier') continue
+      const imported = 'imported' in specifier ? specifier.imported : specifier.local
+      const name = specifier.type === 'ImportDefaultSpecifier' ? 'default' : nameOf(imported)
+      if (!provided.exports.includes(name))
+        throw new SourceError(
+          noSuchName('export', name, provided.exports, { where: `of ${value}` }),
+          toSource(specifier.start),
+        )
     }
-    return { code, toSource }
-  } catch (error) {
-    throw compileError(error, source, file, (same) => same)
-  }
+    return { start, end, text: JSON.stringify(provided.url), origin: start }
+  })
 }
 
-/** Sucrase lets some mistakes through, such as a name that is declared twice, and browsers give no position for them. */
-function parseCompiled({ code, toSource }: CompiledModel, file: string): Program {
+/** Throws an error that names the line of a mistake. */
+export function compile(source: string, file: string, modules: ProvidedModules, rewritesReads: boolean): CompiledModel {
   try {
-    return parse(code, { ecmaVersion: 'latest', allowAwaitOutsideFunction: true })
+    const stripped = stripTypes(source)
+    const program = parsing(stripped, (code) => parse(code, { ecmaVersion: 'latest', sourceType: 'module' }))
+    const reads = rewritesReads ? readPositionEdits(program, stripped.code) : []
+    const { code, toSource } = applyEdits(stripped, [...importEdits(program, stripped, modules), ...reads])
+    const lineStarts = lineStartsOf(code)
+    return {
+      code: rewritesReads ? `${code}\n${KEY_FUNCTION}` : code,
+      toSource: ({ line, column }) => positionAt(source, toSource((lineStarts[line - 1] ?? code.length) + column - 1)),
+    }
   } catch (error) {
-    throw compileError(error, code, file, toSource)
+    if (!(error instanceof SourceError)) throw error
+    const { line, column } = positionAt(source, error.offset)
+    throw new CompileError(`${error.message} (${file}:${line}:${column})`)
   }
-}
-
-/** Throws an error that names the line of a mistake in the syntax. */
-export function compile(source: string, file: string, rewritesReads: boolean): CompiledModel {
-  const compiled = stripTypes(source, file)
-  const program = parseCompiled(compiled, file)
-  if (!rewritesReads) return compiled
-  const { code, toOriginal } = exposeReadPositions(program, compiled.code)
-  const lineStarts = [0, ...Array.from(code.matchAll(/\n/g), ({ index }) => index + 1)]
-  const toSource = ({ line, column }: Position): Position =>
-    compiled.toSource(positionAt(compiled.code, toOriginal((lineStarts[line - 1] ?? 0) + column - 1)))
-  return { code, toSource }
 }

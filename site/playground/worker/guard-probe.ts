@@ -20,7 +20,7 @@ async function canLocate(rewritesReads: boolean): Promise<boolean> {
   return positions.join() === POSITIONS.join()
 }
 
-/** `rewritten` if positions are exact only after `exposeReadPositions`, which makes the messages of type errors less clear. */
+/** `rewritten` if positions are exact only with `readPositionEdits`, which make the messages of type errors less clear. */
 export type Positions = 'exact' | 'rewritten' | 'missing'
 
 let result: Promise<Positions> | undefined
