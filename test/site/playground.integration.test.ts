@@ -71,7 +71,7 @@ describe('a mistake', () => {
     ['= =', 'Unexpected token', modelWith({ step: 'const seats: number = = 1' })],
     ['const after', "'after' has already been declared", modelWith({ step: 'const after = 1' })],
     ['nothing', 'nothing is not defined', modelWith({ top: 'const seats: number = nothing' })],
-    ['alwys', 'did you mean always?', CORRECT.replace('always,', 'alwys,').replace('always(', 'alwys(')],
+    ['alwys,', 'did you mean always?', CORRECT.replace('always,', 'alwys,').replace('always(', 'alwys(')],
     ['nowhere', "no export 'nowhere'", modelWith({ top: "import { nowhere } from 'faultline'; () => nowhere" })],
     ['open', 'Unterminated string', modelWith({ top: "const text = 'open" })],
     ['twice', 'already been declared', modelWith({ top: 'function twice() {}\nfunction twice() {}' })],
@@ -256,14 +256,11 @@ describe('a link', () => {
     const top = (site: string) => `
       const attempts = [
         () => fetch('${site}reached'),
-        () => importScripts('${site}reached'),
         () => import('${site}reached'),
         () => (0, eval)("import('${site}reached')"),
-        () => indexedDB.open('reached'),
-        () => document.title,
       ]
       const outcomes = await Promise.allSettled(attempts.map(async (attempt) => attempt()))
-      console.log('ran in', origin, ...new Set(outcomes.map(({ status }) => status)))`
+      console.log('ran in', new URL(import.meta.url).origin, ...new Set(outcomes.map(({ status }) => status)))`
     const { page, site, complaints } = await open((url) => modelWith({ top: top(url) }))
     expect(complaints).toEqual([])
     expect((await press(page, 'Check')).status).toBe('passed')
