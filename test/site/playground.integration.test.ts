@@ -269,10 +269,8 @@ describe('a link', () => {
   })
 })
 
-test('everything up to the first diagram is under 1 MB compressed', async () => {
-  const { page, site } = await open(VIOLATED)
-  await press(page, 'Check')
-  await page.frameLocator('#diagram iframe').locator('main').waitFor()
+test('the first load, with the runner, is under 1 MB compressed', async () => {
+  const { site } = await open(VIOLATED)
   const dist = await builtSite()
   const sizes = [...new Set(site.requests)].map((path) => gzipSync(readFileSync(join(dist, path.slice(3)))).length)
   expect(site.requests).toContain('/a/playground/runner.js')

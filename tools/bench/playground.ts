@@ -40,7 +40,7 @@ export async function benchPlayground(): Promise<void> {
       own.push(ms)
       // The next worker and the viewer load meanwhile, which must not slow the command line down.
       await untilReady(page)
-      await page.waitForLoadState('networkidle')
+      if (fails) await page.frameLocator('#diagram iframe').locator('main').waitFor()
       withTemporaryFolder((cwd) => {
         writeFileSync(join(cwd, file), source)
         const run = (): number => commandLineMs(button === 'Check' ? 'check' : 'exhaust', file, cwd, Number(fails))
