@@ -18,8 +18,8 @@ export function fullReport(trace: Trace, property: AnyProperty): Report {
   return evidence === undefined ? report : { ...report, evidence }
 }
 
-export function machinePageOf(trace: MachineTraceFile): MachinePage {
-  const { machine, property, config, steps, why, lasso, minimality, searched, origin } = trace
+export function machinePageOf(file: MachineTraceFile): MachinePage {
+  const { machine, property, config, steps, why, lasso, minimality, searched, origin } = file
   const last = steps.length - 1
   return {
     kind: 'machine',
@@ -35,7 +35,7 @@ export function machinePageOf(trace: MachineTraceFile): MachinePage {
             ...(lasso === undefined ? [] : [describeMachineLasso(lasso.start, last)]),
             `found among ${count(searched.states, 'state')}`,
           ]
-        : originPhrases(trace)),
+        : originPhrases(file)),
     ],
     why,
     steps,

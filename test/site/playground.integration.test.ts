@@ -77,6 +77,8 @@ describe('a mistake', () => {
     ['twice', 'already been declared', modelWith({ top: 'function twice() {}\nfunction twice() {}' })],
     ['checks', 'Duplicate export', modelWith({ top: 'const first = 1; export { first as checks }' })],
     ['namespace', 'cannot compile', modelWith({ top: 'class Limit {}\nnamespace Limit { export const most = 1 }' })],
+    ['as number', 'faithfully', modelWith({ top: 'export const half = 3 - 1 as number / 2' })],
+    ['Final', 'not a literal', modelWith({ top: "enum Status { Paid = 'paid' }\nenum Final { Paid = Status.Paid }" })],
     ['node:fs', "no module 'node:fs'", modelWith({ top: "import fs from 'node:fs'; fs" })],
   ])('that prevents loading is marked at its line: %s', async (text, message, source) => {
     const { page } = await open(source)
@@ -143,15 +145,15 @@ describe('a mistake', () => {
 test('TypeScript keeps its meaning', async () => {
   const top = `
     namespace Shapes { export type Count = number }
-    enum Level { Low = 1, High }
-    abstract class Base { abstract get(): number; declare label: string; constructor(protected readonly start: number) {} }
+    enum Level { Low = 1, High, Other = 'other' }
+    abstract class Base { abstract get(): number; declare label: string; start: number; constructor(start: number) { this.start = start } }
     class Counter extends Base { #step = 1; get(): number; get(by?: number) { return this.start + (by ?? this.#step) } }
     export const { one } = { one: <number>1 } satisfies { one: Shapes.Count }
     let same = (value: number) => value
     const alias = same
     type Between = string
     (same = () => 0)
-    const LIMIT = alias(new Counter(Level.Low).get()) * one
+    const LIMIT = alias(new Counter(Level.Low).get()) * one * (Object.keys(Level).length - 4)
     export default LIMIT`
   const { page } = await open(modelWith({ top, holds: 'desk.tickets < LIMIT' }))
   expect((await press(page, 'Prove')).report).toContain('desk.tickets = 2')

@@ -65,3 +65,17 @@ test("the tutorial's model opens in the playground", async () => {
   const { status, report } = await press((await openInPage(page)).playground, 'Check')
   expect({ status, report: comparable(report) }).toEqual({ status: 'failed', report: expected.report })
 })
+
+test('an edited model returns when the reader comes back to its page', async () => {
+  const { playground } = await openInPage('docs/tour/sagas.md')
+  const page = playground.page()
+  await replaceModel(playground, '// my edit')
+  // A run saves the model in the address.
+  await press(playground, 'Check')
+  await page.locator('.VPSidebar').getByRole('link', { name: 'Quorums' }).click()
+  await page.getByRole('heading', { level: 1, name: 'Quorums' }).waitFor()
+  await page.goBack()
+  await page.getByRole('heading', { level: 1, name: 'Sagas' }).waitFor()
+  await page.getByRole('button', { name: 'Edit and check' }).click()
+  await page.frameLocator('iframe.playground').getByText('// my edit').waitFor()
+})

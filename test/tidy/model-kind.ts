@@ -17,6 +17,7 @@ export const KIND_TESTERS: Readonly<Record<string, string>> = {
   'explore/assertions/follow.ts': 'chooses how the steps of a changed model are matched',
   'explore/coverage/diagnose.ts': 'chooses the tables to scan',
   'cli/pages/trace-page.ts': 'chooses the page of a trace',
+  'site/playground/worker/counterexamples.ts': "chooses the playground's viewer",
 }
 
 /** The adapters, which only ever see machines. */

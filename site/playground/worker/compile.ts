@@ -1,7 +1,7 @@
 /** Compiles a model to an ES module that imports the playground's modules, and maps positions back to the source. */
-import { type Identifier, type Literal, type Program, parse } from 'acorn'
+import type { Identifier, Literal, Program } from 'acorn'
 import { noSuchName } from '../../../kernel/base/index.js'
-import { applyEdits, type DerivedCode, type Edit, lineStartsOf, parsing, SourceError } from './edits.js'
+import { applyEdits, type DerivedCode, type Edit, lineStartsOf, SourceError } from './edits.js'
 import { KEY_FUNCTION, readPositionEdits } from './read-positions.js'
 import type { Position } from './stack-frames.js'
 import { stripTypes } from './strip-types.js'
@@ -54,7 +54,7 @@ function importEdits({ body }: Program, { toSource }: DerivedCode, modules: Prov
 export function compile(source: string, file: string, modules: ProvidedModules, rewritesReads: boolean): CompiledModel {
   try {
     const stripped = stripTypes(source)
-    const program = parsing(stripped, (code) => parse(code, { ecmaVersion: 'latest', sourceType: 'module' }))
+    const { program } = stripped
     const reads = rewritesReads ? readPositionEdits(program, stripped.code) : []
     const { code, toSource } = applyEdits(stripped, [...importEdits(program, stripped, modules), ...reads])
     const lineStarts = lineStartsOf(code)

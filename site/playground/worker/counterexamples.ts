@@ -40,19 +40,20 @@ async function prepare(outcome: Outcome, name: string, namesTarget: boolean): Pr
   const found = counterexamples.get(name)!
   const trace: Trace = { ...found, modelFile: relativeTo('/', found.modelFile) }
   const notes = counterexampleNotes(target, trace, advice?.get(name))
-  const data = trace.machine
+  const isMachine = trace.machine !== undefined
+  const data = isMachine
     ? machinePageOf(machineTraceOf(trace))
     : { ...fullReport(trace, violatedProperty(target, name)!), ...(notes.length === 0 ? {} : { notes }) }
-  const exports = JSON.stringify(trace.machine ? [] : pageExports(trace, notes))
+  const exports = JSON.stringify(isMachine ? [] : pageExports(trace, notes))
   const path = trace.steps.map(({ event }) => event)
   return {
     counterexample: {
       label: propertyTitle(trace.property) + (namesTarget ? ` · ${target.name} (${configName(target)})` : ''),
-      page: trace.machine ? 'machine' : 'trace',
+      page: isMachine ? 'machine' : 'trace',
       data: JSON.stringify(data),
       exports: toBase64(await compress(exports, 'gzip')),
       // A run cannot continue past a failed assertion.
-      hasStepper: !trace.machine && !isAssertionsProperty(suite, name),
+      hasStepper: !isMachine && !isAssertionsProperty(suite, name),
       trace: formatTrace(trace),
     },
     stepper: () => stepperOf(suite, { setting: settingOfTrace(suite, trace), path, modelFile: trace.modelFile }),

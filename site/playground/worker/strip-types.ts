@@ -1,68 +1,56 @@
 /**
- * Compiles TypeScript to an ES module with Sucrase. Sucrase assumes a valid program, and silently changes the meaning of a few
- * constructs, so a full parser first finds mistakes and those constructs.
+ * Compiles TypeScript to an ES module. Sucrase removes the types, but silently changes the meaning of some programs. So its
+ * output must have the syntax tree of the source without types, and anything else is refused.
  */
 import { decode } from '@jridgewell/sourcemap-codec'
-import { tsPlugin } from '@sveltejs/acorn-typescript'
-import { Parser } from 'acorn'
+import { type Program, parse } from 'acorn'
 import { transform } from 'sucrase'
 import { applyEdits, type DerivedCode, type Edit, insert, lineStartsOf, parsing, SourceError } from './edits.js'
+import { findDifference, isErased, nodesOf, parseTypeScript, type SyntaxNode } from './syntax-tree.js'
 
-interface TypeScriptNode {
-  readonly type: string
-  readonly start: number
-  readonly end: number
-  readonly declare?: boolean
-  readonly id?: { readonly name?: string }
-  readonly declaration?: TypeScriptNode | null
-  readonly body?: TypeScriptNode | readonly TypeScriptNode[]
-  readonly consequent?: TypeScriptNode | readonly TypeScriptNode[]
+function refuse(what: string, offset: number): never {
+  throw new SourceError(`the playground cannot compile ${what}; the command line can`, offset)
 }
 
-const TypeScriptParser = Parser.extend(tsPlugin())
-
-function nodesOf(value: unknown): TypeScriptNode[] {
-  if (typeof value !== 'object' || value === null) return []
-  const below = Object.entries(value).flatMap(([key, child]) => (key === 'loc' ? [] : nodesOf(child)))
-  return 'type' in value ? [value as TypeScriptNode, ...below] : below
+/** The constructs that need generated code. */
+const UNSUPPORTED: Readonly<Record<string, string>> = {
+  Decorator: 'decorators',
+  TSModuleDeclaration: 'a namespace with values',
+  TSParameterProperty: 'a parameter property',
 }
 
-/** The statements or class members that a node lists. */
-const membersOf = ({ body, consequent }: TypeScriptNode): readonly TypeScriptNode[] =>
-  [body, consequent].find(Array.isArray) ?? []
-
-function hasValues(node: TypeScriptNode): boolean {
-  if (node.declare || /^TS(Interface|TypeAlias)Declaration$/.test(node.type)) return false
-  if (node.type === 'TSModuleDeclaration') return hasValues(node.body as TypeScriptNode)
-  if (node.type === 'TSModuleBlock') return membersOf(node).some(hasValues)
-  return node.declaration ? hasValues(node.declaration) : true
-}
-
-function expectSupported(node: TypeScriptNode): void {
-  const refuse = (what: string, { start }: TypeScriptNode): never => {
-    throw new SourceError(`the playground cannot compile ${what}; the command line can`, start)
-  }
-  if (node.type === 'Decorator') refuse('decorators', node)
-  if (node.type === 'TSModuleDeclaration' && hasValues(node)) refuse('a namespace with values', node)
-  const enums = membersOf(node)
-    .map((member) => member.declaration ?? member)
-    .filter(({ type }) => type === 'TSEnumDeclaration')
-  const repeated = enums.find(({ id }, i) => enums.findIndex((other) => other.id!.name === id!.name) < i)
-  if (repeated !== undefined) refuse('an enum that is declared in parts', repeated)
+/** Replaces an enum by the object that TypeScript would build. A second part of it is then a duplicate declaration. */
+function enumEdit({ id, members, declare, start, end }: SyntaxNode): Edit {
+  if (declare) refuse('a declared enum', start)
+  let value: unknown = -1
+  const entries = (members as SyntaxNode[]).flatMap((member) => {
+    const [key, initializer] = [member.id as SyntaxNode, member.initializer as SyntaxNode | undefined]
+    value = initializer ? initializer.value : typeof value === 'number' && value + 1
+    if (typeof value !== 'number' && typeof value !== 'string')
+      refuse('an enum member that is not a literal', member.start)
+    const [name, text] = [JSON.stringify(key.name ?? key.value), JSON.stringify(value)]
+    return typeof value === 'number' ? [`[${name}]: ${text}`, `${text}: ${name}`] : [`[${name}]: ${text}`]
+  })
+  return { start, end, text: `const ${(id as SyntaxNode).name} = { ${entries.join(', ')} };`, origin: start }
 }
 
 /** Without semicolons, the removal of a type could join the statements around it. */
-const separatorsOf = (node: TypeScriptNode): Edit[] => membersOf(node).map(({ end }) => insert(end, ';'))
+function separatorsOf({ type, body, consequent }: SyntaxNode): Edit[] {
+  const members: SyntaxNode[] = type === 'TSInterfaceBody' ? [] : ([body, consequent].find(Array.isArray) ?? [])
+  return members.map(({ end }) => insert(end, ';'))
+}
 
-/** Throws `SourceError`. */
-export function stripTypes(source: string): DerivedCode {
+function prepare(source: string): DerivedCode {
   const original: DerivedCode = { code: source, toSource: (offset) => offset }
-  const options = { ecmaVersion: 'latest', sourceType: 'module', locations: true } as const
-  const nodes = nodesOf(parsing(original, (code) => TypeScriptParser.parse(code, options)))
-  for (const node of nodes) expectSupported(node)
-  const lists = nodes.filter(({ type }) => type !== 'TSInterfaceBody')
-  const separated = applyEdits(original, lists.flatMap(separatorsOf))
-  const { code, sourceMap } = parsing(separated, (text) =>
+  const nodes = nodesOf(parsing(original, parseTypeScript))
+  const unsupported = nodes.find((node) => node.type in UNSUPPORTED && !isErased(node))
+  if (unsupported !== undefined) refuse(UNSUPPORTED[unsupported.type]!, unsupported.start)
+  const enums = nodes.filter(({ type }) => type === 'TSEnumDeclaration')
+  return applyEdits(original, [...enums.map(enumEdit), ...nodes.flatMap(separatorsOf)])
+}
+
+function runSucrase(typed: DerivedCode): DerivedCode {
+  const { code, sourceMap } = parsing(typed, (text) =>
     transform(text, {
       transforms: ['typescript'],
       disableESTransforms: true,
@@ -70,11 +58,22 @@ export function stripTypes(source: string): DerivedCode {
       sourceMapOptions: { compiledFilename: 'model.js' },
     }),
   )
-  const [lines, before, after] = [decode(sourceMap!.mappings), lineStartsOf(separated.code), lineStartsOf(code)]
+  const [lines, before, after] = [decode(sourceMap!.mappings), lineStartsOf(typed.code), lineStartsOf(code)]
   const toSource = (offset: number): number => {
     const line = after.findLastIndex((start) => start <= offset)
     const [, , sourceLine = line, column = 0] = lines[line]?.findLast(([start]) => after[line]! + start <= offset) ?? []
-    return separated.toSource((before[sourceLine] ?? separated.code.length) + column)
+    return typed.toSource((before[sourceLine] ?? typed.code.length) + column)
   }
   return { code, toSource }
+}
+
+/** Throws `SourceError`. */
+export function stripTypes(source: string): DerivedCode & { readonly program: Program } {
+  const typed = prepare(source)
+  const tree = parsing(typed, parseTypeScript)
+  const plain = runSucrase(typed)
+  const program = parsing(plain, (code) => parse(code, { ecmaVersion: 'latest', sourceType: 'module' }))
+  const different = findDifference(tree, program, tree)
+  if (different !== undefined) refuse('this faithfully (try parentheses, or one line)', typed.toSource(different.start))
+  return { ...plain, program }
 }
