@@ -41,7 +41,8 @@ export async function awaitJob<T>(
 
 const delay = (ms: number): Promise<void> =>
   new Promise((settle) => {
-    setTimeout(settle, ms).unref()
+    // A browser's timer is a number, and keeps nothing alive.
+    setTimeout(settle, ms).unref?.()
   })
 
 interface Batches<B> {

@@ -145,7 +145,7 @@ describe('a mistake', () => {
 test('TypeScript keeps its meaning', async () => {
   const top = `
     namespace Shapes { export type Count = number }
-    enum Level { Low = 1, High, Other = 'other' }
+    enum Level { Low = 1, High, Other = 'other', None = -1 }
     abstract class Base { abstract get(): number; declare label: string; start: number; constructor(start: number) { this.start = start } }
     class Counter extends Base { #step = 1; get(): number; get(by?: number) { return this.start + (by ?? this.#step) } }
     export const { one } = { one: <number>1 } satisfies { one: Shapes.Count }
@@ -153,7 +153,7 @@ test('TypeScript keeps its meaning', async () => {
     const alias = same
     type Between = string
     (same = () => 0)
-    const LIMIT = alias(new Counter(Level.Low).get()) * one * (Object.keys(Level).length - 4)
+    const LIMIT = alias(new Counter(Level.Low).get()) * one * (Object.keys(Level).length - 6)
     export default LIMIT`
   const { page } = await open(modelWith({ top, holds: 'desk.tickets < LIMIT' }))
   expect((await press(page, 'Prove')).report).toContain('desk.tickets = 2')
@@ -184,6 +184,16 @@ describe('a run that cannot end', () => {
     // Like a frame whose process has run out of memory, an empty one does not answer.
     await page.frames()[1]!.goto('about:blank')
     expect(await resultOf(page)).toMatchObject({ status: 'undecided', headline: expect.stringContaining('memory') })
+  })
+
+  test.each(['Check', 'Prove'] as const)('is unknown at the time limit of %s', async (button) => {
+    const endless = "next(after, send('desk', { type: 'book' }))"
+    const { page } = await open(modelWith({ result: endless, holds: 'desk.tickets >= 0' }))
+    await page.getByLabel('Options').fill(`--time-limit 1s ${button === 'Check' ? '--runs 100000000' : ''}`)
+    expect(await press(page, button)).toMatchObject({
+      status: 'undecided',
+      report: expect.stringContaining('time limit'),
+    })
   })
 
   test('shows its progress, and is unknown at the memory limit', async () => {

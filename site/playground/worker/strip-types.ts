@@ -19,17 +19,22 @@ const UNSUPPORTED: Readonly<Record<string, string>> = {
   TSParameterProperty: 'a parameter property',
 }
 
+function literalOf({ value, operator, argument }: SyntaxNode): unknown {
+  const operand = operator === '-' ? (argument as SyntaxNode | undefined)?.value : undefined
+  return typeof operand === 'number' ? -operand : value
+}
+
 /** Replaces an enum by the object that TypeScript would build. A second part of it is then a duplicate declaration. */
 function enumEdit({ id, members, declare, start, end }: SyntaxNode): Edit {
   if (declare) refuse('a declared enum', start)
   let value: unknown = -1
   const entries = (members as SyntaxNode[]).flatMap((member) => {
     const [key, initializer] = [member.id as SyntaxNode, member.initializer as SyntaxNode | undefined]
-    value = initializer ? initializer.value : typeof value === 'number' && value + 1
+    value = initializer ? literalOf(initializer) : typeof value === 'number' && value + 1
     if (typeof value !== 'number' && typeof value !== 'string')
       refuse('an enum member that is not a literal', member.start)
     const [name, text] = [JSON.stringify(key.name ?? key.value), JSON.stringify(value)]
-    return typeof value === 'number' ? [`[${name}]: ${text}`, `${text}: ${name}`] : [`[${name}]: ${text}`]
+    return typeof value === 'number' ? [`[${name}]: ${text}`, `[${text}]: ${name}`] : [`[${name}]: ${text}`]
   })
   return { start, end, text: `const ${(id as SyntaxNode).name} = { ${entries.join(', ')} };`, origin: start }
 }
