@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { canonicalText, type Json } from '../../kernel/index.js'
+import { compareJson } from '../../kernel/value/json.js'
 import { tries } from '../../test/thorough.js'
 import { fromItf, type ItfTrace, isItfTrace, parseItfTrace, renderItfTrace, toItf, traceFindings } from './index.js'
 import schema from './itf.schema.json' with { type: 'json' }
@@ -103,8 +104,7 @@ describe('values of ITF', () => {
   })
 })
 
-const sorted = (items: readonly Json[]): readonly Json[] =>
-  [...items].sort((a, b) => (canonicalText(a) < canonicalText(b) ? -1 : 1))
+const sorted = (items: readonly Json[]): readonly Json[] => items.toSorted(compareJson)
 
 describe('a trace of states', () => {
   it('is recognised by its content', () => {
