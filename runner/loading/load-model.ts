@@ -43,7 +43,7 @@ export async function importFile(file: string, what: string): Promise<Record<str
 }
 
 export function loadExports(file: string): Promise<Record<string, unknown>> {
-  // Before the file can take an alias, as in `const { random } = Math`.
+  // Install the hooks first: a top-level alias such as `const { random } = Math` would otherwise bypass them.
   installGuards()
   return importFile(file, 'a model file')
 }

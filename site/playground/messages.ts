@@ -20,14 +20,14 @@ export type ToWorker = ({ readonly type: 'run' } & RunRequest) | { readonly type
 
 export interface Counterexample {
   readonly label: string
-  /** The viewer's page that shows it. */
+  /** Selects the viewer: a space-time diagram, or the table of states of a plain machine. */
   readonly page: 'trace' | 'machine'
-  /** The data of that page, as JSON. */
+  /** The viewer's input, as JSON. */
   readonly data: string
   /** The page's exports, as JSON in gzip and base64. */
   readonly exports: string
   readonly hasStepper: boolean
-  /** The text of its trace file. */
+  /** The contents of the trace file that the reader can download. */
   readonly trace: string
 }
 

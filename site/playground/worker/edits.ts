@@ -2,7 +2,7 @@
 
 export interface DerivedCode {
   readonly code: string
-  /** Maps an offset of `code` to one of the source. */
+  /** Maps an offset in `code` to the corresponding offset in the model's source. */
   readonly toSource: (offset: number) => number
 }
 

@@ -1,4 +1,4 @@
-/** Gives the worker the globals of Node, as far as that is possible. Import it first. */
+/** Aligns the worker's globals with Node's. It must be imported first, because the engine uses `SharedArrayBuffer` on load. */
 
 // Browsers hide this class from pages without special headers. No memory is shared here, since there is one thread.
 globalThis.SharedArrayBuffer ??= ArrayBuffer as never
