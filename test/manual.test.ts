@@ -52,13 +52,16 @@ test('every page that a message, comment or template names exists', () => {
   expect(broken).toEqual([])
 })
 
+/** These are not sources, and a fresh clone does not have them. */
+const BUILD_OUTPUTS = ['dist/', 'site/dist']
+
 test('every source path that a page names exists', () => {
   const folders = new Set(files.map((file) => file.split('/')[0]!))
   const broken = pages.flatMap((page) => {
     const isForContributors = page === 'CONTRIBUTING.md' || page.startsWith('docs/internals/')
     const paths = [...withoutCodeBlocks(read(page)).matchAll(/`([a-z][\w./-]*)`/g)].map(([, path]) => path!)
     return paths
-      .filter((path) => path !== 'dist/')
+      .filter((path) => !BUILD_OUTPUTS.includes(path))
       .filter((path) => {
         if (path.includes('/') && folders.has(path.split('/')[0]!) && exists(path)) return false
         // These pages also name files relative to the folder under discussion.
