@@ -15,7 +15,7 @@ export { conflictCycleOf, describeObstacleReason, earliestPoints } from './parti
 export { PROOF_STATES } from './prove.js'
 export { explain } from './recorded.js'
 export { backgroundCostOf } from './sample/background.js'
-export { asExpected, PropertyFindings, type PropertyVerdict, verdictOf } from './sample/conclude.js'
+export { asExpected, PropertyFindings, type PropertyVerdict } from './sample/conclude.js'
 export { buildCounterexample, shrunkTrace } from './sample/counterexample.js'
 export { findLassoRuns, type LassoRequest } from './sample/lassos.js'
 export { type BatchRequest, type BatchResult, Sampler } from './sample/sampler.js'

@@ -8,7 +8,10 @@ import { always, assert, ModelError, runOf, type Suite, sometimes, suite, type V
 import { oneOf, range, variables } from '../kernel/machine/index.js'
 import { eventually, machineSuite } from '../properties/index.js'
 import { CHECK_OPTIONS, runCheck } from '../runner/check/index.js'
-import { withShardFindings } from '../runner/check/shard-findings.js'
+import type { CheckFlags } from '../runner/check/options.js'
+import { shardFindingsOf } from '../runner/check/phases/shards.js'
+import { checkPlan } from '../runner/check/plan.js'
+import { planDigest } from '../runner/check/plan-digest.js'
 import { withDefaults } from '../runner/options/library-call.js'
 import { withEnvironment } from '../runner/platform/environment.js'
 import { WorkerPool } from '../runner/workers/pool.js'
@@ -187,17 +190,18 @@ describe('a failed assertion in a protocol', () => {
 
   test('fails the Vitest test of every property, and survives a merge in which only a shard found it', async () => {
     const settings = { ...withDefaults(CHECK_OPTIONS, FEW), workers: 1, database: false }
-    const outcomeOf = (checked: Suite) =>
-      withEnvironment({ inProcess: true, inMemory: { suite: checked, file: null } }, () =>
-        new WorkerPool(1, undefined).use(async (pool) => (await runCheck(['lock'], settings, pool)).outcomes[0]!),
-      )
+    const outcomeOf = (checked: Suite, findings?: NonNullable<CheckFlags['merged']>['findings']) =>
+      withEnvironment({ inProcess: true, inMemory: { suite: checked, file: null } }, async () => {
+        const plan = planDigest((await checkPlan(['lock'], settings)).groups[0]!.targets)
+        const flags = { ...settings, ...(findings && { merged: { plan, findings } }) }
+        return new WorkerPool(1, undefined).use(async (pool) => (await runCheck(['lock'], flags, pool)).outcomes[0]!)
+      })
     const failed = await outcomeOf(suite(lock, [known, unused]))
     for (const { name } of [known, unused])
       await expect(assertAsExpected(failed, name, settings)).rejects.toThrow(/VIOLATED: assertions hold/)
 
-    const violations = [{ property: failed.properties[0]!, trace: failed.counterexamples.get(ASSERTIONS)! }]
-    const passed = await outcomeOf(suite(safeLock, [known]))
-    expect(verdictsOf(withShardFindings(passed, { seconds: 0, error: undefined, violations }))).toEqual(STOPPED)
+    const merged = await outcomeOf(suite(safeLock, [known]), new Map([[0, shardFindingsOf(failed)]]))
+    expect(verdictsOf(merged)).toEqual(STOPPED)
   })
 
   test('is thrown by the fast-check API', async () => {

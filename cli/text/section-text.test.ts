@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { PropertyFindings, Sampler } from '../../explore/index.js'
+import { Ledger } from '../../explore/ledger/index.js'
 import { summariseCheck } from '../../runner/check/summary.js'
 import type { TargetOutcome } from '../../runner/check/target-outcome.js'
 import { allTargets } from '../../runner/loading/targets.js'
@@ -35,6 +36,8 @@ function outcomeOf(config: string, properties: TargetOutcome['properties'] = [])
   )
   return {
     target,
+    checked: [],
+    ledger: new Ledger(),
     budgets: undefined,
     verdict: 'valid',
     asExpected: true,

@@ -1,15 +1,16 @@
-/** Random runs and bounded searches of one configuration. Runs are cached, so that several properties share them. */
+/** The evidence about one configuration that a recheck gathers. Its work is cached, so that several properties share it. */
 import type { AnyProtocol, SystemOptions } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
+import { coveredSteps, type SearchLimits, type SearchReport, searchOf } from '../exhaust/index.js'
 import {
-  coveredSteps,
-  type ExhaustVerdict,
-  exhaustVerdictOf,
-  type SearchLimits,
-  type SearchReport,
-  searchOf,
-} from '../exhaust/index.js'
-import { PropertyFindings, type PropertyVerdict, verdictOf } from '../sample/conclude.js'
+  factsOfSearch,
+  Ledger,
+  type LedgerVerdict,
+  randomRuns,
+  runPhasesOrThrow,
+  type SamplingContext,
+} from '../ledger/index.js'
+import { PropertyFindings } from '../sample/conclude.js'
 import { Sampler } from '../sample/sampler.js'
 import type { RecheckBound } from './result.js'
 
@@ -31,9 +32,12 @@ export interface TrialOptions {
 /** Aborts a recheck that was asked to stop, or ran out of memory. */
 export class RecheckStopped extends Error {}
 
-export class Trial {
-  readonly #sampler: Sampler
-  readonly #findings: PropertyFindings
+const STOPPED = 'the check was stopped'
+
+export class Trial implements SamplingContext {
+  readonly ledger = new Ledger()
+  readonly sampler: Sampler
+  readonly findings: PropertyFindings
   readonly #reports = new Map<string, SearchReport>()
 
   /** Throws `ModelError` if the protocol cannot be set up. */
@@ -43,8 +47,8 @@ export class Trial {
     readonly options: TrialOptions,
   ) {
     const sampled = properties.filter((property) => !isLiveness(property))
-    this.#sampler = new Sampler(protocol, sampled, options.system)
-    this.#findings = new PropertyFindings(sampled)
+    this.sampler = new Sampler(protocol, sampled, options.system)
+    this.findings = new PropertyFindings(sampled)
   }
 
   /**
@@ -52,51 +56,49 @@ export class Trial {
    * Safety properties outside `wanted` and `watched` are evaluated in the first batch only.
    */
   findRun(property: AnyProperty, runs: number): number | undefined {
-    const findings = this.#findings
+    const { findings, ledger } = this
+    const { seed, depth, wanted, watched, shouldStop } = this.options
     if (!findings.properties.includes(property)) return undefined
-    const firstRun = (): number | undefined => {
-      const { run, stall } = findings.of(property.name)
-      return run ?? (stall?.isProved ? stall.run : undefined)
+    const firstRun = (): number | undefined => ledger.about(property.name).witness?.origin.run
+    const isEvaluated = (each: AnyProperty): boolean =>
+      findings.runs === 0 || each.kind === 'sometimes' || wanted.includes(each) || watched.includes(each)
+    const select = (open: readonly string[]): string[] => {
+      if (firstRun() !== undefined) return []
+      if (shouldStop()) throw new RecheckStopped(STOPPED)
+      return findings.properties.filter((each) => isEvaluated(each) && open.includes(each.name)).map(({ name }) => name)
     }
-    while (findings.runs < runs && firstRun() === undefined) this.#sampleBatch()
+    runPhasesOrThrow([randomRuns({ seed, depth, runs, batchRuns: TRIAL_BATCH_RUNS, select })], this)
     const run = firstRun()
     return run !== undefined && run < runs ? run : undefined
   }
 
-  sampledVerdict(property: AnyProperty): PropertyVerdict {
-    return verdictOf(property, this.#findings, null, undefined)
+  sampledVerdict(property: AnyProperty): LedgerVerdict {
+    return this.ledger.verdict(property, null, 'sampled')
   }
 
-  /** Searches without reductions, because a declaration such as `obsolete` may be wrong for the patched configuration. */
-  search(property: AnyProperty, limits: SearchLimits): { verdict: ExhaustVerdict; bound: RecheckBound } {
-    const key = ({ name }: AnyProperty): string => JSON.stringify([name, limits])
-    if (!this.#reports.has(key(property))) {
-      const { system, wanted, shouldStop } = this.options
-      const { open } = this.#findings
-      const others = isLiveness(property) ? [] : wanted.filter(({ name }) => open.includes(name))
-      const together = [...new Set([property, ...others])]
-      const search = searchOf(this.protocol, together, { system, limits, untilDecided: true })
-      const report = search.run(() => (shouldStop() ? STOPPED : undefined))
-      search.release()
-      if (report.end === 'stop') throw new RecheckStopped(report.reason)
-      for (const each of together) this.#reports.set(key(each), report)
-    }
-    const report = this.#reports.get(key(property))!
-    const verdict = exhaustVerdictOf(property, report, null, undefined)
+  search(property: AnyProperty, limits: SearchLimits): { verdict: LedgerVerdict; bound: RecheckBound } {
+    if (!this.#reports.has(keyOf(property, limits)))
+      runPhasesOrThrow([{ run: () => this.#searchWithoutReductions(property, limits) }], this)
+    const report = this.#reports.get(keyOf(property, limits))!
+    const verdict = this.ledger.verdict(property, null, 'searched')
     const bound = { complete: report.end === 'complete', states: report.distinct, steps: coveredSteps(report) }
     return { verdict, bound: verdict.upTo === undefined ? bound : { ...bound, upTo: verdict.upTo } }
   }
 
-  #sampleBatch(): void {
-    const { seed, depth, wanted, watched, shouldStop } = this.options
-    if (shouldStop()) throw new RecheckStopped(STOPPED)
-    const { runs: start, open: undecided, properties } = this.#findings
-    const open = properties
-      .filter((each) => start === 0 || each.kind === 'sometimes' || wanted.includes(each) || watched.includes(each))
-      .map(({ name }) => name)
-      .filter((name) => undecided.includes(name))
-    this.#findings.add(this.#sampler.batch({ seed, start, count: TRIAL_BATCH_RUNS, depth, open }))
+  /** A declaration such as `obsolete` may be wrong for the patched configuration. */
+  #searchWithoutReductions(property: AnyProperty, limits: SearchLimits): void {
+    const { system, wanted, shouldStop } = this.options
+    const others = isLiveness(property) ? [] : wanted.filter(({ name }) => this.findings.open.includes(name))
+    const together = [...new Set([property, ...others])]
+    const search = searchOf(this.protocol, together, { system, limits, untilDecided: true })
+    const report = search.run(() => (shouldStop() ? STOPPED : undefined))
+    search.release()
+    if (report.end === 'stop') throw new RecheckStopped(report.reason)
+    for (const each of together) {
+      this.#reports.set(keyOf(each, limits), report)
+      this.ledger.add(...factsOfSearch(each, report, { limit: report.distinct }))
+    }
   }
 }
 
-const STOPPED = 'the check was stopped'
+const keyOf = ({ name }: AnyProperty, limits: SearchLimits): string => JSON.stringify([name, limits])

@@ -5,6 +5,7 @@ import { finallyHolds } from '../../properties/index.js'
 import { suite } from '../../properties/suite.js'
 import { replayTrace, systemOf } from '../../traces/index.js'
 import { Judge } from '../judge.js'
+import { Ledger } from '../ledger/index.js'
 import { searchBounded } from './search.js'
 
 const { role, next, send, setTimer, protocol } = vocabulary<{
@@ -40,7 +41,7 @@ const givingUp = (timeout: number) =>
 test.each([2, 5])('a symbolic search reports a client that gives up, with at most %i timeouts', (timeout) => {
   const model = givingUp(timeout)
   const property = finallyHolds<ViewOf<typeof model>>('it retries 6 times', ({ nodes }) => nodes.client[0]!.count > 5)
-  const { requested, decided, counterexamples } = searchBounded(
+  const { requested, facts } = searchBounded(
     suite(model, [property]) as never,
     model as never,
     [property] as never,
@@ -48,8 +49,9 @@ test.each([2, 5])('a symbolic search reports a client that gives up, with at mos
     { states: 500, modelFile: null },
   )!
   expect(requested.order).toBe('symbolic')
-  const trace = counterexamples.get(property.name)!
-  expect(decided).toEqual([{ name: property.name, verdict: 'invalid', length: trace.steps.length }])
+  const ledger = new Ledger().add(...facts)
+  const trace = ledger.finding(property)!.trace!
+  expect(ledger.verdict(property, null)).toMatchObject({ verdict: 'invalid', searchedSteps: trace.steps.length })
   const system = systemOf(trace, model as never)
   expect(new Judge(system).failsAt(replayTrace(trace, system), property as never)).toBe(trace.steps.length)
 })

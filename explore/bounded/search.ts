@@ -16,12 +16,13 @@ import { expectationIn } from '../../properties/internal.js'
 import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { confirmViolation } from '../confirm.js'
 import { AutomaticSearch } from '../exhaust/automatic.js'
-import { coveredSteps, type ExhaustVerdict, exhaustVerdictOf } from '../exhaust/conclude.js'
+import { coveredSteps, exhaustVerdictOf } from '../exhaust/conclude.js'
 import { reductionsFor } from '../exhaust/declared.js'
 import type { SearchReport } from '../exhaust/model-checker.js'
 import type { Reductions } from '../exhaust/reduction/index.js'
 import { searchOf } from '../exhaust/sound-search.js'
 import { Judge } from '../judge.js'
+import { factsOfSearch, type LedgerFact, undecidedFacts } from '../ledger/index.js'
 import { shrunkTrace } from '../sample/counterexample.js'
 import { type Restriction, restrictedOptions, restrictionsOf } from './restrictions.js'
 
@@ -39,12 +40,6 @@ export interface RequestedSearch
   readonly holding: readonly string[]
   /** The handlers, or the actions of a machine, that never ran. */
   readonly handlersNever: readonly string[]
-  /** The `sometimes` properties that no reachable state satisfies. */
-  readonly unreachable: readonly string[]
-  /** Properties for which there is a state that may never make progress. */
-  readonly stalled: readonly string[]
-  /** By property, the message of a model error that kept the probe of its stall from going on. */
-  readonly probeErrors: Readonly<Record<string, string | undefined>>
 }
 
 export interface RestrictedSearch extends SearchExtent {
@@ -57,10 +52,8 @@ export interface RestrictedSearch extends SearchExtent {
 export interface BoundedSearch {
   readonly requested: RequestedSearch
   readonly restricted: readonly RestrictedSearch[]
-  /** The violated properties and the reached `sometimes` properties, each with the length of its run. */
-  readonly decided: readonly (Pick<ExhaustVerdict, 'name' | 'verdict'> & { readonly length: number })[]
-  /** Counterexamples by property. Each was run in the requested configuration. */
-  readonly counterexamples: ReadonlyMap<string, Trace>
+  /** Each of their traces was run in the requested configuration. */
+  readonly facts: readonly LedgerFact[]
 }
 
 interface BoundedOptions {
@@ -96,18 +89,16 @@ export function searchBounded(
   // An expected violation must not keep the other properties from being proved.
   const untilDecided = judged.some((each) => expectationIn(suite, each, given.config)?.expected === 'refuted')
   const requested = searcher.searchRequested(judged, reductionsFor(judged, declared), untilDecided)
-  const { decided, counterexamples } = searcher
-  const isOpen = !requested.isComplete && counterexamples.size === 0 && modelKind(protocol).hasFaults
+  const isOpen = !requested.isComplete && !searcher.hasCounterexample && modelKind(protocol).hasFaults
   const restricted =
     isOpen && restrictionStates > 0
       ? searcher.searchRestrictions(judged.filter(({ kind }) => kind !== 'sometimes'))
       : []
-  return { requested, restricted, decided, counterexamples }
+  return { requested, restricted, facts: searcher.facts }
 }
 
 class Searcher {
-  readonly decided: BoundedSearch['decided'][number][] = []
-  readonly counterexamples = new Map<string, Trace>()
+  readonly facts: LedgerFact[] = []
   /** Of the requested configuration. */
   readonly #judge: Judge
   readonly #poll = (): string | undefined => (this.options.shouldStop() ? 'stopped' : undefined)
@@ -120,6 +111,10 @@ class Searcher {
     this.#judge = new Judge(new System(protocol, given))
   }
 
+  get hasCounterexample(): boolean {
+    return this.facts.some((fact) => 'trace' in fact && fact.trace !== undefined)
+  }
+
   searchRequested(properties: readonly AnyProperty[], reductions: Reductions, untilDecided: boolean): RequestedSearch {
     const { states, skipsSymbolic } = this.options
     const options = { system: this.given, states, hasBudget: true, skipsSymbolic, reductions, untilDecided }
@@ -127,26 +122,19 @@ class Searcher {
     try {
       const report = search.run(this.#poll)
       const verdicts = properties.map((property) => exhaustVerdictOf(property, report, null, undefined))
-      const stalled = report.findings.flatMap(({ property, isStalled, length }) =>
-        isStalled && length === undefined ? [property] : [],
-      )
       for (const [i, { name, verdict, length }] of verdicts.entries()) {
         const isViolated = verdict === 'invalid' && length !== undefined
-        const trace = isViolated || stalled.includes(name) ? search.counterexample(name, this.options) : undefined
+        const isStalled = length === undefined && report.findings[i]!.isStalled
+        let trace = isViolated || isStalled ? search.counterexample(name, this.options) : undefined
         if (isViolated && trace!.lasso === undefined && search.isSymbolicRun(name)) {
           const { run, stuckAt } = replayExactly(
             this.#judge.system,
             trace!.steps.map(({ event }) => event),
           )
           // The run out of a stall may exceed the bound on timeouts. Its trace says so, and is already shrunk.
-          if (stuckAt === undefined) {
-            this.#addViolation(properties[i]!, run)
-            continue
-          }
+          if (stuckAt === undefined) trace = this.#shrink(properties[i]!, run)
         }
-        if (trace !== undefined) this.counterexamples.set(name, trace)
-        // The trace of a stall goes on after the state that the search found.
-        if (length !== undefined) this.decided.push({ name, verdict, length: trace?.steps.length ?? length })
+        this.facts.push(...factsOfSearch(properties[i]!, report, { limit: states, trace }))
       }
       const { order, declarations, diagnostics, activity, error, failedAssertion } = report
       return {
@@ -156,12 +144,7 @@ class Searcher {
         holding: verdicts.flatMap(({ name, verdict, length, probedStates }) =>
           verdict === 'valid' && length === undefined && !probedStates ? [name] : [],
         ),
-        unreachable: verdicts.flatMap(({ name, kind, verdict, length }) =>
-          kind === 'sometimes' && verdict === 'invalid' && length === undefined ? [name] : [],
-        ),
-        stalled,
         handlersNever: report.never.handlersNever,
-        probeErrors: Object.fromEntries(report.findings.map(({ property, probeError }) => [property, probeError])),
       }
     } finally {
       search.release()
@@ -178,7 +161,7 @@ class Searcher {
     const { restrictionStates } = this.options
     let left = Math.max(restrictionStates, Math.min(2 * restrictionStates, RESTRICTION_STATES_MIN))
     for (const [i, restriction] of restrictions.entries()) {
-      if (left < STATES_MIN || this.counterexamples.size > 0 || this.options.shouldStop()) break
+      if (left < STATES_MIN || this.hasCounterexample || this.options.shouldStop()) break
       const states = Math.min(left, Math.max(RESTRICTION_STATES_MIN, Math.floor(left / (restrictions.length - i))))
       const attempt = (reductions: Reductions) =>
         catchModelError(() => this.#searchRestriction(restriction, properties, reductions, states))
@@ -212,7 +195,10 @@ class Searcher {
       if (report.failedAssertion) replayEnabled(this.#judge.system, report.failedAssertion.schedule)
       const unconfirmed: string[] = []
       for (const [i, property] of properties.entries()) {
-        if (report.findings[i]!.length === undefined) continue
+        const { length, undecided } = report.findings[i]!
+        // A history of a restriction is one of the configuration, but its quiescent states need not be.
+        if (property.kind === 'history') this.facts.push(...undecidedFacts(property, undecided))
+        if (length === undefined) continue
         const trace = search.counterexample(property.name, this.options)
         const run = confirmViolation(replayTrace(trace, systemOf(trace, this.protocol)), property, this.#judge)
         if (run === undefined) unconfirmed.push(property.name)
@@ -224,13 +210,17 @@ class Searcher {
     }
   }
 
-  /** A run that is not known to be shortest is minimised like a random one. */
   #addViolation(property: AnyProperty, run: Run): void {
+    const trace = this.#shrink(property, run)
+    const origin = { searchedSteps: trace.steps.length }
+    this.facts.push({ type: 'witness', property: property.name, source: 'search', verdict: 'invalid', origin, trace })
+  }
+
+  /** A run that is not known to be shortest is minimised like a random one. */
+  #shrink(property: AnyProperty, run: Run): Trace {
     const { states: proofStates, modelFile, shouldStop } = this.options
     const origin = { seed: null, run: null, steps: run.length }
-    const trace = shrunkTrace(run, property, this.#judge, { origin, modelFile, proofStates, shouldStop })
-    this.counterexamples.set(property.name, trace)
-    this.decided.push({ name: property.name, verdict: 'invalid', length: trace.steps.length })
+    return shrunkTrace(run, property, this.#judge, { origin, modelFile, proofStates, shouldStop })
   }
 }
 

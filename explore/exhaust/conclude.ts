@@ -113,7 +113,7 @@ function livenessVerdict<T extends object>(
 function describeBounds(report: SearchReport): string {
   const { timeout } = report.budgets
   const timeouts = timeout > 0 && timeout < Infinity ? [`timeout ≤ ${timeout}`] : []
-  const bounds = [describeLimitHit(report).replace(/^up to /, ''), ...timeouts].filter((bound) => bound !== '')
+  const bounds = [describeLimit(report), ...timeouts].filter((bound) => bound !== '')
   return bounds.join(', ') || 'spent budgets, or the last tick of the clock'
 }
 
@@ -141,12 +141,16 @@ function describeEndByViolation({ kind }: AnyProperty, report: SearchReport): st
 export const nameEndingViolation = ({ until, untilTitle = until }: SearchReport): string =>
   until === undefined ? 'the first violation' : `the violation of '${untilTitle}'`
 
-/** Returns `up to 12 steps` or `up to 50,000 states`, or an empty string if no limit was hit. */
-export function describeLimitHit(report: SearchReport): string {
-  if (report.end === 'depth') return `up to ${count(coveredSteps(report), 'step')}`
-  if (report.end === 'states')
-    return report.order === 'depth-first'
-      ? `up to ${count(report.distinct, 'state')}, depth first`
-      : `up to ${count(report.distinct, 'state')} (all within ${count(coveredSteps(report), 'step')})`
-  return ''
+/** Returns `12 steps` or `50,000 states, depth first`, or an empty string if no limit was hit. */
+export function describeLimit(report: SearchReport): string {
+  if (report.end === 'depth') return count(coveredSteps(report), 'step')
+  if (report.end !== 'states') return ''
+  const states = count(report.distinct, 'state')
+  return report.order === 'depth-first'
+    ? `${states}, depth first`
+    : `${states} (all within ${count(coveredSteps(report), 'step')})`
 }
+
+/** The same after `up to`. */
+export const describeLimitHit = (report: SearchReport): string =>
+  describeLimit(report) && `up to ${describeLimit(report)}`

@@ -7,6 +7,7 @@ export { AutomaticSearch, symbolicBudgetFor } from './automatic.js'
 export type { Checkpoint, Checkpoints, SearchLimits } from './breadth-first.js'
 export {
   coveredSteps,
+  describeLimit,
   describeLimitHit,
   type ExhaustVerdict,
   exhaustVerdictOf,

@@ -1,18 +1,13 @@
-/** Merges batch results into verdicts. Pure: the verdicts do not depend on which worker ran which batch. */
+/** Merges the results of batches. Pure: the totals do not depend on which worker ran which batch. */
 
 import type { Verdict } from '../../checkers/index.js'
 import { Diagnostics } from '../../kernel/guards/index.js'
-import { PROTOCOL_KIND } from '../../kernel/index.js'
-import { type AnyProperty, isLiveness } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/index.js'
 import type { Expectation, PropertyKind } from '../../properties/internal.js'
-import { traceProperty } from '../../traces/index.js'
 import { type Activity, mergeActivities } from '../coverage/activity.js'
 import { Coverage } from '../coverage/coverage.js'
 import type { InheritedExpectation } from '../inherited/result.js'
-import { noProgressVerdict } from '../progress/index.js'
-import { withheldVerdictOf } from '../reservations.js'
-import { undecidedWaitOf } from '../undecided-wait.js'
-import { type UnknownCause, unknownVerdict } from '../unknown-cause.js'
+import type { UnknownCause } from '../unknown-cause.js'
 import type { BatchResult, PropertyFinding } from './sampler.js'
 
 export interface PropertyVerdict {
@@ -77,47 +72,6 @@ export class PropertyFindings {
   get open(): string[] {
     return this.properties.map(({ name }) => name).filter((name) => this.of(name).run === undefined)
   }
-}
-
-/** `interrupted` is the reason why sampling stopped early, if it did. */
-export function verdictOf(
-  property: AnyProperty,
-  findings: PropertyFindings,
-  expected: Expectation | null,
-  interrupted: string | undefined,
-  terms = PROTOCOL_KIND.terms,
-): PropertyVerdict {
-  const { run, stall, nonVacuousRuns, undecided, vacuous, threw } = findings.of(property.name)
-  const common = { ...traceProperty(property), expected }
-  const isReachability = property.kind === 'sometimes'
-  if (run !== undefined)
-    return {
-      ...common,
-      verdict: isReachability ? 'valid' : 'invalid',
-      ...(threw === undefined ? {} : { reason: threw }),
-      run,
-    }
-  const unknown = (cause: UnknownCause, reason: string) => ({ ...common, ...unknownVerdict(cause, reason) })
-  if (stall !== undefined)
-    return {
-      ...common,
-      ...(stall.isProved ? { verdict: 'invalid' } : noProgressVerdict(property, stall.error)),
-      run: stall.run,
-    }
-  if (isLiveness(property)) return unknown('undecided', 'liveness is judged by exhaustive search: faultline exhaust')
-  if (interrupted !== undefined) return unknown('interrupted', interrupted)
-  if (findings.steps === 0) return unknown('vacuous', terms.noStep)
-  if (isReachability) return unknown('limit', `not reached in ${findings.runs} ${findings.runs === 1 ? 'run' : 'runs'}`)
-  if (undecided !== undefined) return unknown('undecided', undecided)
-  if (!findings.coverage.hasRunHandler) return unknown('vacuous', 'only faults occurred, and no handler ran')
-  const wait = undecidedWaitOf(property, findings.diagnostics.toReport())
-  if (wait !== undefined) return unknown('no-progress', wait)
-  const withheld = withheldVerdictOf(property, findings.activity)
-  if (withheld !== undefined) return { ...common, ...withheld }
-  if (nonVacuousRuns > 0) return { ...common, verdict: 'valid' }
-  if (vacuous !== undefined) return unknown('vacuous', vacuous)
-  if (property.kind === 'finally') return unknown('vacuous', `none of ${findings.runs} runs became quiescent`)
-  return unknown('vacuous', 'no run could have violated it')
 }
 
 /** Whether every verdict matches its expectation; `null` if none contradicts it but some are `unknown`. */

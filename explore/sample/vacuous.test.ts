@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import type { AnyView } from '../../kernel/index.js'
 import { type AnyProperty, always, finallyHolds, sometimes } from '../../properties/index.js'
 import { erased, type Toy, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { PropertyFindings, verdictOf } from './conclude.js'
+import { factsOfRuns, Ledger } from '../ledger/index.js'
+import { PropertyFindings } from './conclude.js'
 import { Sampler } from './sampler.js'
 
 const { next, send, complete, protocol, role } = toyWords
@@ -14,7 +15,7 @@ function verdictFor(model: object, property: AnyProperty, faults: Readonly<Recor
   const findings = new PropertyFindings(sampler.properties)
   for (const start of [0, 20])
     findings.add(sampler.batch({ seed: 1, start, count: 20, depth: 30, open: findings.open }))
-  const { verdict, reason } = verdictOf(property, findings, 'holds', undefined)
+  const { verdict, reason } = new Ledger().add(...factsOfRuns(findings)).verdict(property, 'holds')
   return reason === undefined ? verdict : `${verdict}: ${reason}`
 }
 

@@ -6,10 +6,11 @@ import { type AnyProperty, isLiveness, propertiesFor } from '../../properties/in
 import { type Expectation, expectationIn } from '../../properties/internal.js'
 import { describeModelError } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'
-import { PropertyFindings, type PropertyVerdict, verdictOf } from '../sample/conclude.js'
+import { factsOfUnexercised, Ledger, randomRuns, runPhasesOrThrow } from '../ledger/index.js'
+import { PropertyFindings, type PropertyVerdict } from '../sample/conclude.js'
 import { Sampler } from '../sample/sampler.js'
 import type { Scheduler } from '../sample/schedulers/index.js'
-import { findUnexercised, PREREQUISITES, type Unexercised, withoutVacuousPasses } from '../unexercised/index.js'
+import { findUnexercised, PREREQUISITES, type Unexercised } from '../unexercised/index.js'
 import { type DrawnScenario, Scenarios } from './arbitrary.js'
 import type { GeneratedScenario, ScenarioSpace } from './space.js'
 
@@ -125,16 +126,17 @@ export class ScenarioChecker {
       if (properties.length === 0) return empty
       const findings = new PropertyFindings(properties)
       const sampler = new Sampler(this.space.protocol, properties, scenario, this.scheduler)
-      const { runs, depth } = request
-      for (let start = 0; start < runs && findings.open.length > 0; start += batchRuns)
-        findings.add(
-          sampler.batch({ seed, start, count: Math.min(batchRuns, runs - start), depth, open: findings.open }),
-        )
-      const sampled = properties.map((each) => verdictOf(each, findings, expectations.get(each)!, undefined))
-      const unexercised = this.#unexercised(scenario, findings)
-      const verdicts = withoutVacuousPasses(sampled, unexercised)
+      const ledger = new Ledger()
+      const verdicts = () => properties.map((each) => ledger.verdict(each, expectations.get(each)!))
+      let unexercised: Unexercised[] = []
+      const listUnexercised = (): void => {
+        unexercised = this.#unexercised(scenario, findings)
+        ledger.add(...factsOfUnexercised(verdicts(), unexercised))
+      }
+      const phases = [randomRuns({ ...request, seed, batchRuns }), { run: listUnexercised }]
+      runPhasesOrThrow(phases, { ledger, sampler, findings })
       const observed = { activity: findings.activity, unexercised, diagnostics: findings.diagnostics.toReport() }
-      return { ...empty, runs: findings.runs, steps: findings.steps, verdicts, ...observed }
+      return { ...empty, runs: findings.runs, steps: findings.steps, verdicts: verdicts(), ...observed }
     } catch (error) {
       if (error instanceof ModelError && error.missingTool !== undefined)
         return { ...empty, missingTool: error.missingTool }

@@ -1,21 +1,23 @@
 /** Executes a check: saved failures first, then rounds in which every unfinished target gets more work. */
 
 import type { BatchResult } from '../../explore/index.js'
+import { errorFact } from '../../explore/ledger/index.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
-import type { Target } from '../loading/targets.js'
+import { configName, type Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
+import { warn } from '../platform/environment.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withBackgroundBudgets } from './background-budgets.js'
-import { concludeBailed, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
+import { BAIL, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
 import type { SamplingPlan } from './budgets.js'
 import type { ViolationsSoFar } from './early-violations.js'
 import type { GuidedListener } from './guided/searches.js'
 import type { CheckPlan } from './plan.js'
+import { countsTowardsVerdict } from './report-context.js'
 import { type Rerun, rerunSaved, updateDatabase } from './saved-failures/rerun.js'
-import { withShardFindings } from './shard-findings.js'
 import { type RoundResult, TargetCheck } from './target-check.js'
-import { concludeTarget, type TargetOutcome, toError } from './target-outcome.js'
+import { type TargetOutcome, withFacts } from './target-outcome.js'
 import { ViolationQueue } from './violation-queue.js'
 
 export interface PlannedTarget {
@@ -36,8 +38,7 @@ export function plannedTargets(checkPlan: CheckPlan): PlannedTarget[] {
 /**
  * Returns the outcomes in the order of the targets. Targets run concurrently, but their violations reach `onViolations` in
  * the order of the rounds and then of the targets, so that the output does not depend on the number of workers.
- * A target's error is thrown once the targets before it have ended without a violation, or at once with `bail`. It is never thrown
- * in the check of a project, where it would hide the results of the other files.
+ * An error ends only its own target. It is thrown at the end, unless that would hide a violation, or the other files of a project.
  */
 export async function checkTargets(
   pool: WorkerPool,
@@ -47,7 +48,7 @@ export async function checkTargets(
   showsAdvice: AdviceFilter<ViolationsSoFar>,
   onViolations?: (violations: ViolationsSoFar) => void,
 ): Promise<TargetOutcome[]> {
-  const { usesDatabase, shardFindings, checkFiles } = checkPlan
+  const { usesDatabase, shardFindings } = checkPlan
   const planned = plannedTargets(checkPlan)
   const saved = usesDatabase ? await rerunSaved(pool, planned, stop) : new Map<Target, Rerun[]>()
   // Obsolete entries go first, because a new failure may be saved under the name of one.
@@ -58,7 +59,8 @@ export async function checkTargets(
       addAdvice(pool, found, plan.faults, stop, showsAdvice)
     // The final outcome asks for the advice again, and then records the error.
     const queue = new ViolationQueue(plan, (found) => advise(found).catch(() => found))
-    const listeners = {
+    const inputs = {
+      ...{ pool, target, stop, reruns: saved.get(target), shardFindings: shardFindings?.get(position) },
       onBatch: progress.addBatch,
       onGuided: progress.guidedListener(),
       onViolations: onViolations && ((found: ViolationsSoFar) => queue.add(found)),
@@ -67,45 +69,43 @@ export async function checkTargets(
     const nextRound = async (share = plan): Promise<RoundResult> => {
       // Scaled budgets are spent in one round.
       const budgets = check ? share : await withBackgroundBudgets(pool, target, plan, stop)
-      check ??= new TargetCheck(pool, target, saved.get(target), budgets, stop, listeners)
+      check ??= new TargetCheck({ ...inputs, plan: budgets })
       const { outcome, isFinished } = await check.nextRound(budgets)
       const advised = { ...outcome, ...(queue.advice && { advice: queue.advice }) }
       if (!isFinished) return { outcome: advised, isFinished }
-      const merged = withShardFindings(advised, shardFindings?.get(position))
-      const final = await advise(merged).catch((error: unknown) => concludeTarget({ error: toError(error), ...merged }))
+      const final = await advise(advised).catch((error: unknown) => withFacts(advised, errorFact(error)))
       progress.addFinished()
       return { outcome: final, isFinished }
     }
     return { target, queue, nextRound }
   })
-  let hasViolation = false
-  /** The targets that may get more work. Those after a pending error wait, since only a violation would let them be reported. */
-  const runnable = (): Entry[] => {
-    const failed = hasViolation || checkFiles ? -1 : entries.findIndex(({ result }) => result?.outcome.error)
-    const open = (failed < 0 ? entries : entries.slice(0, failed)).filter(isUnfinished)
-    if (failed >= 0 && (open.length === 0 || checkPlan.sampling.bail)) throw entries[failed]!.result!.outcome.error
-    return open
-  }
-  const accept = (entry: Entry, result: RoundResult): void => {
-    const { properties, counterexamples, error } = result.outcome
-    entry.result = result
-    hasViolation ||= counterexamples.size > 0 || (!error && properties.some(({ verdict }) => verdict === 'invalid'))
-    if (error !== undefined) runnable()
-  }
   const endsCheck = ({ outcome }: RoundResult): boolean =>
     checkPlan.sampling.bail === true && hasUnexpectedViolation(outcome.properties)
-  for (let open = entries; open.length > 0; open = runnable()) {
-    redivideBudgets(checkPlan, entries.filter(isUnfinished))
-    if (await runRound(open, pool.size, endsCheck, accept, onViolations)) break
+  for (let open = entries; open.length > 0; ) {
+    redivideBudgets(checkPlan, open)
+    if (await runRound(open, pool.size, endsCheck, onViolations)) break
+    const failed = open.find(({ result }) => result!.outcome.error)
+    open = open.filter(isUnfinished)
+    // The others may take long, and the user may prefer to stop them.
+    if (failed !== undefined && open.length > 0) warn(errorNotice(failed.result!.outcome))
   }
-  return entries.map(({ target, result }) =>
+  const outcomes = entries.map(({ target, result }) =>
     result === undefined
       ? unstartedOutcome(target)
       : result.isFinished
         ? result.outcome
-        : concludeBailed(result.outcome),
+        : withFacts(result.outcome, BAIL),
   )
+  const failed = outcomes.findIndex(({ error }) => error !== undefined)
+  const hasViolation = ({ target, counterexamples, verdict, error }: TargetOutcome, position: number): boolean =>
+    (position <= failed || countsTowardsVerdict(target, checkPlan)) &&
+    (counterexamples.size > 0 || (error === undefined && verdict === 'invalid'))
+  if (failed >= 0 && checkPlan.checkFiles === undefined && !outcomes.some(hasViolation)) throw outcomes[failed]!.error
+  return outcomes
 }
+
+const errorNotice = ({ target, error }: TargetOutcome): string =>
+  `${target.name} (${configName(target)}) ended with an error, and the check continues with the others: ${error!.message.split('\n')[0]}`
 
 interface Entry {
   readonly target: Target
@@ -136,7 +136,6 @@ async function runRound(
   entries: readonly Entry[],
   workers: number,
   endsCheck: (result: RoundResult) => boolean,
-  accept: (entry: Entry, result: RoundResult) => void,
   onViolations: (violations: ViolationsSoFar) => void = () => {},
 ): Promise<boolean> {
   const results: Promise<RoundResult>[] = []
@@ -156,9 +155,8 @@ async function runRound(
   for (let i = 0; i < workers; i++) startNext()
   try {
     for (const [i, entry] of entries.entries()) {
-      const result = await entry.queue.releaseDuring(results[i]!, onViolations)
-      accept(entry, result)
-      if (endsCheck(result)) return true
+      entry.result = await entry.queue.releaseDuring(results[i]!, onViolations)
+      if (endsCheck(entry.result)) return true
     }
     return false
   } finally {

@@ -1,7 +1,7 @@
 /** The options of `check`. */
 import type { GuidedStrategyName } from '../../explore/guided/index.js'
+import type { LedgerFact } from '../../explore/ledger/index.js'
 import type { WorkloadJson } from '../../kernel/system/index.js'
-import type { Trace } from '../../traces/index.js'
 import type { Project } from '../loading/project.js'
 import {
   LIMIT_OPTIONS,
@@ -14,7 +14,6 @@ import {
 } from '../options/across-commands.js'
 import { type FlagsOf, flagOnly, inGroup, option } from '../options/declare.js'
 import { accepting, isLosslessJson, type OptionType, optionTypes, parseJsonOrText } from '../options/option-types.js'
-import type { CheckedProperty } from './result.js'
 
 const { boolean, duration, file, folder, integer, oneOf, pathAs, text } = optionTypes
 
@@ -148,9 +147,9 @@ export interface CheckFlags extends FlagsOf<typeof CHECK_OPTIONS> {
   readonly merged?: { readonly plan: string | undefined; readonly findings: ReadonlyMap<number, ShardFindings> }
 }
 
-/** The time that shards spent on one target, the violations that they have traces of, and their first error. */
+/** The time that shards spent on one target, what they found, and their first error. */
 export interface ShardFindings {
   readonly seconds: number
   readonly error: string | undefined
-  readonly violations: readonly { readonly property: CheckedProperty; readonly trace: Trace }[]
+  readonly facts: readonly LedgerFact[]
 }

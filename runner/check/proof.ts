@@ -1,18 +1,26 @@
 /** Decides what a check has proved. Only a complete search of the requested configuration counts. */
 import type { ReductionDeclaration } from '../../explore/exhaust/reduction/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import type { Ledger } from '../../explore/ledger/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { isShipped } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import type { Target } from '../loading/targets.js'
-import { hasWitness, type TargetOutcome } from './target-outcome.js'
+import type { TargetOutcome } from './target-outcome.js'
 
 export const isSafety = ({ kind }: Pick<PropertyVerdict, 'kind'>): boolean =>
   kind !== 'sometimes' && !isLiveness({ kind })
 
 /** Whether the property holds, not vacuously, in every state of a search that finished. */
-export function holdsInAllStates({ searched }: TargetOutcome, { name, verdict }: PropertyVerdict): boolean {
-  return verdict === 'valid' && searched?.requested.isComplete === true && searched.requested.holding.includes(name)
+export const holdsInAllStates = ({ ledger }: TargetOutcome, property: PropertyVerdict): boolean =>
+  property.verdict === 'valid' && isSafety(property) && ledger.holdsEverywhere(property.name)
+
+/** Whether a complete search has left nothing to find. It may leave a property open: a symbolic one does not judge every kind. */
+export function isSearchedOut(ledger: Ledger, { name, kind }: Pick<PropertyVerdict, 'name' | 'kind'>): boolean {
+  const { searched } = ledger.about(name)
+  return kind === 'sometimes'
+    ? searched?.end === 'complete' && searched.gap?.cause === 'limit'
+    : ledger.holdsEverywhere(name)
 }
 
 /**
@@ -33,12 +41,11 @@ const restsOnAssumption = ({ protocol }: Target, declarations: readonly Reductio
   !isShipped(protocol) && declarations.some(({ status }) => status === 'assumed')
 
 /** Whether no further run could change the verdict of a property other than liveness. */
-export function isSafetySettled(outcome: TargetOutcome): boolean {
-  const search = outcome.searched?.requested
-  const isTrusted = search !== undefined && !restsOnAssumption(outcome.target, search.declarations)
-  const isProved = (property: PropertyVerdict): boolean =>
-    isTrusted && (holdsInAllStates(outcome, property) || search.unreachable.includes(property.name))
-  return outcome.properties.every((property) => isLiveness(property) || hasWitness(property) || isProved(property))
+export function isSafetySettled({ target, searched, properties, ledger }: TargetOutcome): boolean {
+  const isTrusted = !restsOnAssumption(target, searched?.requested.declarations)
+  const isProved = (each: PropertyVerdict): boolean =>
+    isTrusted && isSearchedOut(ledger, each) && (each.kind === 'sometimes' || each.verdict === 'valid')
+  return properties.every((each) => isLiveness(each) || ledger.hasWitness(each.name) || isProved(each))
 }
 
 export const isTargetProved = (outcome: TargetOutcome): boolean =>

@@ -15,6 +15,7 @@ export interface RoundLimits {
 
 /** A search with a limit of 0 is skipped, and keeps its earlier result. */
 export interface Round extends SamplingPlan {
+  readonly isFirst: boolean
   readonly isLast: boolean
 }
 
@@ -33,8 +34,14 @@ export class RoundSchedule {
   /** Of the last round; undefined before the first. */
   #earlier: RoundLimits | undefined
   #scale = 1
+  /** How many it has handed out. */
+  rounds = 0
 
   next(plan: SamplingPlan): Round {
+    return { ...this.#nextBudgets(plan), isFirst: this.rounds++ === 0 }
+  }
+
+  #nextBudgets(plan: SamplingPlan): Omit<Round, 'isFirst'> {
     const { firstRound } = plan
     if (firstRound === undefined) return { ...plan, isLast: true }
     const whole = { runs: plan.runs, states: plan.searchStates, guidedSteps: plan.guided?.steps ?? 0 }
@@ -60,7 +67,12 @@ export class RoundSchedule {
   }
 }
 
-function roundOf(plan: SamplingPlan, limits: RoundLimits, earlier: RoundLimits, isLast: boolean): Round {
+function roundOf(
+  plan: SamplingPlan,
+  limits: RoundLimits,
+  earlier: RoundLimits,
+  isLast: boolean,
+): Omit<Round, 'isFirst'> {
   const { guided, livenessStates } = plan
   const repeatsGuided = limits.guidedSteps > earlier.guidedSteps || (isLast && guided?.fuzzMs !== undefined)
   const livenessMax = Math.min(livenessStates.initial, Math.max(limits.states, plan.firstRound!.states))

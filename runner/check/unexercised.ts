@@ -1,66 +1,37 @@
-/** Adds to an outcome what its target declared and never exercised, and withdraws the passes that this makes vacuous. */
-import { type Activity, mergeActivities } from '../../explore/coverage/index.js'
+/** Lists what the target of a check or a search declared and never exercised. */
+import type { Activity } from '../../explore/coverage/index.js'
+import type { PropertyVerdict } from '../../explore/index.js'
 import {
   excludedProperties,
   findUnexercised,
   isPass,
   type ObservedActivity,
-  propertiesNotInCheckpoint,
-  type UnsupportedProperty,
+  type Unexercised,
   unsupportedProperties,
-  withoutVacuousPasses,
 } from '../../explore/unexercised/index.js'
-import type { SearchPlan } from '../exhaust/plan.js'
-import type { ExhaustOutcome } from '../exhaust/search.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
+import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
-import { summariseTarget, type TargetOutcome } from './target-outcome.js'
 import { untranslatedProperties, type WithUnsupported } from './unsupported.js'
 
-/** Only searches of the configuration itself count: a restriction has other operations and budgets. */
-export function concludeCheck(outcome: WithUnsupported<TargetOutcome>, faults: FaultBudgets): TargetOutcome {
-  const { target, properties, unsupported = [] } = outcome
-  if (outcome.error !== undefined || outcome.budgets === undefined)
-    return unsupported.length === 0
-      ? outcome
-      : { ...outcome, unexercised: unsupportedProperties(target.suite, unsupported, properties) }
-  const search = outcome.searched?.requested
-  const activity = mergeActivities([outcome.activity, outcome.livenessActivity, search?.activity])
-  const isComplete = outcome.isLivenessComplete === true || search?.isComplete === true
-  return withUnexercised(outcome, faults, activity, outcome.diagnostics?.facts, {
-    isComplete,
-    runs: outcome.runs,
-    truncatedRuns: outcome.coverage?.ends.depth ?? 0,
-  })
+interface Observed extends Omit<ObservedActivity, 'activity'> {
+  readonly activity: Activity | undefined
+  /** Of the diagnostics. */
+  readonly facts: readonly string[] | undefined
 }
 
-export function concludeSearch(
-  outcome: WithUnsupported<ExhaustOutcome>,
-  { faults, notInCheckpoint = [] }: SearchPlan,
-): ExhaustOutcome {
-  const { report } = outcome
-  if (report === undefined) return outcome
-  const concluded = withUnexercised(outcome, faults, report.activity, report.diagnostics?.facts, {
-    isComplete: report.end === 'complete',
-    runs: 0,
-  })
-  return { ...concluded, unexercised: [...concluded.unexercised!, ...propertiesNotInCheckpoint(notInCheckpoint)] }
-}
-
-function withUnexercised<Outcome extends TargetOutcome | ExhaustOutcome>(
-  outcome: WithUnsupported<Outcome>,
+/** `checked` lacks the properties that turn out to be unsupported. */
+export function unexercisedBy<Verdict extends PropertyVerdict>(
+  outcome: WithUnsupported<{ readonly target: Target; readonly properties: readonly Verdict[] }>,
   faults: FaultBudgets,
-  activity: Activity | undefined,
-  facts: readonly string[] | undefined,
-  extent: Omit<ObservedActivity, 'activity'>,
-): Outcome {
-  const { target } = outcome
-  const untranslated = untranslatedProperties(target, outcome.properties, facts ?? [])
-  const unsupported: UnsupportedProperty[] = [...(outcome.unsupported ?? []), ...untranslated]
-  const verdicts: readonly Outcome['properties'][number][] = outcome.properties
-  const checked = verdicts.filter(({ name }) => !untranslated.some(({ property }) => property.name === name))
+  { activity, facts = [], ...extent }: Observed,
+): { readonly checked: Verdict[]; readonly unexercised: Unexercised[] } {
+  const { target, properties } = outcome
+  const untranslated = untranslatedProperties(target, properties, facts)
+  const unsupported = [...(outcome.unsupported ?? []), ...untranslated]
+  const checked = properties.filter(({ name }) => !untranslated.some(({ property }) => property.name === name))
   // A check that was interrupted, or stopped at its first violation, had no chance to exercise everything.
-  const hasEnded = extent.isComplete || outcome.properties.some((each) => isPass(each) || each.cause === 'vacuous')
+  const hasEnded = extent.isComplete || properties.some((each) => isPass(each) || each.cause === 'vacuous')
   const observations = activity !== undefined && hasEnded ? { ...extent, activity } : undefined
   const { config, workload, faults: budgets } = wireTarget(target, faults)
   const options = { config, ...(budgets && { faults: budgets }), ...(workload && { workload }) }
@@ -69,6 +40,5 @@ function withUnexercised<Outcome extends TargetOutcome | ExhaustOutcome>(
     ...unsupportedProperties(target.suite, unsupported, checked),
     ...excludedProperties(target, [...checked, ...unsupported.map(({ property }) => property)]),
   ]
-  const properties = withoutVacuousPasses<Outcome['properties'][number]>(checked, unexercised)
-  return { ...outcome, ...summariseTarget(target, properties), properties, unexercised }
+  return { checked, unexercised }
 }

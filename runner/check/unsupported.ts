@@ -4,6 +4,7 @@ import type { UnsupportedProperty } from '../../explore/unexercised/index.js'
 import { implementationOf, ModelError } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Target } from '../loading/targets.js'
+import { allProperties } from './target-outcome.js'
 
 interface Attempt {
   readonly target: Target
@@ -12,8 +13,6 @@ interface Attempt {
 
 /** An outcome, with the properties that were left out of it. */
 export type WithUnsupported<Outcome> = Outcome & { readonly unsupported?: readonly UnsupportedProperty[] }
-
-const allProperties = ({ properties, notSampled = [] }: Target): AnyProperty[] => [...properties, ...notSampled]
 
 /**
  * Repeats `check` without each optional property that reads something unmapped. What a property reads depends on the
@@ -35,12 +34,12 @@ export async function withSupportedProperties<Outcome extends Attempt>(
       if (found === undefined) throw error
     }
     unsupported.push(found)
-    supported = without(supported, found.property)
+    supported = withoutUnsupported(target, unsupported)
   }
 }
 
 /** The only property of a target was selected by name, as with `--property`, so its error stands. */
-function unsupportedBy(error: unknown, target: Target): UnsupportedProperty | undefined {
+export function unsupportedBy(error: unknown, target: Target): UnsupportedProperty | undefined {
   if (!(error instanceof ModelError) || error.unmapped === undefined) return undefined
   const { property: name, needs } = error.unmapped
   const all = allProperties(target)
@@ -48,8 +47,8 @@ function unsupportedBy(error: unknown, target: Target): UnsupportedProperty | un
   return property?.isOptional && all.length > 1 && name !== target.caughtBy ? { property, needs } : undefined
 }
 
-function without(target: Target, property: AnyProperty): Target {
-  const isKept = (each: AnyProperty): boolean => each !== property
+export function withoutUnsupported(target: Target, unsupported: readonly UnsupportedProperty[]): Target {
+  const isKept = (each: AnyProperty): boolean => !unsupported.some(({ property }) => property === each)
   const { properties, notSampled } = target
   return {
     ...target,

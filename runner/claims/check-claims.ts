@@ -6,8 +6,9 @@ import { type AnyProtocol, type Budgets, System } from '../../kernel/index.js'
 import type { Check, Claim, DataCheck, ModelCheck } from '../../properties/claims/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
+import { safetyPhases } from '../check/phases/index.js'
 import { holdsInAllStates } from '../check/proof.js'
-import { sampleTarget } from '../check/sample.js'
+import { TargetCheck } from '../check/target-check.js'
 import type { SearchPlan } from '../exhaust/plan.js'
 import { exhaustTarget } from '../exhaust/search.js'
 import { namedTarget } from '../loading/targets.js'
@@ -97,11 +98,16 @@ async function runSampling(
   expectsViolation: boolean,
   { pool, stop }: EvidenceContext,
 ): Promise<EvidenceOutcome> {
+  const check = (budgets: Partial<SampledPlan['sampling']>) =>
+    new TargetCheck(
+      { pool, target, stop, plan: { ...sampling, firstRound: undefined, ...budgets } },
+      safetyPhases(),
+    ).run()
   for (const runs of expectsViolation ? INITIAL_RUN_COUNTS : []) {
-    const early = await sampleTarget(pool, target, { ...sampling, runs, searchStates: 0 }, stop, () => {})
+    const early = await check({ runs, searchStates: 0 })
     if (early.verdict === 'invalid') return outcomeFrom(early, count(runs, 'random run'), early.budgets)
   }
-  const found = await sampleTarget(pool, target, sampling, stop, () => {})
+  const found = await check({})
   const proof = holdsInAllStates(found, found.properties[0]!) ? found.searched!.requested : undefined
   const bounds = proof
     ? allStatesText(proof.states) + relianceText(proof.declarations)

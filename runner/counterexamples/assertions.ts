@@ -5,7 +5,6 @@ import type { FailedAssertion } from '../../kernel/assertions/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
-import { hasWitness } from '../check/target-outcome.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -15,7 +14,7 @@ import type { AssertionRequest } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
-const STOPPED_BY_ASSERTION = 'stopped by the failed assertion'
+export const STOPPED_BY_ASSERTION = 'stopped by the failed assertion'
 
 /** Restores the error that ended a search after it had found a violation. */
 export function searchErrorOf(report: Pick<SearchReport, 'error' | 'failedAssertion'> | undefined): Error | undefined {
@@ -51,25 +50,30 @@ export async function traceAssertion(
   }
 }
 
-/**
- * Adds the violation. No run continues past the assertion, so only properties with a witness keep their verdict. A planted
- * bug may fail an assertion too, unless that keeps it from being caught as declared.
- */
-export function withAssertionVerdict<Verdict extends PropertyVerdict>(
+/** A planted bug may fail an assertion too, unless that keeps it from being caught as declared. */
+export function assertionExpectation(
   { caughtBy }: Target,
+  properties: readonly PropertyVerdict[],
+): PropertyVerdict['expected'] {
+  if (caughtBy === ASSERTIONS_HOLD) return 'refuted'
+  return properties.some(({ name, verdict }) => name === caughtBy && verdict === 'invalid') ? null : 'holds'
+}
+
+/** Adds the violation to the verdicts of a search. No run continues past the assertion, so only a witness keeps its verdict. */
+export function withAssertionVerdict<Verdict extends PropertyVerdict>(
+  target: Target,
   properties: readonly Verdict[],
   more: Partial<Verdict> = {},
 ): Verdict[] {
-  const isCaught = properties.some(({ name, verdict }) => name === caughtBy && verdict === 'invalid')
-  const expected = caughtBy === ASSERTIONS_HOLD ? 'refuted' : isCaught ? null : 'holds'
+  const expected = assertionExpectation(target, properties)
   const violation: PropertyVerdict = { name: ASSERTIONS_HOLD, kind: 'always', verdict: 'invalid', expected }
   const others = properties
     .filter(({ name }) => name !== ASSERTIONS_HOLD)
     .map((property) => {
       const { upTo: _, ...rest } = property as Verdict & { readonly upTo?: string }
-      return hasWitness(property)
-        ? property
-        : { ...rest, verdict: 'unknown', cause: 'interrupted', reason: STOPPED_BY_ASSERTION }
+      const hasWitness =
+        property.verdict === 'invalid' || (property.kind === 'sometimes' && property.verdict === 'valid')
+      return hasWitness ? property : { ...rest, verdict: 'unknown', cause: 'interrupted', reason: STOPPED_BY_ASSERTION }
     })
   return [{ ...violation, ...more }, ...others] as Verdict[]
 }

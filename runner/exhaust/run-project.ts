@@ -1,10 +1,10 @@
 /** `exhaust` of a folder or a pattern: one search per suite, each in its default configuration. */
-import { toError } from '../check/target-outcome.js'
+
 import type { Project } from '../loading/project.js'
 import { resolveProject } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import { lookUpTarget, type Target } from '../loading/targets.js'
-import { UsageError } from '../platform/errors.js'
+import { toError, UsageError } from '../platform/errors.js'
 import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'

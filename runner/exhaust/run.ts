@@ -2,8 +2,10 @@
 
 import type { SearchReport } from '../../explore/exhaust/index.js'
 import { toModel } from '../../explore/model/index.js'
-import { concludeSearch } from '../check/unexercised.js'
-import { withSupportedProperties } from '../check/unsupported.js'
+import { propertiesNotInCheckpoint, withoutVacuousPasses } from '../../explore/unexercised/index.js'
+import { summariseTarget } from '../check/target-outcome.js'
+import { unexercisedBy } from '../check/unexercised.js'
+import { type WithUnsupported, withSupportedProperties } from '../check/unsupported.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { currentHost } from '../host/index.js'
@@ -59,5 +61,27 @@ export function searchRunner(
     const files = traceSaver({ ...flags, isOverview: false, database }, free)(outcome)
     const context = { files, faults: flags.faults, peakMemoryBytes: currentHost().memory.peak() }
     return { outcome, context, summary: summarise([outcome], 'verdict') }
+  }
+}
+
+/** Adds what was declared and never exercised, and withdraws the passes that this makes vacuous. */
+function concludeSearch(
+  outcome: WithUnsupported<ExhaustOutcome>,
+  { faults, notInCheckpoint = [] }: SearchPlan,
+): ExhaustOutcome {
+  const { target, report } = outcome
+  if (report === undefined) return outcome
+  const observed = {
+    activity: report.activity,
+    facts: report.diagnostics?.facts,
+    isComplete: report.end === 'complete',
+  }
+  const { checked, unexercised } = unexercisedBy(outcome, faults, { ...observed, runs: 0 })
+  const properties = withoutVacuousPasses(checked, unexercised)
+  return {
+    ...outcome,
+    ...summariseTarget(target, properties),
+    properties,
+    unexercised: [...unexercised, ...propertiesNotInCheckpoint(notInCheckpoint)],
   }
 }

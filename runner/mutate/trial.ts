@@ -5,14 +5,14 @@ import { type AnyProperty, isLiveness, type Suite } from '../../properties/index
 import { inheritedFrom, withProtocol } from '../../properties/internal.js'
 import type { SamplingPlan } from '../check/budgets.js'
 import { CHECK_OPTIONS } from '../check/options.js'
+import { checkPhases } from '../check/phases/index.js'
 import { checkPlan } from '../check/plan.js'
 import { TargetCheck } from '../check/target-check.js'
-import { hasWitness, type TargetOutcome } from '../check/target-outcome.js'
+import type { TargetOutcome } from '../check/target-outcome.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import { withDefaults } from '../options/library-call.js'
 import { withEnvironment } from '../platform/environment.js'
 import { UsageError } from '../platform/errors.js'
-import type { JobAnswer } from '../workers/executor.js'
 import { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
@@ -101,11 +101,7 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       pool.observe(stop)
       // Shrinking cannot change a result, unless the counterexample decides whether an inherited expectation applies.
       const inheriting = suite.properties.filter((each) => inheritedFrom(suite, each)).map(({ name }) => name)
-      pool.intercept((job, execute) =>
-        job.type === 'counterexample' && !inheriting.includes(job.request.property)
-          ? Promise.resolve(undefined as unknown as JobAnswer)
-          : execute(),
-      )
+      const phases = checkPhases((property) => inheriting.includes(property))
       // In a neighbour, the original may violate some properties, and the others are still of interest.
       const bail = effort !== 'neighbour' && effort !== 'retrial'
       const flags = { config, seed, bail, database: false, ...(faults && { faults }) }
@@ -129,7 +125,7 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
         finishesBatches: true,
         ...(inheriting.length === 0 && { proofStates: 0 }),
       }
-      return trialOf(await new TargetCheck(pool, target, undefined, plan, stop).run(), request)
+      return trialOf(await new TargetCheck({ pool, target, plan, stop }, phases).run(), request)
     }),
   )
 }
@@ -150,16 +146,15 @@ function trialOf(outcome: TargetOutcome, { effort }: TrialRequest): TrialResult 
 }
 
 /** Whether the verdict rests on a witness or on a complete search, so that more effort cannot change it. */
-function isDecided(property: PropertyVerdict, { searched, isLivenessComplete, target }: TargetOutcome): boolean {
-  if (hasWitness(property)) return true
-  if (isLiveness(property)) return isLivenessComplete === true
+function isDecided(property: PropertyVerdict, { searched: search, ledger }: TargetOutcome): boolean {
+  const { witness, searched, undecided } = ledger.about(property.name)
+  if (witness !== undefined) return true
+  if (isLiveness(property)) return searched?.end === 'complete'
   if (property.cause === 'no-progress') return true
-  const search = searched?.requested
-  if (search?.isComplete !== true || search.declarations.some(({ status }) => status === 'assumed')) return false
-  const exempt = target.suite.exhaustive?.find(({ name }) => name === target.config)?.without
-  if (exempt?.includes(property.name)) return false
+  const isAssumed = search?.requested.declarations.some(({ status }) => status === 'assumed')
+  if (searched?.end !== 'complete' || isAssumed) return false
   // A property that only the runs found vacuous may be exercised by further runs.
-  return (property.verdict === 'valid') === search.holding.includes(property.name)
+  return undecided !== undefined || (property.verdict === 'valid') === ledger.holdsEverywhere(property.name)
 }
 
 export const isAsExpected = ({ verdict, expected }: TrialProperty): boolean =>

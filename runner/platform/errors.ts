@@ -17,3 +17,5 @@ export const isTooLarge = (error: unknown): error is RangeError =>
 
 /** Example: `no protocol 'rfat': did you mean raft? (faultline list shows all)`. */
 export const unknownName = (...given: Parameters<typeof noSuchName>): UsageError => new UsageError(noSuchName(...given))
+
+export const toError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)))

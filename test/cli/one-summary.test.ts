@@ -6,10 +6,11 @@ import { headingHtml } from '../../cli/pages/index-page.js'
 import { checkJunit } from '../../cli/text/check-junit.js'
 import { CheckReport } from '../../cli/text/check-report.js'
 import { styleOf } from '../../cli/text/style.js'
+import { errorFact, Ledger, type LedgerFact } from '../../explore/ledger/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { unstartedOutcome } from '../../runner/check/bail.js'
 import { type CheckRun, checkJson, summariseCheck, type TargetOutcome } from '../../runner/check/index.js'
-import { concludeTarget } from '../../runner/check/target-outcome.js'
+import { summariseTarget } from '../../runner/check/target-outcome.js'
 import { allTargets, type Target, type TargetGroup } from '../../runner/loading/targets.js'
 import { tries } from '../thorough.js'
 
@@ -48,15 +49,23 @@ type CheckMix = MixOf<typeof checkMix>
 function outcomeOf(target: Target, { error, properties }: MixOf<typeof targetMix>): TargetOutcome {
   const { caughtBy } = target
   const names = [...new Set([caughtBy ?? [], target.properties.map(({ name }) => name)].flat())]
-  return concludeTarget({
-    ...unstartedOutcome(target),
-    properties: properties.map(({ isRefuted, verdict }, i) => {
-      const mustFail = caughtBy === null ? isRefuted : i === 0
-      const expected = mustFail ? 'refuted' : caughtBy === null ? 'holds' : null
-      return { name: names[i]!, kind: 'always', expected, verdict: verdict ?? (mustFail ? 'invalid' : 'valid'), run: 0 }
-    }),
-    ...(error === 'none' ? {} : { error: error === 'model' ? new ModelError('a handler', 'oops') : new Error('oops') }),
+  const ledger = new Ledger()
+  if (error !== 'none')
+    ledger.add(errorFact(error === 'model' ? new ModelError('a handler', 'oops') : new Error('oops')))
+  const verdicts = properties.map(({ isRefuted, verdict }, i) => {
+    const mustFail = caughtBy === null ? isRefuted : i === 0
+    const property = names[i]!
+    const facts: Record<string, LedgerFact> = {
+      invalid: { type: 'witness', property, source: 'run', verdict: 'invalid', origin: { run: 0 } },
+      valid: { type: 'sampled', property, runs: 10 },
+      unknown: { type: 'undecided', property, gap: { cause: 'undecided', reason: 'too hard' } },
+    }
+    ledger.add(facts[verdict ?? (mustFail ? 'invalid' : 'valid')]!)
+    return ledger.verdict({ name: property, kind: 'always' }, mustFail ? 'refuted' : caughtBy === null ? 'holds' : null)
   })
+  const thrown = ledger.error?.error
+  const summary = { ...summariseTarget(target, verdicts, thrown), ...(thrown && { error: thrown }) }
+  return { ...unstartedOutcome(target), ledger, properties: verdicts, ...summary }
 }
 
 function runOf({ files, project, expected, bail }: CheckMix): CheckRun & { readonly groups: TargetGroup[] } {

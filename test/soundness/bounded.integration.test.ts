@@ -7,6 +7,7 @@ import { expect, test } from 'vitest'
 import { searchBounded } from '../../explore/bounded/index.js'
 import { AutomaticSearch } from '../../explore/exhaust/index.js'
 import { Judge } from '../../explore/index.js'
+import { Ledger } from '../../explore/ledger/index.js'
 import { suite } from '../../properties/suite.js'
 import { replayTrace, systemOf } from '../../traces/index.js'
 import { tries } from '../thorough.js'
@@ -51,14 +52,14 @@ test('the automatic choice and the restrictions agree with the naive search', { 
         takeMissed?.()
         const subject = suite(protocol as never, [property] as never)
         const limits = { states: 50, modelFile: null }
-        const { requested, restricted, counterexamples } = searchBounded(
+        const { requested, restricted, facts } = searchBounded(
           subject,
           protocol,
           [property],
           { config: 'only' },
           limits,
         )!
-        const trace = counterexamples.get(property.name)
+        const trace = new Ledger().add(...facts).finding(property)?.trace
         if (distance === undefined) expect(trace, 'a violation that the oracle lacks').toBeUndefined()
         if (trace !== undefined) {
           const system = systemOf(trace, protocol)

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import type { Checkpoint } from '../../explore/exhaust/breadth-first.js'
 import { exhaustVerdictOf } from '../../explore/exhaust/conclude.js'
 import { searchOf } from '../../explore/exhaust/sound-search.js'
-import { PropertyFindings, verdictOf } from '../../explore/sample/conclude.js'
+import { factsOfRuns, Ledger } from '../../explore/ledger/index.js'
+import { PropertyFindings } from '../../explore/sample/conclude.js'
 import { Sampler } from '../../explore/sample/sampler.js'
 import { findUnexercised } from '../../explore/unexercised/index.js'
 import { everyStep, forEachNodeStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
@@ -35,7 +36,7 @@ function sample(property: Untyped, config: string) {
       open: [property.name],
     }),
   )
-  return verdictOf(property, findings, 'holds', undefined)
+  return new Ledger().add(...factsOfRuns(findings)).verdict(property, 'holds')
 }
 
 test.each([

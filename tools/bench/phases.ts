@@ -36,7 +36,11 @@ const findBySearch: Finder = ({ protocol, properties, config }, states) => {
   const known =
     catalogue.find((each) => each.protocol.name === protocol.name) ?? suite(protocol as never, properties as never)
   const options = { states, restrictionStates: 0, skipsSymbolic: true, modelFile: null }
-  return (searchBounded(known, protocol, properties, { config }, options)?.counterexamples.size ?? 0) > 0
+  return (
+    searchBounded(known, protocol, properties, { config }, options)?.facts.some(
+      (fact) => 'trace' in fact && fact.trace,
+    ) === true
+  )
 }
 
 const findByGuidance: Finder = ({ protocol, properties, config }, steps) =>

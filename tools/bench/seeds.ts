@@ -48,7 +48,7 @@ async function countSeeds(file: string): Promise<string[]> {
     { config },
     { states: sampling!.searchStates, modelFile: null },
   )
-  if (deciding.some(({ name }) => bounded?.decided.some((each) => each.name === name && each.verdict === 'invalid')))
+  if (bounded?.facts.some((fact) => fact.type === 'witness' && deciding.some(({ name }) => name === fact.property)))
     return ['bounded search', String(SEEDS), String(SEEDS), '-', '-']
 
   const sampler = new Sampler(protocol, deciding, { config })

@@ -1,16 +1,12 @@
 /** Runs the guided searches of one target on the pool: one per strategy, or with `fuzz` a sequence of them until the time is up. */
 import { countDistinct, mergeSketches, sketchOf } from '../../../explore/coverage/index.js'
-import type { GuidedFinding, GuidedRequest, GuidedResult } from '../../../explore/guided/index.js'
-import { Diagnostics } from '../../../kernel/guards/index.js'
+import type { GuidedRequest, GuidedResult } from '../../../explore/guided/index.js'
+import { errorFact, factsOfGuidedSearch } from '../../../explore/ledger/index.js'
 import type { WireTarget } from '../../loading/wire-target.js'
 import { awaitJob } from '../../workers/deadline.js'
-import type { WorkerPool } from '../../workers/pool.js'
-import type { Stop } from '../../workers/stop.js'
-import { type ErrorSource, toError } from '../target-outcome.js'
+import type { CheckState } from '../check-state.js'
 import { type GuidedPlan, nthSearchPlan } from './plan.js'
 import type { GuidedOutput } from './result.js'
-
-export interface SeededFinding extends GuidedFinding, Pick<GuidedRequest, 'strategy' | 'seed'> {}
 
 /** Receives the steps since the last call, and the cells so far. */
 export type GuidedListener = (steps: number, cells: number) => void
@@ -19,13 +15,6 @@ export type GuidedListener = (steps: number, cells: number) => void
 const GROWTH_POINTS = 8
 
 export class GuidedSearches {
-  /** By property. The search with the lowest index wins, so that timing does not choose between two findings. */
-  readonly findings = new Map<string, SeededFinding & { readonly index: number }>()
-  /** By property: the reason why its checker returned `unknown` on some history. */
-  readonly undecided = new Map<string, string>()
-  readonly diagnostics = new Diagnostics()
-  error: Error | undefined
-  errorSource: ErrorSource | undefined
   /** Cancellation flags of the running searches, by index. Shared memory, since a busy worker reads no messages. */
   readonly #running = new Map<number, Int32Array>()
   readonly #growth: { seconds: number; steps: number; cells: number }[] = []
@@ -37,19 +26,17 @@ export class GuidedSearches {
   #stopReason: string | undefined
 
   constructor(
-    readonly pool: WorkerPool,
+    readonly state: CheckState,
     readonly target: WireTarget,
-    readonly request: Omit<GuidedRequest, 'strategy' | 'steps'>,
+    readonly goals: Pick<GuidedRequest, 'open' | 'until'>,
     readonly plan: GuidedPlan,
-    readonly stop: Stop,
-    readonly onProgress: GuidedListener,
   ) {}
 
-  /** Errors of the model are left in `error`, not thrown. */
-  async run(workers: number): Promise<GuidedOutput> {
+  /** Adds the findings and errors to the ledger, and returns the work. */
+  async run(): Promise<GuidedOutput> {
     const { fuzzMs, strategies } = this.plan
     if (fuzzMs !== undefined)
-      await Promise.all(Array.from({ length: workers }, () => this.#searchUntil(this.#begin + fuzzMs)))
+      await Promise.all(Array.from({ length: this.state.plan.window }, () => this.#searchUntil(this.#begin + fuzzMs)))
     else while (this.#searches < strategies.length && this.#isOpen()) await this.#search(undefined)
     const { count, isEstimate } = countDistinct(this.#cells)
     const reason = this.#isDecided() ? undefined : this.#stopReason
@@ -69,9 +56,10 @@ export class GuidedSearches {
   }
 
   async #search(deadline: number | undefined): Promise<void> {
-    const { pool, target, stop } = this
+    const { target, state } = this
+    const { pool, stop } = state.inputs
     const index = this.#searches++
-    const request = { ...this.request, ...nthSearchPlan(index, this.request.seed, this.plan) }
+    const request = { ...this.goals, depth: state.plan.depth, ...nthSearchPlan(index, state.plan.seed, this.plan) }
     const cancel = new Int32Array(new SharedArrayBuffer(4))
     let counted = { steps: 0, rollouts: 0 }
     const merge = (result: GuidedResult): void => {
@@ -88,8 +76,8 @@ export class GuidedSearches {
         if (result.answer.end === 'stopped') this.#stopReason ??= stop.reason()
       }
     } catch (error) {
-      this.error ??= toError(error)
-      this.errorSource ??= { guided: { strategy: request.strategy, seed: request.seed, steps: request.steps } }
+      const { strategy, seed, steps } = request
+      state.ledger.add(errorFact(error, { source: 'guided', origin: { guided: { strategy, seed, steps } } }))
       this.#stopReason ??= 'an error in the model'
     }
     // Earlier searches run on after a finding, since they take precedence. Later ones are no longer needed.
@@ -101,16 +89,15 @@ export class GuidedSearches {
 
   #merge(
     index: number,
-    { strategy, seed }: GuidedRequest,
+    request: GuidedRequest,
     result: GuidedResult,
     counted: { steps: number; rollouts: number },
   ): void {
-    for (const finding of result.findings)
-      if (index < (this.findings.get(finding.property)?.index ?? Infinity))
-        this.findings.set(finding.property, { ...finding, strategy, seed, index })
-    for (const [property, reason] of result.undecided)
-      if (!this.undecided.has(property)) this.undecided.set(property, reason)
-    this.diagnostics.merge(result.diagnostics)
+    const { ledger, work, diagnostics, inputs } = this.state
+    const open = work.checked.filter(({ name }) => request.open.includes(name))
+    for (const fact of factsOfGuidedSearch(open, request, result))
+      ledger.add(fact.type === 'witness' ? { ...fact, searchIndex: index } : fact)
+    diagnostics.merge(result.diagnostics)
     this.#cells = mergeSketches(this.#cells, result.cells)
     this.#steps += result.steps - counted.steps
     this.#rollouts += result.rollouts - counted.rollouts
@@ -119,7 +106,7 @@ export class GuidedSearches {
       Math.floor((seconds * 1000 * GROWTH_POINTS) / (this.plan.fuzzMs ?? Infinity))
     const interval = intervalOf(point.seconds)
     if (interval < GROWTH_POINTS && interval > intervalOf(this.#growth.at(-1)?.seconds ?? 0)) this.#growth.push(point)
-    this.onProgress(result.steps - counted.steps, point.cells)
+    inputs.onGuided?.(result.steps - counted.steps, point.cells)
   }
 
   #growthPoint(): { seconds: number; steps: number; cells: number } {
@@ -131,7 +118,7 @@ export class GuidedSearches {
   }
 
   #isDecided(): boolean {
-    const isFound = (name: string): boolean => this.findings.has(name)
-    return this.request.until.some(isFound) || this.request.open.every(isFound)
+    const isFound = (name: string): boolean => this.state.ledger.hasWitness(name)
+    return this.goals.until.some(isFound) || this.goals.open.every(isFound)
   }
 }

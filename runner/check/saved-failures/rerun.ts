@@ -7,15 +7,14 @@ import { needsComparison } from '../../counterexamples/inherited.js'
 import { expected as expectationFor, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { currentEnvironment } from '../../platform/environment.js'
+import { toError } from '../../platform/errors.js'
 import { relativeTo } from '../../platform/file-names.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { Answers } from '../../workers/messages.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import type { SamplingPlan } from '../budgets.js'
-import type { ViolationsSoFar } from '../early-violations.js'
 import type { SavedFailure } from '../result.js'
-import { concludeTarget, type TargetOutcome, toError } from '../target-outcome.js'
 import {
   DATABASE_FOLDER,
   type DatabaseEntry,
@@ -98,46 +97,6 @@ function coversBudgets(current: Trace['budgets'], saved: Trace['budgets']): bool
   const limit = (budget: number | null | undefined) => (budget === null ? Infinity : (budget ?? 0))
   return Object.entries(saved).every(([name, budget]) => limit(budget) <= limit(current[name]))
 }
-
-/** Removes the properties that a saved failure already violates. */
-export function withoutReproducedProperties(target: Target, reruns: readonly Rerun[]): Target {
-  return { ...target, properties: target.properties.filter(({ name }) => !firstReproducedFailure(reruns, name)) }
-}
-
-/** Merges the violations from saved failures into the outcome of sampling the other properties. */
-export function mergeReproducedFailures(
-  outcome: TargetOutcome,
-  target: Target,
-  reruns: readonly Rerun[],
-): TargetOutcome {
-  const error = reruns.find((failure) => failure.error !== undefined)?.error
-  return concludeTarget({ ...withSavedViolations(outcome, target, reruns), ...(error && { error }) })
-}
-
-/** Like `mergeReproducedFailures`, for a target whose other properties may not have a verdict yet. */
-export function withSavedViolations<Found extends ViolationsSoFar>(
-  found: Found,
-  target: Target,
-  reruns: readonly Rerun[],
-): Found {
-  const properties = target.properties.flatMap(
-    ({ name, title, kind }) =>
-      found.properties.find((sampled) => sampled.name === name) ??
-      (firstReproducedFailure(reruns, name)
-        ? { name, ...(title !== undefined && { title }), kind, verdict: 'invalid' as const, expected: 'holds' as const }
-        : []),
-  )
-  const traces = properties.flatMap(({ name }) => {
-    const trace = found.counterexamples.get(name) ?? firstReproducedFailure(reruns, name)?.trace
-    return trace ? [[name, trace] as const] : []
-  })
-  const saved = reruns.map(({ entry: _, trace: __, error: ___, ...failure }) => failure)
-  return { ...found, target, properties, counterexamples: new Map(traces), saved }
-}
-
-/** Returns the first reproduced failure of a property, by file name. */
-const firstReproducedFailure = (reruns: readonly Rerun[], property: string): Rerun | undefined =>
-  reruns.find((failure) => failure.status === 'fails' && failure.property === property)
 
 /** Removes obsolete entries, and rewrites those that still fail. */
 export function updateDatabase(reruns: Iterable<readonly Rerun[]>): void {

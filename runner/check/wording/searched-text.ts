@@ -62,8 +62,9 @@ export function proofRelianceText(outcomes: readonly TargetOutcome[]): string | 
 
 /** Returns the command that searches the remaining states, or `undefined` if none is needed. */
 export function furtherSearch(outcome: TargetOutcome, context: CheckContext): string | undefined {
-  const { searched } = outcome
-  if (searched === undefined || searched.counterexamples.size > 0 || searched.requested.isComplete) return undefined
+  const { searched, properties, ledger } = outcome
+  const hasFinding = properties.some((each) => isSafety(each) && ledger.finding(each)?.source === 'search')
+  if (searched === undefined || hasFinding || searched.requested.isComplete) return undefined
   return exhaustCommand(outcome, context)
 }
 

@@ -4,7 +4,7 @@
 
 import type { SamplingPlan } from '../../check/budgets.js'
 import type { PlannedTarget } from '../../check/check-targets.js'
-import { BATCH_RUNS } from '../../check/sample.js'
+import { BATCH_RUNS } from '../../check/phases/runs.js'
 import type { Shard } from '../../options/shard.js'
 
 /** The approximate cost of a random run, in guided steps and in searched states. */

@@ -3,6 +3,7 @@ import { hasFailed } from '../../../explore/vary/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { plannedTargets } from '../../check/check-targets.js'
 import type { ShardFindings } from '../../check/options.js'
+import { shardFindingsOf } from '../../check/phases/shards.js'
 import type { CheckPlan } from '../../check/plan.js'
 import { countsTowardsVerdict } from '../../check/report-context.js'
 import { rerunSaved } from '../../check/saved-failures/rerun.js'
@@ -66,9 +67,8 @@ export async function checkParts(whole: CheckPlan, context: PartContext): Promis
   const drainQueue = async (): Promise<void> => {
     for (const [i, part] of queue) {
       const { target, plan } = part
-      const outcome = await new TargetCheck(pool, target, saved?.get(target), { ...plan, window }, stop, {
-        onBatch: count,
-      }).run()
+      const inputs = { pool, target, plan: { ...plan, window }, stop, reruns: saved?.get(target), onBatch: count }
+      const outcome = await new TargetCheck(inputs).run()
       await logAdvice(outcome, part, whole, context)
       const { properties, runs, steps, coverage } = outcome
       const violated = properties.filter(({ verdict }) => verdict === 'invalid')
@@ -85,14 +85,7 @@ export async function checkParts(whole: CheckPlan, context: PartContext): Promis
         traces: [...outcome.counterexamples.values()],
         interrupted: outcome.interrupted,
         error: outcome.error?.message,
-        findings: {
-          seconds: outcome.seconds,
-          error: outcome.error?.message,
-          violations: violated.flatMap((property) => {
-            const trace = outcome.counterexamples.get(property.name)
-            return trace === undefined ? [] : [{ property, trace }]
-          }),
-        },
+        findings: shardFindingsOf(outcome),
         summary: [runs, steps, coverage, violated.map(({ name, run }) => [name, run])],
       }
       count({ done: 1 })

@@ -65,11 +65,11 @@ function findingsByTarget(data: readonly CheckShardData[], paths: PathNames): Ma
   const merged = new Map<number, ShardFindings>()
   for (const { findings } of data)
     for (const [position, own] of fromPortable(findings, paths) as [number, ShardFindings][]) {
-      const { seconds = 0, error, violations = [] } = merged.get(position) ?? {}
+      const { seconds = 0, error, facts = [] } = merged.get(position) ?? {}
       merged.set(position, {
         seconds: seconds + own.seconds,
         error: error ?? own.error,
-        violations: [...violations, ...own.violations],
+        facts: [...facts, ...own.facts],
       })
     }
   return merged

@@ -21,6 +21,8 @@ export interface AuditAnswer {
   readonly guidedSteps?: number
   /** The model's declarations that a pass relies on. */
   readonly declarations?: readonly ReductionDeclaration[]
+  /** Whether a checker could not judge some reachable state. */
+  readonly hasUndecidedState?: boolean
   /** Why the verdict is `unknown`. */
   readonly reason?: string
   /** Absent if no model was searched. */

@@ -79,14 +79,18 @@ function searchLargerBudgets({ baseline, low, high, probe, states, shouldStop }:
     ...[high, ...between.budgets].map((budgets) => () => probe(budgets).sample()),
     ...between.budgets.map((budgets) => () => probe(budgets).search(states)),
   ]
+  // A state within smaller budgets is also one within the larger.
+  let doubtful = baseline.hasUndecidedState ? baseline : undefined
   for (const attempt of attempts) {
     if (shouldStop()) return undecided('stopped')
     const found = attempt()
-    if (found?.verdict === 'invalid') return found
+    if (found.verdict === 'invalid') return found
+    if (found.hasUndecidedState) doubtful ??= found
   }
   if (shouldStop()) return undecided('stopped')
   const answer = early ?? probe(high).search(states)
   if (answer.verdict !== 'valid' || answer.isComplete) return answer
+  if (doubtful !== undefined) return { ...answer, verdict: 'unknown', reason: doubtful.reason! }
   if (answer.steps >= baseline.steps && between.isComplete) return answer
   const gap =
     answer.steps < baseline.steps

@@ -1,27 +1,29 @@
-/** Searches one audit question within one set of fault budgets, breadth-first, with random runs and with guided search. */
+/** Searches one audit question within one set of fault budgets: breadth first, symbolically, with random runs and with guided search. */
 
 import fc from 'fast-check'
-import {
-  coveredSteps,
-  exhaustVerdictOf,
-  type SearchReport,
-  symbolicBudgetFor,
-  symbolicSearchOf,
-} from '../../../explore/exhaust/index.js'
+import { coveredSteps, type SearchReport, symbolicBudgetFor, symbolicSearchOf } from '../../../explore/exhaust/index.js'
 import { guidedSearch, replayPath } from '../../../explore/guided/index.js'
 import { buildCounterexample, DEPTH_DEFAULT, Judge, PROOF_STATES, Schedules } from '../../../explore/index.js'
-import { type ProtocolChecker, protocolChecker } from '../../../explore/model/index.js'
+import {
+  factsOfGuidedSearch,
+  factsOfSearch,
+  Ledger,
+  type PhaseContext,
+  runPhasesOrThrow,
+  undecidedFacts,
+} from '../../../explore/ledger/index.js'
+import { protocolChecker } from '../../../explore/model/index.js'
 import {
   type AnyProtocol,
   type Budgets,
   isShipped,
   markShipped,
+  type Run,
   System,
   type SystemOptions,
 } from '../../../kernel/index.js'
 import { budgetsJson } from '../../../kernel/system/index.js'
 import type { AnyProperty, Suite } from '../../../properties/index.js'
-import type { Trace } from '../../../traces/index.js'
 import type { Question } from '../index.js'
 import { type AuditAnswer, undecided } from './answer.js'
 
@@ -30,11 +32,15 @@ const RANDOM_RUNS = 500
 const STATES_PER_GUIDED_STEP = 40
 const SEED = 1
 
-export class BudgetProbe {
+type Search = ReturnType<typeof symbolicSearchOf>
+
+export class BudgetProbe implements PhaseContext {
+  readonly ledger = new Ledger()
   readonly #protocol: AnyProtocol
   readonly #property: AnyProperty
   readonly #guards: readonly AnyProperty[]
   readonly #options: SystemOptions
+  #work: Pick<AuditAnswer, 'steps' | 'randomRuns' | 'guidedSteps' | 'declarations'> = { steps: 0, randomRuns: 0 }
 
   constructor(
     { protocol, properties }: Suite,
@@ -54,115 +60,145 @@ export class BudgetProbe {
     this.#options = { config, checkPurity: false, faults: isRedundant ? { ...budgets, unsynced: Infinity } : budgets }
   }
 
-  /** Searches breadth-first, then, if the state limit truncated that search, symbolically, with random runs and guided search. */
+  get isAnswered(): boolean {
+    const { witness, stop, searched } = this.ledger.about(this.#property.name)
+    return witness !== undefined || stop !== undefined || searched?.end === 'complete'
+  }
+
   search(states: number): AuditAnswer {
     const search = protocolChecker(this.#protocol, [this.#property, ...this.#guards], {
-      system: this.#options,
+      ...this.#searchOptions(),
       limits: { states },
-      until: this.#property.name,
-      reductions: { obsolete: true },
-      skipsProgress: true,
     })
     if (this.question.needsSuccess) search.model.rows.skipFailedOperations()
+    const guidedSteps = Math.max(this.question.guidedSteps ?? 0, Math.ceil(states / STATES_PER_GUIDED_STEP))
     try {
-      return this.#conclude(
-        search,
-        Math.max(this.question.guidedSteps ?? 0, Math.ceil(states / STATES_PER_GUIDED_STEP)),
-      )
+      // The judge of the first search saves recomputing its transitions.
+      return this.#answerAfter([
+        () => this.#searchBreadthFirst(search),
+        () => this.#searchSymbolically(Math.min(search.report().distinct, PROOF_STATES)),
+        () => this.#sample(search.model.judge),
+        () => this.#guide(search.model.judge, guidedSteps),
+      ])
     } finally {
       search.release()
     }
   }
 
-  /** Returns a violation if one of the random runs has it. A search's `judge` saves recomputing its transitions. */
-  sample(judge = new Judge(new System(this.#protocol, this.#options))): AuditAnswer | undefined {
-    const { shouldStop } = this
-    const passes = fc.property(
-      new Schedules(() => judge.system, DEPTH_DEFAULT),
-      (run) => judge.failsAt(run, this.#property) === undefined,
-    )
-    const details = fc.check(passes, { seed: SEED, numRuns: RANDOM_RUNS, endOnFailure: true })
-    if (details.counterexample === null) return undefined
-    const options = { seed: SEED, run: details.numRuns - 1, modelFile: null, shouldStop }
-    return this.#violation(
-      buildCounterexample(details.counterexample[0], this.#property, judge, options),
-      details.numRuns,
-    )
+  /** Looks for a violation in random runs alone, which cannot give a pass. */
+  sample(): AuditAnswer {
+    return this.#answerAfter([() => this.#sample(this.#newJudge())])
   }
 
-  /** Returns the number of steps taken if it finds no violation. */
-  #guide(judge: Judge, steps: number): AuditAnswer | number {
-    const { shouldStop } = this
-    const property = this.#property
+  #answerAfter(phases: readonly (() => void)[]): AuditAnswer {
+    const { ledger } = this
+    runPhasesOrThrow(
+      phases.map((run) => ({ run })),
+      this,
+    )
+    const { witness, stop, searched, undecided: undecidedState } = ledger.about(this.#property.name)
+    const { verdict, reason } = ledger.verdict(this.#property, null, 'searched')
+    const { declarations, ...work } = this.#work
+    if (witness !== undefined) {
+      const trace = { ...witness.trace!, budgets: budgetsJson(this.budgets) }
+      return { ...work, verdict, trace, steps: trace.steps.length, isComplete: false }
+    }
+    if (stop !== undefined) return undecided(reason!)
+    const extent = {
+      ...work,
+      isComplete: searched?.end === 'complete',
+      ...(undecidedState && { hasUndecidedState: true }),
+    }
+    const unreached = this.#guards.find(({ name }) => !ledger.hasWitness(name))
+    if (unreached !== undefined && undecidedState === undefined)
+      return { ...extent, verdict: 'unknown', reason: `no run with these settings reaches '${unreached.name}'` }
+    return verdict === 'valid'
+      ? { ...extent, verdict, declarations: declarations! }
+      : { ...extent, verdict, reason: reason! }
+  }
+
+  #searchOptions() {
+    const reductions = { obsolete: true }
+    return { system: this.#options, until: this.#property.name, reductions, skipsProgress: true }
+  }
+
+  #newJudge(): Judge {
+    return new Judge(new System(this.#protocol, this.#options))
+  }
+
+  #searchBreadthFirst(search: Search): void {
+    const report = search.run(() => (this.shouldStop() ? 'stopped' : undefined))
+    this.#work = { ...this.#work, steps: coveredSteps(report), declarations: report.declarations }
+    this.#addSearch(search, report)
+    if (report.end === 'stop') this.#addStop(this.ledger.verdict(this.#property, null, 'searched').reason ?? 'stopped')
+  }
+
+  #searchSymbolically(states: number): void {
+    const search = symbolicSearchOf(this.#protocol, [this.#property, ...this.#guards], {
+      ...this.#searchOptions(),
+      budget: symbolicBudgetFor(states),
+    })
+    const report = search.run(() => (this.shouldStop() ? 'stopped' : undefined))
+    search.release()
+    this.#addSearch(search, report)
+    if (this.ledger.holdsEverywhere(this.#property.name))
+      this.#work = { ...this.#work, declarations: report.declarations }
+  }
+
+  #addSearch(search: Search, report: SearchReport): void {
+    const [property, { shouldStop }] = [this.#property, this]
+    const isViolated = report.findings.some((each) => each.property === property.name && each.length !== undefined)
+    const trace = isViolated ? search.counterexample(property.name, { modelFile: null, shouldStop }) : undefined
+    const facts = [
+      ...factsOfSearch(property, report, { limit: report.distinct, trace }),
+      ...this.#guards.flatMap((guard) => factsOfSearch(guard, report, { limit: report.distinct })),
+    ]
+    // A symbolic search supports a pass only if it finished, and could judge the property.
+    const isIncomplete = (fact: (typeof facts)[number]): boolean =>
+      fact.type === 'searched' && (fact.end !== 'complete' || fact.gap?.cause === 'undecided')
+    this.ledger.add(...facts.filter((fact) => report.order !== 'symbolic' || !isIncomplete(fact)))
+  }
+
+  #addStop(reason: string): void {
+    this.ledger.add({ type: 'stop', by: 'limit', reason })
+  }
+
+  #sample(judge: Judge): void {
+    const [property, { shouldStop, ledger }] = [this.#property, this]
+    const passes = (run: Run): boolean => {
+      if (judge.failsAt(run, property) !== undefined) return false
+      const result = property.kind === 'history' ? judge.verdict(property.checker, run.last) : undefined
+      if (result?.verdict === 'unknown') ledger.add(...undecidedFacts(property, result.reason))
+      return true
+    }
+    const schedules = new Schedules(() => judge.system, DEPTH_DEFAULT)
+    const details = fc.check(fc.property(schedules, passes), { seed: SEED, numRuns: RANDOM_RUNS, endOnFailure: true })
+    this.#work = { ...this.#work, randomRuns: details.numRuns }
+    if (details.counterexample === null) return
+    const run = details.numRuns - 1
+    const options = { seed: SEED, run, modelFile: null, shouldStop }
+    const trace = buildCounterexample(details.counterexample[0], property, judge, options)
+    ledger.add({ type: 'witness', property: property.name, source: 'run', verdict: 'invalid', origin: { run }, trace })
+  }
+
+  #guide(judge: Judge, steps: number): void {
+    const [property, { shouldStop, ledger }] = [this.#property, this]
     const host = {
       judge,
       properties: [property],
       rebuild: (): void => {
-        host.judge = new Judge(new System(this.#protocol, this.#options))
+        host.judge = this.#newJudge()
       },
     }
     // The step budgets of the questions were chosen for this strategy.
     const strategy = 'bursts' as const
     const request = { strategy, seed: SEED, steps, depth: DEPTH_DEFAULT, open: [property.name], until: [] }
     const result = guidedSearch(host, request, { shouldStop })
-    const [finding] = result.findings
-    if (finding === undefined) {
-      const reason = result.end === 'stopped' ? 'stopped' : result.undecided.get(property.name)
-      return reason === undefined ? result.steps : undecided(reason)
-    }
-    const run = replayPath(host.judge.system, finding.path)
-    const trace = buildCounterexample(run, property, host.judge, { seed: SEED, run: null, modelFile: null, shouldStop })
-    return { ...this.#violation(trace, RANDOM_RUNS), guidedSteps: result.steps }
-  }
-
-  #conclude(search: ProtocolChecker, guidedBudget: number): AuditAnswer {
-    const { shouldStop } = this
-    const report = search.run(() => (shouldStop() ? 'stopped' : undefined))
-    const verdictFor = (property: AnyProperty) => exhaustVerdictOf(property, report, null, undefined)
-    const { verdict, reason = 'the search did not end' } = verdictFor(this.#property)
-    if (verdict === 'invalid')
-      return this.#violation(search.counterexample(this.#property.name, { modelFile: null, shouldStop }), 0)
-    if (report.end === 'stop') return undecided(reason)
-    const isComplete = report.end === 'complete'
-    const symbolic = isComplete ? undefined : this.#searchSymbolically(report)
-    if (symbolic !== undefined) return symbolic
-    const violation = isComplete ? undefined : this.sample(search.model.judge)
-    if (violation !== undefined) return violation
-    const guided = isComplete ? 0 : this.#guide(search.model.judge, guidedBudget)
-    if (typeof guided !== 'number') return guided
-    const sampled = isComplete ? { randomRuns: 0 } : { randomRuns: RANDOM_RUNS, guidedSteps: guided }
-    const coverage = { isComplete, steps: coveredSteps(report), ...sampled }
-    const unreached = this.#guards.find((guard) => verdictFor(guard).verdict !== 'valid')
-    if (unreached !== undefined)
-      return { ...coverage, verdict: 'unknown', reason: `no run with these settings reaches '${unreached.name}'` }
-    return verdict === 'valid'
-      ? { ...coverage, verdict, declarations: report.declarations }
-      : { ...coverage, verdict, reason }
-  }
-
-  /** Returns a violation or a proof, if symbolic search gets to one within its budget. */
-  #searchSymbolically(truncated: SearchReport): AuditAnswer | undefined {
-    const { shouldStop } = this
-    const properties = [this.#property, ...this.#guards]
-    const search = symbolicSearchOf(this.#protocol, properties, {
-      system: this.#options,
-      until: this.#property.name,
-      reductions: { obsolete: true },
-      skipsProgress: true,
-      budget: symbolicBudgetFor(Math.min(truncated.distinct, PROOF_STATES)),
-    })
-    const report = search.run(() => (shouldStop() ? 'stopped' : undefined))
-    search.release()
-    const verdicts = properties.map((property) => exhaustVerdictOf(property, report, null, undefined).verdict)
-    if (verdicts[0] === 'invalid')
-      return this.#violation(search.counterexample(this.#property.name, { modelFile: null, shouldStop }), 0)
-    if (report.end !== 'complete' || verdicts.some((verdict) => verdict !== 'valid')) return undefined
-    const { declarations } = report
-    return { verdict: 'valid', isComplete: true, steps: coveredSteps(truncated), randomRuns: 0, declarations }
-  }
-
-  #violation(found: Trace, randomRuns: number): AuditAnswer {
-    const trace = { ...found, budgets: budgetsJson(this.budgets) }
-    return { verdict: 'invalid', trace, steps: trace.steps.length, isComplete: false, randomRuns }
+    this.#work = { ...this.#work, guidedSteps: result.steps }
+    if (result.end === 'stopped') this.#addStop('stopped')
+    const options = { seed: SEED, run: null, modelFile: null, shouldStop }
+    const shrink = (run: Run) => buildCounterexample(run, property, host.judge, options)
+    for (const fact of factsOfGuidedSearch([property], request, result))
+      ledger.add(fact.type === 'witness' ? { ...fact, trace: shrink(replayPath(host.judge.system, fact.path!)) } : fact)
   }
 }

@@ -1,14 +1,16 @@
 /** Merging batches into an outcome: in run order, independent of the workers, and up to the step limit. */
 import { expect, test } from 'vitest'
-import { Sampler } from '../../explore/index.js'
-import { catalogue } from '../../properties/index.js'
-import { randomSource } from '../../test/runs.js'
-import { protocolIn } from '../loading/find-protocol.js'
-import { allTargets, type Target } from '../loading/targets.js'
-import type { Job } from '../workers/messages.js'
-import type { WorkerPool } from '../workers/pool.js'
-import type { SamplingPlan } from './budgets.js'
-import { sampleTarget } from './sample.js'
+import { Sampler } from '../../../explore/index.js'
+import { catalogue } from '../../../properties/index.js'
+import { randomSource } from '../../../test/runs.js'
+import { protocolIn } from '../../loading/find-protocol.js'
+import { allTargets, type Target } from '../../loading/targets.js'
+import type { Job } from '../../workers/messages.js'
+import type { WorkerPool } from '../../workers/pool.js'
+import type { Stop } from '../../workers/stop.js'
+import type { SamplingPlan } from '../budgets.js'
+import { TargetCheck } from '../target-check.js'
+import { sampleRuns } from './runs.js'
 
 const suites = new Map(catalogue.map((suite) => [suite.protocol.name, suite]))
 const never = { reason: () => undefined, promise: new Promise<string>(() => {}) }
@@ -52,13 +54,15 @@ const options = (change: Partial<SamplingPlan>): SamplingPlan => ({
 const everyTarget = await allTargets()
 const targetNamed = (name: string): Target => everyTarget.find((target) => target.name === name)!
 
+const sampleTarget = (pool: WorkerPool, target: Target, plan: SamplingPlan, stop: Stop) =>
+  new TargetCheck({ pool, target, plan, stop }, { opening: [], round: [sampleRuns], closing: [] }).run()
+
 async function outcome(target: Target, change: Partial<SamplingPlan>, workers = 1, seed = 1) {
   const sampled = await sampleTarget(
     pool(target, workers, seed),
     target,
     options({ ...change, window: workers }),
     never,
-    () => {},
   )
   const { seconds: _, memoHitRate: __, ...rest } = sampled
   return rest
@@ -95,7 +99,7 @@ test('a stop within the last batch is no pass', async () => {
   let polls = 0
   const stop = { ...never, reason: () => (polls > 9 ? 'interrupted' : undefined) }
   const run = async (job: Job) => (job.type === 'batch' ? sampler.batch(job.request, () => ++polls > 9) : undefined)
-  const stopped = await sampleTarget({ run } as unknown as WorkerPool, target, options({ runs: 100 }), stop, () => {})
+  const stopped = await sampleTarget({ run } as unknown as WorkerPool, target, options({ runs: 100 }), stop)
   expect(stopped).toMatchObject({ runs: 10, verdict: 'unknown', interrupted: 'interrupted' })
 })
 

@@ -1,0 +1,94 @@
+/** The state that the phases share while they check one target. */
+import { type BatchResult, PropertyFindings } from '../../explore/index.js'
+import { Ledger, type LedgerPhase, type LedgerVerdict, type PhaseContext } from '../../explore/ledger/index.js'
+import { toModel } from '../../explore/model/index.js'
+import type { UnsupportedProperty } from '../../explore/unexercised/index.js'
+import { Diagnostics } from '../../kernel/guards/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import { ASSERTIONS_HOLD } from '../../properties/internal.js'
+import { expected, type Target } from '../loading/targets.js'
+import { type WireTarget, wireTarget } from '../loading/wire-target.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+import { hasUnexpectedViolation } from './bail.js'
+import type { SamplingPlan } from './budgets.js'
+import type { ViolationListener } from './early-violations.js'
+import type { GuidedListener } from './guided/searches.js'
+import type { ShardFindings } from './options.js'
+import type { Round } from './rounds.js'
+import type { Rerun } from './saved-failures/rerun.js'
+import { allProperties, concludeTarget, noWork, type TargetOutcome, type TargetWork } from './target-outcome.js'
+import { withoutUnsupported } from './unsupported.js'
+
+export type CheckPhase = LedgerPhase<CheckState, void | Promise<void>>
+
+export interface CheckInputs {
+  readonly pool: WorkerPool
+  readonly target: Target
+  readonly plan: SamplingPlan
+  readonly stop: Stop
+  /** The target's saved failures. */
+  readonly reruns?: readonly Rerun[] | undefined
+  readonly shardFindings?: ShardFindings | undefined
+  readonly onBatch?: (batch: BatchResult) => void
+  readonly onGuided?: GuidedListener
+  readonly onViolations?: ViolationListener | undefined
+}
+
+export class CheckState implements PhaseContext {
+  readonly ledger = new Ledger()
+  /** Without its unsupported properties. */
+  readonly target: Target
+  readonly wire: WireTarget
+  /** The totals of the random runs. */
+  readonly runs: PropertyFindings
+  readonly diagnostics = new Diagnostics()
+  /** What the report says about the work. It has no bearing on the verdicts. */
+  readonly work: { -readonly [Field in keyof TargetWork]: TargetWork[Field] }
+  /** The shrinking that has started, by property and run. */
+  readonly shrinking = new Map<string, Promise<void>>()
+  /** The whole budgets, and the part of them that is due by now. */
+  plan: SamplingPlan
+  round: Round
+  /** Whether the last round has ended. */
+  isClosing = false
+
+  constructor(
+    readonly inputs: CheckInputs,
+    readonly unsupported: readonly UnsupportedProperty[] = [],
+  ) {
+    this.target = withoutUnsupported(inputs.target, unsupported)
+    this.plan = inputs.plan
+    this.round = { ...this.plan, isFirst: true, isLast: false }
+    this.wire = wireTarget(this.target, this.plan.faults, this.plan.scheduler)
+    this.runs = new PropertyFindings(this.target.properties)
+    this.work = noWork(inputs.target, allProperties(this.target))
+  }
+
+  /** Only `--bail` ends a check before its budgets are spent. */
+  get isAnswered(): boolean {
+    if (this.plan.bail !== true) return false
+    const failsAgain = this.ledger.about(ASSERTIONS_HOLD).witness?.source === 'saved'
+    return failsAgain || hasUnexpectedViolation(this.verdicts())
+  }
+
+  /** The verdicts so far, with the expectations as declared. */
+  verdicts(properties: readonly AnyProperty[] = this.work.checked): LedgerVerdict[] {
+    return properties.map((property) => this.ledger.verdict(property, expected(this.target, property)))
+  }
+
+  outcome(): TargetOutcome {
+    const { runs, steps, activity, handlerCalls, lookups, coverage } = this.runs
+    const sampled = coverage.report && toModel(this.target.protocol).coverage(coverage.report)
+    // The few runs before a proof may miss a handler that the search ran.
+    const search = this.work.searched?.requested
+    const isNever = (name: string): boolean => !search?.isComplete || search.handlersNever.includes(name)
+    const totals = {
+      ...{ runs, steps, activity, diagnostics: this.diagnostics.toReport() },
+      coverage: sampled && { ...sampled, handlersNever: sampled.handlersNever.filter(isNever) },
+      memoHitRate: lookups === 0 ? 0 : 1 - Math.min(1, handlerCalls / lookups),
+    }
+    const unfinishedLiveness = this.work.unfinishedLiveness?.filter((name) => !this.ledger.hasWitness(name)) ?? []
+    return concludeTarget({ ...this.work, ...totals, unfinishedLiveness }, this.ledger.copy())
+  }
+}

@@ -1,0 +1,26 @@
+/** Turns the error of a failed assertion into a violation. No run continues past it, so it stops the other properties. */
+import { failedAssertionOf } from '../../../kernel/assertions/index.js'
+import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../../properties/internal.js'
+import { STOPPED_BY_ASSERTION, traceAssertion } from '../../counterexamples/assertions.js'
+import type { CheckPhase } from '../check-state.js'
+
+export const traceFailedAssertion: CheckPhase = {
+  isMandatory: true,
+  async run({ inputs: { pool, stop }, target, plan, ledger }) {
+    if (!isAssertionsProperty(target.suite, ASSERTIONS_HOLD)) return
+    const { error, origin: found } = ledger.error ?? {}
+    const origin = { seed: found?.guided?.seed ?? (found && plan.seed) ?? null, run: found?.run ?? null }
+    const failed = ledger.about(ASSERTIONS_HOLD).witness?.source === 'saved' ? undefined : failedAssertionOf(error)
+    const trace = await traceAssertion(pool, target, failed, { ...plan, origin }, stop)
+    if (trace !== undefined)
+      ledger.add({
+        type: 'witness',
+        property: ASSERTIONS_HOLD,
+        source: 'run',
+        verdict: 'invalid',
+        origin: { ...found },
+        trace,
+      })
+    if (ledger.hasWitness(ASSERTIONS_HOLD)) ledger.add({ type: 'stop', by: 'assertion', reason: STOPPED_BY_ASSERTION })
+  },
+}

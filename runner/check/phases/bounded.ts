@@ -1,0 +1,45 @@
+/** The bounded search for the witnesses that the runs missed; for a planted bug, only for the one that must catch it. */
+import { runPhases } from '../../../explore/ledger/index.js'
+import { searchErrorOf } from '../../counterexamples/assertions.js'
+import { warn } from '../../platform/environment.js'
+import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
+import type { CheckPhase } from '../check-state.js'
+import { isSearchedOut } from '../proof.js'
+import { unshrunkFindings } from './shrink.js'
+
+const searchBounded: CheckPhase = {
+  async run(state) {
+    const { target, ledger, wire, work } = state
+    const { pool, stop } = state.inputs
+    const { searchStates: states, restrictionStates, skipsSymbolic = false } = state.round
+    const open = target.properties.filter(({ name }) => !ledger.hasWitness(name))
+    const properties = open.map(({ name }) => name).filter((name) => (target.caughtBy ?? name) === name)
+    if (properties.length === 0 || states === 0 || stop.reason() !== undefined) return
+    if (open.every((property) => isSearchedOut(ledger, property))) return
+    const job = pool.run({ type: 'bounded', target: { ...wire, properties }, states, restrictionStates, skipsSymbolic })
+    const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
+    if ('lost' in result) {
+      if (stop.reason() === undefined && state.verdicts(open).some(({ verdict }) => verdict === 'valid'))
+        warn(`the search after the random runs did not finish: ${result.lost}`)
+    } else if (result.answer !== null) {
+      const { facts, ...searched } = result.answer
+      work.searched = searched
+      ledger.add(...facts)
+      // A search that had already found a violation reports a model error instead of throwing it.
+      const error = searchErrorOf(searched.requested)
+      if (error !== undefined) throw error
+    }
+  },
+}
+
+/** Runs the search and `shrink` at once, since neither needs the other's result. */
+export const besideBoundedSearch = (shrink: CheckPhase): CheckPhase => ({
+  isMandatory: true,
+  async run(state) {
+    // The first job gets the worker that ran the last batch. The search of a simulation gains most from its cached steps.
+    const isSimulated = state.target.protocol.definition.runtime !== undefined
+    const isSearchFirst = isSimulated && unshrunkFindings(state).length < state.round.window
+    const phases = isSearchFirst ? [searchBounded, shrink] : [shrink, searchBounded]
+    await Promise.all(phases.map((phase) => runPhases([phase], state)))
+  },
+})

@@ -1,0 +1,50 @@
+/** The phases of a check, in order. Each is one file of this folder, and only adds facts to the target's ledger. */
+import type { CheckPhase } from '../check-state.js'
+import { traceFailedAssertion } from './assertion.js'
+import { besideBoundedSearch } from './bounded.js'
+import { guideSafety } from './guided.js'
+import { continueRuns, guideLiveness } from './lassos.js'
+import { searchLiveness } from './liveness.js'
+import { unmaskViolations } from './masked.js'
+import { reportViolations } from './report.js'
+import { finishRunsAfterError, sampleRuns } from './runs.js'
+import { addSavedFailures } from './saved.js'
+import { addShardFindings } from './shards.js'
+import { shrinkFindings } from './shrink.js'
+import { listUnexercised } from './unexercised.js'
+
+export interface CheckPhases {
+  readonly opening: readonly CheckPhase[]
+  /** Repeated with growing budgets, until the target needs no more work. */
+  readonly round: readonly CheckPhase[]
+  readonly closing: readonly CheckPhase[]
+}
+
+/** `isShrunk` selects the properties whose findings are shrunk. */
+export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhases {
+  const shrink = shrinkFindings(isShrunk)
+  const show = [shrink, reportViolations]
+  return {
+    opening: [addSavedFailures, reportViolations],
+    round: [
+      sampleRuns,
+      besideBoundedSearch(shrink),
+      reportViolations,
+      guideSafety,
+      finishRunsAfterError,
+      ...show,
+      searchLiveness,
+      continueRuns,
+      guideLiveness,
+      ...show,
+    ],
+    closing: [shrink, unmaskViolations, reportViolations, addShardFindings, listUnexercised, traceFailedAssertion],
+  }
+}
+
+/** The runs and the bounded search of a check, which decide its safety properties. */
+export const safetyPhases = (): CheckPhases => ({
+  opening: [],
+  round: [sampleRuns, besideBoundedSearch(shrinkFindings())],
+  closing: [listUnexercised],
+})

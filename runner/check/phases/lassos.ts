@@ -1,0 +1,68 @@
+/** Looks for fair cycles at the ends of random runs and in guided search, where the breadth-first liveness search stopped short. */
+import { modelKind } from '../../../kernel/index.js'
+import { awaitJob } from '../../workers/deadline.js'
+import { hasUnexpectedViolation } from '../bail.js'
+import type { CheckPhase, CheckState } from '../check-state.js'
+import type { GuidedOutput } from '../guided/result.js'
+import { GuidedSearches } from '../guided/searches.js'
+import { isCaught } from '../target-outcome.js'
+
+/** A continuation costs several runs, so only the first runs are continued: one in this many, up to `RUNS_MAX`. */
+const RUNS_PER_CONTINUATION = 50
+const RUNS_MAX = 2_000
+
+export const continueRuns: CheckPhase = {
+  async run(state) {
+    const { pool, stop } = state.inputs
+    const { seed, start, runs, depth } = state.round
+    const properties = openLiveness(state)
+    // Of the shards, only the one with the first runs continues any.
+    if (properties.length === 0 || (start > 0 && runs > 1)) return
+    const request = { seed, start, depth, count: Math.min(RUNS_MAX, Math.ceil(runs / RUNS_PER_CONTINUATION)) }
+    const job = pool.run({ type: 'lassos', target: { ...state.wire, properties }, request })
+    const result = await awaitJob(pool, job, stop)
+    for (const [property, run] of 'answer' in result ? result.answer : [])
+      state.ledger.add({ type: 'witness', property, source: 'run', verdict: 'invalid', origin: { run } })
+  },
+}
+
+export const guideLiveness: CheckPhase = {
+  async run(state) {
+    const { work, round } = state
+    const open = openLiveness(state)
+    if (round.guided === undefined || round.guided.steps === 0 || open.length === 0) return
+    // A search for safety violations has already used the time of `fuzz`.
+    const plan = work.guided?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
+    const until = state
+      .verdicts()
+      .flatMap(({ name, expected }) => (open.includes(name) && expected === 'holds' ? name : []))
+    const searches = new GuidedSearches(state, { ...state.wire, properties: open }, { open, until }, plan)
+    work.guided = withEarlierWork(await searches.run(), work.guided)
+  },
+}
+
+function openLiveness(state: CheckState): string[] {
+  const { target, round, ledger, work } = state
+  // `--states 0` turns liveness off, unless one run or a guided search is asked for, as by a command that repeats a finding.
+  const isEnabled = round.livenessStates.max > 0 || round.runs === 1 || round.guided?.isRequested === true
+  // A machine's fairness is stated for its actions, which only its exhaustive search tells apart.
+  if (!isEnabled || !modelKind(target.protocol).hasNetwork || state.inputs.stop.reason() !== undefined) return []
+  const properties = state.verdicts()
+  if (isCaught({ target, properties }) || hasUnexpectedViolation(properties)) return []
+  return (work.unfinishedLiveness ?? []).filter(
+    (name) => !ledger.hasWitness(name) && (!round.untilCaught || name === target.caughtBy),
+  )
+}
+
+/** The searches for safety and for liveness have the same seed, so one's cells include the other's. */
+function withEarlierWork(later: GuidedOutput, earlier: GuidedOutput | undefined): GuidedOutput {
+  if (earlier === undefined) return later
+  return {
+    ...later,
+    ...(earlier.growth && { growth: earlier.growth, end: later.end === 'budget' ? earlier.end : later.end }),
+    searches: earlier.searches + later.searches,
+    rollouts: earlier.rollouts + later.rollouts,
+    steps: earlier.steps + later.steps,
+    cells: earlier.cells.distinct > later.cells.distinct ? earlier.cells : later.cells,
+  }
+}

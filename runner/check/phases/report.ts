@@ -1,0 +1,43 @@
+/**
+ * Reports violations while their target is still being checked. The reports follow the order of the batches and phases,
+ * not of time, so they are the same for any number of workers.
+ */
+import type { CheckPhase, CheckState } from '../check-state.js'
+import { urgentViolations } from '../early-violations.js'
+import type { CheckedProperty } from '../result.js'
+import { shrinkFinding } from './shrink.js'
+
+export const reportViolations: CheckPhase = {
+  isMandatory: true,
+  run: (state) => state.inputs.onViolations?.(state.outcome()),
+}
+
+/** Shrinks and reports the violations of random runs, while the runs continue. Call `observe` after each batch. */
+export function earlyReporter(state: CheckState): { observe(): void; finish(): Promise<void> } | undefined {
+  const { ledger, plan, inputs } = state
+  const { target, onViolations } = inputs
+  if (onViolations === undefined) return undefined
+  let reported = Promise.resolve()
+  let count = 0
+  const report = (properties: readonly CheckedProperty[], isPartial: boolean): void => {
+    reported = reported.then(async () => {
+      await Promise.all(properties.map((property) => shrinkFinding(state, property, 1)))
+      const traces = properties.flatMap((each) => ledger.finding(each)?.trace ?? [])
+      const counterexamples = new Map(traces.map((trace) => [trace.property.name, trace]))
+      const { saved } = state.work
+      await onViolations({ target, properties, counterexamples, isPartial, ...(saved && { saved }) })
+    })
+    reported.catch(() => {}) // it is awaited after the last batch
+  }
+  const observe = (): void => {
+    // A later run may still replace a probe.
+    const found = state.verdicts(state.target.properties).filter((each) => ledger.finding(each)?.source !== 'probe')
+    const urgent = urgentViolations(target, plan, found)
+    if (urgent.length === count) return
+    const catching = count === 0 ? urgent.filter(({ name }) => name === target.caughtBy) : []
+    count = urgent.length
+    if (catching.length > 0 && urgent.length > 1) report(catching, true)
+    report(urgent, false)
+  }
+  return { observe, finish: () => reported }
+}

@@ -1,0 +1,150 @@
+/** Random runs. They continue from round to round, and their result is independent of the pool's size. */
+
+import type { BatchRequest, BatchResult } from '../../../explore/index.js'
+import { errorFact, factsOfRuns, hasEnded } from '../../../explore/ledger/index.js'
+import { modelKind } from '../../../kernel/index.js'
+import type { AnyProperty } from '../../../properties/index.js'
+import { expected } from '../../loading/targets.js'
+import { awaitJob, consumeBatches } from '../../workers/deadline.js'
+import { WorkerLost } from '../../workers/pool.js'
+import { BAIL } from '../bail.js'
+import type { SamplingPlan } from '../budgets.js'
+import type { CheckPhase, CheckState } from '../check-state.js'
+import { earlyReporter } from './report.js'
+
+export const BATCH_RUNS = 500
+/** The first batches end at these runs. Most bugs show early, and a violation is reported when its batch ends. */
+const FIRST_BATCH_ENDS = [20, 100]
+/** Smaller batches limit the runs beyond the overview's step budget, and beyond the one that catches a planted bug. */
+const BATCH_RUNS_OVERVIEW = 50
+/** Time for a batch to finish its current run after a stop. */
+const BATCH_FINISH_MS = 1_000
+
+export const sampleRuns: CheckPhase = {
+  // Even without runs, the report states the fault budgets.
+  isMandatory: true,
+  async run(state) {
+    const { work, round, ledger, target } = state
+    // Even if the runs are finished, the searches of this round are not.
+    const stoppedBefore = round.isFirst ? undefined : state.inputs.stop.reason()
+    const setUp = work.budgets === undefined && findBudgets(state)
+    // Otherwise a second worker would load the model, and keep it in memory.
+    if (round.window === 1) await setUp
+    const reason = (await runBatches(state, hasEnded(state) ? 0 : round.runs)) ?? stoppedBefore
+    await setUp
+    work.interrupted = state.isAnswered && state.runs.runs > 0 ? BAIL.reason : reason
+    if (reason !== undefined)
+      for (const { name } of target.properties) ledger.add({ type: 'stop', property: name, by: 'limit', reason })
+  },
+}
+
+/** A bug often makes a declaration false, which ends a search. The runs rely on no declaration, and may still show the bug. */
+export const finishRunsAfterError: CheckPhase = {
+  isMandatory: true,
+  async run(state) {
+    const { error } = state.ledger
+    if (error !== undefined && !state.isAnswered && error.source !== 'run') await runBatches(state, state.plan.runs)
+  },
+}
+
+async function findBudgets({ inputs: { pool, stop }, wire, work }: CheckState): Promise<void> {
+  // The first batch or search reports the same error.
+  const job = pool.run({ type: 'budgets', target: wire }).catch(() => undefined)
+  const result = await awaitJob(pool, job, stop)
+  if ('answer' in result) work.budgets = result.answer
+}
+
+const promisedProperties = ({ target }: CheckState): AnyProperty[] =>
+  target.properties.filter((each) => each.kind !== 'sometimes' && expected(target, each) === 'holds')
+
+const needsSampling = ({ target, ledger }: CheckState): boolean =>
+  target.properties.some(({ name }) => ledger.about(name).witness?.source !== 'saved')
+
+/**
+ * A target gets some runs even if all its properties are decided: a handler may still throw, or an assertion fail. A target that
+ * promises a safety property needs none, since it has failed once that is decided.
+ */
+export function lacksRuns(state: CheckState): boolean {
+  if (state.target.caughtBy !== null || promisedProperties(state).length > 0 || !needsSampling(state)) return false
+  return state.runs.runs < (state.plan.untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS)
+}
+
+/** The end of the batch that starts at `next`. It does not depend on the first run of a shard, whose batches a merge reuses. */
+function batchEnd(next: number, { untilCaught, batchRuns = Infinity }: SamplingPlan): number {
+  const size = untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS
+  const first = FIRST_BATCH_ENDS.find((end) => end > next) ?? Infinity
+  return Math.min(first, (Math.floor(next / size) + 1) * size, next + batchRuns)
+}
+
+/** Continues the runs up to `total`, in their order, whatever order the batches finish in. Returns the reason if it was stopped. */
+async function runBatches(state: CheckState, total: number): Promise<string | undefined> {
+  const { target, round: plan, ledger, runs: findings, inputs } = state
+  const { seed, depth, untilCaught, window } = plan
+  const record = () => ledger.add(...factsOfRuns(findings, modelKind(target.protocol).terms))
+  state.work.stepsMax = target.caughtBy === null ? plan.stepsMax : undefined
+  // The step limit does not apply while one of these lacks its witness, or a pass would be vacuous.
+  const awaited = target.properties
+    .filter((property) => property.kind === 'sometimes' || expected(target, property) === 'refuted')
+    .map(({ name }) => name)
+  const isAwaited = (name: string): boolean => awaited.includes(name) || findings.of(name).nonVacuousRuns === 0
+  // Nothing is expected of the other properties of a planted bug.
+  const only = plan.expectationsOnly && untilCaught ? target.caughtBy : null
+  const wanted = findings.open.filter((name) => !ledger.hasWitness(name) && (only ?? name) === name)
+  const openNames = (): string[] => findings.open.filter((name) => wanted.includes(name))
+  const bailing = plan.bail ? promisedProperties(state).map(({ name }) => name) : []
+  const isDone = (open = openNames()): boolean =>
+    (open.length === 0 && !lacksRuns(state)) ||
+    bailing.some((name) => findings.of(name).run !== undefined) ||
+    (findings.steps >= (state.work.stepsMax ?? Infinity) && !open.some(isAwaited)) ||
+    (untilCaught && target.caughtBy !== null && !open.includes(target.caughtBy))
+  record()
+  if (!needsSampling(state) || (findings.runs > 0 && isDone())) return undefined
+
+  const until = plan.bail && !plan.finishesBatches ? { until: bailing } : {}
+  const begin = (next: number, left: number) => {
+    const count = Math.min(left, plan.finishesBatches ? BATCH_RUNS : batchEnd(next, plan) - next)
+    const { statesBelow } = findings.coverage
+    const hint = statesBelow === undefined ? {} : { statesBelow }
+    return { count, batch: runBatch(state, { seed, start: next, count, depth, open: openNames(), ...hint, ...until }) }
+  }
+  const early = earlyReporter(state)
+  let hasGap = false
+  const take = ({ start, value, error }: BatchAttempt): boolean => {
+    hasGap ||= value?.isStopped === true
+    if (value !== undefined) {
+      findings.add(value)
+      state.diagnostics.merge(value.diagnostics)
+      record()
+      inputs.onBatch?.(value)
+      early?.observe()
+    }
+    if (error !== undefined)
+      ledger.add(errorFact(error, { source: 'run', origin: { run: start + (value?.runs ?? 0) } }))
+    return error !== undefined || isDone()
+  }
+  const range = { start: plan.start + findings.runs, runs: total - findings.runs }
+  const stopped = await consumeBatches({ ...range, window, begin, take, finishMs: BATCH_FINISH_MS }, inputs.stop)
+  await early?.finish()
+  return stopped ?? (hasGap ? inputs.stop.reason() : undefined)
+}
+
+/** A batch that failed may still have the runs before the error. */
+interface BatchAttempt {
+  readonly start: number
+  readonly value: BatchResult | undefined
+  readonly error?: unknown
+}
+
+async function runBatch({ inputs: { pool }, wire }: CheckState, request: BatchRequest): Promise<BatchAttempt> {
+  const { start } = request
+  let value: BatchResult | undefined
+  try {
+    value = await pool.run({ type: 'batch', target: wire, request }, (partial) => {
+      value = partial
+    })
+    return { start, value }
+  } catch (error) {
+    if (error instanceof WorkerLost) throw error
+    return { start, value, error }
+  }
+}

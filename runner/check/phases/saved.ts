@@ -1,0 +1,17 @@
+/** Adds the saved failures that still fail. They were replayed before the first round. */
+import { errorFact } from '../../../explore/ledger/index.js'
+import type { CheckPhase } from '../check-state.js'
+
+export const addSavedFailures: CheckPhase = {
+  run({ inputs, ledger, work, unsupported }) {
+    const reruns = inputs.reruns?.filter((each) => !unsupported.some(({ property }) => property.name === each.property))
+    if (reruns === undefined) return
+    work.saved = reruns.map(({ entry: _, trace: __, error: ___, ...failure }) => failure)
+    for (const { property, trace, error } of reruns) {
+      // The report names the first file of a property.
+      if (trace !== undefined && !ledger.hasWitness(property))
+        ledger.add({ type: 'witness', property, source: 'saved', verdict: 'invalid', origin: {}, trace })
+      if (error !== undefined) ledger.add(errorFact(error, { source: 'saved' }))
+    }
+  },
+}

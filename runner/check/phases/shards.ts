@@ -1,0 +1,39 @@
+/**
+ * Adds what the shards of a merge know beyond the answers to its jobs. Their searches start from fewer runs and may take other
+ * paths, and they may have had other saved failures. What they found is real, so it takes precedence over equal reports.
+ */
+import type { Ledger } from '../../../explore/ledger/index.js'
+import { configName } from '../../loading/targets.js'
+import { warn } from '../../platform/environment.js'
+import type { CheckPhase } from '../check-state.js'
+import type { ShardFindings } from '../options.js'
+import type { TargetOutcome } from '../target-outcome.js'
+
+export const addShardFindings: CheckPhase = {
+  isMandatory: true,
+  run({ inputs: { shardFindings: findings }, target, ledger, work }) {
+    if (findings === undefined) return
+    const name = `${target.name} ${configName(target)}`
+    work.seconds += findings.seconds
+    if (findings.error !== undefined && ledger.error === undefined)
+      warn(`a shard met an error in ${name} that the unsharded check does not reach: ${findings.error}`)
+    for (const fact of findings.facts) {
+      // The failed assertion of the merge itself is still an error.
+      if (fact.type === 'witness' && !ledger.hasWitness(fact.property) && ledger.error === undefined)
+        warn(`only a shard found that ${name} violates '${fact.property}'; the report includes it`)
+      ledger.add(fact)
+    }
+  },
+}
+
+/** What a shard passes on: its counterexamples, and the states that it could not judge. */
+export const shardFindingsOf = ({ seconds, error, properties, ledger }: TargetOutcome): ShardFindings => ({
+  seconds,
+  error: error?.message,
+  facts: properties.flatMap((property) => factsAbout(ledger, property)),
+})
+
+function factsAbout(ledger: Ledger, property: TargetOutcome['properties'][number]): ShardFindings['facts'] {
+  const [finding, { undecided }] = [ledger.finding(property), ledger.about(property.name)]
+  return [...(finding?.trace ? [{ ...finding, source: 'shard' } as const] : []), ...(undecided ? [undecided] : [])]
+}

@@ -1,0 +1,74 @@
+/** Shrinks the runs that the other phases found, unless the report will not show them. */
+import { errorFact, type StallFact, type WitnessFact } from '../../../explore/ledger/index.js'
+import { isLiveness } from '../../../properties/index.js'
+import { levelsAmong } from '../../../properties/lattices/index.js'
+import type { Trace } from '../../../traces/index.js'
+import { needsComparison } from '../../counterexamples/inherited.js'
+import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
+import type { CheckPhase, CheckState } from '../check-state.js'
+import { urgentViolations } from '../early-violations.js'
+import type { CheckedProperty } from '../result.js'
+
+export const shrinkFindings = (isShrunk = (_property: string): boolean => true): CheckPhase => ({
+  isMandatory: true,
+  async run(state) {
+    const due = unshrunkFindings(state).filter(({ name }) => isShrunk(name))
+    // Workers that have nothing to shrink help with the proofs of minimality.
+    const workers = Math.max(1, Math.floor(state.plan.window / due.length))
+    await Promise.all(due.map((property) => shrinkFinding(state, property, workers)))
+  },
+})
+
+export function unshrunkFindings(state: CheckState): CheckedProperty[] {
+  const { target, plan, ledger } = state
+  const verdicts = state.verdicts()
+  const found = verdicts.filter((each) => ledger.finding(each) !== undefined)
+  const isUnexpected = ({ name, expected }: CheckedProperty) => expected === 'holds' || needsComparison(target, name)
+  // Expected violations are shrunk last, since `--bail` may end the check before their report.
+  const isFinal = state.round.isLast || (state.isClosing && !state.isAnswered)
+  const urgent = urgentViolations(target, plan, verdicts)
+  // A run that refutes a level also refutes the stronger ones.
+  const implied = levelsAmong(verdicts)
+    .filter((level) => found.includes(level) && level.expected === 'refuted')
+    .slice(1)
+  const isShown = (each: CheckedProperty): boolean => {
+    if (isUnexpected(each) || urgent.includes(each)) return true
+    if (plan.expectationsOnly || !isFinal) return false
+    if (!plan.untilCaught) return true
+    return target.caughtBy === null ? !implied.some(({ name }) => name === each.name) : each.name === target.caughtBy
+  }
+  return found.filter((each) => isShown(each) && ledger.finding(each)!.trace === undefined)
+}
+
+/** Shrinks each run once. It yields no trace if it runs out of memory or time before its first result. */
+export function shrinkFinding(state: CheckState, property: CheckedProperty, workers: number): Promise<void> {
+  const fact = state.ledger.finding(property)!
+  const key = JSON.stringify([fact.property, fact.type, fact.source, fact.origin])
+  if (fact.trace === undefined && !state.shrinking.has(key))
+    state.shrinking.set(key, shrink(state, fact, isLiveness(property), workers))
+  return state.shrinking.get(key) ?? Promise.resolve()
+}
+
+async function shrink(
+  { inputs: { pool, stop }, wire, plan: { seed, depth, proofStates }, ledger }: CheckState,
+  fact: WitnessFact | StallFact,
+  isLasso: boolean,
+  workers: number,
+): Promise<void> {
+  const { property, origin, path } = fact
+  const run = path ?? origin.run
+  if (run === undefined) return
+  const request = { property, seed: origin.guided?.seed ?? seed, run, depth, proofStates, workers }
+  const target = isLasso ? { ...wire, properties: [property] } : wire
+  let trace: Trace | undefined
+  const job = pool.run({ type: 'counterexample', target, request }, (unproved) => {
+    trace = unproved
+  })
+  try {
+    const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
+    if ('answer' in result) trace = result.answer
+  } catch (error) {
+    ledger.add(errorFact(error))
+  }
+  ledger.add({ ...fact, trace })
+}

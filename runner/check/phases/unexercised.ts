@@ -1,0 +1,30 @@
+/** Finds what the target declared and never exercised, and withdraws the passes that this makes vacuous. */
+import { mergeActivities } from '../../../explore/coverage/index.js'
+import { factsOfUnexercised } from '../../../explore/ledger/index.js'
+import { unsupportedProperties } from '../../../explore/unexercised/index.js'
+import type { CheckPhase } from '../check-state.js'
+import { unexercisedBy } from '../unexercised.js'
+
+export const listUnexercised: CheckPhase = {
+  isMandatory: true,
+  run(state) {
+    const { work, ledger, runs, unsupported, plan } = state
+    const outcome = state.outcome()
+    if (ledger.error !== undefined || work.budgets === undefined) {
+      if (unsupported.length > 0)
+        work.unexercised = unsupportedProperties(work.target.suite, unsupported, outcome.properties)
+      return
+    }
+    // Only searches of the configuration itself count: a restriction has other operations and budgets.
+    const { checked, unexercised } = unexercisedBy({ ...outcome, unsupported }, plan.faults, {
+      activity: mergeActivities([runs.activity, work.livenessActivity, work.searched?.requested.activity]),
+      facts: outcome.diagnostics?.facts,
+      isComplete: work.checked.some(({ name }) => ledger.about(name).searched?.end === 'complete'),
+      runs: runs.runs,
+      truncatedRuns: outcome.coverage?.ends.depth ?? 0,
+    })
+    work.checked = work.checked.filter(({ name }) => checked.some((each) => each.name === name))
+    work.unexercised = unexercised
+    ledger.add(...factsOfUnexercised(checked, unexercised))
+  },
+}

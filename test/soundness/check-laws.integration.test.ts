@@ -1,0 +1,203 @@
+/** Laws of `check` as a whole, on generated models: its phases, rounds, shards and targets must combine without losing a finding. */
+import fc from 'fast-check'
+import { Record } from 'immutable'
+import { expect, test } from 'vitest'
+import { check, exhaust } from '../../api/index.js'
+import { always, finallyHolds, history, type OpId, type Suite, suite, vocabulary } from '../../index.js'
+import type { SamplingPlan } from '../../runner/check/budgets.js'
+import type { CheckInputs } from '../../runner/check/check-state.js'
+import { CHECK_OPTIONS, checkPlan, type TargetOutcome } from '../../runner/check/index.js'
+import { shardFindingsOf } from '../../runner/check/phases/shards.js'
+import { TargetCheck } from '../../runner/check/target-check.js'
+import { withDefaults } from '../../runner/options/library-call.js'
+import { withEnvironment } from '../../runner/platform/environment.js'
+import { partsOfShard } from '../../runner/sharding/shards/assignment.js'
+import { NO_PATHS } from '../../runner/sharding/shards/codec.js'
+import { JobRecorder, replayJobs } from '../../runner/sharding/shards/job-log.js'
+import type { JobInterceptor } from '../../runner/workers/pool.js'
+import { WorkerPool } from '../../runner/workers/pool.js'
+import { randomProtocols } from '../random-protocol.js'
+import { tries } from '../thorough.js'
+
+/** What happens after this many right digits. The deeper, the fewer of the phases find it. */
+interface Depths {
+  readonly violation: number
+  readonly undecided: number
+  readonly error: number
+}
+
+const NEVER = 99
+const CODE = [1, 3, 0, 2, 2, 1, 3, 3, 0, 1, 2, 0]
+const { role, next, choose, setTimer, complete, protocol } = vocabulary<{
+  role: 'safe'
+  config: Depths
+  timer: 'turn'
+  operation: { f: 'open' }
+}>()
+const Safe = Record({ matched: 0, op: '' as OpId })
+
+const safe = role({
+  init: () => Safe(),
+  invoke: { open: (state, { id }) => next(state.set('op', id), setTimer('turn')) },
+  timeout: {
+    turn: (state, { config }) => {
+      if (state.matched === config.error) throw new Error('jammed')
+      const result = state.matched === config.violation ? 'wrong' : state.matched === config.undecided ? 'odd' : 'shut'
+      const turn = (digit: number) =>
+        CODE[state.matched] === digit
+          ? next(state.set('matched', state.matched + 1), setTimer('turn'))
+          : next(state, complete(state.op, result))
+      return choose({ zero: turn(0), one: turn(1), two: turn(2), three: turn(3) })
+    },
+  },
+})
+
+const checkerOf = (wrong: unknown, odd: unknown) =>
+  ({
+    name: 'gives-up',
+    check: (events: readonly { value?: unknown }[]) =>
+      events.some(({ value }) => value === wrong)
+        ? { verdict: 'invalid', reason: 'a wrong result' }
+        : events.some(({ value }) => value === odd)
+          ? { verdict: 'unknown', reason: 'too hard to decide' }
+          : { verdict: 'valid' },
+  }) as never
+
+function locks(...configs: Depths[]): Suite {
+  const lock = protocol({
+    name: 'lock',
+    roles: { safe },
+    cluster: () => ({ safe: 1 }),
+    configs: Object.fromEntries(configs.map((config, i) => [`c${i}`, config])),
+    workload: () => [[{ f: 'open' }]],
+  })
+  return suite(lock, [history('consistent', checkerOf('wrong', 'odd'))]) as never
+}
+
+const depth = fc.oneof(fc.constant(NEVER), fc.integer({ min: 1, max: CODE.length }))
+const withoutError = fc.record({ violation: depth, undecided: depth, error: fc.constant(NEVER) })
+const budgets = fc.record({
+  runs: fc.integer({ min: 1, max: 1_500 }),
+  states: fc.constantFrom(0, 50, 3_000),
+  guided: fc.constantFrom(0, 100, 3_000),
+})
+const runsOf = (count: number) => ({ numRuns: tries(count, 10 * count), seed: 1, endOnFailure: true })
+
+/** Checks the first configuration, with changes to its plan. */
+function checkWith(
+  checked: Suite,
+  flags: object,
+  inputsOf: (inputs: CheckInputs) => CheckInputs | undefined = (inputs) => inputs,
+  intercept?: JobInterceptor,
+): Promise<TargetOutcome | undefined> {
+  return withEnvironment({ inProcess: true, inMemory: { suite: checked, file: null } }, () =>
+    new WorkerPool(1, undefined).use(async (pool) => {
+      if (intercept) pool.intercept(intercept)
+      const given = withDefaults(CHECK_OPTIONS, { ...flags, config: 'c0', database: false })
+      const { groups, sampling: plan } = await checkPlan(['lock'], given)
+      const stop = { reason: () => undefined, promise: new Promise<string>(() => {}) }
+      const inputs = inputsOf({ pool, target: groups[0]!.targets[0]!, plan, stop })
+      return inputs && new TargetCheck(inputs).run()
+    }),
+  )
+}
+
+const withPlan = (changes: Partial<SamplingPlan>) => (inputs: CheckInputs) => ({
+  ...inputs,
+  plan: { ...inputs.plan, ...changes },
+})
+
+/** A vacuous pass is left out, since more work may turn it into a real one. */
+const findingOf = (outcome: TargetOutcome | undefined): string => {
+  const { verdict, cause } = outcome!.properties[0]!
+  return verdict === 'invalid' ? 'violation' : cause === 'undecided' ? 'undecided' : 'none'
+}
+
+const FINDINGS = ['none', 'undecided', 'violation']
+
+test('more budget never removes a violation or an undecided state', async () => {
+  const seen = new Set<string>()
+  const law = fc.asyncProperty(withoutError, budgets, budgets, async (depths, small, more) => {
+    const large = { runs: small.runs + more.runs, states: small.states + more.states, guided: small.guided + more.guided }
+    const before = findingOf(await checkWith(locks(depths), small))
+    const after = findingOf(await checkWith(locks(depths), large))
+    expect(FINDINGS.indexOf(after)).toBeGreaterThanOrEqual(FINDINGS.indexOf(before))
+    seen.add(before)
+  })
+  await fc.assert(law, runsOf(40))
+  expect([...seen].sort()).toEqual(FINDINGS)
+})
+
+test('any division into rounds gives one verdict', async () => {
+  const seen = new Set<string>()
+  const size = fc.integer({ min: 1, max: 300 })
+  const firstRound = fc.record({ runs: size, states: size, guidedSteps: size })
+  const law = fc.asyncProperty(withoutError, budgets, firstRound, fc.boolean(), async (depths, flags, first, endsEarly) => {
+    const whole = await checkWith(locks(depths), flags, withPlan({ firstRound: undefined }))
+    const divided = await checkWith(locks(depths), flags, withPlan({ firstRound: first, endsEarly }))
+    expect([divided!.verdict, findingOf(divided)]).toEqual([whole!.verdict, findingOf(whole)])
+    seen.add(findingOf(whole))
+  })
+  await fc.assert(law, runsOf(40))
+  expect([...seen].sort()).toEqual(FINDINGS)
+})
+
+test('any division into shards gives one verdict', async () => {
+  const law = fc.asyncProperty(withoutError, budgets, fc.integer({ min: 2, max: 4 }), async (depths, given, count) => {
+    const [checked, flags] = [locks(depths), { ...given, runs: given.runs + 500 }]
+    const recorders = Array.from({ length: count }, () => new JobRecorder(NO_PATHS))
+    const facts = []
+    for (const [i, recorder] of recorders.entries()) {
+      const partOf = (inputs: CheckInputs) => {
+        const [part] = partsOfShard([inputs], { index: i + 1, count })
+        return part && { ...inputs, plan: part.plan }
+      }
+      const outcome = await checkWith(checked, flags, partOf, recorder.intercept)
+      facts.push(...(outcome ? shardFindingsOf(outcome).facts : []))
+    }
+    const shardFindings = { seconds: 0, error: undefined, facts }
+    const logs = recorders.map(({ log }) => log)
+    const replay = replayJobs(logs, NO_PATHS, () => {})
+    const merged = await checkWith(checked, flags, (inputs) => ({ ...inputs, shardFindings }), replay)
+    const whole = await checkWith(checked, flags)
+    expect([merged!.verdict, findingOf(merged)]).toEqual([whole!.verdict, findingOf(whole)])
+  })
+  await fc.assert(law, runsOf(20))
+})
+
+test('after a complete search, check passes nothing that exhaust does not', async () => {
+  const seen = new Set<string>()
+  const value = fc.nat(3)
+  const law = fc.asyncProperty(randomProtocols, value, value, fc.integer({ min: 1, max: 3 }), async (model, a, b, runs) => {
+    const lacks = (field: string, n: number) => (view: { nodes: { right: Record<string, number>[] } }) =>
+      view.nodes.right[0]![field] !== n
+    for (const property of [
+      always('n', lacks('n', a) as never),
+      finallyHolds('kept', lacks('kept', b) as never),
+      history('consistent', checkerOf('never', a)),
+    ]) {
+      const checked = suite(model as never, [property] as never)
+      const [target] = (await check(checked, { runs: 100 * runs, depth: 3, workers: 1, database: false })).targets
+      if (!target!.search?.settings.at(-1)!.complete) continue
+      const { verdict } = (await exhaust(checked, { workers: 1, database: false })).properties[0]!
+      if (verdict !== 'valid') expect(target!.verdict, property.name).not.toBe('valid')
+      seen.add(verdict)
+    }
+  })
+  await fc.assert(law, runsOf(12))
+  expect([...seen]).toEqual(expect.arrayContaining(['unknown', 'valid']))
+})
+
+test('an error in one target hides no violation in another', async () => {
+  const erring = fc.record({ violation: fc.constant(NEVER), undecided: depth, error: fc.nat(CODE.length) })
+  const violating = fc.record({ violation: fc.nat(CODE.length), undecided: depth, error: fc.constant(NEVER) })
+  const configs = fc
+    .tuple(erring, violating, fc.oneof(erring, withoutError))
+    .chain((all) => fc.shuffledSubarray(all, { minLength: all.length }))
+  const law = fc.asyncProperty(configs, fc.boolean(), async (all, bail) => {
+    const { verdict, targets } = await check(locks(...all), { bail, workers: 1, database: false })
+    expect(verdict).toBe('invalid')
+    if (!bail) expect(targets.map(({ error }) => error !== undefined)).toEqual(all.map(({ error }) => error !== NEVER))
+  })
+  await fc.assert(law, runsOf(20))
+})
