@@ -29,7 +29,7 @@ export function unshrunkFindings(state: CheckState): CheckedProperty[] {
   const urgent = urgentViolations(target, plan, verdicts)
   // A run that refutes a level also refutes the stronger ones.
   const implied = levelsAmong(verdicts)
-    .filter((level) => found.includes(level) && level.expected === 'refuted')
+    .filter((level) => found.includes(level) && level.run !== undefined && level.expected === 'refuted')
     .slice(1)
   const isShown = (each: CheckedProperty): boolean => {
     if (isUnexpected(each) || urgent.includes(each)) return true
