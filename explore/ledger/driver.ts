@@ -16,7 +16,7 @@ export interface LedgerPhase<Context, Result = void> {
   readonly isMandatory?: boolean
 }
 
-export const hasEnded = ({ ledger, isAnswered }: PhaseContext): boolean =>
+export const isSearchOver = ({ ledger, isAnswered }: PhaseContext): boolean =>
   isAnswered === true || ledger.error !== undefined
 
 /**
@@ -29,7 +29,7 @@ export function runPhases<Context extends PhaseContext, Result>(
 ): Result | undefined {
   const fail = (thrown: unknown): void => void context.ledger.add(errorFact(thrown))
   for (const [i, phase] of phases.entries()) {
-    if (!phase.isMandatory && hasEnded(context)) continue
+    if (!phase.isMandatory && isSearchOver(context)) continue
     try {
       const result = phase.run(context)
       if (result instanceof Promise)

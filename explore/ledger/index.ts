@@ -1,5 +1,5 @@
 /** The ledger of evidence: phases add facts about properties, and one pure function derives each verdict from them. */
-export { hasEnded, type LedgerPhase, type PhaseContext, runPhases, runPhasesOrThrow } from './driver.js'
+export { isSearchOver, type LedgerPhase, type PhaseContext, runPhases, runPhasesOrThrow } from './driver.js'
 export { factsOfGuidedSearch, factsOfRuns, factsOfSearch, factsOfUnexercised, undecidedFacts } from './engine-facts.js'
 export { errorFact, type Gap, type LedgerFact, type StallFact, type WitnessFact } from './facts.js'
 export { Ledger, type LedgerVerdict } from './ledger.js'

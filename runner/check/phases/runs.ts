@@ -1,7 +1,7 @@
 /** Random runs. They continue from round to round, and their result is independent of the pool's size. */
 
 import type { BatchRequest, BatchResult } from '../../../explore/index.js'
-import { errorFact, factsOfRuns, hasEnded } from '../../../explore/ledger/index.js'
+import { errorFact, factsOfRuns, isSearchOver } from '../../../explore/ledger/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { expected } from '../../loading/targets.js'
@@ -30,7 +30,7 @@ export const sampleRuns: CheckPhase = {
     const setUp = work.budgets === undefined && findBudgets(state)
     // Otherwise a second worker would load the model, and keep it in memory.
     if (round.window === 1) await setUp
-    const reason = (await runBatches(state, hasEnded(state) ? 0 : round.runs)) ?? stoppedBefore
+    const reason = (await runBatches(state, isSearchOver(state) ? 0 : round.runs)) ?? stoppedBefore
     await setUp
     work.interrupted = state.isAnswered && state.runs.runs > 0 ? BAIL.reason : reason
     if (reason !== undefined)
