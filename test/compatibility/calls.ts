@@ -78,12 +78,23 @@ const append = (process: number, type: string, read: unknown) =>
       ['append', process, 1],
     ],
   })}\n`
+const insert = (process: number, type: string, rows: unknown) =>
+  `${JSON.stringify({
+    process,
+    type,
+    f: 'txn',
+    value: [
+      ['rp', 'true', rows],
+      ['insert', process, 1],
+    ],
+  })}\n`
 
 /** The files that the command lines of a snapshot read. */
 export const INPUTS = {
   'good.jsonl': WRITE,
   'bad.jsonl': `${WRITE}{"process":1,"type":"invoke","f":"read"}\n{"process":1,"type":"ok","f":"read","value":4}\n`,
   'skew.jsonl': append(0, 'invoke', null) + append(1, 'invoke', null) + append(0, 'ok', []) + append(1, 'ok', []),
+  'phantom.jsonl': insert(0, 'invoke', null) + insert(1, 'invoke', null) + insert(0, 'ok', []) + insert(1, 'ok', []),
   'my.cnf': '[mysqld]\nserver_id=1\nsync_binlog=0\n',
   'adapter.mjs': `const store = new Map()
     export default {

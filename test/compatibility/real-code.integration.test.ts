@@ -1,33 +1,40 @@
-/** What release 0846deb stored for real servers and implementations, with its programs and its adapters unchanged. */
+/** What the releases stored for real servers, services and implementations, with their programs and adapters unchanged. */
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { faultline, folder } from '../cli/run.js'
 import { readSnapshot, unpack } from './calls.js'
 import { checkpointFiles, resumeCommand } from './checkpoints.js'
 
-const { files } = readSnapshot('0846deb')
-const traces = Object.keys(files).filter((path) => path.startsWith('real-code-traces/'))
+const MODELS_BY_RELEASE = {
+  // PostgreSQL, Redis, an adapter process and an adapter in process.
+  '0846deb': ['idempotency', 'stock', 'python-commit', 'delta-crdts-deltas'],
+  // A saga of two web services, each with its own PostgreSQL.
+  '093e52b': ['buggy'],
+}
 
-function project(more = {}) {
-  const cwd = unpack(folder(), { ...files, ...more })
+function project(release: string, more = {}): string {
+  const cwd = unpack(folder(), { ...readSnapshot(release).files, ...more })
   symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), join(cwd, 'node_modules'))
   return cwd
 }
 
-test('the snapshot has traces of PostgreSQL, Redis, an adapter process and an adapter in process', () => {
-  const models = traces.map((path) => /\/([^.]+)/.exec(path)![1])
-  expect(new Set(models)).toEqual(new Set(['idempotency', 'stock', 'python-commit', 'delta-crdts-deltas']))
-})
+describe.each(Object.entries(MODELS_BY_RELEASE))('release %s', (release, models) => {
+  const traces = Object.keys(readSnapshot(release).files).filter((path) => path.startsWith('real-code-traces/'))
 
-test.each(traces)('reproduces %s', async (path) => {
-  const replayed = await faultline(['replay', path], { cwd: project() })
-  expect(replayed).toMatchObject({ code: 1, stdout: expect.stringMatching(/✗ reproduced/) })
+  test('the snapshot has traces of each of its models', () => {
+    expect(new Set(traces.map((path) => /\/([^.]+)/.exec(path)![1]))).toEqual(new Set(models))
+  })
+
+  test.each(traces)('reproduces %s', async (path) => {
+    const replayed = await faultline(['replay', path], { cwd: project(release) })
+    expect(replayed).toMatchObject({ code: 1, stdout: expect.stringMatching(/✗ reproduced/) })
+  })
 })
 
 test('resumes the checkpoint of a simulation', async () => {
-  const cwd = project(checkpointFiles('checkout'))
+  const cwd = project('0846deb', checkpointFiles('checkout'))
   const result = JSON.parse((await faultline(resumeCommand('checkout.check.ts --config fixed'), { cwd })).stdout)
   expect(result).toMatchObject({ verdict: 'valid', distinct: 19_760, generated: 45_055, resumed: { states: 3_850 } })
 })

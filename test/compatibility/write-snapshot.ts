@@ -44,6 +44,7 @@ const COMMANDS = [
   'list wallet',
   'history good.jsonl bad.jsonl --check linearizable --model register',
   'history skew.jsonl --check serializable',
+  'history phantom.jsonl',
   'history convert bad.jsonl --to jsonl --out copy.jsonl',
   'audit mysql my.cnf',
   'record ./adapter.mjs --workload register --operations 20 --clients 1',
