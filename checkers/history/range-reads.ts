@@ -1,11 +1,11 @@
 /** Expands the range reads that end a recording, so that they can be compared with the writes key by key. */
-import { isList, type Value } from '../../kernel/base/index.js'
+import { isList } from '../../kernel/base/index.js'
 import type { Step } from './steps.js'
 
 /** The recorder's ranges are narrower. A wider one is not expanded, so its keys count as unread. */
 const RANGE_KEYS_MAX = 1024
 
-/** Replaces each answered `rp` of a range of integers by one read per key, which is nil if the key has no row. */
+/** Replaces each answered `rp` of a range of integers by one read per row, and a read of nil per key without a row. */
 export const expandRangeReads = (steps: readonly Step[]): readonly Step[] =>
   steps.flatMap((step): Step[] => {
     const [name, predicate, rows] = step
@@ -13,8 +13,9 @@ export const expandRangeReads = (steps: readonly Step[]): readonly Step[] =>
     if (!isList(predicate) || predicate[0] !== 'keys' || !isList(rows)) return []
     const [, low, high] = predicate
     if (typeof low !== 'number' || typeof high !== 'number' || high - low >= RANGE_KEYS_MAX) return []
-    const values = new Map<Value, Value>(rows.filter(isList).map(([key = null, value = null]) => [key, value]))
+    const reads = rows.filter(isList).map(([key = null, value = null]): Step => ['r', key, value])
+    const found = new Set(reads.map(([, key]) => key))
     for (let key = Math.ceil(low), left = high - key; left >= 0; key += 1, left -= 1)
-      if (!values.has(key)) values.set(key, null)
-    return [...values].map(([key, value]) => ['r', key, value])
+      if (!found.has(key)) reads.push(['r', key, null])
+    return reads
   })

@@ -42,7 +42,8 @@ export function accessOfStep(step: Step, isOk: boolean, position: number): Acces
       wordsOf(predicate).some(isLargeInteger) ? LARGE_INTEGER_HINT : undefined,
     )
   if (!isOk) return { type, key: predicate }
-  if (!isRows(value)) throw refuse('the rows of a predicate read: [key, value] pairs with distinct keys, a map, or []')
+  if (!isRecord(value) && !isPairs(value))
+    throw refuse('the rows of a predicate read: [key, value] pairs, a map, or []')
   return { type, key: predicate, value }
 }
 
@@ -59,13 +60,25 @@ function opaqueTypeIn(value: unknown): string | undefined {
   return type === 'Object' ? undefined : type
 }
 
-export function isRows(rows: Value): boolean {
-  if (!isList(rows)) return isRecord(rows)
-  if (!rows.every((row) => isList(row) && row.length === 2)) return false
-  const keys = (rows as readonly (readonly Value[])[]).map(([key = null]) =>
-    typeof key === 'number' ? key : valueKey(key),
-  )
-  return keys.length < 2 || new Set(keys).size === keys.length
+export type KeyedRow = readonly [key: Value, value: Value]
+
+const isPairs = (rows: Value): rows is readonly KeyedRow[] =>
+  isList(rows) && rows.every((row) => isList(row) && row.length === 2)
+
+export const hasRepeatedKey = (rows: readonly KeyedRow[]): boolean =>
+  rows.length > 1 && new Set(rows.map(([key]) => (typeof key === 'number' ? key : valueKey(key)))).size < rows.length
+
+/** Whether a value can be the contents of a table. Unlike the result of a query, those have each key once. */
+export const isRows = (rows: Value): boolean => isRecord(rows) || (isPairs(rows) && !hasRepeatedKey(rows))
+
+/**
+ * Returns the rows of a query if their keys are field names, so that "1" may stand for the key 1. No object can hold
+ * a JSON map that repeats a field, so the reader turns that into pairs of names.
+ */
+export function rowsByFieldName(rows: Value | undefined): readonly (readonly [string, Value])[] | undefined {
+  if (!isList(rows)) return isRecord(rows) ? Object.entries(rows) : undefined
+  const pairs = rows as readonly (readonly [string, Value])[]
+  return pairs.every(([key]) => typeof key === 'string') && hasRepeatedKey(pairs) ? pairs : undefined
 }
 
 /**

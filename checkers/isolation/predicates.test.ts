@@ -8,7 +8,7 @@ import { observe, withoutAmbiguousReads } from './observations/index.js'
 import { holdsByVersionSets } from './reference/by-version-sets.js'
 import { ReferenceRandom } from './reference/drafts.js'
 import { DEFINITIONS } from './reference/levels.js'
-import { randomRowHistory } from './reference/random-rows.js'
+import { randomRowHistory, withRepeatedRows } from './reference/random-rows.js'
 import { hasSerialWitness } from './version-order/index.js'
 
 const HISTORIES = Number(process.env.FAULTLINE_ISOLATION_RUNS ?? tries(1_000, 30_000))
@@ -59,6 +59,21 @@ test('the lattice agrees too, and proves each violation', () => {
       if (result?.verdict === 'invalid')
         expect(result.evidence?.contradiction ?? result.evidence?.flaw, context).toBeDefined()
     }
+})
+
+test('the lattice agrees on queries that return a row twice', () => {
+  const random = new ReferenceRandom('copies')
+  let duplicates = 0
+  for (const original of histories('repeated', HISTORIES / 4)) {
+    const history = withRepeatedRows(original, random)
+    const { levels, anomalies } = checkHistory(history, 'all')
+    if (anomalies.some(({ name }) => name === 'duplicate-rows')) duplicates += 1
+    for (const { level, verdict } of levels)
+      expect(verdict, `${level}: ${JSON.stringify(history)}`).toBe(
+        holdsByVersionSets(history, level, 'adya') ? 'valid' : 'invalid',
+      )
+  }
+  expect(duplicates).toBeGreaterThan(20)
 })
 
 test('monotonic read committed is decided by its neighbours, and unknown between them', () => {

@@ -68,7 +68,6 @@ test.each<[Steps, string]>([
   [[['rp', ['mod', 0, 0], []]], 'expected a predicate'],
   [[['rp', 'true', null]], 'expected the rows'],
   [[['rp', 'true', [1, 2]]], 'expected the rows'],
-  [[['rp', 'true', Array(2).fill([1, 2])]], 'distinct keys'],
   [
     [
       ['insert', 1, 2],

@@ -9,12 +9,12 @@ import {
 } from '../../checkers/history/internal.js'
 import type { Definition } from '../../checkers/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
-import { parseJsonOrText } from '../options/option-types.js'
 import { UsageError } from '../platform/errors.js'
 import { judgeUnmodelled, limitToCoverage } from './coverage.js'
 import { withDurability } from './durability.js'
 import { checkerOptions, judgeFamily } from './families.js'
 import { ALL, checkNamed, familyChecks, type HistoryFlags, isolationChecks } from './flags.js'
+import { parseInitial } from './initial-flag.js'
 import { adviseInitialValue } from './initial-value.js'
 import { readSource } from './input.js'
 import { judgeOperations } from './operations.js'
@@ -130,7 +130,7 @@ function transactionsIn(recorded: RecordedHistory, check: string): RecordedTrans
   }
 }
 
-const initialValue = ({ initial }: HistoryFlags) => (initial === undefined ? undefined : parseJsonOrText(initial))
+const initialValue = ({ initial }: HistoryFlags) => (initial === undefined ? undefined : parseInitial(initial))
 
 /** Drops the witness orders of a valid history. They are as large as the history, and only `--json` prints them. */
 export function withoutWitnessOrders(outcome: FileOutcome): FileOutcome {

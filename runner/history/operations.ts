@@ -24,10 +24,10 @@ import {
 } from '../../checkers/index.js'
 import { judgementOfTable } from '../../checkers/linearizability/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
-import { parseJsonOrText } from '../options/option-types.js'
 import { isTooLarge, UsageError, unknownName } from '../platform/errors.js'
 import { type CheckerAndSpecification, historyCore } from './core.js'
 import type { HistoryFlags } from './flags.js'
+import { parseInitial } from './initial-flag.js'
 import { searchKeyPart } from './key-part.js'
 import { type HistoryJudgement, type HistoryTask, partialJudgement } from './outcome.js'
 import { judgeInParallel } from './parallel.js'
@@ -112,7 +112,7 @@ async function selectChecker(recorded: RecordedHistory, check: string, flags: Hi
     ...defaults,
     ...own,
     model,
-    ...(flags.initial === undefined ? {} : { initial: parseJsonOrText(flags.initial) }),
+    ...(flags.initial === undefined ? {} : { initial: parseInitial(flags.initial) }),
     ...(flags.nil === undefined ? {} : { nil: flags.nil as 'wildcard' | 'absent' }),
   }
   const reference = { name: model, options: headerDefaults }

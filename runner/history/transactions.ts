@@ -24,7 +24,7 @@ import {
 } from '../../checkers/isolation/anomalies/index.js'
 import { type CoreTransaction, hiddenStepCount, stepText } from '../../checkers/isolation/explanation/index.js'
 import { judgeLattice, judgeLevel } from '../../checkers/isolation/index.js'
-import { observe } from '../../checkers/isolation/observations/index.js'
+import { areCopiesOfRow, observe } from '../../checkers/isolation/observations/index.js'
 import { ALL } from './flags.js'
 
 export interface PartRow {
@@ -207,13 +207,16 @@ function textOf(recorded: RecordedTransactions, evidence: IsolationEvidence): st
 
 const EVENT_TYPE_BY_STATUS = { committed: 'ok', aborted: 'fail', unknown: 'info' } as const
 
-/** A core keeps single rows of a query, so each becomes a query of that key alone. */
-function stepOf(
-  { type, key, value = null, statement, predicate, isOmitted }: CoreTransaction['steps'][number],
-  hasResult: boolean,
-): Value {
+type CoreStep = CoreTransaction['steps'][number]
+
+/**
+ * A core keeps single rows of a query, so each becomes a query of that key alone.
+ * @param copies one step, or the copies of a row that a query returned more than once
+ */
+function stepOf(copies: readonly CoreStep[], hasResult: boolean): Value {
+  const { type, key, value = null, statement, predicate, isOmitted } = copies[0]!
   if (predicate !== undefined) {
-    const rows = isOmitted ? [] : [[key, value]]
+    const rows = isOmitted ? [] : copies.map((copy) => [key, copy.value ?? null])
     return ['rp', ['and', predicate, ['keys', key, key]], hasResult ? rows : null]
   }
   if (statement === 'delete') return ['delete', key]
@@ -224,8 +227,12 @@ function stepOf(
 function eventsOf({ session, status, steps, invoked, completed }: CoreTransaction, i: number) {
   // A read without a result would be taken for a read of nil.
   const known = steps.filter(({ type, value, isOmitted }) => type !== 'read' || value !== undefined || isOmitted)
-  const value = known.map((step) => stepOf(step, true))
-  const invocation = known.map((step) => stepOf(step, false))
+  const grouped: CoreStep[][] = []
+  for (const [at, step] of known.entries())
+    if (areCopiesOfRow(known[at - 1], step)) grouped.at(-1)!.push(step)
+    else grouped.push([step])
+  const value = grouped.map((copies) => stepOf(copies, true))
+  const invocation = grouped.map((copies) => stepOf(copies, false))
   const event = (type: HistoryEvent['type'], what: Value): HistoryEvent => ({
     process: session,
     type,

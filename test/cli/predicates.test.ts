@@ -39,6 +39,22 @@ test('a double booking is shrunk to two transactions, explained, drawn and saved
   expect((await quickly(['history', core, '--check', 'repeatable-read'])).code).toBe(0)
 })
 
+test('a row that a map has twice is explained, and its saved core has both copies', async () => {
+  const cwd = folder()
+  const query = (type: string, rows: unknown) => line(0, type, [['rp', 'true', rows]])
+  const file = fileWith(query('invoke', null) + query('ok', { 1: 10, x: 12 }).replace('"x"', '"1"'), 'h.jsonl')
+  const { code, stdout } = await faultline(['history', file, '--initial', '{"1":10}'], { cwd })
+  expect(code).toBe(1)
+  expect(stdout).toContain('no level holds')
+  expect(stdout).toContain('rp (all rows) → [1,10] · rp (all rows) → [1,12]')
+  const core = join(cwd, 'faultline-traces/h-core.jsonl')
+  expect((await quickly(['history', core])).stdout).toContain('(duplicate-rows)')
+  expect(await quickly(['history', file, '--initial', '{"1":10,"1":12}'])).toMatchObject({
+    code: 254,
+    stderr: expect.stringContaining('the field "1" only once for --initial'),
+  })
+})
+
 test("Elle's EDN keeps its verdict when it is converted to JSON Lines and back", async () => {
   const edn = `{:process 0, :type :invoke, :f :init, :value {1 3, 2 4}}
 {:process 0, :type :ok, :f :init, :value {1 3, 2 4}}

@@ -23,8 +23,9 @@ import { eventTypes } from '../table.js'
 import { Times } from '../time.js'
 import { type Column, type CsvHeader, headerOf } from './csv-columns.js'
 import { cellsOf, eachRow } from './csv-rows.js'
+import { type DuplicateKey, duplicateKeyProblem } from './duplicate-keys.js'
 import { findInexactValue } from './fields.js'
-import { parseExact } from './json-object.js'
+import { type ParsedJson, parseHistoryJson } from './json-object.js'
 import { isOutcomeField } from './outcome-conflicts.js'
 import { type Outcome, OutcomeReader, Struct, statusNamed } from './outcome-fields.js'
 import { suggestedModel } from './suggest.js'
@@ -122,8 +123,8 @@ class TableReader {
       columns.flatMap((column, at) => (column === undefined || (cells[at] ?? '') === '' ? [] : [[column, cells[at]]])),
     )
     const flags: Flags = Object.fromEntries([
-      ...this.#outcomeColumns.map((at) => [titles[at], valueOf(cells[at] || 'nil')]),
-      ...(known.error === undefined ? [] : [['error', valueOf(known.error)]]),
+      ...this.#outcomeColumns.map((at) => [titles[at], this.#parse(row, cells[at] || 'nil')]),
+      ...(known.error === undefined ? [] : [['error', this.#parse(row, known.error)]]),
     ])
     if (columns.includes('start') && columns.includes('end')) this.#operation(row, known, flags)
     else this.#event(row, known, flags)
@@ -139,7 +140,7 @@ class TableReader {
   }
 
   #outcome(row: SourceLine, cells: Cells, flags: Flags, status: EventType | undefined, isOpen = false): Outcome {
-    const error = cells.error === undefined ? undefined : valueOf(cells.error)
+    const error = cells.error === undefined ? undefined : this.#parse(row, cells.error)
     return this.#outcomes.take(new Struct(flags), { f: this.#f(row, cells), line: row.number, status, error, isOpen })
   }
 
@@ -257,7 +258,11 @@ class TableReader {
     if (cell === undefined) return undefined
     this.#expectNotRounded(row, cell)
     if (NIL_SPELLINGS.includes(cell)) this.#collector.note(`${cell} is read as nil`)
-    return valueOf(cell)
+    return this.#parse(row, cell)
+  }
+
+  #parse(row: SourceLine, cell: string): Value {
+    return valueOf(cell, (duplicate) => this.#unexpected(row, cell, duplicateKeyProblem(duplicate).expected))
   }
 
   /** Spreadsheets round long numbers, which can make distinct ids equal. */
@@ -275,16 +280,19 @@ class TableReader {
   }
 }
 
-function valueOf(cell: string): Value {
+function valueOf(cell: string, refuse: (duplicate: DuplicateKey) => HistoryError): Value {
   if (/^(null|nil)$/i.test(cell) || NIL_SPELLINGS.includes(cell)) return null
   if (/^(true|false)$/i.test(cell)) return cell.toLowerCase() === 'true'
   // pandas writes integers as 3.0 where a column has an empty cell, and spreadsheets as 3.0E+00.
   if (/^-?(0|[1-9]\d{0,14})(\.0|([.,]\d+)?E\+\d{2})$/.test(cell)) return Number(cell.replace(',', '.'))
   if (!/^[-\d[{"]/.test(cell)) return cell
+  let parsed: ParsedJson
   try {
-    const value = parseExact(cell)
-    return typeof value === 'number' && String(value) !== cell ? cell : findInexactValue(value) ? cell : value
+    parsed = parseHistoryJson(cell)
   } catch {
     return cell
   }
+  const { value, ambiguous } = parsed
+  if (ambiguous.length > 0) throw refuse(ambiguous[0]!)
+  return typeof value === 'number' && String(value) !== cell ? cell : findInexactValue(value) ? cell : value
 }

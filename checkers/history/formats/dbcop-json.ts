@@ -15,9 +15,11 @@ import { isList, showValue, type Value } from '../../../kernel/base/index.js'
 import { tooLong } from '../bytes/lines.js'
 import { HistoryError } from '../error.js'
 import type { HistoryFormat } from '../recorded.js'
-import { allBytes, decodeText, type Source, sourceLocation, UNIT_BYTES_MAX } from '../source.js'
+import { allBytes, decodeText, malformedError, type Source, sourceLocation, UNIT_BYTES_MAX } from '../source.js'
 import type { Access, RecordedTransactions } from '../transactions.js'
 import { DbcopTransactions } from './dbcop-transactions.js'
+import { duplicateKeyProblem, findDuplicateKeys } from './duplicate-keys.js'
+import { isTooDeep } from './json-object.js'
 import { describeConflict } from './outcome-conflicts.js'
 
 const TRANSACTION = /[\s[\],]*\{\s*"(events|committed|success)"\s*:/.source
@@ -74,6 +76,9 @@ function parseSessions(source: Source, text: string): readonly Value[] {
     const place = sourceLocation(source, text.split('\n').length, 1)
     throw new HistoryError({ place, expected: 'valid JSON', got: (error as Error).message, hint: CUT_OFF })
   }
+  const duplicate = isTooDeep(text) ? undefined : findDuplicateKeys(text, value)?.ambiguous[0]
+  if (duplicate !== undefined)
+    throw malformedError(source, { text, number: 1 }, duplicate.offset, duplicateKeyProblem(duplicate))
   return items(isList(value) ? value : (fieldsOf(value).data ?? null))
 }
 

@@ -9,6 +9,7 @@
 import { isList, type Value, valueKey } from '../../../kernel/base/index.js'
 import { type Edn, type EdnAt, EdnError } from '../edn.js'
 import { isPredicate, type RowPredicate } from '../predicates.js'
+import { hasRepeatedKey, type KeyedRow } from '../row-steps.js'
 import { EdnNames } from './edn-names.js'
 
 /** Keywords of transaction steps. These are never renamed. */
@@ -120,8 +121,21 @@ export class EdnValues {
     const isStep = first !== null && typeof first === 'object' && first.type === 'keyword' && STEPS.has(first.name)
     if (!isStep) return items.map((item) => this.of(item))
     this.#steps.add(first.name)
-    if (first.name === 'rp' && items.length === 3) return ['rp', this.#predicate(items[1]!), this.ofRows(items[2]!)]
+    if (first.name === 'rp' && items.length === 3) return ['rp', this.#predicate(items[1]!), this.#result(items[2]!)]
     return items.map((item, i) => (i === 0 ? first.name : this.of(item)))
+  }
+
+  /** The rows of a query. A map that repeats a key becomes pairs, so that the checker sees each copy. */
+  #result(at: EdnAt): Value {
+    const { value } = at
+    if (value === null || typeof value !== 'object' || value.type !== 'map') return this.of(at)
+    try {
+      return this.ofRows(at)
+    } catch (error) {
+      const pairs = value.entries.map(([key, item]): KeyedRow => [this.of(key), this.of(item)])
+      if (hasRepeatedKey(pairs)) return pairs
+      throw error
+    }
   }
 
   /** The keywords of a predicate are never renamed, even if the history also has the string "true". */

@@ -1,9 +1,10 @@
 /** Readers and writers of history formats. */
 export { type Column, columnsNamed } from './csv-columns.js'
+export { duplicateKeyProblem, findDuplicateKeys } from './duplicate-keys.js'
 export { ETCD_CLIENT_FILE } from './etcd-report.js'
 export { operationNames } from './fields.js'
 export { JsonEvents } from './json-event.js'
-export { type JsonObject, parseExact } from './json-object.js'
+export { type JsonObject, parseExact, parseHistoryJson } from './json-object.js'
 export { isTimedOperation } from './json-shape.js'
 export { isFieldNote } from './operation-decoder.js'
 export { reportsFailure } from './outcome-conflicts.js'

@@ -3,11 +3,19 @@
 import { type EventType, type HistoryEvent, isList, showValue, type Value } from '../../../kernel/base/index.js'
 import { EventScanner } from '../bytes/scan.js'
 import type { Collector, FormatDefaults } from '../recorded.js'
-import { malformedError, type SourceLine } from '../source.js'
+import { malformedError, type Source, type SourceLine } from '../source.js'
 import { eventTypes } from '../table.js'
 import { isTransaction } from '../transactions.js'
-import { finalFields, findInexactValue, findMisspeltField, isSeekField, isUnrelatedField } from './fields.js'
-import { type JsonObject, offsetOf, parseExact, parseObject, wrongField } from './json-object.js'
+import {
+  fieldNames,
+  finalFields,
+  findInexactValue,
+  findMisspeltField,
+  isSeekField,
+  isUnrelatedField,
+} from './fields.js'
+import { type JsonObject, offsetOf, parseHistoryJson, parseObject, wrongField } from './json-object.js'
+import { isOutcomeField } from './outcome-conflicts.js'
 import { parseSettingsLine, STOP_LINE, WRITER } from './settings-line.js'
 
 /** elle-cli and others write keywords with their colon. */
@@ -20,6 +28,19 @@ const typeOf = (value: Value | undefined): EventType | undefined =>
 export function isEventLike(object: JsonObject): boolean {
   return typeOf(object.type) !== undefined || typeof object.f === 'string'
 }
+
+/** The fields whose contents a checker compares. */
+const COMPARED_FIELDS: readonly string[] = ['process', 'value', 'key']
+
+/**
+ * Parses a line that may be an event.
+ * @throws HistoryError like `parseObject`
+ */
+export const parseEventLine = (source: Source, line: SourceLine): JsonObject =>
+  parseObject(source, line, ({ key, within }, object) => {
+    if (within !== undefined) return isEventLike(object) && (COMPARED_FIELDS.includes(within) || isOutcomeField(within))
+    return (fieldNames as readonly string[]).includes(key) || (isEventLike(object) && !isUnrelatedField(key))
+  })
 
 export class JsonEvents {
   readonly #scanner: EventScanner
@@ -59,7 +80,7 @@ export class JsonEvents {
   }
 
   /** @throws HistoryError for an invalid event */
-  read(line: SourceLine, object = parseObject(this.collector.source, line)): void {
+  read(line: SourceLine, object = parseEventLine(this.collector.source, line)): void {
     const { source } = this.collector
     const has = (name: string) => Object.hasOwn(object, name) && object[name] !== null
     const misspelled = Object.keys(object).find((name) => findMisspeltField(name, has) !== undefined)
@@ -100,8 +121,8 @@ export class JsonEvents {
   }
 
   #exact(text: string): Value {
-    const value = parseExact(text)
-    if (findInexactValue(value)) throw new Error('an exact value is expected')
+    const { value, ambiguous } = parseHistoryJson(text)
+    if (ambiguous.length > 0 || findInexactValue(value)) throw new Error('an exact value is expected')
     return withPlainSteps(value)
   }
 

@@ -4,15 +4,31 @@ import { isList, type Value } from '../../../kernel/base/index.js'
 import { DEPTH_MAX } from '../edn.js'
 import type { HistoryError } from '../error.js'
 import { malformedError, type Source, type SourceLine } from '../source.js'
-import { fieldNames } from './fields.js'
+import { type DuplicateKey, duplicateKeyProblem, findDuplicateKeys } from './duplicate-keys.js'
 
 export type JsonObject = { readonly [field: string]: Value }
 
 const token = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g
 
-/** Parses JSON. Integers that a double cannot hold, such as 64-bit ids, become decimal strings. */
-export function parseExact(text: string): Value {
-  return JSON.parse(exact(text)) as Value
+export interface ParsedJson {
+  readonly value: Value
+  /** The repeated keys of which `value` has only the last. */
+  readonly ambiguous: readonly DuplicateKey[]
+}
+
+/**
+ * Parses JSON. Integers that a double cannot hold, such as 64-bit ids, become decimal strings. The rows of a query
+ * become pairs if their map repeats a key.
+ */
+export const parseHistoryJson = (text: string): ParsedJson => withAllRows(text, JSON.parse(exact(text)) as Value)
+
+/** Like `parseHistoryJson`, for a text whose repeated keys are checked elsewhere. */
+export const parseExact = (text: string): Value => parseHistoryJson(text).value
+
+function withAllRows(text: string, value: Value): ParsedJson {
+  const duplicates = findDuplicateKeys(text, value)
+  if (duplicates === undefined) return { value, ambiguous: [] }
+  return { value: JSON.parse(exact(duplicates.withPairs)) as Value, ambiguous: duplicates.ambiguous }
 }
 
 function exact(text: string): string {
@@ -49,29 +65,37 @@ function measureNesting(text: string): { readonly deep?: number; readonly isOpen
   return { isOpen: depth > 0 }
 }
 
-/** @throws HistoryError for a non-object, excessive nesting or a duplicate event field */
-export function parseObject(source: Source, line: SourceLine): JsonObject {
+/**
+ * @param matters whether a repeated key could change the history. Loggers repeat fields of their own
+ * @throws HistoryError for a non-object, excessive nesting or a repeated key that matters
+ */
+export function parseObject(
+  source: Source,
+  line: SourceLine,
+  matters: (duplicate: DuplicateKey, object: JsonObject) => boolean,
+): JsonObject {
   const { deep } = measureNesting(line.text)
   if (deep !== undefined)
     throw malformedError(source, line, deep, { expected: `values nested at most ${DEPTH_MAX} deep` })
-  const value = parseLine(source, line)
+  const { value, ambiguous } = parseLine(source, line)
   if (value === null || typeof value !== 'object' || isList(value)) {
     throw malformedError(source, line, line.text.search(/\S/), { expected: 'an object {…}' })
   }
-  expectOnce(source, line)
+  const duplicate = ambiguous.find((each) => matters(each, value))
+  if (duplicate !== undefined) throw malformedError(source, line, duplicate.offset, duplicateKeyProblem(duplicate))
   return value
 }
 
-function parseLine(source: Source, line: SourceLine): Value {
+function parseLine(source: Source, line: SourceLine): ParsedJson {
   try {
-    return parseExact(line.text)
+    return parseHistoryJson(line.text)
   } catch {
     // A trailing comma is the only syntax error that is unambiguous.
     const options = { disallowComments: true, allowTrailingComma: true }
     const errors: ParseError[] = []
     parse(line.text, errors, options)
     const [first] = errors
-    if (first === undefined) return parse(exact(line.text), [], options) as Value
+    if (first === undefined) return withAllRows(line.text, parse(exact(line.text), [], options) as Value)
     const expected = `valid JSON (${errorCodeToWords(printParseErrorCode(first.error))})`
     throw malformedError(source, line, first.offset, { expected })
   }
@@ -79,24 +103,6 @@ function parseLine(source: Source, line: SourceLine): Value {
 
 function errorCodeToWords(code: string): string {
   return code.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter}`).toLowerCase()
-}
-
-/** Rejects duplicate event fields. JSON would silently keep the last one, but the event is ambiguous. */
-function expectOnce(source: Source, line: SourceLine): void {
-  const suspect = fieldNames.some((field) => {
-    const name = JSON.stringify(field)
-    const first = line.text.indexOf(name)
-    return first !== -1 && line.text.includes(name, first + name.length)
-  })
-  if (!suspect) return
-  const seen = new Set<string>()
-  for (const property of parseTree(line.text)?.children ?? []) {
-    const field = String(property.children?.[0]?.value)
-    if (seen.has(field) && (fieldNames as readonly string[]).includes(field)) {
-      throw malformedError(source, line, property.offset, { expected: `the field "${field}" only once` })
-    }
-    seen.add(field)
-  }
 }
 
 export function offsetOf(line: SourceLine, name: string): number {

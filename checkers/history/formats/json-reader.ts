@@ -14,8 +14,8 @@ import { decodeText, peek, type Source, type SourceLine, sourceLocation } from '
 import { addInvocations } from './completions.js'
 import { etcdReport } from './etcd-report.js'
 import { splitPairs } from './independent.js'
-import { isEventLike, JsonEvents } from './json-event.js'
-import { isOpenAtEnd, type JsonObject, parseObject } from './json-object.js'
+import { isEventLike, JsonEvents, parseEventLine } from './json-event.js'
+import { isOpenAtEnd, type JsonObject } from './json-object.js'
 import { jsonOperations } from './json-operations.js'
 import { findObjectAfterPrefix, hasTimedOperationLine, jsonShapeOf, withoutWrapping } from './json-shape.js'
 import { suggestedModel } from './suggest.js'
@@ -84,7 +84,7 @@ class JsonReader {
       this.#readCutOff(rest)
       return
     }
-    const object = begin === undefined ? undefined : parseObject(source, rest)
+    const object = begin === undefined ? undefined : parseEventLine(source, rest)
     if (object !== undefined && isEventLike(object)) {
       this.#expectNothingCutOff()
       this.events.read(rest, object)
@@ -98,7 +98,7 @@ class JsonReader {
 
   #readOther(line: SourceLine, object?: JsonObject): void {
     // A JSON value other than an object is not a valid log line either.
-    if (object === undefined && isJson(line.text)) parseObject(this.events.collector.source, line)
+    if (object === undefined && isJson(line.text)) parseEventLine(this.events.collector.source, line)
     this.#others += 1
     this.#firstOther ??= line
   }
@@ -114,7 +114,7 @@ class JsonReader {
   #readCutOff(line: SourceLine): void {
     this.#expectNothingCutOff()
     try {
-      parseObject(this.events.collector.source, line)
+      parseEventLine(this.events.collector.source, line)
     } catch (error) {
       this.#cutOff = { line, error: error as HistoryError }
     }

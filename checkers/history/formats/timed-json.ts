@@ -35,7 +35,8 @@ export function eachTimedRow(given: Source, times: Times, visit: (row: TimedRow)
     const form = formOf(source, bytes, from, to, number, indent)
     if (shape === 'lines' && withoutCommentLines(form.text) === '') return
     const line = { ...form, text: form.text.trimEnd().replace(/,$/, '') }
-    const object = parseObject(source, line)
+    // Any field may be an argument or a result of the operation.
+    const object = parseObject(source, line, () => true)
     const names = Object.keys(object)
     const layout = JSON.stringify(names)
     if (!layouts.has(layout)) layouts.set(layout, columnsNamed(names))

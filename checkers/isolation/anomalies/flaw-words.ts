@@ -1,5 +1,5 @@
 /** Wording for single-read anomalies (flaws). */
-import { showValue, type Value } from '../../history/index.js'
+import { sameValue, showValue, type Value } from '../../history/index.js'
 import type { AccessAt, Flaw, FlawName } from '../observations/index.js'
 import type { TransactionPhrases } from './phrases.js'
 
@@ -68,6 +68,14 @@ const words: Readonly<Record<FlawName, FlawWording>> = {
     describe: ({ found }) =>
       `${found}, although the row matched from the start and no transaction deleted it or made it stop matching.`,
     rule: 'A query must return every matching row.',
+  },
+  'duplicate-rows': {
+    meaning: 'a query returned one row more than once',
+    describe: ({ phrases, found, value, other }) => {
+      const again = phrases.value(other)
+      return `${found}, and the same query returned that row again${sameValue(value, again) ? '' : `, as ${showValue(again)}`}.`
+    },
+    rule: 'A query sees one version of each row, and must return it at most once.',
   },
   internal: {
     meaning: 'a transaction contradicts itself: it missed its own write, or read one key twice and found two versions',

@@ -17,6 +17,7 @@ export type AnomalyName =
 export const anomalyNames: readonly AnomalyName[] = [
   'unwritten-read',
   'duplicate-elements',
+  'duplicate-rows',
   'predicate-mismatch',
   'internal',
   'cyclic-versions',

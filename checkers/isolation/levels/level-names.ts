@@ -80,6 +80,7 @@ const FORBIDDING: Readonly<Record<string, IsolationLevel>> = {
   'write-skew': 'repeatable-read',
   'g2-item': 'repeatable-read',
   g2: 'serializable',
+  'duplicate-rows': 'read-uncommitted',
   'predicate-mismatch': 'read-uncommitted',
   'predicate-read-miss': 'read-committed',
   'phantom-read': 'parallel-snapshot-isolation',

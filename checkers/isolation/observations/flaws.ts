@@ -9,6 +9,8 @@ import type { Value } from '../../history/index.js'
  * - `internal`: a read misses its transaction's own write, or two external reads of a key differ.
  * - `predicate-mismatch`: a predicate read returned a row that does not match.
  * - `predicate-read-miss`: a predicate read omitted a row, although all of its versions match.
+ * - `duplicate-rows`: a predicate read returned a key twice, with equal or different values. At every level a query
+ *   selects one version of each row (Adya's version set).
  * - `duplicate-elements`: a list contains an element twice.
  * - `G1a`: a read of an aborted write.
  * - `G1b`: a read of an intermediate write.
@@ -22,6 +24,7 @@ export type FlawName =
   | 'internal'
   | 'predicate-mismatch'
   | 'predicate-read-miss'
+  | 'duplicate-rows'
   | 'duplicate-elements'
   | 'G1a'
   | 'G1b'

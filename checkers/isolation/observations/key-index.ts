@@ -11,10 +11,10 @@ import {
   predicateText,
   type RowPredicate,
 } from '../../history/predicates.js'
+import { type KeyedRow, rowsByFieldName } from '../../history/row-steps.js'
 import { digitCountOf, isNumeral } from './numerals.js'
 import type { TransactionHistory } from './observations.js'
 
-type Row = readonly [key: Value, value: Value]
 type Ordered = number | string
 
 export class KeyIndex {
@@ -45,8 +45,9 @@ export class KeyIndex {
           continue
         }
         for (const [name, low] of comparisonsOf(key as RowPredicate)) if (name === 'keys') boundTypes.add(typeof low)
-        if (isList(value)) for (const row of value) this.#add((row as Row)[0])
-        else if (isRecord(value)) for (const name of Object.keys(value)) names.add(name)
+        const named = rowsByFieldName(value)
+        if (named !== undefined) for (const [name] of named) names.add(name)
+        else if (isList(value)) for (const row of value) this.#add((row as KeyedRow)[0])
       }
     }
     const types = new Set([...boundTypes, ...this.keys.values.map((key) => typeof key)])
@@ -76,9 +77,9 @@ export class KeyIndex {
     }
   }
 
-  rowsOf(result: Value): readonly Row[] {
-    if (!isRecord(result)) return result as readonly Row[]
-    return Object.entries(result).map(([name, value]) => [this.#keyNamed(name), value])
+  rowsOf(result: Value): readonly KeyedRow[] {
+    const named = rowsByFieldName(result)
+    return named?.map(([name, value]) => [this.#keyNamed(name), value]) ?? (result as readonly KeyedRow[])
   }
 
   /**

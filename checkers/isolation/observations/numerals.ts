@@ -2,6 +2,7 @@
 import { isList, isRecord } from '../../../kernel/base/index.js'
 import { HistoryError, showValue, type Value } from '../../history/index.js'
 import { comparisonsOf, isLargeInteger, type RowPredicate } from '../../history/predicates.js'
+import { type KeyedRow, rowsByFieldName } from '../../history/row-steps.js'
 import type { TransactionHistory } from './observations.js'
 
 /** Whether a value is a number written as a string, also with padding: a SQL decimal arrives as "10.50". */
@@ -44,8 +45,9 @@ function visitItems({ initial, transactions }: TransactionHistory, visit: Visit)
         continue
       }
       for (const [name, operand] of comparisonsOf(key as RowPredicate)) if (name === '=') visitRow(undefined, operand)
-      if (isList(value)) for (const row of value as readonly (readonly Value[])[]) visitRow(row[0], row[1])
-      else if (isRecord(value)) for (const each of Object.values(value)) visitRow(undefined, each)
+      const named = rowsByFieldName(value)
+      if (named !== undefined) for (const [, each] of named) visitRow(undefined, each)
+      else if (isList(value)) for (const row of value as readonly KeyedRow[]) visitRow(...row)
     }
   }
 }

@@ -6,7 +6,7 @@
  * one a level requires, so that read is left out.
  */
 import { getOrInsert } from '../../../kernel/base/index.js'
-import { HistoryError, type Transaction, valueKey } from '../../history/index.js'
+import { HistoryError, sameValue, type Transaction, valueKey } from '../../history/index.js'
 import type { RowPredicate } from '../../history/predicates.js'
 import type { Access } from '../../history/transactions.js'
 import { KeyIndex } from './key-index.js'
@@ -26,6 +26,14 @@ export interface Expansion {
 
 export const hasPredicateReads = ({ transactions }: TransactionHistory): boolean =>
   transactions.some(({ accesses }) => accesses.some(({ type }) => type === 'predicate-read'))
+
+/** Whether two steps of one transaction are the same row of the same query. */
+export const areCopiesOfRow = (a: Access | undefined, b: Access | undefined): boolean =>
+  a?.predicate !== undefined && b?.predicate !== undefined && a.step === b.step && sameValue(a.key, b.key)
+
+/** Whether an expanded step is a row that its query returned more than once. The copies are adjacent. */
+export const isRepeatedRow = (accesses: readonly Access[], at: number): boolean =>
+  areCopiesOfRow(accesses[at], accesses[at + 1]) || (at > 0 && areCopiesOfRow(accesses[at - 1], accesses[at]))
 
 /**
  * Replaces each predicate read by one read per returned or omitted row. O(steps + omitted rows).
@@ -52,10 +60,18 @@ export function expandPredicateReads(history: TransactionHistory, omittedMax = O
       keys: isTruncated ? [] : index.matchingKeys(given as RowPredicate, position),
     }))
     queryCount += 1
+    const first = accesses.length
+    let hasCopies = false
     for (const [key, value] of index.rowsOf(rows)) {
-      returnedBy[index.keys.find(key)!] = queryCount
+      const id = index.keys.find(key)!
+      hasCopies ||= returnedBy[id] === queryCount
+      returnedBy[id] = queryCount
       accesses.push({ type: 'read', key, value, predicate, step })
     }
+    // `isRepeatedRow` looks only at neighbours.
+    if (hasCopies)
+      for (const row of accesses.splice(first).sort((a, b) => index.keys.find(a.key)! - index.keys.find(b.key)!))
+        accesses.push(row)
     for (const id of isTruncated ? [] : keys) {
       if (returnedBy[id] === queryCount) continue
       accesses.push({ type: 'read', key: index.keys.values[id]!, predicate, isOmitted: true, step })

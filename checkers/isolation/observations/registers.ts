@@ -6,6 +6,7 @@ import type { Access } from '../../history/transactions.js'
 import { COMMITTED, type Columns, NO_STEP, UNKNOWN_END } from './columns.js'
 import { type Flaw, type FlawName, Flaws } from './flaws.js'
 import { AMBIGUOUS_WRITER } from './observations.js'
+import { areCopiesOfRow, isRepeatedRow } from './predicate-reads.js'
 import { Reads } from './reads.js'
 import { explainsRead, Resolver, UNRESOLVED } from './resolver.js'
 
@@ -17,9 +18,9 @@ export function readRegisters(columns: Columns): { reads: Reads; flaws: Flaws } 
   const resolver = new Resolver(columns)
   const [ownIn, ownStep] = [new Int32Array(keys.values.length).fill(-1), new Int32Array(keys.values.length)]
 
-  const addFlaw = (name: FlawName, refutes: Flaw['refutes'], read: number, write: number) => {
+  const addFlaw = (name: FlawName, refutes: Flaw['refutes'], read: number, other: number) => {
     const accesses =
-      write === NO_STEP ? ([columns.at(read)] as const) : ([columns.at(read), columns.at(write)] as const)
+      other === NO_STEP ? ([columns.at(read)] as const) : ([columns.at(read), columns.at(other)] as const)
     flaws.add({ name, refutes, key: keys.values[key[read]!]!, value: columns.value(read) ?? null, accesses })
   }
   const addExternal = (step: number, access: Access) => {
@@ -37,6 +38,7 @@ export function readRegisters(columns: Columns): { reads: Reads; flaws: Flaws } 
   for (let t = 0; t + 1 < start.length; t += 1) {
     reads.begin()
     if (status[t] !== COMMITTED) continue
+    const { accesses } = columns.history.transactions[t]!
     for (let step = start[t]!; step < start[t + 1]!; step += 1) {
       const k = key[step]!
       if (isWrite[step] === 1) {
@@ -44,12 +46,17 @@ export function readRegisters(columns: Columns): { reads: Reads; flaws: Flaws } 
         ownStep[k] = step
         continue
       }
-      const access = columns.access(step)
+      const at = step - start[t]!
+      const access = accesses[at]!
       const { value, predicate, isOmitted } = access
       if (value === undefined && !isOmitted) continue
       reads.observes = true
       reads.hasPredicates ||= predicate !== undefined
-      if (predicate !== undefined && value !== undefined && !matchesRow(predicate, access.key, value))
+      const isReturnedRow = predicate !== undefined && value !== undefined
+      // The copies are not resolved to writers, because the query has no single version of their row.
+      if (isReturnedRow && isRepeatedRow(accesses, at)) {
+        if (!areCopiesOfRow(accesses[at - 1], access)) addFlaw('duplicate-rows', 'read-uncommitted', step, step + 1)
+      } else if (isReturnedRow && !matchesRow(predicate, access.key, value))
         addFlaw('predicate-mismatch', 'read-uncommitted', step, NO_STEP)
       else if (ownIn[k] !== t) addExternal(step, access)
       else if (!explainsRead(columns.value(ownStep[k]!)!, access))

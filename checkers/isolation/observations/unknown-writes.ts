@@ -8,6 +8,7 @@ import { comparisonsOf, matchesRow } from '../../history/predicates.js'
 import type { Access } from '../../history/transactions.js'
 import { KeyIndex } from './key-index.js'
 import type { TransactionHistory } from './observations.js'
+import { isRepeatedRow } from './predicate-reads.js'
 
 export interface CertainReads {
   readonly history: TransactionHistory
@@ -41,8 +42,9 @@ export function withoutUncertainReads(history: TransactionHistory, mayRepeatValu
       return false
     }
     // A recorded read keeps its index, and loses its result.
-    const kept = accesses.flatMap((access): Access[] => {
-      if (isCertain(access)) return [access]
+    const kept = accesses.flatMap((access, at): Access[] => {
+      // No write explains a row that is returned twice.
+      if (isRepeatedRow(accesses, at) || isCertain(access)) return [access]
       const { value: _value, ...unanswered } = access
       return access.predicate === undefined ? [unanswered] : []
     })

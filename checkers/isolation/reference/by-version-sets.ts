@@ -44,7 +44,11 @@ function externalReads({ status, accesses }: Transaction, rows: readonly Value[]
   for (const [i, { type, key: target, value: result }] of accesses.entries()) {
     for (const key of rows.keys()) {
       if (type === 'write' || (type === 'read' && target !== key)) continue
-      const found = type === 'read' ? result : new Map(result as [number, Value][]).get(key)
+      const returned =
+        type === 'read' ? [[key, result]] : (result as [number, Value][]).filter(([each]) => each === key)
+      // A version set has one version of each key.
+      if (returned.length > 1) return undefined
+      const found = returned[0]?.[1]
       if (type !== 'read' && found !== undefined && !selects(target, key, found)) return undefined
       const accepts = (value: Value) => (found === undefined ? !selects(target, key, value) : value === found)
       const own = finalValue({ accesses: accesses.slice(0, i) }, key)

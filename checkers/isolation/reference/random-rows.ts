@@ -58,3 +58,20 @@ export function randomRowHistory(random: ReferenceRandom): RowHistory & Recorded
   const source = { kind: 'transactions', format: 'events', lines: [], defaults: { definition: 'adya' } } as const
   return { ...source, type: 'register', realTime: true, initial, rows, transactions }
 }
+
+/** Makes some queries return one of their rows again, at any position and with any value. */
+export function withRepeatedRows<H extends RowHistory>(history: H, random: ReferenceRandom): H {
+  const repeat = (access: Access): Access => {
+    const rows = (access.type === 'predicate-read' && access.value ? access.value : []) as readonly Value[][]
+    if (rows.length === 0 || random.percent(60)) return access
+    const [key, value] = random.pick(rows) as [Value, Value]
+    return {
+      ...access,
+      value: rows.toSpliced(random.below(rows.length + 1), 0, [key, random.pick([value, ...VALUES])]),
+    }
+  }
+  return {
+    ...history,
+    transactions: history.transactions.map((each) => ({ ...each, accesses: each.accesses.map(repeat) })),
+  }
+}

@@ -10,6 +10,7 @@ import {
   isTimedOperation,
   type JsonObject,
   parseExact,
+  parseHistoryJson,
   WRITER,
 } from '../../../checkers/history/formats/index.js'
 import { isLogStepList, isNemesis, isTransaction } from '../../../checkers/history/internal.js'
@@ -55,12 +56,14 @@ export class RowReader {
   readonly #known = new Map<string, Columns>()
   #latest: Columns | undefined
 
-  /** Returns undefined unless the text is a JSON object. */
+  /** Returns undefined unless the text is an unambiguous JSON object. */
   read(text: string): HistoryRow | undefined {
     const row = parseRow(text)
     if (row === undefined) return undefined
     const columns = this.#columnsOf(row)
     const { layout, of } = columns
+    // Renaming writes the row again, which would hide a repeated key from the reader.
+    if (columns.needsRenaming && parseHistoryJson(text).ambiguous.length > 0) return undefined
     const process = row[of.process!]
     const role =
       process === WRITER ? 'settings' : typeof process === 'string' && isNemesis(process) ? 'fault' : 'client'
