@@ -1,8 +1,9 @@
 /** Checks all isolation levels and finds the boundary between those that hold and those that fail. */
+import { getOrInsert } from '../../kernel/base/index.js'
 import { type Limits, type Verdict, worst } from '../verdict.js'
-import { type Anomalies, findAnomalies, type KeyAssumptions } from './anomalies/index.js'
+import { type Anomalies, anomalyNames, findAnomalies, type KeyAssumptions } from './anomalies/index.js'
 import { cachedAnomalies } from './explanation/index.js'
-import { explainDecision, type IsolationResult } from './judge.js'
+import { explainDecision, type IsolationResult, type LevelResult } from './judge.js'
 import {
   type Definition,
   hierarchyOf,
@@ -10,6 +11,7 @@ import {
   type IsolationLevel,
   isolationLevels,
   ruleOf,
+  STOPPED,
 } from './levels/index.js'
 import type { Observations } from './observations/index.js'
 import { type LevelResults, settleLevels } from './settle.js'
@@ -59,16 +61,43 @@ function applicableLevels(definition: Definition, { realTime }: { readonly realT
 /**
  * Checks all levels on shared observations. Levels decided before a limit is reached keep their verdicts.
  * @param keys register assumptions, which can reveal more anomalies but do not affect the levels
+ * @param onProgress receives the levels that are decided so far, before a search that may take long
  */
 export function judgeLattice(
   seen: Observations,
   definition: Definition,
   limits: Limits,
   keys: KeyAssumptions = {},
+  onProgress?: (partial: Lattice) => void,
 ): Lattice {
   const { shouldStop = () => false } = limits
   const applicable = applicableLevels(definition, seen.history)
-  const levels = levelsOf(seen, definition, applicable, limits)
+  const explained = new Map<IsolationLevel, IsolationResult>()
+  const explain = (level: IsolationLevel, outcome: LevelResult): IsolationResult =>
+    outcome.verdict === 'unknown'
+      ? outcome
+      : getOrInsert(explained, level, () => explainDecision(seen, ruleOf(level, definition), outcome, limits))
+  let found: Anomalies | undefined
+  const findOnce = (): Anomalies =>
+    (found ??=
+      Object.keys(keys).length === 0 ? cachedAnomalies(seen, shouldStop) : findAnomalies(seen, { keys, shouldStop }))
+  const outcomes = settleLevels(seen, definition, applicable, limits, (partial) => {
+    const levels = levelsOf(applicable, partial, hierarchyOf(seen), explain)
+    // Until a level fails, the remaining levels matter more than a search for anomalies.
+    const anomalies = levels.some(({ verdict }) => verdict === 'invalid') ? findOnce() : NOT_SEARCHED
+    onProgress?.(latticeOf(seen, definition, levels, anomalies))
+  })
+  return latticeOf(seen, definition, levelsOf(applicable, outcomes, hierarchyOf(seen), explain), findOnce())
+}
+
+const NOT_SEARCHED: Anomalies = { anomalies: [], undecided: anomalyNames }
+
+function latticeOf(
+  seen: Observations,
+  definition: Definition,
+  levels: readonly LatticeLevel[],
+  anomalies: Anomalies,
+): Lattice {
   const holds = (verdict: Verdict) => levels.filter((each) => each.verdict === verdict).map(({ level }) => level)
   const [valid, invalid] = [holds('valid'), holds('invalid')]
   const vacuous = levels.map(({ result }) => result && 'vacuous' in result && result.vacuous).find((text) => text)
@@ -80,7 +109,7 @@ export function judgeLattice(
     levels,
     strongest: strongestOf(valid, hierarchyOf(seen)),
     weakestFailing: weakestOf(invalid, hierarchyOf(seen)),
-    ...(Object.keys(keys).length === 0 ? cachedAnomalies(seen, shouldStop) : findAnomalies(seen, { keys, shouldStop })),
+    ...anomalies,
     ...(vacuous ? { vacuous } : {}),
   }
 }
@@ -92,25 +121,18 @@ const weakestOf = (levels: readonly IsolationLevel[], implies: Implication) =>
 
 /** Builds the level entries. Implied verdicts get no result of their own. */
 function levelsOf(
-  seen: Observations,
-  definition: Definition,
   applicable: readonly IsolationLevel[],
-  limits: Limits,
+  outcomes: LevelResults,
+  implies: Implication,
+  explain: (level: IsolationLevel, outcome: LevelResult) => IsolationResult,
 ): LatticeLevel[] {
-  const implies = hierarchyOf(seen)
-  const results = new Map<IsolationLevel, IsolationResult>()
-  const explain = (outcomes: LevelResults) => {
-    for (const level of frontierOf(outcomes, implies).weakest)
-      results.set(level, explainDecision(seen, ruleOf(level, definition), outcomes.get(level)!, limits))
-  }
-  const outcomes = settleLevels(seen, definition, applicable, limits, explain)
   const { strongest, weakest } = frontierOf(outcomes, implies)
   return applicable.map((level): LatticeLevel => {
     const impliedBy = strongest.find((other) => implies(other, level))
     if (impliedBy !== undefined && impliedBy !== level) return { level, verdict: 'valid', impliedBy }
     const because = weakest.find((other) => implies(level, other))
     if (because !== undefined && because !== level) return { level, verdict: 'invalid', because }
-    const result = results.get(level) ?? explainDecision(seen, ruleOf(level, definition), outcomes.get(level)!, limits)
+    const result = explain(level, outcomes.get(level) ?? STOPPED)
     return { level, verdict: result.verdict, result }
   })
 }

@@ -9,7 +9,7 @@ import { holdsByVersionSets } from './reference/by-version-sets.js'
 import { ReferenceRandom } from './reference/drafts.js'
 import { DEFINITIONS } from './reference/levels.js'
 import { randomRowHistory, withRepeatedRows } from './reference/random-rows.js'
-import { hasSerialWitness } from './version-order/index.js'
+import { hasCommittedWitness, hasSerialWitness } from './version-order/index.js'
 
 const HISTORIES = Number(process.env.FAULTLINE_ISOLATION_RUNS ?? tries(1_000, 30_000))
 
@@ -99,6 +99,9 @@ test('the shortcuts for large histories never contradict the definitions', () =>
       witnesses += 1
       expect(holdsByVersionSets(history, 'strict-serializable', 'adya'), JSON.stringify(history)).toBe(true)
     }
+    expect(hasCommittedWitness(seen), JSON.stringify(history)).toBe(
+      holdsByVersionSets(history, 'read-committed', 'adya'),
+    )
     const relaxed = withoutAmbiguousReads(seen)
     for (const level of isolationLevels) {
       if (decideLevel(relaxed, ruleOf(level, 'adya'), {}).verdict !== 'invalid' || level === 'repeatable-read') continue

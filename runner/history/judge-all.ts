@@ -93,16 +93,22 @@ async function judgeOne(
   inputOf(source)
   const format = flags.format ?? formatOfSource(source) ?? 'unknown'
   const progress = new Int32Array(new SharedArrayBuffer(4))
-  const stoppedOutcome = (reason: string) =>
-    unknownOutcome(source.name, flags, reason, { format, operations: Atomics.load(progress, 0) })
-  const answer = pool.run({ type: 'history', source, flags, progress }).then(
+  let partial: FileOutcome | undefined
+  const stoppedOutcome = (reason: string, detail = ''): FileOutcome =>
+    partial === undefined
+      ? unknownOutcome(source.name, flags, reason + detail, { format, operations: Atomics.load(progress, 0) })
+      : withReason({ ...partial, seconds: elapsedMs() / 1000, notes: [...(partial.notes ?? []), reason] }, reason)
+  const keep = (decided: FileOutcome): void => {
+    partial = decided
+  }
+  const answer = pool.run({ type: 'history', source, flags, progress }, keep).then(
     (outcome) => withReason(outcome, stopReason()),
     (error: unknown) => {
       if (error instanceof WorkerLost) return stoppedOutcome(error.message)
       throw error
     },
   )
-  return Promise.race([answer, end.then((reason) => stoppedOutcome(`${reason}: the file was not judged to its end`))])
+  return Promise.race([answer, end.then((reason) => stoppedOutcome(reason, ': the file was not judged to its end'))])
 }
 
 function unknownOutcome(

@@ -25,7 +25,7 @@ import {
   type JudgedFile,
   partialJudgement,
 } from './outcome.js'
-import { judgeTransactions } from './transactions.js'
+import { judgeTransactions, type TransactionsOutcome } from './transactions.js'
 import { withoutVacuousPass } from './vacuity.js'
 
 /** Returns the full evidence and the parsed history as well, because a page shows more than the outcome. */
@@ -33,9 +33,24 @@ export async function judgeHistoryFile(task: HistoryTask): Promise<JudgedFile> {
   const { source, flags } = task
   const recorded = readSource(source, flags)
   const begin = performance.now()
-  const covered = limitToCoverage(await judgeOrRefuse(recorded, task), recorded, task)
-  const { judge: judgedBy, ...judged } = withoutVacuousPass(withDurability(covered, recorded, task), recorded)
+  const report: ReportPartial = (partial) =>
+    task.onProgress?.(judgedFileOf(limitToCoverage(partial, recorded, task), recorded, task, begin))
+  const covered = limitToCoverage(await judgeOrRefuse(recorded, task, report), recorded, task)
   const advice = await adviseInitialValue(covered, recorded, task, (other) => judgeRecorded(recorded, other))
+  return judgedFileOf(covered, recorded, task, begin, advice)
+}
+
+type ReportPartial = (partial: HistoryJudgement) => void
+
+function judgedFileOf(
+  covered: HistoryJudgement,
+  recorded: Recorded,
+  task: HistoryTask,
+  begin: number,
+  advice: readonly string[] = [],
+): JudgedFile {
+  const { source } = task
+  const { judge: judgedBy, ...judged } = withoutVacuousPass(withDurability(covered, recorded, task), recorded)
   const seconds = (performance.now() - begin) / 1000
   const notes = [...source.notes, ...(recorded.notes ?? []), ...advice, ...(judged.notes ?? [])]
   const outcome: FileOutcome = {
@@ -49,9 +64,9 @@ export async function judgeHistoryFile(task: HistoryTask): Promise<JudgedFile> {
 }
 
 /** Every built-in checker rejects aggregates, joins and limits, each in its own words, so the common cause is looked for only then. */
-async function judgeOrRefuse(recorded: Recorded, task: HistoryTask): Promise<HistoryJudgement> {
+async function judgeOrRefuse(recorded: Recorded, task: HistoryTask, report: ReportPartial): Promise<HistoryJudgement> {
   try {
-    return await judgeRecorded(recorded, task)
+    return await judgeRecorded(recorded, task, report)
   } catch (error) {
     const isRefusal = error instanceof HistoryError || error instanceof UsageError
     const isBuiltIn = recorded.kind === 'events' && !isModelFile(task.flags.model ?? '')
@@ -63,7 +78,11 @@ async function judgeOrRefuse(recorded: Recorded, task: HistoryTask): Promise<His
   }
 }
 
-function judgeRecorded(recorded: Recorded, task: HistoryTask): HistoryJudgement | Promise<HistoryJudgement> {
+function judgeRecorded(
+  recorded: Recorded,
+  task: HistoryTask,
+  report?: ReportPartial,
+): HistoryJudgement | Promise<HistoryJudgement> {
   const { flags, source } = task
   const check = flags.check ?? checkNamed(defaultCheckFor(recorded, flags.model !== undefined), `in ${source.file}`)
   if (check !== 'linearizable' && (flags.keyShard?.index ?? 1) > 1) return partialJudgement(check)
@@ -71,7 +90,7 @@ function judgeRecorded(recorded: Recorded, task: HistoryTask): HistoryJudgement 
   if (undecided !== undefined) return undecided
   if (familyChecks.includes(check)) return judgeByFamily(recorded, check, task)
   if (flags.options !== undefined && check !== ALL) throw new UsageError(`expected no --options with --check ${check}`)
-  if (isolationChecks.includes(check)) return judgeIsolation(recorded, check, task)
+  if (isolationChecks.includes(check)) return judgeIsolation(recorded, check, task, report)
   if (recorded.kind === 'events') return judgeOperations(recorded, check, task)
   throw new UsageError(
     `expected --check all, or a level of isolation, for ${source.file}, got ${check}: its format (${recorded.format}) ` +
@@ -95,6 +114,7 @@ function judgeIsolation(
   recorded: Recorded,
   check: string,
   { flags, onRead, shouldStop }: HistoryTask,
+  report: ReportPartial | undefined,
 ): HistoryJudgement {
   if (flags.model !== undefined)
     throw new UsageError(
@@ -107,6 +127,10 @@ function judgeIsolation(
       ? transactionsIn({ ...recorded, defaults: { ...recorded.defaults, ...declared } }, check)
       : { ...recorded, ...declared }
   onRead(transactions.transactions.length)
+  const judgementOf = (isolation: TransactionsOutcome): HistoryJudgement => {
+    const { result, steps } = isolation
+    return { checker: check, model: transactions.type, operations: steps, result, isolation }
+  }
   const isolation = judgeTransactions(
     transactions,
     {
@@ -116,9 +140,9 @@ function judgeIsolation(
       keys: check === ALL ? checkerOptions(ALL, flags.options) : {},
     },
     shouldStop,
+    report && ((partial) => report(judgementOf(partial))),
   )
-  const { result, steps } = isolation
-  return { checker: check, model: transactions.type, operations: steps, result, isolation }
+  return judgementOf(isolation)
 }
 
 function transactionsIn(recorded: RecordedHistory, check: string): RecordedTransactions {

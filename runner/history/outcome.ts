@@ -45,6 +45,8 @@ export interface HistoryTask {
   readonly shouldStop: () => boolean
   /** Called with the number of operations, before the check starts. */
   readonly onRead: (operations: number) => void
+  /** Called with the isolation levels that are decided so far, in case the check does not get to return them. */
+  readonly onProgress?: (partial: JudgedFile) => void
 }
 
 export type HistoryJudgement = Omit<FileOutcome, 'file' | 'format' | 'seconds'> & {

@@ -73,11 +73,15 @@ interface TransactionsRequest {
   readonly keys: KeyAssumptions
 }
 
-/** @throws HistoryError with a position in the file */
+/**
+ * @param onProgress receives the levels that are decided so far, before a search that may take long
+ * @throws HistoryError with a position in the file
+ */
 export function judgeTransactions(
   given: RecordedTransactions,
   request: TransactionsRequest,
   shouldStop: () => boolean,
+  onProgress?: (partial: TransactionsOutcome) => void,
 ): TransactionsOutcome {
   const recorded = applyFlags(given, request)
   const definition = request.definition ?? recorded.defaults.definition
@@ -92,14 +96,22 @@ export function judgeTransactions(
     const result = judgeLevel(seen, request.check as IsolationLevel, definition, { shouldStop })
     return { ...counts, result, parts: result.verdict === 'invalid' ? [part(result.evidence!)] : [], anomalies: [] }
   }
-  const lattice = judgeLattice(seen, definition, { shouldStop }, request.keys)
-  const violations = lattice.levels.flatMap(({ result }) => (result?.verdict === 'invalid' ? [result.evidence!] : []))
-  const createNamer = eventNamer(recorded)
-  const anomalies = lattice.anomalies.map((anomaly) => {
-    const { name, count, refutes } = anomaly
-    return { name, count, refutes, ...explainWithCitations((cite) => explainAnomaly(seen, anomaly, createNamer(cite))) }
-  })
-  return { ...counts, result: resultOf(lattice), lattice, parts: violations.map(part), anomalies }
+  const outcomeOf = (lattice: Lattice): TransactionsOutcome => {
+    const violations = lattice.levels.flatMap(({ result }) => (result?.verdict === 'invalid' ? [result.evidence!] : []))
+    const createNamer = eventNamer(recorded)
+    const anomalies = lattice.anomalies.map((anomaly) => {
+      const { name, count, refutes } = anomaly
+      return {
+        name,
+        count,
+        refutes,
+        ...explainWithCitations((cite) => explainAnomaly(seen, anomaly, createNamer(cite))),
+      }
+    })
+    return { ...counts, result: resultOf(lattice), lattice, parts: violations.map(part), anomalies }
+  }
+  const report = (partial: Lattice) => onProgress?.(outcomeOf(partial))
+  return outcomeOf(judgeLattice(seen, definition, { shouldStop }, request.keys, report))
 }
 
 function applyFlags(recorded: RecordedTransactions, { isNilWildcard }: TransactionsRequest): RecordedTransactions {

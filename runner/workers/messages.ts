@@ -174,6 +174,8 @@ export interface ProgressByJob {
   assertion: Trace
   rerun: { readonly trace: Trace; readonly budgets: Budgets }
   shrink: Trace
+  /** The isolation levels that are decided so far. */
+  history: FileOutcome
 }
 export type ProgressOf<T extends Job['type']> = T extends keyof ProgressByJob ? ProgressByJob[T] : never
 

@@ -21,3 +21,4 @@ export {
   type LevelRule,
   ruleOf,
 } from './levels.js'
+export { STOPPED, StopPoller, Stopped } from './stop.js'

@@ -1,7 +1,7 @@
 /** Builds the polygraph from observations. */
 
 import { groupItems } from '../../../kernel/base/integers/index.js'
-import type { ExtraOrder } from '../levels/index.js'
+import type { ExtraOrder, StopPoller } from '../levels/index.js'
 import { AMBIGUOUS_WRITER, INITIAL, NONE, type Observations, readsByKey } from '../observations/index.js'
 import { SHOWS } from './edge-list.js'
 import { NO_EDGES, type PolygraphLayout } from './layout.js'
@@ -9,12 +9,16 @@ import { addLists } from './lists.js'
 import { Polygraph, REAL_TIME, SESSION, WITHIN } from './polygraph.js'
 import { type TimePoints, timePointsOf } from './time-points.js'
 
-/** O(steps), plus O(initial-value reads × writers without a known predecessor). */
+/**
+ * O(steps + candidate writers), plus O(initial-value reads × writers without a known predecessor).
+ * @throws Stopped from `poller`
+ */
 export function polygraphOf(
   observations: Observations,
   layout: PolygraphLayout,
   order: ExtraOrder,
   isGuided = false,
+  poller?: StopPoller,
 ): Polygraph {
   const isLists = observations.history.type === 'list-append'
   const slots = isLists ? { start: observations.unseenStart, node: observations.unseen } : slotsOfWrites(observations)
@@ -29,8 +33,8 @@ export function polygraphOf(
   if (timePoints) addTimePoints(polygraph, timePoints, order === 'real-time')
   if (isLists) addLists(polygraph)
   else {
-    addReads(polygraph)
-    if (layout.rw !== NO_EDGES) addInitialReads(polygraph, order !== 'none')
+    addReads(polygraph, poller)
+    if (layout.rw !== NO_EDGES) addInitialReads(polygraph, order !== 'none', poller)
   }
   return polygraph
 }
@@ -62,7 +66,7 @@ function addTimePoints(polygraph: Polygraph, { count, after, before }: TimePoint
   }
 }
 
-function addReads(polygraph: Polygraph): void {
+function addReads(polygraph: Polygraph, poller?: StopPoller): void {
   const { observations, slotStart, slotNode, readers, isCommitted } = polygraph
   const { count, keys, readWriter, candidates } = observations
   const { start, read: reads, reader: nodes } = readsByKey(observations)
@@ -76,6 +80,7 @@ function addReads(polygraph: Polygraph): void {
       const writer = readWriter[read]!
       if (writer === AMBIGUOUS_WRITER) {
         const sources = Array.from(candidates.get(read), sourceOf)
+        poller?.step(sources.length)
         polygraph.openReads.push({ node, key, sources, candidates: sources })
         continue
       }
@@ -92,7 +97,7 @@ function addReads(polygraph: Polygraph): void {
  * Orders the readers of an initial value before all writers of the key. Writers that follow another writer, by session
  * order or by reading the key, are covered transitively.
  */
-function addInitialReads(polygraph: Polygraph, hasSessions: boolean): void {
+function addInitialReads(polygraph: Polygraph, hasSessions: boolean, poller?: StopPoller): void {
   const { observations, slotStart, slotNode, readers, isCommitted } = polygraph
   const { keys, sessions, session, count } = observations
   const writtenIn = new Int32Array(hasSessions ? sessions : 0).fill(-1)
@@ -111,6 +116,7 @@ function addInitialReads(polygraph: Polygraph, hasSessions: boolean): void {
       if (follows) continue
       for (let entry = head; entry !== NONE; entry = readers.next.values[entry]!) {
         const reader = readers.node.values[entry]!
+        poller?.step()
         if (reader !== writer) polygraph.addPrecedes(reader, writer, entry, NONE)
       }
     }

@@ -1,4 +1,5 @@
 /** Prunes the sources of ambiguous reads that would close a cycle. */
+import type { StopPoller } from '../levels/index.js'
 import { NONE } from '../observations/index.js'
 import type { Inferences } from './inferences.js'
 import type { OpenRead, Polygraph } from './polygraph.js'
@@ -15,6 +16,7 @@ export class ReadPruner {
     private readonly reach: Reachability,
     private readonly visible: Reachability,
     private readonly inferences: Inferences,
+    private readonly poller: StopPoller,
   ) {
     this.all = polygraph.openReads
   }
@@ -29,6 +31,7 @@ export class ReadPruner {
       const reader = readers.node.values[entry]!
       const key = polygraph.keyOf(source)
       const isInitial = polygraph.isInitial(source)
+      this.poller.step(slotStart[key + 1]! - slotStart[key]!)
       for (let slot = slotStart[key]!; slot < slotStart[key + 1]!; slot += 1) {
         const writer = slotNode[slot]!
         if (slot === source || writer === reader || isCommitted[writer] === 0) continue
@@ -47,6 +50,7 @@ export class ReadPruner {
     for (const read of polygraph.openReads) {
       const begin = polygraph.begin(read.node)
       const latest = reach.parts > 1 ? [] : this.#latestVisibleWrites(read)
+      this.poller.step(read.sources.length * (1 + latest.length))
       read.sources = read.sources.filter((source) => {
         if (polygraph.isInitial(source)) return latest.length === 0
         const end = polygraph.end(polygraph.slotNode[source]!)
@@ -61,6 +65,7 @@ export class ReadPruner {
     const { slotNode, slotStart, isCommitted } = polygraph
     const begin = polygraph.begin(node)
     const latest: number[] = []
+    this.poller.step(slotStart[key + 1]! - slotStart[key]!)
     for (let slot = slotStart[key + 1]! - 1; slot >= slotStart[key]!; slot -= 1) {
       const writer = slotNode[slot]!
       const end = polygraph.end(writer)
@@ -80,11 +85,15 @@ export class ReadPruner {
     const unread = openReads.find(({ sources }) => sources.length === 0)
     if (unread) return { unread, hasChanged: false, committed: [] }
     const committed: number[] = []
+    // The open reads are a subsequence of all reads.
+    let index = -1
     for (const read of openReads) {
       if (read.sources.length > 1) continue
+      this.poller.step()
+      index = this.all.indexOf(read, index + 1)
       const source = read.sources[0]!
       const before = readers.next.length
-      const entry = readers.add(source, read.node, inferences.addRead(this.all.indexOf(read), polygraph.now))
+      const entry = readers.add(source, read.node, inferences.addRead(index, polygraph.now))
       if (entry < before) continue
       this.#resolved.push(entry)
       if (polygraph.isInitial(source)) continue

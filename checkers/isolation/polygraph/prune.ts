@@ -7,6 +7,7 @@
 
 import { Int32Vector } from '../../../kernel/base/integers/index.js'
 import type { Limits } from '../../verdict.js'
+import { STOPPED, StopPoller, Stopped } from '../levels/index.js'
 import { NONE } from '../observations/index.js'
 import { CLOSES, ORDERS } from './edge-list.js'
 import { Inferences } from './inferences.js'
@@ -33,8 +34,6 @@ type Pruned =
 /** Maximum number of undecided write pairs (a few hundred megabytes). */
 const PAIRS_MAX = 2 ** 24
 const [BEFORE_INFEASIBLE, AFTER_INFEASIBLE] = [1, 2]
-const POLL_INTERVAL = 8192
-const STOPPED = { type: 'unfinished', reason: 'the search was told to stop' } as const
 
 export class Pruner {
   readonly reach: Reachability
@@ -50,21 +49,33 @@ export class Pruner {
   readonly #successors = new Int32Vector()
   #hasChanged = false
   readonly #reads: ReadPruner | undefined
+  readonly #poller: StopPoller
 
   constructor(
     private readonly polygraph: Polygraph,
-    private readonly limits: Limits,
+    limits: Limits,
   ) {
     const { nodes, edges, layout, chains, slotNode, openReads } = polygraph
-    this.reach = new Reachability(nodes, edges, false, chains)
+    const poller = new StopPoller(limits)
+    this.#poller = poller
+    this.reach = new Reachability(nodes, edges, false, chains, poller)
     const hasOther = layout.rw === CLOSES && layout.ww === ORDERS
-    this.visible = hasOther ? new Reachability(nodes, edges, true, chains) : this.reach
+    this.visible = hasOther ? new Reachability(nodes, edges, true, chains, poller) : this.reach
     this.#successorHead = new Int32Array(slotNode.length).fill(NONE)
     this.#reads =
-      openReads.length > 0 ? new ReadPruner(polygraph, this.reach, this.visible, this.inferences) : undefined
+      openReads.length > 0 ? new ReadPruner(polygraph, this.reach, this.visible, this.inferences, poller) : undefined
   }
 
   run(): Pruned {
+    try {
+      return this.#runToFixpoint()
+    } catch (thrown) {
+      if (thrown instanceof Stopped) return { type: 'unfinished', reason: STOPPED.reason }
+      throw thrown
+    }
+  }
+
+  #runToFixpoint(): Pruned {
     const { polygraph } = this
     for (;;) {
       polygraph.now += 1
@@ -76,12 +87,11 @@ export class Pruner {
       }
       this.#hasChanged = this.#reads?.addAntiDependencies() ?? false
       const closed = this.#markInfeasible()
-      if (closed === 'stopped') return STOPPED
       if (closed !== NONE) return { type: 'refuted', refutation: { type: 'closed', edge: closed, round } }
       const refutation = this.#applyInferences()
       if (refutation) return { type: 'refuted', refutation }
       if (!this.#hasChanged) return { type: 'open' }
-      if (this.limits.shouldStop?.()) return STOPPED
+      this.#poller.poll()
     }
   }
 
@@ -94,6 +104,7 @@ export class Pruner {
       const [start, end] = [slotStart[key]!, slotStart[key + 1]!]
       for (let first = start; first < end; first += 1) {
         if (isCommitted[slotNode[first]!] === 0) continue
+        this.#poller.step(end - first)
         for (let second = first + 1; second < end; second += 1) {
           if (isCommitted[slotNode[second]!] === 0) continue
           if (layout.isUnreadFree && isRead[first] === 0 && isRead[second] === 0) continue
@@ -107,7 +118,7 @@ export class Pruner {
   }
 
   /** Marks infeasible orders and sources. Returns a violated `CLOSES` edge, or `NONE`. */
-  #markInfeasible(): number | 'stopped' {
+  #markInfeasible(): number {
     const { pairFirst, pairSecond, reach, visible } = this
     const [first, second] = [pairFirst.values, pairSecond.values]
     if (this.#infeasible.length < pairFirst.length) this.#infeasible = new Uint8Array(pairFirst.length)
@@ -122,7 +133,7 @@ export class Pruner {
       if (closed !== NONE) return closed
       this.#reads?.pruneSources()
       for (let pair = 0; pair < pairFirst.length; pair += 1) {
-        if (pair % POLL_INTERVAL === 0 && this.limits.shouldStop?.()) return 'stopped'
+        this.#poller.step()
         if (this.#isInfeasible(first[pair]!, second[pair]!)) infeasible[pair]! |= BEFORE_INFEASIBLE
         if (this.#isInfeasible(second[pair]!, first[pair]!)) infeasible[pair]! |= AFTER_INFEASIBLE
       }
@@ -161,6 +172,7 @@ export class Pruner {
     const [first, second] = [pairFirst.values, pairSecond.values]
     let kept = 0
     for (let pair = 0; pair < pairFirst.length; pair += 1) {
+      this.#poller.step()
       const infeasible = this.#infeasible[pair]!
       if (infeasible === 0) {
         first[kept] = first[pair]!
@@ -209,6 +221,7 @@ export class Pruner {
     const { slotStart, slotNode, isCommitted } = this.polygraph
     for (const slot of this.polygraph.slotsOf(node)) {
       const key = this.polygraph.keyOf(slot)
+      this.#poller.step(slotStart[key + 1]! - slotStart[key]!)
       for (let other = slotStart[key]!; other < slotStart[key + 1]!; other += 1) {
         if (other === slot || isCommitted[slotNode[other]!] === 0) continue
         this.pairFirst.push(Math.min(slot, other))

@@ -5,6 +5,7 @@
  * many source nodes at a time as memory allows.
  */
 
+import type { StopPoller } from '../levels/index.js'
 import { type Chains, greedyChains } from './chains.js'
 import { adjacencyOf, CLOSES, type EdgeList, SHOWS } from './edge-list.js'
 
@@ -35,6 +36,7 @@ export class Reachability {
     private readonly edges: EdgeList,
     private readonly onlyShowing: boolean,
     private readonly known: Chains | undefined,
+    private readonly poller?: StopPoller,
   ) {
     this.order = new Int32Array(nodes)
     this.position = new Int32Array(nodes)
@@ -139,6 +141,7 @@ export class Reachability {
     table.fill(-1, 0, this.nodes * count)
     for (const node of this.order) {
       const at = node * count
+      this.poller?.step((start[node + 1]! - start[node]!) * count)
       // A node is the latest member of its own chain that reaches it.
       if (position[node]! > table[at + chain[node]!]!) table[at + chain[node]!] = position[node]!
       for (let e = start[node]!; e < start[node + 1]!; e += 1) {
@@ -161,6 +164,7 @@ export class Reachability {
     table.fill(0, 0, this.nodes * width)
     for (const node of this.order) {
       const at = node * width
+      this.poller?.step((start[node + 1]! - start[node]!) * width)
       if (node >= first && node < last) table[at + ((node - first) >> 5)]! |= 1 << ((node - first) & 31)
       for (let e = start[node]!; e < start[node + 1]!; e += 1) {
         const end = ends[e]! * width

@@ -114,6 +114,7 @@ class StepEncoder {
     for (const { key, sources } of reads) {
       for (const other of reads)
         for (const seen of other.sources) for (const source of sources) this.#addOlder(node, key, source, seen)
+      this.#formula.poller.step(this.#writersOf[key]!.length)
       for (const writer of this.#writersOf[key]!) {
         if (!this.#isBefore(writer, node)) continue
         const literal = this.#observations.isOptional[writer] === 1 ? this.#formula.committedLiteral(writer) : ALWAYS
@@ -125,6 +126,7 @@ class StepEncoder {
   /** Orders the visible transaction `seen` before `source` if it also writes the key. */
   #addOlder(node: number, key: number, source: Source, seen: Source): void {
     const { count } = this.#observations
+    this.#formula.poller.step()
     if (seen.writer === source.writer || seen.writer === INITIAL || !this.#writes.has(key * count + seen.writer)) return
     const isInitial = source.writer === INITIAL
     const conclusion = isInitial ? undefined : this.#order(seen.writer, source.writer)

@@ -68,6 +68,7 @@ class Encoder {
   }
 
   #addPair(first: number, second: number): void {
+    this.#formula.poller.step()
     const { slotNode } = this.polygraph
     const [a, b] = [slotNode[first]!, slotNode[second]!]
     this.#addReaders(first, b, this.#order(a, b))
@@ -123,6 +124,7 @@ class Encoder {
   }
 
   #addPrecedes(reader: number, writer: number, literal: number, entry: number): void {
+    this.#formula.poller.step()
     if (reader === writer) return
     const { polygraph } = this
     const { edges, readerOf } = this.#formula
@@ -142,6 +144,7 @@ class Encoder {
       const [start, end] = [slotStart[key]!, slotStart[key + 1]!]
       if (!readKeys.has(key) && slotNode.subarray(start, end).every((node) => isCommitted[node] === 1)) continue
       for (let slot = start; slot < end; slot += 1) {
+        this.#formula.poller.step(end - slot)
         this.#addReaders(polygraph.initialOf(key), slotNode[slot]!, this.#committedLiteral(slotNode[slot]!))
         for (let other = slot + 1; other < end; other += 1)
           if (!isOpen.has(slot * slotNode.length + other)) this.#addRestPair(slot, other)

@@ -1,6 +1,7 @@
 /** Solver input: clauses, and edges guarded by literals. */
 
 import type { Limits } from '../../verdict.js'
+import { StopPoller } from '../levels/index.js'
 import { EdgeList, type Polygraph, SHOWS } from '../polygraph/index.js'
 import { ALWAYS, negate } from '../solver/index.js'
 
@@ -9,10 +10,7 @@ const NEVER_TRUE = -2
 /** Maximum number of variables and clauses for the choices of ambiguous reads, which take about 1 GB. */
 const ENCODING_MAX = 2_000_000
 
-const POLL_INTERVAL = 4_096
-
 export class EncodingTooLarge extends Error {}
-export class EncodingStopped extends Error {}
 
 export class Formula {
   /** Starts with the polygraph's edges, which keep their ids. */
@@ -22,13 +20,14 @@ export class Formula {
   /** Reader entry that justifies each guarded rw edge. */
   readonly readerOf = new Map<number, number>()
   readonly softAssumptions: number[] = []
+  /** For the loops of an encoder that may add no variable or clause. */
+  readonly poller: StopPoller
   readonly #phases: number[] = []
   readonly #committedLiteral = new Map<number, number>()
   readonly #sizeMax: number
-  readonly #shouldStop: Limits['shouldStop']
 
-  constructor({ edges, observations }: Polygraph, { shouldStop }: Limits = {}) {
-    this.#shouldStop = shouldStop
+  constructor({ edges, observations }: Polygraph, limits: Limits = {}) {
+    this.poller = new StopPoller(limits)
     // Without ambiguous reads, the formula grows only with the history and the conflicts.
     this.#sizeMax = observations.candidates.size === 0 ? Infinity : ENCODING_MAX
     for (let edge = 0; edge < edges.count; edge += 1)
@@ -68,7 +67,7 @@ export class Formula {
   #checkSize(): void {
     const size = this.#phases.length + this.clauses.length
     if (size + this.edges.count / 4 > this.#sizeMax) throw new EncodingTooLarge()
-    if ((size + 1) % POLL_INTERVAL === 0 && this.#shouldStop?.()) throw new EncodingStopped()
+    this.poller.step()
   }
 
   /** Adds an implication from a conjunction. Without a conclusion, the conjunction is forbidden. */

@@ -7,5 +7,6 @@
  * graphs", 2006). NP-complete, but database histories leave few choices. Assumes no single-read flaws. Start with
  * `search.ts`.
  */
-export { decideBySearch } from './search.js'
+export { hasCommittedWitness } from './committed-witness.js'
+export { decideBySearch, hasReachedMemoryLimit } from './search.js'
 export { hasSerialWitness } from './serial-witness.js'

@@ -7,7 +7,7 @@
 
 import { MinHeap } from '../../../kernel/base/index.js'
 import type { Limits } from '../../verdict.js'
-import type { Decision, ExtraOrder, LevelRule } from '../levels/index.js'
+import { type Decision, type ExtraOrder, type LevelRule, STOPPED, StopPoller, Stopped } from '../levels/index.js'
 import { NEVER, NONE, type Observations } from '../observations/index.js'
 import {
   adjacencyOf,
@@ -23,10 +23,10 @@ import {
 } from '../polygraph/index.js'
 import { encode } from './encode.js'
 import { encodeSteps } from './encode-steps.js'
-import { EncodingStopped, EncodingTooLarge, Formula } from './formula.js'
+import { EncodingTooLarge, Formula } from './formula.js'
 import { OrderRepair } from './repair.js'
 import { scheduledOrder } from './scheduled-order.js'
-import { STOPPED, solve } from './solve.js'
+import { solve } from './solve.js'
 
 const PRUNING = 'pruning'
 const VALID = { verdict: 'valid', algorithm: PRUNING } as const
@@ -39,21 +39,23 @@ const TOO_LARGE = {
     'too many reads have several possible writers: the search would exceed its memory limit of about 1 GB. Write unique values, or use each key for fewer transactions',
 } as const
 
+/** Whether a search ran out of memory, so that a higher limit on conflicts would not help. */
+export const hasReachedMemoryLimit = (decision: object): boolean => decision === TOO_LARGE
+
 /**
  * Exact for every level but read uncommitted; returns `unknown` only at a limit. `configurations` bounds the solver's
  * conflicts (default: one million).
  */
 export function decideBySearch(observations: Observations, rule: LevelRule, limits: Limits): Decision {
   if (observations.candidates.total > CANDIDATES_MAX) return TOO_LARGE
-  // Listing the candidates of ambiguous reads is quadratic, and cannot be interrupted.
   if (observations.candidates.size > 0 && limits.shouldStop?.()) return STOPPED
   const layout = layouts[rule.base]
-  const polygraph = polygraphOf(observations, layout ?? singleSteps, rule.order, true)
   try {
+    const polygraph = polygraphOf(observations, layout ?? singleSteps, rule.order, true, new StopPoller(limits))
     return layout === undefined ? decideSteps(polygraph, rule, limits) : decidePaths(polygraph, rule.order, limits)
   } catch (error) {
     if (error instanceof EncodingTooLarge) return TOO_LARGE
-    if (error instanceof EncodingStopped) return STOPPED
+    if (error instanceof Stopped) return STOPPED
     throw error
   }
 }

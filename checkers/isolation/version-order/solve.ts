@@ -1,6 +1,6 @@
 /** Runs the solver and maps an unsatisfiable core back to transactions. */
 import type { Limits } from '../../verdict.js'
-import type { Decision } from '../levels/index.js'
+import { type Decision, STOPPED } from '../levels/index.js'
 import { CLOSES, type Polygraph, type RefutationTracer } from '../polygraph/index.js'
 import { Solver } from '../solver/index.js'
 import type { Formula } from './formula.js'
@@ -10,7 +10,6 @@ import { type Chooser, OrderTheory } from './order-theory.js'
 const CONFLICTS_DEFAULT = 1_000_000
 
 const SEARCH = 'search'
-export const STOPPED = { verdict: 'unknown', reason: 'the search was told to stop' } as const
 
 /**
  * @param rank a topological order of the polygraph

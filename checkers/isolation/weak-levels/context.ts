@@ -2,6 +2,7 @@
 
 import { accumulate, PairTable, UNKNOWN } from '../../../kernel/base/integers/index.js'
 import type { Limits } from '../../verdict.js'
+import { StopPoller } from '../levels/index.js'
 import { NONE, type Observations, startOffsetsOf } from '../observations/index.js'
 import { type Precedence, precedenceOf } from './precedence.js'
 import { estimateExecutionOrder } from './topological-order.js'
@@ -94,26 +95,6 @@ export class InferenceContext {
   #once<T>(name: string, make: () => T): T {
     if (!this.#cache.has(name)) this.#cache.set(name, make())
     return this.#cache.get(name) as T
-  }
-}
-
-export class Stopped extends Error {}
-
-const POLL_INTERVAL = 4096
-
-class StopPoller {
-  #steps = 0
-
-  constructor(private readonly limits: Limits) {}
-
-  /** Counts one unit of work, typically a node. */
-  step(): void {
-    this.#steps += 1
-    if (this.#steps % POLL_INTERVAL === 0) this.poll()
-  }
-
-  poll(): void {
-    if (this.limits.shouldStop?.()) throw new Stopped()
   }
 }
 

@@ -9,10 +9,10 @@
  */
 
 import type { Limits } from '../../verdict.js'
-import type { BaseLevel, Decision, ExtraOrder, LevelRule } from '../levels/index.js'
+import { type BaseLevel, type Decision, type ExtraOrder, type LevelRule, Stopped } from '../levels/index.js'
 import { AMBIGUOUS_WRITER, type Observations } from '../observations/index.js'
 import { Causal } from './causal.js'
-import { type CausalAlgorithm, InferenceContext, Stopped } from './context.js'
+import { type CausalAlgorithm, InferenceContext } from './context.js'
 import { ForcedEdges } from './forced.js'
 import { precedenceFrom } from './precedence.js'
 import { nodesOf, sufficientNodes } from './proof.js'
