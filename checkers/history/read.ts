@@ -168,7 +168,10 @@ function readFolder(entries: readonly FolderEntry[], options: ReadOptions, named
   }
   const logs = entries.filter(({ file }) => /(^|[/\\])T\d+\.log$/.test(file))
   if (logs.length > 0) return readCobra(logs, options.file)
-  const got = entries.length === 0 ? 'an empty folder' : `a folder with ${entries.length} other files`
+  const got =
+    entries.length === 0
+      ? 'an empty folder'
+      : `a folder with ${entries.length} other file${entries.length === 1 ? '' : 's'}`
   throw new HistoryError({
     place: sourceLocation(options, 1, 1),
     expected: "a file, or a folder with Cobra's logs T*.log",

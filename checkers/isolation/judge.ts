@@ -27,7 +27,7 @@ import {
   ruleOf,
 } from './levels/index.js'
 import {
-  type AccessAt,
+  finalWriteAfter,
   type Flaw,
   type Observations,
   observeItems,
@@ -165,23 +165,17 @@ function liftFlaw(flaw: Flaw, part: Subhistory): Flaw {
 }
 
 function flawEvidence({ history }: Observations, { level, definition }: LevelRule, flaw: Flaw): IsolationEvidence {
+  // Without its writer's last write, the value that was read would not be intermediate.
+  const overwrites = flaw.name === 'G1b' ? [finalWriteAfter(history, flaw.accesses[1]!)] : []
   return {
     type: 'isolation',
     level,
     definition,
     anomaly: flaw.name,
-    transactions: subhistoryOf(history, flaw.accesses),
-    ...(flaw.name === 'G1b' && { others: subhistoryOf(history, [finalWriteAfter(history, flaw.accesses[1]!)]) }),
+    transactions: subhistoryOf(history, [...flaw.accesses, ...overwrites]),
     flaw,
     keys: [flaw.key],
   }
-}
-
-/** The last write of the same transaction to the same key, without which the first would not be intermediate. */
-function finalWriteAfter({ transactions }: TransactionHistory, { transaction, access }: AccessAt): AccessAt {
-  const { accesses } = transactions[transaction]!
-  const { key } = accesses[access]!
-  return { transaction, access: accesses.findLastIndex((each) => each.type !== 'read' && sameValue(each.key, key)) }
 }
 
 function reasonOf({ level, anomaly, transactions }: IsolationEvidence): string {

@@ -130,7 +130,8 @@ function statesText<State>(
     const text = stateText(specification, transitions.state(states[object]!))
     return key === undefined || problems.length === 1 ? text : `${text} (${JSON.stringify(key)})`
   })
-  if (problems.length > SHOWN_STATES_MAX) texts.push(`and ${problems.length - SHOWN_STATES_MAX} more objects`)
+  const hidden = problems.length - SHOWN_STATES_MAX
+  if (hidden > 0) texts.push(`and ${hidden} more ${hidden === 1 ? 'object' : 'objects'}`)
   return texts.length === 0 ? stateText(specification, specification.initial) : texts.join(', ')
 }
 

@@ -106,7 +106,10 @@ function checkLog(
       return { verdict: 'unknown', reason: 'the search was stopped before it finished' }
     case 'undecided': {
       const { reads, tried } = result
-      const values = `${reads} reads returned values that were written several times`
+      const values =
+        reads === 1
+          ? '1 read returned a value that was written several times'
+          : `${reads} reads returned values that were written several times`
       return {
         verdict: 'unknown',
         reason: `${values}, and none of the ${tried} assignments of reads to writes tried is valid`,

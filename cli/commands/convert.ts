@@ -2,6 +2,7 @@
 
 import { type History, HistoryError, locate } from '../../checkers/history/index.js'
 import { convertHistory, writtenFormats } from '../../checkers/history/internal.js'
+import { plural } from '../../checkers/tally/index.js'
 import type { CONVERT_OPTIONS } from '../../runner/history/index.js'
 import { expectKnown, historySourceOf, readSource } from '../../runner/history/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
@@ -41,7 +42,7 @@ export function convert(file: string, flags: ConvertFlags & OutputFlags): number
     )
   } else if (!flags.quiet) {
     const target = flags.out === undefined ? '' : ` to ${flags.out}`
-    printError(`${file}: ${operations} operations, ${format} as ${to}${target}`)
+    printError(`${file}: ${plural(operations, 'operation')}, ${format} as ${to}${target}`)
     for (const note of [...source.notes, ...recorded.notes]) printError(`  note: ${note}`)
     for (const loss of losses) printError(`  lost: ${loss}`)
   }

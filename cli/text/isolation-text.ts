@@ -1,6 +1,7 @@
 /** The text report of `history` for a file of transactions. */
 
 import type { IsolationLevel, Lattice } from '../../checkers/index.js'
+import { plural } from '../../checkers/tally/index.js'
 import {
   coveredAnomalies,
   type FileOutcome,
@@ -20,7 +21,7 @@ const DEFINITIONS = { adya: 'Adya', 'biswas-enea': 'Biswas–Enea' } as const
 
 export function isolationFacts({ format, model, isolation }: FileOutcome): string[] {
   const { transactions, definition } = isolation!
-  return [`${transactions} transactions`, `${format} as ${model}`, `levels by ${DEFINITIONS[definition]}`]
+  return [plural(transactions, 'transaction'), `${format} as ${model}`, `levels by ${DEFINITIONS[definition]}`]
 }
 
 /** Example: `strongest that holds: snapshot-isolation`. */
@@ -68,14 +69,15 @@ function partText(part: IsolationPart, all: number, { render, colors }: Style, i
   const { level, anomaly, rows, why } = part
   const named = anomaly === undefined ? '' : ` (${anomaly})`
   const prefix = isNamed ? `not ${level}: ` : ''
-  const summary =
-    rows.length === 1
-      ? `one of its ${all} transactions is impossible`
-      : rows.length === all
-        ? `its ${all} transactions contradict each other`
-        : `${rows.length} of its ${all} transactions contradict each other`
+  const summary = summaryOf(rows.length, all)
   const lines = wrapped(why, render)
   return ['', colors.bold(capitalise(`${prefix}${summary}${named}:`)), '', ...rowsText(rows, width), '', ...lines, '']
+}
+
+function summaryOf(some: number, all: number): string {
+  if (all === 1) return 'its only transaction is impossible'
+  if (some === 1) return `one of its ${all} transactions is impossible`
+  return `${some === all ? '' : `${some} of `}its ${all} transactions contradict each other`
 }
 
 /** Wraps lines, with a hanging indent for list items. */

@@ -1,13 +1,13 @@
 /** The lines that `record` prints before the report of `history`. */
 import { plural } from '../../checkers/tally/index.js'
 import type { ClusterSummary, RecordingStart, RecordingSummary, RecordProgress } from '../../systems/recording/index.js'
-import { withCommas } from '../../traces/render/index.js'
+import { count, withCommas } from '../../traces/render/index.js'
 
 export function recordingStartText({ plan, file, location }: RecordingStart): string {
   const { workload, system, clients, seed, durationMs, operations, faults } = plan
   const limits = [
     ...(durationMs === undefined ? [] : [`${durationMs / 1000} s`]),
-    ...(operations === undefined ? [] : [`${withCommas(operations)} operations`]),
+    ...(operations === undefined ? [] : [count(operations, 'operation')]),
   ]
   const facts = [plural(clients, 'client'), limits.join(' or '), `seed ${seed}`]
   if (faults.length > 0) facts.push(`faults: ${faults.join(', ')}`)
@@ -28,7 +28,7 @@ function faultTargetsText(name: string, cluster: ClusterSummary | undefined): st
 export function recordingSummaryText(recording: RecordingSummary): string {
   const { file, stopped, ok, failed, indeterminate, seconds, faults, cluster } = recording
   if (file === undefined) return `nothing was recorded: ${stopped}\n`
-  const injected = Object.entries(faults).map(([name, count]) => `${count} ${name}${faultTargetsText(name, cluster)}`)
-  const total = `${withCommas(ok + failed + indeterminate)} operations in ${seconds.toFixed(1)} s`
+  const injected = Object.entries(faults).map(([name, times]) => `${times} ${name}${faultTargetsText(name, cluster)}`)
+  const total = `${count(ok + failed + indeterminate, 'operation')} in ${seconds.toFixed(1)} s`
   return `recorded ${total}: ${recordingCountsText(recording)}${injected.length === 0 ? '' : `; faults: ${injected.join(', ')}`}\n`
 }

@@ -145,7 +145,8 @@ function describeLongestLinearization(evidence: NotLinearizableEvidence, positio
   const ends = neededOf(prefix)
     .slice(-TAIL_MAX)
     .map(({ text, process, invoked }) => `${text} by client ${process} (${position(invoked)})`)
-  const omittedNote = silent === 0 ? '' : ` (without ${silent} that failed or has no known result)`
+  const omittedNote =
+    silent === 0 ? '' : ` (without ${silent} that failed or ${silent === 1 ? 'has' : 'have'} no known result)`
   const count = `${order.length} of the ${operations - silent} operations ${scope}${omittedNote}`
   return [
     `The longest partial linearization has ${count}${ends.length === 0 ? '' : `, and ends with ${ends.join(', ')}`}.`,

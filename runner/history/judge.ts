@@ -138,6 +138,7 @@ function judgeIsolation(
       definition: flags.definition as Definition | undefined,
       isNilWildcard: flags.nil === 'wildcard',
       keys: check === ALL ? checkerOptions(ALL, flags.options) : {},
+      eventLines: recorded.kind === 'events' ? recorded.lines : undefined,
     },
     shouldStop,
     report && ((partial) => report(judgementOf(partial))),

@@ -3,6 +3,7 @@
  * `history` reaches the same verdict later.
  */
 import type { HistoryEvent, RecordedHistory, Value } from '../../checkers/history/index.js'
+import { plural } from '../../checkers/tally/index.js'
 import { expandRangeReads, isTransaction } from '../../checkers/history/internal.js'
 
 const SUCCESSES_MIN = 10
@@ -98,7 +99,7 @@ function findProblem(activity: Activity): string | undefined {
   const { invoked, succeeded, firstInvokedAt = 0, lastInvokedAt, lastWrittenAt, lastReadAt, lastError } = activity
   const cause = lastError === undefined ? '' : ` (last error: ${lastError})`
   if (succeeded < Math.max(SUCCESSES_MIN, SUCCESS_SHARE_MIN * invoked))
-    return `only ${succeeded} of ${invoked} operations succeeded${cause}`
+    return `only ${succeeded} of ${plural(invoked, 'operation')} succeeded${cause}`
   if (!activity.hasWritten) return `no write succeeded${cause}`
   if (activity.isFinalReadOk === false) return `the system did not answer the final reads${cause}`
   if (activity.hasRead && !activity.hasObserved) return 'no read returned a written value'

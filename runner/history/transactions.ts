@@ -8,7 +8,12 @@ import {
   type RecordedTransactions,
   type Value,
 } from '../../checkers/history/index.js'
-import { explainWithCitations, type HistoryCitation, type HistoryExplanation } from '../../checkers/history/internal.js'
+import {
+  explainWithCitations,
+  type HistoryExplanation,
+  placeOfTransaction,
+  placeText,
+} from '../../checkers/history/internal.js'
 import {
   type Definition,
   explainIsolation,
@@ -17,15 +22,13 @@ import {
   type IsolationResult,
   type Lattice,
 } from '../../checkers/index.js'
-import {
-  explainAnomaly,
-  type KeyAssumptions,
-  type TransactionNaming,
-} from '../../checkers/isolation/anomalies/index.js'
+import { explainAnomaly, type KeyAssumptions } from '../../checkers/isolation/anomalies/index.js'
 import { type CoreTransaction, hiddenStepCount, stepText } from '../../checkers/isolation/explanation/index.js'
 import { judgeLattice, judgeLevel } from '../../checkers/isolation/index.js'
 import { areCopiesOfRow, observe } from '../../checkers/isolation/observations/index.js'
+import { getOrInsert } from '../../kernel/base/index.js'
 import { ALL } from './flags.js'
+import { type Cite, type CreateNamer, eventNamer, withPlaces } from './transaction-names.js'
 
 export interface PartRow {
   readonly name: string
@@ -71,6 +74,8 @@ interface TransactionsRequest {
   readonly isNilWildcard: boolean
   /** Assumptions about the version order of registers. */
   readonly keys: KeyAssumptions
+  /** The line of each event, if the file has events. */
+  readonly eventLines: ArrayLike<number> | undefined
 }
 
 /**
@@ -91,22 +96,19 @@ export function judgeTransactions(
     transactions: recorded.transactions.length,
     steps: recorded.transactions.reduce((sum, { accesses }) => sum + accesses.length, 0),
   }
-  const part = (evidence: IsolationEvidence) => partOf(recorded, evidence)
+  const createNamer = eventNamer(recorded, request.eventLines)
+  const part = (evidence: IsolationEvidence) => partOf(recorded, evidence, createNamer)
   if (request.check !== ALL) {
     const result = judgeLevel(seen, request.check as IsolationLevel, definition, { shouldStop })
     return { ...counts, result, parts: result.verdict === 'invalid' ? [part(result.evidence!)] : [], anomalies: [] }
   }
   const outcomeOf = (lattice: Lattice): TransactionsOutcome => {
     const violations = lattice.levels.flatMap(({ result }) => (result?.verdict === 'invalid' ? [result.evidence!] : []))
-    const createNamer = eventNamer(recorded)
     const anomalies = lattice.anomalies.map((anomaly) => {
       const { name, count, refutes } = anomaly
-      return {
-        name,
-        count,
-        refutes,
-        ...explainWithCitations((cite) => explainAnomaly(seen, anomaly, createNamer(cite))),
-      }
+      const explain = (cite: Cite) =>
+        withPlaces(recorded, cite, (noting) => explainAnomaly(seen, anomaly, createNamer(noting)))
+      return { name, count, refutes, ...explainWithCitations(explain) }
     })
     return { ...counts, result: resultOf(lattice), lattice, parts: violations.map(part), anomalies }
   }
@@ -135,25 +137,29 @@ function observedIn(recorded: RecordedTransactions) {
 
 function resultOf({ verdict, strongest, weakestFailing, levels, vacuous }: Lattice): IsolationResult {
   if (verdict === 'valid') return { verdict, ...(vacuous === undefined ? {} : { vacuous }) }
-  if (verdict === 'unknown') {
-    const undecided = levels.flatMap(({ level, result }) =>
-      result?.verdict === 'unknown' ? [`${level}: ${result.reason}`] : [],
-    )
-    return { verdict, reason: undecided.join('; ') }
-  }
+  if (verdict === 'unknown') return { verdict, reason: undecidedReason(levels) }
   const holds = strongest.length === 0 ? 'no level holds' : `holds: ${strongest.join(', ')}`
   const open = undecidedLevels(levels)
   const rest = open.length === 0 ? '' : `; not decided: ${open.join(', ')}`
   return { verdict, reason: `${holds}; fails: ${weakestFailing.join(', ')} and all above${rest}` }
 }
 
+/** States each reason once, after the levels that it applies to, unless those are all. */
+function undecidedReason(levels: Lattice['levels']): string {
+  const byReason = new Map<string, IsolationLevel[]>()
+  for (const { level, result } of levels)
+    if (result?.verdict === 'unknown') getOrInsert(byReason, result.reason, () => []).push(level)
+  return [...byReason]
+    .map(([reason, names]) => (names.length === levels.length ? reason : `${names.join(', ')}: ${reason}`))
+    .join('; ')
+}
+
 export function undecidedLevels(levels: Lattice['levels']): readonly IsolationLevel[] {
   return levels.filter(({ verdict }) => verdict === 'unknown').map(({ level }) => level)
 }
 
-function partOf(recorded: RecordedTransactions, evidence: IsolationEvidence): IsolationPart {
+function partOf(recorded: RecordedTransactions, evidence: IsolationEvidence, createNamer: CreateNamer): IsolationPart {
   const { level, anomaly, transactions } = evidence
-  const createNamer = eventNamer(recorded)
   return {
     level,
     ...(anomaly === undefined ? {} : { anomaly }),
@@ -163,32 +169,13 @@ function partOf(recorded: RecordedTransactions, evidence: IsolationEvidence): Is
   }
 }
 
-/** An event is named by its line if it is an invocation, and otherwise by its index. */
-function eventNamer({
-  realTime,
-  transactions,
-  lines,
-}: RecordedTransactions): (cite: (citation: HistoryCitation) => string) => TransactionNaming {
-  const lineOf = new Map(realTime ? transactions.map(({ invoked }, i) => [invoked, lines[i]!]) : [])
-  return (cite) => {
-    const position = (at: number) => (lineOf.has(at) ? cite({ line: lineOf.get(at)! }) : `event ${at + 1}`)
-    return {
-      process: (number) => `${realTime ? 'client' : 'session'} ${number}`,
-      transaction: (transaction) => cite({ transaction }),
-      ...(realTime ? { position } : {}),
-    }
-  }
-}
-
-const BINARY_FORMATS: readonly string[] = ['cobra', 'dbcop']
-
 function rowOf(recorded: RecordedTransactions, core: CoreTransaction): PartRow {
   const { transaction, session, steps, status } = core
-  const place = recorded.lines[transaction]
+  const place = placeOfTransaction(recorded, transaction)
   return {
     name: `T${transaction + 1}`,
     session: recorded.realTime ? `client ${session}` : `session ${session}`,
-    place: place === undefined ? '' : `${BINARY_FORMATS.includes(recorded.format) ? 'byte' : 'line'} ${place}`,
+    place: place === undefined ? '' : placeText(place),
     steps: steps.map(stepText),
     left: hiddenStepCount(core),
     status,

@@ -54,7 +54,11 @@ function read(source: Source): RecordedTransactions {
       transactions.push(readTransaction(cursor, session, transactions.length))
     }
   }
-  if (!cursor.isAtEnd) throw cursor.unexpected('the end of the file', `${cursor.bytes.length - cursor.at} bytes more`)
+  if (!cursor.isAtEnd)
+    throw cursor.unexpected(
+      'the end of the file',
+      `${cursor.bytes.length - cursor.at} ${cursor.bytes.length - cursor.at === 1 ? 'byte' : 'bytes'} more`,
+    )
   if (transactions.length === 0) throw cursor.unexpected('a history with transactions', 'none')
   return {
     kind: 'transactions',

@@ -59,7 +59,12 @@ export const jepsenLog: HistoryFormat = {
       throw new HistoryError({ place: sourceLocation(source, 1, 1), expected, got: 'none' })
     }
     if (reading.others > 0) {
-      collector.note(`${reading.others} lines of the log are no operations (the first is line ${reading.firstOther})`)
+      const { others, firstOther } = reading
+      collector.note(
+        others === 1
+          ? `line ${firstOther} of the log is not an operation`
+          : `${others} lines of the log are no operations (the first is line ${firstOther})`,
+      )
     }
     splitPairs(table, false)
     const assumed = completeWrites(table)

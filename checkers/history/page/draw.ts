@@ -100,7 +100,7 @@ function choose(source: OperationSource, { wanted, fullDrawingMax, excerptMax }:
     chosen: [...chosen].sort((a, b) => a - b),
     left: [
       `${number(chosen.size)} of ${number(count)} operations are drawn: ${selection}${sameObject}. ` +
-        `${number(count - chosen.size)} are left out of the picture; the verdict covers all of them.`,
+        `${number(count - chosen.size)} ${count - chosen.size === 1 ? 'is' : 'are'} left out of the picture; the verdict covers all of them.`,
       ...(omitted > 0
         ? [`${number(omitted)} relevant ${omitted === 1 ? 'operation is' : 'operations are'} not drawn.`]
         : []),

@@ -1,6 +1,6 @@
 /** Wording for single-read anomalies (flaws). */
 import { sameValue, showValue, type Value } from '../../history/index.js'
-import type { AccessAt, Flaw, FlawName } from '../observations/index.js'
+import { type AccessAt, type Flaw, type FlawName, finalWriteAfter } from '../observations/index.js'
 import type { TransactionPhrases } from './phrases.js'
 
 interface FlawWording {
@@ -51,6 +51,15 @@ export const meaningOfFlaw = (name: FlawName): string => words[name].meaning
 
 export const isFlawName = (name: string): name is FlawName => Object.hasOwn(words, name)
 
+/** A row that is deleted, or inserted again, is not said to be overwritten. */
+function describeOverwrite(phrases: TransactionPhrases, write: AccessAt): string {
+  if (phrases.isList) return 'appended more to the key'
+  const last = finalWriteAfter(phrases.history, write)
+  const isDeletion = (at: AccessAt): boolean => phrases.access(at).statement === 'delete'
+  const involvesDeletion = last.access !== write.access && (isDeletion(write) || isDeletion(last))
+  return involvesDeletion ? `then ${phrases.describeStep(last)}` : 'overwrote the key'
+}
+
 const words: Readonly<Record<FlawName, FlawWording>> = {
   'unwritten-read': {
     meaning: 'a transaction read a value that no transaction wrote',
@@ -100,9 +109,9 @@ const words: Readonly<Record<FlawName, FlawWording>> = {
     rule: 'Aborted writes must never be visible.',
   },
   G1b: {
-    meaning: 'a transaction read a value that its writer had overwritten before it committed',
+    meaning: 'a transaction read a value that its writer had overwritten or deleted before it committed',
     describe: ({ phrases, found, other }) =>
-      `${found}, but ${phrases.clause(other)} and ${phrases.isList ? 'appended more to' : 'overwrote'} the key before it committed.`,
+      `${found}, but ${phrases.clause(other)} and ${describeOverwrite(phrases, other)} before it committed.`,
     rule: 'Others never see the intermediate state of a transaction.',
   },
   'future-read': {

@@ -27,7 +27,7 @@ export interface IsolationEvidence extends Evidence {
   /** Anomaly name such as `G-single` or `write-skew`, if the contradiction has one. */
   readonly anomaly?: string
   readonly transactions: readonly CoreTransaction[]
-  /** Further writes that make the subhistory self-contained: appends that its reads observe, or the overwrite of a G1b. */
+  /** Further writes that make the subhistory self-contained: appends that its reads observe. */
   readonly others?: readonly CoreTransaction[]
   /** Either `flaw` or `contradiction` is set, unless the proof search reached a limit. */
   readonly flaw?: Flaw

@@ -1,12 +1,15 @@
 /** Builds `Observations` from a recorded history, which may have predicate reads and unknown writes. */
-import type { Access } from '../../history/transactions.js'
+import { placeOfTransaction, placeText } from '../../history/places.js'
+import type { Access, RecordedTransactions } from '../../history/transactions.js'
 import type { Observations, TransactionHistory } from './observations.js'
 import { observeItems } from './observe-items.js'
 import { expandPredicateReads, hasPredicateReads, OMITTED_MAX } from './predicate-reads.js'
 import { withoutUncertainReads } from './unknown-writes.js'
 
 /** @throws HistoryError like `observeItems` and `expandPredicateReads` */
-export function observe(recorded: TransactionHistory): Observations {
+export function observe(
+  recorded: TransactionHistory & Partial<Pick<RecordedTransactions, 'format' | 'lines'>>,
+): Observations {
   const isExpanded = hasPredicateReads(recorded)
   const { history, isTruncated } = isExpanded
     ? expandPredicateReads(recorded)
@@ -24,7 +27,9 @@ export function observe(recorded: TransactionHistory): Observations {
   if (isTruncated) return { ...whole, incomplete: { reason: TOO_MANY_ROWS } }
   if (certain === undefined) return whole
   let complete: Observations | undefined
-  const reason = `T${certain.writer + 1} is indeterminate and may have made writes that the history does not show; without them, the level fails`
+  const place = placeOfTransaction(recorded, certain.writer)
+  const writer = `T${certain.writer + 1}${place === undefined ? '' : ` (${placeText(place)})`}`
+  const reason = `${writer} is indeterminate and may have made writes that the history does not show; without them, the level fails`
   return { ...whole, incomplete: { reason, complete: () => (complete ??= observeItems(history)) } }
 }
 

@@ -1,11 +1,20 @@
 /** Looks up the steps of a node. */
+import { sameValue } from '../../history/index.js'
 import type { AccessAt } from './flaws.js'
-import type { Observations } from './observations.js'
+import type { Observations, TransactionHistory } from './observations.js'
 
 /** Returns a node's last write to a key. The node must write the key. */
 export function finalWrite(seen: Observations, node: number, key: number): AccessAt {
   const write = writtenBy(seen, node).indexOf(key)
   return { transaction: seen.transactionOf[node]!, access: seen.writeAccess[seen.writeStart[node]! + write]! }
+}
+
+/** Returns the last write of a write's transaction to the same key. The history may be sparse, as that of evidence is. */
+export function finalWriteAfter({ transactions }: TransactionHistory, { transaction, access }: AccessAt): AccessAt {
+  const { accesses } = transactions[transaction]!
+  const { key } = accesses[access]!
+  const last = accesses.findLastIndex((each) => each !== undefined && each.type !== 'read' && sameValue(each.key, key))
+  return { transaction, access: last }
 }
 
 /** @param read index into `readWriter` */

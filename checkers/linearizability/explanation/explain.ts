@@ -193,7 +193,8 @@ function describePrefix(
   const more = idle > 1 ? ` and ${idle - 1} more that need not have happened` : ''
   const unneededText = unneeded === undefined ? [] : [`${phrases.mention(unneeded)}${more}`]
   const listed = [...(tail.length === 0 ? [] : [`${left}${tail.join(', ')}`]), ...unneededText].join('; then ')
-  const silentText = silent === 0 ? '' : ` (without ${silent} that failed or has no known result)`
+  const silentText =
+    silent === 0 ? '' : ` (without ${silent} that failed or ${silent === 1 ? 'has' : 'have'} no known result)`
   const count = `${order.length} of ${candidateCount - silent} operations${silentText} can be put in order`
   const when = needed.length === 0 ? 'At the start' : idle === 0 ? 'After them' : `After the first ${needed.length}`
   return [

@@ -89,6 +89,7 @@ function violationPart(
 }
 
 function titleOf(some: number, all: number, checker: string): string {
+  if (all === 1) return `Not ${checker}: the only operation is impossible`
   const summary =
     some === 1
       ? `one of ${withCommas(all)} operations is impossible`

@@ -1,13 +1,14 @@
 /** Truncates explanations for a page, and links their citations to the drawn operations. */
 import { type HistoryCitation, type HistorySentence, historyCitationText } from '../../../checkers/history/internal.js'
 import { type Drawing, type PageSentence, truncateLabel } from '../../../checkers/history/page/index.js'
+import { plural } from '../../../checkers/tally/index.js'
 
 const SENTENCES_MAX = 120
 const LENGTH_MAX = 1_000
 
 export function briefSentences(why: readonly string[]): string[] {
   const kept = why.slice(0, SENTENCES_MAX).map(truncateForPage)
-  return why.length > kept.length ? [...kept, `(${why.length - kept.length} more sentences)`] : kept
+  return why.length > kept.length ? [...kept, `(${plural(why.length - kept.length, 'more sentence')})`] : kept
 }
 
 export const truncateForPage = (text: string): string => truncateLabel(text, LENGTH_MAX)

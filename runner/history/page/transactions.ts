@@ -54,6 +54,7 @@ export function transactionParts({
 }
 
 function summaryOf(some: number, all: number): string {
+  if (all === 1) return 'the only transaction is impossible'
   if (some === 1) return `one of ${withCommas(all)} transactions is impossible`
   if (some === all) return `the ${all} transactions contradict each other`
   return `${some} of ${withCommas(all)} transactions contradict each other`

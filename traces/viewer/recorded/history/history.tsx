@@ -77,7 +77,7 @@ function hintOf(view: HistoryView): string {
   const inPicture = view.scene.value!.ids.length
   return [
     inPicture === drawn.total
-      ? `${drawn.total.toLocaleString('en')} operations`
+      ? `${drawn.total.toLocaleString('en')} ${drawn.total === 1 ? 'operation' : 'operations'}`
       : `${inPicture.toLocaleString('en')} of ${drawn.total.toLocaleString('en')} operations`,
     ...((part?.points?.length ?? 0) > 0 ? ['◆ linearization point'] : []),
     ...((part?.stuck?.length ?? 0) > 0 ? ['hatched: without one'] : []),
