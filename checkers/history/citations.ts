@@ -24,7 +24,10 @@ export function explainWithCitations(
   return { why: whyParts.map((parts) => parts.map(text).join('')), whyParts }
 }
 
-/** Checkers explain a cycle as a numbered list with one item per edge. Returns the items, or none if the count differs. */
+/** The form in which every checker explains a cycle: a numbered list with one item per edge. */
+export const numberedEdges = (items: readonly string[]): string[] => items.map((text, i) => `${i + 1}. ${text}`)
+
+/** The inverse of `numberedEdges`, for stored explanations. Returns no items if their count differs. */
 export function edgeSentences(why: readonly string[], edges: number): string[] {
   const items = why.flatMap((text) => /^\d+\. (.*)$/s.exec(text)?.[1] ?? [])
   return items.length === edges ? items : []

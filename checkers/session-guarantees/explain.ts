@@ -1,4 +1,5 @@
 /** Formats session-guarantee evidence as sentences. */
+import { numberedEdges } from '../history/citations.js'
 import { showValue } from '../history/index.js'
 import { MentionFormatter, plural } from '../tally/index.js'
 import type { Naming } from '../verdict.js'
@@ -78,7 +79,7 @@ function cycleLines(
   }
   return [
     `No order of ${writesOf(evidence)} satisfies all of these constraints:`,
-    ...steps.map((step, i) => `${i + 1}. ${sentence(step, name, format)}.`),
+    ...numberedEdges(steps.map((step) => `${sentence(step, name, format)}.`)),
   ]
 }
 

@@ -15,3 +15,4 @@ export {
   type StepCitation,
   type TraceExplanation,
 } from './sentence.js'
+export { summaryOf } from './summary.js'

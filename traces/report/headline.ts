@@ -1,5 +1,5 @@
 /** The headline and notes at the top of a page, image or Markdown report. */
-import { isStepCitation, partsToText, partToText, type SentencePart, sentencesOf } from '../explanation/index.js'
+import { type SentencePart, sentencesOf, summaryOf } from '../explanation/index.js'
 import { capitaliseSentence, isHeadline, noteParts } from '../headline.js'
 import { propertyTitle } from '../property.js'
 import type { Report } from './report.js'
@@ -9,7 +9,7 @@ const LENGTH_MAX = 200
 /** Returns a one-sentence description of the violation, or `undefined` if only the property's name describes it. */
 export function reportHeadline(report: Report): string | undefined {
   if (report.verdict === 'holds') return report.isWitness && `This can happen: ${propertyTitle(report.property)}`
-  const found = noteOf(report) ?? historyOf(report) ?? onlyReasonOf(report)
+  const found = noteOf(report) ?? historyOf(report) ?? summaryOf(report, propertyTitle(report.property))
   return found === undefined || found.length > LENGTH_MAX ? undefined : capitaliseSentence(found)
 }
 
@@ -40,21 +40,4 @@ function historyOf({ evidence, operations, lanes }: Report): string | undefined 
   if (names.length < 2 || !cycle?.isOfTransactions) return undefined
   const all = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
   return `${anomaly === undefined ? '' : `${anomaly.replaceAll('-', ' ')}: `}no order of ${all} explains what they read`
-}
-
-/** Uses a one-sentence explanation as the headline, without its step references. */
-function onlyReasonOf(report: Report): string | undefined {
-  const { property } = report
-  const [only, another] = sentencesOf(report).filter(({ kind }) => kind === undefined)
-  if (only === undefined || another !== undefined) return undefined
-  if (partsToText(only.parts).includes(`'${propertyTitle(property)}'`)) return undefined
-  // The text of a report is neutralised, so it cannot contain the line break that stands for a citation here.
-  return only.parts
-    .map((part) => (isStepCitation(part) ? '\n' : partToText(part)))
-    .join('')
-    .split(/[:.;](?: |$)/)[0]!
-    .replace(/ \([^()]*\n[^()]*\)/g, '')
-    .replace(/,? ?\n/g, '')
-    .replace(/^,/, '')
-    .trim()
 }

@@ -1,5 +1,6 @@
 /** Explains an anomaly: its definition, the steps involved and the contradiction. */
 
+import { numberedEdges } from '../../history/citations.js'
 import type { Edge } from '../levels/index.js'
 import type { TransactionHistory } from '../observations/index.js'
 import type { Anomaly, AnomalyExample } from './anomalies.js'
@@ -36,7 +37,7 @@ function explainExample(example: AnomalyExample, phrases: TransactionPhrases): r
 const REPEATED_MAX = 5
 
 function explainCycle(edges: readonly Edge[], phrases: TransactionPhrases): readonly string[] {
-  const steps = edges.map((edge, i) => `${i + 1}. ${explainEdge(phrases, edge, phrases.naming)}`)
+  const steps = numberedEdges(edges.map((edge) => explainEdge(phrases, edge, phrases.naming)))
   const pairs = edges.map((edge) => [phrases.name(edge.from), phrases.name(edge.to)])
   const [first, ...rest] = pairs.map(([from, to], i) => `${from}${i === 0 ? ' comes' : ''} before ${to}`)
   const repeated =

@@ -1,5 +1,6 @@
 /** Formats isolation evidence as sentences. */
 
+import { numberedEdges } from '../../history/citations.js'
 import { showValue } from '../../history/index.js'
 import type { Naming } from '../../verdict.js'
 import { explainEdge, explainFlaw, type TransactionPhrases } from '../anomalies/index.js'
@@ -65,9 +66,9 @@ function cycleLines(
   phrases: TransactionPhrases,
   indent: string,
 ): string[] {
-  const lines = edges.map((edge, i) => `${indent}${i + 1}. ${explainEdge(phrases, edge, phrases.naming)}`)
+  const lines = numberedEdges(edges.map((edge) => explainEdge(phrases, edge, phrases.naming)))
   return [
-    ...lines,
+    ...lines.map((line) => indent + line),
     `${indent}${closingSentence(edges, evidence, phrases)}`,
     ...forcedLines(edges, evidence, phrases, indent),
   ]

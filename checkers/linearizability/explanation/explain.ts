@@ -1,4 +1,5 @@
 /** Renders linearizability evidence as English sentences. */
+import { numberedEdges } from '../../history/citations.js'
 import { showValue } from '../../history/index.js'
 import type { Naming } from '../../verdict.js'
 import {
@@ -114,7 +115,7 @@ function explainCycle(edges: readonly ConflictEdge[], phrases: OperationPhrases)
     return explainPair(first!, second!, phrases)
   return [
     'These operations contradict each other:',
-    ...edges.map((edge, i) => `${i + 1}. ${sentence(edge, phrases)}.`),
+    ...numberedEdges(edges.map((edge) => `${sentence(edge, phrases)}.`)),
     'Each comes before the next and the last before the first, so no order is right.',
   ]
 }
