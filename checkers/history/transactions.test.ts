@@ -163,7 +163,7 @@ describe('Cobra', () => {
 
   test('is the only format that is read from a folder', () => {
     expect(messageOf(() => readRecorded({ folder: [log('d/a.txt', session)] }, { file: 'd' }))).toContain(
-      "expected a file, or a folder with Cobra's logs T*.log, got a folder with 1 other files",
+      "expected a file, or a folder with Cobra's logs T*.log, got a folder with 1 other file",
     )
   })
 })
@@ -197,7 +197,7 @@ describe('dbcop', () => {
     [
       'more than it says',
       new Uint8Array([...file, 0]),
-      `h.txt:byte ${file.length}: expected the end of the file, got 1 bytes more`,
+      `h.txt:byte ${file.length}: expected the end of the file, got 1 byte more`,
     ],
   ])('is refused with %s', (_, bytes, message) => {
     expect(messageOf(() => readRecorded(bytes, inFile))).toContain(message)

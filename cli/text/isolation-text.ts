@@ -44,8 +44,9 @@ function partialResultText({ strongest, weakestFailing, levels }: Lattice, open:
   const [cause] = levels.flatMap(({ result }) =>
     result?.verdict === 'unknown' && 'isUndecidable' in result ? [result.reason] : [],
   )
+  const holds = cause === undefined ? 'strongest that holds so far' : 'holds'
   return [
-    ...(strongest.length === 0 ? [] : [`holds: ${strongest.join(', ')}`]),
+    ...(strongest.length === 0 ? [] : [`${holds}: ${strongest.join(', ')}`]),
     ...(weakestFailing.length === 0 ? [] : [`fails: ${weakestFailing.join(', ')}`]),
     cause === undefined
       ? `not decided when the limit was reached: ${open.join(', ')}`

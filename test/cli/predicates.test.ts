@@ -46,7 +46,7 @@ test('a row that a map has twice is explained, and its saved core has both copie
   const { code, stdout } = await faultline(['history', file, '--initial', '{"1":10}'], { cwd })
   expect(code).toBe(1)
   expect(stdout).toContain('no level holds')
-  expect(stdout).toContain('rp (all rows) → [1,10] · rp (all rows) → [1,12]')
+  expect(stdout).toContain('rp (all rows) → [1, 10] · rp (all rows) → [1, 12]')
   const core = join(cwd, 'faultline-traces/h-core.jsonl')
   expect((await quickly(['history', core])).stdout).toContain('(duplicate-rows)')
   expect(await quickly(['history', file, '--initial', '{"1":10,"1":12}'])).toMatchObject({
@@ -91,7 +91,7 @@ test('the report says why an indeterminate query leaves levels undecided', async
     line(1, 'ok', [['r', 1, 7]]),
   ]
   const { code, stdout } = await quickly(['history', fileWith(history.join(''), 'h.jsonl')])
-  expect([code, stdout]).toEqual([2, expect.stringContaining('T1 is indeterminate and may have made writes')])
+  expect([code, stdout]).toEqual([2, expect.stringContaining('T1 (line 1) is indeterminate and may have made writes')])
 })
 
 test('the schema describes the steps', () => {
