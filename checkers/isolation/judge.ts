@@ -27,8 +27,8 @@ import {
   ruleOf,
 } from './levels/index.js'
 import {
-  finalWriteAfter,
   type Flaw,
+  finalWriteAfter,
   type Observations,
   observeItems,
   type TransactionHistory,

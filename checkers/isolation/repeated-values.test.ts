@@ -4,9 +4,9 @@ import { concurrentTransactions } from '../../tools/bench/concurrent-transaction
 import { readTransactions } from '../history/index.js'
 import { checkHistory } from './check.js'
 import { judgeLattice, type Lattice } from './lattice.js'
-import { layouts, Pruner, polygraphOf } from './polygraph/index.js'
 import { ruleOf } from './levels/index.js'
 import { observe } from './observations/index.js'
+import { layouts, Pruner, polygraphOf } from './polygraph/index.js'
 import { decideBySearch } from './version-order/index.js'
 
 /** Ten clients on four keys, with the values 1 and 2. */

@@ -3,8 +3,8 @@
  * `history` reaches the same verdict later.
  */
 import type { HistoryEvent, RecordedHistory, Value } from '../../checkers/history/index.js'
-import { plural } from '../../checkers/tally/index.js'
 import { expandRangeReads, isTransaction } from '../../checkers/history/internal.js'
+import { plural } from '../../checkers/tally/index.js'
 
 const SUCCESSES_MIN = 10
 const SUCCESS_SHARE_MIN = 0.05
