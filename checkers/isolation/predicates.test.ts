@@ -8,8 +8,8 @@ import { observe, withoutAmbiguousReads } from './observations/index.js'
 import { holdsByVersionSets } from './reference/by-version-sets.js'
 import { ReferenceRandom } from './reference/drafts.js'
 import { DEFINITIONS } from './reference/levels.js'
-import { randomRowHistory } from './reference/random-rows.js'
-import { hasSerialWitness } from './version-order/index.js'
+import { randomRowHistory, withRepeatedRows } from './reference/random-rows.js'
+import { hasCommittedWitness, hasSerialWitness } from './version-order/index.js'
 
 const HISTORIES = Number(process.env.FAULTLINE_ISOLATION_RUNS ?? tries(1_000, 30_000))
 
@@ -61,6 +61,21 @@ test('the lattice agrees too, and proves each violation', () => {
     }
 })
 
+test('the lattice agrees on queries that return a row twice', () => {
+  const random = new ReferenceRandom('copies')
+  let duplicates = 0
+  for (const original of histories('repeated', HISTORIES / 4)) {
+    const history = withRepeatedRows(original, random)
+    const { levels, anomalies } = checkHistory(history, 'all')
+    if (anomalies.some(({ name }) => name === 'duplicate-rows')) duplicates += 1
+    for (const { level, verdict } of levels)
+      expect(verdict, `${level}: ${JSON.stringify(history)}`).toBe(
+        holdsByVersionSets(history, level, 'adya') ? 'valid' : 'invalid',
+      )
+  }
+  expect(duplicates).toBeGreaterThan(20)
+})
+
 test('monotonic read committed is decided by its neighbours, and unknown between them', () => {
   const verdicts = new Set<string>()
   for (const history of histories('monotonic', HISTORIES / 2)) {
@@ -84,6 +99,9 @@ test('the shortcuts for large histories never contradict the definitions', () =>
       witnesses += 1
       expect(holdsByVersionSets(history, 'strict-serializable', 'adya'), JSON.stringify(history)).toBe(true)
     }
+    expect(hasCommittedWitness(seen), JSON.stringify(history)).toBe(
+      holdsByVersionSets(history, 'read-committed', 'adya'),
+    )
     const relaxed = withoutAmbiguousReads(seen)
     for (const level of isolationLevels) {
       if (decideLevel(relaxed, ruleOf(level, 'adya'), {}).verdict !== 'invalid' || level === 'repeatable-read') continue

@@ -1,4 +1,5 @@
 /** Renders linearizability evidence as English sentences. */
+import { numberedEdges } from '../../history/citations.js'
 import { showValue } from '../../history/index.js'
 import type { Naming } from '../../verdict.js'
 import {
@@ -114,7 +115,7 @@ function explainCycle(edges: readonly ConflictEdge[], phrases: OperationPhrases)
     return explainPair(first!, second!, phrases)
   return [
     'These operations contradict each other:',
-    ...edges.map((edge, i) => `${i + 1}. ${sentence(edge, phrases)}.`),
+    ...numberedEdges(edges.map((edge) => `${sentence(edge, phrases)}.`)),
     'Each comes before the next and the last before the first, so no order is right.',
   ]
 }
@@ -193,7 +194,8 @@ function describePrefix(
   const more = idle > 1 ? ` and ${idle - 1} more that need not have happened` : ''
   const unneededText = unneeded === undefined ? [] : [`${phrases.mention(unneeded)}${more}`]
   const listed = [...(tail.length === 0 ? [] : [`${left}${tail.join(', ')}`]), ...unneededText].join('; then ')
-  const silentText = silent === 0 ? '' : ` (without ${silent} that failed or has no known result)`
+  const silentText =
+    silent === 0 ? '' : ` (without ${silent} that failed or ${silent === 1 ? 'has' : 'have'} no known result)`
   const count = `${order.length} of ${candidateCount - silent} operations${silentText} can be put in order`
   const when = needed.length === 0 ? 'At the start' : idle === 0 ? 'After them' : `After the first ${needed.length}`
   return [
