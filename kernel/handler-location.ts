@@ -1,7 +1,7 @@
 /** Finds the source line of a protocol's handler or observer. */
 import { declarationOf } from './guards/declaration.js'
-import { findKeyPath } from './guards/error-location.js'
 import type { SourceLocation } from './guards/location.js'
+import { findKeyInCall } from './guards/source/file.js'
 import type { AnyProtocol } from './protocol.js'
 
 /**
@@ -13,10 +13,10 @@ export function locateHandler(protocol: AnyProtocol, place: string): SourceLocat
   const [owner, ...entry] = keys as [string, ...string[]]
   const protocolCall = declarationOf(protocol)?.location
   if (owner === 'observers')
-    return findKeyPath(protocolCall, keys) ?? findKeyPath(protocolCall, keys.slice(0, 2)) ?? protocolCall
+    return findKeyInCall(protocolCall, ...keys) ?? findKeyInCall(protocolCall, ...keys.slice(0, 2)) ?? protocolCall
   const { roles } = protocol.definition
   if (entry.length === 0 || !Object.hasOwn(roles, owner)) return undefined
   const roleCall = declarationOf(roles[owner]!)?.location
-  const patched = protocol.variant === null ? undefined : findKeyPath(protocolCall, keys)
-  return patched ?? findKeyPath(roleCall, entry) ?? roleCall
+  const patched = protocol.variant === null ? undefined : findKeyInCall(protocolCall, ...keys)
+  return patched ?? findKeyInCall(roleCall, ...entry) ?? roleCall
 }

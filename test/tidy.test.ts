@@ -44,8 +44,9 @@ describe('imports', () => {
       )
     const npm = sources.filter(isShipped).flatMap(importsOf)
     const bare = npm.filter((name) => !/^(\.|node:)/.test(name)).map((name) => /^(@[^/]+\/)?[^/]+/.exec(name)![0])
-    // The build bundles the HCL parser; see tools/require-proxies.mjs.
-    const external = new Set(bare.filter((name) => name !== 'codemirror-lang-hcl'))
+    // The build bundles the parsers of HCL and TypeScript; see tools/require-proxies.mjs.
+    const bundled = ['codemirror-lang-hcl', '@sveltejs/acorn-typescript']
+    const external = new Set(bare.filter((name) => !bundled.includes(name)))
     // Peer dependencies: Vitest for the matchers, and the database drivers for `record`.
     expect([...external].filter((name) => !shipped.includes(name) && !(name in manifest.peerDependencies))).toEqual([])
   })

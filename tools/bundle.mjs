@@ -44,6 +44,7 @@ export async function bundleLibrary(root, outdir, entryPoints) {
     entryPoints: BUNDLED.map((name) => ({ in: name, out: name })),
     outdir: join(outdir, 'require'),
     outExtension: { '.js': '.cjs' },
+    external: ['acorn'],
     platform: 'node',
   })
 }

@@ -1,14 +1,24 @@
 // Generates ES modules that load a dependency with `require`, to shorten start-up. CONTRIBUTING.md has the measurements.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 
 /** Loaded on the first call, because most commands never use them. */
-export const LAZY = ['ajv/dist/2020.js', 'codemirror-lang-hcl', 'jsonc-parser', 'string-width']
+export const LAZY = [
+  '@sveltejs/acorn-typescript',
+  'acorn',
+  'ajv/dist/2020.js',
+  'codemirror-lang-hcl',
+  'jsonc-parser',
+  'string-width',
+]
 /** CommonJS packages, which `import` would first scan for export names. Both ways yield the same objects. */
 const EAGER = ['immutable', 'commander', 'seedrandom', 'picocolors', 'fastest-levenshtein']
-/** Development dependencies that ship in `dist/require/`. The HCL parser would otherwise install a whole editor. */
-export const BUNDLED = ['codemirror-lang-hcl']
+/**
+ * Development dependencies that ship in `dist/require/`, as CommonJS. The parser of TypeScript is published only as an ES
+ * module, and the HCL parser would otherwise install a whole editor.
+ */
+export const BUNDLED = ['@sveltejs/acorn-typescript', 'codemirror-lang-hcl']
 const PROXIED = [...LAZY, ...EAGER]
 
 /** Keep in sync with cli/pages/bundle.ts, which resolves a proxy back to its package. */
@@ -38,7 +48,7 @@ export function writeProxies(outdir) {
     const lines = [
       "import { createRequire } from 'node:module'",
       'let cached',
-      `const load = () => (cached ??= createRequire(import.meta.url)('${BUNDLED.includes(name) ? `./${name}.cjs` : name}'))`,
+      `const load = () => (cached ??= createRequire(import.meta.url)('${BUNDLED.includes(name) ? `./${basename(name)}.cjs` : name}'))`,
       ...(LAZY.includes(name) ? lazyExports : eagerExports)(require(name)),
     ]
     mkdirSync(dirname(proxyPath(outdir, name)), { recursive: true })
@@ -46,15 +56,18 @@ export function writeProxies(outdir) {
   }
 }
 
+/** Forwards the functions and classes of a package, with their static functions. */
 export function lazyExports(exported) {
-  return Object.keys(exported)
-    .filter((name) => typeof exported[name] === 'function')
-    .map(
-      (name) => `export ${name === 'default' ? 'default function' : `function ${name}`}(...args) {
+  const functionsOf = (owner) => Object.keys(owner).filter((name) => typeof owner[name] === 'function')
+  return functionsOf(exported).flatMap((name) => [
+    `export ${name === 'default' ? 'default function' : `function ${name}`}(...args) {
   const target = load().${name}
   return new.target ? new target(...args) : target(...args)
 }`,
-    )
+    ...(name === 'default' ? [] : functionsOf(exported[name])).map(
+      (member) => `${name}.${member} = (...args) => load().${name}.${member}(...args)`,
+    ),
+  ])
 }
 
 function eagerExports(exported) {

@@ -51,7 +51,7 @@ async function bundle(file: string | null, suite: string, hasSteps: boolean): Pr
       target: ['chrome111', 'firefox113', 'safari16.4'],
       legalComments: 'none',
       logLevel: 'silent',
-      plugins: [{ name: 'parts', setup: setUpResolution }, projectPlugin],
+      plugins: [{ name: 'parts', setup: (build) => setUpResolution(build, file === null) }, projectPlugin],
     })
     return { script: outputFiles[0]!.text.trimEnd() }
   } catch (error) {
@@ -94,7 +94,7 @@ const USED_GENERATORS = `import seedrandom from 'seedrandom/seedrandom.js'
 import alea from 'seedrandom/lib/alea.js'
 export default Object.assign(seedrandom, { alea })`
 
-function setUpResolution({ onResolve, onLoad, resolve: resolveImport }: PluginBuild): void {
+function setUpResolution({ onResolve, onLoad, resolve: resolveImport }: PluginBuild, isShippedSuite: boolean): void {
   // Stub out fast-check: the entry point re-exports the samplers, but pages never call them.
   onResolve({ filter: /^fast-check$/ }, ({ path, importer }) =>
     isOwnCode(importer) ? { path, namespace: 'not called', sideEffects: false } : undefined,
@@ -110,10 +110,13 @@ function setUpResolution({ onResolve, onLoad, resolve: resolveImport }: PluginBu
   onResolve({ filter: REQUIRE_PROXY }, async ({ path, importer, kind }) => {
     if (!isOwnCode(importer)) return undefined
     const name = REQUIRE_PROXY.exec(path)![1]!
-    return name === 'seedrandom'
-      ? { path: name, namespace: 'generators' }
-      : resolveImport(name, { kind, resolveDir: ROOT })
+    if (name === 'seedrandom') return { path: name, namespace: 'generators' }
+    // A page has no source files, so it parses only the text of the user's functions, which is JavaScript.
+    if (name === '@sveltejs/acorn-typescript' || (name === 'acorn' && isShippedSuite))
+      return { path: name, namespace: 'no parser' }
+    return resolveImport(name, { kind, resolveDir: ROOT })
   })
+  onLoad({ filter: /./, namespace: 'no parser' }, () => ({ contents: 'export let Parser, tsPlugin' }))
   onLoad({ filter: /./, namespace: 'generators' }, () => ({ contents: USED_GENERATORS, resolveDir: ROOT }))
   onResolve({ filter: PROVIDED_PACKAGE }, async ({ path, pluginData, ...args }: OnResolveArgs) => {
     if (pluginData === NESTED_RESOLUTION) return undefined

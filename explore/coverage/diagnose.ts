@@ -13,7 +13,9 @@ import {
   findSharedState,
   type ModelGuards,
   makeWarning,
+  readSource,
   recordKeys,
+  type SourceFile,
   type SourceLocation,
 } from '../../kernel/guards/index.js'
 import { type Json, System, toJson } from '../../kernel/index.js'
@@ -70,7 +72,8 @@ class Diagnoser {
     const locations = declarations.flatMap(({ location }) => location ?? [])
     this.#location = locations[0]
     for (const warning of declarations.flatMap(({ warnings }) => warnings)) this.#found.warn(warning)
-    const files = new Set(locations.map(({ file }) => file))
+    const files = [...new Set(locations.map(({ file }) => file))].map(readSource)
+    for (const { warning } of files) if (warning !== undefined) this.#found.warn(warning)
     this.#texts = new MisspeltTextDetector(files, this.#found)
     if (this.#texts.hasCandidates) this.#texts.add(settingsOf(system))
     if (system instanceof System) this.#checkRestart(system)
@@ -166,7 +169,7 @@ class Diagnoser {
       }
   }
 
-  #lint({ cluster, locals, initial }: System, file: string): void {
+  #lint({ cluster, locals, initial }: System, file: SourceFile): void {
     const entries = cluster.nodes.flatMap((_, node) => {
       const state = locals.stateOf(initial[node]!)
       return isRecord(state) ? [...(state as Iterable<[string, unknown]>)] : []

@@ -1,44 +1,51 @@
 /** Finds comparisons with a string that the model never produces, but that is a typo away from one that it does. */
 import { findTypo } from '../../kernel/base/index.js'
 import {
+  calleeNameOf,
+  comparandOf,
   type Diagnostics,
-  locateOffset,
   makeWarning,
-  readCode,
+  type SourceFile,
   type SourceLocation,
+  type SyntaxNode,
+  stringOf,
 } from '../../kernel/guards/index.js'
 import type { Json } from '../../kernel/index.js'
 
-const LITERAL = /(['"`])((?:(?!\1)[^\\\n]|\\.)*)\1/g
-const TEST_BEFORE = /([!=]==?|\bcase|\.(?:has|get|includes|contains|indexOf|startsWith|endsWith)\()\s*$/
-const TEST_AFTER = /^\s*[!=]=/
+const SEARCH = /^(has|get|includes|contains|indexOf|startsWith|endsWith)$/
+const SUBSTRING_SEARCH = /^(includes|indexOf|startsWith|endsWith)$/
 /** Shorter strings are often one edit apart by design. */
 const LENGTH_MIN = 4
 
-/** The literals in the placeholders of a template. */
-const literalsIn = (template: string): string[] => [...template.matchAll(LITERAL)].map((match) => match[2]!)
+/** Returns the name of the method whose first argument is `node`, or ''. */
+const methodTaking = (node: SyntaxNode): string =>
+  node.parent.arguments?.[0] === node && node.parent.callee!.object ? calleeNameOf(node.parent) : ''
+
+const isTestedFor = (node: SyntaxNode): boolean =>
+  comparandOf(node) !== undefined || node.role === 'SwitchCase.test' || SEARCH.test(methodTaking(node))
 
 export class MisspeltTextDetector {
   /** Literals that the source only tests for, and that no value has matched so far. */
-  readonly #candidates = new Map<string, SourceLocation>()
+  readonly #candidates = new Map<string, { readonly location: SourceLocation; readonly mayBePart: boolean }>()
   readonly #seen = new Set<string>()
 
   constructor(
-    files: Iterable<string>,
+    files: Iterable<SourceFile>,
     readonly diagnostics: Diagnostics,
   ) {
     const produced: string[] = []
-    for (const file of files) {
-      const code = readCode(file)
-      for (const { 0: token, 2: text = '', index } of code.matchAll(LITERAL)) {
-        const end = index + token.length
-        const isTest =
-          TEST_BEFORE.test(code.slice(Math.max(0, index - 40), index)) || TEST_AFTER.test(code.slice(end, end + 8))
-        if (!isTest) produced.push(text, ...(token[0] === '`' ? literalsIn(text) : []))
-        else if (text.length >= LENGTH_MIN && !/\$\{|\\/.test(text) && !this.#candidates.has(text))
-          this.#candidates.set(text, locateOffset(file, index))
+    for (const file of files)
+      for (const node of file.nodes) {
+        const text = stringOf(node)
+        // A template without placeholders counts once, as a whole.
+        if (text === undefined || stringOf(node.parent) !== undefined) continue
+        if (!isTestedFor(node)) produced.push(text)
+        else if (text.length >= LENGTH_MIN && !this.#candidates.has(text))
+          this.#candidates.set(text, {
+            location: file.locate(node),
+            mayBePart: SUBSTRING_SEARCH.test(methodTaking(node)),
+          })
       }
-    }
     for (const text of produced) this.#candidates.delete(text)
     this.add(produced)
   }
@@ -65,10 +72,8 @@ export class MisspeltTextDetector {
     if (this.#seen.has(text)) return
     this.#seen.add(text)
     this.#confirm(text)
-    for (const [literal, location] of this.#candidates) {
-      const line = (): string => readCode(location.file).split('\n')[location.line - 1] ?? ''
-      if (text.includes(literal) && /(With|includes|indexOf)\($/.test(line().slice(0, location.column - 1)))
-        this.#confirm(literal)
+    for (const [literal, { location, mayBePart }] of this.#candidates) {
+      if (mayBePart && text.includes(literal)) this.#confirm(literal)
       // Numbered names such as server1 and server4 are not typos of each other.
       else if (literal.replace(/\d/g, '') !== text.replace(/\d/g, '') && findTypo(literal, [text]) !== undefined) {
         const message = `the string '${literal}' is tested for, but never occurs in the model; did you mean '${text}'?`

@@ -11,7 +11,7 @@ import {
   type SourceLocation,
   type StackHolder,
 } from './location.js'
-import { findKeyInCall, findKeyInFile } from './source.js'
+import { findKeyInCall, findKeyInFile } from './source/file.js'
 
 /** An enumerable symbol key survives object spread, and stays out of JSON. */
 const DECLARATION = Symbol.for('faultline.declaration')

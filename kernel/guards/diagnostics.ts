@@ -35,6 +35,7 @@ export type WarningCode =
   | 'throwing-predicate'
   | 'unknown-field'
   | 'unknown-option'
+  | 'unparsed-source'
 
 export interface ModelWarning {
   readonly code: WarningCode

@@ -5,12 +5,13 @@
 
 import type { Gettable } from '../value/digest.js'
 import { Choice, type ErasedEffect, Transition } from '../vocabulary.js'
-import { type Diagnostics, makeWarning } from './diagnostics.js'
+import { makeWarning } from './diagnostics.js'
 import { recordKeys } from './immutable-hooks.js'
 import { type Callee, captureStack, findUserCaller, type StackHolder } from './location.js'
 import { runGuarded } from './run-guarded.js'
-import { GuardScope, type ResultListener } from './scope.js'
-import { isDiscardedCall } from './source.js'
+import type { GuardScope, ResultListener } from './scope.js'
+import { callAt } from './source/file.js'
+import { isDiscarded } from './source/tree.js'
 
 const CONSTRUCTORS = {
   send: 'send',
@@ -21,12 +22,10 @@ const CONSTRUCTORS = {
   fail: 'fail',
   info: 'abandon',
 }
-const UPDATES = ['set', 'setIn', 'update', 'updateIn', 'merge', 'mergeIn', 'mergeDeep', 'delete', 'remove']
 
 type Transitions = readonly Transition<Gettable | undefined>[]
 
 export class ResultTracker implements ResultListener {
-  readonly scope: GuardScope
   /** Calls so far, without the repeated ones. */
   calls = 0
   /** The input state of the current call; undefined for `init`. */
@@ -39,8 +38,8 @@ export class ResultTracker implements ResultListener {
   /** Subjects of the effects, and names of the fields, that some call has returned. */
   readonly #returned = new Map<string, Set<string>>()
 
-  constructor(location: string, diagnostics: Diagnostics) {
-    this.scope = new GuardScope(location, diagnostics, undefined, this)
+  constructor(readonly scope: GuardScope) {
+    scope.listener = this
   }
 
   begin(state: unknown): void {
@@ -78,13 +77,9 @@ export class ResultTracker implements ResultListener {
     if (transitions === undefined) return
     for (let i = 0; i < created.length; i++) {
       const item = created[i]!
+      const inspectionsMax = typeof item === 'string' ? 1 : 2
       if (this.#isReturned(item, created, transitions)) this.#noteReturned(item)
-      else if (
-        this.scope.diagnostics.shouldInspect(
-          `${this.#factOf(item)} ${i}/${created.length}`,
-          typeof item === 'string' ? 1 : 2,
-        )
-      )
+      else if (this.scope.diagnostics.shouldInspect(`${this.#factOf(item)} ${i}/${created.length}`, inspectionsMax))
         this.#report(item, this.#captureSite(i, handler, args))
     }
   }
@@ -125,14 +120,16 @@ export class ResultTracker implements ResultListener {
     const caller = findUserCaller(site)
     if (caller === undefined) return
     const { place, diagnostics } = this.scope
+    const call = callAt(caller)
+    const isUnused = call !== undefined && isDiscarded(call)
     if (typeof item === 'string') {
       const message = `${place} updates '${item}', but the updated state is not returned; Records are immutable, so pass the result to next(…)`
-      const unless = isDiscardedCall(caller, UPDATES) ? [] : [this.#factOf(item)]
+      const unless = isUnused ? [] : [this.#factOf(item)]
       diagnostics.warn(makeWarning('dropped-update', message, caller), ...unless)
       return
     }
     const problem = `the effect ${verbOf(item)}(${subjectOf(item)}) is created but not returned, so it never happens; return it in next(state, …)`
-    if (isDiscardedCall(caller, [verbOf(item)])) this.scope.refuse(problem, caller)
+    if (isUnused) this.scope.refuse(problem, caller)
     diagnostics.warn(makeWarning('dropped-effect', `${place}: ${problem}`, caller), this.#factOf(item))
   }
 }

@@ -29,7 +29,7 @@ interface RecordInternals {
 const MARKERS = ['ITERABLE', 'KEYED', 'INDEXED', 'ORDERED', 'SEQ', 'LIST', 'MAP', 'SET', 'STACK']
 const INTERNALS = ['size', '_values', '__ownerID', '__hash', ...MARKERS.map((name) => `@@__IMMUTABLE_${name}__@@`)]
 
-function findOwner(value: object, name: string): object {
+export function findOwner(value: object, name: string): object {
   if (!(name in value)) throw unsupportedImmutable(`it has no ${name}`)
   return Object.hasOwn(value, name) ? value : findOwner(Object.getPrototypeOf(value), name)
 }
@@ -57,15 +57,10 @@ export function findImmutableCopies(): object[] {
   return records
 }
 
-/** Creates a Record of a new class, with the copy of Immutable that has this Record prototype. */
-function createProbe(prototype: object): RecordInternals & RecordOf<{ probe: number }> {
-  const { constructor: createClass } = prototype as { constructor: Callee }
-  return Reflect.apply(createClass, undefined, [{ probe: 1 }])()
-}
-
 /** Throws `ModelError` if a guard would have no effect. Returns whether fields can be read from `_values` directly. */
 function checkInternals(prototype: object): boolean {
-  const probe = createProbe(prototype)
+  const createClass = prototype.constructor as (defaults: object) => () => RecordInternals & RecordOf<{ probe: number }>
+  const probe = createClass({ probe: 1 })()
   const classPrototype: object = Object.getPrototypeOf(probe)
   const missing = ['_keys', '_indices'].find((name) => !Object.hasOwn(classPrototype, name))
   if (missing !== undefined) throw unsupportedImmutable(`its Records have no ${missing}`)
@@ -173,31 +168,29 @@ export function describeClasses(...records: readonly object[]): string {
 /** Returns the identity of a Record's class as `FieldReads` uses it. */
 export const recordKeys = (record: object): readonly string[] => (record as RecordInternals)._keys
 
-const defineOwn = (owner: object, name: string, value: unknown): unknown =>
-  Object.defineProperty(owner, name, { value, writable: true, enumerable: true, configurable: true })
-
-function watchAssignment(prototype: object, name: string, onAssign: (owner: object, value: object) => void): void {
-  const inherited: unknown = Object.getOwnPropertyDescriptor(prototype, name)?.value
+/** Adds an accessor to a prototype. Assigning to it gives the object an ordinary property, as if it were not there. */
+export function intercept(prototype: object, name: string, get: () => unknown, onAssign?: AssignmentListener): void {
   Object.defineProperty(prototype, name, {
     configurable: true,
-    get: () => inherited,
+    get,
     set(this: object, value: object) {
-      defineOwn(this, name, value)
-      onAssign(this, value)
+      Object.defineProperty(this, name, { value, writable: true, enumerable: true, configurable: true })
+      onAssign?.(this, value)
     },
   })
+}
+
+type AssignmentListener = (owner: object, value: object) => void
+
+function watchAssignment(prototype: object, name: string, onAssign: AssignmentListener): void {
+  const inherited: unknown = Object.getOwnPropertyDescriptor(prototype, name)?.value
+  intercept(prototype, name, () => inherited, onAssign)
 }
 
 /** Adds a property that stays undefined, and that user code may not read. */
 export function forbidProperty(prototype: object, name: string, problem: string): void {
   const get = (): undefined => void reportCollectionMisuse(problem, get)
-  Object.defineProperty(prototype, name, {
-    configurable: true,
-    get,
-    set(this: object, value: unknown) {
-      defineOwn(this, name, value)
-    },
-  })
+  intercept(prototype, name, get)
 }
 
 /** Marks other collections whose own properties are internals. */

@@ -1,80 +1,76 @@
-/** Lexical checks for mistakes that leave no trace at run time. They are heuristics, so they only warn. */
+/** Checks of the source for mistakes that leave no trace at run time. They are heuristics, so they only warn. */
 import { type ModelWarning, makeWarning } from './diagnostics.js'
-import { blankStrings, leadingCall, locateOffset, readCode, startsStatement } from './source.js'
+import { bindingOf, initialValueOf, isWritten, mentionsOf, scopeDeclaredBy } from './source/bindings.js'
+import type { SourceFile } from './source/file.js'
+import { parseFunction } from './source/parse.js'
+import { calleeNameOf, closest, isDiscarded, isFunction, keyOf, type SyntaxNode, stringOf } from './source/tree.js'
 
-/** A call such as `next(` or `state.log.push(`: the receiver's path, and the function's name. */
-const CALL = /(?<![\w$.])((?:[\w$]+\.)*)([\w$]+)\(/g
 const UPDATE = /^(push|unshift|pop|shift|add|clear|(set|update|merge|mergeDeep|delete|remove)(In)?)$/
-const FIRST_KEY = /^[\w$.]+\(\s*(?:\[?\s*['"]|\{\s*)([\w$]+)/
-const STATEMENT_END = /^(?:[ \t]*(?:[;})]|$)|[ \t]*\r?\n(?!\s*[.{?:]))/
+const MUTATION = /^(push|pop|shift|splice|add|set|delete|clear)$/
 
 export interface StateFields {
-  readonly all: ReadonlySet<string>
+  readonly all: ReadonlySet<string | undefined>
   /** Fields that hold an Immutable Record or collection. */
-  readonly immutable: ReadonlySet<string>
+  readonly immutable: ReadonlySet<string | undefined>
 }
 
-const escapeName = (name: string): string => name.replaceAll('$', '\\$')
-
 /** Finds statements that discard a transition, or an updated copy of a state or of one of its collections. */
-export function findDiscardedResults(file: string, fields: StateFields): ModelWarning[] {
-  const text = readCode(file)
-  const code = blankStrings(text)
-  return [...code.matchAll(CALL)].flatMap(({ 1: path = '', 2: name = '', index }) => {
-    const isTransition = path === '' && (name === 'next' || name === 'choose')
-    if (!isTransition && !(path !== '' && UPDATE.test(name))) return []
-    if (!startsStatement(code.slice(Math.max(0, index - 400), index))) return []
-    const call = leadingCall(text.slice(index))
-    if (!STATEMENT_END.test(code.slice(index + call.length))) return []
-    const warn = (advice: string): ModelWarning[] => [
-      makeWarning(
-        'dropped-update',
-        `the result of ${path}${name}(…) is discarded; ${advice}`,
-        locateOffset(file, index),
-      ),
-    ]
-    if (isTransition) return call === 'next()' ? [] : warn('is a return missing?')
-    const [root, ...members] = path.slice(0, -1).split('.')
-    const isState =
-      members.length === 0 ? fields.all.has(FIRST_KEY.exec(call)?.[1] ?? '') : fields.immutable.has(members.at(-1)!)
-    return isState && !mayBeMutable(code, root!) ? warn('Immutable values return an updated copy') : []
+export function findDiscardedResults(source: SourceFile, fields: StateFields): ModelWarning[] {
+  return source.nodes.flatMap((call) => {
+    const advice = call.type === 'CallExpression' && isDiscarded(call) && adviseOnDiscarded(call, fields)
+    if (!advice) return []
+    const callee = source.text!.slice(call.callee!.start, call.callee!.end).replace(/\s+/g, '')
+    return makeWarning('dropped-update', `the result of ${callee}(…) is discarded; ${advice}`, source.locate(call))
   })
 }
 
-/** Whether the file gives this name to a plain object, a native collection or a mutable draft. */
-function mayBeMutable(code: string, name: string): boolean {
-  const escaped = escapeName(name)
-  const declared = `\\b${escaped}\\s*(:[^=\\n]+)?=\\s*([{[]|new |.*\\.(asMutable|toJS|toObject)\\()`
-  return name === 'this' || new RegExp(`${declared}|withMutations\\(\\s*\\(?${escaped}\\b`).test(code)
+function adviseOnDiscarded(call: SyntaxNode, fields: StateFields): string | false {
+  const [name, receiver, first] = [calleeNameOf(call), call.callee!.object, call.arguments![0]]
+  if (receiver === undefined) return /^(next|choose)$/.test(name) && first !== undefined && 'is a return missing?'
+  const field = stringOf(first?.elements?.[0] ?? first) ?? keyOf(first?.properties?.[0])
+  const isState = receiver.object ? fields.immutable.has(keyOf(receiver)) : fields.all.has(field)
+  return UPDATE.test(name) && isState && !mayBeMutable(receiver) && 'Immutable values return an updated copy'
 }
 
-const MODULE_VARIABLE = /^(?:export )?(?:const|let|var) ([\w$]+)[^=\n]*(?:=\s*(\[|new (?:globalThis\.)?\w+))?/gm
+/** Whether a chain of members starts at a plain object, a native collection, a mutable draft or anything but a variable. */
+function mayBeMutable(node: SyntaxNode): boolean {
+  if (node.type !== 'Identifier') return node.object === undefined || mayBeMutable(node.object)
+  const binding = bindingOf(node)
+  const value = initialValueOf(binding)
+  if (value === undefined) return calleeNameOf(binding?.parent.parent) === 'withMutations'
+  return /^(Object|Array|New)Expression$/.test(value.type) || /^(asMutable|toJS|toObject)$/.test(calleeNameOf(value))
+}
 
 /**
  * Finds module-level variables that a handler changes. They are not part of any state, and the purity check misses a write
  * that only another handler reads.
  */
-export function findSharedState(file: string, handlers: ReadonlyMap<string, unknown>): ModelWarning[] {
-  const code = blankStrings(readCode(file))
-  const sources = [...handlers].map(([location, handler]) => [location, blankStrings(String(handler))] as const)
-  return [...code.matchAll(MODULE_VARIABLE)].flatMap(({ 1: name = '', 2: initial, index }) => {
-    const variable = `(?<![\\w$.])${escapeName(name)}(?![\\w$])`
-    const writes = [
-      `${variable}(\\.[\\w$]+|\\[[^\\]]*\\])*\\s*(\\+\\+|--|([-+*]|\\|\\||&&|\\?\\?)?=(?![=>]))`,
-      `(\\+\\+|--)${variable}`,
-      ...(isNativeCollection(code, initial) ? [`${variable}\\.(push|pop|shift|splice|add|set|delete|clear)\\(`] : []),
-    ]
-    const write = new RegExp(writes.join('|'))
-    const local = new RegExp(`\\b(const|let|var)\\s+([{[][^=]*)?${variable}|^[^)]*${variable}[^)]*\\)\\s*(=>|\\{)`)
-    const [location] = sources.find(([, source]) => write.test(source) && !local.test(source)) ?? []
+export function findSharedState(source: SourceFile, handlers: ReadonlyMap<string, unknown>): ModelWarning[] {
+  const changed = source.nodes.filter((node) => node.type === 'Identifier' && isChanged(node, true))
+  const variables = changed.flatMap((use) => (isFunction(closest(use, isFunction)) && bindingOf(use)) || [])
+  return [...new Set(variables)].flatMap((variable) => {
+    const isMutable = isNativeCollection(initialValueOf(variable))
+    if (variable.role !== 'VariableDeclarator.id' || scopeDeclaredBy(variable)?.type !== 'Program') return []
+    const changes = (handler: SyntaxNode | undefined): boolean =>
+      handler !== undefined &&
+      mentionsOf(variable.name, handler).some((use) => isChanged(use, isMutable) && !bindingOf(use))
+    const [location] = [...handlers].find(([, handler]) => changes(parseFunction(String(handler)))) ?? []
     if (location === undefined) return []
-    const message = `${location} changes the module-level variable '${name}', which searches neither store nor restore; keep it in a node's state or an observer`
-    return [makeWarning('shared-state', message, locateOffset(file, index))]
+    const message = `${location} changes the module-level variable '${variable.name}', which searches neither store nor restore; keep it in a node's state or an observer`
+    return makeWarning('shared-state', message, source.locate(variable))
   })
 }
 
-function isNativeCollection(code: string, initial: string | undefined): boolean {
-  if (initial === '[' || initial?.startsWith('new globalThis.')) return true
-  const type = /^new (Map|Set)$/.exec(initial ?? '')?.[1]
-  return type !== undefined && !new RegExp(`import\\s*\\{[^}]*\\b${type}\\s*[,}]`).test(code)
+/** Whether a variable or a part of it is assigned, or a method changes it in place. */
+function isChanged(use: SyntaxNode, isMutable: boolean): boolean {
+  const chain = closest(use, ({ role }) => role !== 'MemberExpression.object')
+  const isCall = chain.object === use && chain.role === 'CallExpression.callee'
+  return isWritten(chain) || (isMutable && isCall && MUTATION.test(keyOf(chain) ?? ''))
+}
+
+/** A `Map` or `Set` that the file declares or imports is Immutable's. */
+function isNativeCollection(value: SyntaxNode | undefined): boolean {
+  if (value?.type !== 'NewExpression') return value?.type === 'ArrayExpression'
+  const { object, name = '' } = value.callee!
+  return object?.name === 'globalThis' || (/^(Map|Set)$/.test(name) && !bindingOf(value.callee))
 }

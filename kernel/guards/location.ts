@@ -1,5 +1,6 @@
 /** Source locations in the user's code, taken from stack traces. In a browser they need a `SourceHost`. */
-import { hiddenPathOf, refuseHiddenSource } from './hidden-source.js'
+import { getOrInsert } from '../base/lookup.js'
+import { ModelError } from '../errors.js'
 import { sourceHost } from './source-host.js'
 
 export interface SourceLocation {
@@ -22,7 +23,7 @@ const FRAME =
 /** The guards' own wrappers of methods stand between the user's code and a hook. Their names start with `guarded`. */
 const WRAPPER_NAME = /^guarded[A-Z]/
 const WRAPPER_FRAME = /^\s+at ([\w$]+\.)?guarded[A-Z]/
-const IMMUTABLE = /\/node_modules\/immutable\/|\/immutable(\.\w+)?\.js$/
+const isOutsideImmutable = (file: string): boolean => !/\/node_modules\/immutable\/|\/immutable(\.\w+)?\.js$/.test(file)
 const LIBRARY_FOLDER = /^(dist[^/]*|api|checkers|explore|kernel|models|programs|properties|runner|systems|traces)\//
 
 export function captureStack(callee: Callee, limit = 24): StackHolder {
@@ -49,7 +50,7 @@ function parseFrames({ stack }: StackHolder): SourceLocation[] {
   })
 }
 
-function toPath(address: string): string {
+export function toPath(address: string): string {
   if (!address.startsWith('file:')) return address.replaceAll('\\', '/')
   return decodeURIComponent(new URL(address).pathname).replace(/^\/(?=[A-Za-z]:)/, '')
 }
@@ -72,20 +73,28 @@ export function isToolSource(path: string): boolean {
   return LIBRARY_FOLDER.test(path.slice(root.length)) && !path.startsWith(`${root}models/`)
 }
 
-/** Throws `ModelError` for the user's code if tsx hides its source. */
+/**
+ * Throws `ModelError` for the user's code if tsx hides its source, since a mistake could not be told from an idiom. When an
+ * ES module imports a CommonJS file, tsx may run it as `data:text/javascript,<code>?filePath=<path>`, without a source map.
+ */
 function isUserCode({ file }: SourceLocation): boolean {
   const root = packageFolder()
-  const hidden = hiddenPathOf(file)
+  const encoded = /^data:.*?\?filePath=(.+)$/.exec(file)?.[1]
+  const hidden = encoded && decodeURIComponent(encoded).replaceAll('\\', '/').replace(/\?.*/, '')
   if (root === null || file.startsWith('node:') || (hidden ?? file).includes('/node_modules/')) return false
-  if (hidden !== undefined) refuseHiddenSource(displayPath(hidden))
+  if (hidden !== undefined) throw new ModelError(displayPath(hidden), HIDDEN_SOURCE)
   return !file.startsWith(root) || file.endsWith('.test.ts') || !LIBRARY_FOLDER.test(file.slice(root.length))
 }
+
+const HIDDEN_SOURCE =
+  'cannot be checked for mistakes, because tsx hides the source lines of a CommonJS file that an ES module imports. ' +
+  'Give this file and the files that import it the same extension (all .ts or all .mts), or pass the path of the model file instead of its suite'
 
 export const findUserFrame = (holder: StackHolder): SourceLocation | undefined => parseFrames(holder).find(isUserCode)
 
 /** Returns the innermost frame outside Immutable, provided that it is in the user's code. */
-export function findUserCaller(holder: StackHolder): SourceLocation | undefined {
-  const caller = parseFrames(holder).find(({ file }) => !IMMUTABLE.test(file))
+export function findUserCaller(holder: StackHolder, isCaller = isOutsideImmutable): SourceLocation | undefined {
+  const caller = parseFrames(holder).find(({ file }) => isCaller(file))
   return caller !== undefined && isUserCode(caller) ? caller : undefined
 }
 
@@ -103,43 +112,26 @@ const isWrapper = (site: NodeJS.CallSite): boolean =>
  * site, and equal sites give the same object.
  */
 export class CallSites {
-  readonly #locations = new Map<string, SourceLocation | undefined>()
+  readonly #locations = new Map<string, SourceLocation | null>()
 
   /** Returns the caller of `hook`, directly or through Immutable, provided that it is in the user's code. */
   findCaller(hook: Callee): SourceLocation | undefined {
-    if (sourceHost !== undefined) return this.#intern(findUserCaller(captureStack(hook, CALLER_FRAMES_MAX)))
-    return this.#find(hook, CALLER_FRAMES_MAX, (site, file) => !IMMUTABLE.test(file) && !isWrapper(site))
+    return this.#find(hook, CALLER_FRAMES_MAX, isOutsideImmutable)
   }
 
   /** Returns the code that read a property, provided that it is the user's. Immutable probes properties too. */
   findReader(hook: Callee): SourceLocation | undefined {
-    if (sourceHost !== undefined)
-      return this.#intern(parseFrames(captureStack(hook, READER_FRAMES_MAX)).slice(0, 1).find(isUserCode))
-    return this.#find(hook, READER_FRAMES_MAX, (site) => !isWrapper(site))
+    return this.#find(hook, READER_FRAMES_MAX, () => true)
   }
 
-  #intern(location: SourceLocation | undefined): SourceLocation | undefined {
-    if (location === undefined) return undefined
-    const key = `${location.file}:${location.line}:${location.column}`
-    if (!this.#locations.has(key)) this.#locations.set(key, location)
-    return this.#locations.get(key)
-  }
-
-  #find(hook: Callee, frames: number, isCaller: (site: NodeJS.CallSite, file: string) => boolean) {
-    const sites = captureCallSites(hook, frames)
-    const index = sites.findIndex(
-      (site) => Boolean(site.getFileName()) && isCaller(site, site.getFileName()!.replaceAll('\\', '/')),
+  #find(hook: Callee, frames: number, isCaller: (file: string) => boolean): SourceLocation | undefined {
+    const locate = (): SourceLocation | null => findUserCaller(captureStack(hook, frames), isCaller) ?? null
+    if (sourceHost !== undefined) return getOrInsert(this.#locations, JSON.stringify(locate()), locate) ?? undefined
+    const site = captureCallSites(hook, frames).find(
+      (site) => site.getFileName() && isCaller(site.getFileName()!.replaceAll('\\', '/')) && !isWrapper(site),
     )
-    const site = sites[index]
-    if (site === undefined) return undefined
-    const key = `${site.getFileName()}:${site.getLineNumber()}:${site.getColumnNumber()}`
-    if (!this.#locations.has(key)) {
-      const stack = String(captureStack(hook, index + 1).stack)
-        .split('\n')
-        .at(-1)
-      this.#locations.set(key, parseFrames({ stack }).find(isUserCode))
-    }
-    return this.#locations.get(key)
+    const key = site && `${site.getFileName()}:${site.getLineNumber()}:${site.getColumnNumber()}`
+    return (key && getOrInsert(this.#locations, key, locate)) || undefined
   }
 }
 

@@ -1,4 +1,5 @@
 /** The guard scopes and diagnostics of one model in one configuration. */
+import { getOrInsert } from '../base/lookup.js'
 import { isShipped } from '../provenance.js'
 import { declarationOf } from './declaration.js'
 import { Diagnostics } from './diagnostics.js'
@@ -6,9 +7,10 @@ import { ResultTracker } from './dropped-results.js'
 import { packageFolder } from './location.js'
 import type { Reservation } from './reservations.js'
 import { installGuards } from './run-guarded.js'
-import { GuardScope } from './scope.js'
+import { type FieldReads, GuardScope } from './scope.js'
 import { SlipDetector } from './slips/slip-detector.js'
-import { readCode } from './source.js'
+import { SourceIndex } from './slips/source-index.js'
+import { readSourceText } from './source/file.js'
 
 /** The parts of a protocol or a machine that the guards read. */
 export interface GuardedModel {
@@ -33,7 +35,8 @@ export class ModelGuards {
 
   /** @internal */
   readonly slips: SlipDetector | undefined
-  readonly #isShipped: boolean
+  readonly #source: GuardedModel
+  readonly #indexes = new Map<string, SourceIndex>()
 
   constructor(
     readonly model: string,
@@ -41,30 +44,19 @@ export class ModelGuards {
     config: object = {},
   ) {
     installGuards()
-    const { configs, fields = {}, runtime } = source.definition
-    this.#isShipped = isShipped(source)
+    this.#source = source
     this.slips =
-      typeof FAULTLINE_SHIPPED_SUITE !== 'undefined'
-        ? undefined
-        : new SlipDetector({
-            config,
-            configs: Object.values(configs),
-            fields: Object.keys(fields),
-            files: () => sourceFilesOf(source),
-            hasForeignData: runtime !== undefined,
-          })
+      typeof FAULTLINE_SHIPPED_SUITE === 'undefined' ? new SlipDetector(source.definition, config) : undefined
   }
 
   scopeOf(location: string): GuardScope {
-    let scope = this.#scopes.get(location)
-    if (scope === undefined) {
+    return getOrInsert(this.#scopes, location, () => {
       const isProperty = location.startsWith(`${this.model}: property '`)
-      scope = new GuardScope(location, this.diagnostics, isProperty ? new Map() : undefined)
+      const scope = this.#createScope(location, isProperty ? new Map() : undefined)
       const isObserver = location.startsWith(`${this.model}: observers.`) && location.endsWith('.observe')
-      if (isProperty || (isObserver && !this.#isShipped)) scope.slips = this.slips
-      this.#scopes.set(location, scope)
-    }
-    return scope
+      if (isProperty || (isObserver && !isShipped(this.#source))) scope.slips = this.slips
+      return scope
+    })
   }
 
   /** Only the user's code is ever refused for a slip, so a shipped property is spared the cost of looking for one. */
@@ -76,22 +68,26 @@ export class ModelGuards {
   }
 
   trackerOf(location: string): ResultTracker {
-    let tracker = this.#trackers.get(location)
-    if (tracker === undefined) {
-      tracker =
-        typeof FAULTLINE_SHIPPED_SUITE === 'undefined'
-          ? new ResultTracker(location, this.diagnostics)
-          : ({ scope: this.scopeOf(location), calls: 0, begin() {}, finish() {} } as unknown as ResultTracker)
-      this.#trackers.set(location, tracker)
-    }
-    return tracker
+    return getOrInsert(this.#trackers, location, () =>
+      typeof FAULTLINE_SHIPPED_SUITE === 'undefined'
+        ? new ResultTracker(this.#createScope(location))
+        : ({ scope: this.scopeOf(location), calls: 0, begin() {}, finish() {} } as unknown as ResultTracker),
+    )
+  }
+
+  #createScope(location: string, reads?: FieldReads): GuardScope {
+    const scope = new GuardScope(location, this.diagnostics, reads)
+    if (typeof FAULTLINE_SHIPPED_SUITE === 'undefined')
+      scope.indexSource = (file) =>
+        getOrInsert(this.#indexes, file, () => new SourceIndex([file, ...filesOf(this.#source)], this.diagnostics))
+    return scope
   }
 }
 
 /** The package includes the source of the shipped models. For any other model without a file, an unreadable one is listed. */
-function sourceFilesOf(model: GuardedModel): string[] {
+function filesOf(model: GuardedModel): string[] {
   const fileOf = (part: object): string[] => [declarationOf(part)?.location?.file ?? []].flat()
   const shipped = `${packageFolder()}models/${model.name}/index.ts`
-  const isOwn = fileOf(model).length > 0 && readCode(shipped) === ''
+  const isOwn = fileOf(model).length > 0 && !readSourceText(shipped)
   return [...[model, ...Object.values(model.definition.roles ?? {})].flatMap(fileOf), ...(isOwn ? [] : [shipped])]
 }

@@ -3,12 +3,10 @@ import { findTypo, suggestName } from '../base/nearest.js'
 import { makeWarning } from './diagnostics.js'
 import { type Callee, captureStack, findUserCaller } from './location.js'
 import { guardState, inspectUnguarded } from './scope.js'
+import { describeAccess } from './slips/member-access.js'
 import { NODES, type Shape, VIEW } from './slips/shapes.js'
-import { findKeyInCall, findKeyInFile, readCode, splitCode } from './source.js'
-
-/** Matches an access whose absence the code handles. */
-const HANDLES_ABSENCE = /^[\w$]+(\([^()]*\))?\s*(\?\?|\?\.|[!=]==?\s*(undefined|null))/
-const IMPORTS_MODEL = /(from|require\()\s*['"](\.|#|@|faultline\/models)/
+import { callAt, findKeyInCall, findKeyInFile, readSourceText } from './source/file.js'
+import { calleeNameOf, stringOf } from './source/tree.js'
 
 const describeMissing = (field: string, known: readonly string[]): string =>
   `the field '${field}', which does not exist; ${suggestName(field, known)}`
@@ -27,19 +25,17 @@ export function reportUnknownRead(field: string, known: readonly string[], hook:
     if (location === undefined) return
     const read = `${field} of ${known} at ${Object.values(location)}`
     if (scope.acceptedReads.has(read)) return
-    const [code, [, access]] = [readCode(location.file), splitCode(location)]
-    if (/^(hasIn|merge\w*)\(/.test(access)) return
+    if (frames !== 1 && /^(hasIn|merge\w*)$/.test(calleeNameOf(callAt(location)))) return
     const problem = `uses ${describeMissing(field, known)}`
-    const isDeclared = code === '' || findKeyInFile(location.file, field) !== undefined
-    const isTypo = findTypo(field, known) !== undefined
-    const hasFallback =
-      HANDLES_ABSENCE.test(access) ||
-      /^get\([^()]*,/.test(access) ||
-      ['===', '!=='].some((test) => access.includes(`${field} ${test} undefined`))
-    const importsModel = IMPORTS_MODEL.test(code)
-    const mayBeProbe = isTypo ? hasFallback && importsModel : hasFallback || importsModel
-    if (!isDeclared && !mayBeProbe) scope.refuse(`it ${problem}`, location)
-    if (!hasFallback && slips?.isMisspeltRecordField(field, location)) scope.refuse(`it ${problem}`, location)
+    const { isLiteral, isProbe, hasFallback } = describeAccess(location, field)
+    const source = scope.indexSource(location.file)
+    const mayExist = source.isPartial || source.recordKeys.has(field) || slips?.builtInFields.has(field) === true
+    // A scoped package may be the user's own, and export Record classes.
+    const mayBeImported = mayExist || source.packages.some((name) => name.startsWith('@'))
+    const isDeclared = !readSourceText(location.file) || findKeyInFile(location.file, field) !== undefined
+    const mayBeProbe = findTypo(field, known) ? hasFallback && mayBeImported : hasFallback || mayBeImported
+    const isSlip = slips !== undefined && !mayExist && isLiteral && !isProbe && !hasFallback
+    if (isSlip || (!isDeclared && !mayBeProbe)) scope.refuse(`it ${problem}`, location)
     if (!isDeclared || !hasFallback) diagnostics.warn(makeWarning('unknown-field', `${place} ${problem}`, location))
     scope.acceptedReads.add(read)
   })
@@ -51,10 +47,11 @@ export function reportUnknownWrite(field: string, known: readonly string[], hook
     if (isBulk && !scope.diagnostics.shouldInspect(`${scope.place} writes ${field}`)) return
     const location = findUserCaller(captureStack(hook, 48))
     const problem = `writes ${describeMissing(field, known)}`
-    const call = location === undefined ? '' : splitCode(location)[1]
+    const call = location && callAt(location)
+    const method = calleeNameOf(call)
     // A computed key may come from a loop that copies an object field by field.
-    const isComputed = /^set\(\s*[\w$]/.test(call)
-    if (!isComputed && (!isBulk || /^(set|update)(In)?\(/.test(call))) scope.refuse(`it ${problem}`, location)
+    const isComputed = method === 'set' && stringOf(call!.arguments![0]) === undefined
+    if (!isComputed && (!isBulk || /^(set|update)(In)?$/.test(method))) scope.refuse(`it ${problem}`, location)
     if (location === undefined) return
     const isTypo = findTypo(field, known) !== undefined
     const key = findKeyInCall(location, field)
@@ -70,8 +67,7 @@ export function reportCollectionMisuse(problem: string, hook: Callee): void {
     const { slips, diagnostics, place } = scope
     if (slips === undefined && !diagnostics.shouldInspect(`${place} ${problem}`)) return
     const location = slips ? slips.sites.findReader(hook) : findUserCaller(captureStack(hook, 1))
-    if (location !== undefined && !/^length\s*(\?\?|\|\|)[^\n]*\.size\b/.test(splitCode(location)[1]))
-      scope.refuse(problem, location)
+    if (location !== undefined && !describeAccess(location, 'length').isProbe) scope.refuse(problem, location)
   })
 }
 

@@ -1,11 +1,13 @@
 /** The host of the runner: Node, unless the playground has installed its own. */
-import { setSourceHost } from '../../kernel/guards/index.js'
+import { setSourceHost, setSyntaxCache } from '../../kernel/guards/index.js'
 import type { RunnerHost } from './host.js'
 import { nodeHost } from './node.js'
+import { cachedSyntax } from './syntax-cache.js'
 
 export type { RunnerHost } from './host.js'
 
 let current = nodeHost
+setSyntaxCache(cachedSyntax)
 
 export const currentHost = (): RunnerHost => current
 

@@ -59,9 +59,12 @@ const browserModules = {
     const generate = (path, contents) => ({ path, namespace: 'generated', pluginData: contents, sideEffects: false })
     onResolve({ filter: /./ }, ({ path, kind, importer }) => {
       if (path === 'immutable') return generate(path, immutableModule())
+      // One copy serves the guards and the compiler, although the site's packages bring another.
+      if (path === 'acorn') return { path: at('../../node_modules/acorn/dist/acorn.mjs') }
       if (path.startsWith('node:')) return generate(path, nodeModule(path))
       if (importer === at('../../properties/index.ts') && path in CATALOGUE)
         return generate(path, CATALOGUE[path].map(unavailableExport).join('\n'))
+      if (path === './syntax-cache.js') return generate(path, 'export const cachedSyntax = (key, parse) => parse()')
       // It only validates trace files.
       if (path.startsWith('ajv/')) return generate(path, `export function Ajv2020() { ${refusal('ajv')} }`)
       if (kind === 'dynamic-import' && LEFT_OUT.test(path)) return generate(path, refusal(path))

@@ -3,16 +3,14 @@
  * public methods only, but assume that Sets and groupings are built on Map, which is tested.
  */
 import { isSeq, type RecordOf, type Seq } from 'immutable'
-import { unsupportedImmutable } from '../immutable-hooks.js'
+import { findOwner, intercept, unsupportedImmutable } from '../immutable-hooks.js'
 import type { Callee } from '../location.js'
 import { guardState } from '../scope.js'
 import { PREDICATE_METHODS } from './missing-return.js'
-import { guardKeyMethod, guardPredicateMethod, guardSearchMethod } from './native-hooks.js'
+import { guardKeyMethod, guardPredicateMethod, guardSearchMethod, type Method } from './native-hooks.js'
 import { watchNumberConversion } from './number-conversion.js'
 import { COLLECTION, DATA } from './shapes.js'
 import { isPlain } from './watched-values.js'
-
-type Method = (this: never, ...args: never[]) => unknown
 
 const SEARCH_METHODS = ['includes', 'contains', 'indexOf', 'lastIndexOf', 'keyOf', 'lastKeyOf']
 /** Methods of a Seq whose result has no size until it is evaluated. */
@@ -42,24 +40,15 @@ export function hookCollections(record: object): void {
   expectKeysInMaps(seq, mapPrototype)
   guardState.hooked.add(mapPrototype)
   const seqs = [seq, list.toSeq(), list.toSetSeq()]
-  const prototypes = prototypesOf(
-    ...seqs,
-    map,
-    list,
-    seq.toOrderedMap(),
-    seq.toSet(),
-    seq.toOrderedSet(),
-    seq.toStack(),
-  )
+  const others = [seq.toOrderedMap(), seq.toSet(), seq.toOrderedSet(), seq.toStack()]
+  const prototypes = prototypesOf(...seqs, map, list, ...others)
   for (const prototype of prototypes) {
     const own = (names: readonly string[]): string[] => names.filter((name) => Object.hasOwn(prototype, name))
     for (const name of own(PREDICATE_METHODS)) wrap(prototype, name, guardPredicateMethod)
     for (const name of own(SEARCH_METHODS)) wrap(prototype, name, (method) => guardSearchMethod(method, isPlain))
-    for (const name of own(['toJS'])) wrap(prototype, name, guardConversion)
-    for (const name of own(['toArray', 'toJSON'])) wrap(prototype, name, guardShallowConversion)
+    for (const name of own(['toJS', 'toArray', 'toJSON'])) wrap(prototype, name, guardConversion)
   }
-  wrap(findRecordPrototype(record), 'toJS', guardConversion)
-  for (const name of ['toObject', 'toJSON']) wrap(findRecordPrototype(record), name, guardShallowConversion)
+  for (const name of ['toJS', 'toObject', 'toJSON']) wrap(findOwner(record, 'toJS'), name, guardConversion)
   for (const name of ['length', 'size']) watchIteratorMember(Object.getPrototypeOf(list.values()), name)
   const { get } = map
   function has(this: object, key: unknown): boolean {
@@ -73,10 +62,6 @@ export function hookCollections(record: object): void {
   const root = [...prototypes].find((prototype) => Object.getPrototypeOf(prototype) === Object.prototype)!
   watchNumberConversion(root)
   Object.setPrototypeOf(root, createCollectionTrap())
-}
-
-function findRecordPrototype(value: object): object {
-  return Object.hasOwn(value, 'toJS') ? value : findRecordPrototype(Object.getPrototypeOf(value))
 }
 
 /** Returns the prototype of `Seq.Keyed`, `Seq.Indexed` or `Seq.Set`: the one just below that of `Seq`. */
@@ -111,25 +96,16 @@ function expectKeysInMaps(empty: Seq.Keyed<unknown, unknown>, mapPrototype: obje
   }
 }
 
-const guardConversion = (original: Method): Method =>
+/** Only `toJS` copies the parts of its result. Those of the other conversions keep their identity. */
+const guardConversion = (original: Method, name: string): Method =>
   function guardedConversion(this: unknown) {
-    const result: unknown = Reflect.apply(original, this, [])
-    return guardState.scope?.slips?.watch(result, DATA) ?? result
-  }
-
-const guardShallowConversion = (original: Method): Method =>
-  function guardedShallowConversion(this: unknown) {
     const result: object = Reflect.apply(original, this, [])
-    return guardState.scope?.slips?.watchMembers(result, DATA) ?? result
+    return guardState.scope?.slips?.[name === 'toJS' ? 'watch' : 'watchMembers'](result, DATA) ?? result
   }
 
 function watchIteratorMember(prototype: object, name: string): void {
-  Object.defineProperty(prototype, name, {
-    configurable: true,
-    get: function guardedIteratorRead(this: object) {
-      guardState.scope?.slips?.onMissing(this, name, COLLECTION, guardedIteratorRead)
-      return undefined
-    },
+  intercept(prototype, name, function guardedIteratorRead(this: object) {
+    guardState.scope?.slips?.onMissing(this, name, COLLECTION, guardedIteratorRead)
   })
 }
 

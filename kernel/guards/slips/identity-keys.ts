@@ -6,7 +6,8 @@
 import { is, isImmutable } from 'immutable'
 import type { Callee, CallSites, SourceLocation } from '../location.js'
 import { guardState, inspectUnguarded } from '../scope.js'
-import { splitCode } from '../source.js'
+import { callAt } from '../source/file.js'
+import { calleeNameOf, closest, isFunction } from '../source/tree.js'
 import { findEqualKey } from './equal-keys.js'
 
 export type CallOutcome = { readonly value: unknown } | { readonly error: unknown }
@@ -19,7 +20,7 @@ export interface Keyed {
 /** In a larger collection, locating the caller is cheaper than comparing the keys. Those of the kernel are often large. */
 const SCAN_FIRST_MAX = 16
 /** Immutable looks up its own keys in many other operations, which says nothing about the user's intent. */
-const LOOKUP = /^(has|get|delete|remove|includes|contains|indexOf|lastIndexOf)\(/
+const LOOKUP = /^(has|get|delete|remove|includes|contains|indexOf|lastIndexOf)$/
 
 export class IdentityKeyGuard {
   /** `detect` finds a mismatch, `by-content` lets equal keys match, and `trace-hits` looks for a use of identity. */
@@ -77,11 +78,11 @@ export class IdentityKeyGuard {
 
 /** `(x, i) => xs.indexOf(x) === i` finds each element by identity, but it is a test for duplicates. */
 function isIdentityLookup(location: SourceLocation): boolean {
-  const [head, tail] = splitCode(location)
-  const callback = /\(\s*([\w$]+)[^,()]*,\s*([\w$]+)[^()]*\)\s*=>[^()]*$/.exec(head.slice(-160))
-  const search = /^(?:indexOf|lastIndexOf)\(([\w$]+)\)\s*(?:[!=]==?|[<>])\s*([\w$]+)/.exec(tail)
-  const isDuplicateTest = callback !== null && callback[1] === search?.[1] && callback[2] === search?.[2]
-  return LOOKUP.test(tail) && !isDuplicateTest
+  const call = callAt(location)
+  if (call === undefined || !LOOKUP.test(calleeNameOf(call))) return false
+  const [element, index] = (closest(call, isFunction).params ?? []).map(({ name }) => name)
+  const isComparedWithIndex = call.parent.operator && call.parent.childNodes.some(({ name }) => name && name === index)
+  return !(/ndexOf$/.test(calleeNameOf(call)) && isComparedWithIndex && call.arguments![0]?.name === element)
 }
 
 function describeMismatch(key: object): string {

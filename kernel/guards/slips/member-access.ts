@@ -1,6 +1,9 @@
 /** How the source spells the read of a missing member, which tells a slip from a deliberate test. */
 import type { SourceLocation } from '../location.js'
-import { splitCode } from '../source.js'
+import { usesOf } from '../source/bindings.js'
+import { readSource } from '../source/file.js'
+import type { SyntaxNode } from '../source/tree.js'
+import { calleeNameOf, closest, comparandOf, isFunction, keyOf, nodesWithin, stringOf } from '../source/tree.js'
 
 export interface MemberAccess {
   /** The name is written out, as in `a.name`, `a['name']`, `a.get('name')` or a destructuring pattern. */
@@ -13,51 +16,59 @@ export interface MemberAccess {
   readonly isCondition: boolean
 }
 
-const COMPUTED: MemberAccess = { isLiteral: false, isProbe: false, hasFallback: false, isCondition: false }
-const CONTEXT_LENGTH = 160
-const UNDEFINED_TEST = /^([!=]==?\s*undefined|[!=]=\s*null)\b/
-
-/** `location` is that of the read, as V8 and the source map give it. */
+/** `location` is that of the read, as the engine and the source map give it. */
 export function describeAccess(location: SourceLocation, name: string): MemberAccess {
-  const [head, tail] = splitCode(location)
-  const word = `${name.replace(/[^\w]/g, '\\$&')}(?![\\w$])`
-  const quoted = `['"\`]${word}['"\`]`
-  const lookup = `get(In)?\\([^()]*?${quoted}(?<default>(\\s*\\])?\\s*,)?[^()]*\\)`
-  const direct = head.endsWith('[') ? `${quoted}\\]` : `(\\??\\.)?(${word}|\\[${quoted}\\]|${lookup})`
-  // A source map may place the read at the last token before it.
-  const indirect = `(return )?[\\w$.!?'"\\])\\s]*?(\\.${word}|\\[${quoted}\\])`
-  const match = new RegExp(`^(?:${direct}|${indirect})(?!\\[)`).exec(tail)
-  if (match === null) return COMPUTED
-  const lead = (head.slice(-CONTEXT_LENGTH) + tail.slice(0, match[0].length)).replace(
-    /([\w$.?]|(?<=[\w$\])])!|\[[^[\]]*\]|(?<=[\w$])\([^()]*\))*$/,
-    '',
-  )
-  const rest = tail.slice(match[0].length, match[0].length + CONTEXT_LENGTH).replace(/^!(?!=)/, '')
-  // A type assertion is often needed to read a field that only some message types have.
-  const after = rest.replace(/^(\s+as [^()\n]*\))?\s*/, '')
-  const isGuard = /^(&&|\?(?![.?]))/.test(after)
-  const isSizeTest = /^(size|length)$/.test(name) && (/^(\?\?|\|\|)/.test(after) || UNDEFINED_TEST.test(after))
+  const read = findRead(location, name)
+  if (read === undefined) return { isLiteral: false, isProbe: false, hasFallback: false, isCondition: false }
+  const isLiteral = namesReadBy(read).includes(name)
+  const isTested = isCondition(read) || handlesAbsence(read)
+  const members = nodesWithin(closest(read, isFunction)).filter((node) => node.property && node !== read)
+  const otherSizes = name === 'size' ? ['length', 'count'] : name === 'length' ? ['size', 'count'] : []
   const isProbe =
-    /\btypeof\s*$/.test(lead) ||
-    after.startsWith('?.(') ||
-    ((isGuard || /\bif\s*\($/.test(lead)) && after.includes(`.${name}(`)) ||
-    (isSizeTest && new RegExp(`\\.(count\\(|${name === 'size' ? 'length' : 'size'}\\b)`).test(after))
-  return {
-    isLiteral: true,
-    isProbe,
-    hasFallback:
-      match.groups?.default !== undefined ||
-      /^(\?\?|\?\.|\|\|\s*[\d'"[{]|(:\s*[\w$]+\s*)?=(?![=>]))/.test(after) ||
-      UNDEFINED_TEST.test(after) ||
-      /\bundefined\s*[!=]==?\s*$/.test(lead) ||
-      isTestedLater(head, after, name),
-    isCondition: isGuard || after.startsWith('||') || /!$/.test(lead) || (/\bif\s*\($/.test(lead) && after[0] === ')'),
-  }
+    read.parent.operator === 'typeof' ||
+    (read.role === 'CallExpression.callee' && read.parent.optional === true) ||
+    (isCondition(read) && members.some((node) => keyOf(node) === name && node.role === 'CallExpression.callee')) ||
+    (isTested && members.some((node) => otherSizes.includes(keyOf(node)!)))
+  // In `const { limit } = config` and `const most = config.limit`, the fallback comes where the variable is used.
+  const variable = read.type === 'Property' ? (read.value as SyntaxNode) : read.parent.id
+  const hasDefault = variable?.type === 'AssignmentPattern' || read.arguments?.[1] !== undefined
+  const hasFallback = hasDefault || [read, ...(variable ? usesOf(variable) : [])].some(handlesAbsence)
+  return { isLiteral, isProbe: isLiteral && isProbe, hasFallback, isCondition: isCondition(read) }
 }
 
-/** Recognises `const { limit } = config` or `const most = config.limit`, followed by a fallback for that variable. */
-function isTestedLater(head: string, after: string, name: string): boolean {
-  const assigned = /\b(?:const|let)\s+([\w$]+)\s*=[\w$.?\s]*$/.exec(head.slice(-CONTEXT_LENGTH))?.[1]
-  const variable = (assigned ?? /^:\s*([\w$]+)/.exec(after)?.[1] ?? name).replace(/[^\w]/g, '\\$&')
-  return new RegExp(`(?<![\\w$.])${variable}\\s*(\\?\\?|\\?\\.|[!=]==?\\s*undefined|[!=]=\\s*null)`).test(after)
+/** Lists the names that a node reads from an object, with undefined for a computed one. */
+function namesReadBy(node: SyntaxNode): (string | undefined)[] {
+  if (node.type === 'MemberExpression' || node.parent.type === 'ObjectPattern') return [keyOf(node)]
+  const [key] = /^get(In)?$/.test(calleeNameOf(node)) ? node.arguments! : []
+  return key === undefined ? [] : (key.elements ?? [key]).map(stringOf)
 }
+
+/** A source map may place a read at an earlier token: one of its object, as in `rows[i].name`, or a keyword before it. */
+function findRead(location: SourceLocation, name: string): SyntaxNode | undefined {
+  const token = readSource(location.file).nodeAt(location)
+  if (token === undefined) return undefined
+  const statement = closest(token, (node) => isFunction(node) || /(Statement|Declaration)$/.test(node.type))
+  // In `a.name[key]`, a missing `name` throws anyway, so the read is that of the key.
+  const isIndexed = ({ parent, start }: SyntaxNode) => parent.computed && !parent.optional && parent.start === start
+  const later = nodesWithin(statement).filter((node) => node.end > token.start && !isIndexed(node))
+  const reads = later.filter((node) => namesReadBy(node).some((each) => (each ?? name) === name))
+  reads.sort((a, b) => a.end - b.end)
+  return reads.find((node) => node.start <= token.start && namesReadBy(node).includes(name)) ?? reads[0]
+}
+
+function handlesAbsence(value: SyntaxNode): boolean {
+  const { role, parent } = value
+  if (role === 'MemberExpression.object' || role === 'CallExpression.callee') return parent.optional === true
+  if (role.endsWith('.left') && /^\?\?=?$/.test(parent.operator!)) return true
+  if (role.endsWith('.left') && parent.operator === '||') return isConstant(parent.right!)
+  const other = comparandOf(value)
+  return other?.name === 'undefined' || (other?.raw === 'null' && parent.operator!.length === 2)
+}
+
+const isConstant = (node: SyntaxNode): boolean =>
+  /^(Array|Object)Expression$/.test(node.type) || typeof node.value === 'number' || stringOf(node) !== undefined
+
+const isCondition = ({ role, parent }: SyntaxNode): boolean =>
+  role === 'LogicalExpression.right'
+    ? isCondition(parent)
+    : role.endsWith('.test') || /^(!|&&|\|\|)$/.test(parent.operator ?? '')

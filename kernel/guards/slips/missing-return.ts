@@ -4,8 +4,8 @@
  */
 import type { Callee, CallSites } from '../location.js'
 import { inspectUnguarded } from '../scope.js'
-import { blankStrings } from '../source.js'
-import { findBracketGroups, textBefore, textWithin } from './brackets.js'
+import { parseFunction } from '../source/parse.js'
+import { calleeNameOf, closest, isFunction, keyOf, nodesWithin, type SyntaxNode } from '../source/tree.js'
 import type { NumberConversionGuard } from './number-conversion.js'
 import { separateFromOuter } from './repeated-elements.js'
 
@@ -30,8 +30,6 @@ export const PREDICATE_METHODS: readonly string[] = [
   'takeUntil',
   'takeWhile',
 ]
-
-const BLOCK_BODY = /(=>|\))$/
 
 export class MissingReturnGuard {
   /** By the source of a predicate, because each call makes a new closure. */
@@ -95,30 +93,22 @@ export class MissingReturnGuard {
 
 function findPredicateProblem(source: string): string | undefined {
   if (neverReturnsValue(source)) return 'returns nothing; add a return, or remove its braces'
-  let outline = blankStrings(source)
-  for (const { start, end, parent } of findBracketGroups(outline))
-    if (parent === undefined) outline = outline.slice(0, start + 1) + ' '.repeat(end - start - 1) + outline.slice(end)
-  if (/^async\b(?!\s*=>)/.test(outline)) return 'returns a promise, which counts as true; remove async'
-  // A chain of members and calls has no operator that could make its result falsy.
-  const last = /^[\w$()]+=>[\w$.()[\]]+\.(\w+(?:\(\))?)$/.exec(outline.replace(/\s/g, ''))?.[1] ?? ''
-  if (last === 'isEmpty') return 'returns the method isEmpty, which counts as true; call it: .isEmpty()'
-  if (/^(filter|filterNot|map)\(\)$/.test(last))
-    return `returns the collection that .${last.slice(0, -2)}(…) makes, which counts as true even if it is empty; use .some(…) or .every(…) there`
+  const code = parseFunction(source)
+  if (code?.async) return 'returns a promise, which counts as true; remove async'
+  const result = code?.body as SyntaxNode | undefined
+  if (keyOf(result) === 'isEmpty') return 'returns the method isEmpty, which counts as true; call it: .isEmpty()'
+  // An optional chain may end early, with undefined.
+  const isOptional = (node: SyntaxNode | undefined): boolean =>
+    node !== undefined && (node.optional === true || isOptional(node.callee ?? node.object))
+  if (result?.callee?.object && /^(filter|filterNot|map)$/.test(calleeNameOf(result)) && !isOptional(result))
+    return `returns the collection that .${calleeNameOf(result)}(…) makes, which counts as true even if it is empty; use .some(…) or .every(…) there`
   return undefined
 }
 
 /** Whether the function with this source has a block as its body, and no `return` with a value in it. */
 export function neverReturnsValue(source: string): boolean {
-  const code = blankStrings(source)
-  const groups = findBracketGroups(code)
-  const body = groups.findLast(({ parent }) => parent === undefined)
-  if (body === undefined || code[body.start] !== '{' || body.end !== code.length - 1) return false
-  if (code.includes('[native code]') || !BLOCK_BODY.test(textBefore(code, body))) return false
-  const nested = groups.filter(
-    (group) =>
-      group.start > body.start &&
-      code[group.start] === '{' &&
-      /(=>|\bfunction\b[^(){}]*\([^()]*\))$/.test(textBefore(code, group)),
-  )
-  return !/\breturn\b(?![ \t]*[;}\r\n]|\s*$)/.test(textWithin(code, body, nested))
+  const code = parseFunction(source)
+  const returnsValue = (node: SyntaxNode): boolean =>
+    node.role === 'ReturnStatement.argument' && closest(node.parent, isFunction) === code
+  return code?.expression === false && !nodesWithin(code).some(returnsValue)
 }

@@ -6,7 +6,7 @@ import type { Keyed } from './identity-keys.js'
 import { PREDICATE_METHODS } from './missing-return.js'
 import { isPlain } from './watched-values.js'
 
-type Method = (this: never, ...args: never[]) => unknown
+export type Method = (this: never, ...args: never[]) => unknown
 type Owner = Record<string, Method>
 /** Tells the keys that a collection compares by identity, although they have contents. */
 type IsIdentityKey = (key: unknown) => key is object

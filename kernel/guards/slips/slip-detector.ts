@@ -5,30 +5,19 @@
  */
 import { isList, isMap, isRecord } from 'immutable'
 import { findImmutableCopies, recordKeys } from '../immutable-hooks.js'
-import { type Callee, CallSites, type SourceLocation } from '../location.js'
-import { guardState, inspectUnguarded } from '../scope.js'
+import { type Callee, CallSites } from '../location.js'
+import type { GuardedModel } from '../model-guards.js'
+import { callUnguarded, guardState, inspectUnguarded } from '../scope.js'
 import { hookCollections } from './collection-hooks.js'
 import { type CallOutcome, IdentityKeyGuard } from './identity-keys.js'
 import { describeAccess } from './member-access.js'
 import { MissingReturnGuard } from './missing-return.js'
 import { withNativeHooks } from './native-hooks.js'
 import { NumberConversionGuard } from './number-conversion.js'
-import { RepeatedElements } from './repeated-elements.js'
+import { separateRepeats } from './repeated-elements.js'
 import { CONFIG, HASH, OBSERVATION, ROW, type Shape, WATCH_RESULTS } from './shapes.js'
-import { SourceIndex } from './source-index.js'
 import { findMemberSlip } from './unknown-members.js'
 import { isPlain, WatchedValues, watchShallow } from './watched-values.js'
-
-export interface WatchedModel {
-  readonly config: object
-  /** All named configurations, and the declarations of their fields. */
-  readonly configs: readonly object[]
-  readonly fields: readonly string[]
-  /** Returns the files that declare the model. */
-  files(): readonly string[]
-  /** Whether real programs supply some of its values. */
-  readonly hasForeignData: boolean
-}
 
 /** Names that the language or Immutable looks for on any object. */
 const ROUTINE_NAME = /^(@@|__|(toJSON|hashCode|equals|then)$)/
@@ -39,14 +28,10 @@ export class SlipDetector {
   readonly keys = new IdentityKeyGuard(this.sites)
   readonly numbers = new NumberConversionGuard(this.sites)
   readonly predicates = new MissingReturnGuard(this.sites, this.numbers)
-  readonly #repeats = new RepeatedElements()
   /** Fields of node states whose classes are not in the model's source. */
-  readonly #builtInFields = new Set<string>()
+  readonly builtInFields = new Set<string>()
   readonly #values = new WatchedValues()
-  readonly #sources = new Map<string, SourceIndex>()
   readonly #serverMaps = new WeakMap<object, Shape>()
-  /** Reads that are known to be deliberate, by location and name. */
-  readonly #accepted = new Map<SourceLocation, Set<string>>()
   #isPrepared = false
   /** False while a call is repeated with the original values. */
   #isWatching = true
@@ -54,7 +39,10 @@ export class SlipDetector {
   /** `shared` while a call is repeated with one object for equal elements. */
   #repeatMode: 'none' | 'separated' | 'shared' = 'none'
 
-  constructor(private readonly model: WatchedModel) {}
+  constructor(
+    private readonly definition: GuardedModel['definition'],
+    private readonly config: object,
+  ) {}
 
   /** Calls a function of the current scope. It may be called again, to see whether a guard changes its result. */
   run(call: Callee, args: readonly unknown[]): unknown {
@@ -78,7 +66,7 @@ export class SlipDetector {
   #prepare(): void {
     for (const record of findImmutableCopies()) hookCollections(record)
     // Parts of the configuration may also occur in messages, and a proxy keeps its first shape.
-    this.#values.watch(this.model.config, CONFIG)
+    this.#values.watch(this.config, CONFIG)
     this.#isPrepared = true
   }
 
@@ -107,12 +95,9 @@ export class SlipDetector {
 
   /** Like `watch`, for an array that was made for the current call. */
   watchArray<T>(given: readonly T[], shape: Shape): readonly T[] {
-    let array = given
-    if (shape.hasRepeats && this.#repeatMode !== 'shared')
-      inspectUnguarded(() => {
-        array = this.#repeats.separate(given)
-        if (array !== given) this.#repeatMode = 'separated'
-      })
+    const array =
+      shape.hasRepeats && this.#repeatMode !== 'shared' ? callUnguarded(() => separateRepeats(given)) : given
+    if (array !== given) this.#repeatMode = 'separated'
     if (!this.#isWatching) return array
     const element = shape.rest!
     return watchShallow(
@@ -153,47 +138,17 @@ export class SlipDetector {
       if (location === undefined) return
       // The decision also depends on the other keys of the owner, which may make the name a typo.
       const keys = isMap(owner) ? [...owner.keys()] : isPlain(owner) && !Array.isArray(owner) ? Object.keys(owner) : []
-      const read = `${shape.noun} ${name} ${Array.isArray(owner)} ${keys}`
-      if (this.#accepted.get(location)?.has(read)) return
-      const problem = findMemberSlip({
-        owner,
-        name,
-        shape,
-        access: describeAccess(location, name),
-        source: this.#sourceOf(location),
-        configKeys: listConfigKeys(this.model),
-        hasForeignData: this.model.hasForeignData,
-      })
+      const read = `${shape.noun} ${name} ${Array.isArray(owner)} ${keys} at ${Object.values(location)}`
+      if (scope.acceptedReads.has(read)) return
+      const { definition, config } = this
+      const [access, source] = [describeAccess(location, name), scope.indexSource(location.file)]
+      const problem = findMemberSlip({ owner, name, shape, access, source, definition, config })
       if (problem !== undefined) scope.refuse(problem, location)
-      this.#accepted.set(location, (this.#accepted.get(location) ?? new Set<string>()).add(read))
+      scope.acceptedReads.add(read)
     })
   }
 
-  /** Whether no Record class of the model can have this field, and the code does not provide for its absence. */
-  isMisspeltRecordField(field: string, location: SourceLocation): boolean {
-    const source = this.#sourceOf(location)
-    if (source.isPartial || source.recordKeys.has(field) || this.#builtInFields.has(field)) return false
-    const { isLiteral, isProbe, hasFallback } = describeAccess(location, field)
-    return isLiteral && !isProbe && !hasFallback
-  }
-
   noteBuiltInState(state: unknown): void {
-    if (isRecord(state)) for (const field of recordKeys(state)) this.#builtInFields.add(field)
-  }
-
-  #sourceOf({ file }: SourceLocation): SourceIndex {
-    const source = this.#sources.get(file) ?? new SourceIndex([file, ...this.model.files()])
-    this.#sources.set(file, source)
-    return source
-  }
-}
-
-function listConfigKeys({ config, configs, fields }: WatchedModel): Record<'config' | 'setting', Set<string>> {
-  const all = [config, ...configs]
-  const nested = new Set(all.flatMap((each) => Object.values(each)).filter(isPlain))
-  for (const part of nested) for (const inner of Object.values(part).filter(isPlain)) nested.add(inner)
-  return {
-    config: new Set([...all.flatMap((each) => Object.keys(each)), ...fields]),
-    setting: new Set([...nested].flatMap((each) => Object.keys(each))),
+    if (isRecord(state)) for (const field of recordKeys(state)) this.builtInFields.add(field)
   }
 }

@@ -2,70 +2,72 @@
  * The field names that a model's source declares. Types are erased, so this is the only evidence that a missing field is
  * optional. The values seen so far would not do: they depend on how runs are divided among workers.
  *
- * The analysis is lexical, and errs towards "declared", which can miss a slip but not refuse a correct model.
+ * The analysis errs towards "declared": an object that is built from parts may have any key of the source.
  */
-import { isToolSource, packageFolder } from '../location.js'
-import { blankStrings, readCode } from '../source.js'
-import { type BracketGroup, findBracketGroups, textAfter, textBefore, textWithin } from './brackets.js'
+import type { Diagnostics } from '../diagnostics.js'
+import { isToolSource, packageFolder, toPath } from '../location.js'
+import { isWritten, usesOf } from '../source/bindings.js'
+import { readSource, readSourceText } from '../source/file.js'
+import { calleeNameOf, keyOf, type SyntaxNode, stringOf } from '../source/tree.js'
 
-const KEY = /(?:^|[,;\n])\s*(?:(?:readonly|get)\s+)?([\w$]+)\s*(\??)\s*(?=[:,(]|$)/g
-const ASSIGNED_OR_QUOTED_KEY = /\.([\w$]+)\s*(?:\?\?|\|\|)?=(?![=>])|['"]([\w$]+)['"]\s*(\??):/g
-const STRING = /(['"`])((?:(?!\1)[^\\\n]|\\.)*)\1/g
-const IMPORT = /\b(?:from|import|require)\s*\(?\s*['"]([^'"\n]+)['"]/g
 /** Packages that put no fields of their own into a model's values. */
 const INERT_PACKAGE = /^(faultline|immutable|fast-check|vitest)(\/|$)|^node:/
 const PATH_ALIAS = /^([#~]|@\/)/
-/** Text before a string that cannot become a key: the argument of a lookup, or the name of a property, which often mentions its fields. */
-const BEFORE_NON_KEY =
-  /(\.(get|has)(In)?\(\s*|[\w$\])]\[|\b(always|sometimes|finallyHolds|eventually(Always)?|leadsTo)(<[^()]*>)?\(\s*|\bcaughtBy:\s*)$/
+/** Their first argument cannot become a key: it is looked up, or is the name of a property, which often mentions its fields. */
+const TAKES_NON_KEY = /^((get|has)(In)?|always|sometimes|finallyHolds|eventually(Always)?|leadsTo)$/
 const SOURCE_FILE = /^[\w./@-]+\.[cm]?[jt]sx?$/
 
 export class SourceIndex {
-  /** Keys of all object literals and types. */
+  /** Keys of all object literals, classes and types. */
   readonly keys = new Set<string>()
   /** Keys that are declared as `name?:`. */
   readonly optionalKeys = new Set<string>()
   /** Words in strings, other than lookups and names of properties. Any of them may become a computed key. */
   readonly words = new Set<string>()
-  /** True if a package may supply values. */
-  importsPackages = false
-  /** True if some of the model's own files could not be read. */
+  /** Packages that may supply values. */
+  readonly packages: string[] = []
+  /** True if some of the model's own files could not be read or parsed. */
   isPartial = false
-  /** Undefined once a message or Record is built from parts that could have any key. */
-  #messageKeys: Set<string> | undefined = new Set()
-  #recordKeys: Set<string> | undefined = new Set()
+  /** The same object as `keys` once a message or Record is built from parts that could have any key. */
+  messageKeys = new Set<string>()
+  recordKeys = new Set<string>()
   readonly #files = new Set<string>()
 
   /** Indexes `roots`, and the files that they import or name, such as the programs of a simulation. */
-  constructor(roots: readonly string[]) {
+  constructor(
+    roots: readonly string[],
+    private readonly diagnostics: Diagnostics,
+  ) {
     for (const root of roots) if (!this.#addModule(root)) this.isPartial = true
-  }
-
-  get messageKeys(): ReadonlySet<string> {
-    return this.#messageKeys ?? this.keys
-  }
-
-  get recordKeys(): ReadonlySet<string> {
-    return this.#recordKeys ?? this.keys
   }
 
   /** Returns false if `path` resolves to no readable file. */
   #addModule(path: string): boolean {
     const candidates = ['', '.ts', '.tsx', '.js', '/index.ts', '/index.js'].map((suffix) => path + suffix)
-    const file = [path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2'), ...candidates].find((each) => readCode(each) !== '')
-    if (file === undefined) return false
-    if (this.#files.has(file)) return true
+    const file = [path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2'), ...candidates].find((each) => readSourceText(each))
+    if (file === undefined || this.#files.has(file)) return file !== undefined
     this.#files.add(file)
-    const text = readCode(file)
-    this.#addKeys(text)
-    for (const { 2: content = '', index } of text.matchAll(STRING)) {
-      const path = SOURCE_FILE.test(content) && resolvePath(file, content)
-      if (path && !isToolSource(path)) this.#addModule(path)
-      if (BEFORE_NON_KEY.test(text.slice(Math.max(0, index - 80), index))) continue
-      for (const word of content.match(/[\w$]+/g) ?? []) this.words.add(word)
+    const { nodes, warning } = readSource(file)
+    if (warning !== undefined) this.diagnostics.warn(warning)
+    this.isPartial ||= warning !== undefined
+    for (const node of nodes) {
+      this.#addKey(node)
+      if (node.type !== 'TemplateLiteral' && stringOf(node)) this.#addString(file, node, stringOf(node)!)
     }
-    for (const [, specifier = ''] of text.matchAll(IMPORT)) this.#addImport(file, specifier)
     return true
+  }
+
+  #addString(file: string, node: SyntaxNode, text: string): void {
+    const { role, parent } = node.parent.childNodes.length === 1 && node.type === 'TemplateElement' ? node.parent : node
+    const callee = parent.arguments?.[0]?.end === node.end ? calleeNameOf(parent) : ''
+    if (/\.source$|^TS(ExternalModuleReference|ImportType)\./.test(role) || callee === 'require') {
+      if (!isUnusedImport(parent)) this.#addImport(file, text)
+      return
+    }
+    const path = SOURCE_FILE.test(text) && resolvePath(file, text)
+    if (path && !isToolSource(path)) this.#addModule(path)
+    if (role === 'MemberExpression.property' || keyOf(parent) === 'caughtBy' || TAKES_NON_KEY.test(callee)) return
+    for (const word of text.match(/[\w$]+/g) ?? []) this.words.add(word)
   }
 
   #addImport(file: string, specifier: string): void {
@@ -74,75 +76,40 @@ export class SourceIndex {
       : /^[./]/.test(specifier) && resolvePath(file, specifier)
     if (path && isToolSource(path)) return
     if (path ? !this.#addModule(path) : PATH_ALIAS.test(specifier)) this.isPartial = true
-    else if (!path && !INERT_PACKAGE.test(specifier)) this.importsPackages = true
+    else if (!path && !INERT_PACKAGE.test(specifier)) this.packages.push(specifier)
   }
 
-  #addKeys(text: string): void {
-    for (const [, assigned, quoted, optional] of text.matchAll(ASSIGNED_OR_QUOTED_KEY)) {
-      const key = (assigned ?? quoted)!
-      for (const keys of [this.keys, this.#messageKeys, this.#recordKeys]) keys?.add(key)
-      if (optional) this.optionalKeys.add(key)
-    }
-    const code = blankStrings(text)
-    if (/\bObject\.assign\b/.test(code) || /['"]type['"]\s*:/.test(text)) this.#messageKeys = undefined
-    if (/\bRecord\s+as\b/.test(code)) this.#recordKeys = undefined
-    for (const group of findBracketGroups(code)) {
-      if (code[group.start] === '{' && !isPattern(code, group)) this.#addObject(code, group)
-      else if (isRecordCall(code, group) && !textWithin(code, group).trimStart().startsWith('{'))
-        this.#recordKeys = undefined
-    }
-  }
-
-  #addObject(code: string, group: BracketGroup): void {
-    const text = textWithin(code, group)
-    const entries = [...text.matchAll(KEY)]
-    const hasSpread = text.includes('...')
-    const isOpen = hasSpread || /(^|,)\s*\[\]\s*:/.test(text)
-    const hasType = entries.some(([, key]) => key === 'type')
-    const isRecord = group.parent !== undefined && isRecordCall(code, group.parent)
-    if (isOpen && hasType) this.#messageKeys = undefined
-    if (isOpen && isRecord) this.#recordKeys = undefined
-    for (const [, key = '', optional] of entries) {
-      this.keys.add(key)
-      if (optional) this.optionalKeys.add(key)
-      if (hasType || hasSpread) this.#messageKeys?.add(key)
-      if (isRecord) this.#recordKeys?.add(key)
-    }
+  #addKey(node: SyntaxNode): void {
+    const { parent } = node
+    const isRenamed = node.role === 'ImportSpecifier.imported' && parent.end !== node.end
+    const isRecordArgument = node.role.endsWith('.arguments') && parent.arguments![0] === node && isRecordCall(parent)
+    if ((isRecordArgument && isOpen(node)) || (isRenamed && node.name === 'Record')) this.recordKeys = this.keys
+    if (calleeNameOf(node) === 'assign' || (hasType(node) && isOpen(node))) this.messageKeys = this.keys
+    const isAssigned = node.type === 'MemberExpression' && isWritten(node)
+    const key = isAssigned || (node.key && parent.type !== 'ObjectPattern') ? keyOf(node) : undefined
+    if (key === undefined) return
+    this.keys.add(key)
+    if (node.optional) this.optionalKeys.add(key)
+    if (isAssigned || hasType(parent) || parent.childNodes.some(isSpread)) this.messageKeys.add(key)
+    if (isAssigned || isRecordCall(parent.parent)) this.recordKeys.add(key)
   }
 }
 
-const isRecordCall = (code: string, group: BracketGroup): boolean =>
-  code[group.start] === '(' && /Record(<>)?$/.test(callee(code, group))
+const isRecordCall = (node: SyntaxNode): boolean => calleeNameOf(node).endsWith('Record')
+const isSpread = ({ type }: SyntaxNode): boolean => type === 'SpreadElement'
+const hasType = ({ type, childNodes }: SyntaxNode): boolean =>
+  type !== 'ObjectPattern' && childNodes.some((member) => member.key && keyOf(member) === 'type')
 
-/** The text before a call's parenthesis, with long type arguments shortened to `<>`. */
-function callee(code: string, group: BracketGroup): string {
-  if (code[group.start - 1] !== '>') return textBefore(code, group)
-  let [at, depth] = [group.start, 0]
-  do {
-    at--
-    depth += Number(code[at] === '>' && code[at - 1] !== '=') - Number(code[at] === '<')
-  } while (depth > 0 && at > 0)
-  return `${code.slice(Math.max(0, at - 'Record'.length), at)}<>`
+/** Whether an object may have keys that are not written in it. */
+const isOpen = ({ type, childNodes }: SyntaxNode): boolean =>
+  !/^(ObjectExpression|TS\w+)$/.test(type) || childNodes.some((member) => isSpread(member) || member.computed)
+
+function isUnusedImport({ type, specifiers }: SyntaxNode): boolean {
+  const names = type === 'ImportDeclaration' ? (specifiers as SyntaxNode[]).map(({ local }) => local as SyntaxNode) : []
+  return names.length > 0 && names.every((name) => usesOf(name).every(({ role }) => role.startsWith('Import')))
 }
 
-/** Whether a group is a destructuring pattern, whose keys are reads. */
-function isPattern(code: string, group: BracketGroup): boolean {
-  const { parent } = group
-  const before = textBefore(code, group)
-  if (/\b(const|let|var|import)$/.test(before)) return true
-  if (parent === undefined || before.endsWith('=')) return false
-  if (code[parent.start] !== '(') return isPattern(code, parent)
-  const isParameterList =
-    textAfter(code, parent).startsWith('=>') ||
-    /^:\s*boolean\s*=>/.test(textAfter(code, parent)) ||
-    /\bfunction\s*[\w$]*$/.test(textBefore(code, parent))
-  return isParameterList && /[(,]$/.test(before)
-}
+const escapePath = (path: string): string => path.replace(/[%#?]/g, encodeURIComponent)
 
-function resolvePath(from: string, relative: string): string {
-  const segments = relative.startsWith('/') ? [] : from.split('/').slice(0, -1)
-  for (const segment of relative.split('/'))
-    if (segment === '..') segments.pop()
-    else if (segment !== '.') segments.push(segment)
-  return segments.join('/')
-}
+const resolvePath = (from: string, relative: string): string =>
+  toPath(new URL(escapePath(relative), `file://${escapePath(from)}`).href)

@@ -1,6 +1,7 @@
 /** Decides whether a property's read of a missing member is a slip, and words the error. */
 import { isCollection, isIndexed, isKeyed, isRecord } from 'immutable'
 import { findTypo, suggestName } from '../../base/nearest.js'
+import type { GuardedModel } from '../model-guards.js'
 import type { MemberAccess } from './member-access.js'
 import type { Shape } from './shapes.js'
 import type { SourceIndex } from './source-index.js'
@@ -12,10 +13,8 @@ export interface MissingMember {
   readonly shape: Shape
   readonly access: MemberAccess
   readonly source: SourceIndex
-  /** The keys that the model's configurations have: at the top, or at any depth below it. */
-  readonly configKeys: Readonly<Record<'config' | 'setting', ReadonlySet<string>>>
-  /** Whether values may come from code that `source` does not cover, such as a real program or its driver. */
-  readonly hasForeignData: boolean
+  readonly definition: GuardedModel['definition']
+  readonly config: object
 }
 
 /** Returns the problem, or undefined if the read may be deliberate. */
@@ -28,7 +27,7 @@ export function findMemberSlip(read: MissingMember): string | undefined {
   if (!access.isLiteral || isDeclared(read)) return undefined
   const present = isCollection(owner) ? [...owner.keys()].map(String) : Object.getOwnPropertyNames(owner)
   const isConfig = shape.kind === 'config' || shape.kind === 'setting'
-  const known = [...new Set([...present, ...(shape.kind === 'config' ? read.configKeys.config : [])])]
+  const known = [...new Set([...present, ...(shape.kind === 'config' ? configKeysOf(read) : [])])]
   // Numbered names such as server1 and server4 are not typos of each other.
   const candidates = [...known, ...(shape.optional ?? [])].filter((key) => !/\d$/.test(key))
   const isTypo = !read.source.keys.has(name) && findTypo(name, candidates) !== undefined
@@ -45,14 +44,15 @@ export function findMemberSlip(read: MissingMember): string | undefined {
 }
 
 /** Whether another value of the same shape can have the member. */
-function isDeclared({ name, shape, source, configKeys, access }: MissingMember): boolean {
+function isDeclared(read: MissingMember): boolean {
+  const { name, shape, source, access } = read
   const mayBeComputedKey = source.words.has(name) || /\d$/.test(name)
   const isOptional = source.optionalKeys.has(name) || (access.isCondition && source.keys.has(name))
   switch (shape.kind) {
     case 'config':
-      return configKeys.config.has(name) || isOptional
+      return configKeysOf(read).includes(name) || isOptional
     case 'setting':
-      return configKeys.setting.has(name) || isOptional || mayBeComputedKey
+      return configsOf(read).some((config) => hasNestedKey(config, name)) || isOptional || mayBeComputedKey
     case 'message':
       return source.messageKeys.has(name)
     case 'data':
@@ -64,11 +64,21 @@ function isDeclared({ name, shape, source, configKeys, access }: MissingMember):
 }
 
 /** Whether a member that nothing declares gets the benefit of the doubt. */
-function mayBeAbsent({ shape: { kind }, access, source, hasForeignData }: MissingMember): boolean {
+function mayBeAbsent({ shape: { kind }, access, source, definition }: MissingMember): boolean {
   if (access.hasFallback || kind === 'hash') return true
   if (kind === 'fixed' || kind === 'row') return false
-  return source.isPartial || ((kind === 'message' || kind === 'data') && (hasForeignData || source.importsPackages))
+  // Values may come from code that the index does not cover, such as a real program or its driver.
+  const hasForeignData = definition.runtime !== undefined || source.packages.length > 0
+  return source.isPartial || ((kind === 'message' || kind === 'data') && hasForeignData)
 }
+
+const configsOf = ({ config, definition }: MissingMember): object[] => [config, ...Object.values(definition.configs)]
+
+const configKeysOf = (read: MissingMember): string[] =>
+  [...configsOf(read), read.definition.fields ?? {}].flatMap((each) => Object.keys(each))
+
+const hasNestedKey = (value: object, name: string): boolean =>
+  Object.values(value).some((part) => isPlain(part) && (Object.hasOwn(part, name) || hasNestedKey(part, name)))
 
 const hasField = (value: unknown, name: string): boolean =>
   isRecord(value) ? value.has(name) : isPlain(value) && Object.hasOwn(value, name)

@@ -2,6 +2,7 @@
  * Proxies of plain objects and arrays that report reads of missing members. A proxy, unlike a trap in the prototype, leaves
  * the value plain for `fromJS`, deep equality and `in`.
  */
+import { getOrInsert } from '../../base/lookup.js'
 import { isList, isMap, type List } from 'immutable'
 import { hasPlainPrototype } from '../../base/value.js'
 import type { Callee } from '../location.js'
@@ -54,11 +55,7 @@ const handlers = new WeakMap<Shape, ProxyHandler<object>>()
 
 /** Watches the members of `target` itself. The caller must hold the only reference to it. */
 export function watchShallow<T extends object>(target: T, shape: Shape): T {
-  let handler = handlers.get(shape)
-  if (handler === undefined) {
-    handler = createHandler(shape)
-    handlers.set(shape, handler)
-  }
+  const handler = getOrInsert(handlers, shape, () => createHandler(shape))
   return new Proxy<T>(target, handler)
 }
 
