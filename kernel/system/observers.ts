@@ -2,6 +2,8 @@
 import { is } from 'immutable'
 import { PairTable } from '../base/integers/index.js'
 import { ModelError } from '../errors.js'
+import { checkObservedEvents } from '../event-names.js'
+import { isShipped } from '../provenance.js'
 import { deepFreeze, findFlaw } from '../value/flaw.js'
 import { ValueInterner } from '../value/interner.js'
 import type { Json } from '../value/json.js'
@@ -17,6 +19,9 @@ import {
   stimulusKind,
   stimulusOperand,
 } from './reactions.js'
+
+/** Defined in pages. Their model has been checked already, so the bundler can drop the validation. */
+declare const FAULTLINE_PAGE: true | undefined
 
 const STIMULUS_NAMES = Object.keys(STIMULUS)
 
@@ -54,6 +59,9 @@ export class Observers {
     this.#observers = Object.values(table)
     this.#memos = this.names.map(() => new PairTable())
     this.#locations = this.names.map((_, index) => this.#location(index, 'observe'))
+    if (typeof FAULTLINE_PAGE === 'undefined' && !isShipped(cluster.protocol))
+      for (const [index, { observe }] of this.#observers.entries())
+        checkObservedEvents(cluster.protocol, this.names[index]!, observe, this.#locations[index]!)
   }
 
   get count(): number {
