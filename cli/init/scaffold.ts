@@ -97,7 +97,8 @@ function packageJson(name: string, starter: ProjectTemplate, manifest: Manifest,
     version: '0.0.0',
     private: true,
     type: 'module',
-    scripts: { test: 'vitest run', check: `faultline check ${starter.checkArguments}`, typecheck: 'tsc' },
+    // Some slips make a property pass, and only the type checker finds them.
+    scripts: { test: 'vitest run', check: `tsc && faultline check ${starter.checkArguments}`, typecheck: 'tsc' },
     dependencies: { faultline, ...withVersions(starter.dependencies) },
     devDependencies: withVersions(starter.devDependencies),
   }
