@@ -3,10 +3,10 @@ import { nearestName } from './base/nearest.js'
 import { unknownNameError } from './errors.js'
 import { declarationOf } from './guards/declaration.js'
 import { locationSuffix } from './guards/location.js'
-import { bindingOf, initialValueOf, isWritten, usesOf } from './guards/source/bindings.js'
-import { callAt, readSource } from './guards/source/file.js'
+import { bindingOf, initialValueOf, isAssignee, referencesTo } from './guards/source/bindings.js'
+import { findCall, loadSource } from './guards/source/file.js'
 import { parseFunction } from './guards/source/parse.js'
-import { calleeNameOf, comparandOf, isFunction, keyOf, type SyntaxNode, stringOf } from './guards/source/tree.js'
+import { calleeNameOf, comparandOf, isFunction, keyName, type SyntaxNode, stringOf } from './guards/source/tree.js'
 import { locateHandler } from './handler-location.js'
 import type { AnyProtocol } from './protocol.js'
 
@@ -17,9 +17,9 @@ const COUNTERPARTS: Readonly<Record<string, string>> = { deliver: 'receive', rec
 /** Throws `ModelError` if an observer compares the type of its event with one that it can never see. */
 export function checkObservedEvents(protocol: AnyProtocol, name: string, observe: unknown, place: string): void {
   const call = declarationOf(protocol)?.location
-  const source = call && readSource(call.file)
+  const source = call && loadSource(call.file)
   // The file also has the constants that the observer uses, and its lines.
-  const definition = source?.nodes.length ? callAt(call!)?.arguments?.at(-1) : undefined
+  const definition = source?.nodes.length ? findCall(call!)?.arguments?.at(-1) : undefined
   const written = ['observers', name, 'observe'].reduce(memberOf, definition)
   const inFile = written && isFunction(written) ? written : undefined
   const unknown = findUnknownName(inFile ?? parseFunction(String(observe)), 1, ['event', 'type'], OBSERVED_TYPES)
@@ -48,7 +48,7 @@ export function findUnknownName(
   const parameter = code?.params?.filter(({ name }) => name !== 'this')[position]
   for (const node of parameter ? readsThrough(parameter, path) : [])
     for (const alternative of alternativesOf(node)) {
-      const name = alternative.type === 'Property' ? keyOf(alternative) : stringOf(constantOf(alternative))
+      const name = alternative.type === 'Property' ? keyName(alternative) : stringOf(constantOf(alternative))
       if (name !== undefined && !known.includes(name)) return { name, node }
     }
   return undefined
@@ -59,18 +59,18 @@ function readsThrough(target: SyntaxNode, path: readonly string[]): SyntaxNode[]
   if (target.type === 'AssignmentPattern') return readsThrough(target.left!, path)
   if (target.type === 'ObjectPattern')
     return target.properties!.flatMap((property) =>
-      path.length > 0 && keyOf(property) === path[0] ? readsThrough(property.value as SyntaxNode, path.slice(1)) : [],
+      path.length > 0 && keyName(property) === path[0] ? readsThrough(property.value as SyntaxNode, path.slice(1)) : [],
     )
-  const uses = target.type === 'Identifier' ? usesOf(target) : []
+  const uses = target.type === 'Identifier' ? referencesTo(target) : []
   // A variable that is assigned again may then hold anything.
-  return uses.some(isWritten) ? [] : uses.flatMap((use) => readsFrom(use, path))
+  return uses.some(isAssignee) ? [] : uses.flatMap((use) => readsFrom(use, path))
 }
 
 function readsFrom(value: SyntaxNode, path: readonly string[]): SyntaxNode[] {
   const { role, parent } = value
   if (role === 'VariableDeclarator.init') return readsThrough(parent.id!, path)
   if (path.length === 0) return [value]
-  return role === 'MemberExpression.object' && keyOf(parent) === path[0] ? readsFrom(parent, path.slice(1)) : []
+  return role === 'MemberExpression.object' && keyName(parent) === path[0] ? readsFrom(parent, path.slice(1)) : []
 }
 
 /** Lists what a value is matched against: by a comparison, a `switch`, a search of a list, or a lookup in a table. */
@@ -103,7 +103,7 @@ function elementsOf(expression: SyntaxNode | undefined): SyntaxNode[] {
 
 /** Follows a name to the value of its `const`, and a member to its value in an object literal or an enum. */
 function constantOf(node: SyntaxNode | undefined): SyntaxNode | undefined {
-  if (node?.type === 'MemberExpression') return memberOf(constantOf(node.object), keyOf(node))
+  if (node?.type === 'MemberExpression') return memberOf(constantOf(node.object), keyName(node))
   const binding = bindingOf(node)
   if (binding?.role === 'TSEnumDeclaration.id') return binding.parent
   // Only earlier declarations are followed to other names, so that a cycle ends.
@@ -114,6 +114,6 @@ function constantOf(node: SyntaxNode | undefined): SyntaxNode | undefined {
 function memberOf(owner: SyntaxNode | undefined, key: string | undefined): SyntaxNode | undefined {
   const members = (constantOf(owner)?.properties ?? owner?.members ?? []) as SyntaxNode[]
   // A later spread may replace the member.
-  const member = members.findLast((each) => each.type === 'SpreadElement' || (keyOf(each) ?? each.id?.name) === key)
+  const member = members.findLast((each) => each.type === 'SpreadElement' || (keyName(each) ?? each.id?.name) === key)
   return key === undefined ? undefined : constantOf((member?.value ?? member?.initializer) as SyntaxNode | undefined)
 }

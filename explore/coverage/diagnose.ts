@@ -13,7 +13,7 @@ import {
   findSharedState,
   type ModelGuards,
   makeWarning,
-  readSource,
+  loadSource,
   recordKeys,
   type SourceFile,
   type SourceLocation,
@@ -72,7 +72,7 @@ class Diagnoser {
     const locations = declarations.flatMap(({ location }) => location ?? [])
     this.#location = locations[0]
     for (const warning of declarations.flatMap(({ warnings }) => warnings)) this.#found.warn(warning)
-    const files = [...new Set(locations.map(({ file }) => file))].map(readSource)
+    const files = [...new Set(locations.map(({ file }) => file))].map(loadSource)
     for (const { warning } of files) if (warning !== undefined) this.#found.warn(warning)
     this.#texts = new MisspeltTextDetector(files, this.#found)
     if (this.#texts.hasCandidates) this.#texts.add(settingsOf(system))

@@ -10,7 +10,7 @@ import { recordKeys } from './immutable-hooks.js'
 import { type Callee, captureStack, findUserCaller, type StackHolder } from './location.js'
 import { runGuarded } from './run-guarded.js'
 import type { GuardScope, ResultListener } from './scope.js'
-import { callAt } from './source/file.js'
+import { findCall } from './source/file.js'
 import { isDiscarded } from './source/tree.js'
 
 const CONSTRUCTORS = {
@@ -120,7 +120,7 @@ export class ResultTracker implements ResultListener {
     const caller = findUserCaller(site)
     if (caller === undefined) return
     const { place, diagnostics } = this.scope
-    const call = callAt(caller)
+    const call = findCall(caller)
     const isUnused = call !== undefined && isDiscarded(call)
     if (typeof item === 'string') {
       const message = `${place} updates '${item}', but the updated state is not returned; Records are immutable, so pass the result to next(…)`

@@ -1,9 +1,9 @@
 /** Checks of the source for mistakes that leave no trace at run time. They are heuristics, so they only warn. */
 import { type ModelWarning, makeWarning } from './diagnostics.js'
-import { bindingOf, initialValueOf, isWritten, mentionsOf, scopeDeclaredBy } from './source/bindings.js'
+import { bindingOf, initialValueOf, isAssignee, occurrencesOf, scopeDeclaredBy } from './source/bindings.js'
 import type { SourceFile } from './source/file.js'
 import { parseFunction } from './source/parse.js'
-import { calleeNameOf, closest, isDiscarded, isFunction, keyOf, type SyntaxNode, stringOf } from './source/tree.js'
+import { calleeNameOf, closest, isDiscarded, isFunction, keyName, type SyntaxNode, stringOf } from './source/tree.js'
 
 const UPDATE = /^(push|unshift|pop|shift|add|clear|(set|update|merge|mergeDeep|delete|remove)(In)?)$/
 const MUTATION = /^(push|pop|shift|splice|add|set|delete|clear)$/
@@ -27,8 +27,8 @@ export function findDiscardedResults(source: SourceFile, fields: StateFields): M
 function adviseOnDiscarded(call: SyntaxNode, fields: StateFields): string | false {
   const [name, receiver, first] = [calleeNameOf(call), call.callee!.object, call.arguments![0]]
   if (receiver === undefined) return /^(next|choose)$/.test(name) && first !== undefined && 'is a return missing?'
-  const field = stringOf(first?.elements?.[0] ?? first) ?? keyOf(first?.properties?.[0])
-  const isState = receiver.object ? fields.immutable.has(keyOf(receiver)) : fields.all.has(field)
+  const field = stringOf(first?.elements?.[0] ?? first) ?? keyName(first?.properties?.[0])
+  const isState = receiver.object ? fields.immutable.has(keyName(receiver)) : fields.all.has(field)
   return UPDATE.test(name) && isState && !mayBeMutable(receiver) && 'Immutable values return an updated copy'
 }
 
@@ -53,7 +53,7 @@ export function findSharedState(source: SourceFile, handlers: ReadonlyMap<string
     if (variable.role !== 'VariableDeclarator.id' || scopeDeclaredBy(variable)?.type !== 'Program') return []
     const changes = (handler: SyntaxNode | undefined): boolean =>
       handler !== undefined &&
-      mentionsOf(variable.name, handler).some((use) => isChanged(use, isMutable) && !bindingOf(use))
+      occurrencesOf(variable.name, handler).some((use) => isChanged(use, isMutable) && !bindingOf(use))
     const [location] = [...handlers].find(([, handler]) => changes(parseFunction(String(handler)))) ?? []
     if (location === undefined) return []
     const message = `${location} changes the module-level variable '${variable.name}', which searches neither store nor restore; keep it in a node's state or an observer`
@@ -65,7 +65,7 @@ export function findSharedState(source: SourceFile, handlers: ReadonlyMap<string
 function isChanged(use: SyntaxNode, isMutable: boolean): boolean {
   const chain = closest(use, ({ role }) => role !== 'MemberExpression.object')
   const isCall = chain.object === use && chain.role === 'CallExpression.callee'
-  return isWritten(chain) || (isMutable && isCall && MUTATION.test(keyOf(chain) ?? ''))
+  return isAssignee(chain) || (isMutable && isCall && MUTATION.test(keyName(chain) ?? ''))
 }
 
 /** A `Map` or `Set` that the file declares or imports is Immutable's. */

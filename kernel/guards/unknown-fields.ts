@@ -5,7 +5,7 @@ import { type Callee, captureStack, findUserCaller } from './location.js'
 import { guardState, inspectUnguarded } from './scope.js'
 import { describeAccess } from './slips/member-access.js'
 import { NODES, type Shape, VIEW } from './slips/shapes.js'
-import { callAt, findKeyInCall, findKeyInFile, readSourceText } from './source/file.js'
+import { findCall, findKeyInCall, findKeyInFile, readSourceText } from './source/file.js'
 import { calleeNameOf, stringOf } from './source/tree.js'
 
 const describeMissing = (field: string, known: readonly string[]): string =>
@@ -25,7 +25,7 @@ export function reportUnknownRead(field: string, known: readonly string[], hook:
     if (location === undefined) return
     const read = `${field} of ${known} at ${Object.values(location)}`
     if (scope.acceptedReads.has(read)) return
-    if (frames !== 1 && /^(hasIn|merge\w*)$/.test(calleeNameOf(callAt(location)))) return
+    if (frames !== 1 && /^(hasIn|merge\w*)$/.test(calleeNameOf(findCall(location)))) return
     const problem = `uses ${describeMissing(field, known)}`
     const { isLiteral, isProbe, hasFallback } = describeAccess(location, field)
     const source = scope.indexSource(location.file)
@@ -47,7 +47,7 @@ export function reportUnknownWrite(field: string, known: readonly string[], hook
     if (isBulk && !scope.diagnostics.shouldInspect(`${scope.place} writes ${field}`)) return
     const location = findUserCaller(captureStack(hook, 48))
     const problem = `writes ${describeMissing(field, known)}`
-    const call = location && callAt(location)
+    const call = location && findCall(location)
     const method = calleeNameOf(call)
     // A computed key may come from a loop that copies an object field by field.
     const isComputed = method === 'set' && stringOf(call!.arguments![0]) === undefined

@@ -106,6 +106,16 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       expect(traces[1]).toEqual(traces[0])
     })
 
+    test('the check script stops at a type error, before it checks', async () => {
+      const slip = join(shop, 'slip.ts')
+      writeFileSync(slip, 'enum Outcome { Committed }\nexport const outcome = Outcome.Commited\n')
+      const refused = await sh(shop, 'npm run check').finally(() => rmSync(slip))
+      expect(refused.stdout).toContain("Property 'Commited' does not exist")
+      expect(refused.stdout).not.toContain('Passed')
+      expect(refused.code).not.toBe(0)
+      expect(await outputOf(shop, 'npm run check -- --runs 20 --states 100', 0)).toContain('Passed')
+    })
+
     test('the starter and the examples type-check, without casts', async () => {
       await outputOf(shop, 'npm run typecheck -- --checkers 1', 0)
       const sources = await outputOf(shop, 'cat *.ts', 0)

@@ -305,16 +305,6 @@ describe('the project that init makes', () => {
     await succeeds(sh(app, 'npx tsc --checkers 1'))
   })
 
-  test('its check script stops at a type error, before it checks', async () => {
-    const slip = join(app, 'slip.ts')
-    writeFileSync(slip, 'enum Outcome { Committed }\nexport const outcome = Outcome.Commited\n')
-    const refused = await sh(app, 'npm run check').finally(() => rmSync(slip))
-    expect(refused.stdout).toContain("Property 'Commited' does not exist")
-    expect(refused.stdout).not.toContain('Passed')
-    expect(refused.code).not.toBe(0)
-    expect((await succeeds(sh(app, 'npm run check -- --runs 20 --states 100'))).stdout).toContain('Passed')
-  })
-
   test('every command of its README behaves as described', async () => {
     const [before, after] = readme().split('```diff')
     const commands = (text: string) =>

@@ -6,7 +6,7 @@
 import { is, isImmutable } from 'immutable'
 import type { Callee, CallSites, SourceLocation } from '../location.js'
 import { guardState, inspectUnguarded } from '../scope.js'
-import { callAt } from '../source/file.js'
+import { findCall } from '../source/file.js'
 import { calleeNameOf, closest, isFunction } from '../source/tree.js'
 import { findEqualKey } from './equal-keys.js'
 
@@ -78,7 +78,7 @@ export class IdentityKeyGuard {
 
 /** `(x, i) => xs.indexOf(x) === i` finds each element by identity, but it is a test for duplicates. */
 function isIdentityLookup(location: SourceLocation): boolean {
-  const call = callAt(location)
+  const call = findCall(location)
   if (call === undefined || !LOOKUP.test(calleeNameOf(call))) return false
   const [element, index] = (closest(call, isFunction).params ?? []).map(({ name }) => name)
   const isComparedWithIndex = call.parent.operator && call.parent.childNodes.some(({ name }) => name && name === index)

@@ -1,9 +1,9 @@
 /** How the source spells the read of a missing member, which tells a slip from a deliberate test. */
 import type { SourceLocation } from '../location.js'
-import { usesOf } from '../source/bindings.js'
-import { readSource } from '../source/file.js'
+import { referencesTo } from '../source/bindings.js'
+import { loadSource } from '../source/file.js'
 import type { SyntaxNode } from '../source/tree.js'
-import { calleeNameOf, closest, comparandOf, isFunction, keyOf, nodesWithin, stringOf } from '../source/tree.js'
+import { calleeNameOf, closest, comparandOf, isFunction, keyName, nodesWithin, stringOf } from '../source/tree.js'
 
 export interface MemberAccess {
   /** The name is written out, as in `a.name`, `a['name']`, `a.get('name')` or a destructuring pattern. */
@@ -27,25 +27,25 @@ export function describeAccess(location: SourceLocation, name: string): MemberAc
   const isProbe =
     read.parent.operator === 'typeof' ||
     (read.role === 'CallExpression.callee' && read.parent.optional === true) ||
-    (isCondition(read) && members.some((node) => keyOf(node) === name && node.role === 'CallExpression.callee')) ||
-    (isTested && members.some((node) => otherSizes.includes(keyOf(node)!)))
+    (isCondition(read) && members.some((node) => keyName(node) === name && node.role === 'CallExpression.callee')) ||
+    (isTested && members.some((node) => otherSizes.includes(keyName(node)!)))
   // In `const { limit } = config` and `const most = config.limit`, the fallback comes where the variable is used.
   const variable = read.type === 'Property' ? (read.value as SyntaxNode) : read.parent.id
   const hasDefault = variable?.type === 'AssignmentPattern' || read.arguments?.[1] !== undefined
-  const hasFallback = hasDefault || [read, ...(variable ? usesOf(variable) : [])].some(handlesAbsence)
+  const hasFallback = hasDefault || [read, ...(variable ? referencesTo(variable) : [])].some(handlesAbsence)
   return { isLiteral, isProbe: isLiteral && isProbe, hasFallback, isCondition: isCondition(read) }
 }
 
 /** Lists the names that a node reads from an object, with undefined for a computed one. */
 function namesReadBy(node: SyntaxNode): (string | undefined)[] {
-  if (node.type === 'MemberExpression' || node.parent.type === 'ObjectPattern') return [keyOf(node)]
+  if (node.type === 'MemberExpression' || node.parent.type === 'ObjectPattern') return [keyName(node)]
   const [key] = /^get(In)?$/.test(calleeNameOf(node)) ? node.arguments! : []
   return key === undefined ? [] : (key.elements ?? [key]).map(stringOf)
 }
 
 /** A source map may place a read at an earlier token: one of its object, as in `rows[i].name`, or a keyword before it. */
 function findRead(location: SourceLocation, name: string): SyntaxNode | undefined {
-  const token = readSource(location.file).nodeAt(location)
+  const token = loadSource(location.file).nodeAt(location)
   if (token === undefined) return undefined
   const statement = closest(token, (node) => isFunction(node) || /(Statement|Declaration)$/.test(node.type))
   // In `a.name[key]`, a missing `name` throws anyway, so the read is that of the key.

@@ -5,7 +5,7 @@
 import type { Callee, CallSites } from '../location.js'
 import { inspectUnguarded } from '../scope.js'
 import { parseFunction } from '../source/parse.js'
-import { calleeNameOf, closest, isFunction, keyOf, nodesWithin, type SyntaxNode } from '../source/tree.js'
+import { calleeNameOf, closest, isFunction, keyName, nodesWithin, type SyntaxNode } from '../source/tree.js'
 import type { NumberConversionGuard } from './number-conversion.js'
 import { separateFromOuter } from './repeated-elements.js'
 
@@ -96,7 +96,7 @@ function findPredicateProblem(source: string): string | undefined {
   const code = parseFunction(source)
   if (code?.async) return 'returns a promise, which counts as true; remove async'
   const result = code?.body as SyntaxNode | undefined
-  if (keyOf(result) === 'isEmpty') return 'returns the method isEmpty, which counts as true; call it: .isEmpty()'
+  if (keyName(result) === 'isEmpty') return 'returns the method isEmpty, which counts as true; call it: .isEmpty()'
   // An optional chain may end early, with undefined.
   const isOptional = (node: SyntaxNode | undefined): boolean =>
     node !== undefined && (node.optional === true || isOptional(node.callee ?? node.object))

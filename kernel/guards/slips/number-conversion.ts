@@ -1,7 +1,7 @@
 /** Refuses a collection that is used as a number, as in `votes >= 2`: it converts to NaN, so every comparison is false. */
 import type { Callee, CallSites, SourceLocation } from '../location.js'
 import { guardState, inspectUnguarded } from '../scope.js'
-import { callAt } from '../source/file.js'
+import { findCall } from '../source/file.js'
 import { calleeNameOf } from '../source/tree.js'
 
 export class NumberConversionGuard {
@@ -24,7 +24,7 @@ export class NumberConversionGuard {
     if (location === undefined) return
     this.#unpaired = undefined
     inspectUnguarded((scope) => {
-      if (!/^(isNaN|isFinite|Number)$/.test(calleeNameOf(callAt(location))))
+      if (!/^(isNaN|isFinite|Number)$/.test(calleeNameOf(findCall(location))))
         scope.refuse('it uses a collection as a number, which gives NaN; use its .size', location)
     })
   }

@@ -6,7 +6,7 @@ import { getOrInsert } from '../../base/lookup.js'
 import { isImmutable, isSeq } from 'immutable'
 import type { Callee } from '../location.js'
 import { callUnguarded } from '../scope.js'
-import { usesOf } from '../source/bindings.js'
+import { referencesTo } from '../source/bindings.js'
 import { parseFunction } from '../source/parse.js'
 import { comparandOf } from '../source/tree.js'
 import { isPlain } from './watched-values.js'
@@ -43,7 +43,7 @@ export const separateFromOuter = (value: unknown, outer: Callee, inner: Callee):
 
 function skipsOuterElement(outer: Callee, inner: Callee): boolean {
   const [a, b] = [outer, inner].map((test) => parseFunction(String(test))?.params?.[0])
-  const uses = a?.name && b?.name ? usesOf(b) : []
+  const uses = a?.name && b?.name ? referencesTo(b) : []
   const skip = uses.find((use) => comparandOf(use)?.name === a!.name && /^(Logical|If)/.test(use.parent.role))
   return skip !== undefined && uses.some(({ role, start }) => role === 'MemberExpression.object' && start > skip.end)
 }

@@ -6,9 +6,9 @@
  */
 import type { Diagnostics } from '../diagnostics.js'
 import { isToolSource, packageFolder, toPath } from '../location.js'
-import { isWritten, usesOf } from '../source/bindings.js'
-import { readSource, readSourceText } from '../source/file.js'
-import { calleeNameOf, keyOf, type SyntaxNode, stringOf } from '../source/tree.js'
+import { isAssignee, referencesTo } from '../source/bindings.js'
+import { loadSource, readSourceText } from '../source/file.js'
+import { calleeNameOf, keyName, type SyntaxNode, stringOf } from '../source/tree.js'
 
 /** Packages that put no fields of their own into a model's values. */
 const INERT_PACKAGE = /^(faultline|immutable|fast-check|vitest)(\/|$)|^node:/
@@ -47,7 +47,7 @@ export class SourceIndex {
     const file = [path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2'), ...candidates].find((each) => readSourceText(each))
     if (file === undefined || this.#files.has(file)) return file !== undefined
     this.#files.add(file)
-    const { nodes, warning } = readSource(file)
+    const { nodes, warning } = loadSource(file)
     if (warning !== undefined) this.diagnostics.warn(warning)
     this.isPartial ||= warning !== undefined
     for (const node of nodes) {
@@ -66,7 +66,7 @@ export class SourceIndex {
     }
     const path = SOURCE_FILE.test(text) && resolvePath(file, text)
     if (path && !isToolSource(path)) this.#addModule(path)
-    if (role === 'MemberExpression.property' || keyOf(parent) === 'caughtBy' || TAKES_NON_KEY.test(callee)) return
+    if (role === 'MemberExpression.property' || keyName(parent) === 'caughtBy' || TAKES_NON_KEY.test(callee)) return
     for (const word of text.match(/[\w$]+/g) ?? []) this.words.add(word)
   }
 
@@ -85,8 +85,8 @@ export class SourceIndex {
     const isRecordArgument = node.role.endsWith('.arguments') && parent.arguments![0] === node && isRecordCall(parent)
     if ((isRecordArgument && isOpen(node)) || (isRenamed && node.name === 'Record')) this.recordKeys = this.keys
     if (calleeNameOf(node) === 'assign' || (hasType(node) && isOpen(node))) this.messageKeys = this.keys
-    const isAssigned = node.type === 'MemberExpression' && isWritten(node)
-    const key = isAssigned || (node.key && parent.type !== 'ObjectPattern') ? keyOf(node) : undefined
+    const isAssigned = node.type === 'MemberExpression' && isAssignee(node)
+    const key = isAssigned || (node.key && parent.type !== 'ObjectPattern') ? keyName(node) : undefined
     if (key === undefined) return
     this.keys.add(key)
     if (node.optional) this.optionalKeys.add(key)
@@ -98,7 +98,7 @@ export class SourceIndex {
 const isRecordCall = (node: SyntaxNode): boolean => calleeNameOf(node).endsWith('Record')
 const isSpread = ({ type }: SyntaxNode): boolean => type === 'SpreadElement'
 const hasType = ({ type, childNodes }: SyntaxNode): boolean =>
-  type !== 'ObjectPattern' && childNodes.some((member) => member.key && keyOf(member) === 'type')
+  type !== 'ObjectPattern' && childNodes.some((member) => member.key && keyName(member) === 'type')
 
 /** Whether an object may have keys that are not written in it. */
 const isOpen = ({ type, childNodes }: SyntaxNode): boolean =>
@@ -106,7 +106,7 @@ const isOpen = ({ type, childNodes }: SyntaxNode): boolean =>
 
 function isUnusedImport({ type, specifiers }: SyntaxNode): boolean {
   const names = type === 'ImportDeclaration' ? (specifiers as SyntaxNode[]).map(({ local }) => local as SyntaxNode) : []
-  return names.length > 0 && names.every((name) => usesOf(name).every(({ role }) => role.startsWith('Import')))
+  return names.length > 0 && names.every((name) => referencesTo(name).every(({ role }) => role.startsWith('Import')))
 }
 
 const escapePath = (path: string): string => path.replace(/[%#?]/g, encodeURIComponent)

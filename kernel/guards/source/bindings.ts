@@ -18,7 +18,7 @@ export function scopeDeclaredBy(name: SyntaxNode): SyntaxNode | undefined {
 }
 
 /** Lists the uses of a name within `scope`, and its declarations. */
-export const mentionsOf = (name: string | undefined, scope: SyntaxNode): SyntaxNode[] =>
+export const occurrencesOf = (name: string | undefined, scope: SyntaxNode): SyntaxNode[] =>
   nodesWithin(scope).filter(
     (node) =>
       name !== undefined && node.name === name && (node.parent.computed || !/\.(key|property)$/.test(node.role)),
@@ -36,12 +36,12 @@ export function bindingOf(use: SyntaxNode | undefined, scope = use?.parent): Syn
   return declared.get(use.name) ?? (scope.parent === scope ? undefined : bindingOf(use, scope.parent))
 }
 
-export const usesOf = (binding: SyntaxNode): SyntaxNode[] =>
-  mentionsOf(binding.name, scopeDeclaredBy(binding) ?? binding).filter(
+export const referencesTo = (binding: SyntaxNode): SyntaxNode[] =>
+  occurrencesOf(binding.name, scopeDeclaredBy(binding) ?? binding).filter(
     (use) => use.start !== binding.start && bindingOf(use) === binding,
   )
 
-export const isWritten = (node: SyntaxNode): boolean => WRITTEN.test(patternAround(node).role)
+export const isAssignee = (node: SyntaxNode): boolean => WRITTEN.test(patternAround(node).role)
 
 /** Returns the first value of a variable that is declared by itself, as in `const name = value`. */
 export const initialValueOf = (binding: SyntaxNode | undefined): SyntaxNode | undefined =>

@@ -4,7 +4,7 @@ import { type ModelWarning, makeWarning } from '../diagnostics.js'
 import { displayPath, locationSuffix, type SourceLocation } from '../location.js'
 import { sourceHost } from '../source-host.js'
 import { parseProgram } from './parse.js'
-import { keyOf, nodesWithin, type SyntaxNode } from './tree.js'
+import { keyName, nodesWithin, type SyntaxNode } from './tree.js'
 
 export class SourceFile {
   /** Parents come first. Empty if the file cannot be read or parsed. */
@@ -58,7 +58,7 @@ export function readSourceText(file: string): string | undefined {
 }
 
 /** Parses a file, once for each version of its text. */
-export function readSource(file: string): SourceFile {
+export function loadSource(file: string): SourceFile {
   // Node drops a byte order mark. A compiler that counts it is off by one column, which is still inside a name.
   const text = readSourceText(file)?.replace(/^\ufeff/, '')
   if (!files.has(file) || files.get(file)!.text !== text) files.set(file, new SourceFile(file, text))
@@ -66,8 +66,8 @@ export function readSource(file: string): SourceFile {
 }
 
 /** Returns the call that a stack frame points to. Engines point to some token of the callee, or to the parenthesis. */
-export function callAt(location: SourceLocation): SyntaxNode | undefined {
-  let node = readSource(location.file).nodeAt(location)
+export function findCall(location: SourceLocation): SyntaxNode | undefined {
+  let node = loadSource(location.file).nodeAt(location)
   while (node?.role.startsWith('MemberExpression.') || node?.role.endsWith('.callee')) {
     if (node.role.endsWith('.callee')) return node.parent
     node = node.parent
@@ -76,7 +76,7 @@ export function callAt(location: SourceLocation): SyntaxNode | undefined {
 }
 
 export const declaresKey = (node: SyntaxNode, key: string | undefined): boolean =>
-  node.key !== undefined && node.parent.type !== 'ObjectPattern' && keyOf(node) === key
+  node.key !== undefined && node.parent.type !== 'ObjectPattern' && keyName(node) === key
 
 /** Finds a path of nested keys, such as `receive` and `vote`, in the arguments of a call. */
 export function findKeyInCall(
@@ -84,8 +84,8 @@ export function findKeyInCall(
   ...keys: readonly string[]
 ): SourceLocation | undefined {
   if (call === undefined) return undefined
-  const source = readSource(call.file)
-  let found = source.warning ? undefined : callAt(call)
+  const source = loadSource(call.file)
+  let found = source.warning ? undefined : findCall(call)
   for (const key of keys) {
     const parts = found?.arguments ?? found?.childNodes ?? []
     found = parts.flatMap((part) => nodesWithin(part)).find((node) => declaresKey(node, key))
@@ -94,7 +94,7 @@ export function findKeyInCall(
 }
 
 export function findKeyInFile(file: string, key: string): SourceLocation | undefined {
-  const source = readSource(file)
+  const source = loadSource(file)
   const found = source.nodes.find((node) => declaresKey(node, key))
   return found && source.locate(found)
 }

@@ -57,12 +57,12 @@ export function stringOf(node: SyntaxNode | undefined): string | undefined {
 }
 
 /** Returns the name of a member that is declared, destructured or accessed, provided that it is written out. */
-export function keyOf(node: SyntaxNode | undefined): string | undefined {
+export function keyName(node: SyntaxNode | undefined): string | undefined {
   const key = node?.key ?? node?.property
   return stringOf(key) ?? (node?.computed ? undefined : key?.name)
 }
 
-export const calleeNameOf = (node: SyntaxNode | undefined): string => node?.callee?.name ?? keyOf(node?.callee) ?? ''
+export const calleeNameOf = (node: SyntaxNode | undefined): string => node?.callee?.name ?? keyName(node?.callee) ?? ''
 
 /** Returns what `node` is compared with, if it is an operand of `===`, `!==`, `==` or `!=`. */
 export const comparandOf = (node: SyntaxNode): SyntaxNode | undefined =>

@@ -6,7 +6,7 @@ import { decode } from '@jridgewell/sourcemap-codec'
 import { type Program, parse } from 'acorn'
 import { transform } from 'sucrase'
 import { applyEdits, type DerivedCode, type Edit, insert, lineStartsOf, parsing, SourceError } from './edits.js'
-import { findDifference, isErased, nodesOf, parseTypeScript, type SyntaxNode } from './syntax-tree.js'
+import { findDifference, isErased, nodesOf, parseTypeScript, type TypeScriptNode } from './syntax-tree.js'
 
 function refuse(what: string, offset: number): never {
   throw new SourceError(`the playground cannot compile ${what}; the command line can`, offset)
@@ -19,29 +19,29 @@ const UNSUPPORTED: Readonly<Record<string, string>> = {
   TSParameterProperty: 'a parameter property',
 }
 
-function literalOf({ value, operator, argument }: SyntaxNode): unknown {
-  const operand = operator === '-' ? (argument as SyntaxNode | undefined)?.value : undefined
+function literalOf({ value, operator, argument }: TypeScriptNode): unknown {
+  const operand = operator === '-' ? (argument as TypeScriptNode | undefined)?.value : undefined
   return typeof operand === 'number' ? -operand : value
 }
 
 /** Replaces an enum by the object that TypeScript would build. A second part of it is then a duplicate declaration. */
-function enumEdit({ id, members, declare, start, end }: SyntaxNode): Edit {
+function enumEdit({ id, members, declare, start, end }: TypeScriptNode): Edit {
   if (declare) refuse('a declared enum', start)
   let value: unknown = -1
-  const entries = (members as SyntaxNode[]).flatMap((member) => {
-    const [key, initializer] = [member.id as SyntaxNode, member.initializer as SyntaxNode | undefined]
+  const entries = (members as TypeScriptNode[]).flatMap((member) => {
+    const [key, initializer] = [member.id as TypeScriptNode, member.initializer as TypeScriptNode | undefined]
     value = initializer ? literalOf(initializer) : typeof value === 'number' && value + 1
     if (typeof value !== 'number' && typeof value !== 'string')
       refuse('an enum member that is not a literal', member.start)
     const [name, text] = [JSON.stringify(key.name ?? key.value), JSON.stringify(value)]
     return typeof value === 'number' ? [`[${name}]: ${text}`, `[${text}]: ${name}`] : [`[${name}]: ${text}`]
   })
-  return { start, end, text: `const ${(id as SyntaxNode).name} = { ${entries.join(', ')} };`, origin: start }
+  return { start, end, text: `const ${(id as TypeScriptNode).name} = { ${entries.join(', ')} };`, origin: start }
 }
 
 /** Without semicolons, the removal of a type could join the statements around it. */
-function separatorsOf({ type, body, consequent }: SyntaxNode): Edit[] {
-  const members: SyntaxNode[] = type === 'TSInterfaceBody' ? [] : ([body, consequent].find(Array.isArray) ?? [])
+function separatorsOf({ type, body, consequent }: TypeScriptNode): Edit[] {
+  const members: TypeScriptNode[] = type === 'TSInterfaceBody' ? [] : ([body, consequent].find(Array.isArray) ?? [])
   return members.map(({ end }) => insert(end, ';'))
 }
 

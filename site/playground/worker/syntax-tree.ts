@@ -2,7 +2,7 @@
 import { tsPlugin } from '@sveltejs/acorn-typescript'
 import { Parser } from 'acorn'
 
-export interface SyntaxNode {
+export interface TypeScriptNode {
   readonly type: string
   readonly start: number
   readonly end: number
@@ -11,16 +11,17 @@ export interface SyntaxNode {
 
 const TypeScriptParser = Parser.extend(tsPlugin())
 
-export const parseTypeScript = (code: string): SyntaxNode =>
+export const parseTypeScript = (code: string): TypeScriptNode =>
   TypeScriptParser.parse(code, {
     ecmaVersion: 'latest',
     sourceType: 'module',
     locations: true,
-  }) as unknown as SyntaxNode
+  }) as unknown as TypeScriptNode
 
-const isNode = (value: unknown): value is SyntaxNode => typeof value === 'object' && value !== null && 'type' in value
+const isNode = (value: unknown): value is TypeScriptNode =>
+  typeof value === 'object' && value !== null && 'type' in value
 
-export function nodesOf(value: unknown): SyntaxNode[] {
+export function nodesOf(value: unknown): TypeScriptNode[] {
   if (typeof value !== 'object' || value === null) return []
   const below = Object.entries(value).flatMap(([key, child]) => (key === 'loc' ? [] : nodesOf(child)))
   return isNode(value) ? [value, ...below] : below
@@ -45,7 +46,7 @@ export function isErased(node: unknown): boolean {
 const IGNORED_FIELDS = new Set(['start', 'end', 'directive', 'attributes'])
 
 /** Returns the first node of `typed` whose meaning `plain` does not have, or undefined if they differ only in types. */
-export function findDifference(typed: unknown, plain: unknown, parent: SyntaxNode): SyntaxNode | undefined {
+export function findDifference(typed: unknown, plain: unknown, parent: TypeScriptNode): TypeScriptNode | undefined {
   if (isNode(typed) && WRAPPER.test(typed.type)) return findDifference(typed.expression, plain, parent)
   if (isNode(plain) && WRAPPER.test(plain.type)) return findDifference(typed, plain.expression, parent)
   if (Array.isArray(typed) && Array.isArray(plain)) {
@@ -61,7 +62,10 @@ export function findDifference(typed: unknown, plain: unknown, parent: SyntaxNod
   return firstOf(fields, (field) => findDifference(typed[field], plain[field], typed))
 }
 
-function firstOf<T>(items: readonly T[], find: (item: T, i: number) => SyntaxNode | undefined): SyntaxNode | undefined {
+function firstOf<T>(
+  items: readonly T[],
+  find: (item: T, i: number) => TypeScriptNode | undefined,
+): TypeScriptNode | undefined {
   for (const [i, item] of items.entries()) {
     const found = find(item, i)
     if (found !== undefined) return found
