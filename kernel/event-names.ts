@@ -1,5 +1,5 @@
 /** Validates the event names that a function compares with. A comparison with an unknown name is false at every event. */
-import { nearestName } from './base/nearest.js'
+import { findTypo, nearestName } from './base/nearest.js'
 import { unknownNameError } from './errors.js'
 import { declarationOf } from './guards/declaration.js'
 import { locationSuffix } from './guards/location.js'
@@ -12,7 +12,7 @@ import type { AnyProtocol } from './protocol.js'
 
 const OBSERVED_TYPES: readonly string[] = ['receive', 'timeout', 'invoke', 'restart', 'crash', 'wipe']
 /** Schedules and step properties see a delivery, where an observer sees its receipt. */
-const COUNTERPARTS: Readonly<Record<string, string>> = { deliver: 'receive', receive: 'deliver' }
+const COUNTERPARTS: ReadonlyMap<string, string> = new Map(Object.entries({ deliver: 'receive', receive: 'deliver' }))
 
 /** Throws `ModelError` if an observer compares the type of its event with one that it can never see. */
 export function checkObservedEvents(protocol: AnyProtocol, name: string, observe: unknown, place: string): void {
@@ -26,7 +26,7 @@ export function checkObservedEvents(protocol: AnyProtocol, name: string, observe
   if (unknown === undefined) return
   const location = inFile ? source!.locate(unknown.node) : locateHandler(protocol, place)
   const error = unknownNameError(place, 'an event type', unknown.name, OBSERVED_TYPES)
-  const intended = COUNTERPARTS[unknown.name] ?? nearestName(unknown.name, OBSERVED_TYPES)
+  const intended = COUNTERPARTS.get(unknown.name) ?? nearestName(unknown.name, OBSERVED_TYPES)
   error.message += intended ? `; did you mean ${intended}?` : "; a message's type is event.message.type"
   error.message += locationSuffix(location)
   throw error
@@ -48,8 +48,11 @@ export function findUnknownName(
   const parameter = code?.params?.filter(({ name }) => name !== 'this')[position]
   for (const node of parameter ? readsThrough(parameter, path) : [])
     for (const alternative of alternativesOf(node)) {
-      const name = alternative.type === 'Property' ? keyName(alternative) : stringOf(constantOf(alternative))
-      if (name !== undefined && !known.includes(name)) return { name, node }
+      const key = alternative.type === 'Property' ? keyName(alternative) : undefined
+      const name = key ?? stringOf(constantOf(alternative))
+      if (name === undefined || known.includes(name)) continue
+      // A table may have other entries too, such as a default.
+      if (key === undefined || COUNTERPARTS.has(key) || findTypo(key, known)) return { name, node }
     }
   return undefined
 }

@@ -49,6 +49,7 @@ describe('an observer', () => {
     "(n, { event }) => (['timeout', 'deliver'].some((type) => type === event.type) ? n + 1 : n)",
     "(n, { event }) => (new Set(['deliver']).has((event as any).type) ? n + 1 : n)",
     "(n, { event }) => (List.of('deliver').indexOf(event!.type) < 0 ? n : n + 1)",
+    "(n, { event }) => n + Number((event.type as string) === ('deliver' as unknown))",
     '(n, { event }) => n + ({ deliver: 1 }[event.type] ?? 0)',
     "(n, { event, sent }) => n + sent.filter(() => event.type === 'deliver').length",
   ])('%s', (observe) => {
@@ -82,6 +83,7 @@ describe('an observer', () => {
     "(n, { event, completed }) => { for (const event of completed) if (event.type === 'ok') return 1; return n }",
     "(n, { event }) => { let { type } = event; type = event.message?.type; return n + Number(type === 'book') }",
     "(n, { event }) => n + Number((event.message?.type ?? event.type) === 'book')",
+    '(n, { event }) => { const weights = { receive: 1, other: 0 }; return n + (weights[event.type] ?? weights.other) }',
     "(n, { event }) => n + Number(typeof event.type === 'string' /* event.type === 'deliver' */)",
   ])('is accepted: %s', async (observe) => {
     const { code, stderr } = await exhaust(modelWith(inline(observe)))
@@ -89,7 +91,8 @@ describe('an observer', () => {
   })
 })
 
-test.each(["(before, after, event) => event.type !== 'receive'"])('a step property is refused: %s', async (holds) => {
+test('a step property that waits for a receipt is refused', async () => {
+  const holds = "(before, after, event) => event.type !== 'receive'"
   const { code, stderr } = await exhaust(modelWith(inline('(n) => n'), `everyStep('tested', ${holds})`))
   expect(stderr).toMatch(/expected an event type.*got receive/)
   expect(code).toBe(254)

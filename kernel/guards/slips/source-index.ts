@@ -102,7 +102,7 @@ const hasType = ({ type, childNodes }: SyntaxNode): boolean =>
 
 /** Whether an object may have keys that are not written in it. */
 const isOpen = ({ type, childNodes }: SyntaxNode): boolean =>
-  !/^(ObjectExpression|TS\w+)$/.test(type) || childNodes.some((member) => isSpread(member) || member.computed)
+  !/^(ObjectExpression|ClassBody|TS\w+)$/.test(type) || childNodes.some((member) => isSpread(member) || member.computed)
 
 function isUnusedImport({ type, specifiers }: SyntaxNode): boolean {
   const names = type === 'ImportDeclaration' ? (specifiers as SyntaxNode[]).map(({ local }) => local as SyntaxNode) : []

@@ -65,8 +65,8 @@ export function keyName(node: SyntaxNode | undefined): string | undefined {
 export const calleeNameOf = (node: SyntaxNode | undefined): string => node?.callee?.name ?? keyName(node?.callee) ?? ''
 
 /** Returns what `node` is compared with, if it is an operand of `===`, `!==`, `==` or `!=`. */
-export const comparandOf = (node: SyntaxNode): SyntaxNode | undefined =>
-  /^[!=]==?$/.test(node.parent.operator ?? '') ? node.parent.childNodes.find((each) => each !== node) : undefined
+export const comparandOf = ({ role, parent }: SyntaxNode): SyntaxNode | undefined =>
+  /^[!=]==?$/.test(parent.operator ?? '') ? parent[role.endsWith('.left') ? 'right' : 'left'] : undefined
 
 /** Whether nothing can use the value of an expression. `void` counts as a use, because it shows intent. */
 export function isDiscarded({ role, parent }: SyntaxNode): boolean {
