@@ -31,6 +31,8 @@ const CATALOGUE = {
   './shipped.js': ['propertiesOf'],
   './specs/index.js': ['actorSpecs', 'machineSpecs'],
 }
+/** The guards and the compiler share the root's copy of these, although the site installs its own. */
+const PARSERS = { acorn: 'dist/acorn.mjs', '@sveltejs/acorn-typescript': 'index.js' }
 const PORTABLE = readFileSync(at('worker/node-modules.ts'), 'utf8')
 
 const refusal = (what) => `throw new Error(${JSON.stringify(`${what} is not available in the playground`)})`
@@ -59,8 +61,7 @@ const browserModules = {
     const generate = (path, contents) => ({ path, namespace: 'generated', pluginData: contents, sideEffects: false })
     onResolve({ filter: /./ }, ({ path, kind, importer }) => {
       if (path === 'immutable') return generate(path, immutableModule())
-      // One copy serves the guards and the compiler, although the site's packages bring another.
-      if (path === 'acorn') return { path: at('../../node_modules/acorn/dist/acorn.mjs') }
+      if (Object.hasOwn(PARSERS, path)) return { path: at(`../../node_modules/${path}/${PARSERS[path]}`) }
       if (path.startsWith('node:')) return generate(path, nodeModule(path))
       if (importer === at('../../properties/index.ts') && path in CATALOGUE)
         return generate(path, CATALOGUE[path].map(unavailableExport).join('\n'))

@@ -2,8 +2,9 @@
  * Equal values of a state are stored as one object, so `a === b` cannot tell an element from its duplicate. A property that
  * skips `a === b` in a test of all pairs would skip the duplicates that it looks for. So repeats are handed out as copies.
  */
-import { getOrInsert } from '../../base/lookup.js'
+
 import { isImmutable, isSeq } from 'immutable'
+import { getOrInsert } from '../../base/lookup.js'
 import type { Callee } from '../location.js'
 import { callUnguarded } from '../scope.js'
 import { referencesTo } from '../source/bindings.js'

@@ -2,8 +2,9 @@
  * Proxies of plain objects and arrays that report reads of missing members. A proxy, unlike a trap in the prototype, leaves
  * the value plain for `fromJS`, deep equality and `in`.
  */
-import { getOrInsert } from '../../base/lookup.js'
+
 import { isList, isMap, type List } from 'immutable'
+import { getOrInsert } from '../../base/lookup.js'
 import { hasPlainPrototype } from '../../base/value.js'
 import type { Callee } from '../location.js'
 import { guardState } from '../scope.js'
