@@ -1,5 +1,7 @@
 /** What the source text of a step predicate shows. Each test errs on the side of accepting the predicate. */
+import { parseFunction } from '../../kernel/guards/index.js'
 import { ModelError, unknownNameError } from '../../kernel/index.js'
+import { findUnknownName } from '../../kernel/system/index.js'
 import type { StepSource } from './step-source.js'
 
 type Predicate = (...args: never[]) => unknown
@@ -38,12 +40,10 @@ export function skippedEventsOf(predicate: Predicate): (event: object) => boolea
 
 /** Throws `ModelError` if the predicate compares the type of its event with one that no event has. */
 export function checkEventNames(predicate: Predicate, source: StepSource, location: string, where: string): void {
-  const { parameters, body } = splitFunction(predicate)
-  if (!isName(parameters[2])) return
+  const code = parseFunction(String(predicate))
   for (const [member, known] of Object.entries(source.eventNames)) {
-    const comparison = new RegExp(`${patternOf(parameters[2])}\\.${member}\\s*[!=]==?\\s*(['"])(.*?)\\1`, 'g')
-    for (const [, , name] of body.matchAll(comparison))
-      if (!known.includes(name!)) throw unknownNameError(location, `an event ${member}`, name!, known, where)
+    const unknown = findUnknownName(code, 2, [member], known)
+    if (unknown !== undefined) throw unknownNameError(location, `an event ${member}`, unknown.name, known, where)
   }
 }
 

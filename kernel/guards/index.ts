@@ -30,6 +30,6 @@ export { callUntracked, GuardScope, guardState, inspectUnguarded } from './scope
 export { watchValue } from './slips/index.js'
 export { STEP_EVENT } from './slips/shapes.js'
 export { findKeyInCall, findKeyInFile, loadSource, type SourceFile } from './source/file.js'
-export { setSyntaxCache } from './source/parse.js'
+export { parseFunction, setSyntaxCache } from './source/parse.js'
 export { calleeNameOf, comparandOf, type SyntaxNode, stringOf } from './source/tree.js'
 export { type SourceHost, setSourceHost } from './source-host.js'

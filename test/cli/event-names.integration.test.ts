@@ -91,8 +91,12 @@ describe('an observer', () => {
   })
 })
 
-test('a step property that waits for a receipt is refused', async () => {
-  const holds = "(before, after, event) => event.type !== 'receive'"
+test.each([
+  "(before, after, event) => event.type !== 'receive'",
+  "(before, after, { type }) => 'receive' !== type",
+  "(before, after, event) => !['crash', 'receive'].includes(event.type)",
+  "(before, after, event) => { switch (event.type) { case 'receive': return false; default: return true } }",
+])('a step property is refused: %s', async (holds) => {
   const { code, stderr } = await exhaust(modelWith(inline('(n) => n'), `everyStep('tested', ${holds})`))
   expect(stderr).toMatch(/expected an event type.*got receive/)
   expect(code).toBe(254)
