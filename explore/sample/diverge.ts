@@ -1,5 +1,7 @@
 /** Searches for a schedule on which two protocols diverge, by replaying random runs of each on the other. */
+
 import fc from 'fast-check'
+import { withDefaultSettings } from '../../kernel/base/index.js'
 import { type AnyProtocol, KernelBug, type Run, System, type SystemOptions } from '../../kernel/index.js'
 import {
   type Divergence,
@@ -76,7 +78,9 @@ export class DivergenceSampler {
     const runs: Run[] = []
     const arbitrary = new Schedules(() => this.#pair[side], depth, this.scheduler)
     const keep = (run: Run) => void runs.push(run)
-    const details = fc.check(fc.property(arbitrary, keep), { seed, path: String(start), numRuns: count })
+    const details = withDefaultSettings(fc, () =>
+      fc.check(fc.property(arbitrary, keep), { seed, path: String(start), numRuns: count }),
+    )
     if (details.failed) throw details.errorInstance
     return runs
   }

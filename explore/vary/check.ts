@@ -1,5 +1,7 @@
 /** Checks one generated scenario with random runs, and shrinks a failing one with fast-check. */
+
 import fc from 'fast-check'
+import { withDefaultSettings } from '../../kernel/base/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor } from '../../properties/index.js'
@@ -76,7 +78,7 @@ export class ScenarioChecker {
     const { seed, index } = request
     let drawn: DrawnScenario
     try {
-      drawn = fc.sample(this.#scenarios, { seed, path: String(index), numRuns: 1 })[0]!
+      drawn = withDefaultSettings(fc, () => fc.sample(this.#scenarios, { seed, path: String(index), numRuns: 1 }))[0]!
     } catch (error) {
       throw new ModelError(this.space.protocol.name, `cannot generate scenario ${index}: ${messageOf(error)}`)
     }
@@ -103,7 +105,7 @@ export class ScenarioChecker {
       return !fails
     }
     const options = { seed: request.seed, path: String(request.index), numRuns: 1 }
-    const { numShrinks } = fc.check(fc.property(this.#scenarios, passes), options)
+    const { numShrinks } = withDefaultSettings(fc, () => fc.check(fc.property(this.#scenarios, passes), options))
     return smallest && { result: smallest, shrinks: numShrinks }
   }
 

@@ -1,5 +1,6 @@
 /** Values, errors and names that checkers share with the kernel. */
 export { type CitingText, withCitations } from './citations.js'
+export { withDefaultSettings } from './default-settings.js'
 export type { EventType, History, HistoryEvent, Value } from './event.js'
 export { firstIndexWhere, getOrInsert } from './lookup.js'
 export { MinHeap } from './min-heap.js'

@@ -1,6 +1,8 @@
 /** Experiments on data: a property of many generated inputs, or of one measured workload. Both are functions of a seed. */
+
 import fc from 'fast-check'
 import seedrandom from 'seedrandom'
+import { withDefaultSettings } from '../../../kernel/base/index.js'
 import { withThousands } from './figures.js'
 
 export interface Table {
@@ -37,8 +39,9 @@ export function forAll<T>(
   violation: (input: T) => Exhibit | undefined,
   cases = CASES,
 ): Experiment {
-  const checked = fc.property(inputs, (input) => violation(input) === undefined)
-  const shrunk = (seed: number): T[] => fc.check(checked, { seed, numRuns: cases }).counterexample ?? []
+  const checked = () => fc.property(inputs, (input) => violation(input) === undefined)
+  const shrunk = (seed: number): T[] =>
+    withDefaultSettings(fc, () => fc.check(checked(), { seed, numRuns: cases })).counterexample ?? []
   return (seed) => {
     const first = shrunk(seed)
     if (first.length === 0) return { property, holds: true, basis: `${withThousands(cases)} generated cases` }

@@ -11,6 +11,7 @@ import {
 import { guidedSearch, replayPath } from '../../../explore/guided/index.js'
 import { buildCounterexample, DEPTH_DEFAULT, Judge, PROOF_STATES, Schedules } from '../../../explore/index.js'
 import { type ProtocolChecker, protocolChecker } from '../../../explore/model/index.js'
+import { withDefaultSettings } from '../../../kernel/base/index.js'
 import {
   type AnyProtocol,
   type Budgets,
@@ -77,11 +78,14 @@ export class BudgetProbe {
   /** Returns a violation if one of the random runs has it. A search's `judge` saves recomputing its transitions. */
   sample(judge = new Judge(new System(this.#protocol, this.#options))): AuditAnswer | undefined {
     const { shouldStop } = this
-    const passes = fc.property(
-      new Schedules(() => judge.system, DEPTH_DEFAULT),
-      (run) => judge.failsAt(run, this.#property) === undefined,
+    const passes = () =>
+      fc.property(
+        new Schedules(() => judge.system, DEPTH_DEFAULT),
+        (run) => judge.failsAt(run, this.#property) === undefined,
+      )
+    const details = withDefaultSettings(fc, () =>
+      fc.check(passes(), { seed: SEED, numRuns: RANDOM_RUNS, endOnFailure: true }),
     )
-    const details = fc.check(passes, { seed: SEED, numRuns: RANDOM_RUNS, endOnFailure: true })
     if (details.counterexample === null) return undefined
     const options = { seed: SEED, run: details.numRuns - 1, modelFile: null, shouldStop }
     return this.#violation(
