@@ -10,7 +10,7 @@ import { explainIsolation } from './isolation/explanation/index.js'
 import { checkHistory, type IsolationOptions, type Transactional } from './isolation/index.js'
 import type { IsolationLevel } from './isolation/levels/index.js'
 import { vacuityOf, vacuousResult } from './vacuity.js'
-import type { CheckResult, Evidence, HistoryChecker } from './verdict.js'
+import { type CheckResult, type Evidence, expectChecker, type HistoryChecker } from './verdict.js'
 
 export interface MatcherResult {
   readonly pass: boolean
@@ -29,6 +29,7 @@ export const historyMatchers = {
   },
   /** Passes if the checker accepts the history. Throws if the verdict is `unknown`, or the history could not have failed. */
   toSatisfyChecker(received: History, checker: HistoryChecker): MatcherResult {
+    expectChecker('toSatisfyChecker', checker)
     const result = checker.check(received)
     return outcome(
       checker.name,

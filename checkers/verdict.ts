@@ -1,12 +1,16 @@
 /** The interface and result types shared by all history checkers. */
+import { ArgumentError, describeArgument, knownName } from '../kernel/base/index.js'
 import type { History } from './history/index.js'
 import type { EventTable } from './history/table.js'
 
 /** `unknown` always comes with a reason; it never stands for "probably valid". */
 export type Verdict = 'valid' | 'invalid' | 'unknown'
 
+const VERDICTS: readonly Verdict[] = ['valid', 'invalid', 'unknown']
+
 /** Combines verdicts: `invalid` takes precedence over `unknown`, and `unknown` over `valid`. */
 export function worst(verdicts: readonly Verdict[]): Verdict {
+  for (const verdict of verdicts) knownName('verdict', verdict, VERDICTS)
   if (verdicts.includes('invalid')) return 'invalid'
   return verdicts.includes('unknown') ? 'unknown' : 'valid'
 }
@@ -69,4 +73,12 @@ export interface HistoryChecker<E extends Evidence = Evidence> {
   checkTable?(table: EventTable, limits?: Limits): CheckResult<E> | undefined
   /** Formats the evidence as one unindented statement per line. */
   explain?(evidence: E, naming?: Naming): readonly string[]
+}
+
+/** Throws `UsageError` for what may be passed in place of a checker: its name, its factory, or a missing entry of a table. */
+export function expectChecker(caller: string, given: HistoryChecker): void {
+  if (typeof given?.check !== 'function')
+    throw new ArgumentError(
+      `${caller}: expected a checker, such as isolation('serializable') or linearizable(register()), got ${describeArgument(given)}`,
+    )
 }

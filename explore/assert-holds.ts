@@ -1,10 +1,12 @@
 /** Helpers for user tests that generate `schedules` with fast-check. */
+import { checkOptionNames, knownName } from '../kernel/base/index.js'
 import { type AnyProtocol, type Run, replayEnabled, type ScheduledEvent, System } from '../kernel/index.js'
+import { EVENT_TYPES } from '../kernel/system/index.js'
 import { type AnyProperty, isLiveness, type Property } from '../properties/index.js'
 import { recordTrace, renderTrace, traceProperty } from '../traces/index.js'
 import { Judge } from './judge.js'
 import { explain } from './recorded.js'
-import type { ScheduleOptions } from './sample/schedules.js'
+import { SCHEDULE_OPTIONS, type ScheduleOptions } from './sample/schedules.js'
 
 /** Thrown when a run violates a property. The message draws the run up to the violation, and explains it. */
 export class Violation extends Error {
@@ -60,5 +62,8 @@ export function runOf(
   schedule: readonly ScheduledEvent[],
   options: Omit<ScheduleOptions, 'depth' | 'scheduler'> = {},
 ): Run {
+  // It takes the options that the schedule was generated with.
+  checkOptionNames('runOf', options, SCHEDULE_OPTIONS)
+  for (const { type } of schedule) knownName('type of event', type, EVENT_TYPES)
   return replayEnabled(new System(protocol as AnyProtocol, options), schedule)
 }

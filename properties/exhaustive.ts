@@ -2,6 +2,7 @@
  * Configurations that exhaustive search completes in seconds: a named configuration, possibly reduced to fewer operations
  * and smaller budgets. Each may record the counts of its search, for regression tests.
  */
+import { suggestName } from '../kernel/base/index.js'
 import { type AnyProtocol, ModelError, unknownNameError } from '../kernel/index.js'
 import type { AnyProperty } from './property.js'
 
@@ -53,9 +54,13 @@ export function exhaustiveOf(
     if (!configs.includes(config)) throw unknownNameError(owner, 'a config', config, configs, ` in exhaustive ${name}`)
     if (isNamed && (config !== name || fields !== undefined || faults !== undefined))
       throw new ModelError(owner, `expected exhaustive ${name} to be the config of that name, got another one`)
-    const odd = without.find((property) => !properties.some((known) => known.name === property))
+    const names = properties.map((known) => known.name)
+    const odd = without.find((property) => !names.includes(property))
     if (odd !== undefined)
-      throw new ModelError(owner, `expected exhaustive ${name} to leave out properties by name, got '${odd}'`)
+      throw new ModelError(
+        owner,
+        `expected exhaustive ${name} to leave out properties by name, got '${odd}'; ${suggestName(odd, names)}`,
+      )
     return made
   })
 }

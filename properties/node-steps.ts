@@ -1,6 +1,7 @@
 /** Rules about how one node's state may change, for `everyStep`. They cost a search nothing, and symbolic search proves them. */
 
 import { is, isList, isMap, isSet } from 'immutable'
+import { checkOptionNames } from '../kernel/base/index.js'
 import type { StepEvent } from '../kernel/system/index.js'
 import { describeValue, isSame } from '../kernel/value/index.js'
 import type { EventOf, IllegalChange, NodeStepRule } from './step.js'
@@ -39,6 +40,7 @@ export function writtenOnce<View extends Nodes, Role extends keyof View['nodes']
   field: Selector<NodeState<View, Role>>,
   options: FieldOptions & { readonly unset?: unknown } = {},
 ): NodeStepRule<View> {
+  checkOptionNames('writtenOnce', options, { volatile: 0, unset: 0 })
   const findRewrite: ChangeFinder = (from, to) =>
     from === null || from === undefined || isEqual(from, options.unset) || isEqual(from, to)
       ? undefined
@@ -61,6 +63,7 @@ export function neverDecreases<View extends Nodes, Role extends keyof View['node
   field: Selector<NodeState<View, Role>>,
   options: FieldOptions = {},
 ): NodeStepRule<View> {
+  checkOptionNames('neverDecreases', options, { volatile: 0 })
   return fieldRule(role, field, options, 'must never decrease', findDecrease)
 }
 

@@ -1,7 +1,8 @@
 /** The kinds of safety and reachability property, and their expectations. */
 
 import type { HistoryChecker } from '../checkers/index.js'
-import type { AnyView, NodeId } from '../kernel/index.js'
+import { expectChecker } from '../checkers/internal.js'
+import { type AnyView, type NodeId, unknownNameError } from '../kernel/index.js'
 import { type ConditionOptions, type Conditions, type ConfigIn, conditionsOf } from './conditions.js'
 import type { LivenessKind, LivenessProperty } from './liveness.js'
 import { declareProperty } from './options.js'
@@ -124,6 +125,7 @@ export function historyDeclaredBy<View>(
   checker: HistoryChecker,
   options: PropertyOptions<View>,
 ): Property<View> {
+  expectChecker(`property '${name}'`, checker)
   return declareProperty(callee, options, { kind: 'history', name, checker, ...conditionsOf(options) })
 }
 
@@ -135,7 +137,7 @@ export function forEachNode<View extends Nodes, Role extends keyof View['nodes']
   role: Role,
   holds: (state: NodeState<View, Role>, view: View, id: NodeId) => boolean,
 ): Predicate<View> {
-  return allOf((ids) => (ids[role] ?? []).map((id) => (view) => holds(view.stateOf(id) as never, view, id)))
+  return allOf('forEachNode', role, (nodes) => nodes.map((id) => (view) => holds(view.stateOf(id) as never, view, id)))
 }
 
 /** Every pair of nodes of a role satisfies `holds`. `a` precedes `b` in `view.ids[role]`. */
@@ -143,8 +145,8 @@ export function forEachPair<View extends Nodes, Role extends keyof View['nodes']
   role: Role,
   holds: (a: NodeState<View, Role>, b: NodeState<View, Role>, view: View, ids: readonly [NodeId, NodeId]) => boolean,
 ): Predicate<View> {
-  return allOf((ids) =>
-    (ids[role] ?? []).flatMap((a, i, all) =>
+  return allOf('forEachPair', role, (nodes) =>
+    nodes.flatMap((a, i, all) =>
       all
         .slice(i + 1)
         .map((b) => (view: View) => holds(view.stateOf(a) as never, view.stateOf(b) as never, view, [a, b])),
@@ -160,8 +162,18 @@ export function none<View>(find: (view: View) => object | string | number | unde
   }
 }
 
-function allOf<View extends Nodes>(parts: (ids: Ids) => readonly ((view: View) => boolean)[]): Predicate<View> {
-  return Object.assign((view: View) => parts(view.ids).every((part) => part(view)), { parts })
+function allOf<View extends Nodes>(
+  caller: string,
+  role: string,
+  partsOf: (nodes: readonly NodeId[]) => readonly ((view: View) => boolean)[],
+): Predicate<View> {
+  const parts = (ids: Ids): readonly ((view: View) => boolean)[] => {
+    // `ids` lists a role without nodes too.
+    const nodes = ids[role]
+    if (nodes === undefined) throw unknownNameError(caller, 'a role', role, Object.keys(ids))
+    return partsOf(nodes)
+  }
+  return Object.assign((view: View) => partsOf(view.ids[role] ?? []).every((part) => part(view)), { parts })
 }
 
 /** `holds` within the bounds explored, or `refuted` by a counterexample. */

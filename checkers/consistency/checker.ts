@@ -4,7 +4,7 @@ import { sequential } from '../sequential-consistency/index.js'
 import { sessionCheckers } from '../session-guarantees/index.js'
 import type { HistoryChecker } from '../verdict.js'
 import { causal } from './causal.js'
-import type { ConsistencyLevel } from './levels.js'
+import { type ConsistencyLevel, knownConsistencyLevel } from './levels.js'
 
 /**
  * Returns the checker of read/write histories for one level.
@@ -15,7 +15,8 @@ export function consistency(
   level: ConsistencyLevel,
   specification: SequentialSpecification = register(),
 ): HistoryChecker {
-  switch (level) {
+  const known = knownConsistencyLevel(level)
+  switch (known) {
     case 'linearizable':
       return linearizable(specification)
     case 'sequential':
@@ -23,6 +24,6 @@ export function consistency(
     case 'causal':
       return causal()
     default:
-      return sessionCheckers[level]()
+      return sessionCheckers[known]()
   }
 }

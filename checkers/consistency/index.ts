@@ -6,4 +6,4 @@
  */
 export { causal } from './causal.js'
 export { consistency } from './checker.js'
-export { type ConsistencyLevel, consistencyLevels, impliesConsistency } from './levels.js'
+export { type ConsistencyLevel, consistencyLevels, impliesConsistency, knownConsistencyLevel } from './levels.js'

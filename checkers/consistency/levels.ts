@@ -6,6 +6,7 @@
  * convergence); Terry et al., "Session guarantees for weakly consistent replicated data" (1994); Viotti & Vukolić,
  * "Consistency in non-transactional distributed storage systems" (2016), for the hierarchy.
  */
+import { knownName, normalizeName } from '../../kernel/base/index.js'
 import type { SessionGuarantee } from '../session-guarantees/index.js'
 
 /** All levels, each listed after the levels it implies. */
@@ -30,7 +31,12 @@ const IMPLIED: Readonly<Record<ConsistencyLevel, readonly ConsistencyLevel[]>> =
   linearizable: ['sequential'],
 }
 
+/** Resolves a caller's name for a level. Throws `UsageError` for an unknown one. */
+export const knownConsistencyLevel = (given: unknown): ConsistencyLevel =>
+  knownName('consistency level', given, consistencyLevels, normalizeName)
+
 /** Whether every history that satisfies `stronger` also satisfies `weaker`. */
 export function impliesConsistency(stronger: ConsistencyLevel, weaker: ConsistencyLevel): boolean {
-  return stronger === weaker || IMPLIED[stronger].some((level) => impliesConsistency(level, weaker))
+  const [from, to] = [knownConsistencyLevel(stronger), knownConsistencyLevel(weaker)]
+  return from === to || IMPLIED[from].some((level) => impliesConsistency(level, to))
 }

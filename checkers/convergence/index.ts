@@ -5,8 +5,10 @@
  * that every replica is read after all updates. O(operations + elements × replicas). Start with `final-reads.ts`, which
  * defines quiescence, then `replicas-agree.ts`.
  */
+
 import type { TallyEvidence } from '../tally/index.js'
 import type { HistoryChecker } from '../verdict.js'
+import { withCheckedOptions } from '../with-options.js'
 import type { ConvergenceOptions } from './checker.js'
 import { noLostUpdates } from './lost-updates.js'
 import { replicasAgree } from './replicas-agree.js'
@@ -19,10 +21,13 @@ interface ConvergenceCheckers {
 }
 
 /** Checkers by name. Each module's header defines its requirements and findings. */
-export const convergenceCheckers: ConvergenceCheckers = {
-  'replicas-agree': replicasAgree,
-  'no-lost-updates': noLostUpdates,
-  'no-resurrections': noResurrections,
-}
+export const convergenceCheckers: ConvergenceCheckers = /* @__PURE__ */ withCheckedOptions<ConvergenceCheckers>(
+  {
+    'replicas-agree': replicasAgree,
+    'no-lost-updates': noLostUpdates,
+    'no-resurrections': noResurrections,
+  },
+  { 'replicas-agree': { initial: 0 }, 'no-lost-updates': { initial: 0 }, 'no-resurrections': { initial: 0 } },
+)
 
 export type { ConvergenceOptions } from './checker.js'

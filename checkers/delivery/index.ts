@@ -4,8 +4,10 @@
  * Sends and deliveries are matched by value; `kafka` also matches offsets, as Jepsen does. Assumes that the history
  * continues until no message is in flight. O(n log n). Start with `messages.ts`, then `exactly-once.ts`.
  */
+
 import type { TallyEvidence } from '../tally/index.js'
 import type { HistoryChecker } from '../verdict.js'
+import { withCheckedOptions } from '../with-options.js'
 import {
   type BankOptions,
   bank,
@@ -47,25 +49,47 @@ interface DeliveryCheckers {
   readonly kafka: () => Checker
 }
 
+const GROUPINGS = ['together', 'each'] as const
+
 /** Checkers by `--check` name. Each module's header defines its requirements and findings. */
-export const deliveryCheckers: DeliveryCheckers = {
-  set: setChecker,
-  'set-full': setFull,
-  queue: queueChecker,
-  'total-queue': totalQueue,
-  counter: counterChecker,
-  'pn-counter': (options) => eventualCounter('pn-counter', options),
-  'g-counter': (options) => eventualCounter('g-counter', options),
-  bank,
-  'unique-ids': uniqueIds,
-  'long-fork': longFork,
-  'at-most-once': atMostOnce,
-  'at-least-once': atLeastOnce,
-  'exactly-once': exactlyOnce,
-  'ordered-delivery': orderedDelivery,
-  'no-gaps': noGaps,
-  kafka: kafkaChecker,
-}
+export const deliveryCheckers: DeliveryCheckers = /* @__PURE__ */ withCheckedOptions<DeliveryCheckers>(
+  {
+    set: setChecker,
+    'set-full': setFull,
+    queue: queueChecker,
+    'total-queue': totalQueue,
+    counter: counterChecker,
+    'pn-counter': (options) => eventualCounter('pn-counter', options),
+    'g-counter': (options) => eventualCounter('g-counter', options),
+    bank,
+    'unique-ids': uniqueIds,
+    'long-fork': longFork,
+    'at-most-once': atMostOnce,
+    'at-least-once': atLeastOnce,
+    'exactly-once': exactlyOnce,
+    'ordered-delivery': orderedDelivery,
+    'no-gaps': noGaps,
+    kafka: kafkaChecker,
+  },
+  {
+    set: {},
+    'set-full': { linearizable: 0 },
+    queue: {},
+    'total-queue': {},
+    counter: { initial: 0 },
+    'pn-counter': { initial: 0 },
+    'g-counter': { initial: 0 },
+    bank: { accounts: 0, total: 0, negativeBalances: 0, finalBalances: 0 },
+    'unique-ids': {},
+    'long-fork': { groupSize: 0 },
+    'at-most-once': { receivers: GROUPINGS },
+    'at-least-once': { receivers: GROUPINGS },
+    'exactly-once': { receivers: GROUPINGS },
+    'ordered-delivery': { receivers: GROUPINGS, senders: GROUPINGS },
+    'no-gaps': { receivers: GROUPINGS, senders: GROUPINGS },
+    kafka: {},
+  },
+)
 
 export type { Example as TallyExample, Finding as TallyFinding, TallyEvidence } from '../tally/index.js'
 export type { BankOptions, CounterOptions, LongForkOptions, SetFullOptions } from '../workloads/index.js'

@@ -1,6 +1,6 @@
 /** Reads a history in any supported format. */
 
-import { nearestName } from '../../kernel/base/index.js'
+import { checkOptionNames, nearestName } from '../../kernel/base/index.js'
 import { asUtf8 } from './bytes/encoding.js'
 import { HistoryError } from './error.js'
 import { awdit } from './formats/awdit.js'
@@ -50,6 +50,8 @@ export interface ReadOptions extends ReaderOptions {
   readonly format?: string
 }
 
+const READ_OPTIONS = { file: 0, format: 0, ties: ['concurrent', 'sequential'] } as const
+
 /** A string, bytes, byte chunks (each valid only until the next is requested), or the files of a folder. */
 export type Input = string | Uint8Array | Iterable<Uint8Array> | { readonly folder: readonly FolderEntry[] }
 
@@ -90,6 +92,7 @@ function recognise(bytes: Uint8Array): HistoryFormat | undefined {
  * an earlier one, an unknown or unrecognised format, input without events, or a transaction-only format
  */
 export function readHistory(input: Input, options: ReadOptions = {}): RecordedHistory {
+  checkOptionNames('readHistory', options, READ_OPTIONS)
   return operationsOf(readRecorded(input, options), options)
 }
 
@@ -109,6 +112,7 @@ function operationsOf(recorded: Recorded, options: Pick<ReadOptions, 'file'>): R
  * @throws HistoryError like `readHistory`
  */
 export function readTransactions(input: Input, options: ReadOptions = {}): RecordedTransactions {
+  checkOptionNames('readTransactions', options, READ_OPTIONS)
   const recorded = readRecorded(input, options)
   return recorded.kind === 'events' ? transactionsOf(recorded) : recorded
 }

@@ -4,7 +4,15 @@
  * Each line is written with one system call before the operation continues, so a crash leaves only complete lines. An
  * operation without a completion has an unknown outcome.
  */
-import { type EventType, type HistoryEvent, sameValue, type Value } from '../../kernel/base/index.js'
+import {
+  checkOptionNames,
+  type EventType,
+  type HistoryEvent,
+  sameValue,
+  suggestName,
+  type Value,
+  warnCaller,
+} from '../../kernel/base/index.js'
 import { findStepMismatch } from './completion-steps.js'
 import { jsonLine } from './formats/write-json-lines.js'
 import { accessTypeOf, isTransaction } from './steps.js'
@@ -62,6 +70,8 @@ let processes = 0
  * @throws HistoryError, by rejecting the call, for a value that JSON cannot represent
  */
 export function record<Client extends object>(client: Client, options: RecordOptions<Client>): Client {
+  checkOptionNames('record', options, { to: 0, operations: 0, classify: 0, now: 0, node: 0, nextProcess: 0 })
+  warnOfUnknownMethods(client, Object.keys(options.operations))
   const { classify = () => 'info' as const, now = () => performance.now(), node } = options
   const nextProcess = options.nextProcess ?? (() => processes++)
   const write = typeof options.to === 'string' ? appendTo(options.to) : options.to
@@ -128,6 +138,19 @@ export function record<Client extends object>(client: Client, options: RecordOpt
       return (...args: readonly unknown[]) => operation(describe(...args), () => member.apply(target, args))
     },
   })
+}
+
+/** The calls of a misspelt method would be missing from the history. It is no error, since a client may gain methods later. */
+function warnOfUnknownMethods(client: object, names: readonly string[]): void {
+  const unknown = names.filter((name) => typeof Reflect.get(client, name) !== 'function')
+  const keysOf = (object: object | null): string[] =>
+    object === null || object === Object.prototype
+      ? []
+      : [...Object.getOwnPropertyNames(object), ...keysOf(Object.getPrototypeOf(object))]
+  for (const name of unknown) {
+    const known = keysOf(client).filter((key) => key !== 'constructor' && key !== name)
+    warnCaller(`record: the client has no method '${name}' to record; ${suggestName(name, known)}`)
+  }
 }
 
 function hasOpenRead(value: Value | undefined): value is Value {

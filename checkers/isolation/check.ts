@@ -1,5 +1,5 @@
 /** The checker of isolation levels, for recorded transactions and for histories of events. */
-import { getOrInsert } from '../../kernel/base/index.js'
+import { checkOptionNames, getOrInsert } from '../../kernel/base/index.js'
 import type { History, RecordedTransactions } from '../history/index.js'
 import { transactionsOfHistory } from '../history/transactions.js'
 import type { HistoryChecker, Limits } from '../verdict.js'
@@ -7,7 +7,7 @@ import type { KeyAssumptions } from './anomalies/index.js'
 import { explainWithTransactions, type IsolationEvidence } from './explanation/index.js'
 import { type IsolationResult, judgeLevel } from './judge.js'
 import { judgeLattice, type Lattice } from './lattice.js'
-import type { Definition, IsolationLevel } from './levels/index.js'
+import { type Definition, type IsolationLevel, knownLevel } from './levels/index.js'
 import { type Observations, observe } from './observations/index.js'
 
 export interface IsolationOptions extends Limits {
@@ -27,6 +27,7 @@ export type Transactional = History | RecordedTransactions
  * means that a limit was reached or that the history lacks information the level needs. Levels up to causal are
  * near-linear. Stronger ones are NP-complete in general (Papadimitriou 1979; Biswas & Enea 2019), and near-linear if
  * the version order is known or can be inferred.
+ * @throws UsageError for an unknown level; the aliases of `levelNamed` are accepted
  * @throws HistoryError if an operation is not a transaction; `position` is the index of the event or transaction
  */
 export function checkHistory(history: Transactional, level: 'all', options?: IsolationOptions): Lattice
@@ -34,14 +35,22 @@ export function checkHistory(history: Transactional, level: IsolationLevel, opti
 export function checkHistory(
   history: Transactional,
   level: IsolationLevel | 'all',
-  { definition, keys, ...limits }: IsolationOptions = {},
+  options: IsolationOptions = {},
 ): IsolationResult | Lattice {
+  const known = levelOrAll(level)
+  checkOptionNames('checkHistory', options, { definition: DEFINITIONS, keys: 0, shouldStop: 0, configurations: 0 })
+  const { definition, keys, ...limits } = options
+  checkOptionNames('checkHistory: keys', keys, { writesFollowReads: 0, sequential: 0, linearizable: 0 })
   const observations = observeCached(history)
   const chosen = definition ?? ('kind' in history ? history.defaults.definition : 'adya')
-  return level === 'all'
+  return known === 'all'
     ? judgeLattice(observations, chosen, limits, keys)
-    : judgeLevel(observations, level, chosen, limits)
+    : judgeLevel(observations, known, chosen, limits)
 }
+
+const DEFINITIONS: readonly Definition[] = ['adya', 'biswas-enea']
+
+const levelOrAll = (level: unknown): IsolationLevel | 'all' => (level === 'all' ? level : knownLevel(level))
 
 /** Observations per history, shared by all levels. */
 const cache = new WeakMap<object, Observations>()
@@ -50,14 +59,20 @@ function observeCached(history: Transactional): Observations {
   return getOrInsert(cache, history, () => observe('kind' in history ? history : transactionsOfHistory(history)))
 }
 
-/** Returns a history checker for one level, for example for `history('…', isolation('serializable'))`. */
+/**
+ * Returns a history checker for one level, for example for `history('…', isolation('serializable'))`.
+ * @throws UsageError for an unknown level; the aliases of `levelNamed` are accepted
+ */
 export function isolation(
   level: IsolationLevel,
-  { definition = 'adya' }: { readonly definition?: Definition } = {},
+  options: { readonly definition?: Definition } = {},
 ): HistoryChecker<IsolationEvidence> {
+  const known = levelOrAll(level) as IsolationLevel
+  checkOptionNames('isolation', options, { definition: DEFINITIONS })
+  const { definition = 'adya' } = options
   return {
-    name: definition === 'adya' ? level : `${level} (${definition})`,
-    check: (history, limits = {}) => checkHistory(history, level, { definition, ...limits }),
+    name: definition === 'adya' ? known : `${known} (${definition})`,
+    check: (history, limits = {}) => checkHistory(history, known, { definition, ...limits }),
     explain: explainWithTransactions,
   }
 }

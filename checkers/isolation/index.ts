@@ -17,6 +17,7 @@ export {
   type IsolationLevel,
   implies,
   isolationLevels,
+  knownLevel,
   levelNamed,
   levelsNear,
 } from './levels/index.js'

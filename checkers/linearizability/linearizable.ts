@@ -1,4 +1,5 @@
 /** The linearizability checker: partitions a history, checks each object and builds the evidence. */
+
 import { type History, type Operation, pairOperations } from '../history/index.js'
 import { isPaired } from '../history/paired.js'
 import { EventTable } from '../history/table.js'
@@ -37,7 +38,7 @@ import {
   problemOfObject,
   Search,
 } from './search/index.js'
-import { patternOf, type SequentialSpecification } from './specifications/index.js'
+import { expectSpecification, patternOf, type SequentialSpecification } from './specifications/index.js'
 import { Searcher, searchForEvidence, stateAfter, type Turn, type TurnLog, type TurnResult } from './turns.js'
 
 /** Minimum number of events for the columnar path, which produces no linearization. */
@@ -59,6 +60,7 @@ const COLUMNAR_EVENTS_MIN = 10_000
 export function linearizable<State>(
   specification: SequentialSpecification<State>,
 ): HistoryChecker<LinearizabilityEvidence> {
+  expectSpecification('linearizable', specification)
   return {
     name: `linearizable (${specification.name})`,
     check: (history, limits = {}) =>

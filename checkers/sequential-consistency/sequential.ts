@@ -4,6 +4,7 @@
  * The property is not compositional, so all objects are searched together. Linearizability implies it and is tried
  * first.
  */
+
 import { type History, type Operation, pairOperations } from '../history/index.js'
 import {
   coreOf,
@@ -21,6 +22,7 @@ import {
 } from '../linearizability/explanation/index.js'
 import { Interrupted, type Problem, problemsOf, Search } from '../linearizability/search/index.js'
 import type { SequentialSpecification } from '../linearizability/specifications/index.js'
+import { expectSpecification } from '../linearizability/specifications/index.js'
 import type { CheckResult, HistoryChecker, Limits } from '../verdict.js'
 import { SequentialSearch } from './search.js'
 
@@ -40,6 +42,7 @@ const FAST_PATH_BASE = 1_024
 export function sequential<State>(
   specification: SequentialSpecification<State>,
 ): HistoryChecker<LinearizabilityEvidence> {
+  expectSpecification('sequential', specification)
   return {
     name: `sequentially consistent (${specification.name})`,
     check: (history, limits = {}) => check(specification, history, limits),

@@ -1,4 +1,5 @@
 /** Checkers for the session guarantees, individually or combined. */
+import { ArgumentError, checkOptionNames, describeArgument, knownName, normalizeName } from '../../kernel/base/index.js'
 import type { History, RecordedTransactions } from '../history/index.js'
 import type { CheckResult, HistoryChecker, Limits } from '../verdict.js'
 import {
@@ -47,14 +48,27 @@ export function sessionGuarantees(
   guarantees: readonly SessionGuarantee[],
   options: SessionOptions = {},
 ): SessionChecker {
-  const all = guarantees.length === Object.keys(encoders).length
-  const check = (log: SessionLog, limits: Limits = {}) => checkLog(log, guarantees, options.order ?? 'any', limits)
+  const known = knownGuarantees(guarantees)
+  checkOptionNames('sessionGuarantees', options, {
+    initial: 0,
+    nil: ['absent', 'wildcard'],
+    order: ['any', 'issued', 'real-time'],
+  })
+  const all = known.length === Object.keys(encoders).length
+  const check = (log: SessionLog, limits: Limits = {}) => checkLog(log, known, options.order ?? 'any', limits)
   return {
-    name: all ? 'session-guarantees' : guarantees.join(' and '),
+    name: all ? 'session-guarantees' : known.join(' and '),
     check: (history: History, limits) => check(logFromHistory(history, options), limits),
     checkTransactions: (recorded, limits) => check(logFromTransactions(recorded, options), limits),
     explain: explainSessions,
   }
+}
+
+function knownGuarantees(given: unknown): SessionGuarantee[] {
+  if (!Array.isArray(given))
+    throw new ArgumentError(`expected a list of session guarantees, got ${describeArgument(given)}`)
+  const names = Object.keys(encoders) as SessionGuarantee[]
+  return [...new Set(given.map((name) => knownName('session guarantee', name, names, normalizeName)))]
 }
 
 type SessionCheckers = Readonly<

@@ -1,8 +1,10 @@
 /** A fast-check Arbitrary of runs. Every event of a generated or shrunk run is enabled. */
+
 import fc from 'fast-check'
+import { checkOptionNames, knownName } from '../../kernel/base/index.js'
 import { type AnyProtocol, type Run, System, type SystemOptions } from '../../kernel/index.js'
 import { type ShrinkProgress, shorterRuns } from '../../traces/shrink/index.js'
-import { type Scheduler, schedulerDefault } from './schedulers/index.js'
+import { type Scheduler, schedulerDefault, schedulerNamed, schedulers } from './schedulers/index.js'
 import { walk } from './walk.js'
 
 export interface ScheduleOptions extends SystemOptions {
@@ -14,14 +16,32 @@ export interface ScheduleOptions extends SystemOptions {
 
 export const DEPTH_DEFAULT = 200
 
+export const SCHEDULE_OPTIONS = {
+  config: 0,
+  faults: 0,
+  workload: 0,
+  reliableClocksJump: 0,
+  checkPurity: 0,
+  depth: 0,
+  scheduler: 0,
+} as const
+
 /**
  * Random runs of a protocol, for `fc.assert(fc.property(schedules(protocol), (run) => …))`. A failing run is shrunk by
  * removing events, which are matched first by content, then by position among similar events. `seed` and `path` replay
  * a run as usual.
  */
 export function schedules(protocol: { readonly name: string }, options: ScheduleOptions = {}): fc.Arbitrary<Run> {
+  checkOptionNames('schedules', options, SCHEDULE_OPTIONS)
   const system = new System(protocol as AnyProtocol, options)
-  return new Schedules(() => system, options.depth ?? DEPTH_DEFAULT, options.scheduler)
+  return new Schedules(() => system, options.depth ?? DEPTH_DEFAULT, schedulerOf(options.scheduler))
+}
+
+/** Also accepts a name, as `--scheduler` does. */
+function schedulerOf(given: Scheduler | string | undefined): Scheduler | undefined {
+  if (typeof given !== 'string') return given
+  const names = schedulers.map(({ name }) => name)
+  return schedulerNamed(knownName('scheduler', given, names))
 }
 
 export class Schedules extends fc.Arbitrary<Run> {

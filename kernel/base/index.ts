@@ -1,9 +1,12 @@
 /** Values, errors and names that checkers share with the kernel. */
+export { checkOptionNames, describeArgument, knownName, normalizeName, type OptionShape } from './arguments.js'
 export { type CitingText, withCitations } from './citations.js'
 export { withDefaultSettings } from './default-settings.js'
 export type { EventType, History, HistoryEvent, Value } from './event.js'
+export { announce, type DeclaredKind, setLoadListener, warnCaller } from './load-listener.js'
 export { firstIndexWhere, getOrInsert } from './lookup.js'
 export { MinHeap } from './min-heap.js'
 export { findTypo, nearestName, noSuchName, shownNames, suggestName } from './nearest.js'
 export { quoteShellWord } from './shell.js'
+export { ArgumentError, UsageError } from './usage-error.js'
 export { hasPlainPrototype, initialOf, isList, isRecord, sameValue, showValue, valueKey } from './value.js'

@@ -1,6 +1,7 @@
 /** A machine in one configuration: its initial states and its successor function. */
 
 import { enforceAssertions, markAssertion } from '../assertions/assert.js'
+import { checkOptionNames } from '../base/index.js'
 import { catchModelError } from '../catch-model-error.js'
 import { KernelBug, ModelError, unknownNameError } from '../errors.js'
 import { ModelGuards } from '../guards/model-guards.js'
@@ -74,6 +75,7 @@ export class MachineSystem {
     readonly machine: AnyMachine,
     options: MachineOptions = {},
   ) {
+    checkOptionNames('MachineSystem', options, { config: 0 })
     const { name, definition } = machine
     const { configName, config } = chosen(machine, options.config)
     this.configName = configName

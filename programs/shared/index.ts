@@ -3,3 +3,4 @@
 export { expectedFailuresOf } from './expected-failures.js'
 export { limitHeapGrowth } from './heap-growth.js'
 export { firstDivergence, HistoryTree, historyKeyOf, type RecordedInput, stepsUpTo } from './history-tree.js'
+export { checkCallOptions } from './options.js'

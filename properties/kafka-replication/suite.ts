@@ -37,7 +37,7 @@ const PER_CLIENT = { senders: 'each', receivers: 'each' } as const
 
 /** Consumers fetch records sequentially, and producer libraries retry unanswered requests. */
 const delivery = [
-  history<KafkaReplicationView>('at most once', deliveryCheckers['at-most-once'](PER_CLIENT), {
+  history<KafkaReplicationView>('at most once', deliveryCheckers['at-most-once']({ receivers: 'each' }), {
     title: 'records are delivered at most once',
     only: hasLibrary,
     remedies: [{ idempotent: true, acks: 'all' }],

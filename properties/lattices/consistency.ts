@@ -1,4 +1,5 @@
 /** The lattice of consistency levels as properties of a protocol whose clients read and write single values. */
+
 import {
   type ConsistencyLevel,
   consistency,
@@ -6,6 +7,7 @@ import {
   impliesConsistency,
   type SequentialSpecification,
 } from '../../checkers/index.js'
+import { knownConsistencyLevel } from '../../checkers/internal.js'
 import type { ConfigIn } from '../conditions.js'
 import { historyDeclaredBy, type Property } from '../property.js'
 import type { RemedyOptions } from '../remedy.js'
@@ -28,7 +30,12 @@ export function consistencyLattice<View>(
 ): Property<View>[] {
   const own = consistencyLevels.map((level) => consistency(level, specification))
   const checkers = strongestFirst(own.at(-1)!, own)
-  const expected = expectations<ConsistencyLevel, View>(consistencyLevels, pinned, impliesConsistency)
+  const expected = expectations<ConsistencyLevel, View>(
+    consistencyLevels,
+    pinned,
+    impliesConsistency,
+    knownConsistencyLevel,
+  )
   return consistencyLevels.map((level, i) =>
     historyDeclaredBy<View>(consistencyLattice, level, checkers[i]!, { ...expected[i], ...advice }),
   )

@@ -1,5 +1,7 @@
 /** The whole lattice of isolation levels as properties of a protocol whose clients run transactions. */
+
 import { type IsolationLevel, implies, isolation, isolationLevels } from '../../checkers/index.js'
+import { knownLevel } from '../../checkers/internal.js'
 import { hierarchyOf } from '../../checkers/isolation/index.js'
 import type { ConfigIn } from '../conditions.js'
 import { historyDeclaredBy, type Property } from '../property.js'
@@ -25,14 +27,15 @@ export function isolationLattice<View>(
     : Object.fromEntries(
         Object.entries(pinned).map(([config, pin]) => [config, 'strongest' in pin ? pin : { strongest: pin }]),
       )
-  const own = levels.map((level) => isolation(level))
+  const known = levels.map(knownLevel)
+  const own = known.map((level) => isolation(level))
   // A subset of the levels may have no single strongest one.
-  const top = levels.findIndex((level) => levels.every((other) => implies(level, other)))
+  const top = known.findIndex((level) => known.every((other) => implies(level, other)))
   const checkers = top < 0 ? own : strongestFirst(own[top]!, own)
   // Only predicate reads separate repeatable read from serializable. Without the latter, it is the top of the lattice.
-  const hierarchy = hierarchyOf({ hasPredicates: levels.includes('serializable') })
-  const expected = expectations<IsolationLevel, View>(levels, pins, hierarchy)
-  return levels.map((level, i) =>
+  const hierarchy = hierarchyOf({ hasPredicates: known.includes('serializable') })
+  const expected = expectations<IsolationLevel, View>(known, pins, hierarchy, knownLevel)
+  return known.map((level, i) =>
     historyDeclaredBy<View>(isolationLattice, level, checkers[i]!, { ...expected[i], ...advice }),
   )
 }

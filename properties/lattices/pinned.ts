@@ -1,5 +1,6 @@
 /** Derives the expectation for each level of a lattice from the levels that are pinned for a configuration. */
 
+import { checkOptionNames } from '../../kernel/base/index.js'
 import type { ConditionOptions, ConfigIn } from '../conditions.js'
 
 /** The known levels of one configuration. */
@@ -30,9 +31,30 @@ export function expectations<Level extends string, View>(
   levels: readonly Level[],
   pinned: Pins<Level, ConfigIn<View>>,
   implies: (stronger: Level, weaker: Level) => boolean,
+  knownLevel: (name: unknown) => Level,
 ): ConditionOptions<View>[] {
-  const pins = typeof pinned === 'function' ? oncePerConfig(pinned) : pinned
+  const pins =
+    typeof pinned === 'function'
+      ? oncePerConfig((config: ConfigIn<View>) => {
+          const pin = pinned(config)
+          return pin && withKnownLevels(pin, knownLevel)
+        })
+      : Object.fromEntries(Object.entries(pinned).map(([config, pin]) => [config, withKnownLevels(pin, knownLevel)]))
   return levels.map((level) => expectation<Level, View>(level, pins, implies))
+}
+
+function withKnownLevels<Level extends string>(
+  pin: Pinned<Level>,
+  knownLevel: (name: unknown) => Level,
+): Pinned<Level> {
+  checkOptionNames<Pinned<string>>('pinned levels', pin, { strongest: 0, untested: 0, broken: 0, because: 0 })
+  const { strongest, untested, broken } = pin
+  return {
+    ...pin,
+    strongest: strongest.map(knownLevel),
+    ...(untested && { untested: untested.map(knownLevel) }),
+    ...(broken && { broken: broken.map(knownLevel) }),
+  }
 }
 
 /** Memoised, because every level queries the same configuration. */

@@ -1,15 +1,12 @@
 /** Exit codes and usage errors. Scripts depend on the exit codes. */
 import type { Verdict } from '../../checkers/index.js'
-import { noSuchName } from '../../kernel/base/index.js'
+import { noSuchName, UsageError } from '../../kernel/base/index.js'
 
 export const EXIT = { valid: 0, invalid: 1, unknown: 2, badInput: 254, internal: 255 } as const
 
 export const exitCodeOf = (verdict: Verdict): number => EXIT[verdict]
 
-/** An invalid argument or option. The message says what was expected and what was found. */
-export class UsageError extends Error {
-  override readonly name = 'UsageError'
-}
+export { UsageError }
 
 /** Whether a collection or string hit an engine limit, such as about 16 million entries for a `Map`. */
 export const isTooLarge = (error: unknown): error is RangeError =>

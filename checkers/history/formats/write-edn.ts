@@ -1,6 +1,6 @@
 /** Writes histories for Jepsen's tools, with one operation map per line. */
 
-import type { History, HistoryEvent, Value } from '../../../kernel/base/index.js'
+import { checkOptionNames, type History, type HistoryEvent, type Value } from '../../../kernel/base/index.js'
 import { HistoryError } from '../error.js'
 import type { Annotation } from '../recorded.js'
 import { EdnValues } from './edn-value.js'
@@ -16,6 +16,7 @@ export const KEYS_LINE = `${KEYS_MARK}\n`
  * @throws HistoryError for a number that does not survive a round trip
  */
 export function writeEdn(history: History, options: { readonly pairs?: boolean } = {}): string {
+  checkOptionNames('writeEdn', options, { pairs: 0 })
   return (
     (options.pairs ? '' : KEYS_LINE) +
     history.map((event, position) => ednLine(event, position, options.pairs === true)).join('')

@@ -1,5 +1,6 @@
 /** Formats isolation evidence as sentences. */
 
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import { showValue } from '../../history/index.js'
 import type { Naming } from '../../verdict.js'
 import { explainEdge, explainFlaw, type TransactionPhrases } from '../anomalies/index.js'
@@ -12,6 +13,7 @@ const INDENT = '   '
 
 /** Returns one statement per line, with nested cases indented. */
 export function explainIsolation(evidence: IsolationEvidence, naming: Naming = {}): readonly string[] {
+  checkOptionNames('explainIsolation', naming, { position: 0, process: 0 })
   const phrases = phrasesOf(evidence, naming)
   if (evidence.flaw !== undefined) return [explainFlaw(evidence.flaw, phrases, 'full')]
   if (evidence.contradiction === undefined) {

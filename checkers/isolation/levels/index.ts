@@ -7,7 +7,7 @@
 export { cycleRefutes, isPredicateAntiDependency } from './cycle-levels.js'
 export type { Decide, Decision } from './decision.js'
 export type { Contradiction, Edge, OrderProof } from './dependencies.js'
-export { levelNamed, levelsNear } from './level-names.js'
+export { knownLevel, levelNamed, levelsNear } from './level-names.js'
 export {
   type BaseLevel,
   type Definition,

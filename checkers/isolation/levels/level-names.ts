@@ -1,11 +1,29 @@
 /**
- * Resolves level aliases and anomaly names to isolation levels.
+ * The names of the isolation levels, and the aliases and anomaly names that stand for them.
  *
  * Sources: Adya, "Weak consistency" (1999), for PL-1 to PL-3; Kingsbury & Alvaro, "Elle" (2020), for the rest.
  * Conflict, view and one-copy serializability coincide here, because histories record reads and writes but not the
  * full version order.
  */
-import { type IsolationLevel, isolationLevels } from './levels.js'
+import { ArgumentError, knownName, normalizeName } from '../../../kernel/base/index.js'
+
+/** All levels, each listed after the levels it implies. */
+export const isolationLevels = [
+  'read-uncommitted',
+  'read-committed',
+  'read-atomic',
+  'causal',
+  'parallel-snapshot-isolation',
+  'prefix',
+  'snapshot-isolation',
+  'strong-session-snapshot-isolation',
+  'strong-snapshot-isolation',
+  'repeatable-read',
+  'serializable',
+  'strong-session-serializable',
+  'strict-serializable',
+] as const
+export type IsolationLevel = (typeof isolationLevels)[number]
 
 const ALIASES: Readonly<Record<string, IsolationLevel>> = {
   'pl-1': 'read-uncommitted',
@@ -93,7 +111,7 @@ const FORMS = {
 
 /** Resolves an alias (`PL-3`, `:conflict-serializable`) or an anomaly (`G-single-item`) to a level, ignoring case. */
 export function levelNamed(name: string): IsolationLevel | undefined {
-  const normalized = normalize(name)
+  const normalized = normalizeName(name)
   const own = isolationLevels.find((level) => level === normalized)
   return own ?? (Object.hasOwn(ALIASES, normalized) ? ALIASES[normalized] : levelForbidding(normalized))
 }
@@ -102,14 +120,26 @@ export function levelNamed(name: string): IsolationLevel | undefined {
 export function levelsNear(
   name: string,
 ): { readonly weaker: IsolationLevel; readonly stronger: IsolationLevel } | undefined {
-  const normalized = normalize(name)
+  const normalized = normalizeName(name)
   const known = Object.hasOwn(UNSUPPORTED_ALIASES, normalized) ? UNSUPPORTED_ALIASES[normalized]! : normalized
   if (!Object.hasOwn(UNSUPPORTED, known)) return undefined
   const [weaker, stronger] = UNSUPPORTED[known]!
   return { weaker, stronger }
 }
 
-const normalize = (name: string) => name.trim().toLowerCase().replace(/^:/, '').replaceAll(/[ _]/g, '-')
+/**
+ * Resolves a caller's name for a level. The decision procedures take any other text for a level that forbids nothing.
+ * @throws UsageError for an unknown or unsupported level
+ */
+export function knownLevel(given: unknown): IsolationLevel {
+  return knownName('isolation level', given, isolationLevels, (name) => {
+    const near = levelsNear(name)
+    if (near === undefined) return levelNamed(name)
+    throw new ArgumentError(
+      `expected an isolation level that is judged, got ${name}, which lies between ${near.weaker} and ${near.stronger}: check one of these`,
+    )
+  })
+}
 
 /** Resolves Elle's anomaly names, including the suffixes `-item`, `-process` and `-realtime`. */
 function levelForbidding(normalized: string): IsolationLevel | undefined {

@@ -9,23 +9,9 @@
  * for the conditions on graphs.
  */
 
-/** All levels, each listed after the levels it implies. */
-export const isolationLevels = [
-  'read-uncommitted',
-  'read-committed',
-  'read-atomic',
-  'causal',
-  'parallel-snapshot-isolation',
-  'prefix',
-  'snapshot-isolation',
-  'strong-session-snapshot-isolation',
-  'strong-snapshot-isolation',
-  'repeatable-read',
-  'serializable',
-  'strong-session-serializable',
-  'strict-serializable',
-] as const
-export type IsolationLevel = (typeof isolationLevels)[number]
+import { type IsolationLevel, knownLevel } from './level-names.js'
+
+export { type IsolationLevel, isolationLevels } from './level-names.js'
 
 /** Adya's base levels ignore session order; Biswas and Enea's all include it. */
 export type Definition = 'adya' | 'biswas-enea'
@@ -87,8 +73,11 @@ const IMPLIED: Readonly<Record<IsolationLevel, readonly IsolationLevel[]>> = {
  * allows phantoms, so it implies no level above read committed.
  */
 export function implies(stronger: IsolationLevel, weaker: IsolationLevel): boolean {
-  return stronger === weaker || IMPLIED[stronger].some((level) => implies(level, weaker))
+  return isAbove(knownLevel(stronger), knownLevel(weaker))
 }
+
+const isAbove = (stronger: IsolationLevel, weaker: IsolationLevel): boolean =>
+  stronger === weaker || IMPLIED[stronger].some((level) => isAbove(level, weaker))
 
 /** Like `implies`, for histories without predicate reads. Repeatable read then implies snapshot isolation too. */
 export function impliesForItems(stronger: IsolationLevel, weaker: IsolationLevel): boolean {

@@ -1,10 +1,14 @@
 /** Counter. */
+
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import { HistoryError, type Operation, showValue } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import type { RegisterOptions } from './registers.js'
 import { reject, type SequentialSpecification } from './specification.js'
 
 /** `add` a number, which may be negative, and `read` the total. It starts at `initial`, by default 0. */
 export function counter(options: RegisterOptions = {}): SequentialSpecification<number> {
+  checkOptionNames('counter', options, VALUE_OPTIONS)
   const initial = options.initial ?? 0
   if (typeof initial !== 'number')
     throw new HistoryError({ expected: 'a number that the counter starts at', got: showValue(initial) })

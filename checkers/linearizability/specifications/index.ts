@@ -5,6 +5,8 @@
  * section 2. Assumes that states are plain data or have a key. Steps should be fast, because a search takes many.
  * Start with `specification.ts`, then `registers.ts` as an example.
  */
+
+export { expectSpecification } from './arguments.js'
 export { log } from './log.js'
 export { specificationNamed, specificationNames, specifications } from './named.js'
 export { type Pattern, patternOf } from './patterns.js'

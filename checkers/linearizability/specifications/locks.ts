@@ -2,7 +2,10 @@
  * Mutex and semaphore. An `acquire` or `release` that returns false was refused, which means that the state did not
  * allow it.
  */
+
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import { HistoryError, type Operation, showValue, type Value } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import type { RegisterOptions } from './registers.js'
 import {
   type Call,
@@ -30,6 +33,7 @@ export type LockHolder = readonly [process: number, times: number] | null
 
 /** `acquire` and `release`. It starts free. */
 export function mutex(options: MutexOptions = {}): SequentialSpecification<LockHolder> {
+  checkOptionNames('mutex', options, { release: ['anyone', 'holder'], reentrant: 0 })
   const { reentrant = false } = options
   const isOwned = reentrant || options.release === 'holder'
   const ownerOf = ({ process }: Call) => (isOwned ? process! : 0)
@@ -67,6 +71,7 @@ export function mutex(options: MutexOptions = {}): SequentialSpecification<LockH
  * 1). If it is 0, `release` creates permits without limit.
  */
 export function semaphore(options: RegisterOptions = {}): SequentialSpecification<number> {
+  checkOptionNames('semaphore', options, VALUE_OPTIONS)
   const permits = options.initial ?? 1
   if (!isCount(permits))
     throw new HistoryError({ expected: 'the number of permits of the semaphore', got: showValue(permits) })

@@ -1,6 +1,8 @@
 /** Append-only log. */
 
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import type { Operation } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import { type Items, initialItems, item, itemsOf, itemsText, readAll } from './items.js'
 import { withPattern } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
@@ -8,6 +10,7 @@ import type { SequentialSpecification } from './specification.js'
 
 /** `append` a value, `read` all values as a list, oldest first. */
 export function log(options: RegisterOptions = {}): SequentialSpecification<Items> {
+  checkOptionNames('log', options, VALUE_OPTIONS)
   const initial = initialItems('log', options.initial)
   const specification: SequentialSpecification<Items> = {
     name: 'log',

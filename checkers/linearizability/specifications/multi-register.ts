@@ -1,8 +1,9 @@
 /** Several registers as one object, which needs a single linearization across all keys. */
 
-import { isList } from '../../../kernel/base/index.js'
+import { checkOptionNames, isList } from '../../../kernel/base/index.js'
 import { findStepMismatch } from '../../history/completion-steps.js'
 import { sameValue, showValue, type Value, valueKey } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import { type CasOptions, kv } from './registers.js'
 import {
   type Call,
@@ -24,6 +25,7 @@ type MicroOperation = readonly [f: string, key: Value, value?: Value]
  * value of every key, or an object with a value per key.
  */
 export function multiRegister(options: CasOptions = {}): SequentialSpecification<Registers> {
+  checkOptionNames('multiRegister', options, VALUE_OPTIONS)
   const { initial = null, nil = 'absent' } = options
   const isPerKey = typeof initial === 'object' && initial !== null && !isList(initial)
   const atFirst = (key: Value): Value =>
@@ -31,7 +33,7 @@ export function multiRegister(options: CasOptions = {}): SequentialSpecification
   const read = (state: Registers, key: Value): Value =>
     Object.hasOwn(state, valueKey(key)) ? state[valueKey(key)]! : atFirst(key)
   const write = (state: Registers, key: Value, value: Value): Registers => ({ ...state, [valueKey(key)]: value })
-  const single = kv({ ...options, initial: null }).operations
+  const single = kv({ nil: options.nil ?? 'absent', failedCas: options.failedCas ?? 'ignored' }).operations
   return {
     name: 'multi-register',
     initial: {},

@@ -1,5 +1,8 @@
 /** Priority queue of numbers, each its own priority. */
+
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import type { Operation } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import { type Items, initialItems, item, itemsText, peekOperation, singleItems, takeFirst } from './items.js'
 import { withPattern } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
@@ -12,6 +15,7 @@ export interface PriorityOptions extends RegisterOptions {
 
 /** `insert` a number, `poll` and `peek` at the first. A nil result means that the queue was empty. */
 export function priorityQueue(options: PriorityOptions = {}): SequentialSpecification<Items> {
+  checkOptionNames('priorityQueue', options, { ...VALUE_OPTIONS, first: ['greatest', 'least'] })
   const { first = 'greatest', nil } = options
   const initial = initialItems('priority-queue', options.initial)
   const add = (state: Items, value: number): Items => {

@@ -1,5 +1,8 @@
 /** First-in-first-out queue, and last-in-first-out stack. */
+
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import type { Operation } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import { expectsItem, type Items, initialItems, item, itemsOf, itemsText, peekOperation, takeFirst } from './items.js'
 import { withPattern } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
@@ -7,11 +10,13 @@ import type { SequentialSpecification } from './specification.js'
 
 /** `enqueue` a value, `dequeue` and `peek` at the oldest. A nil result means that the queue was empty. */
 export function queue(options: RegisterOptions = {}): SequentialSpecification<Items> {
+  checkOptionNames('queue', options, VALUE_OPTIONS)
   return sequence('queue', 'enqueue', 'dequeue', options)
 }
 
 /** `push` a value, `pop` and `peek` at the newest, or nil if the stack was empty. `initial` lists the newest first. */
 export function stack(options: RegisterOptions = {}): SequentialSpecification<Items> {
+  checkOptionNames('stack', options, VALUE_OPTIONS)
   return sequence('stack', 'push', 'pop', options)
 }
 

@@ -2,7 +2,10 @@
  * Sequential specifications of single-value objects: register, compare-and-set register and key-value store.
  * Left out: deletion. In a history, writing nil or "" is equivalent to unsetting a key.
  */
+
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import { type Operation, sameValue, showValue, type Value } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import { withPattern } from './patterns.js'
 import { type Call, type OperationSpecification, reject, type SequentialSpecification } from './specification.js'
 
@@ -28,6 +31,7 @@ type Cell = OperationSpecification<Value>
 
 /** `read` and `write`. Each `key` addresses a separate register. */
 export function register(options: RegisterOptions = {}): SequentialSpecification {
+  checkOptionNames('register', options, VALUE_OPTIONS)
   const specification: SequentialSpecification = {
     name: 'register',
     initial: options.initial ?? null,
@@ -43,6 +47,7 @@ export function register(options: RegisterOptions = {}): SequentialSpecification
  * comparison failed.
  */
 export function casRegister(options: CasOptions = {}): SequentialSpecification {
+  checkOptionNames('casRegister', options, VALUE_OPTIONS)
   const { operations, ...rest } = register(options)
   return withPattern(
     { ...rest, name: 'cas-register', operations: { ...operations, cas: casCell(options.failedCas) } },
@@ -52,6 +57,7 @@ export function casRegister(options: CasOptions = {}): SequentialSpecification {
 
 /** `get`, `put`, `append` and `cas`, each with a `key`. Keys are independent. Appending to nil starts a string. */
 export function kv(options: CasOptions = {}): SequentialSpecification {
+  checkOptionNames('kv', options, VALUE_OPTIONS)
   const operations = {
     get: { ...readCell(options.nil), withinReach: isExtended },
     put: writeCell,

@@ -1,6 +1,8 @@
 /** Set of values. */
 
+import { checkOptionNames } from '../../../kernel/base/index.js'
 import type { Operation, Value } from '../../history/index.js'
+import { VALUE_OPTIONS } from './arguments.js'
 import { expectsItem, type Items, initialItems, item, itemsOf, itemsText, readAll, singleItems } from './items.js'
 import { withPattern } from './patterns.js'
 import type { RegisterOptions } from './registers.js'
@@ -12,6 +14,7 @@ import { type Call, type OperationSpecification, reject, type SequentialSpecific
  * element is an independent object.
  */
 export function set(options: RegisterOptions = {}): SequentialSpecification<Items> {
+  checkOptionNames('set', options, VALUE_OPTIONS)
   const initial = initialItems('set', options.initial)
   const specification: SequentialSpecification<Items> = {
     name: 'set',

@@ -1,12 +1,14 @@
 /** The adapter for executables. */
+
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { Declaration, optionNames } from '../../../kernel/guards/index.js'
+import { optionNames } from '../../../kernel/guards/index.js'
 import { type Json, ModelError } from '../../../kernel/index.js'
 import { describeValue } from '../../../kernel/value/index.js'
 import { fileCalling } from '../../../properties/internal.js'
+import { checkCallOptions } from '../../shared/index.js'
 import type { AdapterMessage } from '../wire.js'
 import { adapterOf, type ImplementationAdapter } from './adapter.js'
 import type { Command } from './adapter-process.js'
@@ -35,7 +37,7 @@ export function jsonLines<State = Json, Message extends { readonly type: string 
   args: readonly (string | URL)[] = [],
   options: JsonLinesOptions = {},
 ): ImplementationAdapter<State, Message> {
-  new Declaration(jsonLines).checkOptions('jsonLines', options, OPTIONS)
+  checkCallOptions(jsonLines, 'jsonLines', options, OPTIONS)
   if (!Array.isArray(args))
     throw new ModelError('jsonLines', `expected a list of arguments after the executable, got ${describeValue(args)}`)
   const { cwd = '.', env = {}, timeoutMs = TIMEOUT_DEFAULT_MS } = options

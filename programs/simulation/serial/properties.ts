@@ -1,9 +1,11 @@
 /** Properties that need no specification: the program, serving one request at a time, is its own. */
+
 import { getOrInsert } from '../../../kernel/base/index.js'
-import { type Callee, Declaration, guardState } from '../../../kernel/guards/index.js'
+import { type Callee, guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, markShipped, type System } from '../../../kernel/index.js'
 import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
 import { finallyHolds, type Property, type PropertyOptions } from '../../../properties/index.js'
+import { checkCallOptions } from '../../shared/index.js'
 import { groupRetries, hasOverlap } from './attempts.js'
 import { hasFaults, SerialJudge, type SerialRule } from './judge.js'
 import { simulatedPrograms } from './simulated-programs.js'
@@ -55,7 +57,7 @@ export function retriesAreIdempotent<View>(options: SerialOptions<View> = {}): P
 }
 
 function serialProperty<View>(callee: Callee, options: SerialOptions<View>, rule: SerialRule): Property<View> {
-  new Declaration(callee).checkOptions(callee.name, options, ['ignore', 'states', 'title', 'only', 'refuted'])
+  checkCallOptions(callee, callee.name, options, ['ignore', 'states', 'title', 'only', 'refuted'])
   const { ignore = [], states, ...common } = options
   if (!Array.isArray(ignore) || ignore.some((name) => typeof name !== 'string' || name === ''))
     throw new ModelError(callee.name, `expected ignore to be a list of names, got ${JSON.stringify(ignore)}`)

@@ -1,8 +1,9 @@
 /** A real PostgreSQL as a role of a simulation. */
+
 import { spawnSync } from 'node:child_process'
-import { Declaration } from '../../../../kernel/guards/index.js'
 import { type Json, ModelError } from '../../../../kernel/index.js'
 import { findPostgresqlTool } from '../../../../systems/servers/index.js'
+import { checkCallOptions } from '../../../shared/index.js'
 import { type ServerRole, serverRole } from '../role.js'
 import { type PostgresSetup, resolveSetup } from './setup/resolve.js'
 
@@ -44,7 +45,7 @@ function installedVersion(): string {
 export function postgres<Rows = Record<never, never>>(
   options: PostgresOptions<Rows> = {},
 ): ServerRole<WatchedRows<Rows>> {
-  new Declaration(postgres).checkOptions('postgres', options, ['setup', 'watch'])
+  checkCallOptions(postgres, 'postgres', options, ['setup', 'watch'])
   const { setup = [], watch = {} } = options
   if (
     typeof watch !== 'object' ||

@@ -1,6 +1,7 @@
 /** A real Redis as a role of a simulation. */
-import { Declaration } from '../../../../kernel/guards/index.js'
+
 import { ModelError } from '../../../../kernel/index.js'
+import { checkCallOptions } from '../../../shared/index.js'
 import { type ServerRole, serverRole } from '../role.js'
 import { installedRedisVersion } from './version.js'
 
@@ -40,7 +41,7 @@ function splitCommand(option: string, command: unknown): string[] {
  *     }
  */
 export function redis<Replies = Record<never, never>>(options: RedisOptions<Replies> = {}): ServerRole<Replies> {
-  new Declaration(redis).checkOptions('redis', options, ['setup', 'watch', 'database'])
+  checkCallOptions(redis, 'redis', options, ['setup', 'watch', 'database'])
   const { setup = [], watch = {}, database = 0 } = options
   if (typeof watch !== 'object' || watch === null || Array.isArray(watch))
     throw new ModelError('redis', `expected watch to map names to commands, got ${JSON.stringify(watch)}`)
