@@ -7,6 +7,7 @@ import type { AnyProperty, Suite } from '../../properties/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../traces/index.js'
 import { protocolIn } from '../loading/find-protocol.js'
+import { findViolatedSuite } from '../loading/suite-of-trace.js'
 import { suitesOf } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { UsageError, unknownName } from '../platform/errors.js'
@@ -55,7 +56,9 @@ export async function protocolOfTrace(trace: Trace, file: string, modelFile: str
     // A file may export several suites of one protocol.
     return own.find(([, { properties }]) => properties.some(({ name }) => name === trace.property.name)) ?? own[0]
   }
-  const [key, suite] = findSuite(trace.variant) ?? findSuite(null) ?? []
+  const violated = findViolatedSuite(trace, suites.values())
+  const [key, suite] =
+    [...suites].find(([, each]) => each === violated) ?? findSuite(trace.variant) ?? findSuite(null) ?? []
   if (key === undefined || suite === undefined)
     throw unknownName('protocol', trace.protocol, [...suites.keys()], { where: `(named in ${file})` })
   const isOwn = suite.protocol.variant === trace.variant

@@ -1,9 +1,11 @@
 /** Matches entries of the example database to the targets of a check. */
+
 import { basename, resolve } from 'node:path'
 import { noSuchName } from '../../../kernel/base/index.js'
 import { canonicalText, type Json, protocolName, toJson } from '../../../kernel/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'
+import { findViolatedSuite } from '../../loading/suite-of-trace.js'
 import { configName, suitesOf, type Target } from '../../loading/targets.js'
 import { traceName } from '../../platform/file-names.js'
 import { type DatabaseEntry, modelFileOf } from './entries.js'
@@ -25,8 +27,10 @@ export async function matchTarget(entry: DatabaseEntry, targets: readonly Target
   const suites = [...(await suitesOf(file, trace.protocol)).values()]
   const problem = modelMismatch(entry, suites)
   if (problem !== undefined) return { problem }
+  const violated = findViolatedSuite(trace, suites)
   const target = targets.find(
     (candidate) =>
+      candidate.suite === (violated ?? candidate.suite) &&
       candidate.reference.file === file &&
       candidate.protocol.name === trace.protocol &&
       candidate.protocol.variant === trace.variant &&
