@@ -1,5 +1,6 @@
 /** Protocol definitions, their variants, and the `vocabulary` that constructs both. */
 
+import { announce } from './base/index.js'
 import type { NodeId, OpId } from './event.js'
 import type { AnyField, Fields, GivenFields } from './fields.js'
 import { Declaration } from './guards/declaration.js'
@@ -356,11 +357,12 @@ export function vocabulary<V extends VocabularyShape>(): Words<V> {
     variant: (base, name, given) => {
       const patch = typeof given === 'function' ? given(exposeProtocol(base.definition) as never) : given
       const definition = patchProtocol(base as unknown as AnyProtocol, name, patch as ErasedPatch)
-      return new Declaration(words.variant, base).attachTo({
+      const made = new Declaration(words.variant, base).attachTo({
         name: base.name,
         variant: name,
         definition: definition as unknown as typeof base.definition,
       })
+      return announce('variant', words.variant, made)
     },
   }
   return words

@@ -1,4 +1,5 @@
 /** A machine suite: a plain machine and its properties. */
+import { announce } from '../kernel/base/index.js'
 import { ModelError, unknownNameError } from '../kernel/index.js'
 import type { AnyMachine, Machine, MachineView, Variables } from '../kernel/machine/index.js'
 import { fileCalling } from './caller.js'
@@ -48,7 +49,7 @@ export function machineSuite<C extends object, V extends Variables>(
     if (odd !== undefined) throw unknownNameError(name, 'a config', odd, configs, ` in property '${property.name}'`)
     return property as unknown as MachineProperty<never>
   })
-  return { machine, properties: checked, file: fileCalling(machineSuite) }
+  return announce('suite', machineSuite, { machine, properties: checked, file: fileCalling(machineSuite) })
 }
 
 /** Returns the properties that apply to a named configuration, or all of them for `null`. */

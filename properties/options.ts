@@ -1,4 +1,5 @@
 /** Checks the options of properties and suites, which may come from code that was never type-checked. */
+import { announce } from '../kernel/base/index.js'
 import {
   type Callee,
   Declaration,
@@ -63,10 +64,11 @@ export function declareProperty<const P extends { readonly name: string }>(
   property: P,
 ): P {
   const location = `property '${property.name}'`
-  return new Declaration(callee)
+  const declared = new Declaration(callee)
     .checkOptions(location, options, optionsOf(property))
     .checkOptions(`${location}: fairness`, 'fairness' in options && options.fairness, ['weak', 'strong'])
     .attachTo(withGuardedConditions(location, property))
+  return announce('property', callee, declared)
 }
 
 function optionsOf(property: object): readonly string[] {

@@ -1,5 +1,6 @@
 /** A suite: a protocol, its properties, and its planted bugs with the property that catches each. */
 
+import { announce, suggestName } from '../kernel/base/index.js'
 import {
   type AnyProtocol,
   type ConfigOf,
@@ -122,7 +123,7 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
     ...(summary !== undefined && { summary }),
   }
   checkNames(made, configs)
-  return declaration.attachTo(made)
+  return announce('suite', suite, declaration.attachTo(made))
 }
 
 function checkNames({ protocol, properties, variants }: Suite, configs: readonly string[]): void {
@@ -143,7 +144,7 @@ function checkNames({ protocol, properties, variants }: Suite, configs: readonly
     if (!names.includes(caughtBy))
       throw new ModelError(
         `${protocol.name}/${variant.variant}`,
-        `expected caughtBy to name a property, got '${caughtBy}'`,
+        `expected caughtBy to name a property, got '${caughtBy}'; ${suggestName(String(caughtBy), names)}`,
       )
   }
 }

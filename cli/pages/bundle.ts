@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { BuildFailure, Message, OnResolveArgs, PluginBuild } from 'esbuild'
-import type { ProtocolReference } from '../../runner/loading/index.js'
+import { exportPathOf, type ProtocolReference } from '../../runner/loading/index.js'
 import { OWN_FOLDER, PACKAGE, PARTS } from '../../runner/platform/index.js'
 
 /** The script, or the reason why there is none. The reason completes the sentence in `NO_MODEL_NOTICE`. */
@@ -69,13 +69,16 @@ function entrySource(file: string | null, suite: string): string {
   const imported =
     file === null
       ? builtInImport(suite)
-      : `import * as all from ${JSON.stringify(resolve(file))}\nconst suite = all[${JSON.stringify(suite)}]`
+      : `import * as all from ${JSON.stringify(resolve(file))}\nconst suite = ${exportPathOf(file, suite).reduce(memberSource, 'all')}`
   return [
     `import { stepperOf } from ${JSON.stringify(prebuiltPartPath('stepper.js'))}`,
     imported,
     'globalThis.faultlineModel = (begin) => stepperOf(suite, begin)',
   ].join('\n')
 }
+
+const memberSource = (owner: string, step: string | number): string =>
+  typeof step === 'number' ? `[...${owner}.values()][${step}]` : `${owner}[${JSON.stringify(step)}]`
 
 function builtInImport(suite: string): string {
   const suites = JSON.parse(readFileSync(prebuiltPartPath('suites.json'), 'utf8')) as Record<

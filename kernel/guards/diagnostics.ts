@@ -33,6 +33,7 @@ export type WarningCode =
   | 'smaller-configuration'
   | 'stopped-node'
   | 'throwing-predicate'
+  | 'unchecked'
   | 'unknown-field'
   | 'unknown-option'
 

@@ -11,7 +11,7 @@ export {
   resolveTrace,
   SUITE_PARSER,
 } from './library-arguments.js'
-export { importFile, loadedAt } from './load-model.js'
+export { exportPathOf, importFile, loadedAt } from './load-model.js'
 export { modelFiles } from './model-files.js'
 export { isModelFile, mayBeTarget, parseModelSpecifier } from './model-specifier.js'
 export { recordProgram } from './program-sources.js'

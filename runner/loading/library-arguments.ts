@@ -11,7 +11,7 @@ import { currentEnvironment, type InMemorySuite } from '../platform/environment.
 import { UsageError } from '../platform/errors.js'
 import { readText } from '../platform/files.js'
 import { PACKAGE } from '../platform/package-paths.js'
-import { asSuite } from './load-model.js'
+import { asSuite } from './exported-suites.js'
 import { shippedSuite } from './shipped.js'
 
 export const SUITE_PARSER: OptionParser<Suite> = { expected: 'a suite(protocol, [properties])', parse: asSuite }

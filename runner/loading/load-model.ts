@@ -2,14 +2,17 @@
 
 import { resolve } from 'node:path'
 import { inspect } from 'node:util'
-import { shownNames } from '../../kernel/base/index.js'
-import { installGuards } from '../../kernel/guards/index.js'
-import type { MachineSuite, Suite } from '../../properties/index.js'
-import { suiteOf } from '../../properties/internal.js'
+import { getOrInsert, shownNames } from '../../kernel/base/index.js'
+import { formatWarning, installGuards, type ModelWarning } from '../../kernel/guards/index.js'
+import type { Suite } from '../../properties/index.js'
 import { currentHost } from '../host/index.js'
+import { currentEnvironment } from '../platform/environment.js'
 import { UsageError } from '../platform/errors.js'
 import { stackOf } from '../platform/stack.js'
 import { logVerbose } from '../platform/verbose.js'
+import { type LoadRecord, recordLoad } from './declarations.js'
+import { type ExportedModel, type ExportPath, findExportedSuites } from './exported-suites.js'
+import { findUnchecked } from './unchecked.js'
 
 const loaded = new Map<string, number>()
 
@@ -36,65 +39,63 @@ export async function importFile(file: string, what: string): Promise<Record<str
   } catch (error) {
     logVerbose(() => `could not load ${path}: ${stackOf(error)}`)
     // Such as a missing program: nothing is wrong with the file. It may use its own copy of the class.
-    if (error instanceof Error && error.name === 'UsageError')
+    if (error instanceof Error && error.name === 'UsageError' && !('code' in error))
       throw new UsageError(`${file}: ${error.message}`, { cause: error })
     throw new UsageError(`${file} cannot be loaded: ${await describeLoadError(error, path)}`, { cause: error })
   }
 }
 
-export function loadExports(file: string): Promise<Record<string, unknown>> {
+interface ModelFile {
+  readonly record: LoadRecord
+  /** Present once the file has loaded. A thread evaluates a file only once, so its exports are searched only once. */
+  model?: ExportedModel
+  warnings?: readonly ModelWarning[]
+}
+
+const loadedModels = new Map<string, ModelFile>()
+
+async function loadModel(file: string): Promise<ExportedModel & { readonly names: readonly string[] }> {
   // Install the hooks first: a top-level alias such as `const { random } = Math` would otherwise bypass them.
   installGuards()
-  return importFile(file, 'a model file')
+  const known = getOrInsert(loadedModels, resolve(file), () => ({ record: { declared: [], ignoredOptions: [] } }))
+  const load = () => importFile(file, 'a model file')
+  const exported = await (known.model === undefined ? recordLoad(known.record, load) : load())
+  known.model ??= findExportedSuites(exported)
+  return { ...known.model, names: Object.keys(exported) }
 }
 
-/** Returns the suites by export name, with machines wrapped as protocols. Throws `UsageError` if there are none. */
+/** Returns the suites by name, with machines wrapped as protocols. Throws `UsageError` if there are none. */
 export async function loadSuites(file: string): Promise<Map<string, Suite>> {
-  const exported = await loadExports(file)
-  const suites = suitesAmong(exported)
-  if (suites.size === 0)
-    throw new UsageError(
-      `expected ${file} to export a suite, got ${Object.keys(exported).length === 0 ? 'no exports' : shownNames(Object.keys(exported))} (write: export const name = suite(protocol, [properties]))`,
-    )
-  return suites
+  const { suites, names } = await loadModel(file)
+  if (suites.size > 0) return suites
+  const problem = `expected ${file} to export a suite, got ${names.length === 0 ? 'no exports' : shownNames(names)} (write: export const name = suite(protocol, [properties]))`
+  throw new UsageError([problem, ...loadWarnings(file).map(formatWarning)].join('\n'))
 }
 
-/** Returns a suite as it is and a machine suite as a protocol suite; undefined for any other value. */
-export function asSuite(value: unknown): Suite | undefined {
-  if (isMachineSuite(value)) return suiteOf(value)
-  return isSuite(value) ? value : undefined
-}
+/** Returns the way from the exports of a loaded file to one of its suites. */
+export const exportPathOf = (file: string, suite: string): ExportPath =>
+  loadedModels.get(resolve(file))?.model?.paths.get(suite) ?? [suite]
 
-function suitesAmong(exported: Record<string, unknown>): Map<string, Suite> {
-  const found = Object.entries(exported).map(([name, value]) => [name, asSuite(value)] as const)
-  return new Map(found.flatMap(([name, suite]) => (suite === undefined ? [] : [[name, suite] as const])))
+/**
+ * Returns the warnings about what a loaded file declares in vain. Call it once all files of a command are loaded: one
+ * may use the declarations of another.
+ */
+export function loadWarnings(file: string | null): readonly ModelWarning[] {
+  const known = file === null || currentEnvironment().inMemory ? undefined : loadedModels.get(resolve(file))
+  if (known?.model === undefined) return []
+  known.warnings ??= findUnchecked(resolve(file!), known.record, known.model)
+  return known.warnings
 }
 
 /** Summarises the parts of a file's suites that planning depends on, to detect an outdated import. */
 export async function loadSignature(file: string): Promise<string> {
-  const suites = [...suitesAmong(await loadExports(file))].map(
-    ([key, { protocol, properties, variants, exhaustive }]) => [
-      [key, protocol.name, protocol.variant, protocol.definition.configs, exhaustive],
-      protocol.definition.runtime?.sourceDigest,
-      properties.map(({ name, kind, only, refuted }) => [name, kind, only, refuted]),
-      variants.map((bug) => [bug.protocol.variant, bug.caughtBy, bug.config, bug.exhaustive]),
-    ],
-  )
+  const suites = [...(await loadModel(file)).suites].map(([key, { protocol, properties, variants, exhaustive }]) => [
+    [key, protocol.name, protocol.variant, protocol.definition.configs, exhaustive],
+    protocol.definition.runtime?.sourceDigest,
+    properties.map(({ name, kind, only, refuted }) => [name, kind, only, refuted]),
+    variants.map((bug) => [bug.protocol.variant, bug.caughtBy, bug.config, bug.exhaustive]),
+  ])
   return inspect(suites, { depth: null, maxArrayLength: null })
-}
-
-/** Checks the shape rather than the class, because the file may use its own copy of Faultline. */
-function isSuite(value: unknown): value is Suite {
-  if (typeof value !== 'object' || value === null) return false
-  const { protocol, properties, variants } = value as Partial<Suite>
-  const hasConfigs = typeof protocol?.definition?.configs === 'object'
-  return hasConfigs && Array.isArray(properties) && Array.isArray(variants)
-}
-
-function isMachineSuite(value: unknown): value is MachineSuite {
-  if (typeof value !== 'object' || value === null) return false
-  const { machine, properties } = value as Partial<MachineSuite>
-  return typeof machine?.definition?.configs === 'object' && Array.isArray(properties)
 }
 
 /** Node's message for `import`, and for `require`. */
@@ -108,6 +109,6 @@ async function describeLoadError(error: unknown, path: string): Promise<string> 
   const hint = MISSING_PACKAGE.test(error.message)
     ? ' (install it beside the file; faultline and immutable need not be installed)'
     : ''
-  const name = ['Error', 'CompileError', 'ModelError'].includes(error.name) ? '' : `${error.name}: `
+  const name = ['Error', 'CompileError', 'ModelError', 'UsageError'].includes(error.name) ? '' : `${error.name}: `
   return `${name}${error.message.replace(/\nRequire stack:\n- (.*)[\s\S]*/, ' imported from $1')}${hint}${where}`
 }

@@ -66,6 +66,16 @@ async function open(source: string | ((site: string) => string), options: Parame
 
 const lineOf = (source: string, text: string): number => source.slice(0, source.lastIndexOf(text)).split('\n').length
 
+test('a suite in an array is checked, and one that is not exported is named', async () => {
+  const source = `${VIOLATED.replace('export const checks', 'const checks')}export const all = [checks]
+const forgotten = suite(booking, checks.properties)
+`
+  const { page } = await open(source)
+  const { report } = await press(page, 'Check')
+  expect(report).toContain('VIOLATED')
+  expect(report).toContain(`desk.ts:${lineOf(source, 'forgotten')}: the suite of booking is not exported`)
+})
+
 describe('a mistake', () => {
   test.each([
     ['= =', 'Unexpected token', modelWith({ step: 'const seats: number = = 1' })],

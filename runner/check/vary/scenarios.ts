@@ -1,4 +1,5 @@
 /** Checks the generated scenarios of one target, in order, up to the first one that fails. Independent of the pool's size. */
+
 import {
   hasFailed,
   isUnexpected,
@@ -8,6 +9,7 @@ import {
   summariseScenarios,
 } from '../../../explore/vary/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
+import { loadWarnings } from '../../loading/load-model.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
@@ -55,7 +57,9 @@ export async function varyScenarios(
   const stopped = await consumeBatches({ start, runs: plan.scenarios, window: pool.size, begin, take }, stop)
   const interrupted = results.at(-1)?.missingTool ?? stopped
   const unverified = target.properties.filter(({ name }) => needsComparison(target, name))
-  const summary = summariseScenarios(target.properties, results, interrupted, unverified)
+  const found = summariseScenarios(target.properties, results, interrupted, unverified)
+  const warnings = [...(found.warnings ?? []), ...loadWarnings(target.reference.file)]
+  const summary = warnings.length === 0 ? found : { ...found, warnings }
   const failed = results.find(hasFailed)
   if (failed === undefined) return { target, summary, interrupted }
   const index = start + results.indexOf(failed)

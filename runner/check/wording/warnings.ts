@@ -1,4 +1,5 @@
 /** Collects the warnings about likely mistakes in the checked models. */
+
 import {
   type DiagnosticReport,
   formatWarning,
@@ -7,6 +8,7 @@ import {
   uniqueWarnings,
 } from '../../../kernel/guards/index.js'
 import { suiteWarnings } from '../../../properties/internal.js'
+import { loadWarnings } from '../../loading/load-model.js'
 import { isSkippedByBail } from '../bail.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { listText } from './faults-text.js'
@@ -43,7 +45,8 @@ function collectWarnings(outcomes: readonly OutcomeWithDiagnostics[]): ModelWarn
       outcomes.flatMap(({ target, properties }) => (target.suite === suite ? properties : [])),
     ),
   )
-  return uniqueWarnings([...observed, ...declared, ...outcomes.flatMap(unconfirmedNotes)])
+  const loaded = outcomes.flatMap(({ target }) => loadWarnings(target.reference.file))
+  return uniqueWarnings([...observed, ...declared, ...loaded, ...outcomes.flatMap(unconfirmedNotes)])
 }
 
 /** The topics of the codes whose every note is a standing assumption. */
