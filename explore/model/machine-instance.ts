@@ -99,7 +99,9 @@ export class MachineInstance implements ModelInstance {
     options: MachineCheckerOptions = {},
   ) {
     const { reductions: { symmetry = false } = {}, checkReductions = false } = options
-    const system = new MachineSystem(machine, options.system)
+    // Callers that serve both kinds of model pass the options of a protocol too.
+    const config = options.system?.config
+    const system = new MachineSystem(machine, config === undefined ? {} : { config })
     const reduction = symmetry || checkReductions ? new MachineReduction(system) : undefined
     const forms = checkReductions ? undefined : reduction
     const liveness = properties.filter(isLiveness)

@@ -12,7 +12,7 @@ import { stackOf } from '../platform/stack.js'
 import { logVerbose } from '../platform/verbose.js'
 import { type LoadRecord, recordLoad } from './declarations.js'
 import { type ExportedModel, type ExportPath, findExportedSuites } from './exported-suites.js'
-import { findUnchecked } from './unchecked.js'
+import { findLoadWarnings } from './unchecked.js'
 
 const loaded = new Map<string, number>()
 
@@ -83,7 +83,7 @@ export const exportPathOf = (file: string, suite: string): ExportPath =>
 export function loadWarnings(file: string | null): readonly ModelWarning[] {
   const known = file === null || currentEnvironment().inMemory ? undefined : loadedModels.get(resolve(file))
   if (known?.model === undefined) return []
-  known.warnings ??= findUnchecked(resolve(file!), known.record, known.model)
+  known.warnings ??= findLoadWarnings(resolve(file!), known.record, known.model)
   return known.warnings
 }
 

@@ -16,7 +16,7 @@ import type { Declared, LoadRecord } from './declarations.js'
 import type { ExportedModel } from './exported-suites.js'
 
 /** `file` is the absolute path of the model file. Stacks are formatted only if something is unused, because that is slow. */
-export function findUnchecked(
+export function findLoadWarnings(
   file: string,
   { declared, ignoredOptions }: LoadRecord,
   model: ExportedModel,

@@ -3,7 +3,7 @@
 import { checkOptionNames } from '../../../kernel/base/index.js'
 import { showValue } from '../../history/index.js'
 import type { Naming } from '../../verdict.js'
-import { explainEdge, explainFlaw, type TransactionPhrases } from '../anomalies/index.js'
+import { explainEdge, explainFlaw, type TransactionNaming, type TransactionPhrases } from '../anomalies/index.js'
 import type { Contradiction, Edge } from '../levels/index.js'
 import { closingSentence } from './closing.js'
 import type { IsolationEvidence } from './evidence.js'
@@ -13,7 +13,7 @@ const INDENT = '   '
 
 /** Returns one statement per line, with nested cases indented. */
 export function explainIsolation(evidence: IsolationEvidence, naming: Naming = {}): readonly string[] {
-  checkOptionNames('explainIsolation', naming, { position: 0, process: 0 })
+  checkOptionNames<TransactionNaming>('explainIsolation', naming, { position: 0, process: 0, transaction: 0, access: 0 })
   const phrases = phrasesOf(evidence, naming)
   if (evidence.flaw !== undefined) return [explainFlaw(evidence.flaw, phrases, 'full')]
   if (evidence.contradiction === undefined) {
