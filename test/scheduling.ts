@@ -23,6 +23,7 @@ export const LONG_FILES = [
   'test/cli/claims',
   'properties/remedies',
   'test/soundness/progress',
+  'test/soundness/check-laws',
   'test/cli/copied-models',
   'test/cli/systems-sensitivity',
   'test/cli/claims-safeguards',

@@ -13,6 +13,7 @@ import {
   undecidedFacts,
 } from '../../../explore/ledger/index.js'
 import { protocolChecker } from '../../../explore/model/index.js'
+import { withDefaultSettings } from '../../../kernel/base/index.js'
 import {
   type AnyProtocol,
   type Budgets,
@@ -172,7 +173,8 @@ export class BudgetProbe implements PhaseContext {
       return true
     }
     const schedules = new Schedules(() => judge.system, DEPTH_DEFAULT)
-    const details = fc.check(fc.property(schedules, passes), { seed: SEED, numRuns: RANDOM_RUNS, endOnFailure: true })
+    const parameters = { seed: SEED, numRuns: RANDOM_RUNS, endOnFailure: true }
+    const details = withDefaultSettings(fc, () => fc.check(fc.property(schedules, passes), parameters))
     this.#work = { ...this.#work, randomRuns: details.numRuns }
     if (details.counterexample === null) return
     const run = details.numRuns - 1
