@@ -257,7 +257,7 @@ export const resumedLine = ({ resumed }: Pick<SearchReport, 'resumed'>): Labelle
           'resumed',
           resumed.restarted !== undefined
             ? `from the start, to rebuild the tables: ${resumed.restarted}`
-            : `after ${count(resumed.states, 'state')} and ${count(resumed.levels, 'level')}`,
+            : `after ${count(resumed.states, 'state')} and ${count(resumed.levels, 'level')}${resumed.rejudged ? '; the properties have changed, so the stored states were checked again' : ''}`,
         ],
       ]
 

@@ -18,6 +18,8 @@ export interface RowAnswer {
 export interface Watch {
   readonly functions: readonly (() => RowAnswer)[]
   seen(state: number): boolean
+  /** Present if `seen` interns values. Interns the same ones and records nothing, to replay a retired match. */
+  readonly intern?: () => void
   impure(): Error
 }
 
@@ -29,6 +31,14 @@ export interface StepWatchFunctions {
   /** Receives a state with a transition for which `step` returns `SEEN`. */
   seen(state: number): void
   impure(): Error
+}
+
+/** Keeps the ids of changes as they are in a checkpoint, although the properties that registered some have been replaced. */
+export interface RetiredChanges {
+  /** Takes up the free ids below `count`. `stored` returns their results. */
+  reserve(count: number, stored: (change: number, value: number) => number): void
+  /** Announces the id of a projection that a step property is about to register. It may be a reserved one. */
+  expect(id: number): void
 }
 
 /** The queries that the engine makes. Returned lists are copied into its memory and cached. */
@@ -44,6 +54,8 @@ export interface EngineModel {
   events(local: number): readonly number[]
   fieldEvents(word: number, value: number): readonly number[]
   changed(change: number, value: number): number
+  /** Present if reads have registered changes as projections. */
+  readonly changes?: RetiredChanges
   isDead(local: number, envelope: number): boolean
   mayHappen(event: number): boolean
   /** Canonicalises the current row in place. Called only with `TRAIT.forms`. */

@@ -2,8 +2,10 @@
 
 import { CODE } from './code.js'
 import type { EngineModel, RowAnswer, StepWatchFunctions, Watch } from './engine-model.js'
+import { type EngineImage, imageOf, loadImage } from './image.js'
 import { OutOfSpace, reserveMemory } from './memory.js'
 import { ModelMismatch, QUERY, QueryLog } from './query-log.js'
+import { hasSameWatches, readWatchLayout, replaceWatches } from './stored-watches.js'
 import type { Exports } from './wasm-exports.js'
 import { Instance, type Memory, Module } from './web-assembly.js'
 
@@ -32,15 +34,6 @@ export const SEEN = 1
 const STEP_TAIL_WORDS = 3
 /** The thread-local storage has room for this many. */
 const STEP_WATCHES_MAX = 512
-
-/** A snapshot of the engine's memory. The position of the search is stored separately. */
-export interface EngineImage {
-  readonly tables: Uint8Array
-  /** Keys of the in-memory states. A further `stored` states are on disk. */
-  readonly states: Uint8Array
-  readonly stored: number
-  readonly log: Int32Array
-}
 
 /** Storage for spilled states. Throws `NoRoom` when it is full. */
 export interface Disk {
@@ -214,40 +207,38 @@ export class Engine {
 
   /** Views of the engine's memory. Valid only while the search is paused, and only if it was logged from the start. */
   get image(): EngineImage {
-    const { buffer } = this.#memory
-    const states = this.wasm.statesAddress() >>> 0
-    return {
-      tables: new Uint8Array(buffer, 0, this.wasm.top()),
-      states: new Uint8Array(buffer, states, 8 * this.wasm.held()),
-      stored: this.wasm.stored(),
-      log: this.log!.numbers,
-    }
+    return imageOf(this.wasm, this.#memory, this.log!.numbers)
   }
 
-  /** Loads an image. Throws `ModelMismatch` if the model's results have changed. */
-  restore({ tables, states, log }: Omit<EngineImage, 'stored'>): void {
-    const { buffer } = this.#memory
-    const parameters = this.wasm.parametersDigest()
-    const initial = this.wasm.size()
-    const statesAt = this.wasm.statesAddress() >>> 0
-    if (tables.length > this.wasm.heapEnd() || statesAt + states.length >= buffer.byteLength)
-      throw new OutOfSpace('out of memory: the checkpoint is larger than the address space of the search')
-    new Uint8Array(buffer).set(tables)
-    new Uint8Array(buffer).set(states, statesAt)
-    this.wasm.finishRestore()
-    if (this.wasm.parametersDigest() !== parameters)
+  /**
+   * Loads an image. Throws `ModelMismatch` if the results of the model or its properties have changed. With `rejudges`, it
+   * discards what state watches had found instead of comparing it, and the caller must judge the states again.
+   */
+  restore(image: Omit<EngineImage, 'stored'>, rejudges: boolean): void {
+    const { wasm } = this
+    const [parameters, initial, present] = [wasm.parametersDigest(), wasm.size(), readWatchLayout(wasm)]
+    loadImage(wasm, this.#memory, image)
+    const modelTrees = (this.#model.actions?.length ?? 0) + (this.#model.constraint === undefined ? 0 : 1)
+    const replacement = { present, modelTrees, treeCount: this.#functions.length, words: this.#words }
+    const log = rejudges ? replaceWatches(wasm, image.log, replacement) : image.log
+    if (wasm.parametersDigest() !== parameters || !hasSameWatches(wasm, present))
       throw new ModelMismatch('its nodes, network, actions or properties differ')
-    const envelopes = this.wasm.envelopesDigest()
+    const envelopes = wasm.envelopesDigest()
     this.log = new QueryLog()
-    this.log.repeat(
-      log,
-      () => this.#stepRow,
-      (kind, a, b) => this.#query(kind, a, b),
-    )
-    if (this.wasm.envelopesDigest() !== envelopes) throw new ModelMismatch('its messages or their faults differ')
+    this.log.repeat(log, () => this.#stepRow, this.#replay)
+    if (wasm.envelopesDigest() !== envelopes) throw new ModelMismatch('its messages or their faults differ')
     // The first release of this format did not log canonicalisation.
-    if (this.#model.internedCount !== undefined && this.wasm.size() > initial && !this.#hasLoggedCanonical)
+    if (this.#model.internedCount !== undefined && wasm.size() > initial && !this.#hasLoggedCanonical)
       throw new ModelMismatch('the values that symmetry reduction created were not saved')
+  }
+
+  readonly #replay = (kind: number, a: number, b: number): void => {
+    if (kind === QUERY.retiredTree) this.#model.changes?.reserve(a, this.wasm.applyChange)
+    else if (kind === QUERY.projection) this.#model.changes?.expect(a)
+    else if (kind === QUERY.retiredMatch) {
+      this.#watches[a]?.intern?.()
+      this.log!.check(0)
+    } else this.#query(kind, a, b)
   }
 
   #begin(model: EngineModel): void {

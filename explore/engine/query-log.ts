@@ -19,14 +19,52 @@ export const QUERY = {
   canonical: 9,
   step: 10,
   reaction: 11,
+  /**
+   * A `tree` query of a property that has been replaced. Its row holds the results, for the digest, and its first argument is
+   * the number of change ids in use after it.
+   */
+  retiredTree: 12,
+  /** A `seen` query of a watch that has been replaced. It did not end the search. */
+  retiredMatch: 13,
+  /** Not a query: the change id of a projection that the next query is the first of a step property to read. */
+  projection: 14,
 } as const
 
 export class ModelMismatch extends Error {
   override readonly name = 'OtherModel'
 }
 
+/** The checkpoint may fit the model, but the present properties cannot be judged on what it stores. */
+export class CannotRejudge extends ModelMismatch {}
+
+export interface QueryEntry {
+  readonly kind: number
+  readonly a: number
+  readonly b: number
+  readonly row: Int32Array | readonly number[]
+  /** The addresses of its allocations. */
+  readonly written: readonly number[]
+}
+
 /** Entry header: kind, two arguments, row length. */
 const HEADER_LENGTH = 4
+
+/** Replaces each entry of a serialised log, and keeps its digest. */
+export function rewriteLog(numbers: Int32Array, rewrite: (entry: QueryEntry) => readonly QueryEntry[]): Int32Array {
+  const rewritten = new Int32Vector()
+  rewritten.push(numbers[0]!)
+  for (let at = 1; at < numbers.length; ) {
+    const header = { kind: numbers[at]!, a: numbers[at + 1]!, b: numbers[at + 2]! }
+    const stored = numbers.subarray(at + HEADER_LENGTH, at + HEADER_LENGTH + numbers[at + 3]!)
+    const addresses: number[] = []
+    for (at += HEADER_LENGTH + stored.length; numbers[at] === QUERY.written; at += 2) addresses.push(numbers[at + 1]!)
+    for (const { kind, a, b, row, written } of rewrite({ ...header, row: stored, written: addresses })) {
+      for (const number of [kind, a, b, row.length, ...row]) rewritten.push(number)
+      for (const address of written) for (const number of [QUERY.written, address]) rewritten.push(number)
+    }
+  }
+  return rewritten.toArray()
+}
 
 export class QueryLog {
   readonly #entries = new Int32Vector()
@@ -69,19 +107,21 @@ export class QueryLog {
   }
 
   /** Replays a serialised log. Throws `ModelMismatch` if the results differ. */
-  repeat(numbers: Int32Array, row: () => Uint32Array, query: (kind: number, a: number, b: number) => number): void {
+  repeat(numbers: Int32Array, row: () => Uint32Array, query: (kind: number, a: number, b: number) => void): void {
     const entries = numbers.subarray(1)
     for (let i = 0; i < entries.length; i++) this.#entries.push(entries[i]!)
     for (this.#cursor = 0; this.#cursor < entries.length; ) {
       const [kind, a, b, length] = entries.subarray(this.#cursor, this.#cursor + HEADER_LENGTH)
       if (kind === QUERY.written) throw new ModelMismatch('it produces fewer results')
-      row().set(entries.subarray(this.#cursor + HEADER_LENGTH, this.#cursor + HEADER_LENGTH + length!))
+      const stored = entries.subarray(this.#cursor + HEADER_LENGTH, this.#cursor + HEADER_LENGTH + length!)
       this.#cursor += HEADER_LENGTH + length!
       try {
+        if (kind === QUERY.retiredTree) for (const result of stored) this.check(result)
+        else row().set(stored)
         query(kind!, a!, b!)
       } catch (error) {
         if (error instanceof ModelMismatch) throw error
-        throw new ModelMismatch(error instanceof Error ? error.message : String(error))
+        throw new ModelMismatch(error instanceof Error ? error.message : String(error), { cause: error })
       }
     }
     this.#cursor = undefined

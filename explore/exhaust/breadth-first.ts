@@ -3,7 +3,8 @@
  * has a shortest counterexample.
  */
 
-import { type Disk, type EngineImage, NO_NUMBER, type SearchWorkers } from '../engine/engine.js'
+import { type Disk, NO_NUMBER, type SearchWorkers } from '../engine/engine.js'
+import type { EngineImage } from '../engine/image.js'
 import { ModelMismatch } from '../engine/query-log.js'
 import type { RowModel } from '../engine/rows.js'
 import type { GrowthLog } from './growth.js'
@@ -61,8 +62,10 @@ export interface Checkpoints {
   readonly last?: Checkpoint | undefined
   /** Why the saved search could not be restored, so that this one starts over. */
   readonly restartReason?: string
-  /** Present if `last` is from another version, whose model may differ. Sets it aside and returns a `restartReason`. */
-  readonly setAside?: (difference: string) => string
+  /** Judge the states of `last` again, instead of relying on what its properties found. Default: false. */
+  readonly rejudges?: boolean
+  /** Sets `last` aside and returns a `restartReason`, or returns `undefined` if the mismatch is the user's to resolve. */
+  readonly setAside?: (mismatch: ModelMismatch) => string | undefined
   /** Called between batches. Calls `take` if a checkpoint is due. */
   offer(take: () => Checkpoint): void
 }
@@ -73,6 +76,8 @@ export interface ResumeInfo {
   readonly levels: number
   /** Set if the checkpoint could not be used and the search started over: the reason. */
   readonly restarted?: string
+  /** Set if the properties had changed, so that the restored states were checked again. */
+  readonly rejudged?: true
 }
 
 interface SearchProgress {
@@ -105,6 +110,8 @@ export class BreadthFirst implements SearchState {
   #initial = 0
   #level: Level | undefined
   #heldAfterDeduplication = 0
+  /** The states before this one were judged by other properties; 0 once they have been judged again. */
+  #rejudgeEnd = 0
 
   constructor(
     readonly model: RowModel,
@@ -126,6 +133,11 @@ export class BreadthFirst implements SearchState {
     return this.levels.length - 1
   }
 
+  /** Whether some restored states have yet to be judged again. Until then, the search cannot take a checkpoint. */
+  get isRejudging(): boolean {
+    return this.#rejudgeEnd > 0
+  }
+
   /**
    * Expands states until none is left, a limit is hit, `judge` ends the search, or `shouldStop` returns a reason.
    * Throws `ModelError` if a handler fails.
@@ -140,7 +152,7 @@ export class BreadthFirst implements SearchState {
   }
 
   #explore(judge: RangeJudge, shouldStop: () => string | undefined): void {
-    const { set, limits } = this
+    const { limits } = this
     const { wasm } = this.model.engine
     const depthMax = limits.depth ?? Infinity
     const statesMax = limits.states ?? NO_NUMBER
@@ -151,16 +163,14 @@ export class BreadthFirst implements SearchState {
       })
       this.#level = this.#levelFrom(0)
     }
+    if (this.isRejudging && !this.#rejudge(judge, shouldStop)) {
+      wasm.deduplicate()
+      return
+    }
     for (let level = this.#level; level.from < level.to; level = this.#levelFrom(level.to)) {
       this.#level = level
       if (!level.isJudged) {
-        const isWhole = this.#inBatches(level, level.to, shouldStop, (first, last) => {
-          const end = judge(first, last)
-          if (end < last && level.decidedAt === level.to) level.decidedAt = end
-          this.judged = last
-          return last
-        })
-        if (!isWhole) break
+        if (!this.#judgeLevel(level, judge, shouldStop)) break
         level.isJudged = true
         level.next = level.from
       }
@@ -174,9 +184,43 @@ export class BreadthFirst implements SearchState {
         })
       wasm.deduplicate()
       if (level.decidedAt < level.to || this.cut?.by === 'stop') break
-      if (this.searchWorkers !== undefined && set.size > (this.searchWorkers.from ?? PARALLEL_STATES_MIN))
-        this.model.engine.initWorkers(this.searchWorkers)
+      this.#startWorkersIfLarge()
     }
+  }
+
+  #startWorkersIfLarge(): void {
+    if (this.searchWorkers !== undefined && this.set.size > (this.searchWorkers.from ?? PARALLEL_STATES_MIN))
+      this.model.engine.initWorkers(this.searchWorkers)
+  }
+
+  /**
+   * Judges the restored states level by level. As in a new search, the level of a deciding state is the last. Returns
+   * whether the search goes on.
+   */
+  #rejudge(judge: RangeJudge, shouldStop: () => string | undefined): boolean {
+    const current = this.#level!
+    this.#startWorkersIfLarge()
+    for (const size of this.levels) {
+      const from = this.judged
+      const to = Math.min(from + size, this.#rejudgeEnd)
+      const level: Level = { from, to, decidedAt: to, next: from, isJudged: false }
+      if (!this.#judgeLevel(level, judge, shouldStop)) return false
+      if (level.decidedAt === to) continue
+      if (from < current.from || current.isJudged) return false
+      current.decidedAt = level.decidedAt
+    }
+    this.#rejudgeEnd = 0
+    return true
+  }
+
+  /** Judges the rest of a level. Returns whether it finished. */
+  #judgeLevel(level: Level, judge: RangeJudge, shouldStop: () => string | undefined): boolean {
+    return this.#inBatches(level, level.to, shouldStop, (first, last) => {
+      const end = judge(first, last)
+      if (end < last && level.decidedAt === level.to) level.decidedAt = end
+      this.judged = last
+      return last
+    })
   }
 
   /** Starts the level that consists of all states from `from` on. It may be empty. */
@@ -228,12 +272,12 @@ export class BreadthFirst implements SearchState {
     }
   }
 
-  /** Restores a checkpoint, from which `run` continues. Throws `ModelMismatch` if the model has changed. */
-  resume({ progress, image }: Omit<Checkpoint, 'growth'>): void {
+  /** Restores a checkpoint, from which `run` continues. See `Engine.restore`. */
+  resume({ progress, image }: Omit<Checkpoint, 'growth'>, rejudges: boolean): void {
     const { levels, judged, expanded, initial, level, cut } = progress
     this.model.initial(() => this.model.engine.wasm.addInitial())
     const initialStates = this.#statesBefore(this.set.size)
-    this.model.engine.restore(image)
+    this.model.engine.restore(image, rejudges)
     // The query log covers transitions and properties, but not the initial states.
     if (
       initialStates.length !== levels[0] ||
@@ -241,13 +285,14 @@ export class BreadthFirst implements SearchState {
     )
       throw new ModelMismatch('its initial states differ')
     this.levels.push(...levels)
-    this.judged = judged
+    this.judged = rejudges ? 0 : judged
+    this.#rejudgeEnd = rejudges ? judged : 0
     this.expanded = expanded
     this.#initial = initial
     const { enough: decidedAt, ...rest } = level
     this.#level = { ...rest, decidedAt }
     this.cut = cut
-    this.resumed = { states: judged, levels: levels.length - 1 }
+    this.resumed = { states: judged, levels: levels.length - 1, ...(rejudges && { rejudged: true }) }
   }
 
   #statesBefore(end: number): string[] {

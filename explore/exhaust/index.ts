@@ -2,7 +2,7 @@
 
 export { type Disk, IMAGE_VERSION, type SearchWorkers } from '../engine/engine.js'
 export { limitEngineMemory, OutOfSpace } from '../engine/memory.js'
-export { ModelMismatch } from '../engine/query-log.js'
+export { CannotRejudge, ModelMismatch } from '../engine/query-log.js'
 export { AutomaticSearch, symbolicBudgetFor } from './automatic.js'
 export type { Checkpoint, Checkpoints, SearchLimits } from './breadth-first.js'
 export {

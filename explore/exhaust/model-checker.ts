@@ -290,14 +290,14 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       if (this.#checkpoints !== undefined) this.model.rows.engine.log = new QueryLog()
       return
     }
-    ;(this.search as BreadthFirst).resume(last)
+    ;(this.search as BreadthFirst).resume(last, this.#checkpoints!.rejudges === true)
     this.#growth.marks = last.growth
     this.#isDecided = last.progress.level.enough < last.progress.level.to
   }
 
   #offerCheckpoint(): void {
     const { search } = this
-    if (search instanceof BreadthFirst)
+    if (search instanceof BreadthFirst && !search.isRejudging)
       this.#checkpoints?.offer(() => ({ ...search.checkpoint(), growth: this.#growth.marks }))
   }
 
@@ -308,6 +308,8 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     // A step to one of these states, or to an earlier one, may have decided the search already.
     const deciding = this.model.monitor.isDecidedByStep ? from : judged
     if (deciding < to) this.#isDecided = true
+    // Restoring a checkpoint has already validated its states, with the present properties.
+    if (this.search instanceof BreadthFirst && this.search.isRejudging) return deciding
     this.#growth.record(this.search.set.size)
     if (this.model.validator !== undefined) this.model.rows.engine.visit(from, to)
     return deciding

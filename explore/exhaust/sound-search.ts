@@ -12,6 +12,7 @@ import type { ShortestOptions, TraceBuilder } from './counterexample.js'
 import { ModelChecker, type SearchReport } from './model-checker.js'
 import type { OutlineSource } from './outline/index.js'
 import type { ReductionDeclaration } from './reduction/index.js'
+import { attributeMismatch, findRejudgingObstacle } from './rejudging.js'
 
 type Options = Omit<ProtocolSearchOptions, 'mayHappen'>
 type Finding = SearchReport['findings'][number]
@@ -22,7 +23,7 @@ export const searchOf = (
   properties: readonly AnyProperty[],
   options: Options = {},
 ): ExplicitSearch =>
-  new ExplicitSearch(toModel(protocol), options, (model, given) => {
+  new ExplicitSearch(toModel(protocol), properties, options, (model, given) => {
     return new ModelChecker(model.instantiate(properties, given), given)
   })
 
@@ -32,7 +33,7 @@ export const symbolicSearchOf = (
   properties: readonly AnyProperty[],
   options: SymbolicOptions = {},
 ): Pick<SearchAttempt, 'run' | 'report' | 'counterexample' | 'outlineSource' | 'release' | 'unaccountedBytes'> =>
-  new SoundSearch(toModel(protocol), options, (model, given) => model.searchSymbolically(properties, given))
+  new SoundSearch(toModel(protocol), properties, options, (model, given) => model.searchSymbolically(properties, given))
 
 /** One search with fixed reductions. `ModelChecker` documents the methods. */
 export type SearchAttempt = Pick<
@@ -52,11 +53,13 @@ class SoundSearch<Attempt extends SearchAttempt> {
   #attempt: Attempt
   #dropped: readonly ReductionDeclaration[]
   #restartReason: string | undefined
+  #rejudges = false
   /** Confirmed violations of abandoned attempts, by property: the larger search may end before it reaches them. */
   readonly #earlier = new Map<string, { readonly trace: TraceBuilder; readonly finding: Finding }>()
 
   constructor(
     readonly model: Model,
+    readonly properties: readonly AnyProperty[],
     readonly options: Options,
     readonly createAttempt: (model: Model, options: Options) => Attempt,
   ) {
@@ -80,7 +83,10 @@ class SoundSearch<Attempt extends SearchAttempt> {
       try {
         return this.#merge(this.#attempt.run(shouldStop))
       } catch (error) {
-        if (error instanceof ModelMismatch && this.#restart(error)) continue
+        if (error instanceof ModelMismatch) {
+          this.#recover(error)
+          continue
+        }
         if (!(error instanceof ModelError)) throw error
         if (error instanceof ReductionError && this.#dropReduction(error)) continue
         if (this.#earlier.size === 0) throw error
@@ -119,13 +125,18 @@ class SoundSearch<Attempt extends SearchAttempt> {
     return { ...report, findings, declarations: [...report.declarations, ...this.#dropped], ...resumed }
   }
 
-  /** Starts over if the checkpoint that does not fit the model is from another version. Returns whether it did. */
-  #restart({ message }: ModelMismatch): boolean {
-    this.#restartReason = this.options.checkpoints?.setAside?.(message)
-    if (this.#restartReason === undefined) return false
-    this.#dropped = []
-    this.#attempt = this.#start(undefined)
-    return true
+  /** First assumes that only the properties have changed. If that fails too, starts over or throws the mismatch. */
+  #recover(mismatch: ModelMismatch): void {
+    const { last, setAside } = this.options.checkpoints!
+    const hasStepProperties = this.properties.some(({ kind }) => kind === 'step')
+    const obstacle = this.#rejudges ? attributeMismatch(mismatch, hasStepProperties) : findRejudgingObstacle(last!)
+    this.#rejudges = obstacle === undefined
+    if (obstacle !== undefined) {
+      this.#restartReason = setAside?.(obstacle)
+      if (this.#restartReason === undefined) throw obstacle
+      this.#dropped = []
+    }
+    this.#attempt = this.#start(this.#rejudges ? last : undefined)
   }
 
   /** Starts over without the failed reduction. Returns false if the error is for the model's author to fix. */
@@ -164,7 +175,7 @@ class SoundSearch<Attempt extends SearchAttempt> {
     const { checkpoints } = this.options
     const dropped = this.#dropped
     if (checkpoints === undefined) return undefined
-    if (dropped.length === 0) return { last, offer: (take) => checkpoints.offer(take) }
+    if (dropped.length === 0) return { last, rejudges: this.#rejudges, offer: (take) => checkpoints.offer(take) }
     const annotate = (taken: Checkpoint): Checkpoint => ({ ...taken, progress: { ...taken.progress, dropped } })
     return { last, offer: (take) => checkpoints.offer(() => annotate(take())) }
   }

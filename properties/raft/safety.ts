@@ -189,8 +189,6 @@ export function logMatching<View extends ClusterView>(read: Reader<View>): Prope
 export function leaderCompleteness<View extends ClusterView>(read: Reader<View>): Property<View> {
   /** The position of the first entry committed in an earlier term that a leader lacks, or -1. */
   function firstMissing(server: PaperServer, view: View): number {
-    // A stored checkpoint resumes only if a property reads the same parts of the state as it did.
-    if ((read as unknown) === plainReader) read.committed(view)
     const { role, currentTerm } = server
     const log = role === 'leader' ? server.log : undefined
     return log ? read.committed(view).findIndex((it, at) => it.term < currentTerm && !it.entry.equals(log.get(at))) : -1

@@ -1,13 +1,14 @@
 /**
  * Saves and restores the state of a search. A checkpoint is one file: a JSON header line, followed by raw memory images
  * whose layout is specific to `IMAGE_VERSION`. If an earlier version's checkpoint no longer fits the engine or the
- * model, the search starts over and reports why.
+ * model, or changed properties cannot be judged on it, the search starts over and reports why.
  */
 import { createHash } from 'node:crypto'
 import { closeSync, existsSync, openSync, readFileSync, readSync, renameSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import {
+  CannotRejudge,
   type Checkpoint,
   type Checkpoints,
   type Disk,
@@ -29,7 +30,7 @@ const UNVERSIONED_RELEASE = '0.1.0 b217c539d666bbb7'
  * Tells apart the builds of one package version. Increase it when a shipped model or property reads or writes the state
  * differently, so that a mismatch is not blamed on the user's model.
  */
-const CATALOGUE_REVISION = 1
+const CATALOGUE_REVISION = 2
 
 /**
  * Minimum pause between checkpoints. It grows to `INTERVAL_FACTOR` times the last write, which keeps writing under 5% of
@@ -114,13 +115,16 @@ const imageVersionOf = ({ imageVersion, madeBy }: Header): number =>
   imageVersion ?? (madeBy === UNVERSIONED_RELEASE ? 1 : 0)
 
 /**
- * Compares two serialised searches of the same program. `model`: they differ only in what the same command can yield after
- * an upgrade, the list of properties or the fields of the configuration.
+ * Compares two serialised searches of the same program. `properties`: only their lists of properties differ. `reductions`: so
+ * do the reductions, whose default depends on the properties. `model`: the configuration has other fields, as the same command
+ * can yield after an upgrade.
  */
-function compareSearches(saved: string, current: string): 'same' | 'model' | 'request' {
+function compareSearches(saved: string, current: string): 'same' | 'properties' | 'reductions' | 'model' | 'request' {
   const [a, b] = [JSON.parse(saved), JSON.parse(current)] as [Record<string, unknown>, Record<string, unknown>]
   const differing = Object.keys({ ...a, ...b }).filter((key) => key !== 'program' && !isDeepStrictEqual(a[key], b[key]))
   if (differing.length === 0) return 'same'
+  if (differing.includes('properties') && differing.every((key) => key === 'properties' || key === 'reductions'))
+    return differing.includes('reductions') ? 'reductions' : 'properties'
   const fieldsOf = (config: unknown) => (config instanceof Object ? Object.keys(config).sort().join() : undefined)
   const [before, after] = [fieldsOf(a.config), fieldsOf(b.config)]
   const hasOtherFields = before !== undefined && after !== undefined && before !== after
@@ -204,12 +208,16 @@ function read(
     if (statSync(file).size !== size) throw damaged(`it has ${statSync(file).size} bytes, and should have ${size}`)
     const setAside = (reason: string): string => {
       renameSync(file, join(dirname(file), PREVIOUS_CHECKPOINT_FILE))
-      return `the checkpoint is from Faultline ${value.madeBy}, and ${reason}; it was kept as ${PREVIOUS_CHECKPOINT_FILE}`
+      return isOtherVersion
+        ? `the checkpoint is from Faultline ${value.madeBy}, and ${reason}; it was kept as ${PREVIOUS_CHECKPOINT_FILE}`
+        : `${reason}; the checkpoint was kept as ${PREVIOUS_CHECKPOINT_FILE}`
     }
     const setAsideForModel = (how: string): string => setAside(`its tables do not fit this version's model (${how})`)
     if (imageVersion < IMAGE_VERSION) return { restartReason: setAside('its tables have an earlier format') }
     if (difference === 'model')
       return { restartReason: setAsideForModel('its properties or configuration fields differ') }
+    if (difference === 'reductions')
+      return { restartReason: setAside('the properties have changed, and with them the reductions') }
     let at = length
     const digest = createHash('sha256')
     const next = (bytes: number): Uint8Array => {
@@ -233,7 +241,14 @@ function read(
       growth: value.growth,
       image: { tables, states, stored: stored / 8, log: new Int32Array(log.buffer) },
     }
-    return isOtherVersion ? { last, setAside: setAsideForModel } : { last }
+    const setAsideAfter = (mismatch: ModelMismatch): string | undefined => {
+      if (mismatch instanceof CannotRejudge)
+        return setAside(`the properties or the model have changed, and ${mismatch.message}`)
+      if (isOtherVersion) return setAsideForModel(mismatch.message)
+      // A property can affect the ids of values: a `finally` runs handlers to test quiescence.
+      return difference === 'properties' ? setAside('the stored tables do not fit the new list of properties') : undefined
+    }
+    return { last, setAside: setAsideAfter }
   } finally {
     closeSync(descriptor)
   }

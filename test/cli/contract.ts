@@ -57,7 +57,7 @@ export interface ExhaustOutput {
   readonly properties: readonly (Omit<PropertyOutput, 'run'> & {
     readonly counterexample?: { readonly length: number; readonly minimality: string; readonly trace?: string }
   })[]
-  readonly resumed?: { readonly states: number; readonly levels: number; readonly restarted?: string }
+  readonly resumed?: { readonly states: number; readonly levels: number; readonly restarted?: string; readonly rejudged?: true }
   readonly statesPerDepth?: readonly number[]
   readonly sometimesNever?: readonly string[]
   readonly budgetsSpent?: Readonly<Record<string, { readonly limit: number; readonly states: number }>>
@@ -208,7 +208,7 @@ export const schemas = {
     'actionsNever?': names,
     'budgetsSpent?': tableOf(object({ limit: count, states: count })),
     'storage?': object({ bitsPerWord: { enum: [16, 32] }, bytes: count }),
-    'resumed?': object({ states: count, levels: count, 'restarted?': text }),
+    'resumed?': object({ states: count, levels: count, 'restarted?': text, 'rejudged?': { const: true } }),
     'fastestGrowth?': object({ part: text, from: count, to: count }),
     'exhaustive?': object({ config: text, 'fields?': { type: 'object' } }),
     'search?': { enum: ['breadth-first', 'depth-first', 'symbolic'] },

@@ -35,6 +35,10 @@ export function rootAt(tree: u32): u32 {
   return load<u32>(rootOf(tree))
 }
 
+export function setRoot(tree: u32, root: u32): void {
+  store<u32>(rootOf(tree), root)
+}
+
 export function maskOf(fork: u32): u32 {
   return load<u32>(fork, 8)
 }
