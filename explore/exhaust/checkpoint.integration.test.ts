@@ -3,17 +3,12 @@ import { List } from 'immutable'
 import { expect, test } from 'vitest'
 import { anyValue, oneOf, range, variables } from '../../kernel/machine/index.js'
 import { catalogue, machineSuite } from '../../properties/index.js'
+import { copyCheckpoint } from '../../test/checkpoints.js'
 import { resultOf, smallSearches } from '../../test/declared-searches.js'
 import { exhaustMachine } from '../../test/machines.js'
 import { ModelMismatch } from '../engine/query-log.js'
 import type { Checkpoint } from './breadth-first.js'
 import { declaredSearch } from './declared.js'
-
-/** Copies a checkpoint, whose image otherwise aliases the engine's memory. */
-const copyCheckpoint = ({ image, ...rest }: Checkpoint): Checkpoint => ({
-  ...structuredClone(rest),
-  image: { ...image, tables: image.tables.slice(), states: image.states.slice(), log: image.log.slice() },
-})
 
 test.each(smallSearches(40))('$name', ({ search }) => {
   const checkpoints: Checkpoint[] = []

@@ -16,7 +16,8 @@ export function findRejudgingObstacle({ progress: { level, dropped = [] } }: Che
 export function attributeMismatch(mismatch: ModelMismatch, hasStepProperties: boolean): ModelMismatch {
   if (mismatch instanceof CannotRejudge) return mismatch
   // A new search either drops the reduction that a property breaks, or reports the error with its schedule.
-  if (mismatch.cause instanceof ReductionError) return new CannotRejudge(`a reduction is not valid (${mismatch.message})`)
+  if (mismatch.cause instanceof ReductionError)
+    return new CannotRejudge(`a reduction is not valid (${mismatch.message})`)
   // One digest covers the results of handlers and of step properties.
   return hasStepProperties ? new CannotRejudge(TRANSITIONS_NOT_STORED) : mismatch
 }

@@ -246,7 +246,9 @@ function read(
         return setAside(`the properties or the model have changed, and ${mismatch.message}`)
       if (isOtherVersion) return setAsideForModel(mismatch.message)
       // A property can affect the ids of values: a `finally` runs handlers to test quiescence.
-      return difference === 'properties' ? setAside('the stored tables do not fit the new list of properties') : undefined
+      return difference === 'properties'
+        ? setAside('the stored tables do not fit the new list of properties')
+        : undefined
     }
     return { last, setAside: setAsideAfter }
   } finally {

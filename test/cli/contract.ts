@@ -57,7 +57,12 @@ export interface ExhaustOutput {
   readonly properties: readonly (Omit<PropertyOutput, 'run'> & {
     readonly counterexample?: { readonly length: number; readonly minimality: string; readonly trace?: string }
   })[]
-  readonly resumed?: { readonly states: number; readonly levels: number; readonly restarted?: string; readonly rejudged?: true }
+  readonly resumed?: {
+    readonly states: number
+    readonly levels: number
+    readonly restarted?: string
+    readonly rejudged?: true
+  }
   readonly statesPerDepth?: readonly number[]
   readonly sometimesNever?: readonly string[]
   readonly budgetsSpent?: Readonly<Record<string, { readonly limit: number; readonly states: number }>>

@@ -1,4 +1,4 @@
-/** Checkpoints that cannot be resumed. `releases.ts` tests those that can. */
+/** Checkpoints whose properties or model have changed. `releases.ts` tests the others. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -16,7 +16,7 @@ const TWO_PHASE = ['machine', 'specs/two-phase-commit --config {"rms":5}', 8_832
 
 test.each([
   ['whose query log is incomplete', 'model-file', 'tickets.ts --reductions all', 3_204, unchanged],
-  ['with another list of properties', ...TWO_PHASE, (text: string) => text.replace('manager aborts', 'manager stops')],
+  ['with other configuration fields', ...TWO_PHASE, (text: string) => text.replace('\\"rms\\"', '\\"managers\\"')],
   ['in an earlier format', ...TWO_PHASE, (text: string) => text.replace('"madeBy"', '"imageVersion":0,"madeBy"')],
 ])('starts over after a checkpoint %s, says so, and keeps it', async (_, name, search, distinct, edit) => {
   const { stdout, cwd } = await resume(name, search, edit)
@@ -24,6 +24,30 @@ test.each([
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'valid', distinct, resumed: { states: 0, restarted } })
   expect(existsSync(join(cwd, 'previous.checkpoint'))).toBe(true)
 })
+
+test('resumes a checkpoint with another list of properties', async () => {
+  const [name, search, distinct] = TWO_PHASE
+  const result = JSON.parse(
+    (await resume(name, search, (text) => text.replace('manager aborts', 'manager stops'))).stdout,
+  )
+  expect(result).toMatchObject({ verdict: 'valid', distinct })
+  expect(result.resumed.states).toBeGreaterThan(1)
+})
+
+test.each([
+  ['raft-combined', 'raft-combined --config pre-vote --all', { states: 98, levels: 4 }],
+  ['step-properties', 'raft', { states: 196, levels: 6 }],
+])(
+  'judges the %s checkpoint again, since its properties read the state differently',
+  async (name, search, restored) => {
+    const resultOf = ({ stdout }: { stdout: string }) => {
+      const { seconds: _, peakMemoryBytes: __, storage: ___, ...result } = JSON.parse(stdout)
+      return result
+    }
+    const uninterrupted = resultOf(await quickly(`exhaust ${search} --workers 1 --no-database --json`))
+    expect(resultOf(await resume(name, search))).toEqual({ ...uninterrupted, resumed: { ...restored, rejudged: true } })
+  },
+)
 
 test('starts over after a checkpoint of an earlier build of this version that does not fit', async () => {
   const sameVersion = (text: string) => text.replace(/"madeBy":"[^"]*"/, '"imageVersion":1,"madeBy":"0.1.0"')

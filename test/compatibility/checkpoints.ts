@@ -1,4 +1,7 @@
-/** Checkpoints of release f06a05a; `versioned` and `simulation` are of 87eb26f, and `checkout` of 0846deb. */
+/**
+ * Checkpoints of release f06a05a. `versioned` and `simulation` are of 87eb26f, `checkout` and `raft-combined` of 0846deb, and
+ * `step-properties` of 093e52b.
+ */
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 
