@@ -3,7 +3,7 @@
  *
  * Source: RFC 1034 and RFC 1035, on the TTL; Java's networkaddress.cache.ttl for the application's own cache.
  * Faithful: nothing invalidates a cache; an entry is used until its TTL expires, and is served with the remaining TTL;
- * the application's cache ignores the TTL.
+ * the application's cache ignores the TTL; an answer is dropped if no query is pending.
  * Left out: delegation, secondary servers, negative caching, serving stale data, eviction, open connections.
  * Assumes: a lookup takes no time compared with a tick, and clocks run at the same rate. One lookup runs at a time.
  */
@@ -42,7 +42,9 @@ const app = role({
   },
   receive: {
     answer: (state, { address }, { now }) =>
-      next(App({ address, fetchedAt: now, usedAt: now }), complete(state.op!, address)),
+      state.op === null
+        ? next(state)
+        : next(App({ address, fetchedAt: now, usedAt: now }), complete(state.op, address)),
   },
 })
 
@@ -62,7 +64,9 @@ const resolver = role({
       return next(Resolver({ asker: from }), send(forwards ? nodes.resolver[0]! : 'authority', { type: 'query' }))
     },
     answer: (state, { address, ttl }, { now }) =>
-      next(Resolver({ address, ttl, expiresAt: now + ttl }), send(state.asker!, { type: 'answer', address, ttl })),
+      state.asker === null
+        ? next(state)
+        : next(Resolver({ address, ttl, expiresAt: now + ttl }), send(state.asker, { type: 'answer', address, ttl })),
   },
 })
 

@@ -7,8 +7,9 @@
  *   TT.now().latest without locks, and wait for prepared transactions at or below that timestamp (safe time).
  * Left out: Paxos, leader leases and reads at followers (a group is one node); shared locks; wound-wait and aborts (a
  *   transaction visits the groups in a fixed order, and reads as it prepares); LastTS(); schema changes.
- * Assumes: a group loses no state, so a crash is an outage of the whole group; no message is lost. Time
- *   ends at `horizon`, and a transaction whose commit wait would end later stays pending.
+ * Assumes: a group loses no state, so a crash is an outage of the whole group; no message is lost; a
+ *   `prepare` is not duplicated after its commit, when it would take its locks again and keep them. Time ends at `horizon`,
+ *   and a transaction whose commit wait would end later stays pending.
  */
 import { List, Map, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, type Transition, vocabulary } from '../../kernel/index.js'
@@ -148,8 +149,16 @@ function handle(state: Group, message: Message, context: Context): Transition<Gr
 
 const handleLocally = (step: Transition<Group>, context: Context): Transition<Group> =>
   deliverLocally(step, context.self, (state, message: Message) => handle(state, message, context))
-const receive = (state: Group, message: Message, context: Context) =>
-  handleLocally(handle(state, message, context), context)
+
+/** Whether a message repeats one that has been handled. Only the network duplicates, so local messages need no test. */
+function isDuplicate({ coordinating, prepared }: Group, message: Message, from: NodeId): boolean {
+  if (message.type === 'result') return coordinating.get(message.op)?.unvisited.first() !== from
+  if (message.type === 'commit') return !prepared.has(message.op)
+  return message.type === 'prepare' && prepared.has(message.request.op)
+}
+
+const receive = (state: Group, message: Message & { from: NodeId }, context: Context) =>
+  isDuplicate(state, message, message.from) ? next(state) : handleLocally(handle(state, message, context), context)
 
 const inCommitWait = ({ coordinating }: Group) => coordinating.filter(({ unvisited }) => unvisited.isEmpty())
 
