@@ -19,9 +19,11 @@ import {
   traceProperty,
 } from '../traces/index.js'
 import { withoutStartStep } from '../traces/machine/index.js'
-import { lastChanges, traceReads, valueSentences, valuesRead } from './explanation/index.js'
+import { downNodeSentences, lastChanges, traceReads, valueSentences, valuesRead } from './explanation/index.js'
 import type { Judge } from './judge.js'
 import { citingSentences, clientHistory, guardedExplanation, pastOf } from './past.js'
+
+type PredicateProperty = Exclude<AnyProperty, { readonly kind: 'history' }>
 
 /** Explains and records a violating run. The trace is validated by two step-by-step replays. */
 export function checkedTrace(
@@ -55,8 +57,11 @@ export function checkedTrace(
 
 function readsOf(run: Run, property: AnyProperty, judge: Judge): Pick<TraceContext, 'reads'> {
   if (property.kind === 'history') return {}
-  return traceReads(run, property.kind === 'step' ? judge.stepsOf(property).readerOf(run) : property.holds)
+  return traceReads(run, readerOf(run, property, judge))
 }
+
+const readerOf = (run: Run, property: PredicateProperty, judge: Judge): ((view: AnyView) => unknown) =>
+  property.kind === 'step' ? judge.stepsOf(property).readerOf(run) : property.holds
 
 export function reachedTrace(
   run: Run,
@@ -79,6 +84,13 @@ export const explain = (run: Run, property: AnyProperty, judge: Judge): Required
 
 export function violationSentences(run: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
   if (property.kind === 'history') return explainHistory(run, property.checker)
+  return [
+    ...explainPredicate(run, property, judge),
+    ...downNodeSentences(run, property, readerOf(run, property, judge)),
+  ]
+}
+
+function explainPredicate(run: Run, property: PredicateProperty, judge: Judge): ExplanationSentence[] {
   if (property.kind === 'step') return judge.stepsOf(property).explain(run)
   const answer = judge.answer(property, run.last)
   if (typeof answer === 'string') return [{ parts: [answer] }]
@@ -96,7 +108,7 @@ export function violationSentences(run: Run, property: AnyProperty, judge: Judge
 /** Falls back to the verdict if the property reads nothing that can be shown. */
 function describeValues(
   run: Run,
-  property: Exclude<AnyProperty, { readonly kind: 'history' }>,
+  property: PredicateProperty,
   verdict: 'holds' | 'does not hold',
 ): ExplanationSentence[] {
   const lead = property.kind === 'finally' ? 'In the quiescent state, ' : ''

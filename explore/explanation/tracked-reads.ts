@@ -8,6 +8,8 @@ export interface StateRead {
   readonly name: string
   /** The node or observer field that contains the value: `server1.log` for `server1.log[2].term`. */
   readonly field: string
+  /** The node whose state or `isUp` this is. */
+  readonly node?: string | undefined
   /** `state` is a part of a node or of an observer; the others are members of the view. */
   readonly source: 'state' | 'isUp' | 'history' | 'inFlight' | 'time'
   /** Returns the value in any state of the run, or `undefined` if it does not exist there. */
@@ -90,7 +92,9 @@ class ReadTracker {
     if (known !== undefined) return known.proxy
     const target = value(this.view)
     const field = parent?.parent === undefined ? name : parent.field
-    const access: Access = { name, field, source, value, parent, hasChildren: false, isUsedWhole: false }
+    const isOfNode = key === name && (source === 'state' || source === 'isUp')
+    const node = parent === undefined ? (isOfNode ? name : undefined) : parent.node
+    const access: Access = { name, field, node, source, value, parent, hasChildren: false, isUsedWhole: false }
     this.#accesses.set(`${source} ${key}`, access)
     if (parent !== undefined) parent.hasChildren = true
     const isContainer =

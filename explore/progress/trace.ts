@@ -5,7 +5,7 @@ import { explanationFields, type SentencePart, type TraceExplanation } from '../
 import { propertyTitle, recordTrace, type Trace, traceProperty } from '../../traces/index.js'
 import type { ShortestOptions } from '../exhaust/counterexample.js'
 import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
-import { traceReads, valueSentences, valuesRead } from '../explanation/index.js'
+import { downNodeSentences, traceReads, valueSentences, valuesRead } from '../explanation/index.js'
 import { Judge } from '../judge.js'
 import type { ReplayVerdict } from '../model/model.js'
 import { citingSentences, guardedExplanation, pastOf } from '../past.js'
@@ -101,6 +101,7 @@ function explainStall({ run, stalledAt, cycleStart }: Stall, property: Predicate
       () => customExplanation(run, property) ?? state,
       () => state,
     ),
+    ...downNodeSentences(run, property, property.holds),
   ])
 }
 

@@ -144,16 +144,24 @@ test.each([
 })
 
 describe('WHY', () => {
+  const CRASHED = 'replica is down: it crashed @2, which reset replica.count to its initial value.'
+  const DOWN = [
+    CRASHED,
+    "Properties also see nodes that are down. If this one is about running nodes only, test isUp('replica').",
+  ]
+
   test('shows the values before and after', () => {
     expect(
       search(
         everyStep<View>('p', (x, y) => countOf(x) <= countOf(y)),
         'crash',
       ).why,
-    ).toEqual(['replica.count changed from 1 to 0 @2.'])
+    ).toEqual(['replica.count changed from 1 to 0 @2.', ...DOWN])
     expect(search(everyStep<View>('p', neverDecreases('replica', 'count')), 'crash').why).toEqual([
       'replica.count changed from 1 to 0 @2, but it must never decrease.',
       'It became 1 @1.',
+      CRASHED,
+      'A rule about one node also sees its crashes, and has no isUp. Make the field durable, or exempt crashes with { volatile: true }.',
     ])
   })
 
@@ -164,7 +172,7 @@ describe('WHY', () => {
         everyStep<View>('p', (x, y) => countOf(x) <= countOf(y), { explain }),
         'crash',
       ).why,
-    ).toEqual(['1 crash 0'])
+    ).toEqual(['1 crash 0', ...DOWN])
   })
 
   test('of a refinement says what the machine allowed, beside its run', () => {
@@ -173,6 +181,7 @@ describe('WHY', () => {
         'The step @2 maps to n 1→0, which no action of counter does.',
         'Before it, counter had n 1.',
         'It allowed Add: n 1→2.',
+        ...DOWN,
       ],
       details: [['abstract Add: n 0→1'], ['abstract: no action allows this']],
     })

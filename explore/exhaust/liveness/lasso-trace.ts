@@ -4,7 +4,7 @@ import { type AnyView, KernelBug, viewOf } from '../../../kernel/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../../traces/explanation/index.js'
 import { recordTrace, replayTrace, type Trace, traceProperty } from '../../../traces/index.js'
-import { traceReads, valueSentences, valuesRead } from '../../explanation/index.js'
+import { downNodeSentences, traceReads, valueSentences, valuesRead } from '../../explanation/index.js'
 import { Judge } from '../../judge.js'
 import { citingSentences, guardedExplanation, pastOf } from '../../past.js'
 import type { LassoRun } from './concretise.js'
@@ -34,7 +34,8 @@ export function explainLasso(
   const values = () => valueSentences(valuesRead(run, property), 'In the last state, ')
   const custom = () => citingSentences((cite) => explain!(viewOf(run.system, run.last), pastOf(run, cite)) ?? [])
   const state = explain === undefined ? values() : guardedExplanation(property.name, custom, values)
-  return explanationFields([...state, { parts: describeCycle(run.length, start, property) }])
+  const cycle = { parts: describeCycle(run.length, start, property) }
+  return explanationFields([...state, cycle, ...downNodeSentences(run, property, property.holds)])
 }
 
 function describeCycle(length: number, start: number, property: LivenessProperty<AnyView>): SentencePart[] {
