@@ -48,7 +48,8 @@ export function writtenOnce<View extends Nodes, Role extends keyof View['nodes']
     const change = findRewrite(from, to)
     return change !== undefined && hasEntries(from, to) ? findInEntries(from, to, findRewrite) : change
   }
-  return fieldRule(role, field, options, 'may be written only once', find)
+  const rule = fieldRule(role, field, options, 'may be written only once', find)
+  return { ...rule, field: { ...rule.field!, unset: { value: options.unset } } }
 }
 
 /**
@@ -118,6 +119,10 @@ function findDecrease(from: unknown, to: unknown): IllegalChange | undefined {
     const isLess = typeof a === 'string' && typeof b === 'string' ? b < a : findDecrease(a, b) !== undefined
     return isLess ? change : undefined
   }
+  if (Array.isArray(from) && Array.isArray(to))
+    throw new UnorderedValues(
+      `expected arrays of equal length in neverDecreases, which compares them like [round, id], got lengths ${from.length} and ${to.length}; for a sequence that is only appended to, select a List: the field itself, without toArray(), or List(array)`,
+    )
   if (typeof from === typeof to && ['number', 'boolean', 'bigint'].includes(typeof from))
     return (from as number) <= (to as number) ? undefined : change
   throw new UnorderedValues(

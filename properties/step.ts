@@ -42,6 +42,8 @@ export interface NodeStepRule<View = never> {
     /** Completes "it …", as in `must never decrease`. */
     readonly demand: string
     findChange(before: never, after: never): IllegalChange | undefined
+    /** @internal Present if the option `unset` exempts a value. Holds the one that was given. */
+    readonly unset?: { readonly value: unknown }
   }
   readonly [viewType]?: (view: View) => void
 }

@@ -4,6 +4,7 @@ import { exampleInitialStates } from '../../kernel/machine/internal.js'
 import { citeStep, type ExplanationSentence, type SentencePart } from '../../traces/explanation/index.js'
 import { actionWords, stateChanges } from '../../traces/machine/index.js'
 import { mergeText } from '../explanation/index.js'
+import { explainLookAlike } from './look-alikes.js'
 import { type AbstractStep, RefinementJudge } from './refinement-judge.js'
 import type { StepJudge } from './step-judge.js'
 import type { StepPath } from './system-steps.js'
@@ -66,8 +67,18 @@ export function explainRefinement(judge: RefinementJudge, path: StepPath, offset
   const allowed = [...judge.successorsOf(failing.from)].filter(([to]) => to !== failing.from)
   const shown = allowed.slice(0, allowed.length > ALLOWED_MAX + 1 ? ALLOWED_MAX : undefined)
   const rest = allowed.length - shown.length
+  const lookAlike = explainLookAlike(judge.specification, mapped, [
+    ...allowed.map(([to, actions]) => ({
+      state: judge.states[to] as MachineState,
+      name: `the result of ${labelOf(judge, actions[0]!)}`,
+    })),
+    { state: judge.states[failing.from] as MachineState, name: 'the one before the step' },
+  ])
+  const change = describeChange(judge, failing) || 'the same values'
+  const claim = sentence('The step ', at, ` maps to ${change}, which no action of ${name} does.`)
+  if (lookAlike.length > 0) return [claim, ...lookAlike]
   return [
-    sentence('The step ', at, ` maps to ${describeChange(judge, failing)}, which no action of ${name} does.`),
+    claim,
     before,
     ...(allowed.length === 0 ? [sentence('It allowed no change there.')] : []),
     ...shown.map(([to, actions]) =>
@@ -83,6 +94,11 @@ function explainInitial(judge: RefinementJudge, mapped: MachineState | string): 
   return [
     sentence(
       `The initial state maps to ${changesOf(judge, undefined, mapped)}, in which ${judge.rule.machine.name} cannot start.`,
+    ),
+    ...explainLookAlike(
+      judge.specification,
+      mapped,
+      initial.map((state) => ({ state, name: 'an initial state' })),
     ),
     ...initial
       .slice(0, INITIAL_MAX)

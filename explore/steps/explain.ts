@@ -38,15 +38,16 @@ export function explainStep(judge: StepJudge, path: StepPath, values: StepValues
   const byDefault = (): ExplanationSentence[] =>
     (judge instanceof NodeStepJudge && describeField(judge, path)) ||
     describeValues(judge, values.read(), length + values.offset)
+  const advice = judge instanceof NodeStepJudge ? adviseUnset(judge, path) : []
   const { explainStep: explain, name } = judge.property
-  if (explain === undefined) return byDefault()
+  if (explain === undefined) return [...byDefault(), ...advice]
   const event = judge.source.eventOf(path.events.at(-1)!)
   const custom = (): ExplanationSentence[] =>
     citingSentences((cite) => {
       const past = values.pastOf(cite)
       return explain(past.view(length - 1) as never, past.view(length) as never, event as never, past as never)
     })
-  return guardedExplanation(name, custom, byDefault)
+  return [...guardedExplanation(name, custom, byDefault), ...advice]
 }
 
 function describeValues({ property }: StepJudge, values: readonly StepValue[], step: number): ExplanationSentence[] {
@@ -90,6 +91,29 @@ function describeField(judge: NodeStepJudge, path: StepPath): ExplanationSentenc
       : sentence(`It became ${words(from)} `, citeStep(since), '.'),
   ]
 }
+
+/** A value that is replaced without ever having been written may be a placeholder, such as `'pending'` or 0. */
+function adviseUnset(judge: NodeStepJudge, path: StepPath): ExplanationSentence[] {
+  const { field } = judge.rule
+  if (field?.unset === undefined) return []
+  const node = changedNode(judge, path)
+  const states = path.states.map((state) => judge.system.locals.stateOf(state[node]!) as never)
+  const changes = states.slice(0, -1).map((state) => field.findChange(state, states.at(-1)!))
+  const change = changes.at(-1)!
+  if (!changes.every((each) => isSameChange(each, change))) return []
+  const given = field.unset.value
+  const option =
+    typeof change.from === 'object' ? 'pass it as the option `unset`' : `pass { unset: ${literal(change.from)} }`
+  const notWritten = given === undefined ? 'null and undefined' : `null, undefined and ${literal(given)}`
+  return [
+    sentence(
+      `To writtenOnce, only ${notWritten} mean not yet written. If ${literal(change.from)} means that too, ${option}.`,
+    ),
+  ]
+}
+
+const literal = (value: unknown): string => (typeof value === 'string' ? quoted(value) : words(value))
+const quoted = (text: string): string => (/^[\w -]*$/.test(text) ? `'${text}'` : JSON.stringify(text))
 
 const isSameChange = (a: object | undefined, b: object | undefined): boolean =>
   canonicalText(toJson(Object.values(a ?? {}).slice(0, 2))) ===
