@@ -23,15 +23,20 @@ export async function exhaustProjectCommand(
 ): Promise<number> {
   const style = styleOf(flags)
   let progress = new ExhaustProgress(flags.quiet === true)
-  const result = await runProjectExhaust(words, { ...flags, defaultOut: DEFAULT_TRACE_FOLDER }, pool, {
-    onProgress: (report) => progress.show(report),
-    showsAdvice: adviceFilter(flags),
-    onSearch: (search) => {
-      progress.clear()
-      progress = new ExhaustProgress(flags.quiet === true)
-      if (!flags.json) print(`${fileHeading(suiteFile(search), style)}${suiteText(search, style, flags)}\n`, flags)
+  const result = await runProjectExhaust(
+    words,
+    { ...flags, defaultOut: DEFAULT_TRACE_FOLDER, suggestsFaults: !flags.json && !flags.quiet },
+    pool,
+    {
+      onProgress: (report) => progress.show(report),
+      showsAdvice: adviceFilter(flags),
+      onSearch: (search) => {
+        progress.clear()
+        progress = new ExhaustProgress(flags.quiet === true)
+        if (!flags.json) print(`${fileHeading(suiteFile(search), style)}${suiteText(search, style, flags)}\n`, flags)
+      },
     },
-  }).finally(() => progress.clear())
+  ).finally(() => progress.clear())
   const { searches, checkFiles, summary } = result
   const searched = `${count(searches.length, 'suite')} searched, in one configuration each.`
   if (flags.json) printJson({ verdict: summary.verdict, targets: searches.map(suiteJson), checkFiles }, flags)

@@ -25,7 +25,7 @@ export async function exhaustCommand(
   const progress = new ExhaustProgress(flags.quiet === true)
   const running = runExhaust(
     word,
-    { ...flags, defaultOut: DEFAULT_TRACE_FOLDER },
+    { ...flags, defaultOut: DEFAULT_TRACE_FOLDER, suggestsFaults: !flags.json && !flags.quiet },
     pool,
     (report) => progress.show(report),
     adviceFilter(flags),

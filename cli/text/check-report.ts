@@ -7,6 +7,7 @@ import type { CheckContext, CheckPlan, TargetOutcome, ViolationsSoFar } from '..
 import { configName, type Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose, relativeTo } from '../../runner/platform/index.js'
+import type { FaultTrials } from '../../runner/suggestions/index.js'
 import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
 import { targetLines } from './check-text.js'
 import {
@@ -64,8 +65,9 @@ export class CheckReport {
   }
 
   /** Returns everything that follows the counterexamples which `found` has returned. */
-  end(outcomes: readonly TargetOutcome[], summary: RunSummary): string {
-    const { plan, context, style, flags } = this
+  end(outcomes: readonly TargetOutcome[], summary: RunSummary, trials: FaultTrials = {}): string {
+    const { plan, style, flags } = this
+    const context = { ...this.context, ...trials }
     const remaining = flags.quiet ? [] : outcomes.map((each) => this.found(each, context.files.get(each), true))
     const listed = outcomes.filter(({ target }) => this.#listed.has(target))
     const sections = this.#sectionsOf(outcomes, summary)
@@ -76,7 +78,7 @@ export class CheckReport {
       ...(flags.quiet ? [] : knownViolationsLines(undrawn, context)),
     ]
     const paragraphs = [
-      ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections)),
+      ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
       warningsText(outcomes, style),
       linesText(scope),
@@ -97,8 +99,8 @@ export class CheckReport {
     return !this.flags.quiet && drawn === property
   }
 
-  #results(sections: readonly Section[]): string[] {
-    const { context, style, flags } = this
+  #results(sections: readonly Section[], context: CheckContext & FaultTrials): string[] {
+    const { style, flags } = this
     return sections.map((section, i) => {
       const { outcome } = section[0]!
       const { target } = outcome

@@ -76,7 +76,12 @@ export function exhaustText(
 }
 
 /** Only the limits are stated with `--quiet`, and below a counterexample, where the next step is to fix it. */
-function scopeLines(outcome: ExhaustOutcome, { faults }: ExhaustContext, style: Style, onlyLimits: boolean): string[] {
+function scopeLines(
+  outcome: ExhaustOutcome,
+  { faults, failingFaults }: ExhaustContext,
+  style: Style,
+  onlyLimits: boolean,
+): string[] {
   const { report, target } = outcome
   if (report === undefined || isRefused(report)) return []
   const limits = limitsSentence(target, coveredBudgets(report.budgets, outcome)).flatMap((text) =>
@@ -87,7 +92,7 @@ function scopeLines(outcome: ExhaustOutcome, { faults }: ExhaustContext, style: 
   return [
     ...limits,
     ...(isVerbose() ? [] : neverRanLine(target, report.never.handlersNever, style)),
-    ...uncheckedLines(findUnchecked('exhaust', [setting], faults)),
+    ...uncheckedLines(findUnchecked('exhaust', [setting], faults, failingFaults)),
   ]
 }
 

@@ -20,6 +20,7 @@ import {
 import { applicableFaults, type Target } from '../../runner/loading/index.js'
 import { SEED_DEFAULT } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
+import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
 import { count, escapeInvisible, widthOf } from '../../traces/render/index.js'
 import { BOUNDS, coverageLines } from './coverage-text.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
@@ -165,14 +166,13 @@ function wholeBudgetAdvice(outcomes: readonly TargetOutcome[], context: CheckCon
   return [`The configurations shared the runs. To give one ${count(wholeRuns(target), 'run')}: ${command}`]
 }
 
-export function uncheckedSettings(outcomes: readonly TargetOutcome[], { faults }: CheckContext): Unchecked[] {
-  if (outcomes[0]!.target.caughtBy !== null) return []
-  const settings = outcomes.map(({ target, budgets, activity }) => ({
-    target,
-    budgets,
-    hasMessages: activity?.hasMessages === true,
-  }))
-  return findUnchecked('check', settings, faults)
+export function uncheckedSettings(
+  outcomes: readonly TargetOutcome[],
+  context: CheckContext & FaultTrials,
+): Unchecked[] {
+  const { target } = outcomes[0]!
+  if (target.caughtBy !== null) return []
+  return findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
 }
 
 /** Of several configurations, the first stands for all. */

@@ -7,6 +7,7 @@ import { isLiveness } from '../../properties/index.js'
 import { traceKind } from '../../traces/index.js'
 import { rounded } from '../check/json.js'
 import { areAllProved } from '../check/proof.js'
+import type { FailingFaults } from '../check/wording/unchecked.js'
 import { unexercisedJson } from '../check/wording/unexercised.js'
 import { warningsJson } from '../check/wording/warnings.js'
 import { adviceJson } from '../counterexamples/advice.js'
@@ -19,6 +20,7 @@ export interface ExhaustContext {
   /** Files that traces were written to, by property. */
   readonly files: ReadonlyMap<string, string>
   readonly peakMemoryBytes: number
+  readonly failingFaults?: FailingFaults | undefined
   /** The budgets of `--faults`. */
   readonly faults?: Readonly<Record<string, number>> | undefined
 }

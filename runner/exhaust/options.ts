@@ -78,4 +78,6 @@ export const EXHAUST_OPTIONS = {
 export interface ExhaustFlags extends FlagsOf<typeof EXHAUST_OPTIONS> {
   /** Without `out`, the folder for traces that do not enter the database. If absent, they are not written. */
   readonly defaultOut?: string
+  /** Whether the caller's report suggests more faults, which are then tried first. Default: false. */
+  readonly suggestsFaults?: boolean
 }

@@ -4,10 +4,12 @@ import type { SearchReport } from '../../explore/exhaust/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { concludeSearch } from '../check/unexercised.js'
 import { withSupportedProperties } from '../check/unsupported.js'
+import type { FailingFaults } from '../check/wording/unchecked.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { currentHost } from '../host/index.js'
 import { uniqueNamer } from '../platform/file-names.js'
+import { findFailingFaults } from '../suggestions/fault-trial.js'
 import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -57,7 +59,19 @@ export function searchRunner(
     // The witness that `show` requests is not a failure.
     const database = flags.database && toModel(plan.target.protocol).savesSearchFailures && flags.show === undefined
     const files = traceSaver({ ...flags, isOverview: false, database }, free)(outcome)
-    const context = { files, faults: flags.faults, peakMemoryBytes: currentHost().memory.peak() }
+    const peakMemoryBytes = currentHost().memory.peak()
+    const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
+    const context = { files, faults: flags.faults, peakMemoryBytes, failingFaults }
     return { outcome, context, summary: summarise([outcome], 'verdict') }
   }
+}
+
+async function failingFaultsAfter(
+  pool: WorkerPool,
+  { target, report }: ExhaustOutcome,
+  faults: ExhaustFlags['faults'],
+): Promise<FailingFaults | undefined> {
+  if (report === undefined || report.end === 'stop' || target.caughtBy !== null) return undefined
+  const setting = { target, budgets: report.budgets, hasMessages: report.activity?.hasMessages === true }
+  return (await findFailingFaults(pool, [[setting]], faults)).get(target)
 }

@@ -79,6 +79,8 @@ export type Job =
   | { readonly type: 'budgets'; readonly target: WireTarget }
   | { readonly type: 'cost'; readonly target: WireTarget }
   | { readonly type: 'batch'; readonly target: WireTarget; readonly request: BatchRequest }
+  /** Executes runs only to see whether the model throws. Unlike a batch, it is no part of a check's result. */
+  | { readonly type: 'trial'; readonly target: WireTarget; readonly request: BatchRequest }
   | { readonly type: 'counterexample'; readonly target: WireTarget; readonly request: CounterexampleRequest }
   | { readonly type: 'assertion'; readonly target: WireTarget; readonly request: AssertionRequest }
   /** Ends early at `deadline`, in epoch milliseconds, or once the shared flag `cancel` is set. */
@@ -131,6 +133,7 @@ export interface Answers extends CompareAnswers, VaryAnswers {
   budgets: Budgets
   cost: number
   batch: BatchResult
+  trial: null
   guided: GuidedResult
   /** The index of a run, by the liveness property that its continuation violates. */
   lassos: ReadonlyMap<string, number>

@@ -7,7 +7,7 @@ import { count } from '../../../traces/render/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
 import { configName, type Target } from '../../loading/targets.js'
 import { commandForTarget } from './commands.js'
-import { faultKindsText } from './faults-text.js'
+import { faultKindsText, listText } from './faults-text.js'
 
 export interface Unchecked {
   /** A noun phrase, such as `crashes and partitions`. */
@@ -25,6 +25,9 @@ export interface CheckedSetting {
   readonly hasMessages: boolean
 }
 
+/** The suggested faults that end in an error in the model, each with the handler that fails. */
+export type FailingFaults = ReadonlyMap<BudgetName, string>
+
 /** The faults of any real deployment, each with the budgets that add it. */
 const PROTOCOL_FAULTS = {
   crash: { crash: 1, restart: 1 },
@@ -34,12 +37,14 @@ const PROTOCOL_FAULTS = {
 }
 /** A simulated program talks over connections, which fail as a whole. */
 const PROGRAM_FAULTS = { crash: PROTOCOL_FAULTS.crash, callFailure: { callFailure: 1 } }
+const ADDED_BUDGETS: Partial<Record<BudgetName, object>> = { ...PROTOCOL_FAULTS, ...PROGRAM_FAULTS }
 
 /** `checked` are configurations of one suite, without its planted bugs. `faults` are the overrides of the check. */
 export function findUnchecked(
   verb: 'check' | 'exhaust',
   checked: readonly CheckedSetting[],
   faults: FaultBudgets,
+  failing: FailingFaults = new Map(),
 ): Unchecked[] {
   const { target } = checked[0]!
   const all = Object.keys(target.protocol.definition.configs)
@@ -49,21 +54,27 @@ export function findUnchecked(
   )
   const declared = (target.suite.exhaustive ?? []).filter(({ large }) => !large).map(({ name }) => name)
   const others = target.exhaustive === undefined ? named : after(configName(target), declared)
-  const missing = missingFaults(checked)
-  const kinds = Object.keys(missing) as BudgetName[]
+  const kinds = suggestedFaults(checked).filter((kind) => !failing.has(kind))
   const hasAll = (config: string): boolean => kinds.every((kind) => (clusterOf(target, config)?.budgets[kind] ?? 0) > 0)
   const general = kinds.length === 0 ? undefined : named.find(hasAll)
-  const added = { config: target.config, faults: Object.assign({ ...faults }, ...Object.values(missing)) }
+  const added = { config: target.config, faults: withSuggestedFaults(faults, kinds) }
   // A configuration with more faults is often too large for `exhaust`.
   const faultsCommand = commandForTarget('check', target, general === undefined ? added : { config: general })
   return [
     ...(kinds.length === 0 ? [] : [{ what: faultKindsText(kinds), command: faultsCommand }]),
+    ...(failing.size === 0 ? [] : [{ what: failingText(failing) }]),
     ...(others.length === 0 ? [] : [otherConfigs(verb, target, others, general)]),
     ...(bare.length === 0 || target.reference.file === null || others.length > 0
       ? []
       : [{ what: `${count(bare.length, 'configuration')} to which no property applies (${bare.join(', ')})` }]),
   ]
 }
+
+const failingText = (failing: FailingFaults): string =>
+  `${faultKindsText([...failing.keys()])}, which the model does not handle: they end in an error in ${listText([...new Set(failing.values())])}`
+
+export const withSuggestedFaults = (faults: FaultBudgets, kinds: readonly BudgetName[]): NonNullable<FaultBudgets> =>
+  Object.assign({ ...faults }, ...kinds.map((kind) => ADDED_BUDGETS[kind]))
 
 /** The other names, starting after this one, so that following each suggestion visits them all. */
 function after(name: string, names: readonly string[]): string[] {
@@ -84,18 +95,18 @@ function otherConfigs(
   return { what, command: commandForTarget(verb, target, { config }), isExample: others.length > 1 }
 }
 
-function missingFaults(checked: readonly CheckedSetting[]): Partial<Record<BudgetName, object>> {
+/** The common faults that none of the configurations has, and that could occur in the first. */
+export function suggestedFaults(checked: readonly CheckedSetting[]): BudgetName[] {
   const { target } = checked[0]!
   const { definition } = target.protocol
   const cluster = modelKind(target.protocol).hasFaults ? clusterOf(target, target.config) : undefined
-  if (cluster === undefined || checked.some(({ budgets }) => budgets === undefined)) return {}
+  if (cluster === undefined || checked.some(({ budgets }) => budgets === undefined)) return []
   const isProgram = definition.runtime !== undefined && implementationOf(definition) === undefined
   const isMissing = (kind: BudgetName): boolean =>
     checked.every(({ budgets }) => budgets![kind] === 0) &&
     findObstacle(cluster, kind) === undefined &&
     (kind === 'crash' || checked[0]!.hasMessages)
-  const entries = Object.entries(isProgram ? PROGRAM_FAULTS : PROTOCOL_FAULTS)
-  return Object.fromEntries(entries.filter(([kind]) => isMissing(kind as BudgetName)))
+  return (Object.keys(isProgram ? PROGRAM_FAULTS : PROTOCOL_FAULTS) as BudgetName[]).filter(isMissing)
 }
 
 /** Undefined if the configuration cannot be built. Checking it reports the error. */

@@ -8,6 +8,7 @@ import { closingText } from '../../../cli/text/summary-text.js'
 import { runCheck, type TargetOutcome } from '../../../runner/check/index.js'
 import { type ExhaustOutcome, runExhaust } from '../../../runner/exhaust/index.js'
 import { setVerbose } from '../../../runner/platform/index.js'
+import { trySuggestedFaults } from '../../../runner/suggestions/index.js'
 import type { RunSummary } from '../../../runner/summary/index.js'
 import { WorkerPool } from '../../../runner/workers/index.js'
 import { withCommas } from '../../../traces/render/index.js'
@@ -27,7 +28,7 @@ async function check(request: RunRequest, pool: WorkerPool, send: Send): Promise
   const { target, flags } = parseFlags('check', request)
   setVerbose(flags.verbose === true, false)
   let report!: CheckReport
-  const { outcomes, summary } = await runCheck([target], flags, pool, {
+  const { outcomes, context, summary } = await runCheck([target], flags, pool, {
     onPlan: (plan, context) => {
       report = new CheckReport(plan, context, styleOf(flags), flags)
     },
@@ -41,7 +42,8 @@ async function check(request: RunRequest, pool: WorkerPool, send: Send): Promise
   })
   const errors = new Map(outcomes.flatMap(({ error }) => (error === undefined ? [] : [[error.message, error]])))
   for (const error of errors.values()) await reportError(error)
-  return { summary, outcomes, text: report.end(outcomes, summary) }
+  const failingFaults = await trySuggestedFaults(pool, outcomes, context)
+  return { summary, outcomes, text: report.end(outcomes, summary, { failingFaults }) }
 }
 
 async function exhaust(request: RunRequest, pool: WorkerPool, send: Send): Promise<CommandRun> {
@@ -49,7 +51,7 @@ async function exhaust(request: RunRequest, pool: WorkerPool, send: Send): Promi
   setVerbose(flags.verbose === true, false)
   const { outcome, context, summary } = await runExhaust(
     target,
-    flags,
+    { ...flags, suggestsFaults: true },
     pool,
     ({ distinct }) => send({ type: 'progress', text: `${withCommas(distinct)} states` }),
     ({ name }, found) => runsToDraw(found)[0]?.names[0] === name,
