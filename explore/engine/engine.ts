@@ -2,7 +2,7 @@
 
 import { CODE } from './code.js'
 import type { EngineModel, RowAnswer, StepWatchFunctions, Watch } from './engine-model.js'
-import { type EngineImage, imageOf, loadImage } from './image.js'
+import { type EngineImage, imageOf, restoreMemory } from './image.js'
 import { OutOfSpace, reserveMemory } from './memory.js'
 import { ModelMismatch, QUERY, QueryLog } from './query-log.js'
 import { hasSameWatches, readWatchLayout, replaceWatches } from './stored-watches.js'
@@ -217,7 +217,7 @@ export class Engine {
   restore(image: Omit<EngineImage, 'stored'>, rejudges: boolean): void {
     const { wasm } = this
     const [parameters, initial, present] = [wasm.parametersDigest(), wasm.size(), readWatchLayout(wasm)]
-    loadImage(wasm, this.#memory, image)
+    restoreMemory(wasm, this.#memory, image)
     const modelTrees = (this.#model.actions?.length ?? 0) + (this.#model.constraint === undefined ? 0 : 1)
     const replacement = { present, modelTrees, treeCount: this.#functions.length, words: this.#words }
     const log = rejudges ? replaceWatches(wasm, image.log, replacement) : image.log

@@ -31,7 +31,7 @@ test.each(['check', 'exhaust'])('%s suggests only the faults that the handlers s
   const { cwd, lines } = await uncheckedLines(verb, '')
   const faults = '{"crash":1,"restart":1,"loss":1,"partition":1,"heal":1}'
   expect(lines).toEqual([
-    `Not checked: crashes, lost messages and partitions. Try: npx faultline check echo.mjs/checks --config only --faults '${faults}'`,
+    `Not checked: crashes, lost messages and partitions. Try: faultline check echo.mjs/checks --config only --faults '${faults}'`,
     'Not checked: duplicated messages, which the model does not handle: they end in an error in echo: proxy.receive.pong.',
   ])
   expect((await quickly(`check echo.mjs/checks --config only --faults ${faults}`, { cwd })).code).toBe(0)

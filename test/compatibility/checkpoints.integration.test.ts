@@ -12,11 +12,12 @@ async function resume(name: string, search: string, edit?: (text: string) => str
 }
 
 const unchanged = (text: string) => text
+const renamed = (text: string) => text.replace('manager aborts', 'manager stops')
 const TWO_PHASE = ['machine', 'specs/two-phase-commit --config {"rms":5}', 8_832] as const
 
 test.each([
   ['whose query log is incomplete', 'model-file', 'tickets.ts --reductions all', 3_204, unchanged],
-  ['with other configuration fields', ...TWO_PHASE, (text: string) => text.replace('\\"rms\\"', '\\"managers\\"')],
+  ['with other properties and reductions', ...TWO_PHASE, (text: string) => renamed(text).replace(':true,', ':false,')],
   ['in an earlier format', ...TWO_PHASE, (text: string) => text.replace('"madeBy"', '"imageVersion":0,"madeBy"')],
 ])('starts over after a checkpoint %s, says so, and keeps it', async (_, name, search, distinct, edit) => {
   const { stdout, cwd } = await resume(name, search, edit)
@@ -28,7 +29,7 @@ test.each([
 test('resumes a checkpoint with another list of properties', async () => {
   const [name, search, distinct] = TWO_PHASE
   const result = JSON.parse(
-    (await resume(name, search, (text) => text.replace('manager aborts', 'manager stops'))).stdout,
+    (await resume(name, search, renamed)).stdout,
   )
   expect(result).toMatchObject({ verdict: 'valid', distinct })
   expect(result.resumed.states).toBeGreaterThan(1)
