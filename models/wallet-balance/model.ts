@@ -57,11 +57,15 @@ const write = (state: App, { config }: Context) =>
 
 const finish = ({ op }: App) => next(App(), complete(op!))
 
+/** A reply without an operation is a duplicate, or belongs to one that a crash has ended. */
+const isStale = ({ op }: App): boolean => op === null
+
 const app = role({
   init: () => App(),
   invoke: { add: (state, { id }, context) => read(state.set('op', id), context) },
   receive: {
     balance: (state, { balance, version }, context) => {
+      if (isStale(state)) return next(state)
       if (state.newBalance === null) return write(state.merge({ newBalance: balance + AMOUNT, version }), context)
       if (balance >= state.newBalance) return finish(state)
       const retrying = state.set('isRetry', true)
@@ -69,8 +73,12 @@ const app = role({
         ? write(retrying, context)
         : read(retrying.set('newBalance', null), context)
     },
-    saved: (state, _, context) => (state.isRetry ? finish(state) : read(state, context)),
+    saved: (state, _, context) => {
+      if (isStale(state)) return next(state)
+      return state.isRetry ? finish(state) : read(state, context)
+    },
     conflict: (state, { balance, version }, context) => {
+      if (isStale(state)) return next(state)
       // A repeated write conflicts with its own first attempt, which was saved.
       if (state.isRetry && context.config.retry === 'same-write') return finish(state)
       return write(

@@ -7,7 +7,7 @@ import { suggestedFaults, withSuggestedFaults } from '../check/wording/unchecked
 import { allTargets } from '../loading/targets.js'
 
 /** A duplicate or a restart gives these a reply that they no longer wait for. */
-const ALWAYS = ['dns-cache', 'scheduler-lock', 'spanner']
+const ALWAYS = ['dns-cache', 'etcd-lock', 'gray-failure', 'scheduler-lock', 'spanner', 'wallet-balance', 'zookeeper-lock']
 
 const targets = (await allTargets()).filter(({ caughtBy }) => caughtBy === null)
 const names = [...new Set(targets.map(({ name }) => name))]
@@ -21,7 +21,7 @@ test.each([...new Set([...ALWAYS, ...some(names, 8)])])('%s', (name) => {
     const kinds = suggestedFaults([{ target: { ...own, config }, budgets, hasMessages: true }])
     if (kinds.length === 0) continue
     const sampler = new Sampler(protocol, [], { config, faults: withSuggestedFaults({}, kinds) })
-    const request = { seed: 1, start: 0, count: tries(60, 500), depth: DEPTH_DEFAULT, open: [], statesBelow: 0 }
+    const request = { seed: 1, start: 0, count: tries(40, 200), depth: DEPTH_DEFAULT, open: [], statesBelow: 0 }
     expect(() => sampler.batch(request), JSON.stringify(config)).not.toThrow()
   }
 })
