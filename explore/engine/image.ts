@@ -20,7 +20,11 @@ export const imageOf = (wasm: Exports, { buffer }: Memory, log: Int32Array): Eng
   log,
 })
 
-export function restoreMemory(wasm: Exports, { buffer }: Memory, { tables, states }: Omit<EngineImage, 'stored'>): void {
+export function restoreMemory(
+  wasm: Exports,
+  { buffer }: Memory,
+  { tables, states }: Omit<EngineImage, 'stored'>,
+): void {
   const statesAt = wasm.statesAddress() >>> 0
   if (tables.length > wasm.heapEnd() || statesAt + states.length >= buffer.byteLength)
     throw new OutOfSpace('out of memory: the checkpoint is larger than the address space of the search')

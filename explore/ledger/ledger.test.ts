@@ -16,8 +16,16 @@ const work = fc.oneof(
   fact('searched', { limit: fc.nat(3), end: fc.constantFrom('complete', 'states', 'stop'), gap: maybe(gap) }),
 )
 const finding = fc.oneof(
-  fact('witness', { source: fc.constantFrom('saved', 'run', 'guided', 'shard'), verdict: fc.constant('invalid'), origin }),
-  fact('stall', { source: fc.constantFrom('run', 'search'), origin, gap: fc.constant({ cause: 'no-progress', reason: 'c' }) }),
+  fact('witness', {
+    source: fc.constantFrom('saved', 'run', 'guided', 'shard'),
+    verdict: fc.constant('invalid'),
+    origin,
+  }),
+  fact('stall', {
+    source: fc.constantFrom('run', 'search'),
+    origin,
+    gap: fc.constant({ cause: 'no-progress', reason: 'c' }),
+  }),
   fact('undecided', { gap: fc.record({ cause: fc.constant('undecided'), reason: text }) }),
   fact('unexercised', { gap }),
   fact('stop', { by: fc.constant('limit'), reason: text }),
@@ -63,7 +71,9 @@ test('a property is violated exactly if it has a witness, and passes only if wor
       expect(own.some((each) => each.type === basis && each.gap === undefined)).toBe(true)
       // Only a complete search for cycles refutes a stall.
       if (has('stall'))
-        expect(kind === 'eventually' && own.some((each) => each.type === 'searched' && each.end === 'complete')).toBe(true)
+        expect(kind === 'eventually' && own.some((each) => each.type === 'searched' && each.end === 'complete')).toBe(
+          true,
+        )
     }),
     RUNS,
   )
@@ -72,9 +82,10 @@ test('a property is violated exactly if it has a witness, and passes only if wor
 
 test('a complete search in which a property is vacuous withdraws the pass of the runs', () => {
   const sampled: LedgerFact = { type: 'sampled', property: 'p', runs: 10 }
-  const searched = { type: 'searched', property: 'p', limit: 9, gap: { cause: 'vacuous', reason: 'a' } } as const
-  expect(verdictAfter([sampled, { ...searched, end: 'states' }], 'always').verdict).toBe('valid')
-  expect(verdictAfter([sampled, { ...searched, end: 'complete' }], 'always').cause).toBe('vacuous')
+  const gap = { cause: 'vacuous', reason: 'a' } as const
+  const searched = (end: 'states' | 'complete'): LedgerFact => ({ type: 'searched', property: 'p', limit: 9, end, gap })
+  expect(verdictAfter([sampled, searched('states')], 'always').verdict).toBe('valid')
+  expect(verdictAfter([sampled, searched('complete')], 'always').cause).toBe('vacuous')
 })
 
 test('after an error, the driver keeps the findings and runs only the mandatory phases', async () => {

@@ -7,7 +7,15 @@ import { suggestedFaults, withSuggestedFaults } from '../check/wording/unchecked
 import { allTargets } from '../loading/targets.js'
 
 /** A duplicate or a restart gives these a reply that they no longer wait for. */
-const ALWAYS = ['dns-cache', 'etcd-lock', 'gray-failure', 'scheduler-lock', 'spanner', 'wallet-balance', 'zookeeper-lock']
+const ALWAYS = [
+  'dns-cache',
+  'etcd-lock',
+  'gray-failure',
+  'scheduler-lock',
+  'spanner',
+  'wallet-balance',
+  'zookeeper-lock',
+]
 
 const targets = (await allTargets()).filter(({ caughtBy }) => caughtBy === null)
 const names = [...new Set(targets.map(({ name }) => name))]

@@ -28,9 +28,7 @@ test.each([
 
 test('resumes a checkpoint with another list of properties', async () => {
   const [name, search, distinct] = TWO_PHASE
-  const result = JSON.parse(
-    (await resume(name, search, renamed)).stdout,
-  )
+  const result = JSON.parse((await resume(name, search, renamed)).stdout)
   expect(result).toMatchObject({ verdict: 'valid', distinct })
   expect(result.resumed.states).toBeGreaterThan(1)
 })

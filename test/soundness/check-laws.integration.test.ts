@@ -118,7 +118,11 @@ const FINDINGS = ['none', 'undecided', 'violation']
 test('more budget never removes a violation or an undecided state', async () => {
   const seen = new Set<string>()
   const law = fc.asyncProperty(withoutError, budgets, budgets, async (depths, small, more) => {
-    const large = { runs: small.runs + more.runs, states: small.states + more.states, guided: small.guided + more.guided }
+    const large = {
+      runs: small.runs + more.runs,
+      states: small.states + more.states,
+      guided: small.guided + more.guided,
+    }
     const before = findingOf(await checkWith(locks(depths), small))
     const after = findingOf(await checkWith(locks(depths), large))
     expect(FINDINGS.indexOf(after)).toBeGreaterThanOrEqual(FINDINGS.indexOf(before))
@@ -132,12 +136,18 @@ test('any division into rounds gives one verdict', async () => {
   const seen = new Set<string>()
   const size = fc.integer({ min: 1, max: 300 })
   const firstRound = fc.record({ runs: size, states: size, guidedSteps: size })
-  const law = fc.asyncProperty(withoutError, budgets, firstRound, fc.boolean(), async (depths, flags, first, endsEarly) => {
-    const whole = await checkWith(locks(depths), flags, withPlan({ firstRound: undefined }))
-    const divided = await checkWith(locks(depths), flags, withPlan({ firstRound: first, endsEarly }))
-    expect([divided!.verdict, findingOf(divided)]).toEqual([whole!.verdict, findingOf(whole)])
-    seen.add(findingOf(whole))
-  })
+  const law = fc.asyncProperty(
+    withoutError,
+    budgets,
+    firstRound,
+    fc.boolean(),
+    async (depths, flags, first, endsEarly) => {
+      const whole = await checkWith(locks(depths), flags, withPlan({ firstRound: undefined }))
+      const divided = await checkWith(locks(depths), flags, withPlan({ firstRound: first, endsEarly }))
+      expect([divided!.verdict, findingOf(divided)]).toEqual([whole!.verdict, findingOf(whole)])
+      seen.add(findingOf(whole))
+    },
+  )
   await fc.assert(law, runsOf(40))
   expect([...seen].sort()).toEqual(FINDINGS)
 })
@@ -168,22 +178,28 @@ test('any division into shards gives one verdict', async () => {
 test('after a complete search, check passes nothing that exhaust does not', async () => {
   const seen = new Set<string>()
   const value = fc.nat(3)
-  const law = fc.asyncProperty(randomProtocols, value, value, fc.integer({ min: 1, max: 3 }), async (model, a, b, runs) => {
-    const lacks = (field: string, n: number) => (view: { nodes: { right: Record<string, number>[] } }) =>
-      view.nodes.right[0]![field] !== n
-    for (const property of [
-      always('n', lacks('n', a) as never),
-      finallyHolds('kept', lacks('kept', b) as never),
-      history('consistent', checkerOf('never', a)),
-    ]) {
-      const checked = suite(model as never, [property] as never)
-      const [target] = (await check(checked, { runs: 100 * runs, depth: 3, workers: 1, database: false })).targets
-      if (!target!.search?.settings.at(-1)!.complete) continue
-      const { verdict } = (await exhaust(checked, { workers: 1, database: false })).properties[0]!
-      if (verdict !== 'valid') expect(target!.verdict, property.name).not.toBe('valid')
-      seen.add(verdict)
-    }
-  })
+  const law = fc.asyncProperty(
+    randomProtocols,
+    value,
+    value,
+    fc.integer({ min: 1, max: 3 }),
+    async (model, a, b, runs) => {
+      const lacks = (field: string, n: number) => (view: { nodes: { right: { [field: string]: number }[] } }) =>
+        view.nodes.right[0]![field] !== n
+      for (const property of [
+        always('n', lacks('n', a) as never),
+        finallyHolds('kept', lacks('kept', b) as never),
+        history('consistent', checkerOf('never', a)),
+      ]) {
+        const checked = suite(model as never, [property] as never)
+        const [target] = (await check(checked, { runs: 100 * runs, depth: 3, workers: 1, database: false })).targets
+        if (target!.search?.settings.at(-1)?.complete !== true) continue
+        const { verdict } = (await exhaust(checked, { workers: 1, database: false })).properties[0]!
+        if (verdict !== 'valid') expect(target!.verdict, property.name).not.toBe('valid')
+        seen.add(verdict)
+      }
+    },
+  )
   await fc.assert(law, runsOf(12))
   expect([...seen]).toEqual(expect.arrayContaining(['unknown', 'valid']))
 })

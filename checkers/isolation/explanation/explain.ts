@@ -14,7 +14,12 @@ const INDENT = '   '
 
 /** Returns one statement per line, with nested cases indented. */
 export function explainIsolation(evidence: IsolationEvidence, naming: Naming = {}): readonly string[] {
-  checkOptionNames<TransactionNaming>('explainIsolation', naming, { position: 0, process: 0, transaction: 0, access: 0 })
+  checkOptionNames<TransactionNaming>('explainIsolation', naming, {
+    position: 0,
+    process: 0,
+    transaction: 0,
+    access: 0,
+  })
   const phrases = phrasesOf(evidence, naming)
   if (evidence.flaw !== undefined) return [explainFlaw(evidence.flaw, phrases, 'full')]
   if (evidence.contradiction === undefined) {
