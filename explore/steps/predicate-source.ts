@@ -1,7 +1,7 @@
 /** What the source text of a step predicate shows. Each test errs on the side of accepting the predicate. */
 import { parseFunction } from '../../kernel/guards/index.js'
 import { ModelError, unknownNameError } from '../../kernel/index.js'
-import { findUnknownName } from '../../kernel/system/index.js'
+import { findUnknownName } from '../../kernel/internal.js'
 import type { StepSource } from './step-source.js'
 
 type Predicate = (...args: never[]) => unknown

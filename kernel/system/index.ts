@@ -1,5 +1,4 @@
 /** The parts of a `System` that searches use directly: events, state layout and tables. */
-export { findUnknownName } from '../event-names.js'
 export { messageWithLine } from '../guards/error-location.js'
 export { budgetsJson } from './budgets.js'
 export { callOnce, type Handler } from './calls.js'

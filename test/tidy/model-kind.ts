@@ -3,7 +3,7 @@ import { codeOf, complaints, isTest, type Source } from './source.js'
 
 /** The files that may tell a plain machine from a protocol. Each loads one, or chooses an implementation in one place. */
 export const KIND_TESTERS: Readonly<Record<string, string>> = {
-  'runner/loading/load-model.ts': 'recognises the exports of a model file',
+  'runner/loading/exported-suites.ts': 'recognises the exports of a model file',
   'runner/loading/targets.ts': 'picks one of the models in a file',
   'runner/loading/library-arguments.ts': 'reads a trace that is given as an object',
   'cli/commands/show-export.ts': 'picks the parser of a trace file',
