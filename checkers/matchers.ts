@@ -5,12 +5,13 @@
  *     expect(history).toBeIsolated('serializable')
  *     expect(history).toSatisfyChecker(linearizable(register()))
  */
+import { ArgumentError } from '../kernel/base/index.js'
 import type { History } from './history/index.js'
 import { explainIsolation } from './isolation/explanation/index.js'
 import { checkHistory, type IsolationOptions, type Transactional } from './isolation/index.js'
 import type { IsolationLevel } from './isolation/levels/index.js'
 import { vacuityOf, vacuousResult } from './vacuity.js'
-import { type CheckResult, type Evidence, expectChecker, type HistoryChecker } from './verdict.js'
+import { type CheckResult, type Evidence, expectChecker, findResultProblem, type HistoryChecker } from './verdict.js'
 
 export interface MatcherResult {
   readonly pass: boolean
@@ -31,6 +32,8 @@ export const historyMatchers = {
   toSatisfyChecker(received: History, checker: HistoryChecker): MatcherResult {
     expectChecker('toSatisfyChecker', checker)
     const result = checker.check(received)
+    const problem = findResultProblem(checker.name, result)
+    if (problem !== undefined) throw new ArgumentError(problem)
     return outcome(
       checker.name,
       concluded(result, received),

@@ -82,3 +82,17 @@ export function expectChecker(caller: string, given: HistoryChecker): void {
       `${caller}: expected a checker, such as isolation('serializable') or linearizable(register()), got ${describeArgument(given)}`,
     )
 }
+
+/** Returns what is wrong with the result of a checker, which may never have been type-checked. Any other verdict would pass. */
+export function findResultProblem(checker: string, result: unknown): string | undefined {
+  const { verdict, reason } = (result ?? {}) as { verdict?: Verdict; reason?: unknown }
+  if (verdict === 'valid' || (VERDICTS.includes(verdict!) && typeof reason === 'string')) return undefined
+  const got = VERDICTS.includes(verdict!)
+    ? `the verdict '${verdict}' without a reason`
+    : verdict !== undefined
+      ? `the verdict ${describeArgument(verdict)}`
+      : result instanceof Promise
+        ? 'a promise'
+        : `${describeArgument(result)}, which has no verdict`
+  return `expected the checker '${checker}' to return { verdict: 'valid' }, or { verdict: 'invalid' or 'unknown', reason }, got ${got}`
+}

@@ -88,12 +88,13 @@ function fieldRule(
 ): NodeStepRule<unknown> {
   const select = (state: never): unknown => (typeof field === 'string' ? state[field] : field(state))
   const findChange = (before: never, after: never) => find(select(before), select(after))
+  const hasValue = (state: never): boolean => ![undefined, NaN].includes(select(state) as never)
   return {
     form: 'node',
     role,
     holds: (before, after, event) =>
       (volatile && LOSES_VOLATILE_STATE.includes(event.type)) || findChange(before, after) === undefined,
-    field: { name: typeof field === 'string' ? field : undefined, demand, findChange },
+    field: { ...(typeof field === 'string' ? { name: field } : { name: undefined, hasValue }), demand, findChange },
   }
 }
 

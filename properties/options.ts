@@ -64,6 +64,8 @@ export function declareProperty<const P extends { readonly name: string }>(
   property: P,
 ): P {
   const location = `property '${property.name}'`
+  if ((property as { holds?: { form?: string } }).holds?.form === 'node')
+    throw new ModelError(location, 'expected a predicate on states, got a rule about steps: pass it to everyStep')
   const declared = new Declaration(callee)
     .checkOptions(location, options, optionsOf(property))
     .checkOptions(`${location}: fairness`, 'fairness' in options && options.fairness, ['weak', 'strong'])

@@ -42,6 +42,8 @@ export interface NodeStepRule<View = never> {
     /** Completes "it …", as in `must never decrease`. */
     readonly demand: string
     findChange(before: never, after: never): IllegalChange | undefined
+    /** @internal Present if a function selects the value. Whether it gives one in this state. */
+    hasValue?(state: never): boolean
     /** @internal Present if the option `unset` exempts a value. Holds the one that was given. */
     readonly unset?: { readonly value: unknown }
   }
@@ -89,6 +91,9 @@ export function everyStep<View>(
       `property '${name}'`,
       `expected a function (before, after, event) => boolean, got ${describeValue(holds)}`,
     )
+  // As a step predicate it would see only the state before each step, and never the last one.
+  if ('parts' in holds)
+    throw new ModelError(`property '${name}'`, 'expected a rule about steps, got one about states: pass it to always')
   const step: StepRule = typeof holds === 'function' ? { form: 'general', holds } : holds
   return declareProperty(everyStep, options, stepProperty(name, step, options))
 }

@@ -133,7 +133,9 @@ export class NodeStepJudge extends StepJudge {
     this.nodes = [...nodes.keys()].filter((node) => nodes[node]!.role === rule.role)
     const mayHaveGuard = rule.field === undefined && rule.holds.length > 2 && usesStates(rule.holds)
     this.#guards = mayHaveGuard ? new Map() : undefined
-    this.untestedReason = `the state of no ${rule.role} ever changed${mayHaveGuard ? ' at an event for which the property reads it' : ''}`
+    const atEvent = mayHaveGuard ? ' at an event for which the property reads it' : ''
+    const withValue = rule.field?.hasValue ? ' while its selector gave a value other than undefined or NaN' : ''
+    this.untestedReason = `the state of no ${rule.role} ever changed${atEvent}${withValue}`
     this.#checkField()
   }
 
@@ -167,7 +169,6 @@ export class NodeStepJudge extends StepJudge {
       if (guard === 'passed' && from !== locals.stateOf(this.system.initial[node]!)) this.testedSteps++
       return true
     }
-    if (guard !== 'failed') this.testedSteps++
     const pair = this.#pairs.numberOf(before, after)
     let id = this.#memo.get(pair, event)
     if (id < 0) {
@@ -176,10 +177,16 @@ export class NodeStepJudge extends StepJudge {
         this.hasReadEvent = true
       }
       const call = () => this.evaluate(() => this.rule.holds(from as never, to as never, spyOn(given, noteRead)))
-      id = this.#answers.idOf(runGuarded(this.scope, call, []) as StepAnswer)
+      const answer = runGuarded(this.scope, call, []) as StepAnswer
+      const { hasValue } = this.rule.field ?? {}
+      const findValue = () => hasValue!(from as never) || hasValue!(to as never)
+      const isTested = guard !== 'failed' && (answer !== true || !hasValue || runGuarded(this.scope, findValue, []))
+      // The lowest bit says whether the step tested the rule.
+      id = 2 * this.#answers.idOf(answer) + (isTested ? 1 : 0)
       this.#memo.set(pair, event, id)
     }
-    return this.#answers.all[id]!
+    this.testedSteps += id & 1
+    return this.#answers.all[id >> 1]!
   }
 
   #guardAt(event: number): EventGuard {

@@ -13,6 +13,7 @@ test('the printed command reproduces the counterexample, with its config, faults
   const cwd = folder()
   const found = await quickly(['check', target('custom'), ...EFFORT], { cwd })
   expect(found.code).toBe(1)
+  expect(found.stdout).toMatch(/Failed: \S+ violates 'each request is counted at most once'/)
   const command = /^reproduce: (.*)$/m.exec(found.stdout)![1]!
   expect(command).toMatch(/ --config '.*' --faults '.*' --workload '.*' --property '.*' --seed \d+ --path \d+$/)
   const again = await shell(`${command} --workers 1 --no-database`, { cwd })

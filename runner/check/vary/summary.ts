@@ -1,4 +1,5 @@
 /** Summarises the outcomes of `check --vary`. */
+import { isUnexpected } from '../../../explore/vary/index.js'
 import { UsageError } from '../../platform/errors.js'
 import { type RunSummary, summarise } from '../../summary/index.js'
 import type { CheckContext } from '../report-context.js'
@@ -13,8 +14,8 @@ export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckCo
       label: target.name,
       verdict: summary.verdict,
       asExpected: isVariedAsExpected(outcome),
-      // Each scenario has verdicts of its own.
-      properties: [],
+      // Each scenario has verdicts of its own, so only those of the failure are named.
+      properties: failure?.result.verdicts.filter(isUnexpected) ?? [],
       error: error === undefined ? undefined : new UsageError(error),
     }
   })
