@@ -3,4 +3,4 @@
 export { knownConsistencyLevel } from './consistency/index.js'
 export { knownLevel } from './isolation/index.js'
 export { vacuityOf, vacuousResult } from './vacuity.js'
-export { expectChecker, findResultProblem } from './verdict.js'
+export { expectChecker, findResultProblem, judgesWholeHistories, judgingWholeHistories } from './verdict.js'

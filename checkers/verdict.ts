@@ -96,3 +96,14 @@ export function findResultProblem(checker: string, result: unknown): string | un
         : `${describeArgument(result)}, which has no verdict`
   return `expected the checker '${checker}' to return { verdict: 'valid' }, or { verdict: 'invalid' or 'unknown', reason }, got ${got}`
 }
+
+const wholeHistoryChecks = new WeakSet<HistoryChecker['check']>()
+
+/** Marks a checker of consistency, for which the whole history of a run stands for its prefixes. Returns `checker`. */
+export function judgingWholeHistories<E extends Evidence>(checker: HistoryChecker<E>): HistoryChecker<E> {
+  wholeHistoryChecks.add(checker.check)
+  return checker
+}
+
+/** Any other checker may reject a history and accept a longer one, as one that forbids an overdraft does. */
+export const judgesWholeHistories = ({ check }: HistoryChecker): boolean => wholeHistoryChecks.has(check)

@@ -85,7 +85,9 @@ function withGuardedConditions<P extends object>(location: string, property: P):
     <T>(option: string, condition: (config: object) => T) =>
     (config: object): T => {
       try {
-        return condition(config)
+        const result = condition(config)
+        if (result instanceof Promise) throw new ModelError(location, `expected its function \`${option}\` to return a value, got a promise`)
+        return result
       } catch (error) {
         if (error instanceof ModelError) throw error
         const problem = error instanceof Error ? error.message + locationSuffix(findUserCaller(error)) : String(error)

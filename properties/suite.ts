@@ -184,7 +184,8 @@ function expectedIn(
   const because = refutedBecause === undefined ? refuted?.[name!] : refutedBecause(config)
   // In named configurations every refutation is declared, so an unknown outcome means that the property holds.
   if (because === null && name === undefined) return null
-  return because == null ? { expected: 'holds' } : { expected: 'refuted', because }
+  // Untyped code often writes `isUnsafe && 'the reason'`.
+  return because == null || (because as unknown) === false ? { expected: 'holds' } : { expected: 'refuted', because }
 }
 
 /**

@@ -2,7 +2,7 @@
 import { type History, HistoryError, type Operation, pairOperations, type Value } from '../history/index.js'
 import { type Access, operationAsTransaction, type RecordedTransactions } from '../history/transactions.js'
 import { explainWithTransactions, type IsolationEvidence, judgeLevel, observeItems } from '../isolation/index.js'
-import type { HistoryChecker } from '../verdict.js'
+import { type HistoryChecker, judgingWholeHistories } from '../verdict.js'
 
 const READS = ['read', 'get']
 const WRITES = ['write', 'put']
@@ -15,12 +15,12 @@ const ONLY_KEY = 'value'
  * @throws HistoryError for any other operation
  */
 export function causal(): HistoryChecker<IsolationEvidence> {
-  return {
+  return judgingWholeHistories({
     name: 'causal',
     // Avoids `checkHistory`, which would add predicate reads and the lattice to the page of every model that checks this.
     check: (history, limits = {}) => judgeLevel(observeItems(toTransactions(history)), 'causal', 'biswas-enea', limits),
     explain: explainWithTransactions,
-  }
+  })
 }
 
 /** Converts each operation to a one-step transaction. Drops reads that returned no result. */

@@ -3,7 +3,7 @@
 import { type History, type Operation, pairOperations } from '../history/index.js'
 import { isPaired } from '../history/paired.js'
 import { EventTable } from '../history/table.js'
-import type { CheckResult, HistoryChecker, Limits } from '../verdict.js'
+import { type CheckResult, type HistoryChecker, type Limits, judgingWholeHistories } from '../verdict.js'
 import {
   type ColumnsVerdict,
   type DistinctValuesVerdict,
@@ -61,7 +61,7 @@ export function linearizable<State>(
   specification: SequentialSpecification<State>,
 ): HistoryChecker<LinearizabilityEvidence> {
   expectSpecification('linearizable', specification)
-  return {
+  return judgingWholeHistories({
     name: `linearizable (${specification.name})`,
     check: (history, limits = {}) =>
       (isLong(specification, history.length) ? checkColumns(specification, tableOf(history), limits) : undefined) ??
@@ -71,7 +71,7 @@ export function linearizable<State>(
       return judged && 'rounds' in judged ? judgeInThisThread(judged) : judged
     },
     explain: explainLinearizability,
-  }
+  })
 }
 
 /** A check in progress. It yields rounds of turns, which can run on any thread. */

@@ -2,7 +2,7 @@
 
 import { Numbering } from '../../kernel/base/integers/index.js'
 import { type History, HistoryError, type Operation, pairOperations, showValue, type Value } from '../history/index.js'
-import type { CheckResult, HistoryChecker, Naming } from '../verdict.js'
+import { type CheckResult, type HistoryChecker, type Naming, judgingWholeHistories } from '../verdict.js'
 import { type FindingPhrases, Findings, type TallyEvidence } from './findings.js'
 import { MentionFormatter } from './mention.js'
 
@@ -25,7 +25,7 @@ interface TallyRules {
 }
 
 export function tallyChecker(rules: TallyRules): HistoryChecker<TallyEvidence> {
-  return {
+  return judgingWholeHistories({
     name: rules.name,
     check: (history) => {
       const operations = pairOperations(history)
@@ -34,7 +34,7 @@ export function tallyChecker(rules: TallyRules): HistoryChecker<TallyEvidence> {
       return resultOf(rules, rules.isKeyed ? byKey(operations) : [{ operations }], judge)
     },
     explain: (evidence, naming) => explain(rules, evidence, naming),
-  }
+  })
 }
 
 type ObjectCheck = (operations: readonly Operation[]) => ObjectResult

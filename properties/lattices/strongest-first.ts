@@ -2,6 +2,7 @@
 
 import type { History } from '../../checkers/history/index.js'
 import type { CheckResult, HistoryChecker } from '../../checkers/index.js'
+import { judgingWholeHistories } from '../../checkers/internal.js'
 
 /**
  * Wraps `checkers`, each of which `top` implies, without changing their verdicts. A non-vacuous pass of `top` is also a
@@ -17,7 +18,7 @@ export function strongestFirst(top: HistoryChecker, checkers: readonly HistoryCh
     }
     return result
   }
-  return checkers.map((checker) => ({
+  return checkers.map((checker) => judgingWholeHistories({
     name: checker.name,
     check: (history, limits) => {
       const result = strongest(history, limits)

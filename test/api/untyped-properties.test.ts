@@ -54,3 +54,17 @@ test('a rule about states and one about steps cannot take the place of each othe
   expect(() => everyStep('s', (forEachNode as Untyped)('server', () => true))).toThrow('pass it to always')
   expect(() => always('a', (writtenOnce as Untyped)('server', 'n'))).toThrow('pass it to everyStep')
 })
+
+test.each(['invalid', 'unknown'])('random runs show an own checker every prefix: %s', async (verdict) => {
+  const judge = (events: Untyped[]) =>
+    events.filter(({ type }) => type === 'ok').length === 1 ? { verdict, reason: 'one result' } : { verdict: 'valid' }
+  const checked = suite(counter, [history('h', { name: 'own', check: judge } as Untyped)])
+  expect((await check(checked, { ...QUIET, runs: 20, states: 0 })).verdict).toBe(verdict)
+})
+
+test('a `refuted` that gives false excuses nothing, and one that is async is an error', async () => {
+  const resultWith = async (refuted: Untyped) =>
+    check(suite(counter, [always('a', ({ nodes }: Untyped) => nodes.server[0].n < 2, { refuted })]), QUIET)
+  for (const refuted of [() => false, { only: false }]) expect((await resultWith(refuted)).asExpected).toBe(false)
+  await expect(resultWith(async () => undefined)).rejects.toThrow('got a promise')
+})
