@@ -17,6 +17,7 @@ import {
   type Unchecked,
   unprovedPasses,
 } from '../../runner/check/wording/index.js'
+import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import { applicableFaults, type Target } from '../../runner/loading/index.js'
 import { SEED_DEFAULT } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
@@ -73,7 +74,7 @@ const isStopped = ({ interrupted, isCutShort, properties }: TargetOutcome): bool
   properties.some(({ cause }) => cause === 'interrupted')
 
 const finishingAdvice = (outcomes: readonly TargetOutcome[]): string[] =>
-  outcomes.some((each) => isStopped(each) && !each.lacksTool && each.error === undefined)
+  outcomes.some((each) => isStopped(each) && !each.lacksTool && each.error === undefined && !each.ledger.hasWitness(ASSERTIONS_HOLD))
     ? ['The check was stopped early. Run it again and let it finish, with a higher limit if one stopped it.']
     : []
 

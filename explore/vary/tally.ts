@@ -19,7 +19,7 @@ export interface ScenarioCounts {
   readonly refuted: number
   /** A violation of a property for which the suite has no expectation there. */
   readonly undeclared: number
-  /** No safety property was put to the test. */
+  /** No safety property was put to the test, or decided. */
   readonly vacuous: number
   /** Refused by the protocol's `fields`, `conflict` or cluster. */
   readonly rejected: number
@@ -175,6 +175,10 @@ function tallyProperty(
     const advice = 'write `only` and `refuted` as functions of the configuration'
     return conclude('unknown', `violated with config ${config}, which has no expectation; ${advice}`)
   }
+  // Scenarios that test the property make up for a vacuous one, but not for a state that could not be judged.
+  const doubtful = found.find(({ cause, expected }) => expected === 'holds' && (cause === 'undecided' || cause === 'no-progress'))
+  if (doubtful !== undefined)
+    return conclude('unknown', `${doubtful.reason}, with config ${JSON.stringify(doubtful.scenario.config)}`)
   if (tally.held > 0) return conclude('held')
   if (tally.refuted + tally.undeclared > 0) return conclude('refuted')
   if (property.kind === 'sometimes')

@@ -217,3 +217,10 @@ test('an error in one target hides no violation in another', async () => {
   })
   await fc.assert(law, runsOf(20))
 })
+
+test('scenarios that pass do not hide one with an undecided state', async () => {
+  const clean = { violation: NEVER, undecided: NEVER, error: NEVER }
+  const options = { vary: true, scenarios: 12, runs: 100, workers: 1 }
+  const { verdict, varied } = await check(locks(clean, { ...clean, undecided: 1 }), options)
+  expect([verdict, varied![0]!.properties[0]!.held > 0]).toEqual(['unknown', true])
+})
