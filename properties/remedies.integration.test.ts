@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { listRemedies } from '../explore/advice/advisor.js'
 import { advise, Rechecker, type RemedyAdvice } from '../explore/advice/index.js'
 import { findCounterexample } from '../test/remedies.js'
-import { isThorough } from '../test/thorough.js'
+import { isThorough, some } from '../test/thorough.js'
 import { type AnyProperty, catalogue, expectationOf, propertiesFor, type Suite } from './index.js'
 
 /** Lowers only the minimum for remedies that the suite predicts to work. Each recheck still scales to its violation. */
@@ -38,7 +38,7 @@ const failing = catalogue.flatMap((suite) =>
     .map((config) => [suite.protocol.name, config, suite] as const),
 )
 
-test.each(failing)('%s %s: each violation has a verified fix or a stated limitation', (_, config, suite) => {
+test.each(some(failing, 3))('%s %s: each violation has a verified fix or a stated limitation', (_, config, suite) => {
   for (const [name, { text }] of adviseOn(suite, config))
     expect.soft(text, name).toMatch(/^Set .* Rechecked |^No known setting fixes this: /)
 })

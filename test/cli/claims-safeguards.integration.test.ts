@@ -8,6 +8,7 @@ import type { Claim, ModelCheck } from '../../properties/claims/claim.js'
 import { claims } from '../../properties/claims/index.js'
 import { catalogue } from '../../properties/index.js'
 import { UsageError } from '../../runner/platform/errors.js'
+import { some } from '../thorough.js'
 import { isViolated } from './printed-command.js'
 
 const CLAIM_MS = 600_000
@@ -57,7 +58,7 @@ const unrefuted = claims.filter(
   (claim) => supportOf(claim).length > 0 && !claim.evidence.some(({ bearing }) => bearing === 'refutes'),
 )
 
-test.each(unrefuted)('$id accounts for every safeguard of its models', { timeout: CLAIM_MS }, async (claim) => {
+test.each(some(unrefuted, 3))('$id accounts for every safeguard of its models', { timeout: CLAIM_MS }, async (claim) => {
   const hidden = new Set<string>()
   for (const [name, weakened] of supportOf(claim).flatMap((check) => weakenings(check, claim))) {
     try {

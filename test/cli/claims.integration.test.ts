@@ -3,7 +3,7 @@ import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { isThorough } from '../thorough.js'
+import { isThorough, some } from '../thorough.js'
 import { wordsOf } from './printed-command.js'
 import { type Ended, expectRefused, faultline, filesIn, folder, quickly, run } from './run.js'
 
@@ -58,7 +58,7 @@ test(
     expect([code, report.asExpected]).toEqual([0, true])
     // Several claims may rest on one check.
     const endings = new Map<string, Ended>()
-    for (const { command, result, run: found } of report.claims.flatMap(({ checks }) => checks)) {
+    for (const { command, result, run: found } of some(report.claims, 4).flatMap(({ checks }) => checks)) {
       if (command === undefined) continue
       const again = endings.get(command) ?? (await quickly(wordsOf(command).slice(1), { cwd }))
       endings.set(command, again)

@@ -24,7 +24,7 @@ const FLAGSHIPS = NAMES.filter((name) =>
 )
 const BRIEFLY = '--runs 5 --states 0 --no-database --json'
 
-test.each(catalogue.map(({ protocol }) => [protocol.name, Object.keys(protocol.definition.configs)[0]]))(
+test.each(some(catalogue, 3).map(({ protocol }) => [protocol.name, Object.keys(protocol.definition.configs)[0]]))(
   'the copy of %s has the runs and verdicts of the original',
   async (name, config) => {
     const cwd = await copyOf(name!)

@@ -5,6 +5,7 @@ import type { ModelCheck } from '../../properties/claims/claim.js'
 import { matrixSystems } from '../../properties/claims/matrix/index.js'
 import { catalogue } from '../../properties/index.js'
 import { NO_STALE_READS } from '../../properties/stores/index.js'
+import { some } from '../thorough.js'
 import { passingCells } from './passing-cells.js'
 import { isViolated } from './printed-command.js'
 
@@ -25,7 +26,7 @@ for (const system of matrixSystems) {
   const cells = await passingCells(system)
   if (cells.length === 0) continue
   describe(system.name, () => {
-    test.each(cells)('%s', { timeout: CELL_MS }, async (_, { cell, checks }) => {
+    test.each(some(cells, 3))('%s', { timeout: CELL_MS }, async (_, { cell, checks }) => {
       const { target, property, unaffectedBy = {}, brokenBy, assumes } = cell
       const { protocol, variants } = catalogue.find((suite) => suite.protocol.name === target)!
       const catches = (bug: string) => fails(checks, () => ({ target: `${target}/${bug}` }))

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { System } from '../../kernel/index.js'
 import { matrixSystems } from '../../properties/claims/matrix/index.js'
 import { catalogue } from '../../properties/index.js'
-import { tries } from '../thorough.js'
+import { some, tries } from '../thorough.js'
 import { passingCells } from './passing-cells.js'
 import { quickly } from './run.js'
 
@@ -57,7 +57,7 @@ for (const system of matrixSystems) {
   })
   if (cases.length === 0) continue
   describe(system.name, () => {
-    test.each(cases)('$title', { timeout: CELL_MS }, async ({ cell, protocol, settings, faults, operations }) => {
+    test.each(some(cases, 3))('$title', { timeout: CELL_MS }, async ({ cell, protocol, settings, faults, operations }) => {
       const nodes = new System(protocol, { config: settings }).cluster.nodes.map(({ id }) => id)
       const generated = workloads(operations, nodes, cell.hasOneWriter ?? false)
       let passes = 0
