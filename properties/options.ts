@@ -86,7 +86,8 @@ function withGuardedConditions<P extends object>(location: string, property: P):
     (config: object): T => {
       try {
         const result = condition(config)
-        if (result instanceof Promise) throw new ModelError(location, `expected its function \`${option}\` to return a value, got a promise`)
+        if (result instanceof Promise)
+          throw new ModelError(location, `expected its function \`${option}\` to return a value, got a promise`)
         return result
       } catch (error) {
         if (error instanceof ModelError) throw error

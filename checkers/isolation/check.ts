@@ -2,7 +2,7 @@
 import { checkOptionNames, getOrInsert } from '../../kernel/base/index.js'
 import type { History, RecordedTransactions } from '../history/index.js'
 import { transactionsOfHistory } from '../history/transactions.js'
-import { type HistoryChecker, type Limits, judgingWholeHistories } from '../verdict.js'
+import { type HistoryChecker, judgingWholeHistories, type Limits } from '../verdict.js'
 import type { KeyAssumptions } from './anomalies/index.js'
 import { explainWithTransactions, type IsolationEvidence } from './explanation/index.js'
 import { type IsolationResult, judgeLevel } from './judge.js'

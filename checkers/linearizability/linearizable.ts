@@ -3,7 +3,7 @@
 import { type History, type Operation, pairOperations } from '../history/index.js'
 import { isPaired } from '../history/paired.js'
 import { EventTable } from '../history/table.js'
-import { type CheckResult, type HistoryChecker, type Limits, judgingWholeHistories } from '../verdict.js'
+import { type CheckResult, type HistoryChecker, judgingWholeHistories, type Limits } from '../verdict.js'
 import {
   type ColumnsVerdict,
   type DistinctValuesVerdict,

@@ -23,7 +23,7 @@ import {
 import { Interrupted, type Problem, problemsOf, Search } from '../linearizability/search/index.js'
 import type { SequentialSpecification } from '../linearizability/specifications/index.js'
 import { expectSpecification } from '../linearizability/specifications/index.js'
-import { type CheckResult, type HistoryChecker, type Limits, judgingWholeHistories } from '../verdict.js'
+import { type CheckResult, type HistoryChecker, judgingWholeHistories, type Limits } from '../verdict.js'
 import { SequentialSearch } from './search.js'
 
 const CONFIGURATIONS_DEFAULT = 2_000_000

@@ -2,7 +2,7 @@
 
 import { Numbering } from '../../kernel/base/integers/index.js'
 import { type History, HistoryError, type Operation, pairOperations, showValue, type Value } from '../history/index.js'
-import { type CheckResult, type HistoryChecker, type Naming, judgingWholeHistories } from '../verdict.js'
+import { type CheckResult, type HistoryChecker, judgingWholeHistories, type Naming } from '../verdict.js'
 import { type FindingPhrases, Findings, type TallyEvidence } from './findings.js'
 import { MentionFormatter } from './mention.js'
 

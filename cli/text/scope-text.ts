@@ -2,6 +2,7 @@
 
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
 import { BUDGETS, type Budgets, modelKind } from '../../kernel/index.js'
+import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import { type CheckContext, isSkippedByBail, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
 import {
   commandForTarget,
@@ -17,7 +18,6 @@ import {
   type Unchecked,
   unprovedPasses,
 } from '../../runner/check/wording/index.js'
-import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import { applicableFaults, type Target } from '../../runner/loading/index.js'
 import { SEED_DEFAULT } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
@@ -74,7 +74,10 @@ const isStopped = ({ interrupted, isCutShort, properties }: TargetOutcome): bool
   properties.some(({ cause }) => cause === 'interrupted')
 
 const finishingAdvice = (outcomes: readonly TargetOutcome[]): string[] =>
-  outcomes.some((each) => isStopped(each) && !each.lacksTool && each.error === undefined && !each.ledger.hasWitness(ASSERTIONS_HOLD))
+  outcomes.some(
+    (each) =>
+      isStopped(each) && !each.lacksTool && each.error === undefined && !each.ledger.hasWitness(ASSERTIONS_HOLD),
+  )
     ? ['The check was stopped early. Run it again and let it finish, with a higher limit if one stopped it.']
     : []
 

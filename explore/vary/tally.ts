@@ -176,7 +176,9 @@ function tallyProperty(
     return conclude('unknown', `violated with config ${config}, which has no expectation; ${advice}`)
   }
   // Scenarios that test the property make up for a vacuous one, but not for a state that could not be judged.
-  const doubtful = found.find(({ cause, expected }) => expected === 'holds' && (cause === 'undecided' || cause === 'no-progress'))
+  const doubtful = found.find(
+    ({ cause, expected }) => expected === 'holds' && (cause === 'undecided' || cause === 'no-progress'),
+  )
   if (doubtful !== undefined)
     return conclude('unknown', `${doubtful.reason}, with config ${JSON.stringify(doubtful.scenario.config)}`)
   if (tally.held > 0) return conclude('held')

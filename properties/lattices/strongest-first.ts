@@ -18,15 +18,17 @@ export function strongestFirst(top: HistoryChecker, checkers: readonly HistoryCh
     }
     return result
   }
-  return checkers.map((checker) => judgingWholeHistories({
-    name: checker.name,
-    check: (history, limits) => {
-      const result = strongest(history, limits)
-      if (checker === top) return result
-      return result.verdict === 'valid' && result.vacuous === undefined
-        ? { verdict: 'valid' }
-        : checker.check(history, limits)
-    },
-    ...(checker.explain === undefined ? {} : { explain: checker.explain }),
-  }))
+  return checkers.map((checker) =>
+    judgingWholeHistories({
+      name: checker.name,
+      check: (history, limits) => {
+        const result = strongest(history, limits)
+        if (checker === top) return result
+        return result.verdict === 'valid' && result.vacuous === undefined
+          ? { verdict: 'valid' }
+          : checker.check(history, limits)
+      },
+      ...(checker.explain === undefined ? {} : { explain: checker.explain }),
+    }),
+  )
 }

@@ -51,7 +51,12 @@ test('a rule whose selector gives a value only later is tested', async () => {
 })
 
 test('a rule about states and one about steps cannot take the place of each other', () => {
-  expect(() => everyStep('s', (forEachNode as Untyped)('server', () => true))).toThrow('pass it to always')
+  expect(() =>
+    everyStep(
+      's',
+      (forEachNode as Untyped)('server', () => true),
+    ),
+  ).toThrow('pass it to always')
   expect(() => always('a', (writtenOnce as Untyped)('server', 'n'))).toThrow('pass it to everyStep')
 })
 

@@ -58,14 +58,18 @@ const unrefuted = claims.filter(
   (claim) => supportOf(claim).length > 0 && !claim.evidence.some(({ bearing }) => bearing === 'refutes'),
 )
 
-test.each(some(unrefuted, 3))('$id accounts for every safeguard of its models', { timeout: CLAIM_MS }, async (claim) => {
-  const hidden = new Set<string>()
-  for (const [name, weakened] of supportOf(claim).flatMap((check) => weakenings(check, claim))) {
-    try {
-      if (!hidden.has(name) && (await isViolated({ ...weakened, runs: RUNS }))) hidden.add(name)
-    } catch (error) {
-      if (!isRefusal(error)) throw error
+test.each(some(unrefuted, 3))(
+  '$id accounts for every safeguard of its models',
+  { timeout: CLAIM_MS },
+  async (claim) => {
+    const hidden = new Set<string>()
+    for (const [name, weakened] of supportOf(claim).flatMap((check) => weakenings(check, claim))) {
+      try {
+        if (!hidden.has(name) && (await isViolated({ ...weakened, runs: RUNS }))) hidden.add(name)
+      } catch (error) {
+        if (!isRefusal(error)) throw error
+      }
     }
-  }
-  expect([...hidden].join(' ')).toBe('')
-})
+    expect([...hidden].join(' ')).toBe('')
+  },
+)

@@ -57,24 +57,28 @@ for (const system of matrixSystems) {
   })
   if (cases.length === 0) continue
   describe(system.name, () => {
-    test.each(some(cases, 3))('$title', { timeout: CELL_MS }, async ({ cell, protocol, settings, faults, operations }) => {
-      const nodes = new System(protocol, { config: settings }).cluster.nodes.map(({ id }) => id)
-      const generated = workloads(operations, nodes, cell.hasOneWriter ?? false)
-      let passes = 0
-      for (const clients of fc.sample(generated, { seed: 1, numRuns: tries(8, 40) })) {
-        const { code, stdout, stderr } = await quickly([
-          ...['check', cell.target, '--property', cell.property],
-          ...['--config', JSON.stringify({ ...settings, clients }), '--faults', JSON.stringify(faults)],
-          ...['--runs', `${tries(50, 500)}`, '--states', '0', '--workers', '1', '--no-database', '--json'],
-        ])
-        // A model may refuse a workload, such as a ZooKeeper session that moves between servers.
-        if (code === USAGE_EXIT_CODE) continue
-        expect(stdout, stderr).not.toBe('')
-        const { verdict } = JSON.parse(stdout)
-        expect(verdict, JSON.stringify(clients)).not.toBe('invalid')
-        if (verdict === 'valid') passes++
-      }
-      expect(passes, 'workloads that were checked').toBeGreaterThan(1)
-    })
+    test.each(some(cases, 3))(
+      '$title',
+      { timeout: CELL_MS },
+      async ({ cell, protocol, settings, faults, operations }) => {
+        const nodes = new System(protocol, { config: settings }).cluster.nodes.map(({ id }) => id)
+        const generated = workloads(operations, nodes, cell.hasOneWriter ?? false)
+        let passes = 0
+        for (const clients of fc.sample(generated, { seed: 1, numRuns: tries(8, 40) })) {
+          const { code, stdout, stderr } = await quickly([
+            ...['check', cell.target, '--property', cell.property],
+            ...['--config', JSON.stringify({ ...settings, clients }), '--faults', JSON.stringify(faults)],
+            ...['--runs', `${tries(50, 500)}`, '--states', '0', '--workers', '1', '--no-database', '--json'],
+          ])
+          // A model may refuse a workload, such as a ZooKeeper session that moves between servers.
+          if (code === USAGE_EXIT_CODE) continue
+          expect(stdout, stderr).not.toBe('')
+          const { verdict } = JSON.parse(stdout)
+          expect(verdict, JSON.stringify(clients)).not.toBe('invalid')
+          if (verdict === 'valid') passes++
+        }
+        expect(passes, 'workloads that were checked').toBeGreaterThan(1)
+      },
+    )
   })
 }
