@@ -4,6 +4,9 @@ import { ModelError, unknownNameError } from '../../kernel/index.js'
 import { findUnknownName } from '../../kernel/internal.js'
 import type { StepSource } from './step-source.js'
 
+/** Defined in the bundle of a page, whose model has been checked already, and which should carry no parser. */
+declare const FAULTLINE_PAGE: true | undefined
+
 type Predicate = (...args: never[]) => unknown
 
 /** Returns the parameters, also as text, and the text after them. A pattern such as `{ nodes }` is returned as `{}`. */
@@ -40,6 +43,7 @@ export function skippedEventsOf(predicate: Predicate): (event: object) => boolea
 
 /** Throws `ModelError` if the predicate compares the type of its event with one that no event has. */
 export function checkEventNames(predicate: Predicate, source: StepSource, location: string, where: string): void {
+  if (typeof FAULTLINE_PAGE !== 'undefined') return
   const code = parseFunction(String(predicate))
   for (const [member, known] of Object.entries(source.eventNames)) {
     const unknown = findUnknownName(code, 2, [member], known)

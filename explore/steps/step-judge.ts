@@ -79,7 +79,7 @@ export class GeneralStepJudge extends StepJudge {
     readonly rule: GeneralStepRule,
   ) {
     super(source, property)
-    checkEventNames(rule.holds, source, this.scope.place, this.where)
+    if (!isShipped(predicateOf(property))) checkEventNames(rule.holds, source, this.scope.place, this.where)
     checkComparisons(rule.holds, source, this.scope.place, this.where)
     this.#reader = new StepReader(source, this.scope)
     this.#tree = new DecisionTree(source, this.scope.place)
@@ -129,7 +129,8 @@ export class NodeStepJudge extends StepJudge {
     const { nodes, protocol } = system.cluster
     const roles = Object.keys(protocol.definition.roles)
     if (!roles.includes(rule.role)) throw unknownNameError(this.scope.place, 'a role', rule.role + this.where, roles)
-    if (rule.field === undefined) checkEventNames(rule.holds, source, this.scope.place, this.where)
+    if (rule.field === undefined && !isShipped(predicateOf(property)))
+      checkEventNames(rule.holds, source, this.scope.place, this.where)
     this.nodes = [...nodes.keys()].filter((node) => nodes[node]!.role === rule.role)
     const mayHaveGuard = rule.field === undefined && rule.holds.length > 2 && usesStates(rule.holds)
     this.#guards = mayHaveGuard ? new Map() : undefined
