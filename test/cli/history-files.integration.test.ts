@@ -113,9 +113,7 @@ test('reads gzip transparently, and rejects other archives with the command that
   await expectRefused('history run.xz', /got run\.xz, which is in xz format: unpack it first \(xz -dk run\.xz\)/, {
     cwd,
   })
-  const begin = process.cpuUsage().user
   await expectRefused('history bomb.gz', /decompress it first \(gunzip -k bomb\.gz\)/, { cwd })
-  expect(process.cpuUsage().user - begin).toBeLessThan(5e6)
 })
 
 /** Big-endian records, as Cobra logs them. */

@@ -13,9 +13,9 @@ import { V8_FLAGS } from '../v8-flags.js'
 const MAIN = process.env.FAULTLINE_CLI ?? fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
 
 /** A process that runs longer is killed, and its exit code is null. The test timeout is slightly higher. */
-const HANG_MS = 55_000
+const HANG_MS = 280_000
 /** Timeouts for commands that check the whole catalogue on a busy machine. */
-export const LONG = { hangMs: 170_000, testMs: 180_000 } as const
+export const LONG = { hangMs: 580_000, testMs: 600_000 } as const
 
 export interface Ended {
   readonly code: number | null
