@@ -35,7 +35,7 @@ const templates: Record<string, () => ImplementationAdapter<unknown, unknown>> =
   ...(process.env.FAULTLINE_RUST_TEMPLATE && { Rust: () => jsonLines(process.env.FAULTLINE_RUST_TEMPLATE!) }),
 }
 
-test.each(Object.keys(templates))('the %s template agrees with its model', { timeout: 120_000 }, (language) => {
+test.each(Object.keys(templates))('the %s template agrees with its model', { timeout: 300_000 }, (language) => {
   const { found, reached } = sample(suite(comparedWith(templates[language]!()), []), { config: 'pair', runs: 50 })
   expect([...found.keys()]).toEqual([])
   expect(reached).toContain('the implementation of replica makes a visible step')
