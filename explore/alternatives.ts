@@ -13,7 +13,8 @@ import {
 } from '../kernel/index.js'
 import type { AnyProperty } from '../properties/index.js'
 import type { Judge } from './judge.js'
-import { type RandomSource, schedulerNamed } from './sample/schedulers/index.js'
+import type { RandomSource } from './sample/schedulers/index.js'
+import { uniform } from './sample/schedulers/uniform.js'
 
 interface Alternative {
   readonly event: ScheduledEvent
@@ -142,8 +143,6 @@ export function sampleViolationOdds(
   })
   return { bad, of, beyond: EXTRA_STEPS }
 }
-
-const uniform = schedulerNamed('uniform')!
 
 /** Extends `run` in place, until it has `depthMax` steps or nothing is chosen. */
 export function continueRandomly(run: Run, random: RandomSource, depthMax: number, scheduler = uniform): Run {

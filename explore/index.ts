@@ -17,9 +17,15 @@ export { explain } from './recorded.js'
 export { backgroundCostOf } from './sample/background.js'
 export { asExpected, PropertyFindings, type PropertyVerdict } from './sample/conclude.js'
 export { buildCounterexample, shrunkTrace } from './sample/counterexample.js'
-export { findLassoRuns, type LassoRequest } from './sample/lassos.js'
+export { findLassoRuns, type LassoRequest, type LassoResult } from './sample/lassos.js'
 export { type BatchRequest, type BatchResult, Sampler } from './sample/sampler.js'
-export { type Scheduler, schedulerDefault, schedulerNamed, schedulers } from './sample/schedulers/index.js'
+export {
+  FIRST_LATE_RUN,
+  type Scheduler,
+  schedulerDefault,
+  schedulerNamed,
+  schedulers,
+} from './sample/schedulers/index.js'
 export { DEPTH_DEFAULT, type ScheduleOptions, Schedules, schedules } from './sample/schedules.js'
 export { buildWitness } from './sample/witness.js'
 export { isSimplerVerified } from './simplification.js'

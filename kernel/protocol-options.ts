@@ -26,6 +26,7 @@ const PROTOCOL_OPTIONS = optionNames<Omit<ErasedProtocol, 'modelKind' | 'running
   rules: 0,
   cluster: 0,
   configs: 0,
+  addedConfigs: 0,
   fields: 0,
   conflict: 0,
   workload: 0,

@@ -184,6 +184,11 @@ export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V
   readonly cluster: (config: ConfigOf<V>) => Readonly<Record<V['role'], number>>
   /** Named configurations; the first is the default. */
   readonly configs: Readonly<Record<string, ConfigOf<V>>>
+  /**
+   * Those of `configs` that are newer than some suites of this protocol. A property whose `refuted` lists other configurations by name
+   * has no expectation in them.
+   */
+  readonly addedConfigs?: Readonly<Record<string, object>>
   /** The meaning and allowed values of each configuration field. Default: any value. */
   readonly fields?: Described
   /** Validates the combination of fields. Returns a problem in the form `expected …, got …`, if any. */
@@ -234,6 +239,7 @@ export interface ErasedProtocol {
   readonly rules?: object
   readonly cluster: ErasedFunction
   readonly configs: Readonly<Record<string, object>>
+  readonly addedConfigs?: Readonly<Record<string, object>>
   readonly fields?: Readonly<Record<string, AnyField>>
   readonly conflict?: (config: never) => string | undefined
   readonly workload: ErasedFunction

@@ -14,6 +14,11 @@ export interface ConditionOptions<View> extends RemedyOptions<ConfigIn<View>> {
   /** Configurations in which the property applies. Default: all. */
   readonly only?: readonly string[] | ((config: ConfigIn<View>) => boolean)
   /**
+   * Configurations in which `exhaust` includes the property without `--property`. Default: all. Elsewhere it names the
+   * property and leaves it to `check`, so that the others keep their reductions.
+   */
+  readonly searchedIn?: (config: ConfigIn<View>) => boolean
+  /**
    * Configurations in which the property is expected to be refuted, each with the reason. A function returns the reason,
    * `undefined` if the property is expected to hold, or `null` if the outcome is not known.
    */
@@ -26,6 +31,7 @@ export interface Conditions extends DeclaredRemedies {
   readonly only?: readonly string[]
   readonly refuted?: Readonly<Record<string, string>>
   readonly appliesTo?: (config: object) => boolean
+  readonly searchedIn?: (config: never) => boolean
   /** @internal It was not selected by name, so the check of an implementation may leave it out, and says so. */
   readonly isOptional?: true
   /** @internal The message that an observer looks for on its behalf. Without such messages it cannot be violated. */
@@ -96,3 +102,10 @@ export function nameOfConfig(
   const wanted = canonicalText(toJson(configWith(protocolName, definition, config)))
   return Object.keys(configs).find((each) => canonicalText(toJson(configs[each])) === wanted)
 }
+
+/** A protocol that is derived from another may give the name to a configuration of its own, so the objects are compared. */
+export const isAddedConfig = (
+  { definition: { configs, addedConfigs } }: AnyProtocol,
+  config: string | object,
+): boolean =>
+  typeof config === 'string' && addedConfigs?.[config] !== undefined && addedConfigs[config] === configs[config]

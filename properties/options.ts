@@ -23,6 +23,7 @@ import type { Suite, SuiteOptions } from './suite.js'
 const PROPERTY_OPTIONS = optionNames<PropertyOptions<never>>({
   title: 0,
   only: 0,
+  searchedIn: 0,
   refuted: 0,
   explain: 0,
   remedies: 0,

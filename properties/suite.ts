@@ -15,7 +15,7 @@ import {
 } from '../kernel/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder } from './assertions.js'
 import { fileCalling } from './caller.js'
-import { nameOfConfig, withConfigNames } from './conditions.js'
+import { isAddedConfig, nameOfConfig, withConfigNames } from './conditions.js'
 import { type Exhaustive, type ExhaustiveOptions, exhaustiveOf, exhaustiveSystem } from './exhaustive.js'
 import { declareSuite, expectProperties } from './options.js'
 import { bindProperty } from './origin.js'
@@ -175,12 +175,15 @@ const appliesIn = ({ only, appliesTo }: AnyProperty, { name, config }: ResolvedC
 export type Expected = { readonly expected: Expectation; readonly because?: string } | null
 
 function expectedIn(
+  protocol: AnyProtocol,
   { refuted, refutedBecause, appliesTo, only }: AnyProperty,
   { name, config }: ResolvedConfig,
 ): Expected {
   const isByName =
     refutedBecause === undefined && (refuted !== undefined || (only !== undefined && appliesTo === undefined))
   if (isByName && name === undefined) return null
+  const listed = isByName ? Object.keys(refuted ?? {}) : []
+  if (listed.length > 0 && !listed.includes(name!) && isAddedConfig(protocol, name!)) return null
   const because = refutedBecause === undefined ? refuted?.[name!] : refutedBecause(config)
   // In named configurations every refutation is declared, so an unknown outcome means that the property holds.
   if (because === null && name === undefined) return null
@@ -200,7 +203,11 @@ export function propertiesFor({ properties, protocol }: Suite, config: string | 
 
 /** Returns the expectation in a configuration, given by name or by fields. */
 export const expectationIn = ({ protocol }: Suite, property: AnyProperty, config: string | object): Expected =>
-  expectedIn(property, resolveConfig(protocol, config))
+  expectedIn(protocol, property, resolveConfig(protocol, config))
+
+/** Whether `exhaust` includes an applicable property that was not selected. A declared search has `without` for this. */
+export const isSearchedIn = ({ protocol }: Suite, { searchedIn }: AnyProperty, config: string | object): boolean =>
+  searchedIn?.(resolveConfig(protocol, config).config as never) !== false
 
 /** Returns the properties to check in an exhaustive configuration. */
 export function exhaustiveProperties(suite: Suite, exhaustive: Exhaustive): AnyProperty[] {
@@ -215,7 +222,7 @@ export function exhaustiveExpectation(suite: Suite, property: AnyProperty, exhau
   const { name, config } = resolveExhaustive(suite, exhaustive)
   const { faults } = config as { readonly faults?: object }
   const searched = typeof faults === 'object' ? { ...config, faults: { ...faults, ...exhaustive.faults } } : config
-  return expectedIn(property, { name, config: searched })
+  return expectedIn(suite.protocol, property, { name, config: searched })
 }
 
 /** Returns the expectation for the unmodified protocol in a named configuration. */

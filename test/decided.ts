@@ -1,11 +1,11 @@
-/** Tests for suites that are small enough for exhaustive search to decide every property in every configuration. */
+/** Tests for suites that are small enough for exhaustive search to decide every property in every named scenario. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { protocolChecker } from '../explore/model/protocol-instance.js'
 import { propertiesFor, type Suite } from '../properties/index.js'
 import { expectationIn } from '../properties/suite.js'
 import { configurations } from './configurations.js'
-import { describeSuite } from './sampling.js'
+import { describeSuite, expected, sample } from './sampling.js'
 import { isThorough } from './thorough.js'
 
 function expectAsDeclared(suite: Suite, config: object): void {
@@ -27,9 +27,14 @@ function expectAsDeclared(suite: Suite, config: object): void {
 export function describeDecided(suite: Suite): void {
   const { protocol } = suite
   describe(`${protocol.name}, in every state`, () => {
-    it.each(Object.entries(protocol.definition.configs))('%s is as declared', (_, config) =>
-      expectAsDeclared(suite, config),
-    )
+    const small = Object.entries(protocol.definition.configs).filter(([name]) => name !== 'general')
+    it.each(small)('%s is as declared', (_, config) => expectAsDeclared(suite, config))
+
+    if ('general' in protocol.definition.configs)
+      it('general, which is too large for a proof, is as declared in random runs', () => {
+        const { found } = sample(suite, { config: 'general', runs: 500 })
+        expect([...found.keys()].sort()).toEqual(expected(suite, 'general').refuted.sort())
+      })
 
     it.runIf(isThorough)('so are random configurations', () => {
       const drawn = fc.sample(configurations(protocol), { seed: 1, numRuns: 200 })

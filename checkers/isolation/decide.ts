@@ -5,7 +5,7 @@ import {
   type Decide,
   type Decision,
   type IsolationLevel,
-  implies,
+  isAbove,
   isolationLevels,
   type LevelRule,
   ruleOf,
@@ -92,7 +92,7 @@ function refuteByUnambiguousReads(seen: Observations, rule: LevelRule, limits: L
   const relaxed = getOrInsert(relaxedViews, seen, () => withoutAmbiguousReads(seen))
   const isKnownToHold = (level: IsolationLevel) =>
     attempts.get(relaxed)?.get(attemptKey(ruleOf(level, rule.definition), limits))?.verdict === 'valid'
-  if (isolationLevels.some((level) => implies(level, rule.level) && isKnownToHold(level))) return undefined
+  if (isolationLevels.some((level) => isAbove(level, rule.level) && isKnownToHold(level))) return undefined
   const decision = attempt(relaxed, rule, limits, decideUnambiguous)
   return decision.verdict === 'invalid' ? decision : undefined
 }
@@ -103,7 +103,7 @@ function strongerLevels({ history }: Observations, { level, order }: LevelRule):
   const ordered: readonly IsolationLevel[] = history.realTime
     ? ['strict-serializable', 'strong-snapshot-isolation']
     : ['strong-session-serializable', 'strong-session-snapshot-isolation']
-  return ordered.filter((other) => implies(other, level))
+  return ordered.filter((other) => isAbove(other, level))
 }
 
 /** Results per history, shared by all levels. */

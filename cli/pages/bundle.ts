@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { BuildFailure, Message, OnResolveArgs, PluginBuild } from 'esbuild'
+import type { BuildFailure, Message, OnResolveArgs, PluginBuild, TransformOptions } from 'esbuild'
 import { exportPathOf, type ProtocolReference } from '../../runner/loading/index.js'
 import { OWN_FOLDER, PACKAGE, PARTS } from '../../runner/platform/index.js'
 
@@ -11,49 +11,63 @@ export type ModelScript =
   | { readonly script: string; readonly lacking?: never }
   | { readonly script?: never; readonly lacking: string }
 
+/** What the suite needs. The code for the rest is left out. */
+interface ModelParts {
+  readonly hasSteps: boolean
+  readonly hasNetwork: boolean
+}
+
+const OUTPUT = {
+  minify: true,
+  charset: 'utf8',
+  // The first versions with `DecompressionStream`, which pages need.
+  target: ['chrome111', 'firefox113', 'safari16.4'],
+  legalComments: 'none',
+} satisfies TransformOptions
+
 const bundleCache = new Map<string, Promise<ModelScript>>()
 
 /** Cached per suite. The script sets `faultlineModel` to a function that creates a stepper from a starting point. */
 export function bundleModel(
   { file, suite }: Pick<ProtocolReference, 'file' | 'suite'>,
-  hasSteps = true,
+  parts: ModelParts,
 ): Promise<ModelScript> {
-  const key = JSON.stringify([file, suite, hasSteps])
+  const key = JSON.stringify([file, suite, parts])
   const known = bundleCache.get(key)
   if (known !== undefined) return known
-  const script = bundle(file, suite, hasSteps)
+  const script = bundle(file, suite, parts)
   bundleCache.set(key, script)
   return script
 }
 
-async function bundle(file: string | null, suite: string, hasSteps: boolean): Promise<ModelScript> {
-  const { build } = await import('esbuild')
+async function bundle(file: string | null, suite: string, { hasSteps, hasNetwork }: ModelParts): Promise<ModelScript> {
+  const { build, transform } = await import('esbuild')
   const { projectPlugin } = await import('../../runner/loading/compiler/index.js')
   try {
     const { outputFiles } = await build({
       stdin: { contents: entrySource(file, suite), resolveDir: ROOT, loader: 'js' },
       absWorkingDir: ROOT,
       bundle: true,
-      minify: true,
+      ...OUTPUT,
       // A page reveals no path of the author's machine.
       define: {
         FAULTLINE_PAGE: 'true',
         ...(file === null && { FAULTLINE_SHIPPED_SUITE: 'true' }),
         ...(!hasSteps && { FAULTLINE_WITHOUT_STEPS: 'true' }),
+        ...(hasNetwork && { FAULTLINE_WITHOUT_MACHINE: 'true' }),
         __dirname: '"/"',
         __filename: '"/model.js"',
       },
       write: false,
-      format: 'iife',
+      format: file === null ? 'esm' : 'iife',
       platform: 'browser',
-      charset: 'utf8',
-      // The first versions with `DecompressionStream`, which pages need.
-      target: ['chrome111', 'firefox113', 'safari16.4'],
-      legalComments: 'none',
       logLevel: 'silent',
       plugins: [{ name: 'parts', setup: (build) => setUpResolution(build, file === null) }, projectPlugin],
     })
-    return { script: outputFiles[0]!.text.trimEnd() }
+    const { text } = outputFiles[0]!
+    // The constants make code unreachable, and only a second pass drops what that code referred to.
+    const script = file === null ? (await transform(text, { ...OUTPUT, format: 'iife', treeShaking: true })).code : text
+    return { script: script.trimEnd() }
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? []
     if (first === undefined) throw error

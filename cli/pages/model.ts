@@ -2,7 +2,7 @@
 import { createContext, Script } from 'node:vm'
 import { gzipSync } from 'node:zlib'
 import { settingOfTrace } from '../../explore/stepper/index.js'
-import { implementationOf } from '../../kernel/index.js'
+import { implementationOf, modelKind } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import type { ProtocolReference } from '../../runner/loading/index.js'
@@ -25,10 +25,10 @@ export async function embedModel(
   if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
   if (isAssertionsProperty(suite, trace.property.name))
     return { lacking: 'a run cannot continue past a failed assertion' }
-  const { script, lacking } = await bundleModel(
-    reference,
-    suite.properties.some(({ kind }) => kind === 'step'),
-  )
+  const { script, lacking } = await bundleModel(reference, {
+    hasSteps: suite.properties.some(({ kind }) => kind === 'step'),
+    hasNetwork: modelKind(suite.protocol).hasNetwork,
+  })
   if (script === undefined) return { lacking }
   const begin = {
     setting: settingOfTrace(suite, trace),

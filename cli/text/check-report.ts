@@ -9,6 +9,7 @@ import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose, relativeTo } from '../../runner/platform/index.js'
 import type { FaultTrials } from '../../runner/suggestions/index.js'
 import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
+import { beyondBoundsSection } from './beyond-bounds-text.js'
 import { targetLines } from './check-text.js'
 import {
   CounterexamplePrinter,
@@ -77,7 +78,9 @@ export class CheckReport {
       ...filesScopeLines(listed, context, style, { isOverview: plan.isOverview, quiet: flags.quiet }),
       ...(flags.quiet ? [] : knownViolationsLines(undrawn, context)),
     ]
+    const beyond = flags.quiet ? [] : outcomes.flatMap(({ beyondBounds }) => beyondBounds ?? [])
     const paragraphs = [
+      beyondBoundsSection(beyond, context, style),
       ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
       warningsText(outcomes, style),

@@ -2,6 +2,7 @@
 
 import type { CoverageReport } from '../../explore/index.js'
 import { type ModelTerms, modelKind } from '../../kernel/index.js'
+import { isBound } from '../../kernel/system/index.js'
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
 import { searchedText } from '../../runner/check/wording/index.js'
 import { propertyTitle } from '../../traces/index.js'
@@ -14,9 +15,6 @@ export type LabelledLine = readonly [label: string, text: string]
 
 const LABEL_WIDTH = 11
 const INDENT = 2
-
-/** Limits that are not faults. */
-export const BOUNDS = ['timeout', 'giveUp']
 
 /** For `--verbose`. Without a finished batch of runs, returns only the work of guided search. */
 export function coverageLines(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
@@ -42,8 +40,8 @@ export function coverageLines(outcome: TargetOutcome, context: CheckContext, sty
 }
 
 export const boundsFirst = (names: readonly string[]): string[] => [
-  ...names.filter((name) => BOUNDS.includes(name)),
-  ...names.filter((name) => !BOUNDS.includes(name)),
+  ...names.filter((name) => isBound(name)),
+  ...names.filter((name) => !isBound(name)),
 ]
 
 const labelled = (label: string, text: string, { colors }: Style): string =>
@@ -88,7 +86,7 @@ function messagesLine({ messages, messagesNeverSent, messagesNeverDelivered }: C
 }
 
 function faultsText({ budgets, budgetsNever, runs }: CoverageReport): string {
-  const faults = Object.keys(budgets).filter((name) => !BOUNDS.includes(name))
+  const faults = Object.keys(budgets).filter((name) => !isBound(name))
   if (faults.length === 0) return 'none allowed'
   const used = faults.flatMap((name) => {
     const { runs: affected, most } = budgets[name]!

@@ -31,12 +31,13 @@ import type { Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
-import { count, withCommas } from '../../traces/render/index.js'
+import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
 import { expectedText, propertyRow, targetHead, thrownText } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
 import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
-import { limitsSentence, neverRanLine, uncheckedLines } from './scope-text.js'
+import { scopeSentence } from './scope-sentence.js'
+import { neverRanLine, uncheckedLines } from './scope-text.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
 import { warningsText } from './warnings-text.js'
@@ -84,9 +85,8 @@ function scopeLines(
 ): string[] {
   const { report, target } = outcome
   if (report === undefined || isRefused(report)) return []
-  const limits = limitsSentence(target, coveredBudgets(report.budgets, outcome)).flatMap((text) =>
-    wrapped(text, style, 0),
-  )
+  const scope = scopeSentence([{ target, budgets: coveredBudgets(report.budgets, outcome) }])
+  const limits = scope === undefined ? [] : wrapped(escapeInvisible(scope), style, 0)
   if (onlyLimits || target.caughtBy !== null) return limits
   const setting = { target, budgets: report.budgets, hasMessages: report.activity?.hasMessages === true }
   return [

@@ -1,18 +1,22 @@
 /** The lines of a report that say what was checked, what was not, and which command checks that. */
 
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
-import { BUDGETS, type Budgets, modelKind } from '../../kernel/index.js'
+import { modelKind } from '../../kernel/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
-import { type CheckContext, isSkippedByBail, isUnstarted, type TargetOutcome } from '../../runner/check/index.js'
+import {
+  type CheckContext,
+  type CheckedProperty,
+  isSkippedByBail,
+  isUnstarted,
+  type TargetOutcome,
+} from '../../runner/check/index.js'
 import {
   commandForTarget,
   constraintQualifier,
   coveredBudgets,
-  faultKindsText,
   findUnchecked,
   furtherLivenessSearch,
   furtherProof,
-  limitsText,
   listText,
   proofRelianceText,
   type Unchecked,
@@ -23,8 +27,9 @@ import { SEED_DEFAULT } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
 import { count, escapeInvisible, widthOf } from '../../traces/render/index.js'
-import { BOUNDS, coverageLines } from './coverage-text.js'
+import { coverageLines } from './coverage-text.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
+import { scopeSentence } from './scope-sentence.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrap.js'
 
@@ -34,7 +39,7 @@ export function targetEffortLines(outcome: TargetOutcome, context: CheckContext,
   const cutOff = outcome.coverage?.ends.depth ?? 0
   const sentences = [
     ...effortSentence(outcome, context),
-    ...limitsSentence(outcome.target, coveredBudgets(outcome.budgets, outcome)),
+    ...scopeOf([outcome]),
     ...(cutOff === 0
       ? []
       : [`${count(cutOff, 'run')} reached the limit of ${count(context.depth, 'step')} (--depth).`]),
@@ -82,7 +87,7 @@ const finishingAdvice = (outcomes: readonly TargetOutcome[]): string[] =>
     : []
 
 function effortSentence(outcome: TargetOutcome, context: CheckContext): string[] {
-  const { runs, searched, guided, target } = outcome
+  const { runs, lateRuns, searched, guided, target } = outcome
   const unjudged = target.caughtBy === null ? unprovedPasses(outcome).length : 0
   const except = unjudged === 0 ? '' : ` (except for ${count(unjudged, 'property')})`
   const search = searched?.requested
@@ -91,6 +96,7 @@ function effortSentence(outcome: TargetOutcome, context: CheckContext): string[]
     : search && `every state within ${count(search.steps, 'step')}`
   const seeded = [
     ...(runs === 0 ? [] : [count(runs, 'random run')]),
+    ...(lateRuns === 0 ? [] : [`${count(lateRuns, 'run')} with late messages`]),
     ...(guided?.steps ? [count(guided.steps, 'guided step')] : []),
   ]
   const parts = [
@@ -107,10 +113,9 @@ const settingsText = ({ seed, scheduler, depth }: CheckContext): string =>
     ...(isVerbose() || depth !== DEPTH_DEFAULT ? [`depth ${depth}`] : []),
   ].join(', ')
 
-/** Returns nothing for a machine, whose faults are actions. */
-export function limitsSentence({ protocol }: Target, budgets: Budgets | undefined): string[] {
-  if (budgets === undefined || !modelKind(protocol).hasFaults) return []
-  return [`Each run had ${limitsText(budgets) || 'no faults'}.`]
+function scopeOf(outcomes: readonly TargetOutcome[], subject?: string): string[] {
+  const settings = outcomes.map((each) => ({ target: each.target, budgets: coveredBudgets(each.budgets, each) }))
+  return [scopeSentence(settings, subject) ?? []].flat()
 }
 
 function relianceSentence(outcomes: readonly TargetOutcome[]): string[] {
@@ -128,21 +133,18 @@ export function filesScopeLines(
   const configs = outcomes.filter(({ target }) => target.caughtBy === null)
   const hasFailed = configs.some(({ asExpected }) => asExpected === false)
   if (configs.length === 0 || outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return []
-  const kinds = BUDGETS.filter(
-    (kind) => !BOUNDS.includes(kind) && configs.some((each) => (coveredBudgets(each.budgets, each)?.[kind] ?? 0) > 0),
-  )
   const finished = configs.filter((each) => !isStopped(each)).length
   const part = finished === configs.length ? 'Checked' : `Finished ${finished} of`
-  const hasFaults = configs.some(({ target }) => modelKind(target.protocol).hasFaults)
-  const faults = hasFaults && !isOverview ? `, with ${faultKindsText(kinds) || 'no faults'}` : ''
+  const suites = [...new Set(configs.map(({ target }) => target.suite))]
+  const ofSuites = isOverview ? [] : suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
   const sentences = [
-    `${part} ${count(configs.length, 'configuration')} (${settingsText(context)})${faults}.`,
+    `${part} ${count(configs.length, 'configuration')} (${settingsText(context)}).`,
+    ...ofSuites.flatMap((own) => scopeOf(own, suites.length === 1 ? '' : ` of ${own[0]!.target.name}`)),
     ...(isOverview
       ? ['Each got a short check: name a protocol for a full one.']
       : relianceSentence(configs.filter(({ asExpected }) => asExpected !== false))),
   ]
-  const suites = isOverview || hasFailed || quiet ? [] : [...new Set(configs.map(({ target }) => target.suite))]
-  const bySuite = suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
+  const bySuite = hasFailed || quiet ? [] : ofSuites
   const unchecked = [
     ...bySuite.flatMap((own) => uncheckedSettings(own, context)),
     ...unsearched(bySuite.flat(), context),
@@ -159,7 +161,7 @@ export function filesScopeLines(
 /** The configurations of a file share the default runs, so one that is not proved may deserve a check of its own. */
 function wholeBudgetAdvice(outcomes: readonly TargetOutcome[], context: CheckContext): string[] {
   const wholeRuns = (target: Target): number =>
-    context.groups?.find(({ targets }) => targets.includes(target))?.sharedBy?.(1).runs ?? 0
+    context.groups?.find(({ targets }) => targets.includes(target))?.shareOf?.(target, [target]).runs ?? 0
   const short = outcomes.find((each) => unprovedPasses(each).length > 0 && each.runs < wholeRuns(each.target))
   if (short === undefined || outcomes.some(isStopped)) return []
   const { target } = short
@@ -224,17 +226,23 @@ export function neverRanLine({ protocol }: Target, never: readonly string[], sty
   return never.length === 0 ? [] : [textOf(never.map((_, i) => never.length - i).find(fits) ?? 1)]
 }
 
-/** Names the command that draws one of the violations that the suites expect. */
+export const isUndeclared = ({ target }: TargetOutcome, { verdict, expected, inherited }: CheckedProperty): boolean =>
+  target.caughtBy === null && verdict === 'invalid' && expected === null && inherited === undefined
+
+/** Names the command that draws one of the violations that do not count: one without an expectation, or else a known one. */
 export function knownViolationsLines(outcomes: readonly TargetOutcome[], { scheduler, seed }: CheckContext): string[] {
+  const undeclared = outcomes.find((each) => each.properties.some((property) => isUndeclared(each, property)))?.target
   const known = outcomes.flatMap(({ target, properties }) =>
     properties
       .filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'refuted')
       .map(({ kind }) => ({ kind, target })),
   )
   // Prefer a history violation of an unmodified protocol, which interests most users.
-  const shown = (known.find(({ kind, target }) => target.caughtBy === null && kind === 'history') ?? known[0])?.target
+  const preferred = known.find(({ kind, target }) => target.caughtBy === null && kind === 'history') ?? known[0]
+  const shown = undeclared ?? preferred?.target
   if (shown === undefined || outcomes.some(({ asExpected }) => asExpected === false)) return []
-  const [what, setting] = shown.caughtBy === null ? ['known violation', { config: shown.config }] : ['planted bug', {}]
+  const violation = undeclared === undefined ? 'known violation' : 'violation with no expectation'
+  const [what, setting] = shown.caughtBy === null ? [violation, { config: shown.config }] : ['planted bug', {}]
   const how =
     (seed === SEED_DEFAULT ? '' : ` --seed ${seed}`) +
     (scheduler === schedulerDefault.name ? '' : ` --scheduler ${scheduler}`)

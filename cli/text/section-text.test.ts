@@ -39,6 +39,7 @@ function outcomeOf(config: string, properties: TargetOutcome['properties'] = [])
     checked: [],
     ledger: new Ledger(),
     budgets: undefined,
+    lateRuns: 0,
     verdict: 'valid',
     asExpected: true,
     runs: findings.runs,

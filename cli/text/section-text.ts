@@ -24,6 +24,7 @@ import { runSourceText, savedLines, thrownText } from './check-text.js'
 import { replayHint, unexpectedRuns } from './counterexample-text.js'
 import { inheritedNote, missingViolationText, strongestText } from './expectations.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
+import { isUndeclared } from './scope-text.js'
 import type { Style } from './style.js'
 
 interface Row {
@@ -97,7 +98,8 @@ const labelOf = ({ target }: TargetOutcome): string =>
 export function configLines({ outcome, status }: Row, width: number, style: Style): string[] {
   const room = style.render.width - 6
   const [first = '', ...others] = outcome.target.caughtBy === null ? resultTexts(outcome, room) : [plantedText(outcome)]
-  const head = `  ${style.mark(statusVerdict(status))} ${labelOf(outcome).padEnd(width)}`
+  const isNeutral = status === 'passed' && outcome.properties.some((each) => isUndeclared(outcome, each))
+  const head = `  ${isNeutral ? style.dot : style.mark(statusVerdict(status))} ${labelOf(outcome).padEnd(width)}`
   const fits = (text: string): boolean =>
     4 + Math.max(width, widthOf(labelOf(outcome))) + 2 + widthOf(text) <= style.render.width
   const rest = others.map((text) => `      ${text}`)
@@ -169,7 +171,11 @@ const isKnown = ({ expected }: CheckedProperty): boolean => expected === 'refute
 
 function violationText(outcome: TargetOutcome, property: CheckedProperty): string {
   const because = expectedViolationReason(outcome.target, property)
-  const label = isKnown(property) ? 'known violation' : 'violated'
+  const label = isKnown(property)
+    ? 'known violation'
+    : isUndeclared(outcome, property)
+      ? 'violated, with no expectation'
+      : 'violated'
   const why = `${thrownText(property)}${inheritedNote(property)}${because === undefined ? '' : `: ${because}`}`
   return `${label}: '${propertyTitle(property)}' (${originText(outcome, property)})${why}`
 }

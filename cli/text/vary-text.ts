@@ -11,6 +11,7 @@ import {
 import type { OutputFlags } from '../../runner/options/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
+import { beyondBoundsSection } from './beyond-bounds-text.js'
 import { propertyRow } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
 import type { Style } from './style.js'
@@ -38,7 +39,8 @@ export function variedText(outcome: VaryOutcome, context: VaryContext, style: St
   ]
   const checked = flags.quiet ? undefined : failure?.outcome
   const drawn = checked && `${counterexamplesText(runsToDraw(checked), checked, context.files.get(checked), style)}\n`
-  return `${drawn ?? ''}${lines.join('\n')}\n`
+  const beyond = beyondBoundsSection(flags.quiet ? [] : (outcome.beyondBounds ?? []), context, style)
+  return `${drawn ?? ''}${beyond && `${beyond}\n`}${lines.join('\n')}\n`
 }
 
 function detailLines({ summary, failure }: VaryOutcome, { seed, depth, plan }: VaryContext, style: Style): string[] {

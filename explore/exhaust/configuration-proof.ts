@@ -1,7 +1,7 @@
 /** Proves the configurations of the catalogue that no declared search proves, for the list of models. */
 import { modelKind } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor, type Suite } from '../../properties/index.js'
-import { expectationIn } from '../../properties/internal.js'
+import { expectationIn, isAddedConfig } from '../../properties/internal.js'
 import { exhaustVerdictOf } from './conclude.js'
 import { searchOf, symbolicSearchOf } from './sound-search.js'
 
@@ -24,7 +24,8 @@ export function proveConfiguration(suite: Suite, config: string, isLong = false)
     (each) =>
       each.kind !== 'sometimes' && !isLiveness(each) && expectationIn(suite, each, config)?.expected === 'holds',
   )
-  if (properties.length === 0) return undefined
+  // The general configurations that were added to the models are meant to be sampled, and most are far too large.
+  if (properties.length === 0 || isAddedConfig(protocol, config)) return undefined
   const options = { system: { config }, reductions: { obsolete: true } }
   const explicit = (states: number) =>
     attempt('explicit', searchOf(protocol, properties, { ...options, limits: { states } }), properties)

@@ -17,6 +17,8 @@ const PLANTED_BUGS: Readonly<Record<string, string>> = {
   'quorum-store proof-five-replicas': 'minority-quorum',
   'multi-paxos proof-two-writers': 'ignores-reported-votes',
   'multi-paxos proof-two-elections': 'promise-in-memory',
+  'two-phase-commit three-willing': 'decision-not-logged',
+  'orchestrated-saga trouble': 'charge-twice',
 }
 
 const manual = readFileSync(new URL('../../docs/searching/proofs.md', import.meta.url), 'utf8').split('\n')

@@ -50,6 +50,7 @@ const historyProperty = (check: (events: readonly { value?: unknown }[]) => obje
   }) as AnyProperty
 const neverReadsOpen = historyProperty((events) => ({
   verdict: events.some(({ value }) => value === CODE.length) ? 'invalid' : 'valid',
+  reason: 'the lock was read open',
 }))
 const shut = always('shut', isShut)
 

@@ -67,8 +67,13 @@ test('a property is violated exactly if it has a witness, and passes only if wor
       expect(verdict === 'invalid').toBe(has('witness'))
       if (verdict !== 'valid') return
       expect(['undecided', 'unexercised', 'stop', 'error'].filter(has)).toEqual([])
-      const basis = kind === 'eventually' ? 'searched' : 'sampled'
-      expect(own.some((each) => each.type === basis && each.gap === undefined)).toBe(true)
+      const testedBy = (type: 'searched' | 'sampled') => own.some((each) => each.type === type && each.gap === undefined)
+      const searches = own.filter((each) => each.type === 'searched')
+      // Liveness is left to the runs only while a search has begun, and none is complete.
+      const isLeftToRuns = searches.length > 0 && searches.every(({ end }) => end !== 'complete')
+      expect(
+        kind === 'eventually' ? testedBy('searched') || (isLeftToRuns && testedBy('sampled')) : testedBy('sampled'),
+      ).toBe(true)
       // Only a complete search for cycles refutes a stall.
       if (has('stall'))
         expect(kind === 'eventually' && own.some((each) => each.type === 'searched' && each.end === 'complete')).toBe(

@@ -2,6 +2,7 @@
 import { failedAssertionOf } from '../../kernel/assertions/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
+import { count } from '../../traces/render/index.js'
 import type { PropertyVerdict } from '../sample/conclude.js'
 import type { Gap, RunOrigin, StallFact } from './facts.js'
 import type { StrongestFacts } from './strongest.js'
@@ -23,7 +24,7 @@ export function deriveVerdict(
   facts: StrongestFacts,
   basis: PassBasis = isLiveness(property) ? 'searched' : 'sampled',
 ): DerivedVerdict {
-  const { witness, stop, undecided, unexercised, searched } = facts
+  const { witness, stop, undecided, unexercised, sampled, searched } = facts
   const view = searched?.view === undefined ? {} : { view: searched.view }
   const unknown = ({ cause, reason }: Gap): DerivedVerdict => ({ ...view, verdict: 'unknown', cause, reason })
   if (witness !== undefined) return { ...view, verdict: witness.verdict, ...witness.origin }
@@ -35,7 +36,12 @@ export function deriveVerdict(
     return unknown({ cause: stop.by === 'bail' ? 'bail' : 'interrupted', reason: stop.reason })
   if (stall !== undefined) return { ...unknown(stall.gap), ...stall.origin }
 
-  const gap = (undecided ?? unexercised)?.gap ?? gapOf(property, facts, basis)
+  const doubt = (undecided ?? unexercised)?.gap
+  // A liveness search that ended before any behaviour tested the property leaves it to the ends of the random runs.
+  const isLeftToRuns = isLiveness(property) && searched?.gap?.cause === 'limit' && searched.end !== 'complete'
+  if (doubt === undefined && isLeftToRuns && sampled !== undefined && sampled.gap === undefined)
+    return { ...view, verdict: 'valid', upTo: `${count(sampled.runs, 'random run')}, each continued fairly` }
+  const gap = doubt ?? gapOf(property, facts, basis)
   if (gap !== undefined) return unknown(gap)
   return { ...view, verdict: 'valid', ...(searched?.upTo !== undefined && { upTo: searched.upTo }) }
 }

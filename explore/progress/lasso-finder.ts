@@ -19,10 +19,12 @@ import {
 import type { LivenessProperty } from '../../properties/internal.js'
 import { shrinkRun, type Trace } from '../../traces/index.js'
 import { type LassoRun, withoutTimeoutBound } from '../exhaust/liveness/concretise.js'
+import { FAIRNESS_DEFAULT, isForced } from '../exhaust/liveness/labels.js'
 import { lassoFlaw } from '../exhaust/liveness/lasso-run.js'
 import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
 import { Judge } from '../judge.js'
-import { hasObligation } from './goal.js'
+import { isTimeEvent } from './continuation.js'
+import { hasObligation, pendingPrefix } from './goal.js'
 import { fairEvents, LassoRepair } from './lasso-repair.js'
 import { StateSet } from './state-set.js'
 
@@ -47,34 +49,68 @@ export function extendedLassoTrace(
   { seed, run, modelFile, shouldStop = () => false }: LassoTraceOptions,
 ): Trace {
   const finder = new LassoFinder(stem.system, property)
-  const lasso = finder.extend(stem) ?? finder.repair(stem)
+  const pending = pendingPrefix(stem, property, new Judge(stem.system)) ?? stem
+  const lasso = finder.extend(stem) ?? finder.repair(stem) ?? finder.extendFairly(pending)
   if (lasso === undefined) throw new KernelBug(`the cycle that violates '${property.name}' was not found again`)
   const trace = lassoTrace(finder.shrink(lasso, shouldStop), property, modelFile)
   return { ...trace, origin: { seed, run, steps: lasso.run.length } }
 }
 
+/** A system of its own, because a cycle may need more timeouts and timers than the runs have. */
+interface CycleTables {
+  judge: Judge
+}
+
+function tablesFor(system: System): CycleTables {
+  const unbounded = withoutTimeoutBound(system)
+  return { judge: new Judge(unbounded === system ? system.copy() : unbounded) }
+}
+
 export class LassoFinder {
   /** Steps taken so far, including those that replayed a run. */
   steps = 0
+  /** Whether a continuation has fulfilled a pending obligation. */
+  hasReachedGoal = false
   readonly #timeoutsMax: number
   readonly #exact: LivenessProperty<AnyView>
-  /** On a system of its own, because a cycle may need more timeouts and timers than the runs have. */
-  #judge: Judge
 
   constructor(
     system: System,
     readonly property: LivenessProperty<AnyView>,
+    private readonly tables = tablesFor(system),
   ) {
     const { view: _, ...exact } = property
-    const unbounded = withoutTimeoutBound(system)
     this.#exact = exact
     this.#timeoutsMax = system.cluster.budgets.timeout
-    this.#judge = new Judge(unbounded === system ? system.copy() : unbounded)
+  }
+
+  static sharingTables(system: System, properties: readonly LivenessProperty<AnyView>[]): LassoFinder[] {
+    const tables = tablesFor(system)
+    return properties.map((property) => new LassoFinder(system, property, tables))
+  }
+
+  get #judge(): Judge {
+    return this.tables.judge
   }
 
   /** Returns a lasso that begins with `stem`, if its continuation is one. */
   extend(stem: Run): LassoRun | undefined {
     return this.#search(stem, (run, random) => this.#continue(run, random))
+  }
+
+  /**
+   * The same with only the steps that the property's fairness forces, and with timers last. Other steps, such as a new election,
+   * would often hide that the protocol is stuck, and messages that pile up would keep any state from recurring.
+   */
+  extendFairly(stem: Run): LassoRun | undefined {
+    const fairness = this.property.fairness ?? FAIRNESS_DEFAULT
+    const offer = (run: Run, events: readonly number[]): number[] => {
+      const forced = events.filter((event) => isForced(fairness, run.system, event))
+      const work = forced.filter((event) => !isTimeEvent(event))
+      // A network that repeats its messages always has one to deliver.
+      return work.length > 0 && !run.system.cluster.repeats ? work : forced
+    }
+    return this.#search(stem, (run, random) => this.#continue(run, random, offer))
   }
 
   /** If `stem` ends in a cycle that violates the property but is unfair, searches for a similar lasso that is fair. */
@@ -116,16 +152,23 @@ export class LassoFinder {
     return this.#firstLassoIn(run) ?? lasso
   }
 
-  #continue(run: Run, random: () => number): LassoRun | undefined {
+  #continue(
+    run: Run,
+    random: () => number,
+    offer = (_: Run, events: readonly number[]): readonly number[] => events,
+  ): LassoRun | undefined {
     const { property } = this
     const { system } = run
     const below = (count: number): number => Math.floor(random() * count)
     const visits = new FirstVisits(system)
     let checkAt = 0
     for (const end = run.length + STEPS_MAX; run.length <= end; this.steps++) {
-      if (property.kind !== 'eventuallyAlways' && this.#judge.answer(property, run.last) === true) return undefined
+      if (property.kind !== 'eventuallyAlways' && this.#judge.answer(property, run.last) === true) {
+        this.hasReachedGoal = true
+        return undefined
+      }
       const start = visits.of(run, run.length)
-      const events = fairEvents(run)
+      const events = offer(run, fairEvents(run))
       if (events.length === 0 || (start < run.length && run.length >= checkAt)) {
         if (this.#violates({ run, start })) return { run, start }
         checkAt = run.length + CHECK_INTERVAL
@@ -156,7 +199,7 @@ export class LassoFinder {
   }
 
   #renew(): void {
-    this.#judge = new Judge(this.#judge.system.copy())
+    this.tables.judge = new Judge(this.#judge.system.copy())
   }
 }
 

@@ -11,7 +11,7 @@ import {
   type SideName,
 } from '../../traces/compare/index.js'
 import { shrinkRun } from '../../traces/shrink/index.js'
-import type { Scheduler } from './schedulers/index.js'
+import { locateRun, type Scheduler } from './schedulers/index.js'
 import { Schedules } from './schedules.js'
 
 export interface DivergeRequest {
@@ -76,10 +76,11 @@ export class DivergenceSampler {
 
   #runs(side: SideName, seed: number, start: number, count: number, depth: number): Run[] {
     const runs: Run[] = []
-    const arbitrary = new Schedules(() => this.#pair[side], depth, this.scheduler)
+    const { scheduler, position } = locateRun(start, this.scheduler)
+    const arbitrary = new Schedules(() => this.#pair[side], depth, scheduler)
     const keep = (run: Run) => void runs.push(run)
     const details = withDefaultSettings(fc, () =>
-      fc.check(fc.property(arbitrary, keep), { seed, path: String(start), numRuns: count }),
+      fc.check(fc.property(arbitrary, keep), { seed, path: String(position), numRuns: count }),
     )
     if (details.failed) throw details.errorInstance
     return runs

@@ -1,22 +1,51 @@
 /** Liveness violations at the ends of runs. */
-import { isLiveness } from '../../properties/index.js'
-import { LassoFinder } from '../progress/index.js'
+import type { Run } from '../../kernel/index.js'
+import { type AnyProperty, isLiveness } from '../../properties/index.js'
+import { hasMetObligation, LassoFinder, pendingPrefix } from '../progress/index.js'
 import type { BatchRequest, Sampler } from './sampler.js'
 
-export type LassoRequest = Pick<BatchRequest, 'seed' | 'start' | 'count' | 'depth'>
+export interface LassoRequest extends Pick<BatchRequest, 'seed' | 'start' | 'count' | 'depth'> {
+  /** Properties that no earlier run has put to the test. */
+  readonly untested: readonly string[]
+  /** While one of those is still untested, the runs go on past `count`, up to this number. */
+  readonly countMax: number
+}
 
-/** Returns, by liveness property of the sampler, the index of the first run whose fair continuation violates it. */
+export interface LassoResult {
+  readonly runs: number
+  /** By property, the index of the first run whose fair continuation violates it. */
+  readonly found: ReadonlyMap<string, number>
+  /** Those of `untested` for which an obligation arose and was then met. */
+  readonly tested: readonly string[]
+}
+
+/** A continuation that also takes the steps which fairness does not force is long, so only one run in this many gets one. */
+const RUNS_PER_FREE_CONTINUATION = 5
+
 export function findLassoRuns(
   sampler: Sampler,
-  { seed, start, count, depth }: LassoRequest,
+  properties: readonly AnyProperty[],
+  { seed, start, count, countMax, depth, untested }: LassoRequest,
   shouldStop: () => boolean,
-): Map<string, number> {
+): LassoResult {
   const found = new Map<string, number>()
-  const finders = sampler.properties.filter(isLiveness).map((property) => new LassoFinder(sampler.system, property))
-  for (let index = start; index < start + count && found.size < finders.length && !shouldStop(); index++) {
-    const run = sampler.runAt(seed, index, depth)
-    for (const finder of finders)
-      if (!found.has(finder.property.name) && finder.extend(run) !== undefined) found.set(finder.property.name, index)
+  const missing = new Set(untested)
+  const finders = LassoFinder.sharingTables(sampler.system, properties.filter(isLiveness))
+  const examine = (finder: LassoFinder, run: Run, index: number): void => {
+    const { property } = finder
+    if (missing.has(property.name) && hasMetObligation(run, property, sampler.judge)) missing.delete(property.name)
+    const pending = pendingPrefix(run, property, sampler.judge)
+    if (pending === undefined) return
+    const isFree = pending === run && (countMax === 1 || index % RUNS_PER_FREE_CONTINUATION === 0)
+    const lasso = finder.extendFairly(pending) ?? (isFree ? finder.extend(run) : undefined)
+    if (lasso !== undefined) found.set(property.name, index)
+    if (lasso !== undefined || finder.hasReachedGoal) missing.delete(property.name)
   }
-  return found
+  let runs = 0
+  const isDue = (): boolean => runs < count || (runs < countMax && missing.size > 0 && found.size === 0)
+  for (; isDue() && found.size < finders.length && !shouldStop(); runs++) {
+    const run = sampler.runAt(seed, start + runs, depth)
+    for (const finder of finders) if (!found.has(finder.property.name)) examine(finder, run, start + runs)
+  }
+  return { runs, found, tested: untested.filter((name) => !missing.has(name)) }
 }

@@ -1,6 +1,6 @@
 /** Finds the faults that have a budget and never occurred, and the declarations that need a fault without a budget. */
 import { BUDGETS, catchModelError, isShipped } from '../../kernel/index.js'
-import { type BudgetName, buildCluster, type Cluster, perConfig } from '../../kernel/system/index.js'
+import { type BudgetName, buildCluster, type Cluster, isBound, perConfig } from '../../kernel/system/index.js'
 import { type FaultObstacle, findObstacle, PREREQUISITES } from './fault-obstacles.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
 
@@ -59,8 +59,7 @@ function unobservedFault(name: BudgetName, observations: ObservedActivity): Miss
   const statement = isComplete ? 'cannot occur' : `did not occur ${scopeText(observations)}`
   const predicate = reason === undefined ? statement : `${statement}: ${reason}`
   // A bound limits events that the protocol may or may not have. Unlike a fault's budget, it asks for none.
-  const isBound = name === 'timeout' || name === 'giveUp'
-  return [{ name, status: observedStatus(observations), severity: isBound ? 'info' : 'warning', predicate }]
+  return [{ name, status: observedStatus(observations), severity: isBound(name) ? 'info' : 'warning', predicate }]
 }
 
 /**

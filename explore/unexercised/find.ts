@@ -2,7 +2,7 @@
 
 import type { AnyProtocol } from '../../kernel/index.js'
 import { modelKind } from '../../kernel/index.js'
-import { buildCluster, type ClusterOptions } from '../../kernel/system/index.js'
+import { buildCluster } from '../../kernel/system/index.js'
 import { rolesWithoutFault, unexercisedFaults } from './faults.js'
 import { unexercisedOperations } from './operations.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
@@ -13,7 +13,7 @@ import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexe
  */
 export function findUnexercised(
   protocol: AnyProtocol,
-  options: ClusterOptions,
+  options: NonNullable<Parameters<typeof buildCluster>[1]>,
   observations: ObservedActivity | undefined,
 ): Unexercised[] {
   // A plain machine has only actions, which the coverage reports.

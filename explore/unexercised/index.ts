@@ -4,6 +4,7 @@ export { findObstacle, PREREQUISITES } from './fault-obstacles.js'
 export { findUnexercised } from './find.js'
 export {
   excludedProperties,
+  propertiesLeftToCheck,
   propertiesNotInCheckpoint,
   type UnsupportedProperty,
   unsupportedProperties,

@@ -1,6 +1,6 @@
 /** Finds the properties of a suite that a configuration excludes. */
 import { declarationOf } from '../../kernel/guards/index.js'
-import { isShipped, predicateOf } from '../../kernel/index.js'
+import { canonicalText, isShipped, predicateOf, toJson } from '../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import {
   type Exhaustive,
@@ -31,7 +31,9 @@ export function excludedProperties(
   const excluded = suite.properties.filter((property) => !applicable.includes(property))
   const omitted = excluded.filter(({ name }) => exhaustive?.without?.includes(name))
   const inapplicable = excluded.filter((property) => !omitted.includes(property))
-  const unforeseen = inapplicable.filter((property) => !isConfigChosenByAuthor(suite, property, isNamed))
+  const unforeseen = inapplicable.filter(
+    (property) => !isConfigChosenByAuthor(suite, property, isNamed) && !isExcludedInOrigin(suite, property, config),
+  )
   const byOnly = 'an `only` condition excludes this configuration'
   return [
     ...entryFor(unforeseen, 'warning', byOnly + staleConditionText(suite, unforeseen)),
@@ -76,6 +78,9 @@ export function unsupportedProperties(
   return [{ kind: 'property', names: [], status: 'excluded', severity: 'vacuous', message }, ...entries]
 }
 
+export const propertiesLeftToCheck = (properties: readonly AnyProperty[]): Unexercised[] =>
+  entryFor(properties, 'warning', 'too costly to search here; use `check`, or select one with --property')
+
 export const propertiesNotInCheckpoint = (properties: readonly AnyProperty[]): Unexercised[] =>
   entryFor(properties, 'warning', 'the checkpoint was written without them; a search without --resume checks them')
 
@@ -89,6 +94,14 @@ function isConfigChosenByAuthor(suite: Suite, property: AnyProperty, isNamed: bo
   const isInherited = (isForeign && !isShipped(suite.protocol)) || isInheritedByChangedCode(suite, property)
   if (property.kind === 'sometimes') return !isInherited || property.only?.length !== 0
   return isNamed && !isInherited
+}
+
+/** Whether the original protocol has this configuration too, and the suite still checks the property in another one. */
+function isExcludedInOrigin(suite: Suite, property: AnyProperty, config: string | object): boolean {
+  const [origin, name] = [inheritedFrom(suite, property), nameOfConfig(suite.protocol, config)]
+  if (origin === undefined || name === undefined || property.only?.length === 0) return false
+  const own = canonicalText(toJson(suite.protocol.definition.configs[name]))
+  return Object.values(origin.definition.configs).some((each) => canonicalText(toJson(each)) === own)
 }
 
 function entryFor(

@@ -37,6 +37,9 @@ export type OptionShape<Options> = {
   readonly [Key in keyof Options]-?: 0 | readonly Extract<Options[Key], string>[]
 }
 
+/** Defined in the page of a shipped suite, whose options are known to be right. */
+declare const FAULTLINE_SHIPPED_SUITE: true | undefined
+
 /** One function may pass its options on to another, which must not repeat the warning. */
 const reported = new WeakSet<object>()
 
@@ -49,7 +52,7 @@ export function checkOptionNames<Options>(
   given: Options | undefined,
   shape: OptionShape<NoInfer<Options>>,
 ): void {
-  if (given === undefined || given === null) return
+  if (typeof FAULTLINE_SHIPPED_SUITE !== 'undefined' || given === undefined || given === null) return
   if (typeof given !== 'object') {
     warnCaller(`${caller}: expected an object of options, got ${describeArgument(given)}, which is ignored`)
     return

@@ -33,12 +33,8 @@ export function captureStack(callee: Callee, limit = 24): StackHolder {
   Error.captureStackTrace?.(holder, callee)
   Error.stackTraceLimit = previous
   const host = sourceHost
-  if (host === undefined) return holder
-  return {
-    get stack() {
-      return host.translateStack(String(holder.stack), limit)
-    },
-  }
+  const translated = (): string => host!.translateStack(String(holder.stack), limit)
+  return host === undefined ? holder : Object.defineProperty({}, 'stack', { get: translated, enumerable: true })
 }
 
 function parseFrames({ stack }: StackHolder): SourceLocation[] {

@@ -195,8 +195,13 @@ function refuseUnknownMember(value: SubsetValue | FuncValue, member: string, hoo
   })
 }
 
-const UNKNOWN_MEMBERS = createTrapPrototype(refuseUnknownMember)
-Object.defineProperty(UNKNOWN_MEMBERS, OPAQUE_COLLECTION, { value: true })
-Object.setPrototypeOf(SubsetValue.prototype, UNKNOWN_MEMBERS)
-Object.setPrototypeOf(FuncValue.prototype, UNKNOWN_MEMBERS)
-watchNumberConversion(SubsetValue.prototype)
+/** Defined in the page of a shipped suite, whose code needs no guards. */
+declare const FAULTLINE_SHIPPED_SUITE: true | undefined
+
+if (typeof FAULTLINE_SHIPPED_SUITE === 'undefined') {
+  const unknownMembers = createTrapPrototype(refuseUnknownMember)
+  Object.defineProperty(unknownMembers, OPAQUE_COLLECTION, { value: true })
+  Object.setPrototypeOf(SubsetValue.prototype, unknownMembers)
+  Object.setPrototypeOf(FuncValue.prototype, unknownMembers)
+  watchNumberConversion(SubsetValue.prototype)
+}

@@ -27,6 +27,9 @@ export const BUDGETS = [
 ] as const
 export type BudgetName = (typeof BUDGETS)[number]
 
+/** The budgets that keep a search finite. The others are faults. */
+export const isBound = (name: string): boolean => name === 'timeout' || name === 'giveUp'
+
 type Flag = keyof typeof FLAG
 
 export interface EventDefinition {

@@ -5,10 +5,18 @@ export { callOnce, type Handler } from './calls.js'
 export { ClientLog, CRASHED } from './client-log.js'
 export * as clientWord from './client-word.js'
 export { isPending, workloadPosition } from './client-word.js'
-export { buildCluster, type Cluster, type ClusterOptions, type WorkloadJson } from './cluster.js'
+export { buildCluster, type Cluster, type WorkloadJson } from './cluster.js'
 export { losingNodeOf, mayLoseInCrash } from './crash-losses.js'
 export { isDeliverable, isEnabled, messageEvents, sendsNewMessage } from './enabled.js'
-export { type BudgetName, EVENT_TYPES, EVENTS, type EventDefinition, eventDefinitionOf, KINDS } from './events.js'
+export {
+  type BudgetName,
+  EVENT_TYPES,
+  EVENTS,
+  type EventDefinition,
+  eventDefinitionOf,
+  isBound,
+  KINDS,
+} from './events.js'
 export { sortInFlight } from './in-flight.js'
 export { NETWORK_BIT, slotBit } from './layout.js'
 export { FLAG } from './locals.js'

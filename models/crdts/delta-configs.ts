@@ -2,9 +2,9 @@
 import type { Faults, Fields } from '../../kernel/index.js'
 import { networkFaults } from '../faults.js'
 import { add, type Clients, clientsField, drop, insert, put, read, readKey, remove, write } from './requests.js'
-import { dataTypeField } from './state-configs.js'
+import { dataTypeField, STATE_BASED_TYPES } from './state-configs.js'
 import type { StateBasedName } from './types/index.js'
-import { wideConfig } from './workloads.js'
+import { generalConfigsOf, wideConfig } from './workloads.js'
 
 export interface DeltaConfig {
   dataType: StateBasedName
@@ -31,6 +31,14 @@ const basic = {
 function wide(dataType: StateBasedName): DeltaConfig {
   const config = wideConfig(dataType)
   return { ...config, antiEntropy: 'causal', clients: config.clients.slice(0, 1) }
+}
+
+const generalCausal = generalConfigsOf('add-wins-set', STATE_BASED_TYPES, { antiEntropy: 'causal' } as const)
+
+export const generalDeltaConfigs: Readonly<Record<string, DeltaConfig>> = {
+  ...generalCausal,
+  /** It sends each delta once, so it tolerates neither loss nor crashes. */
+  'general-basic': { ...generalCausal.general!, antiEntropy: 'basic', faults: { partition: 1, pause: 1 } },
 }
 
 export const deltaConfigs = {
@@ -78,6 +86,7 @@ export const deltaConfigs = {
   'or-set': { ...wide('or-set'), clients: [[add('milk'), add('milk'), remove('milk')]] },
   /** Insertions follow another element. */
   list: { ...wide('list'), clients: [[insert('a'), insert('b', 'a'), insert('c', 'a')]] },
+  ...generalDeltaConfigs,
 } satisfies Record<string, DeltaConfig>
 
 export const deltaFields: Fields<DeltaConfig> = {

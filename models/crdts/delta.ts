@@ -15,7 +15,7 @@ import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '.
 import { checkResponse, responseCheck } from '../responses.js'
 import { readOf, Seen, watch } from './accepted.js'
 import { crdtCluster } from './cluster.js'
-import { type DeltaConfig, deltaConfigs, deltaFields } from './delta-configs.js'
+import { type DeltaConfig, deltaConfigs, deltaFields, generalDeltaConfigs } from './delta-configs.js'
 import { expectedCrdtResponse } from './expected-response.js'
 import type { Operation } from './requests.js'
 import { stateBased, type Update } from './types/index.js'
@@ -140,6 +140,7 @@ export const crdtDelta = protocol({
   roles: { replica },
   rules: { firstToSend: (acknowledged) => acknowledged },
   configs: deltaConfigs,
+  addedConfigs: generalDeltaConfigs,
   fields: deltaFields,
   ...crdtCluster,
   observers: {

@@ -3,7 +3,7 @@ import type { Faults, Fields } from '../../kernel/index.js'
 import { networkFaults } from '../faults.js'
 import { add, type Clients, clientsField, insert, read, remove, write } from './requests.js'
 import type { OperationBasedName } from './types/index.js'
-import { wideConfig } from './workloads.js'
+import { generalConfigsOf, wideConfig } from './workloads.js'
 
 export interface OperationsConfig {
   dataType: OperationBasedName
@@ -15,6 +15,14 @@ export interface OperationsConfig {
 
 const common = { replicas: 3, faults: { loss: 1, crash: 1, restart: 1 } }
 const cart: Clients = [[add('milk'), remove('milk')], [add('milk'), remove('milk')], [read]]
+
+const DATA_TYPES = ['counter', 'unique-set', 'or-set', 'lww-register', 'list'] as const
+
+export const generalOperationsConfigs: Readonly<Record<string, OperationsConfig>> = generalConfigsOf(
+  'or-set',
+  DATA_TYPES,
+  {},
+)
 
 export const operationsConfigs = {
   'or-set': { ...common, dataType: 'or-set', clients: cart },
@@ -57,10 +65,11 @@ export const operationsConfigs = {
   },
   'lww-register-wide': wideConfig('lww-register'),
   'list-wide': wideConfig('list'),
+  ...generalOperationsConfigs,
 } satisfies Record<string, OperationsConfig>
 
 export const operationsFields: Fields<OperationsConfig> = {
-  dataType: { about: 'the replicated data type', values: ['counter', 'unique-set', 'or-set', 'lww-register', 'list'] },
+  dataType: { about: 'the replicated data type', values: DATA_TYPES },
   replicas: { about: 'number of replicas', least: 1, most: 64, tried: 3 },
   clients: clientsField,
   faults: { about: 'fault budgets', budgets: networkFaults },

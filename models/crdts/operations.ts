@@ -15,7 +15,12 @@ import { checkResponse, responseCheck } from '../responses.js'
 import { type Accepted, accepted, readOf } from './accepted.js'
 import { crdtCluster } from './cluster.js'
 import { expectedCrdtResponse } from './expected-response.js'
-import { type OperationsConfig, operationsConfigs, operationsFields } from './operations-configs.js'
+import {
+  generalOperationsConfigs,
+  type OperationsConfig,
+  operationsConfigs,
+  operationsFields,
+} from './operations-configs.js'
 import type { Operation } from './requests.js'
 import { type OperationBasedName, operationBased, type Update } from './types/index.js'
 
@@ -159,6 +164,7 @@ export const crdtOperations = protocol({
     effect: (type, content, update, prepared) => operationBased[type].effect(content, update, prepared),
   },
   configs: operationsConfigs,
+  addedConfigs: generalOperationsConfigs,
   fields: operationsFields,
   ...crdtCluster,
   observers: {

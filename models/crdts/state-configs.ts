@@ -3,7 +3,7 @@ import type { Faults, Fields } from '../../kernel/index.js'
 import { networkFaults } from '../faults.js'
 import { add, type Clients, clientsField, drop, insert, put, read, readKey, remove, write } from './requests.js'
 import type { StateBasedName } from './types/index.js'
-import { wideConfig } from './workloads.js'
+import { generalConfigsOf, wideConfig } from './workloads.js'
 
 export interface StateConfig {
   dataType: StateBasedName
@@ -20,6 +20,26 @@ const pair = { ...common, replicas: 2 }
 const cart = [[add('milk'), remove('milk')], [add('milk'), read], [read]]
 const list = [[insert('a'), insert('b', 'a')], [insert('c'), remove('a')], [insert('d', 'a')]]
 const wide = (dataType: StateBasedName): StateConfig => ({ ...wideConfig(dataType), roaming: false })
+
+export const STATE_BASED_TYPES = [
+  'g-counter',
+  'pn-counter',
+  'g-set',
+  '2p-set',
+  'or-set',
+  'add-wins-set',
+  'lww-register',
+  'mv-register',
+  'lww-map',
+  'or-map',
+  'list',
+] as const
+
+export const generalStateConfigs: Readonly<Record<string, StateConfig>> = generalConfigsOf(
+  'or-set',
+  STATE_BASED_TYPES,
+  { roaming: false },
+)
 
 export const stateConfigs = {
   'g-counter': {
@@ -89,23 +109,12 @@ export const stateConfigs = {
   'lww-map-wide': wide('lww-map'),
   'or-map-wide': wide('or-map'),
   'list-wide': wide('list'),
+  ...generalStateConfigs,
 } satisfies Record<string, StateConfig>
 
 export const dataTypeField: Fields<Pick<StateConfig, 'dataType'>>['dataType'] = {
   about: 'the replicated data type',
-  values: [
-    'g-counter',
-    'pn-counter',
-    'g-set',
-    '2p-set',
-    'or-set',
-    'add-wins-set',
-    'lww-register',
-    'mv-register',
-    'lww-map',
-    'or-map',
-    'list',
-  ],
+  values: STATE_BASED_TYPES,
 }
 
 export const stateFields: Fields<StateConfig> = {

@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for the idempotent sink. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { networkFaults } from '../faults.js'
+import { everyFault, networkFaults } from '../faults.js'
 
 export interface Config {
   /** The partition's records, from offset 0. If empty, the cluster has no broker or consumer. */
@@ -26,6 +26,14 @@ const orders: Config = { orders: ['A', 'B'], table: 'orders', runs: [], faults: 
 const daily: Config = { ...orders, table: 'daily' }
 const run: Config = { orders: [], table: 'orders', runs: [2], faults: crashAndNetworkFaults, retries: 2 }
 
+const general: Config = { orders: ['A', 'B', 'C'], table: 'orders', runs: [1, 3, 2], faults: everyFault, retries: 6 }
+
+export const generalConfigs = {
+  general,
+  'general-daily-count': { ...general, table: 'daily' },
+  'general-expiring-keys': { ...general, table: 'daily', expiries: 2 },
+} satisfies Record<string, Config>
+
 export const configs = {
   orders,
   'orders-lossy': { ...orders, faults: crashAndNetworkFaults, retries: 3 },
@@ -41,6 +49,7 @@ export const configs = {
   'lower-recount': { ...run, runs: [5, 3], faults: { ...crash, loss: 2 } },
   'expiring-keys': { ...daily, expiries: 1, faults: { duplication: 1 }, retries: 1 },
   'expiring-keys-replayed': { ...orders, expiries: 2 },
+  ...generalConfigs,
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

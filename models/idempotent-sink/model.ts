@@ -16,7 +16,7 @@
 import { Map, Record } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
 import { nodeAt } from '../requests.js'
-import { configs, fields, withOneLess } from './configs.js'
+import { configs, fields, generalConfigs, withOneLess } from './configs.js'
 import type { IdempotentSink } from './messages.js'
 import { sink } from './sink.js'
 
@@ -130,6 +130,7 @@ export const idempotentSink = protocol({
     return { broker: streaming, consumer: streaming, run: runs.length, sink: 1 }
   },
   configs,
+  addedConfigs: generalConfigs,
   fields,
   // The scheduler starts a run after the previous one completes or is abandoned. The cleanup job is another client.
   workload: ({ runs, expiries = 0 }) =>

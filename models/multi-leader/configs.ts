@@ -80,6 +80,29 @@ const threeWriters: Config = {
   clients: [[write(1, 1)], [write(2, 2)], [write(3, 3)]],
 }
 
+const general: Config = {
+  ...threeWriters,
+  clock: { horizon: 2, jumps: [-1] },
+  clients: [1, 2, 3].map((at) => [write(at, at), read(at), write(at + 3, at), read(at)]),
+  faults: { crash: 2, restart: 2, partition: 1, pause: 1, clock: 1 },
+}
+
+export const generalConfigs = {
+  general,
+  'general-ring': { ...general, topology: 'ring' },
+  'general-siblings': { ...general, conflicts: 'siblings' },
+  'general-dependencies': { ...general, conflicts: 'siblings', dependencies: true },
+  'general-cart': {
+    ...general,
+    conflicts: 'union',
+    clients: [
+      [add('milk', 1), readCart(1), add('tea', 1)],
+      [add('bread', 2), readCart(2), add('milk', 2)],
+      [add('eggs', 3), readCart(3)],
+    ],
+  },
+} satisfies Record<string, Config>
+
 export const configs = {
   'last-write-wins': lastWriteWins,
   'last-write-wins-skewed': { ...lastWriteWins, clock: { horizon: 1, jumps: [-1] }, faults: { clock: 1 } },
@@ -132,6 +155,7 @@ export const configs = {
     ],
     faults: { crash: 1, restart: 1 },
   },
+  ...generalConfigs,
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

@@ -1,4 +1,5 @@
 /** Configurations of Multi-Paxos. */
+import { everyFault } from '../faults.js'
 import { type RegisterConfig, readAt, writeAt } from '../replicated-register.js'
 
 const failover: RegisterConfig = {
@@ -7,6 +8,21 @@ const failover: RegisterConfig = {
   faults: {},
   timeouts: 1,
 }
+
+const general: RegisterConfig = {
+  servers: 3,
+  clients: ['server1', 'server2', 'server3'].map((at, i) => [
+    writeAt(at, i + 1),
+    readAt(at),
+    writeAt(at, i + 4),
+    readAt(at),
+  ]),
+  faults: everyFault,
+  timeouts: 4,
+}
+
+/** With four servers, half of them are no majority, and a candidate combines two promises. */
+export const generalConfigs = { general, 'general-four': { ...general, servers: 4 } }
 
 export const configs = {
   failover,
@@ -17,4 +33,5 @@ export const configs = {
     timeouts: 0,
   },
   restart: { ...failover, clients: [[writeAt('server1', 1)]], faults: { crash: 1, restart: 1 } },
+  ...generalConfigs,
 } satisfies Record<string, RegisterConfig>

@@ -19,7 +19,7 @@ import {
   registerScenario,
 } from '../replicated-register.js'
 import { sequence } from '../sequence.js'
-import { configs } from './configs.js'
+import { configs, generalConfigs } from './configs.js'
 
 /** A read has no `value`, and a no-op has no `op` either. */
 const Command = Record({ op: null as OpId | null, value: null as number | null })
@@ -171,5 +171,6 @@ export const multiPaxos = protocol({
   roles: { server },
   rules: { mergeVotes: (known, reported) => known.mergeWith((a, b) => (b.ballot > a.ballot ? b : a), reported) },
   configs,
+  addedConfigs: generalConfigs,
   fields: registerFields({ loss: 1, duplication: 1 }),
 })

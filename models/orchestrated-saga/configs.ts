@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for the orchestrated saga. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { networkFaults } from '../faults.js'
+import { everyFault, networkFaults } from '../faults.js'
 import type { Step } from './messages.js'
 
 export interface Config {
@@ -38,6 +38,24 @@ const noFaults: Config = {
 const crash: Faults = { crash: 1, restart: 1 }
 const twoSagas: Config = { ...noFaults, sagas: 2, price: 300, wallet: 600, mayRefuse: ['assign'] }
 
+/** The wallet covers both orders, and they compete for one item. */
+const general: Config = {
+  ...noFaults,
+  sagas: 2,
+  stock: 1,
+  mayRefuse: ['assign'],
+  compensationFailures: 2,
+  faults: everyFault,
+  timeouts: 8,
+}
+
+export const generalConfigs = {
+  general,
+  'general-backward': { ...general, recovery: 'backward', mayRefuse: ['charge', 'reserve', 'assign'] },
+  /** A deadline ends most sagas early, so there is only one. */
+  'general-deadline': { ...general, sagas: 1, deadline: true, timeouts: 4 },
+} satisfies Record<string, Config>
+
 export const configs = {
   calm: noFaults,
   lossy: { ...noFaults, faults: { loss: 1, duplication: 1 }, timeouts: 2 },
@@ -69,6 +87,7 @@ export const configs = {
   'short-wallet': { ...twoSagas, wallet: 599, mayRefuse: ['reserve'] },
   /** A command is repeated after it has emptied the wallet or the stock. */
   'exact-retried': { ...noFaults, wallet: 250, stock: 1, mayRefuse: ['assign'], timeouts: 1 },
+  ...generalConfigs,
 } satisfies Record<string, Config>
 
 /** Excludes `cook`, which cannot fail once the items are reserved. */

@@ -17,7 +17,7 @@
  */
 import { List, type Map, Record } from 'immutable'
 import { nodeAt } from '../requests.js'
-import { configs, fields, withOneLess } from './configs.js'
+import { configs, fields, generalConfigs, withOneLess } from './configs.js'
 import { words } from './messages.js'
 import { orchestrator } from './orchestrator.js'
 import { logistics, payment, restaurant } from './participants.js'
@@ -46,6 +46,7 @@ export const orchestratedSaga = words.protocol({
   rules: { firstOf: (compensations) => compensations.at(-1) ?? null },
   cluster: ({ sagas = 1 }) => ({ orchestrator: sagas, payment: 1, restaurant: 1, logistics: 1 }),
   configs,
+  addedConfigs: generalConfigs,
   fields,
   workload: ({ sagas = 1 }) =>
     Array.from({ length: sagas }, (_, i) => [

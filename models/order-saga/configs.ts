@@ -84,6 +84,20 @@ const twoInStock: Config = {
   deadline: false,
 }
 
+/** The wallet covers both orders, and they compete for one item. */
+const general: Config = {
+  ...confirmedLast,
+  orders: ['ORD-1', 'ORD-2'],
+  publishing: 'outbox',
+  faults: { crash: 2, restart: 2, duplication: 2, pause: 1 },
+}
+
+export const generalConfigs = {
+  general,
+  /** Without an outbox, a crash could separate a transaction from its events. */
+  'general-at-once': { ...general, stock: 2, publishing: 'at once', faults: { duplication: 2, pause: 1 } },
+} satisfies Record<string, Config>
+
 export const configs = {
   'as-written': asWritten,
   'listeners-added': { ...asWritten, listeners: hastyListeners },
@@ -107,6 +121,7 @@ export const configs = {
   'two-orders-deadline': { ...twoInStock, deadline: true },
   /** An outbox can hold events of both orders. */
   'two-orders-outbox': { ...twoInStock, stock: 1, publishing: 'outbox' },
+  ...generalConfigs,
 } satisfies Record<string, Config>
 
 /** The events that each service has a handler for. */

@@ -14,7 +14,7 @@
  * partner is free; here logistics publishes `delivery.failed`, which has no subscriber in `as-written`.
  */
 import { List, Map, Record } from 'immutable'
-import { configs, fields, withOneLess } from './configs.js'
+import { configs, fields, generalConfigs, withOneLess } from './configs.js'
 import { kafka, logistics, notification } from './delivery.js'
 import { words } from './events.js'
 import { inventory } from './inventory.js'
@@ -65,6 +65,7 @@ export const orderSaga = words.protocol({
     kafka: confirmedBy === 'inventory.reserved' && !listeners['payment.failed'] ? 1 : 0,
   }),
   configs,
+  addedConfigs: generalConfigs,
   fields,
   workload: ({ orders }) => orders.map((value) => [{ f: 'place', value }]),
   network: { order: 'fifo' },

@@ -1,7 +1,7 @@
 /** Configuration type and named configurations for the quorum store. */
 import type { Faults, Fields } from '../../kernel/index.js'
 import { clientsValidator } from '../clients.js'
-import { networkFaults } from '../faults.js'
+import { everyFault, networkFaults } from '../faults.js'
 import { findUnknownNode, idsOf } from '../requests.js'
 
 export type Request = { f: 'read'; key: string } | { f: 'write'; key: string; value: number }
@@ -49,6 +49,55 @@ const abd: Config = {
   reads: 'write-back',
   clients: [[write(1)], [write(2), read], [read, read]],
 }
+
+/** No read repairs this key, so a lost copy of it stays lost. */
+const unreadWrite = write(9, 'y')
+
+const general: Config = {
+  ...abd,
+  clients: [
+    [write(1), read, write(2)],
+    [write(3), read],
+    [read, read, unreadWrite],
+  ],
+  faults: everyFault,
+  giveUp: 2,
+}
+
+export const generalConfigs = {
+  general,
+  /** A quorum needs two responses, so the order and the repetition of responses matter. */
+  'general-five': {
+    ...general,
+    replicas: 5,
+    readQuorum: 3,
+    writeQuorum: 3,
+    clients: [
+      [write(1), write(2)],
+      [write(3), unreadWrite],
+      [read, read],
+    ],
+  },
+  'general-plain-reads': {
+    ...general,
+    reads: 'plain',
+    clients: [[write(1), unreadWrite], [write(2)], [read, read, read, read]],
+  },
+  'general-read-repair': {
+    ...general,
+    reads: 'repair',
+    clients: [
+      [write(1), write(4, 'z')],
+      [write(2), { ...read, key: 'z' }],
+      [write(3), unreadWrite, read],
+    ],
+  },
+  'general-lww': {
+    ...general,
+    versions: 'own',
+    clients: [[write(1), read], [write(2), read], [write(3), read], [unreadWrite]],
+  },
+} satisfies Record<string, Config>
 
 /** R + W > N in every configuration except those named `weak`. */
 export const configs = {
@@ -109,6 +158,7 @@ export const configs = {
   'read-all-two-writers': { ...majority, replicas: 2, writeQuorum: 1, clients: [[write(1), read], [write(2)]] },
   /** A write-back that waited for only R replicas could be missed by the next read. */
   'abd-write-all': { ...abd, replicas: 2, readQuorum: 1, clients: [[write(1)], [read, read]] },
+  ...generalConfigs,
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

@@ -1,19 +1,19 @@
 /** Configuration type and named configurations. Fields switch features on; so do the operations of the clients. */
 import type { Faults, NodeId } from '../../kernel/index.js'
 import type { Start } from '../raft/core/state.js'
-
-type ServerOperation = 'add' | 'addLearner' | 'remove' | 'rejoin' | 'transfer'
-
-/**
- * `add` adds a voter, or promotes a learner. `reconfigure` replaces all voters. `reset` erases the server that receives
- * it, and `rejoin` adds an erased server again, as a learner. `transfer` hands over the leadership.
- */
-export type Request =
-  | { f: 'read'; at?: NodeId }
-  | { f: 'write'; value: number; at?: NodeId }
-  | { [F in ServerOperation]: { f: F; value: NodeId; at?: NodeId } }[ServerOperation]
-  | { f: 'reconfigure'; value: readonly NodeId[]; at?: NodeId }
-  | { f: 'reset'; at?: NodeId }
+import { addedConfigs, general } from './general.js'
+import {
+  add,
+  addLearner,
+  at,
+  type Request,
+  read,
+  reconfigure,
+  remove,
+  replaceDisk,
+  transfer,
+  write,
+} from './operations.js'
 
 export interface Config extends Start {
   servers: number
@@ -42,22 +42,6 @@ export interface Config extends Start {
   /** Timeout budget, shared by all timers. */
   timeouts: number
 }
-
-const at = (server: NodeId, ...requests: readonly Request[]): Request[] =>
-  requests.map((request) => ({ ...request, at: server }))
-const read: Request = { f: 'read' }
-const write = (value: number): Request => ({ f: 'write', value })
-const add = (value: NodeId): Request => ({ f: 'add', value })
-const addLearner = (value: NodeId): Request => ({ f: 'addLearner', value })
-const remove = (value: NodeId): Request => ({ f: 'remove', value })
-const transfer = (value: NodeId): Request => ({ f: 'transfer', value })
-const reconfigure = (...value: NodeId[]): Request => ({ f: 'reconfigure', value })
-/** Removes a server, erases it and adds it again as a learner. */
-const replaceDisk = (server: NodeId): Request[] => [
-  ...at('server1', remove(server)),
-  ...at(server, { f: 'reset' }),
-  ...at('server1', { f: 'rejoin', value: server }),
-]
 
 /** One leader, and no feature. */
 const plain: Config = {
@@ -374,24 +358,6 @@ export const configs = {
     terms: 2,
     timeouts: 4,
   },
-  /** No scripted election, a client at each server, and every fault that Raft tolerates. Too large for a proof. */
-  general: {
-    ...plain,
-    elected: false,
-    candidates: null,
-    changes: 'joint',
-    snapshotCount: 2,
-    preVote: true,
-    checkQuorum: true,
-    heartbeats: true,
-    sync: 'leader-in-parallel',
-    clients: [
-      at('server1', write(1), read, transfer('server2'), write(2)),
-      at('server2', write(3), remove('server3'), read, add('server3')),
-      at('server3', write(4), read, transfer('server1'), write(5)),
-    ],
-    faults: { ...powerLoss, loss: 1, duplication: 1, partition: 1, pause: 1 },
-    terms: 4,
-    timeouts: 12,
-  },
+  general,
+  ...addedConfigs,
 } satisfies Record<string, Config>

@@ -2,7 +2,8 @@
 import type { Fields, NodeId } from '../../kernel/index.js'
 import { electedField } from '../raft/core/state.js'
 import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
-import type { Config, Request } from './configs.js'
+import type { Config } from './configs.js'
+import type { Request } from './operations.js'
 
 const yesOrNo = [false, true] as const
 const named = { value: 'server3' }

@@ -28,6 +28,7 @@ import { initialFields } from '../raft/core/state.js'
 import { sequence } from '../sequence.js'
 import { configs } from './configs.js'
 import { conflict, fields, mayForget } from './fields.js'
+import { addedConfigs } from './general.js'
 import {
   checkQuorum,
   heartbeat,
@@ -253,6 +254,7 @@ export const raftCombined = protocol({
   },
   cluster: ({ servers }) => ({ server: servers }),
   configs,
+  addedConfigs,
   fields,
   conflict,
   workload: ({ clients }) => clients,

@@ -7,7 +7,8 @@ import type { AppendEntries, Appended, From, PreVote, PreVoted, RequestVote, Vot
 import { replicationRules } from '../raft/core/replication.js'
 import { type InstallSnapshot, needsSnapshot, replicaFields, snapshotOf } from '../raft/core/snapshots.js'
 import type { Core } from '../raft/core/state.js'
-import type { Config, Request } from './configs.js'
+import type { Config } from './configs.js'
+import type { Request } from './operations.js'
 
 /** A membership entry of the log, with more fields than the core's. The initial membership has index 0. */
 export const Roster = Record({

@@ -101,6 +101,18 @@ const pair: Config = { ...threeNodes, servers: 2, first: 'server1', clients: [],
 /** Only elections, among three servers, of which one may stop. */
 const deposed: Config = { ...pair, servers: 3, noOp: false, heartbeats: false, faults: { crash: 1 }, timeouts: 2 }
 
+/** No scripted election, a client at each server, and every fault that Raft tolerates. */
+const general: Config = {
+  ...threeNodes,
+  clients: [...threeNodes.clients, at('server3', write(5), read, write(6), read)],
+  faults: { crash: 2, restart: 2, loss: 1, duplication: 1, partition: 1, pause: 1 },
+  timeouts: 6,
+}
+
+export const addedConfigs = {
+  'general-pre-vote': { ...general, preVote: true, reads: 'read-index', timeouts: 10 },
+} satisfies Record<string, Config>
+
 export const configs = {
   'three-nodes': threeNodes,
   crashes: { ...threeNodes, faults: { crash: 2, restart: 2, loss: 1 } },
@@ -195,13 +207,8 @@ export const configs = {
   'deposed-by-pre-vote': { ...deposed, refusals: false, preVote: true, faults: {} },
   'stale-pre-candidate': { ...pair, first: null, heartbeats: false, preVote: true, logs: [[], [1]], timeouts: 1 },
   'four-pre-votes': { ...pair, servers: 4, heartbeats: false, preVote: true, timeouts: 1 },
-  /** No scripted election, a client at each server, and every fault that Raft tolerates. */
-  general: {
-    ...threeNodes,
-    clients: [...threeNodes.clients, at('server3', write(5), read, write(6), read)],
-    faults: { crash: 2, restart: 2, loss: 1, duplication: 1, partition: 1, pause: 1 },
-    timeouts: 6,
-  },
+  general,
+  ...addedConfigs,
 } satisfies Record<string, Config>
 
 const yesOrNo = [false, true] as const

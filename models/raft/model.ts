@@ -15,7 +15,7 @@
 import { List } from 'immutable'
 import { nodeAt } from '../requests.js'
 import { answered, ask, begin, Clerk, invoked, requested } from './clients.js'
-import { configs, conflict, fields, simplerConfigs } from './configs.js'
+import { addedConfigs, configs, conflict, fields, simplerConfigs } from './configs.js'
 import { preVote, vote } from './core/election.js'
 import { NoOp } from './core/log.js'
 import { isLate } from './core/messages.js'
@@ -70,6 +70,7 @@ export const raft = protocol({
   rules,
   cluster: ({ servers, access, clients }) => ({ server: servers, clerk: access === 'clerk' ? clients.length : 0 }),
   configs,
+  addedConfigs,
   fields,
   conflict: (config) =>
     config.lease === undefined && !config.faults.clock

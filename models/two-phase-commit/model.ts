@@ -10,7 +10,8 @@
  * permanent crash, and a network that only reorders.
  */
 import { Record, Set } from 'immutable'
-import { type Fields, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
+import { type Faults, type Fields, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
+import { everyFault, networkFaults, permanentCrashes } from '../faults.js'
 import { idsOf } from '../requests.js'
 
 export type Decision = 'commit' | 'abort'
@@ -26,7 +27,15 @@ export interface TwoPhaseCommit {
   timer: 'votes' | 'decision'
   /** Completes with the decision. */
   operation: { f: 'commit' }
-  config: { participants: number; unwilling: readonly NodeId[]; crash: 'recovers' | 'is final' }
+  config: {
+    participants: number
+    unwilling: readonly NodeId[]
+    crash: 'recovers' | 'is final'
+    /** Fault budgets, if nodes recover. Default: one crash, one lost message and one duplicated message. */
+    faults?: Faults
+    /** Timeout budget. Default: 2. */
+    timeouts?: number
+  }
 }
 
 const { role, next, send, setTimer, complete, protocol } = vocabulary<TwoPhaseCommit>()
@@ -114,7 +123,12 @@ const fields: Fields<Config> = {
     tried: [['participant1'], ['participant1', 'participant2']],
   },
   crash: { about: 'whether a crashed node can restart', values: ['recovers', 'is final'] },
+  faults: { about: 'fault budgets, if nodes recover', budgets: networkFaults },
+  timeouts: { about: 'timeout budget', least: 0, tried: 3 },
 }
+
+const general: Config = { participants: 3, unwilling: [], crash: 'recovers', faults: everyFault, timeouts: 6 }
+const generalConfigs = { general, 'general-unwilling': { ...general, unwilling: ['participant2'] } }
 
 export const twoPhaseCommit = protocol({
   name: 'two-phase-commit',
@@ -127,9 +141,13 @@ export const twoPhaseCommit = protocol({
     'three-willing': { participants: 3, unwilling: [], crash: 'recovers' },
     'coordinator-lost': { participants: 2, unwilling: [], crash: 'is final' },
     'two-unwilling': { participants: 3, unwilling: ['participant1', 'participant3'], crash: 'is final' },
+    ...generalConfigs,
   },
+  addedConfigs: generalConfigs,
   fields,
-  conflict: ({ participants, unwilling }) => {
+  conflict: ({ participants, unwilling, crash, faults }) => {
+    if (faults !== undefined && (crash === 'is final' || permanentCrashes(faults) > 0))
+      return "expected faults only for nodes that recover: use crash 'is final' without faults for a permanent crash"
     const nodes = idsOf('participant', participants)
     const unknown = unwilling.find((id) => !nodes.includes(id))
     return unknown === undefined
@@ -137,9 +155,9 @@ export const twoPhaseCommit = protocol({
       : `expected unwilling to name participants (${nodes.join(', ')}), got ${unknown}`
   },
   workload: () => [[{ f: 'commit' }]],
-  faults: ({ crash }) =>
-    crash === 'recovers' ? { loss: 1, duplication: 1, crash: 1, restart: 1 } : { crash: 1, restart: 0 },
-  bounds: { timeout: 2 },
+  faults: ({ crash, faults = { loss: 1, duplication: 1, crash: 1, restart: 1 } }) =>
+    crash === 'recovers' ? faults : { crash: 1, restart: 0 },
+  bounds: ({ timeouts = 2 }) => ({ timeout: timeouts }),
   simpler: { configs: withOneLess, catalogueOnly: true },
 })
 

@@ -14,6 +14,7 @@ import {
   remove,
   stateBased,
 } from '../../models/crdts/index.js'
+import { permanentCrashes } from '../../models/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { crashStopBecause, hasAdditions, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
 import { crdtProperties } from '../crdts/promises.js'
@@ -103,7 +104,8 @@ const stillSending = (view: View): NodeId[] =>
   view.ids.replica.filter((id, i) => unacknowledged(view.nodes.replica[i]!, view, id).length > 0)
 
 const allAcknowledged = finallyHolds<View>('every delta is eventually acknowledged', none(stillSending), {
-  only: (config) => keepsBuffer(config) && hasUpdates(config),
+  only: (config) =>
+    usesAcknowledgements(config) && config.replicas > 1 && permanentCrashes(config.faults) === 0 && hasUpdates(config),
   explain: (view) => stillSending(view).map((id) => `${id} resends a delta forever, because no acknowledgement comes.`),
 })
 

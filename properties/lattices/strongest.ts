@@ -1,6 +1,6 @@
 /** Finds the strongest isolation or consistency levels that hold among checked or expected properties. */
 import { consistencyLevels, impliesConsistency } from '../../checkers/consistency/index.js'
-import { implies, isolationLevels } from '../../checkers/isolation/levels/index.js'
+import { isAbove, isolationLevels } from '../../checkers/isolation/levels/index.js'
 
 export type LatticeName = 'isolation' | 'consistency'
 
@@ -43,7 +43,7 @@ export function strongestOf(properties: readonly Level[]): Strongest | undefined
   const levels =
     lattice === 'consistency'
       ? maximalLevels(consistencyLevels, asked, impliesConsistency)
-      : maximalLevels(isolationLevels, asked, implies)
+      : maximalLevels(isolationLevels, asked, isAbove)
   return { lattice, levels }
 }
 

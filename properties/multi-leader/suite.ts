@@ -6,7 +6,7 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/multi-leader/index.js'
-import { multiLeader } from '../../models/multi-leader/index.js'
+import { multiLeader, type Revision } from '../../models/multi-leader/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
 import { hiddenDifference } from '../differences.js'
 import { operationSpans } from '../operations.js'
@@ -162,12 +162,16 @@ const converged = finallyHolds<View>(
   },
 )
 
+/** A write whose past includes its own number has reused that number. Another property reports that, and its vector means nothing. */
+const isReplacedBy = (old: Revision, other: Revision): boolean =>
+  isCovered(old, other.after) && !isCovered(other, other.after)
+
 /** Values that a leader shows alongside the values that causally supersede them. */
 const resurrectedValues = (view: View) =>
   liveLeaders(view).flatMap(({ id, leader }) =>
     [...leader.rows].flatMap(([key, revisions]) =>
       [...revisions].flatMap((old) =>
-        [...revisions].flatMap((other) => (isCovered(old, other.after) ? [{ id, key, old, other }] : [])),
+        [...revisions].flatMap((other) => (isReplacedBy(old, other) ? [{ id, key, old, other }] : [])),
       ),
     ),
   )

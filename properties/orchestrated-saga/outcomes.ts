@@ -3,7 +3,7 @@
  * Garcia-Molina & Salem, "Sagas" (1987), section 1.
  */
 import { pairOperations } from '../../checkers/history/index.js'
-import { permanentCrashes } from '../../models/index.js'
+import { mayStayCutOff, permanentCrashes } from '../../models/index.js'
 import { isAnyDown } from '../client-responses.js'
 import { leadsTo } from '../liveness.js'
 import { always, finallyHolds, none } from '../property.js'
@@ -171,9 +171,9 @@ export const sagasEnd = leadsTo<SagaView>(
   (view) => openSagas(view).length === 0,
   {
     title: 'every saga eventually ends, if crashed nodes restart',
-    fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart'] },
-    // The state space is too large with all faults enabled.
-    only: ({ faults }) => !(faults.crash && faults.loss),
+    fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart', 'heal', 'resume'] },
+    only: ({ faults }) => !mayStayCutOff(faults),
+    searchedIn: ({ faults }) => !(faults.crash && faults.loss),
     limitation: SINGLE_ORCHESTRATOR,
     refuted: ({ faults }) =>
       permanentCrashes(faults) > 0

@@ -35,8 +35,9 @@ export const deadlineAborts = everyStep<SagaView>(
     !isBeforePivot(logAt(before, event.node)) ||
     logAt(after, event.node).includes('abort'),
   {
+    only: ({ deadline, timeouts }) => deadline && timeouts > 0,
     // With crashes and loss, only symbolic search is complete, and it cannot prove a rule about whole views.
-    only: ({ deadline, timeouts, faults }) => deadline && timeouts > 0 && !(faults.crash && faults.loss),
+    searchedIn: ({ faults }) => !(faults.crash && faults.loss),
     explain: (before, after, event) =>
       event.type === 'timeout'
         ? `The deadline of ${event.node} expired at '${logAt(before, event.node).last()}', before the pivot, but its log ends with '${logAt(after, event.node).last()}' and has no abort.`

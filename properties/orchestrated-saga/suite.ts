@@ -167,6 +167,8 @@ export const orchestratedSagaSuite = catalogueSuite(
       'last-item': {},
       'short-wallet': {},
       'exact-retried': {},
+      // Symbolic search judges neither, and `check` samples them.
+      trouble: { without: [deadlineAborts.name, sagasEnd.name], large: true },
     },
     variants: [
       {

@@ -267,7 +267,7 @@ export const terminates = leadsTo<OrderSagaView>(
   (view) => unsettled(view).length === 0,
   {
     title: 'every order is eventually confirmed or cancelled, if crashed nodes restart',
-    fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart'] },
+    fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart', 'resume'] },
     remedies,
     refuted: refutedIn(AS_WRITTEN, ['payment'], 'an order whose payment failed stays pending forever'),
     explain: (view) => [...unsettled(view).map((id) => describe(view, id)), ...explainUnreadEvents(view)],

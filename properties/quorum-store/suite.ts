@@ -98,8 +98,9 @@ const converged = finallyHolds<View>(
       const { loss = 0 } = faults
       if (replicas === 1 || !isWritten(config)) return undefined
       if (loss === 0) return undefined
-      if (reads === 'repair') return loss === 1 && !faults.crash ? undefined : null
-      return 'a lost copy is never retransmitted'
+      if (reads !== 'repair') return 'a lost copy is never retransmitted'
+      if (loss > 1 && canFindWrites(config)) return 'a copy and its repair can both be lost'
+      return loss === 1 && !faults.crash ? undefined : null
     },
     explain: (view) => {
       const nodes = view.ids.replica.map((id, i) => {

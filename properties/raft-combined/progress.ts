@@ -20,9 +20,9 @@ import {
 type Find = (server: Peer, view: CombinedView, id: NodeId) => string | undefined
 
 /** With CheckQuorum a leader's timer never stops, and a check or an election would end any wait by deposing it. */
-const leaderTimers = ({ checkQuorum }: Config): string[] => (checkQuorum ? ['checkQuorum', 'election'] : [])
+export const leaderTimers = ({ checkQuorum }: Config): string[] => (checkQuorum ? ['checkQuorum', 'election'] : [])
 
-function ofEachRunningServer(
+export function ofEachRunningServer(
   name: string,
   find: Find,
   only: (config: Config) => boolean,
@@ -37,14 +37,14 @@ function ofEachRunningServer(
   })
 }
 
-const membershipOf = (server: Peer, view: CombinedView): Roster => membershipIn(fullLog(server, view), view)
+export const membershipOf = (server: Peer, view: CombinedView): Roster => membershipIn(fullLog(server, view), view)
 const isAvailable = (id: NodeId, membership: Roster, view: CombinedView): boolean =>
   view.isUp(id) && isSameIncarnation(id, membership, view)
 const hasLatestTerm = (server: Peer, { nodes }: CombinedView): boolean =>
   nodes.server.every(({ currentTerm }) => currentTerm <= server.currentTerm)
 
 /** Whether the server leads the latest term, and can reach a quorum. */
-function isStableLeader(server: Peer, view: CombinedView): boolean {
+export function isStableLeader(server: Peer, view: CombinedView): boolean {
   if (server.role !== 'leader' || !hasLatestTerm(server, view)) return false
   const membership = membershipOf(server, view)
   return hasQuorum(membership, (id) => isAvailable(id, membership, view))

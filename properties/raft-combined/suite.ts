@@ -17,6 +17,7 @@ import {
   membershipIsLatest,
   safetyProperties,
 } from './safety.js'
+import { transferProperties } from './transfer.js'
 
 const firstLeads = ({ elected, candidates, timeouts }: Config): boolean =>
   elected || (timeouts > 0 && (candidates?.includes('server1') ?? true))
@@ -245,11 +246,11 @@ const harmlessSurvivors = [
   },
 ]
 
-const provable = Object.keys(configs).filter((name) => name !== 'all-features' && name !== 'general')
+const provable = Object.keys(configs).filter((name) => name !== 'all-features' && !name.startsWith('general'))
 
 export const raftCombinedSuite = catalogueSuite(
   raftCombined,
-  [...safetyProperties, ...finalProperties, ...immediateProgress, ...witnesses],
+  [...safetyProperties, ...finalProperties, ...immediateProgress, ...transferProperties, ...witnesses],
   {
     summary:
       'snapshots, joint consensus, learners, leadership transfer, CheckQuorum, pre-vote, unsynced writes and erased servers, in any combination',

@@ -1,6 +1,9 @@
 /** Raft configurations that exhaustive search completes in seconds. */
 import { at, type Config, read, write } from '../../models/raft/index.js'
 import type { ExhaustiveOptions } from '../exhaustive.js'
+import { isLiveness } from '../liveness.js'
+import { resultsAreCommitted } from './invariants.js'
+import { progressProperties } from './progress.js'
 
 type ExhaustiveConfigs = Readonly<Record<string, ExhaustiveOptions<Config>>>
 
@@ -13,7 +16,18 @@ const reliable = { loss: 0, duplication: 0, partition: 0, heal: 0 }
 const longProof = { symmetry: true, large: true }
 const NO_WRITES = ['a write is acknowledged', 'a read returns a written value']
 
-export const raftExhaustive: ExhaustiveConfigs = {
+const LIVENESS = progressProperties.filter(isLiveness).map(({ name }) => name)
+
+/** Liveness needs a search without reductions, which would not finish. The long proofs were recorded without one invariant. */
+const safetyOnly = (searches: ExhaustiveConfigs): ExhaustiveConfigs =>
+  Object.fromEntries(
+    Object.entries(searches).map(([name, { without = [], ...search }]) => [
+      name,
+      { ...search, without: [...without, ...LIVENESS, ...(search.large ? [resultsAreCommitted.name] : [])] },
+    ]),
+  )
+
+const reduced: ExhaustiveConfigs = {
   'write-and-read': {
     config: 'three-nodes',
     fields: { ...minimalMessages, first: 'server1', clients: writeAndRead },
@@ -97,6 +111,10 @@ export const raftExhaustive: ExhaustiveConfigs = {
     },
     ...longProof,
   },
+}
+
+export const raftExhaustive: ExhaustiveConfigs = {
+  ...safetyOnly(reduced),
   'catch-up': {},
   'lost-read': {},
   'lost-request': {},
@@ -118,8 +136,7 @@ const electionsOfOneWrite = {
   'one-write': { fields: { clients: oneWrite }, faults: twoElections },
 } satisfies ExhaustiveConfigs
 
-/** Keyed by variant name. */
-export const raftExhaustiveBugs = {
+const ofBugs = {
   'forgotten-vote': {
     'one-write': { fields: { clients: oneWrite }, faults: { ...twoElections, loss: 0, crash: 1, restart: 1 } },
   },
@@ -161,3 +178,5 @@ export const raftExhaustiveBugs = {
     },
   },
 } satisfies Readonly<Record<string, ExhaustiveConfigs>>
+
+export const raftBugSearches = (variant: keyof typeof ofBugs): ExhaustiveConfigs => safetyOnly(ofBugs[variant])

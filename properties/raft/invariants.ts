@@ -112,16 +112,12 @@ function findUncommittedResult({ history, observers }: RaftView): string | undef
   return response && `A ${response.f} returned ${response.value}, but no write of that value is committed.`
 }
 
-/**
- * Linearizability notices an uncommitted result only if the entry is later overwritten, which takes another election.
- * This invariant takes its place in the configurations that are too small for that.
- */
+/** Linearizability notices an uncommitted result only if the entry is later overwritten, which takes another election. */
 export const resultsAreCommitted = always<RaftView>(
   'a client sees only committed writes',
   none(findUncommittedResult),
   {
-    only: ({ servers, timeouts, clients }) =>
-      servers === 2 && timeouts <= 2 && clients.flat().some(({ f }) => f === 'write'),
+    only: ({ clients }) => clients.flat().some(({ f }) => f === 'write'),
     explain: (view) => findUncommittedResult(view)!,
   },
 )

@@ -31,7 +31,7 @@ const relativeTerms: RelativeView<View> = {
 const hasLeader = (view: View): boolean => servers(view).some(({ role }) => role === 'leader')
 
 const options = {
-  // Limited to two servers that only run elections. Any other activity makes the state space infinite.
+  // The view is true only of elections without faults. Elsewhere, 'a cluster without a leader elects one' checks this.
   only: ({ servers, logs, clients, heartbeats, noOp, faults }: View['config']) =>
     servers === 2 &&
     logs.length === 0 &&

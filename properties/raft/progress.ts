@@ -4,6 +4,7 @@
  *
  * Election timers may fire but need not, so no property here is satisfied merely because a new election starts.
  */
+import { mayStayCutOff } from '../../models/index.js'
 import type { Server } from '../../models/raft/index.js'
 import { leadsTo } from '../liveness.js'
 import { always, none, type Property } from '../property.js'
@@ -13,19 +14,17 @@ import { isAppliedWrite, isAtLeastAsRecent, pendingOperations } from './safety.j
 type Config = RaftView['config']
 
 /** Liveness needs a search without reductions, which ends only with one initial candidate and few timeouts. */
-export const isSmall = ({ first, timeouts, servers, faults: { partition, pause } }: Config): boolean =>
-  first !== null &&
-  timeouts > 0 &&
-  servers >= 2 &&
-  servers <= 4 &&
-  timeouts <= (servers < 4 ? 3 : 1) &&
-  !partition &&
-  !pause
+const isSmall = ({ first, timeouts, servers, faults: { partition, pause } }: Config): boolean =>
+  first !== null && servers <= 4 && timeouts <= (servers < 4 ? 3 : 1) && !partition && !pause
 
 /** Whether the first candidate can win: no log is ahead of its own. */
 export const firstCanWin = (config: Config): boolean =>
   config.logs.length === 0 || (config.first === 'server1' && hasLatestLog(config))
-const canElect = (config: Config): boolean => isSmall(config) && firstCanWin(config)
+const canElect = (config: Config): boolean =>
+  config.timeouts > 0 &&
+  config.servers > 1 &&
+  !mayStayCutOff(config.faults) &&
+  (config.first === null || firstCanWin(config))
 const hasLatestLog = ({ logs: [own = [], ...others] }: Config): boolean =>
   others.every((log) => ((own.at(-1) ?? 0) - (log.at(-1) ?? 0) || own.length - log.length) >= 0)
 /** Only heartbeats retransmit. */
@@ -46,7 +45,8 @@ const ends = (
     (view) => findPending(view) === undefined,
     {
       only,
-      fairness: { weak: ['deliver', ...timers.map((timer) => `timeout ${timer}`)] },
+      searchedIn: isSmall,
+      fairness: { weak: ['deliver', 'heal', 'resume', ...timers.map((timer) => `timeout ${timer}`)] },
       explain: (view) => findPending(view) ?? [],
     },
   )
@@ -137,7 +137,8 @@ function findCommittedUnanswered({ history, observers }: RaftView): string | und
 
 /** Timers have no duration, so even a follower with a leader must be able to time out. */
 function findPassiveFollower(view: RaftView): string | undefined {
-  const first = running(view).find(({ id, server }) => id === view.config.first && server.role === 'follower')
+  const watched = view.config.first ?? view.ids.server[0]
+  const first = running(view).find(({ id, server }) => id === watched && server.role === 'follower')
   return first && `${first.id} has no election timer, so it would wait for a failed leader forever.`
 }
 
@@ -192,7 +193,8 @@ export const progressProperties = [
   ),
   ends('a follower keeps an election timer', findPassiveFollower, canElect, ['election']),
   always<RaftView>('a follower protects its leader until it times out', none(findWrongMemory), {
-    only: (config) => isSmall(config) && config.preVote && config.logs.length === 0 && !config.faults.restart,
+    only: (config) =>
+      config.preVote && config.timeouts > 0 && config.servers > 1 && config.logs.length === 0 && !config.faults.restart,
     explain: (view) => findWrongMemory(view)!,
   }),
   ends(

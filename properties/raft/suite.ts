@@ -19,7 +19,7 @@ import { catalogueSuite } from '../catalogue-suite.js'
 import { consistencyLattice } from '../lattices/index.js'
 import { sometimes } from '../property.js'
 import { acceptedSurvivors } from './accepted.js'
-import { raftExhaustive, raftExhaustiveBugs } from './exhaustive.js'
+import { raftBugSearches, raftExhaustive } from './exhaustive.js'
 import {
   forbidStep,
   invariants,
@@ -146,7 +146,7 @@ export const raftSuite = catalogueSuite(
         config: 'crashes',
         about: 'currentTerm and votedFor are not persisted, so after a crash a server votes twice in one term',
         fix: 'write currentTerm and votedFor to disk before answering',
-        exhaustive: raftExhaustiveBugs['forgotten-vote'],
+        exhaustive: raftBugSearches('forgotten-vote'),
       },
       {
         variant: commitsEarlierTerms,
@@ -154,7 +154,7 @@ export const raftSuite = catalogueSuite(
         config: 'figure-8-b',
         about: 'a leader commits an entry of an earlier term because a majority has stored it (figure 8)',
         fix: "count replicas only for entries of the leader's own term: earlier ones are committed with them",
-        exhaustive: raftExhaustiveBugs['commits-earlier-terms'],
+        exhaustive: raftBugSearches('commits-earlier-terms'),
       },
       {
         variant: commitGoesBack,
@@ -162,7 +162,7 @@ export const raftSuite = catalogueSuite(
         config: 'three-nodes',
         about: 'a follower adopts the lower leaderCommit of a delayed AppendEntries',
         fix: 'never lower commitIndex',
-        exhaustive: raftExhaustiveBugs['commit-goes-back'],
+        exhaustive: raftBugSearches('commit-goes-back'),
       },
       {
         variant: matchIndexGoesBack,
@@ -170,7 +170,7 @@ export const raftSuite = catalogueSuite(
         config: 'three-nodes',
         about: 'a leader adopts the lower matchIndex of a delayed reply',
         fix: 'keep the larger of the known and the acknowledged matchIndex',
-        exhaustive: raftExhaustiveBugs['match-index-goes-back'],
+        exhaustive: raftBugSearches('match-index-goes-back'),
       },
       {
         variant: erasesOnStaleAppend,
@@ -178,7 +178,7 @@ export const raftSuite = catalogueSuite(
         config: 'three-nodes',
         about: 'a delayed AppendEntries makes a follower truncate entries that it has already acknowledged',
         fix: 'truncate the log only from the first entry that conflicts',
-        exhaustive: raftExhaustiveBugs['erases-on-stale-append'],
+        exhaustive: raftBugSearches('erases-on-stale-append'),
       },
       {
         variant: leaderVotes,
@@ -186,7 +186,7 @@ export const raftSuite = catalogueSuite(
         config: 'without-no-op',
         about: 'a leader votes for another candidate in its own term',
         fix: 'keep votedFor for the whole term, also after winning the election',
-        exhaustive: raftExhaustiveBugs['leader-votes'],
+        exhaustive: raftBugSearches('leader-votes'),
       },
       {
         variant: votesForOldLogs,
@@ -194,7 +194,7 @@ export const raftSuite = catalogueSuite(
         config: 'three-nodes',
         about: "voters do not check that the candidate's log is up to date",
         fix: "vote only for a candidate whose log is at least as up to date as the voter's",
-        exhaustive: raftExhaustiveBugs['votes-for-old-logs'],
+        exhaustive: raftBugSearches('votes-for-old-logs'),
       },
       {
         variant: optimisticMatchIndex,
@@ -203,7 +203,7 @@ export const raftSuite = catalogueSuite(
         about:
           'a new leader initialises matchIndex to its own last index, and commits entries that no other server has',
         fix: 'start matchIndex at 0, and raise it only when a follower acknowledges entries',
-        exhaustive: raftExhaustiveBugs['optimistic-match-index'],
+        exhaustive: raftBugSearches('optimistic-match-index'),
       },
       {
         variant: halfIsEnough,
@@ -211,7 +211,7 @@ export const raftSuite = catalogueSuite(
         config: 'four-nodes',
         about: 'half of four servers counts as a majority',
         fix: 'require more than half of the servers',
-        exhaustive: raftExhaustiveBugs['half-is-enough'],
+        exhaustive: raftBugSearches('half-is-enough'),
       },
       {
         variant: logInMemory,
@@ -219,7 +219,7 @@ export const raftSuite = catalogueSuite(
         config: 'crashes',
         about: 'a follower acknowledges entries before they are on disk',
         fix: 'sync entries to disk before acknowledging them',
-        exhaustive: raftExhaustiveBugs['log-in-memory'],
+        exhaustive: raftBugSearches('log-in-memory'),
       },
       {
         variant: acknowledgesAtOnce,
@@ -227,7 +227,7 @@ export const raftSuite = catalogueSuite(
         config: 'three-nodes',
         about: 'a leader acknowledges a write that is only in its own log',
         fix: 'acknowledge a write only when it is committed',
-        exhaustive: raftExhaustiveBugs['acknowledges-at-once'],
+        exhaustive: raftBugSearches('acknowledges-at-once'),
       },
       {
         variant: readsWithoutAsking,
@@ -235,7 +235,7 @@ export const raftSuite = catalogueSuite(
         config: 'read-index',
         about: 'a deposed or newly elected leader serves a read from its local commit index',
         fix: 'commit an entry of the current term and confirm leadership with a majority before answering (ReadIndex)',
-        exhaustive: raftExhaustiveBugs['reads-without-asking'],
+        exhaustive: raftBugSearches('reads-without-asking'),
       },
       {
         variant: appliesRetries,
@@ -243,7 +243,7 @@ export const raftSuite = catalogueSuite(
         config: 'retries',
         about: 'a write whose response is delayed is retried, and applied again after a later write',
         fix: 'give each command a client id and a serial number, and skip those that were applied',
-        exhaustive: raftExhaustiveBugs['applies-retries'],
+        exhaustive: raftBugSearches('applies-retries'),
       },
     ],
   },

@@ -1,5 +1,6 @@
 /** Properties of atomic commitment. Source: Gray & Lamport, "Consensus on Transaction Commit" (2006), section 2. */
 import type { ViewOf } from '../../kernel/index.js'
+import { mayStayCutOff } from '../../models/index.js'
 import { transactionCommitSpec } from '../../models/specs/index.js'
 import * as model from '../../models/two-phase-commit/index.js'
 import { type Decision, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
@@ -108,8 +109,7 @@ const implementsTransactionCommit = refines(
   }),
   {
     config: ({ participants }) => ({ rms: participants }),
-    // Three participants that recover need symbolic search, which cannot judge a mapping of node states.
-    only: ({ participants, crash }) => participants < 3 || crash === 'is final',
+    searchedIn: ({ participants, crash }) => participants < 3 || crash === 'is final',
   },
 )
 
@@ -142,9 +142,9 @@ const terminates = leadsTo<View>(
   (view) => !isBlocked(view),
   {
     title: 'every prepared participant eventually decides, if crashed nodes restart',
-    // Three participants give millions of states, and many times more transitions.
-    only: ({ participants }) => participants < 3,
-    fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart'] },
+    only: ({ faults = {} }) => !mayStayCutOff(faults),
+    searchedIn: ({ participants }) => participants < 3,
+    fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart', 'heal', 'resume'] },
     limitation: BLOCKING,
     refuted: (config) =>
       mayBlockForever(config)
@@ -153,6 +153,9 @@ const terminates = leadsTo<View>(
     explain: explainBlocked,
   },
 )
+
+/** With three participants that recover, liveness has too many transitions, and symbolic search cannot judge a mapping of nodes. */
+const ONLY_SAMPLED = [implementsTransactionCommit.name, terminates.name]
 
 export const twoPhaseCommitSuite = catalogueSuite(
   twoPhaseCommit,
@@ -180,7 +183,7 @@ export const twoPhaseCommitSuite = catalogueSuite(
     sometimes(
       'a participant is prepared while the coordinator is down',
       (view) => blockedParticipants(view).length > 0 && !view.isUp('coordinator'),
-      { only: mayPrepare },
+      { only: (config) => mayPrepare(config) && (config.faults?.crash ?? (config.faults ? 0 : 1)) > 0 },
     ),
   ],
   {
@@ -190,7 +193,13 @@ export const twoPhaseCommitSuite = catalogueSuite(
       'one-unwilling': {},
       'coordinator-lost': {},
       'two-unwilling': {},
-      'three-willing-reliable': { config: 'three-willing', faults: { loss: 0, duplication: 0 }, symmetry: true },
+      'three-willing-reliable': {
+        config: 'three-willing',
+        faults: { loss: 0, duplication: 0 },
+        symmetry: true,
+        without: ONLY_SAMPLED,
+      },
+      'three-willing': { without: ONLY_SAMPLED, large: true },
     },
     variants: [
       {

@@ -53,6 +53,7 @@ function scaled(plan: SamplingPlan, runs: number, forSearch: (budget: number) =>
     ...plan,
     batchRuns: BATCH_RUNS,
     firstRound: undefined,
+    hasLateRuns: false,
     // Another worker would start a server of its own, and repeat the pilot run.
     window: 1,
     ...(defaults?.runs && { runs }),

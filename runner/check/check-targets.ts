@@ -3,7 +3,7 @@
 import type { BatchResult } from '../../explore/index.js'
 import { errorFact } from '../../explore/ledger/index.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
-import { configName, type Target } from '../loading/targets.js'
+import { configName, isGeneral, type Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
 import { warn } from '../platform/environment.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -26,13 +26,15 @@ export interface PlannedTarget {
 }
 
 export function plannedTargets(checkPlan: CheckPlan): PlannedTarget[] {
-  return checkPlan.groups.flatMap(({ targets, isWholeSuite, sampling = checkPlan.sampling, planted = sampling }) =>
-    targets.map((target) => {
-      if (target.caughtBy === null) return { target, plan: sampling }
+  return checkPlan.groups.flatMap((group) => {
+    const { targets, isWholeSuite, shareOf, sampling = checkPlan.sampling, planted = sampling } = group
+    const sharing = targets.filter(({ caughtBy }) => caughtBy === null)
+    return targets.map((target) => {
+      if (target.caughtBy === null) return { target, plan: shareOf?.(target, sharing) ?? sampling }
       // Unless a planted bug is named for a full report, catching it is enough.
       return { target, plan: isWholeSuite || planted.expectationsOnly ? { ...planted, untilCaught: true } : planted }
-    }),
-  )
+    })
+  })
 }
 
 /**
@@ -81,7 +83,9 @@ export async function checkTargets(
   })
   const endsCheck = ({ outcome }: RoundResult): boolean =>
     checkPlan.sampling.bail === true && hasUnexpectedViolation(outcome.properties)
-  for (let open = entries; open.length > 0; ) {
+  // A general configuration is the likeliest to show a bug, so it goes first.
+  const isFirst = ({ target }: Entry): boolean => target.caughtBy === null && isGeneral(target)
+  for (let open = [...entries.filter(isFirst), ...entries.filter((each) => !isFirst(each))]; open.length > 0; ) {
     redivideBudgets(checkPlan, open)
     if (await runRound(open, pool.size, endsCheck, onViolations)) break
     const failed = open.find(({ result }) => result!.outcome.error)
@@ -121,10 +125,10 @@ const isUnfinished = ({ result }: Entry): boolean => result?.isFinished !== true
 
 /** A finished configuration leaves its share to the others of its file. This happens only between rounds, so it is deterministic. */
 function redivideBudgets({ groups }: CheckPlan, open: readonly Entry[]): void {
-  for (const { targets, sharedBy } of groups) {
+  for (const { targets, shareOf } of groups) {
     const sharing = open.filter(({ target }) => target.caughtBy === null && targets.includes(target))
-    const share = sharedBy?.(sharing.length)
-    for (const entry of sharing) entry.share = share
+    const configs = sharing.map(({ target }) => target)
+    for (const entry of sharing) entry.share = shareOf?.(entry.target, configs)
   }
 }
 

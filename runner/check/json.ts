@@ -10,8 +10,9 @@ import { relativeTo } from '../platform/file-names.js'
 import type { RunSummary } from '../summary/index.js'
 import { isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
-import type { CheckOutput, TargetOutput } from './result.js'
-import { savedFailureFile, type TargetOutcome } from './target-outcome.js'
+import type { BeyondBoundsOutput, CheckOutput, CounterexampleOutput, TargetOutput } from './result.js'
+import { type BeyondBounds, savedFailureFile, type TargetOutcome } from './target-outcome.js'
+import { beyondBoundsCommand } from './wording/beyond-bounds-text.js'
 import { guidedCommand } from './wording/commands.js'
 import { furtherLivenessSearch } from './wording/liveness-text.js'
 import { furtherSearch } from './wording/searched-text.js'
@@ -50,24 +51,9 @@ const commandJson = (command: string | undefined): { readonly command?: string }
 const STRONGEST_LEVEL_FIELDS = { isolation: 'strongestIsolation', consistency: 'strongestConsistency' } as const
 
 function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput {
-  const { seed, depth, scheduler, files } = context
-  const { target, properties, counterexamples } = outcome
-  const counterexampleOf = (name: string) => {
-    const trace = counterexamples.get(name)
-    if (!trace) return undefined
-    const file = files.get(outcome)?.get(name)
-    const saved = savedFailureFile(outcome.saved, name)
-    const { minimality, origin, lasso } = trace
-    return {
-      property: name,
-      length: trace.steps.length,
-      minimality,
-      run: origin.run,
-      ...(lasso && { lasso: { stem: lasso.start, cycle: trace.steps.length - lasso.start } }),
-      ...(file === undefined ? {} : { trace: file }),
-      ...(saved === undefined ? {} : { from: saved }),
-    }
-  }
+  const { seed, depth, scheduler } = context
+  const { target, properties } = outcome
+  const counterexampleOf = (name: string) => counterexampleJson(outcome, name, context)
   // For a planted bug, prefer the property that must catch it.
   const names = [...(target.caughtBy === null ? [] : [target.caughtBy]), ...properties.map(({ name }) => name)]
   const strongest = strongestHolding(properties)
@@ -92,6 +78,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
       ...budgetsJson(outcome.budgets),
     },
     runs: outcome.runs,
+    ...(outcome.lateRuns === 0 ? {} : { lateRuns: outcome.lateRuns }),
     steps: outcome.steps,
     seed,
     scheduler,
@@ -114,6 +101,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     ...(outcome.guided && { guided: outcome.guided }),
     ...(strongest === undefined ? {} : { [STRONGEST_LEVEL_FIELDS[strongest.lattice]]: strongest.levels }),
     ...(first === undefined ? {} : { counterexample: first }),
+    ...(outcome.beyondBounds && { beyondBounds: beyondBoundsJson(outcome.beyondBounds, context) }),
     ...(outcome.error && { error: outcome.error.message }),
     ...(target.notSampled?.length ? { notSampled: target.notSampled.map(({ name, kind }) => ({ name, kind })) } : {}),
     ...(outcome.coverage === undefined ? {} : { coverage: outcome.coverage }),
@@ -121,6 +109,36 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     ...(outcome.saved === undefined ? {} : { saved: outcome.saved }),
   }
 }
+
+function counterexampleJson(
+  outcome: TargetOutcome,
+  name: string,
+  { files }: CheckContext,
+): CounterexampleOutput | undefined {
+  const trace = outcome.counterexamples.get(name)
+  if (!trace) return undefined
+  const file = files.get(outcome)?.get(name)
+  const saved = savedFailureFile(outcome.saved, name)
+  const { minimality, origin, lasso } = trace
+  return {
+    property: name,
+    length: trace.steps.length,
+    minimality,
+    run: origin.run,
+    ...(lasso && { lasso: { stem: lasso.start, cycle: trace.steps.length - lasso.start } }),
+    ...(file === undefined ? {} : { trace: file }),
+    ...(saved === undefined ? {} : { from: saved }),
+  }
+}
+
+export const beyondBoundsJson = (found: BeyondBounds, context: CheckContext): BeyondBoundsOutput => ({
+  raised: found.raised,
+  counterexamples: [...found.outcome.counterexamples.keys()].map(
+    (name) => counterexampleJson(found.outcome, name, context)!,
+  ),
+  ...(found.error !== undefined && { error: found.error }),
+  ...commandJson(beyondBoundsCommand(found, context.seed)),
+})
 
 /** Reports the search that followed the runs. */
 function searchJson(outcome: TargetOutcome, context: CheckContext): Pick<TargetOutput, 'search'> {

@@ -34,7 +34,9 @@ export function checkContextOf(
 /** The number of random runs that were planned for a target. */
 export function plannedRuns(target: Target, { groups, runs }: CheckContext): number {
   const group = groups?.find(({ targets }) => targets.includes(target))
-  return (target.caughtBy === null ? group?.sampling : group?.planted)?.runs ?? runs
+  if (target.caughtBy !== null) return group?.planted?.runs ?? runs
+  const sharing = group?.targets.filter(({ caughtBy }) => caughtBy === null) ?? []
+  return (group?.shareOf?.(target, sharing) ?? group?.sampling)?.runs ?? runs
 }
 
 /** Whether a target's verdict counts towards that of the check. The planted bugs of a whole file do not. */

@@ -56,7 +56,9 @@ export interface TargetOutput {
   readonly bounds: Readonly<Record<string, number | null>>
   /** Random runs executed. */
   readonly runs: number
-  /** Steps of all runs. */
+  /** Further runs, with late messages. Their numbers start at 1,000,000,000. Absent if there were none. */
+  readonly lateRuns?: number
+  /** Steps of the runs that `runs` counts. */
   readonly steps: number
   readonly seed: number
   readonly scheduler: string
@@ -69,6 +71,8 @@ export interface TargetOutput {
   readonly unexercised?: readonly Unexercised[]
   /** The first counterexample; for a planted bug, that of the property that must catch it. */
   readonly counterexample?: CounterexampleOutput
+  /** Present if the configuration is proved, but fails with higher bounds. It does not affect the verdict. */
+  readonly beyondBounds?: BeyondBoundsOutput
   /** An error that occurred after a violation had been found. Properties that it left open are `unknown`. */
   readonly error?: string
   /** The bounded safety search that follows the runs. */
@@ -110,6 +114,16 @@ export interface TargetOutput {
   readonly actionsNever?: readonly string[]
   /** The replayed failures of `.faultline/`. */
   readonly saved?: readonly SavedFailure[]
+}
+
+export interface BeyondBoundsOutput {
+  /** The bounds that were raised by one, with their new values. */
+  readonly raised: Readonly<Record<string, number>>
+  readonly counterexamples: readonly CounterexampleOutput[]
+  /** The model's error with those bounds, such as a handler that threw, if there is no counterexample. */
+  readonly error?: string
+  /** Checks the configuration with those bounds. Absent for suite objects. */
+  readonly command?: string
 }
 
 export interface CheckedProperty extends PropertyVerdict {

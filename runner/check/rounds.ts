@@ -84,7 +84,7 @@ function roundOf(
     // Restrictions and symbolic search gain something only with a large limit.
     restrictionStates: limits.states < plan.searchStates ? 0 : plan.restrictionStates,
     skipsSymbolic: plan.skipsSymbolic === true || limits.states < plan.searchStates,
-    livenessStates: isLast ? livenessStates : { initial: livenessMax, max: livenessMax },
+    livenessStates: isLast ? livenessStates : { ...livenessStates, initial: livenessMax, max: livenessMax },
     guided: guided && {
       ...guided,
       steps: repeatsGuided ? limits.guidedSteps : 0,

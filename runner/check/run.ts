@@ -7,6 +7,7 @@ import type { RunSummary } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
 import { isSkippedByBail } from './bail.js'
+import { withBeyondBounds } from './beyond-bounds.js'
 import { checkTargets } from './check-targets.js'
 import type { ViolationsSoFar } from './early-violations.js'
 import type { CheckFlags } from './options.js'
@@ -49,8 +50,13 @@ export function runCheck(
     const isAdvised: AdviceFilter<ViolationsSoFar> = (property, outcome) =>
       !(plan.isOverview && property.expected === 'refuted') && showsAdvice(property, outcome)
     const onEarly = onViolations && ((found: ViolationsSoFar) => onViolations(found, save(found)))
-    const outcomes = await checkTargets(pool, plan, stop, onProgress, isAdvised, onEarly)
+    const declared = await checkTargets(pool, plan, stop, onProgress, isAdvised, onEarly)
+    const outcomes = await withBeyondBounds(pool, plan, declared, stop)
     for (const outcome of outcomes) files.set(outcome, save(outcome))
+    // The database holds only failures, and the next check would replay these within the declared bounds.
+    const saveBeyond = traceSaver({ ...flags, isOverview: false, database: false })
+    for (const { beyondBounds } of outcomes)
+      if (beyondBounds !== undefined) files.set(beyondBounds.outcome, saveBeyond(beyondBounds.outcome))
     const hasBailed = outcomes.some(({ properties }) => properties.some(isSkippedByBail))
     const witnesses: Witnesses =
       flags.report === undefined || hasBailed ? new Map() : await witnessesOf(pool, plan, outcomes, stop)

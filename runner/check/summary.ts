@@ -3,6 +3,7 @@ import { type RunSummary, summarise } from '../summary/index.js'
 import { isCutByBail } from './bail.js'
 import { type CheckContext, countsTowardsVerdict } from './report-context.js'
 import type { TargetOutcome } from './target-outcome.js'
+import { beyondBoundsText } from './wording/beyond-bounds-text.js'
 
 export function summariseCheck(
   outcomes: readonly TargetOutcome[],
@@ -13,6 +14,7 @@ export function summariseCheck(
     ...outcome,
     isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context),
     isCutByBail: isCutByBail(outcome),
+    failsBeyondBounds: outcome.beyondBounds && [beyondBoundsText(outcome.beyondBounds)],
   }))
   return summarise(results, context.isByExpectation ? 'expectation' : 'verdict', context.checkFiles)
 }

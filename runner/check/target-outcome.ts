@@ -27,6 +27,8 @@ export interface TargetWork extends AdvisedOutcome {
   readonly budgets: Budgets | undefined
   readonly runs: number
   readonly steps: number
+  /** Further runs, with late messages. */
+  readonly lateRuns: number
   /** The step limit that applied to this target. */
   readonly stepsMax: number | undefined
   /** Undefined if no batch finished. */
@@ -45,6 +47,8 @@ export interface TargetWork extends AdvisedOutcome {
   readonly guided?: GuidedOutput
   /** Liveness properties that a search with a higher state limit might still decide or refute. */
   readonly unfinishedLiveness?: readonly string[]
+  /** The runs whose ends were continued in search of a fair cycle. */
+  readonly continuedRuns?: number
   /** Liveness violations in a declared smaller configuration that did not carry over to the requested one. */
   readonly unconfirmedLiveness?: readonly { readonly property: string; readonly config: string }[]
   /** Why the runs ended early, if they did. */
@@ -53,6 +57,17 @@ export interface TargetWork extends AdvisedOutcome {
   readonly isCutShort?: boolean
   /** The replayed failures of the example database, if it had any for this target. */
   readonly saved?: readonly SavedFailure[]
+}
+
+/** A check of a configuration with some of its bounds raised by one. It has no bearing on the verdicts. */
+export interface BeyondBounds {
+  /** The bounds that were raised, with their new values. */
+  readonly raised: Readonly<Record<string, number>>
+  /** All overrides of the budgets, as `--faults` takes them. */
+  readonly faults: Readonly<Record<string, number>>
+  readonly outcome: TargetOutcome
+  /** The model's error, if the check ended with one and found no violation. */
+  readonly error?: string
 }
 
 export interface TargetOutcome extends TargetWork {
@@ -66,12 +81,14 @@ export interface TargetOutcome extends TargetWork {
   readonly lacksTool?: boolean
   /** It is recorded rather than thrown, so that earlier counterexamples survive. */
   readonly error?: Error
+  /** Present if the target was proved, and fails with higher bounds. */
+  readonly beyondBounds?: BeyondBounds
 }
 
 export const allProperties = ({ properties, notSampled = [] }: Target): AnyProperty[] => [...properties, ...notSampled]
 
 export const noWork = (target: Target, checked = allProperties(target)): TargetWork => ({
-  ...{ target, checked, runs: 0, steps: 0, seconds: 0, memoHitRate: 0 },
+  ...{ target, checked, runs: 0, steps: 0, lateRuns: 0, seconds: 0, memoHitRate: 0 },
   ...{ budgets: undefined, stepsMax: undefined, coverage: undefined, interrupted: undefined },
 })
 

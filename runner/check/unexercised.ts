@@ -25,6 +25,7 @@ export function unexercisedBy<Verdict extends PropertyVerdict>(
   outcome: WithUnsupported<{ readonly target: Target; readonly properties: readonly Verdict[] }>,
   faults: FaultBudgets,
   { activity, facts = [], ...extent }: Observed,
+  omitted: Target['properties'] = [],
 ): { readonly checked: Verdict[]; readonly unexercised: Unexercised[] } {
   const { target, properties } = outcome
   const untranslated = untranslatedProperties(target, properties, facts)
@@ -38,7 +39,7 @@ export function unexercisedBy<Verdict extends PropertyVerdict>(
   const unexercised = [
     ...findUnexercised(target.protocol, options, observations),
     ...unsupportedProperties(target.suite, unsupported, checked),
-    ...excludedProperties(target, [...checked, ...unsupported.map(({ property }) => property)]),
+    ...excludedProperties(target, [...checked, ...omitted, ...unsupported.map(({ property }) => property)]),
   ]
   return { checked, unexercised }
 }

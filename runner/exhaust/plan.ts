@@ -1,6 +1,8 @@
 /** Plans an exhaustive search from the flags, with defaults from the configuration. */
+
 import { resolve } from 'node:path'
 import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } from '../../explore/exhaust/index.js'
+import { isSearchedIn } from '../../properties/internal.js'
 import { currentHost } from '../host/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
 import { namedTarget, type Target } from '../loading/targets.js'
@@ -45,6 +47,8 @@ export interface SearchPlan {
   readonly request: SearchRequest
   /** Properties of the suite that are left out, because the resumed checkpoint was written without them. */
   readonly notInCheckpoint?: Target['properties']
+  /** Properties that apply, but whose `searchedIn` excludes the configuration. */
+  readonly leftToCheck?: Target['properties']
 }
 
 /** Default share of the machine's memory that a search may use. */
@@ -90,9 +94,17 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
       `expected a sometimes property with --show, got ${shown.kind} '${shown.name}', whose violation is drawn without it`,
     )
   expectApplicableFaults([target], flags.faults)
-  const added = await propertiesAddedSinceCheckpoint(target, flags)
-  const properties = target.properties.filter((property) => !added.includes(property))
-  return { ...planTargetSearch({ ...target, properties }, flags, shown?.name), notInCheckpoint: added }
+  const leftToCheck = flags.property === undefined ? propertiesLeftToCheck(target) : []
+  const searched = target.properties.filter((property) => !leftToCheck.includes(property))
+  const added = await propertiesAddedSinceCheckpoint({ ...target, properties: searched }, flags)
+  const properties = searched.filter((property) => !added.includes(property))
+  return { ...planTargetSearch({ ...target, properties }, flags, shown?.name), notInCheckpoint: added, leftToCheck }
+}
+
+function propertiesLeftToCheck({ suite, config, exhaustive, properties, caughtBy }: Target): Target['properties'] {
+  if (exhaustive !== undefined) return []
+  const left = properties.filter((property) => property.name !== caughtBy && !isSearchedIn(suite, property, config))
+  return left.length < properties.length ? left : []
 }
 
 /**

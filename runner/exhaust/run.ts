@@ -2,7 +2,11 @@
 
 import type { SearchReport } from '../../explore/exhaust/index.js'
 import { toModel } from '../../explore/model/index.js'
-import { propertiesNotInCheckpoint, withoutVacuousPasses } from '../../explore/unexercised/index.js'
+import {
+  propertiesLeftToCheck,
+  propertiesNotInCheckpoint,
+  withoutVacuousPasses,
+} from '../../explore/unexercised/index.js'
 import { summariseTarget } from '../check/target-outcome.js'
 import { unexercisedBy } from '../check/unexercised.js'
 import { type WithUnsupported, withSupportedProperties } from '../check/unsupported.js'
@@ -71,7 +75,7 @@ export function searchRunner(
 /** Adds what was declared and never exercised, and withdraws the passes that this makes vacuous. */
 function concludeSearch(
   outcome: WithUnsupported<ExhaustOutcome>,
-  { faults, notInCheckpoint = [] }: SearchPlan,
+  { faults, notInCheckpoint = [], leftToCheck = [] }: SearchPlan,
 ): ExhaustOutcome {
   const { target, report } = outcome
   if (report === undefined) return outcome
@@ -80,13 +84,16 @@ function concludeSearch(
     facts: report.diagnostics?.facts,
     isComplete: report.end === 'complete',
   }
-  const { checked, unexercised } = unexercisedBy(outcome, faults, { ...observed, runs: 0 })
+  const { checked, unexercised } = unexercisedBy(outcome, faults, { ...observed, runs: 0 }, [
+    ...notInCheckpoint,
+    ...leftToCheck,
+  ])
   const properties = withoutVacuousPasses(checked, unexercised)
   return {
     ...outcome,
     ...summariseTarget(target, properties),
     properties,
-    unexercised: [...unexercised, ...propertiesNotInCheckpoint(notInCheckpoint)],
+    unexercised: [...unexercised, ...propertiesNotInCheckpoint(notInCheckpoint), ...propertiesLeftToCheck(leftToCheck)],
   }
 }
 

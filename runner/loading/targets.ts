@@ -50,6 +50,10 @@ export interface Target {
 export const configName = ({ config, exhaustive }: Pick<Target, 'config' | 'exhaustive'>): string =>
   exhaustive?.name ?? (typeof config === 'string' ? config : JSON.stringify(config))
 
+/** A general configuration has concurrent clients and every fault, and nothing in it is scripted. */
+export const isGeneral = ({ config }: Pick<Target, 'config'>): boolean =>
+  typeof config === 'string' && /^general(-|$)/.test(config)
+
 export function expected(target: Target, property: AnyProperty): Expectation | null {
   if (target.caughtBy !== null) return property.name === target.caughtBy ? 'refuted' : null
   return expectationAt(target, property)?.expected ?? null

@@ -10,53 +10,75 @@ interface Headline {
 }
 
 const NAMED_MAX = 3
-const PROBLEM_LABELS = { failed: 'Failed', error: 'Stopped by an error', undecided: 'Unknown' } as const
 
 export function summaryHeadline(summary: RunSummary): Headline {
-  const { status } = summary
-  const problems = (['failed', 'error', 'undecided'] as const).flatMap((each) => {
-    const names = namesWith(each, summary)
-    return names.length === 0 ? [] : `${PROBLEM_LABELS[each]}: ${listed(names)}${causeText(each, summary)}.`
-  })
-  const [title = 'Unknown.', ...notes] = status === 'passed' ? [passedText(summary)] : problems
-  return { title, notes }
+  const failed = targetsWith('failed', summary)
+  // Known violations get a sentence of their own, so that they do not hide a new one.
+  const known = failed.filter((each) => each.violated.length === 0 && each.known.length > 0)
+  const fresh = failed.filter((each) => !known.includes(each))
+  const errors = [...labelsOf(targetsWith('error', summary)), ...summary.brokenFiles]
+  const undecided = labelsOf(targetsWith('undecided', summary))
+  const problems = [
+    ...(fresh.length === 0 ? [] : [`Failed: ${violationsText(fresh, 'violated')}.`]),
+    ...(known.length === 0
+      ? []
+      : [`${fresh.length === 0 ? 'Failed' : 'Known, as the suite expects'}: ${violationsText(known, 'known')}.`]),
+    ...(errors.length === 0 ? [] : [`Stopped by an error: ${listed(errors)}.`]),
+    ...(undecided.length === 0
+      ? []
+      : [`Unknown: ${listed(undecided)} ${undecided.length === 1 ? 'has' : 'have'} neither passed nor failed.`]),
+  ]
+  const beyond = beyondBoundsTexts(summary)
+  const [title = 'Unknown.', ...notes] = summary.status === 'passed' ? [passedText(summary)] : problems
+  const undeclared = summary.targets.filter((each) => each.undeclared.length > 0)
+  const unjudged =
+    undeclared.length === 0 ? [] : [`No expectation, so not counted: ${violationsText(undeclared, 'undeclared')}.`]
+  return { title, notes: [...notes, ...unjudged, ...beyond] }
 }
 
 const targetsWith = (status: Status, { targets }: RunSummary): TargetSummary[] =>
   targets.filter((each) => each.status === status && each.isCounted && !each.isCutByBail)
 
-function namesWith(status: Status, summary: RunSummary): string[] {
-  // Several suites may check one protocol.
-  const labels = new Set(targetsWith(status, summary).map(({ label }) => label))
-  return [...labels, ...(status === 'error' ? summary.brokenFiles : [])]
+/** Several suites may check one protocol. */
+const labelsOf = (targets: readonly TargetSummary[]): string[] => [...new Set(targets.map(({ label }) => label))]
+
+/** Example: `a and b violate 3 properties`. A target without such violations lacks one that the suite expects. */
+function violationsText(targets: readonly TargetSummary[], list: 'violated' | 'known' | 'undeclared'): string {
+  const names = labelsOf(targets)
+  const isOne = names.length === 1
+  if (targets.every((each) => each[list].length === 0))
+    return `${listed(names)} ${isOne ? 'lacks' : 'lack'} a violation that the suite expects`
+  if (targets.some((each) => each[list].length === 0)) return listed(names)
+  const titles = [...new Set(targets.flatMap((each) => each[list]))]
+  return `${listed(names)} ${isOne ? 'violates' : 'violate'} ${titles.length === 1 ? `'${titles[0]}'` : count(titles.length, 'property')}`
 }
 
-/** Completes the sentence that names the targets with this status. */
-function causeText(status: Status, summary: RunSummary): string {
-  const own = targetsWith(status, summary)
-  const isOne = namesWith(status, summary).length === 1
-  if (status === 'error') return ''
-  if (status === 'undecided') return ` ${isOne ? 'has' : 'have'} neither passed nor failed`
-  if (own.every(({ violated }) => violated.length === 0))
-    return ` ${isOne ? 'lacks' : 'lack'} a violation that the suite expects`
-  if (own.some(({ violated }) => violated.length === 0)) return ''
-  const titles = [...new Set(own.flatMap(({ violated }) => violated))]
-  return ` ${isOne ? 'violates' : 'violate'} ${titles.length === 1 ? `'${titles[0]}'` : count(titles.length, 'property')}`
+function beyondBoundsTexts({ status, beyondBounds: [first, ...others] }: RunSummary): string[] {
+  if (first === undefined) return []
+  const more = others.length === 0 ? '' : `, and ${count(others.length, 'more configuration')} failed too`
+  const lead = status === 'passed' ? 'The model passes, but fails' : 'The model also fails'
+  return [`${lead} beyond the declared bounds: ${first}${more}.`]
 }
 
-function passedText({ knownViolations, caughtBugs }: RunSummary): string {
+function passedText({ knownViolations, caughtBugs, targets, beyondBounds }: RunSummary): string {
   const found = [
     ...(knownViolations === 0 ? [] : [count(knownViolations, 'known violation')]),
     ...(caughtBugs === 0 ? [] : [count(caughtBugs, 'planted bug')]),
   ]
-  if (found.length === 0) return 'Passed. No violation was found.'
-  return `Passed. ${found.join(' and ')} ${knownViolations + caughtBugs === 1 ? 'was' : 'were'} found, as the suite expects.`
+  const hasUndeclared = targets.some(({ undeclared }) => undeclared.length > 0)
+  const passed = hasUndeclared ? 'Passed, where the suite has an expectation.' : 'Passed.'
+  if (found.length === 0) return hasUndeclared || beyondBounds.length > 0 ? passed : `${passed} No violation was found.`
+  return `${passed} ${found.join(' and ')} ${knownViolations + caughtBugs === 1 ? 'was' : 'were'} found, as the suite expects.`
 }
 
 /** For `check`: says where `--expected` would give a different result. */
 export function expectedFlagNotes({ basis, status, asExpected, targets }: RunSummary): string[] {
   if (basis === 'expectation') return []
-  if (status === 'failed' && asExpected === true)
+  if (
+    status === 'failed' &&
+    asExpected === true &&
+    targets.every(({ violated, isCounted }) => !isCounted || violated.length === 0)
+  )
     return ['The suite expects every violation that was found, so the check passes with --expected.']
   const isMissed = (each: TargetSummary): boolean =>
     each.asExpected !== true && !each.isCutByBail && (each.status === 'passed' || !each.isCounted)

@@ -19,6 +19,7 @@ export type Status = 'passed' | 'failed' | 'undecided' | 'error'
 interface PropertyResult {
   readonly verdict: Verdict
   readonly expected: 'holds' | 'refuted' | null
+  readonly inherited?: object | undefined
 }
 
 /** The part of a target's outcome that a summary depends on. */
@@ -34,6 +35,8 @@ export interface TargetResult {
   readonly isExemptFromVerdict?: boolean
   /** Whether `--bail` ended the check before this target had a result. */
   readonly isCutByBail?: boolean
+  /** For each configuration that fails with higher bounds, a clause that says how. */
+  readonly failsBeyondBounds?: readonly string[] | undefined
 }
 
 export interface TargetSummary {
@@ -44,8 +47,12 @@ export interface TargetSummary {
   /** Whether the status affects the exit code. */
   readonly isCounted: boolean
   readonly isCutByBail: boolean
-  /** The titles of the violated properties that make it fail. */
+  /** The titles of the violated properties that make it fail, apart from known violations. */
   readonly violated: readonly string[]
+  /** The titles of the known violations that make it fail. */
+  readonly known: readonly string[]
+  /** The titles of the violated properties for which the suite has no expectation, if they do not make it fail. */
+  readonly undeclared: readonly string[]
   readonly asExpected: boolean | null
 }
 
@@ -65,6 +72,8 @@ export interface RunSummary {
   /** Violations that the suites expect, apart from those of planted bugs. */
   readonly knownViolations: number
   readonly caughtBugs: number
+  /** One clause for each target that fails beyond its declared bounds. They do not affect the status. */
+  readonly beyondBounds: readonly string[]
 }
 
 const VERDICT_STATUS = { valid: 'passed', invalid: 'failed', unknown: 'undecided' } as const
@@ -101,6 +110,7 @@ export function summarise(
     caughtBugs: results.filter(({ target, properties }) =>
       properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid'),
     ).length,
+    beyondBounds: results.flatMap(({ failsBeyondBounds }) => failsBeyondBounds ?? []),
   }
 }
 
@@ -112,15 +122,24 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
   const status = own === 'verdict' ? VERDICT_STATUS[verdict] : byExpectation
   const isError = error !== undefined && !(isCounted && status === 'failed')
   const file = isInProject ? relativeTo('.', target.reference.file) : null
+  const invalid = result.properties.filter((property) => property.verdict === 'invalid')
+  // Nothing is expected of the other properties of a planted bug.
+  const judged = own === 'expectation' && target.caughtBy !== null ? [] : invalid
+  const failing = judged.filter((property) => propertyStatus(property, own) === 'failed')
+  const isUndeclared = ({ expected, inherited }: (typeof invalid)[number]): boolean =>
+    own === 'expectation' && target.caughtBy === null && expected === null && inherited === undefined
+  // Whatever else a caught bug violates is its consequence.
+  const isKnown = ({ expected }: (typeof invalid)[number]): boolean =>
+    expected === 'refuted' || (target.caughtBy !== null && asExpected === true)
   return {
     label: `${result.label ?? `${target.name} (${configName(target)})`}${file === null ? '' : ` in ${file}`}`,
     basis: own,
     status: isError ? 'error' : status,
     isCounted: isCounted || isError,
     isCutByBail,
-    violated: result.properties
-      .filter((property) => property.verdict === 'invalid' && propertyStatus(property, own) === 'failed')
-      .map(propertyTitle),
+    violated: failing.filter((each) => !isKnown(each) && !isUndeclared(each)).map(propertyTitle),
+    known: failing.filter(isKnown).map(propertyTitle),
+    undeclared: invalid.filter(isUndeclared).map(propertyTitle),
     asExpected,
   }
 }

@@ -7,7 +7,7 @@ import type { BoundedSearch } from '../../explore/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaust/index.js'
 import type { Outline } from '../../explore/exhaust/outline/index.js'
 import type { GuidedRequest, GuidedResult, PathStep } from '../../explore/guided/index.js'
-import type { BatchRequest, BatchResult, LassoRequest } from '../../explore/index.js'
+import type { BatchRequest, BatchResult, LassoRequest, LassoResult } from '../../explore/index.js'
 import type { FailedAssertion } from '../../kernel/assertions/index.js'
 import type { Budgets, ScheduledEvent } from '../../kernel/index.js'
 import type { ExperimentFinding, ExperimentName } from '../../properties/claims/data/index.js'
@@ -91,7 +91,14 @@ export type Job =
       readonly deadline: number | undefined
       readonly cancel: Int32Array
     }
-  | { readonly type: 'lassos'; readonly target: WireTarget; readonly request: LassoRequest }
+  | {
+      readonly type: 'lassos'
+      /** That of the runs, whose tables the job reuses. */
+      readonly target: WireTarget
+      /** Liveness properties. */
+      readonly properties: readonly string[]
+      readonly request: LassoRequest
+    }
   /** Looks for a violation that the protocol from which the expectation is inherited does not have. */
   | { readonly type: 'masked'; readonly target: WireTarget; readonly request: Omit<WitnessRequest, 'run'> }
   | { readonly type: 'witness'; readonly target: WireTarget; readonly request: WitnessRequest }
@@ -136,7 +143,7 @@ export interface Answers extends CompareAnswers, VaryAnswers {
   trial: null
   guided: GuidedResult
   /** The index of a run, by the liveness property that its continuation violates. */
-  lassos: ReadonlyMap<string, number>
+  lassos: LassoResult
   counterexample: Trace
   /** Null if the steps do not reproduce the failure. */
   assertion: Trace | null

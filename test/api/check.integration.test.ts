@@ -172,7 +172,7 @@ describe('liveness', () => {
     expect(unchecked).toMatchObject({ verdict: 'unknown', notTried: [{ config: 'once' }] })
   })
 
-  test('the search grows until it decides the property', async () => {
+  test('a goal that runs reach only by steps that fairness does not force is violated, whatever the search covers', async () => {
     // The answers may be postponed forever once every ping has arrived, but the goal stays within reach of a probe.
     const all = suite(pingWith('deep'), [
       eventually('all are answered', ({ nodes }) => nodes.a[0]!.answered === 9, {
@@ -180,7 +180,7 @@ describe('liveness', () => {
       }),
     ])
     const options = { runs: 1, config: { pings: 9 }, faults: { loss: 0 } }
-    expect((await check(all, { ...options, states: 5_000 })).verdict).toBe('unknown')
+    expect((await check(all, { ...options, states: 5_000 })).verdict).toBe('invalid')
     expect((await check(all, options)).verdict).toBe('invalid')
   })
 })

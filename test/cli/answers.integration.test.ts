@@ -26,7 +26,7 @@ test("Raft's figure 8 fits in 60 lines with every field that the property reads,
   for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'ledger: committed'])
     expect(stdout).toContain(change)
   expect(stdout).toMatch(/^SHORTENED --verbose adds /m)
-  expect(stdout).toContain('✓ 17 more: 14 passed ')
+  expect(stdout).toContain('✓ 20 more: 14 passed ')
   expect(stdout).not.toContain('votes + server3')
   const [, file] = /^again: faultline replay (\S+)/m.exec(stdout)!
   for (const command of ['show', 'replay']) {

@@ -87,7 +87,7 @@ test('zero budgets are accepted and reported as no faults', async () => {
     ...['--model-file', model('ping.ts'), '--runs', '100', '--faults', '{"loss":0}'],
   ])
   expect(none.code).toBe(0)
-  expect(none.stdout).toContain('Each run had no faults.')
+  expect(none.stdout).toMatch(/Each\srun\shad\s[^.]*,\swith\sno\sfaults\./)
   expect(none.stdout).toContain('Not checked: crashes, lost messages')
 })
 

@@ -27,7 +27,7 @@ test('a complete search is valid without bounds, and reports its counts', async 
   expect(found).toMatchObject({ distinct: 66, generated: 170, depth: 8 })
   expect(text.stdout).toMatch(/always +proved\n/)
   expect(text.stdout).toMatch(/66 states · 170 generated · depth 8 · every reachable state/)
-  expect(text.stdout).toContain('\nEach run had at most 1 lost message.\nNot checked: crashes, ')
+  expect(text.stdout).toMatch(/\nEach run had [^.]*, with at most 1 lost message\.\nNot checked: crashes, /)
 })
 
 test('a violation has a shortest trace that replays; --all decides the other properties too', async () => {

@@ -8,16 +8,21 @@ const QUICK = '--workers 1 --runs 1500'
 const targetOf = async (command: string, options = {}) =>
   JSON.parse((await faultline(`${command} --json`, options)).stdout).targets[0]
 
-test('a configuration that is too large for breadth-first search is proved symbolically', async () => {
+test('a configuration that is too large for breadth-first search is searched symbolically', async () => {
   const command = `check orchestrated-saga --config trouble ${QUICK} --guided 1000`
-  const { proved, search, guided } = await targetOf(command)
+  const one = await faultline([...command.split(' '), '--property', 'charged at most once', '--json'])
+  const { proved, search, guided } = JSON.parse(one.stdout).targets[0]
   expect(proved).toBe(true)
   expect(search.settings).toMatchObject([{ requested: true, search: 'symbolic', complete: true }])
   expect(search.settings[0].states).toBeGreaterThan(30_000)
   expect(guided.end).toBe('skipped')
+  // The search cannot judge a general step property, and leaves it to the runs.
   const { stdout } = await faultline(command)
   expect(stdout).toMatch(/charged at most once +always +proved\n/)
-  expect(stdout).toMatch(/Checked 1,500 random runs \(seed 1\) and all [\d,]+ reachable states/)
+  expect(stdout).toMatch(/has not reached its pivot\s+step +passed 1,500 runs\n/)
+  expect(stdout.replaceAll('\n', ' ')).toMatch(
+    /Checked 1,500 random runs \(seed 1\).* and all [\d,]+ reachable states \(except for 1 property\)/,
+  )
 })
 
 test('a restriction that is searched completely proves nothing', async () => {

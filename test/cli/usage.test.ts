@@ -58,7 +58,7 @@ test('a property that does not apply is rejected with the configurations in whic
   const property = 'the client is told to have committed'
   await expectRefused(
     ['check', 'two-phase-commit', '--config', 'one-unwilling', '--property', property],
-    /expected a config in which '.*' applies \(willing, three-willing, coordinator-lost\), got one-unwilling/,
+    /expected a config in which '.*' applies \(willing, three-willing, coordinator-lost, general\), got one-unwilling/,
   )
 })
 

@@ -52,7 +52,7 @@ test('an unexpected violation is drawn once; other results get one line each, an
   expect(stdout).toMatch(/repeated-twice .*1 known violation\n/)
   expect(stdout).toContain('✓ 2 of 2 planted bugs caught')
   expect(stdout).toContain(
-    "✗ Failed: counting (repeated) and counting (repeated-twice) violate 'nothing is counted twice'.",
+    "✗ Failed: counting (repeated) violates 'nothing is counted twice'.\n  Known, as the suite expects: counting (repeated-twice) violates",
   )
   const { stdout: verbose } = await check(FILE, '--verbose')
   expect(verbose).toMatch(/known violation: .*: nobody looks whether a message came before\n/)

@@ -34,14 +34,16 @@ test('resumes a checkpoint with another list of properties', async () => {
 })
 
 test.each([
-  ['raft-combined', 'raft-combined --config pre-vote --all', { states: 98, levels: 4 }],
-  ['step-properties', 'raft', { states: 196, levels: 6 }],
+  ['raft-combined', 'raft-combined --config pre-vote --all', { states: 98, levels: 4 }, []],
+  ['step-properties', 'raft', { states: 196, levels: 6 }, ['a client sees only committed writes']],
 ])(
   'judges the %s checkpoint again, since its properties read the state differently',
-  async (name, search, restored) => {
+  async (name, search, restored, added: string[]) => {
     const resultOf = ({ stdout }: { stdout: string }) => {
       const { seconds: _, peakMemoryBytes: __, storage: ___, ...result } = JSON.parse(stdout)
-      return result
+      // A resumed search only names a property that has come to apply since the checkpoint.
+      const properties = result.properties.filter(({ name }: { name: string }) => !added.includes(name))
+      return { ...result, properties, ...(added.length > 0 && { unexercised: undefined }) }
     }
     const uninterrupted = resultOf(await quickly(`exhaust ${search} --workers 1 --no-database --json`))
     expect(resultOf(await resume(name, search))).toEqual({ ...uninterrupted, resumed: { ...restored, rejudged: true } })

@@ -5,7 +5,7 @@ import { check, exhaust } from '../../api/index.js'
 import { always, everyStep, suite } from '../../index.js'
 import { raft, threeNodes } from '../../models/raft/index.js'
 import { implemented, inProcess } from '../../programs/implementation/index.js'
-import { neverDecreases, type Property, propertiesOf } from '../../properties/index.js'
+import { isLiveness, neverDecreases, type Property, propertiesOf } from '../../properties/index.js'
 import type { RaftView } from '../../properties/raft/invariants.js'
 
 interface Status {
@@ -48,7 +48,8 @@ function hosted(state: (status: Status) => Partial<ReturnType<typeof whole>>, sa
   return implemented(raft, { server }, { configs: { small } })
 }
 
-const guarantees = propertiesOf(raft).filter(({ kind }) => kind !== 'sometimes')
+/** A server that never leads makes no progress. */
+const guarantees = propertiesOf(raft).filter((property) => property.kind !== 'sometimes' && !isLiveness(property))
 const SMALL = { runs: 20, states: 200, workers: 1 }
 const commands = {
   check: async (checks: ReturnType<typeof suite>) => (await check(checks, SMALL)).targets[0]!,

@@ -12,7 +12,10 @@ import { stateChanges } from './render.js'
 import { replayAsRun } from './replay.js'
 
 export const MACHINE_TRACE_KIND: TraceKind = {
-  terms: MACHINE_KIND.terms,
+  // A getter has no effect at load time, so a page can drop this object.
+  get terms() {
+    return MACHINE_KIND.terms
+  },
   storesSchedule: false,
   toFile: machineTraceOf,
   format: (trace) => formatMachineTrace(machineTraceOf(trace)),

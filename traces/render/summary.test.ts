@@ -32,6 +32,16 @@ test.each([60, 80, 100, 160])('a summary in %i columns keeps every field that th
   expect(text).toMatch(/ 0→1\s[^\w]*…/)
 })
 
+test('a summary keeps an overwritten log entry, although the property does not read the log', () => {
+  const overwrite = { node: crowdedNode, path: ['journal', '0', 'term'], before: 1, after: 2 }
+  const trace: Trace = {
+    ...crowded,
+    nodes: crowded.nodes.map((node) => ({ ...node, initial: { journal: [] } })),
+    steps: crowded.steps.with(6, { ...crowded.steps[6]!, changes: [...crowded.steps[6]!.changes, overwrite] }),
+  }
+  expect(summary(trace, 100)).toMatch(/journal\S*term 1→2/)
+})
+
 test('the page also starts its summary with the field that the property reads', () => {
   const report = reportOf({ ...crowded, reads: [`${crowdedNode}.f29`] })
   expect(captionOf(report, indexOf(report), 7, undefined).summary[0]).toEqual({ text: 'f29 0→1', kind: 'read' })

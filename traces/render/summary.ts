@@ -12,7 +12,7 @@ import { type Phrase, phrase } from './wrap.js'
 const SUMMARY_LINES = 2
 
 /**
- * Selects the effects of a step for its summary. Changes to fields that the property reads and undeliverable messages are
+ * Selects the effects of a step for its summary. Changes to fields that the property reads, overwritten log entries and undeliverable messages are
  * always kept. A trailing `…` marks omitted node state changes; omitted sends, timers and observer changes are not marked.
  *
  * @param named A node that the preceding text has already named.

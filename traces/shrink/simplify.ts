@@ -42,6 +42,7 @@ export interface Simplified {
 
 /** Maximum number of scenarios tried. Each needs a new system with cold caches. */
 const SCENARIOS_MAX = 400
+const LONG_RUN_STEPS = 25
 const ENCODINGS: readonly Encoding[] = ['same', 'content', 'oldest', 'newest']
 
 /** Shrinks a failing run, then alternates between shrinking its scenario and the run. Deterministic. */
@@ -51,11 +52,9 @@ export function shrinkWithScenario(
   scenarioChanges: ScenarioChanges,
   options: ShrinkOptions = {},
 ): Simplified {
-  const search = new ScenarioSearch(
-    { failing, ...shrinkRun(found, failing.failsAt, options) },
-    scenarioChanges,
-    options,
-  )
+  const search = new ScenarioSearch({ failing, run: found, isMinimal: false }, scenarioChanges, options)
+  search.dropOperationsIfLong()
+  search.shrink()
   while (search.best.isMinimal && search.simplify()) search.shrink()
   return verifyMinimal(search.best, options)
 }
@@ -87,6 +86,19 @@ class ScenarioSearch {
   shrink(): void {
     const { failing, run } = this.best
     this.best = { failing, ...shrinkRun(run, failing.failsAt, this.options) }
+  }
+
+  /**
+   * A run that must finish every operation stays long until some are dropped. The expensive passes grow with its length and with the
+   * number of enabled events, so they wait for that.
+   */
+  dropOperationsIfLong(): void {
+    const { failing, run } = this.best
+    if (run.length <= LONG_RUN_STEPS || !['optional', 'independent'].includes(this.scenarioChanges.operations)) return
+    const quick = shrinkRun(run, failing.failsAt, { ...this.options, isQuick: true })
+    if (quick.run.length <= LONG_RUN_STEPS) return
+    this.best = { failing, ...quick }
+    this.#simplify()
   }
 
   /** Shrinks the scenario to a fixpoint. Returns whether it changed. */

@@ -17,6 +17,7 @@ export {
   type IsolationLevel,
   implies,
   impliesForItems,
+  isAbove,
   isolationLevels,
   type LevelRule,
   ruleOf,

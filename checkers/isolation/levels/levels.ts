@@ -76,17 +76,18 @@ export function implies(stronger: IsolationLevel, weaker: IsolationLevel): boole
   return isAbove(knownLevel(stronger), knownLevel(weaker))
 }
 
-const isAbove = (stronger: IsolationLevel, weaker: IsolationLevel): boolean =>
+/** `implies` for levels that are known to be valid. */
+export const isAbove = (stronger: IsolationLevel, weaker: IsolationLevel): boolean =>
   stronger === weaker || IMPLIED[stronger].some((level) => isAbove(level, weaker))
 
 /** Like `implies`, for histories without predicate reads. Repeatable read then implies snapshot isolation too. */
 export function impliesForItems(stronger: IsolationLevel, weaker: IsolationLevel): boolean {
-  return implies(stronger, weaker) || (stronger === 'repeatable-read' && implies('snapshot-isolation', weaker))
+  return isAbove(stronger, weaker) || (stronger === 'repeatable-read' && isAbove('snapshot-isolation', weaker))
 }
 
 export type Implication = typeof implies
 
 /** Returns the hierarchy of levels for a history or its lattice. */
 export function hierarchyOf({ hasPredicates = false }: { readonly hasPredicates?: boolean }): Implication {
-  return hasPredicates ? implies : impliesForItems
+  return hasPredicates ? isAbove : impliesForItems
 }

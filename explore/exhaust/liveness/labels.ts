@@ -1,5 +1,5 @@
 /** Fairness labels. Steps with the same label count as one action for fairness. */
-import { EVENT, kindOf, type System } from '../../../kernel/index.js'
+import { EVENT, kindOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
 import type { Fairness } from '../../../properties/internal.js'
 import { STRENGTH, type Strengths } from './fair.js'
 
@@ -32,6 +32,13 @@ export function strengthsOf({ weak = [], strong = [] }: Fairness, labels: readon
     if (kinds.some((kind) => strong.includes(kind))) return STRENGTH.strong
     return kinds.some((kind) => weak.includes(kind)) ? STRENGTH.weak : STRENGTH.none
   })
+}
+
+/** Whether the fairness assumption covers the event. */
+export function isForced(fairness: Fairness, { messages, cluster }: System, event: number): boolean {
+  const type = kindOf(event) === EVENT.deliver ? messages.typeOf(operandOf(event)) : undefined
+  const detail = kindOf(event) === EVENT.timeout ? cluster.timers.nameOf(timerOf(event)) : type
+  return strengthsOf(fairness, [labelOf(event, detail)])[0] !== STRENGTH.none
 }
 
 /** Validates a property's fairness assumption against the system. Returns the problem, if any. */

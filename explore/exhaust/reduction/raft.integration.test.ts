@@ -1,6 +1,6 @@
 /** The savings from reductions in Raft, where most states differ only in dead messages or node names. */
 import { expect, test } from 'vitest'
-import { catalogue, propertiesFor } from '../../../properties/index.js'
+import { catalogue, isLiveness, propertiesFor } from '../../../properties/index.js'
 import { protocolChecker } from '../../model/protocol-instance.js'
 import type { Reductions } from './reduced-space.js'
 
@@ -10,7 +10,9 @@ const write = (value: number) => [{ f: 'write', value }]
 const quiescent = { ...threeNodes, heartbeats: false, noOp: false, giveUp: 0 }
 
 function distinct(fields: object, reductions: Reductions): number {
-  const properties = propertiesFor(suite, 'three-nodes').filter(({ kind }) => kind !== 'sometimes')
+  const properties = propertiesFor(suite, 'three-nodes').filter(
+    (each) => each.kind !== 'sometimes' && !isLiveness(each),
+  )
   const system = { config: { ...quiescent, ...fields } }
   const { end, distinct: found, findings } = protocolChecker(suite.protocol, properties, { system, reductions }).run()
   expect(end).toBe('complete')

@@ -1,4 +1,5 @@
 /** The named schedulers and the default portfolio. */
+import { late } from './late.js'
 import { pct } from './pct.js'
 import { pos } from './pos.js'
 import type { Scheduler } from './scheduler.js'
@@ -6,8 +7,6 @@ import { swarm } from './swarm.js'
 import { uniform } from './uniform.js'
 
 export type { RandomSource, Scheduler } from './scheduler.js'
-
-const members: readonly Scheduler[] = [uniform, pct(2), pct(3), pos, swarm]
 
 /** No scheduler is best on every bug, so each run draws one from this list. Repeats are weights. */
 const weighted: readonly Scheduler[] = [uniform, uniform, swarm, swarm, swarm, pos, pct(3)]
@@ -18,8 +17,26 @@ const portfolio: Scheduler = {
     weighted[random.nextInt(0, weighted.length - 1)]!.begin(system, random, depthMax),
 }
 
-export const schedulers: readonly Scheduler[] = [portfolio, ...members]
+export const schedulers: readonly Scheduler[] = [
+  portfolio,
+  uniform,
+  /* @__PURE__ */ pct(2),
+  /* @__PURE__ */ pct(3),
+  pos,
+  swarm,
+  late,
+]
 
 export const schedulerNamed = (name: string): Scheduler | undefined => schedulers.find((s) => s.name === name)
 
 export const schedulerDefault: Scheduler = portfolio
+
+/**
+ * The runs with late messages are numbered from here. A seed and a number then identify any run of a check, and the portfolio's
+ * runs keep the numbers that printed commands rely on.
+ */
+export const FIRST_LATE_RUN = 1_000_000_000
+
+/** The scheduler of the run with this number, and the run's position among those of that scheduler. */
+export const locateRun = (run: number, scheduler: Scheduler | undefined) =>
+  run < FIRST_LATE_RUN ? { scheduler, position: run } : { scheduler: late, position: run - FIRST_LATE_RUN }

@@ -4,7 +4,8 @@ import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
 import { guideSafety } from './guided.js'
 import { continueRuns, guideLiveness } from './lassos.js'
-import { searchLiveness } from './liveness.js'
+import { sampleLateRuns } from './late-runs.js'
+import { deepenLiveness, searchLiveness } from './liveness.js'
 import { unmaskViolations } from './masked.js'
 import { reportViolations } from './report.js'
 import { finishRunsAfterError, sampleRuns } from './runs.js'
@@ -30,11 +31,13 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       sampleRuns,
       besideBoundedSearch(shrink),
       reportViolations,
+      sampleLateRuns,
       guideSafety,
       finishRunsAfterError,
       ...show,
       searchLiveness,
       continueRuns,
+      deepenLiveness,
       guideLiveness,
       ...show,
     ],

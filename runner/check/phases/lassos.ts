@@ -1,28 +1,46 @@
 /** Looks for fair cycles at the ends of random runs and in guided search, where the breadth-first liveness search stopped short. */
 import { modelKind } from '../../../kernel/index.js'
+import { expected } from '../../loading/targets.js'
 import { awaitJob } from '../../workers/deadline.js'
 import { hasUnexpectedViolation } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import type { GuidedOutput } from '../guided/result.js'
 import { GuidedSearches } from '../guided/searches.js'
 import { isCaught } from '../target-outcome.js'
+import { isLivenessRationed } from './liveness.js'
 
 /** A continuation costs several runs, so only the first runs are continued: one in this many, up to `RUNS_MAX`. */
-const RUNS_PER_CONTINUATION = 50
-const RUNS_MAX = 2_000
+const RUNS_PER_CONTINUATION = 10
+const RUNS_MAX = 10_000
+const RATIONED_GUIDED_SHARE = 0.2
 
 export const continueRuns: CheckPhase = {
   async run(state) {
+    const { target, ledger, work, round } = state
     const { pool, stop } = state.inputs
-    const { seed, start, runs, depth } = state.round
+    const { seed, start, depth } = round
     const properties = openLiveness(state)
     // Of the shards, only the one with the first runs continues any.
-    if (properties.length === 0 || (start > 0 && runs > 1)) return
-    const request = { seed, start, depth, count: Math.min(RUNS_MAX, Math.ceil(runs / RUNS_PER_CONTINUATION)) }
-    const job = pool.run({ type: 'lassos', target: { ...state.wire, properties }, request })
-    const result = await awaitJob(pool, job, stop)
-    for (const [property, run] of 'answer' in result ? result.answer : [])
-      state.ledger.add({ type: 'witness', property, source: 'run', verdict: 'invalid', origin: { run } })
+    if (properties.length === 0 || (start > 0 && round.runs > 1)) return
+    const runs = round.stepsMax === undefined ? round.runs : Math.max(1, state.runs.runs)
+    const [done, due] = [work.continuedRuns ?? 0, Math.min(RUNS_MAX, Math.ceil(runs / RUNS_PER_CONTINUATION))]
+    if (due <= done) return
+    // Runs cannot show that an expected violation is absent.
+    const untested = target.notSampled!.flatMap((each) =>
+      properties.includes(each.name) && expected(target, each) !== 'refuted' && !ledger.about(each.name).sampled
+        ? each.name
+        : [],
+    )
+    const request = { seed, depth, start: start + done, count: due - done, countMax: runs - done, untested }
+    const result = await awaitJob(pool, pool.run({ type: 'lassos', target: state.wire, properties, request }), stop)
+    if (!('answer' in result)) return
+    const { found, tested, runs: continued } = result.answer
+    work.continuedRuns = done + continued
+    for (const [property, run] of found)
+      ledger.add({ type: 'witness', property, source: 'run', verdict: 'invalid', origin: { run } })
+    for (const property of properties)
+      if (tested.includes(property) || ledger.about(property).sampled)
+        ledger.add({ type: 'sampled', property, runs: work.continuedRuns })
   },
 }
 
@@ -32,7 +50,9 @@ export const guideLiveness: CheckPhase = {
     const open = openLiveness(state)
     if (round.guided === undefined || round.guided.steps === 0 || open.length === 0) return
     // A search for safety violations has already used the time of `fuzz`.
-    const plan = work.guided?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
+    const timed = work.guided?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
+    const isRationed = isLivenessRationed(state) && !timed.isRequested
+    const plan = isRationed ? { ...timed, steps: Math.ceil(timed.steps * RATIONED_GUIDED_SHARE) } : timed
     const until = state
       .verdicts()
       .flatMap(({ name, expected }) => (open.includes(name) && expected === 'holds' ? name : []))

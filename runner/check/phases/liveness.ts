@@ -18,38 +18,66 @@ const STATE_LIMIT_GROWTH = 8
 
 export const searchLiveness: CheckPhase = {
   async run(state) {
-    const { target, ledger, work, round } = state
-    const { notSampled = [] } = target
-    const { initial, max } = round.livenessStates
-    work.unconfirmedLiveness = []
-    let open = notSampled.filter(
+    const { target, ledger, round } = state
+    const { initial, unproved = initial } = round.livenessStates
+    const open = (target.notSampled ?? []).filter(
       ({ name }) => !ledger.hasWitness(name) && ledger.about(name).searched?.end !== 'complete',
     )
     for (const property of open) {
       const gap = skipReason(state, property)
       if (gap !== undefined) ledger.add({ type: 'searched', property: property.name, limit: initial, end: 'stop', gap })
     }
-    for (let states = initial; ; states = Math.min(max, states * STATE_LIMIT_GROWTH)) {
-      const outcome = await search(state, target, open, states)
-      if (outcome === undefined) break
-      const { report } = outcome
-      state.diagnostics.merge(report?.diagnostics)
-      work.livenessActivity = report?.activity ?? work.livenessActivity
-      ledger.add(...outcome.target.properties.flatMap((property) => factsOf(property, outcome, states)))
-      if (report?.error !== undefined) throw searchErrorOf(report)
-      if (report?.end !== 'states') break
-      await searchDeclared(state, open, states)
-      open = open.filter((property) => {
-        const { verdict, cause } = ledger.verdict(property, null)
-        return verdict === 'unknown' && cause !== 'no-progress'
-      })
-      if (states >= max) break
-    }
-    const isDisabled = max === 0 && !toModel(target.protocol).hasConstraint
-    work.unfinishedLiveness = notSampled.flatMap(({ name }) =>
-      isDisabled || ledger.about(name).searched?.end === 'states' ? name : [],
-    )
+    await searchWithin(state, open, isLivenessRationed(state) ? Math.min(initial, unproved) : initial)
   },
+}
+
+/** If the search for safety could not finish, one without reductions cannot either, so a shared budget is better spent on runs. */
+export const isLivenessRationed = ({ round, work }: CheckState): boolean =>
+  round.livenessStates.unproved !== undefined && work.searched?.requested.isComplete === false
+
+/** Raises the limit for the properties that neither the search nor the runs have put to the test. */
+export const deepenLiveness: CheckPhase = {
+  async run(state) {
+    const { target, ledger, round, inputs } = state
+    const { max } = round.livenessStates
+    for (let limit = 0; limit < max && inputs.stop.reason() === undefined; ) {
+      const open = (target.notSampled ?? []).filter((property) => {
+        const { verdict, cause } = ledger.verdict(property, null)
+        return (
+          verdict === 'unknown' && cause !== 'no-progress' && ledger.about(property.name).searched?.end === 'states'
+        )
+      })
+      if (open.length === 0) return
+      limit = Math.min(max, STATE_LIMIT_GROWTH * Math.max(limit, ...open.map((each) => searchedLimit(state, each))))
+      await searchWithin(state, open, limit)
+    }
+  },
+}
+
+function searchedLimit({ ledger }: CheckState, { name }: AnyProperty): number {
+  const { searched } = ledger.about(name)
+  return searched?.end === 'states' ? searched.limit : 0
+}
+
+async function searchWithin(state: CheckState, properties: readonly AnyProperty[], states: number): Promise<void> {
+  const { target, ledger, work, round } = state
+  const open = properties.filter((property) => searchedLimit(state, property) < states)
+  const outcome = await search(state, target, open, states)
+  if (outcome !== undefined) {
+    const { report } = outcome
+    state.diagnostics.merge(report?.diagnostics)
+    work.livenessActivity = report?.activity ?? work.livenessActivity
+    ledger.add(...outcome.target.properties.flatMap((property) => factsOf(property, outcome, states)))
+    if (report?.error !== undefined) throw searchErrorOf(report)
+    if (report?.end === 'states') {
+      await searchWithoutDelays(state, open, states)
+      await searchDeclared(state, open, states)
+    }
+  }
+  const isDisabled = round.livenessStates.max === 0 && !toModel(target.protocol).hasConstraint
+  work.unfinishedLiveness = (target.notSampled ?? []).flatMap(({ name }) =>
+    isDisabled || ledger.about(name).searched?.end === 'states' ? name : [],
+  )
 }
 
 function skipReason({ target, round, inputs }: CheckState, { name }: AnyProperty): Gap | undefined {
@@ -69,11 +97,12 @@ async function search(
   target: Target,
   wanted: readonly AnyProperty[],
   states: number,
+  faults = state.plan.faults,
 ): Promise<ExhaustOutcome | undefined> {
   const { pool, stop } = state.inputs
   const properties = wanted.filter((property) => skipReason(state, property) === undefined)
   if (properties.length === 0) return undefined
-  return exhaustTarget(pool, boundedSearchPlan({ ...target, properties }, state.plan.faults, states), stop, () => {})
+  return exhaustTarget(pool, boundedSearchPlan({ ...target, properties }, faults, states), stop, () => {})
 }
 
 /** A search that hit its state limit always states the limit, and cannot show that an expected violation is absent. */
@@ -87,6 +116,25 @@ function factsOf(property: AnyProperty, outcome: ExhaustOutcome, limit: number):
     const gap: Gap = { cause: 'limit', reason: `no violation up to ${upTo}; --states raises the limit` }
     return isExpectedToFail ? { ...fact, gap } : { ...fact, upTo }
   })
+}
+
+/**
+ * Partitions and pauses multiply the states, but mostly just delay events. Without them the search gets deeper, and its behaviours are
+ * still those of the configuration, so adding such a fault hides no violation.
+ */
+async function searchWithoutDelays(state: CheckState, open: readonly AnyProperty[], states: number): Promise<void> {
+  const { target, ledger, work, plan } = state
+  if (isLivenessRationed(state) || (!work.budgets?.partition && !work.budgets?.pause)) return
+  const wanted = open.filter((each) => !ledger.finding(each))
+  const outcome = await search(state, target, wanted, states, {
+    ...plan.faults,
+    partition: 0,
+    heal: 0,
+    pause: 0,
+    resume: 0,
+  })
+  const facts = outcome?.target.properties.flatMap((each) => factsOf(each, outcome, states)) ?? []
+  ledger.add(...facts.filter(({ type }) => type === 'witness'))
 }
 
 /** The suite's smaller versions of the configuration are searched deeper within the same limit. Only confirmed violations carry over. */
@@ -108,7 +156,7 @@ async function searchDeclared(state: CheckState, open: readonly AnyProperty[], s
       const wire = { ...wireTarget(target, state.plan.faults), properties: [property] }
       const result = await awaitJob(pool, pool.run({ type: 'confirm', target: wire, trace }), stop)
       if ('answer' in result && result.answer) ledger.add(fact)
-      else work.unconfirmedLiveness = [...work.unconfirmedLiveness!, { property, config: exhaustive.name }]
+      else work.unconfirmedLiveness = [...(work.unconfirmedLiveness ?? []), { property, config: exhaustive.name }]
     }
   }
 }

@@ -18,7 +18,7 @@ const FIRST_BATCH_ENDS = [20, 100]
 /** Smaller batches limit the runs beyond the overview's step budget, and beyond the one that catches a planted bug. */
 const BATCH_RUNS_OVERVIEW = 50
 /** Time for a batch to finish its current run after a stop. */
-const BATCH_FINISH_MS = 1_000
+export const BATCH_FINISH_MS = 1_000
 
 export const sampleRuns: CheckPhase = {
   // Even without runs, the report states the fault budgets.
@@ -129,13 +129,13 @@ async function runBatches(state: CheckState, total: number): Promise<string | un
 }
 
 /** A batch that failed may still have the runs before the error. */
-interface BatchAttempt {
+export interface BatchAttempt {
   readonly start: number
   readonly value: BatchResult | undefined
   readonly error?: unknown
 }
 
-async function runBatch({ inputs: { pool }, wire }: CheckState, request: BatchRequest): Promise<BatchAttempt> {
+export async function runBatch({ inputs: { pool }, wire }: CheckState, request: BatchRequest): Promise<BatchAttempt> {
   const { start } = request
   let value: BatchResult | undefined
   try {

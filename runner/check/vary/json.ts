@@ -2,9 +2,10 @@
 
 import { DEPTH_DEFAULT, schedulerDefault } from '../../../explore/index.js'
 import { isUnexpected } from '../../../explore/vary/index.js'
+import { configName } from '../../loading/targets.js'
 import { currentEnvironment } from '../../platform/environment.js'
 import { shellCommand } from '../../platform/shell-command.js'
-import { checkJson, summaryJson } from '../json.js'
+import { beyondBoundsJson, checkJson, summaryJson } from '../json.js'
 import type { CheckOutput } from '../result.js'
 import { commandForTarget } from '../wording/commands.js'
 import type { ScenarioFailureOutput, VariedOutput } from './result.js'
@@ -29,7 +30,7 @@ export function varyJson({ outcomes, context, summary }: VaryRun): CheckOutput {
 }
 
 function variedJson(outcome: VaryOutcome, context: VaryContext): VariedOutput {
-  const { target, summary, failure } = outcome
+  const { target, summary, failure, beyondBounds = [] } = outcome
   const { seed, depth, plan } = context
   const isCommandKnown = currentEnvironment().inMemory === undefined
   return {
@@ -38,6 +39,12 @@ function variedJson(outcome: VaryOutcome, context: VaryContext): VariedOutput {
     seed,
     bounds: { scenarios: plan.scenarios, runs: plan.runs, depth },
     ...summary,
+    ...(beyondBounds.length > 0 && {
+      beyondBounds: beyondBounds.map((each) => ({
+        config: configName(each.outcome.target),
+        ...beyondBoundsJson(each, context),
+      })),
+    }),
     ...(failure && {
       failure: {
         scenario: failure.index,

@@ -5,6 +5,7 @@ import { propertyTitle } from '../../../traces/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
 import type { Target } from '../../loading/targets.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
+import { type PlannedTarget, plannedTargets } from '../check-targets.js'
 import type { CheckFlags } from '../options.js'
 import { type CheckPlan, checkPlan } from '../plan.js'
 
@@ -22,6 +23,8 @@ export interface VaryPlan {
   readonly runs: number
   /** The plan of a check of one run, which turns a failing scenario into a counterexample. */
   readonly reproduction: CheckPlan
+  /** The named configurations with their default budgets. Those that are proved at once are also tried beyond their bounds. */
+  readonly named: readonly PlannedTarget[]
 }
 
 const EFFORT = { scenarios: 100, runs: 200 }
@@ -48,15 +51,15 @@ export async function varyPlan(words: readonly string[], flags: CheckFlags): Pro
   const { property, scenarios, runs, vary: _, ...rest } = flags
   if (words.length === 0 && property !== undefined) throw new UsageError('expected a target with --property, got none')
   const reproduction = await checkPlan(words, { ...rest, path: 0 })
-  const named = reproduction.groups.flatMap(({ targets, isWholeSuite }) =>
+  const chosen = reproduction.groups.flatMap(({ targets, isWholeSuite }) =>
     isWholeSuite
       ? targets.filter((target, i) => targets.findIndex(({ suite }) => suite === target.suite) === i)
       : targets,
   )
-  const targets = named.map((target) => varyTarget(target, flags)).filter(({ properties }) => properties.length > 0)
+  const targets = chosen.map((target) => varyTarget(target, flags)).filter(({ properties }) => properties.length > 0)
   if (targets.length === 0) {
-    const known = named.flatMap(({ suite }) => suite.properties.map(propertyTitle))
-    throw unknownName('property', property!, known, { where: `of ${named.map(({ name }) => name).join(', ')}` })
+    const known = chosen.flatMap(({ suite }) => suite.properties.map(propertyTitle))
+    throw unknownName('property', property!, known, { where: `of ${chosen.map(({ name }) => name).join(', ')}` })
   }
   const effort = reproduction.isOverview ? OVERVIEW_EFFORT : EFFORT
   return {
@@ -65,6 +68,7 @@ export async function varyPlan(words: readonly string[], flags: CheckFlags): Pro
     scenarios: (scenarios ?? effort.scenarios) * (flags.thorough ? THOROUGH_FACTOR : 1),
     runs: runs ?? effort.runs,
     reproduction,
+    named: reproduction.isOverview ? [] : plannedTargets(await checkPlan(words, rest)),
   }
 }
 

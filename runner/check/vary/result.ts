@@ -1,6 +1,7 @@
 /** The part of the result of `check` that describes generated scenarios. */
 import type { ScenarioSummary } from '../../../explore/vary/index.js'
 import type { Json } from '../../../kernel/index.js'
+import type { BeyondBoundsOutput } from '../result.js'
 
 export interface VariedOutput extends ScenarioSummary {
   /** `protocol` or `protocol/variant`. */
@@ -11,6 +12,8 @@ export interface VariedOutput extends ScenarioSummary {
   /** The limits: scenarios, runs per scenario, and steps per run. */
   readonly bounds: { readonly scenarios: number; readonly runs: number; readonly depth: number }
   readonly failure?: ScenarioFailureOutput
+  /** The named configurations that fail with higher bounds. They do not affect the verdict. */
+  readonly beyondBounds?: readonly (BeyondBoundsOutput & { readonly config: string })[]
 }
 
 export interface ScenarioFailureOutput {

@@ -49,6 +49,7 @@ export function runVary(
       })
       const checked = outcome.failure?.outcome
       if (checked !== undefined) files.set(checked, save(checked))
+      for (const beyond of outcome.beyondBounds ?? []) files.set(beyond.outcome, save(beyond.outcome))
       outcomes.push(outcome)
       progress.done++
       onProgress?.({ ...progress })

@@ -15,7 +15,8 @@ import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.j
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import { checkTargets } from '../check-targets.js'
-import type { TargetOutcome } from '../target-outcome.js'
+import type { BeyondBounds, TargetOutcome } from '../target-outcome.js'
+import { checkNeighbours } from './neighbours.js'
 import type { VaryPlan, VaryTarget } from './plan.js'
 
 export interface ScenarioFailure extends ShrunkScenario {
@@ -29,6 +30,8 @@ export interface VaryOutcome {
   readonly target: VaryTarget
   readonly summary: ScenarioSummary
   readonly failure?: ScenarioFailure | undefined
+  /** The named configurations that fail with higher bounds. Absent after a failure. */
+  readonly beyondBounds?: readonly BeyondBounds[]
   /** Why the scenarios ended early without a failure, if they did. */
   readonly interrupted?: string | undefined
 }
@@ -61,7 +64,11 @@ export async function varyScenarios(
   const warnings = [...(found.warnings ?? []), ...loadWarnings(target.reference.file)]
   const summary = warnings.length === 0 ? found : { ...found, warnings }
   const failed = results.find(hasFailed)
-  if (failed === undefined) return { target, summary, interrupted }
+  if (failed === undefined) {
+    // Of the shards, only the one with the first scenarios does this.
+    const beyondBounds = start === 0 && interrupted === undefined ? await checkNeighbours(pool, target, plan, stop) : []
+    return { target, summary, interrupted, beyondBounds }
+  }
   const index = start + results.indexOf(failed)
   const property = failed.verdicts.find(isUnexpected)?.name
   const job = await awaitJob(pool, pool.run({ type: 'shrinkScenario', ...jobAt(index), property }), stop, SHRINK_GRACE)

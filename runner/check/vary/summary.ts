@@ -3,6 +3,7 @@ import { isUnexpected } from '../../../explore/vary/index.js'
 import { UsageError } from '../../platform/errors.js'
 import { type RunSummary, summarise } from '../../summary/index.js'
 import type { CheckContext } from '../report-context.js'
+import { beyondBoundsText } from '../wording/beyond-bounds-text.js'
 import type { VaryOutcome } from './scenarios.js'
 
 export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckContext): RunSummary {
@@ -16,6 +17,7 @@ export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckCo
       asExpected: isVariedAsExpected(outcome),
       // Each scenario has verdicts of its own, so only those of the failure are named.
       properties: failure?.result.verdicts.filter(isUnexpected) ?? [],
+      failsBeyondBounds: outcome.beyondBounds?.map(beyondBoundsText),
       error: error === undefined ? undefined : new UsageError(error),
     }
   })

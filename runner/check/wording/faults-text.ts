@@ -38,12 +38,14 @@ export const listText = (parts: readonly string[]): string =>
 export const faultKindsText = (kinds: readonly BudgetName[]): string =>
   listText(kinds.flatMap((kind) => NOUNS[kind]?.[1] ?? []))
 
+/** Example: `2 timeouts`. */
+export const countOfBudget = (name: BudgetName, times: number): string =>
+  `${times} ${NOUNS[name]![times === 1 ? 0 : 1]}`
+
 /** Example: `at most 1 crash and 5 timeouts, and any number of lost messages`. Empty if nothing is allowed. */
 export function limitsText(budgets: Budgets): string {
   const limits = Object.entries(budgetsJson(budgets)).filter(([name]) => name in NOUNS) as [BudgetName, number | null][]
-  const finite = limits.flatMap(([name, limit]) =>
-    limit === null ? [] : `${limit} ${NOUNS[name]![limit === 1 ? 0 : 1]}`,
-  )
+  const finite = limits.flatMap(([name, limit]) => (limit === null ? [] : countOfBudget(name, limit)))
   const unlimited = limits.flatMap(([name, limit]) => (limit === null ? name : []))
   return [
     ...(finite.length === 0 ? [] : [`at most ${listText(finite)}`]),

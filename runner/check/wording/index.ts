@@ -1,6 +1,7 @@
 /** Phrases and commands that the text report, the pages and JSON share. */
+export { beyondBoundsCommand, beyondBoundsText } from './beyond-bounds-text.js'
 export { commandForTarget, guidedCommand } from './commands.js'
-export { budgetsText, faultKindsText, limitsText, listText } from './faults-text.js'
+export { budgetsText, limitsText, listText } from './faults-text.js'
 export { furtherLivenessSearch, livenessPassText } from './liveness-text.js'
 export {
   constraintQualifier,

@@ -1,5 +1,6 @@
 /** Turns the cells of the system matrix into checks, under the faults of their columns. */
 import { BUDGETS, System } from '../../../kernel/index.js'
+import { isBound } from '../../../kernel/system/index.js'
 import type { ModelCheck } from '../../../properties/claims/index.js'
 import {
   COLUMN_FAULTS,
@@ -17,9 +18,6 @@ export interface CellPlan {
 }
 
 const NO_UNSYNCED_DATA = 'The model has no unsynced data, so it cannot tell a power failure from a crash.'
-
-/** Limits of a workload, as opposed to faults. A configuration keeps its own. */
-const WORKLOAD_BOUNDS: readonly string[] = ['timeout', 'giveUp']
 
 /** Returns the checks of a cell, or the reason why it has none. */
 export async function planCell(
@@ -45,9 +43,10 @@ export async function planCell(
       ...(cell.lacksCrashes && { crash: 0, restart: 0 }),
       ...(cell.hasClockError && { clock: 1 }),
     }
-    const faults = BUDGETS.filter((name) => !WORKLOAD_BOUNDS.includes(name) && (wanted[name] || budgets[name])).map(
-      (name) => [name, wanted[name] ?? 0],
-    )
+    const faults = BUDGETS.filter((name) => !isBound(name) && (wanted[name] || budgets[name])).map((name) => [
+      name,
+      wanted[name] ?? 0,
+    ])
     const effort = { ...(exhaust && { exhaust }), ...(runs !== undefined && { runs }) }
     return {
       kind: 'model',

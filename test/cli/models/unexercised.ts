@@ -45,13 +45,13 @@ export const wide = suite(
   commit.protocol({
     ...twoPhaseCommit.definition,
     name: 'wide',
-    configs: { three: { participants: 3, unwilling: [], crash: 'recovers' } },
+    configs: { three: { participants: 3, unwilling: [], crash: 'recovers', faults: { crash: 1, restart: 1 } } },
     faults: { crash: 1, restart: 1 },
     bounds: { timeout: 0 },
   }),
   propertiesOf(
     twoPhaseCommit,
     'no participant commits while another aborts',
-    'whoever is prepared decides in the end, if what crashed is restarted',
+    'an unwilling participant never votes yes',
   ),
 )

@@ -6,7 +6,9 @@ import { escapeInvisible } from '../text.js'
 import { citingPhrase, type Phrase, phrase } from '../wrap.js'
 import { type DiffContext, differenceWords } from './difference.js'
 import { sendWords } from './send.js'
+import { isComposite } from './shape.js'
 import { readingAt } from './time.js'
+import { valueAt, withoutShifts } from './tree.js'
 import { valueWords } from './value.js'
 import type { WidthLimit } from './width-limit.js'
 
@@ -33,13 +35,27 @@ export const detailPhrases = ({ details = [] }: TraceStep): Phrase[] =>
 
 const READ_VALUE_WIDTH_MAX = 28
 
-/** The effects of a step, split into changes to the fields in `Trace.reads` (one phrase or more per field) and the rest. */
+/** The lists in which a handler replaced a record, as in a log. That is rare, and often the cause of what the property sees later. */
+function overwrittenLists({ trace }: Scene, step: TraceStep): string[] {
+  if (isLoss(step)) return []
+  return groupByNode(step.changes).flatMap(([node, changes]) => {
+    const initial = trace.nodes.find(({ id }) => id === node)?.initial
+    return withoutShifts(changes).flatMap(({ path, before, after }) => {
+      const list = valueAt(initial, path.slice(0, 1))
+      const isReplaced = before !== undefined && after !== undefined && (path.length > 2 || isComposite(before))
+      // A list that starts with elements is a table, whose entries are meant to change.
+      return isReplaced && path.length > 1 && Array.isArray(list) && list.length === 0 ? `${node}.${path[0]}` : []
+    })
+  })
+}
+
+/** The effects of a step, split into the deciding changes (one phrase or more per field) and the rest. */
 export function effectsByRelevance(
   scene: Scene,
   step: TraceStep,
   limit: WidthLimit,
 ): { read: Phrase[]; other: Phrase[] } {
-  const { reads = [] } = scene.trace
+  const reads = [...(scene.trace.reads ?? []), ...overwrittenLists(scene, step)]
   const fieldOf = ({ node, path }: StateChange) => reads.find((name) => name === node || name === `${node}.${path[0]}`)
   const isOther = (change: StateChange) => fieldOf(change) === undefined
   const narrow = limit.within(Math.min(limit.width, READ_VALUE_WIDTH_MAX))

@@ -1,0 +1,43 @@
+/** The general configurations: no scripted election, a client at each server, and every fault that Raft tolerates. */
+import type { Config } from './configs.js'
+import { add, at, read, remove, transfer, write } from './operations.js'
+
+const networkFaults = { loss: 1, duplication: 1, partition: 1, pause: 1 }
+
+/** Any leader has changes to make, and with four servers the others can replace it during one. */
+export const general: Config = {
+  servers: 4,
+  members: 4,
+  elected: false,
+  changes: 'joint',
+  snapshotCount: 3,
+  preVote: true,
+  checkQuorum: true,
+  heartbeats: true,
+  sync: 'leader-in-parallel',
+  candidates: null,
+  clients: [
+    at('server1', remove('server4'), add('server4'), write(1), transfer('server2'), read),
+    at('server2', remove('server1'), write(2), add('server1'), read),
+    at('server3', write(3), remove('server3'), read, transfer('server1')),
+    at('server4', remove('server2'), add('server2'), write(4), read),
+  ],
+  faults: { crash: 1, restart: 1, unsynced: 1, ...networkFaults },
+  terms: 5,
+  timeouts: 14,
+}
+
+/** Nothing protects a leader, so leaders change more often. */
+const unprotected: Config = {
+  ...general,
+  preVote: false,
+  checkQuorum: false,
+  sync: 'before-sending',
+  faults: { crash: 2, restart: 2, ...networkFaults },
+  timeouts: 10,
+}
+
+export const addedConfigs = {
+  'general-joint': unprotected,
+  'general-single-server': { ...unprotected, changes: 'single-server' },
+} satisfies Record<string, Config>

@@ -1,0 +1,81 @@
+/**
+ * Looks past the declared bounds of a user's model. A positive bound is usually just a size, so a violation one step beyond it is
+ * worth showing. It may also be an assumption, so the violation never counts. Bounds of zero and faults are assumptions.
+ */
+import { isShipped, ModelError } from '../../kernel/index.js'
+import { isBound } from '../../kernel/system/index.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+import { hasUnexpectedViolation } from './bail.js'
+import type { SamplingPlan } from './budgets.js'
+import { plannedTargets } from './check-targets.js'
+import { safetyPhases } from './phases/index.js'
+import type { CheckPlan } from './plan.js'
+import { holdsInAllStates, isTargetProved } from './proof.js'
+import { TargetCheck } from './target-check.js'
+import type { BeyondBounds, TargetOutcome } from './target-outcome.js'
+
+/** Leaves out the suites that have failed within their bounds, where the next step is to fix that. */
+export function withBeyondBounds(
+  pool: WorkerPool,
+  checkPlan: CheckPlan,
+  outcomes: readonly TargetOutcome[],
+  stop: Stop,
+): Promise<TargetOutcome[]> {
+  const planned = plannedTargets(checkPlan)
+  const failed = outcomes
+    .filter(({ properties }) => hasUnexpectedViolation(properties))
+    .map(({ target }) => target.suite)
+  return Promise.all(
+    outcomes.map((outcome, i) =>
+      failed.includes(outcome.target.suite) ? outcome : checkBeyondBounds(pool, outcome, planned[i]!.plan, stop),
+    ),
+  )
+}
+
+/** Returns the outcome with `beyondBounds`, if a small round with higher bounds violates a property that it proved, or throws. */
+export async function checkBeyondBounds(
+  pool: WorkerPool,
+  outcome: TargetOutcome,
+  plan: SamplingPlan,
+  stop: Stop,
+): Promise<TargetOutcome> {
+  const { target, properties } = outcome
+  const raised = raisedBounds(outcome)
+  const { firstRound } = plan
+  // Only a check that ends at its proof has budget to spare.
+  if (!plan.endsEarly || firstRound === undefined || Object.keys(raised).length === 0) return outcome
+  if (stop.reason() !== undefined) return outcome
+  const proved = properties.flatMap((each) =>
+    each.expected === 'holds' && holdsInAllStates(outcome, each) ? each.name : [],
+  )
+  const wider = { ...target, properties: target.properties.filter(({ name }) => proved.includes(name)), notSampled: [] }
+  const round: SamplingPlan = {
+    ...plan,
+    ...{ start: 0, runs: firstRound.runs, searchStates: firstRound.states, proofStates: firstRound.states },
+    ...{ firstRound: undefined, restrictionStates: 0, skipsSymbolic: true, bail: true, window: 1 },
+    faults: { ...plan.faults, ...raised },
+  }
+  const found = await new TargetCheck({ pool, target: wider, plan: round, stop }, safetyPhases()).run()
+  const violations = [...found.counterexamples].filter(([, trace]) => trace.verdict !== 'unknown')
+  // A handler that throws is often an assertion. Other errors, such as a limit on memory, say nothing about the model.
+  const error = found.error instanceof ModelError ? found.error : undefined
+  if (violations.length === 0 && error === undefined) return outcome
+  const beyondBounds: BeyondBounds = {
+    raised,
+    faults: round.faults!,
+    outcome: { ...found, counterexamples: new Map(violations) },
+    ...(violations.length === 0 && error !== undefined && { error: error.message }),
+  }
+  return { ...outcome, beyondBounds }
+}
+
+/** The positive bounds that the proof of a user's configuration drew on, each raised by one. */
+function raisedBounds(outcome: TargetOutcome): Record<string, number> {
+  const { target, budgets = {}, searched, asExpected } = outcome
+  if (target.caughtBy !== null || isShipped(target.protocol) || asExpected !== true || !isTargetProved(outcome))
+    return {}
+  const used: readonly string[] = searched?.requested.activity?.budgets ?? []
+  const limits = Object.entries<number>(budgets).filter(([name, limit]) => isBound(name) && Number.isFinite(limit))
+  return Object.fromEntries(limits.flatMap(([name, limit]) => (used.includes(name) ? [[name, limit + 1]] : [])))
+}

@@ -1,0 +1,48 @@
+/** Random runs with late messages. They only look for witnesses: a pass rests on the other runs. */
+import { type BatchResult, FIRST_LATE_RUN, PropertyFindings } from '../../../explore/index.js'
+import { errorFact, factsOfRuns } from '../../../explore/ledger/index.js'
+import { consumeBatches } from '../../workers/deadline.js'
+import { hasUnexpectedViolation } from '../bail.js'
+import type { CheckPhase, CheckState } from '../check-state.js'
+import { isSafetySettled } from '../proof.js'
+import { isCaught } from '../target-outcome.js'
+import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch } from './runs.js'
+
+/** For each whole batch of the other runs, so that a shard's range of those determines its range of these. */
+const LATE_RUNS_PER_BATCH = 200
+
+export const sampleLateRuns: CheckPhase = {
+  async run(state) {
+    const { round, runs, work, ledger, target, inputs } = state
+    if (!round.hasLateRuns || runs.activity?.hasMessages !== true) return
+    const due = Math.floor(runs.runs / BATCH_RUNS) * LATE_RUNS_PER_BATCH - work.lateRuns
+    if (due === 0 || isDecided(state) || isSafetySettled(state.outcome())) return
+    const { seed, depth, window } = round
+    const open = target.properties.map(({ name }) => name).filter((name) => !ledger.hasWitness(name))
+    const begin = (start: number) => {
+      const count = LATE_RUNS_PER_BATCH
+      return { count, batch: runBatch(state, { seed, start, count, depth, open, statesBelow: 0 }) }
+    }
+    const take = ({ start, value, error }: BatchAttempt): boolean => {
+      if (value !== undefined) record(state, value)
+      if (error !== undefined)
+        ledger.add(errorFact(error, { source: 'run', origin: { run: start + (value?.runs ?? 0) } }))
+      return error !== undefined || isDecided(state)
+    }
+    const start = FIRST_LATE_RUN + Math.ceil(round.start / BATCH_RUNS) * LATE_RUNS_PER_BATCH + work.lateRuns
+    await consumeBatches({ start, runs: due, window, begin, take, finishMs: BATCH_FINISH_MS }, inputs.stop)
+  },
+}
+
+function isDecided(state: CheckState): boolean {
+  const properties = state.verdicts()
+  return hasUnexpectedViolation(properties) || isCaught({ target: state.target, properties })
+}
+
+function record({ target, ledger, work, inputs }: CheckState, batch: BatchResult): void {
+  const findings = new PropertyFindings(target.properties)
+  findings.add(batch)
+  ledger.add(...factsOfRuns(findings).filter(({ type }) => type !== 'sampled'))
+  work.lateRuns += batch.runs
+  inputs.onBatch?.(batch)
+}
