@@ -67,7 +67,8 @@ test('a property is violated exactly if it has a witness, and passes only if wor
       expect(verdict === 'invalid').toBe(has('witness'))
       if (verdict !== 'valid') return
       expect(['undecided', 'unexercised', 'stop', 'error'].filter(has)).toEqual([])
-      const testedBy = (type: 'searched' | 'sampled') => own.some((each) => each.type === type && each.gap === undefined)
+      const testedBy = (type: 'searched' | 'sampled') =>
+        own.some((each) => each.type === type && each.gap === undefined)
       const searches = own.filter((each) => each.type === 'searched')
       // Liveness is left to the runs only while a search has begun, and none is complete.
       const isLeftToRuns = searches.length > 0 && searches.every(({ end }) => end !== 'complete')
