@@ -5,7 +5,7 @@ import { add, at, read, remove, transfer, write } from './operations.js'
 const networkFaults = { loss: 1, duplication: 1, partition: 1, pause: 1 }
 
 /** Any leader has changes to make, and with four servers the others can replace it during one. */
-export const general: Config = {
+export const general = {
   servers: 4,
   members: 4,
   elected: false,
@@ -25,7 +25,7 @@ export const general: Config = {
   faults: { crash: 1, restart: 1, unsynced: 1, ...networkFaults },
   terms: 5,
   timeouts: 14,
-}
+} satisfies Config
 
 /** Nothing protects a leader, so leaders change more often. */
 const unprotected: Config = {

@@ -102,12 +102,12 @@ const pair: Config = { ...threeNodes, servers: 2, first: 'server1', clients: [],
 const deposed: Config = { ...pair, servers: 3, noOp: false, heartbeats: false, faults: { crash: 1 }, timeouts: 2 }
 
 /** No scripted election, a client at each server, and every fault that Raft tolerates. */
-const general: Config = {
+const general = {
   ...threeNodes,
   clients: [...threeNodes.clients, at('server3', write(5), read, write(6), read)],
   faults: { crash: 2, restart: 2, loss: 1, duplication: 1, partition: 1, pause: 1 },
   timeouts: 6,
-}
+} satisfies Config
 
 export const addedConfigs = {
   'general-pre-vote': { ...general, preVote: true, reads: 'read-index', timeouts: 10 },
