@@ -27,13 +27,14 @@ function expectAsDeclared(suite: Suite, config: object): void {
 export function describeDecided(suite: Suite): void {
   const { protocol } = suite
   describe(`${protocol.name}, in every state`, () => {
-    const small = Object.entries(protocol.definition.configs).filter(([name]) => name !== 'general')
+    const general = Object.keys(protocol.definition.addedConfigs ?? {})
+    const small = Object.entries(protocol.definition.configs).filter(([name]) => !general.includes(name))
     it.each(small)('%s is as declared', (_, config) => expectAsDeclared(suite, config))
 
-    if ('general' in protocol.definition.configs)
-      it('general, which is too large for a proof, is as declared in random runs', () => {
-        const { found } = sample(suite, { config: 'general', runs: 500 })
-        expect([...found.keys()].sort()).toEqual(expected(suite, 'general').refuted.sort())
+    for (const config of general)
+      it(`${config}, which is too large for a proof, is as declared in random runs`, () => {
+        const { found } = sample(suite, { config, runs: 500 })
+        expect([...found.keys()].sort()).toEqual(expected(suite, config).refuted.sort())
       })
 
     it.runIf(isThorough)('so are random configurations', () => {

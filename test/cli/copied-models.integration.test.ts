@@ -76,7 +76,7 @@ test.each(QUIET)(
   async (name) => {
     const cwd = await copyOf(name)
     const { check } = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8')).scripts
-    const { code, stdout, stderr } = await quickly(check.replace('tsc && faultline ', ''), { cwd, hangMs: LONG.hangMs })
+    const { code, stdout, stderr } = await quickly(check.replace('tsc && faultline ', ''), { cwd })
     const lines = stdout.trimEnd().split('\n')
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(lines.filter((line) => /^(warning|note):/.test(line))).toEqual([])
