@@ -11,7 +11,7 @@ const LATE_TYPES = [1, 1, 1, 2]
 const EAGER_PERCENT = [0, 0, 5, 25]
 /** The share of steps at which a late message arrives although other events are possible. */
 const RELEASE_PERCENT = [0, 0, 2, 10]
-/** Once no prompt message is left, timers and clients go before the late messages this often. */
+/** Chance of choosing a timer or a client over a late message, when only late messages remain. */
 const LOCAL_FIRST_PERCENT = [75, 95]
 /** A blocked quorum needs a recent message, so releasing the newest keeps the older ones late. */
 const NEWEST_PERCENT = 90
