@@ -211,7 +211,7 @@ export const semiSynchronousSuite = catalogueSuite(
         variant: relayLogInMemory,
         caughtBy: nothingLost.name,
         config: 'crash',
-        about: 'the replica acknowledges a transaction that is only in memory, crashes, and is promoted without it',
+        about: 'a server keeps its log only in memory, so a crash loses a transaction that was acknowledged',
         fix: 'sync the relay log to disk before acknowledging',
         exhaustive: { crash: {} },
       },
