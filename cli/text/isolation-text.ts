@@ -17,14 +17,14 @@ import type { Style } from './style.js'
 
 const INDENT = '    '
 
-const DEFINITIONS = { adya: 'Adya', 'biswas-enea': 'Biswas–Enea' } as const
+const DEFINITIONS = { adya: "Adya's thesis defines", 'biswas-enea': 'Biswas and Enea define' } as const
 
 export function isolationFacts({ format, model, isolation }: FileOutcome): string[] {
   const { transactions, definition } = isolation!
-  return [plural(transactions, 'transaction'), `${format} as ${model}`, `levels by ${DEFINITIONS[definition]}`]
+  return [plural(transactions, 'transaction'), `${format} as ${model}`, `levels as ${DEFINITIONS[definition]} them`]
 }
 
-/** Example: `strongest that holds: snapshot-isolation`. */
+/** Example: `not serializable; strongest that holds: snapshot-isolation`. */
 export function isolationVerdictText({ checker, result, isolation }: FileOutcome): string {
   const lattice = isolation!.lattice
   if (lattice?.levels.some(({ verdict }) => verdict !== 'unknown')) {
@@ -32,7 +32,8 @@ export function isolationVerdictText({ checker, result, isolation }: FileOutcome
     const open = undecidedLevels(levels)
     if (open.length > 0) return partialResultText(lattice, open)
     if (result.verdict === 'valid') return 'every level holds'
-    return strongest.length === 0 ? 'no level holds' : `strongest that holds: ${strongest.join(', ')}`
+    if (strongest.length === 0) return 'no level holds'
+    return `not ${lattice.weakestFailing.join(', not ')}; strongest that holds: ${strongest.join(', ')}`
   }
   if (result.verdict === 'unknown') return `unknown: ${result.reason}`
   if (result.verdict === 'invalid') return `not ${checker}`

@@ -22,7 +22,7 @@ test('all levels are drawn as a lattice, and the weakest that fail are explained
   })
   expect([code, stderr]).toEqual([1, ''])
   expect(stdout).toMatch(
-    /^✗ \S*skew\.edn {2}strongest that holds: strong-snapshot-isolation {2}3 transactions, edn as list-append/,
+    /^✗ \S*skew\.edn {2}not repeatable-read; strongest that holds: strong-snapshot-isolation {2}3 transactions, edn as list-append/,
   )
   expect(stdout).toMatch(/✗ repeatable-read ─+┤\n +✓ snapshot-isolation\n/)
   expect(stdout).toContain('Not repeatable-read: 2 of its 3 transactions contradict each other (write-skew):')
