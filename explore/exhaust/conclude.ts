@@ -103,7 +103,7 @@ function livenessVerdict<T extends object>(
     return unknown('limit', `no behaviour tested it before the limit of the search: ${describeLimitHit(report)}`)
   if (cut === undefined)
     return vacuous === undefined ? { ...common, verdict: 'valid' as const } : unknown('vacuous', vacuous)
-  const upTo = `${describeBounds(report)}; still pending in ${count(cut, 'state')}`
+  const upTo = `${describeBounds(report)}; cut off while still waiting in ${count(cut, 'state')}`
   return vacuous === undefined
     ? { ...common, verdict: 'valid' as const, upTo }
     : unknown('vacuous', `${vacuous} (${kind === 'eventuallyAlways' ? `up to ${describeBounds(report)}` : upTo})`)

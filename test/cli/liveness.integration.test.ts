@@ -70,7 +70,9 @@ test('a run that stutters forever is a counterexample with an empty cycle', asyn
 
 test('check searches for lassos, and states the bounds of a pass', async () => {
   const bounded = await quickly('check two-phase-commit --runs 200')
-  expect(bounded.stdout).toMatch(/eventually decides.* leadsTo\s+passed up to 5,000 states .*still pending in/)
+  expect(bounded.stdout).toMatch(
+    /eventually decides.* leadsTo\s+passed up to 5,000 states .*cut off while still waiting in/,
+  )
   expect(bounded.stdout).toContain(
     'liveness in all states. Try: faultline exhaust two-phase-commit --config willing --all',
   )

@@ -118,7 +118,7 @@ describe('bounds', () => {
     const { verdict } = judged(protocol, arrives({ weak: [...weak, 'restart'] }))
     expect(verdict).toMatchObject({
       verdict: 'valid',
-      upTo: expect.stringMatching(/^spent budgets, or the last tick of the clock; still pending in/),
+      upTo: expect.stringMatching(/^spent budgets, or the last tick of the clock; cut off while still waiting in/),
     })
     expect(lassoOf(protocol, arrives({ weak })).trace.steps.some(({ event }) => event.type === 'crash')).toBe(true)
   })
@@ -140,7 +140,7 @@ describe('bounds', () => {
     const options = { fairness: { weak: ['deliver'] } }
     const property = leadsTo<View & Parameters<typeof isSent>[0]>('it arrives', isSent, hasArrived, options)
     const { verdict } = judged(erased(counting), property as unknown as AnyProperty)
-    expect(verdict).toMatchObject({ verdict: 'valid', upTo: 'timeout ≤ 1; still pending in 1 state' })
+    expect(verdict).toMatchObject({ verdict: 'valid', upTo: 'timeout ≤ 1; cut off while still waiting in 1 state' })
   })
 
   it('the horizon of the clock truncates behaviours', () => {
@@ -169,7 +169,7 @@ describe('bounds', () => {
   it('a behaviour that ends only at an exhausted budget is reported, and is not a violation', () => {
     // The message is lost, and the timer may not fire again.
     const { verdict } = judged(persistent({ loss: 1 }, { timeout: 1 }), arrives())
-    expect(verdict).toMatchObject({ verdict: 'valid', upTo: 'timeout ≤ 1; still pending in 1 state' })
+    expect(verdict).toMatchObject({ verdict: 'valid', upTo: 'timeout ≤ 1; cut off while still waiting in 1 state' })
     const neverSent = judged(persistent({}, { timeout: 0 }), arrives())
     expect(neverSent.verdict.reason).toMatch(/^vacuous: every behaviour on which it is still pending ends at/)
   })
@@ -247,7 +247,10 @@ describe('two-phase commit', () => {
   it('decides if crashed nodes restart, up to two timeouts', () => {
     const { verdict, report } = judged(...fromCatalogue('two-phase-commit', 'willing', DECIDES))
     expect(report).toMatchObject({ distinct: 91_201, findings: [{ nonVacuousStates: 37_931 }] })
-    expect(verdict).toMatchObject({ verdict: 'valid', upTo: 'timeout ≤ 2; still pending in 25,062 states' })
+    expect(verdict).toMatchObject({
+      verdict: 'valid',
+      upTo: 'timeout ≤ 2; cut off while still waiting in 25,062 states',
+    })
   })
 })
 
@@ -271,7 +274,7 @@ describe('Raft candidates', () => {
     expect(verdict).toMatchObject({
       verdict: 'valid',
       view: 'terms relative to the lowest',
-      upTo: 'timeout ≤ 4; still pending in 519 states',
+      upTo: 'timeout ≤ 4; cut off while still waiting in 519 states',
     })
   })
 
@@ -281,7 +284,7 @@ describe('Raft candidates', () => {
     const { verdict } = judged(protocol, plain as AnyProperty, options)
     expect(verdict).toMatchObject({
       verdict: 'valid',
-      upTo: expect.stringMatching(/^timeout ≤ 4; still pending in [\d,]+ states/),
+      upTo: expect.stringMatching(/^timeout ≤ 4; cut off while still waiting in [\d,]+ states/),
     })
   })
 

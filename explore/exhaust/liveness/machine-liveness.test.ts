@@ -84,7 +84,7 @@ test('a bounded search reports its unexpanded states, and its limit if no obliga
   const some = eventually<View>('moves', ({ at }) => at === 3 || at === 0, { fairness: { weak: ['Go(left)'] } })
   expect(verdictOf(some, { limits: { depth: 1 } })).toMatchObject({
     verdict: 'valid',
-    upTo: expect.stringMatching(/still pending in \d+ states?/),
+    upTo: expect.stringMatching(/cut off while still waiting in \d+ states?/),
   })
   expect(verdictOf(goesTo(5), { pulse: () => 'enough' })).toMatchObject({
     verdict: 'unknown',
