@@ -81,7 +81,7 @@ const checkFileLabel = ({ target }: TargetOutcome, { checkFiles }: CheckContext)
 const fileHtml = (file: string | null): string => (file === null ? '' : ` <small>${isolatedHtml(file)}</small>`)
 
 const INTRO =
-  'Faultline runs protocols in a simulated cluster, with crashes, lost messages and network partitions, and searches for runs that violate what a protocol promises. Follow a link to see a run as a diagram.'
+  'Faultline runs protocols in a simulated cluster, with the faults that each configuration allows, and searches for runs that violate what a protocol promises. Follow a link to see a run as a diagram.'
 
 const HEADLINE_STYLES = {
   valid: { tone: 'good', mark: '✓' },

@@ -50,14 +50,23 @@ export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLink
       byName.set(property.name, cases)
       cases.push({ outcome, property, run: findRunLink(outcome, property, runs) })
     }
+  const only = outcomes.length === 1 ? outcomes[0] : undefined
   const rows = (isWanted: (first: PropertyOutcome) => boolean) =>
     [...byName].flatMap(([name, cases]) =>
       isWanted(cases[0]!.property)
-        ? [row(isolatedHtml(cases[0]!.property.title ?? name), verdictLines(cases, levels.has(name)))]
+        ? [
+            row(
+              isolatedHtml(cases[0]!.property.title ?? name),
+              verdictLines(cases, levels.has(name), only !== undefined),
+            ),
+          ]
         : [],
     )
   const isSometimes = ({ kind }: PropertyOutcome) => kind === 'sometimes'
   return [
+    only === undefined
+      ? ''
+      : `<p class="soft">Checked in <code>${isolatedHtml(configName(only.target))}</code>, with ${count(only.runs, 'run')}.</p>`,
     propertyGroupHtml(
       'Promises',
       rows((property) => !isSometimes(property) && !levels.has(property.name)),
@@ -82,7 +91,8 @@ function findRunLink(outcome: TargetOutcome, { name, verdict }: PropertyOutcome,
   return shownWith === undefined ? undefined : drawn?.get(shownWith)
 }
 
-function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean): string {
+/** With `isOnlyConfig`, a pass does not repeat the configuration and its runs. */
+function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean, isOnlyConfig: boolean): string {
   const are = (verdict: string, isRefuted: boolean) =>
     cases.filter(({ property }) => property.verdict === verdict && (property.expected === 'refuted') === isRefuted)
   const [violated, refuted, held] = [are('invalid', false), are('invalid', true), are('valid', true)]
@@ -98,7 +108,7 @@ function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean): str
     ...passLines('bad', held, (some) => `, but the suite expects a violation${reasonsOf(some)}`),
     ...(cases[0]!.property.kind === 'sometimes'
       ? lineFor('good', 'reached', valid, (some) => reachedIn(some, cases))
-      : passLines('good', valid, inheritedNotes)),
+      : passLines('good', valid, inheritedNotes, isOnlyConfig)),
     ...[...groupRefutedByReason(refuted, isLevel)].map(([because, some]) =>
       verdictLine(
         'known',
@@ -176,10 +186,12 @@ function passLines(
   tone: VerdictTone,
   cases: readonly PropertyInConfig[],
   suffixOf: (some: readonly PropertyInConfig[]) => string,
+  isOnlyConfig = false,
 ): string[] {
   return [...groupBy(cases, (one) => extentOf(one).join()).values()].map((some) => {
-    const [word, limits = runsText(some)] = extentOf(some[0]!)
-    return verdictLine(tone, word, `in ${configsOf(some)}${limits && ` (${isolatedHtml(limits)})`}${suffixOf(some)}`)
+    const [word, limits = isOnlyConfig ? '' : runsText(some)] = extentOf(some[0]!)
+    const where = isOnlyConfig ? '' : `in ${configsOf(some)}`
+    return verdictLine(tone, word, `${where}${limits && ` (${isolatedHtml(limits)})`}${suffixOf(some)}`)
   })
 }
 
