@@ -10,6 +10,7 @@ import { callHandler, type Handler, type HandlerOptions, listOptions } from './c
 import { type Cluster, protocolName } from './cluster.js'
 import { completionOf } from './completions.js'
 import { checkDurable, FLAG, type Locals } from './locals.js'
+import { lookups } from './lookup-listener.js'
 import type { Messages } from './messages.js'
 import type { WithProgramResults } from './program-results.js'
 import type { Timer } from './timers.js'
@@ -136,6 +137,7 @@ export class Reactions {
     // One-entry cache: callers usually count an event's alternatives and then take one.
     if (local === this.#lastLocal && stimulus === this.#lastStimulus && now === this.#lastNow) return this.#lastFirst
     const first = this.#lookUp(local, stimulus, now)
+    lookups.listener?.(this, first, now)
     this.#lastLocal = local
     this.#lastStimulus = stimulus
     this.#lastNow = now
