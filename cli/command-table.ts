@@ -1,5 +1,6 @@
 /** The commands, under the headings and in the order of the help. */
 import { Help } from 'commander'
+import { EXPLAIN_OPTIONS } from '../runner/causes/index.js'
 import { CHECK_OPTIONS } from '../runner/check/index.js'
 import { CLAIMS_OPTIONS, SYSTEMS_OPTIONS } from '../runner/claims/index.js'
 import { REPLAY_OPTIONS, SHRINK_OPTIONS } from '../runner/counterexamples/index.js'
@@ -115,6 +116,14 @@ const TRACE_COMMANDS = [
     see: 'results/counterexamples.md#replaying',
     options: REPLAY_OPTIONS,
     run: async ([file], flags) => (await import('./commands/replay.js')).replayCommand(file, flags),
+  }),
+  defineCommand({
+    usage: 'explain <trace>',
+    summary: "rank the lines of a model's source to look at for a counterexample",
+    see: 'results/causes.md#lines-to-look-at',
+    options: EXPLAIN_OPTIONS,
+    notes: ['Exit code: 0 lines were ranked, 2 none could be, 254 bad input.'],
+    run: async ([file], flags) => (await import('./commands/explain.js')).explainCommand(file, flags),
   }),
   defineCommand({
     usage: 'shrink <trace>',

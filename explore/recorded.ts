@@ -111,7 +111,7 @@ function describeValues(
   property: PredicateProperty,
   verdict: 'holds' | 'does not hold',
 ): ExplanationSentence[] {
-  const lead = property.kind === 'finally' ? 'In the quiescent state, ' : ''
+  const lead = property.kind === 'finally' ? 'When nothing is left to do, ' : ''
   const sentences = valueSentences(valuesRead(run, property), lead)
   if (sentences.length > 0) return sentences
   return [{ parts: [`${lead}'${propertyTitle(property)}' ${verdict} `, citeStep(run.length), '.'] }]

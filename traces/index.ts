@@ -1,5 +1,14 @@
 /** Traces: their file format, replay, shrinking and rendering. */
 
+export {
+  type CodeCondition,
+  type CodeLine,
+  codeLineText,
+  conditionText,
+  type DurableFields,
+  type StepCode,
+  type TraceCode,
+} from './code.js'
 export { commandLine } from './command.js'
 export { entryName } from './entries.js'
 export { describeModelError } from './error-steps.js'
@@ -15,7 +24,7 @@ export {
   type UnshrunkScenario,
   unshrunkScenarioOf,
 } from './record.js'
-export { eventName, ReplayMismatch, replayTrace, systemOf } from './replay.js'
+export { eventName, ReplayMismatch, replayTrace, systemOf, systemOptionsOf } from './replay.js'
 export { type FailingSystem, type OperationFreedom, type ScenarioChanges, shrinkRun } from './shrink/index.js'
 export type { Trace, TraceOrigin, TraceStep } from './trace.js'
 export { formatTrace, parseTraceOfAny, renderTrace, traceKind } from './trace-kind.js'

@@ -10,6 +10,7 @@ import {
   replayExactly,
   type ScheduledEvent,
   System,
+  type SystemOptions,
   toJson,
 } from '../kernel/index.js'
 import { fingerprintOf, recordStart, recordSteps, withoutDetails } from './record.js'
@@ -55,7 +56,11 @@ function firstMismatch(trace: Trace, system: System): number {
   }
 }
 
-function buildSystem(trace: Trace, protocol: AnyProtocol): System {
+const buildSystem = (trace: Trace, protocol: AnyProtocol): System =>
+  new System(protocol, systemOptionsOf(trace, protocol))
+
+/** Returns the setting that the trace was recorded in. */
+export function systemOptionsOf(trace: Trace, protocol: AnyProtocol): SystemOptions {
   const faults = Object.entries(trace.budgets).map(([name, limit]) => [name, limit ?? Infinity] as const)
   const none = BUDGETS.map((name) => [name, 0] as const)
   const config = trace.config.value
@@ -66,12 +71,12 @@ function buildSystem(trace: Trace, protocol: AnyProtocol): System {
     )
   const isReliable = (node: string): boolean =>
     trace.nodes.some(({ id, role }) => id === node && protocol.definition.roles[role]?.definition.reliable)
-  return new System(protocol, {
+  return {
     reliableClocksJump: trace.steps.some(({ event }) => event.type === 'clock' && isReliable(event.node)),
     config: namedConfig(trace, protocol) ?? config,
     faults: Object.fromEntries([...none, ...faults]),
     ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),
-  })
+  }
 }
 
 /**

@@ -5,6 +5,7 @@
  */
 
 import type { Json, NodeId, ScheduledEvent, ServerTraffic } from '../kernel/index.js'
+import type { TraceCode } from './code.js'
 import type { ExplanationSentence } from './explanation/index.js'
 import type { TraceProperty } from './property.js'
 
@@ -74,6 +75,8 @@ export interface Trace {
   readonly needs?: readonly number[]
   /** Present if the trace describes an infinite run. */
   readonly lasso?: TraceLasso
+  /** @internal Added for display only. */
+  readonly code?: TraceCode | undefined
   /** Digest of all steps' effects. It changes if the model behaves differently on this schedule. */
   readonly fingerprint: string
 }

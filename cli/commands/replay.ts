@@ -2,6 +2,7 @@
 
 import { toModel } from '../../explore/model/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
+import { codeOfTrace } from '../../runner/causes/index.js'
 import type { REPLAY_OPTIONS } from '../../runner/counterexamples/index.js'
 import { notesOnTrace, type ReplayOutput, runReplay } from '../../runner/counterexamples/index.js'
 import { readTraceSource } from '../../runner/loading/index.js'
@@ -41,7 +42,8 @@ export async function replayCommand(file: string, flags: ReplayFlags): Promise<n
     const { explainsReplays } = toModel(model.protocol)
     const property = explainsReplays ? traceProperty(model.property) : trace.property
     const notes = explainsReplays && lasso === undefined && current === undefined ? notesOnTrace(model, trace) : []
-    print(`\n${renderTrace({ ...recorded, property, ...explained }, style.render, notes)}`, flags)
+    const code = await codeOfTrace(model, trace)
+    print(`\n${renderTrace({ ...recorded, property, ...explained, code }, style.render, notes)}`, flags)
   }
   if (!flags.quiet && verdict === 'unknown') print(`\n${renderTrace(trace, style.render, [])}`, flags)
   return exitCodeOf(verdict)

@@ -5,7 +5,7 @@ import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
 import { readText, UsageError, writeText } from '../../runner/platform/index.js'
 import { parseTraceOfAny, renderTrace, type Trace, traceKind } from '../../traces/index.js'
 import { type ItfTrace, renderItfTrace } from '../../traces/itf/index.js'
-import type { Note } from '../../traces/render/index.js'
+import type { RenderOptions } from '../../traces/render/index.js'
 import type { SHOW_OPTIONS } from '../options.js'
 import { print, printJson } from '../print.js'
 import { styleOf } from '../text/style.js'
@@ -26,19 +26,17 @@ export async function showCommand(
   if (flags.json) printJson('states' in trace ? trace : traceKind(trace).toFile(trace), flags)
   else {
     const { render } = styleOf(flags)
-    print(
-      'states' in trace ? renderItfTrace(trace, render) : renderTrace(trace, render, await builtInNotes(trace, file)),
-      flags,
-    )
+    print('states' in trace ? renderItfTrace(trace, render) : await traceText(trace, file, render), flags)
   }
   return 0
 }
 
-/** Drawing must not run a model file that the trace names, so only built-in protocols get notes. */
-async function builtInNotes(trace: Trace, file: string): Promise<readonly Note[]> {
-  if (trace.modelFile !== null) return []
-  const { notesOfFile } = await import('../pages/trace-report.js')
-  return notesOfFile(trace, file)
+/** Drawing must not run a model file that the trace names, so only built-in protocols get notes and code. */
+async function traceText(trace: Trace, file: string, options: RenderOptions): Promise<string> {
+  if (trace.modelFile !== null) return renderTrace(trace, options)
+  const { annotationsOfFile } = await import('../pages/trace-report.js')
+  const { notes, code } = await annotationsOfFile(trace, file)
+  return renderTrace({ ...trace, code }, options, notes)
 }
 
 async function showPage(text: string, file: string, html: string, flags: OutputFlags): Promise<number> {

@@ -31,7 +31,7 @@ export function machinePageOf(file: MachineTraceFile): MachinePage {
       ...(origin === undefined
         ? [
             count(last, 'step'),
-            ...(minimality === 'shortest' ? ['shortest (proved)'] : []),
+            ...(minimality === 'shortest' ? ['shortest possible'] : []),
             ...(lasso === undefined ? [] : [describeMachineLasso(lasso.start, last)]),
             `found among ${count(searched.states, 'state')}`,
           ]

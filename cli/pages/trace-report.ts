@@ -3,18 +3,22 @@
 import { HistoryError } from '../../checkers/history/index.js'
 import { alternativesOf, Judge, sampleViolationOdds } from '../../explore/index.js'
 import { ModelError } from '../../kernel/index.js'
+import { codeOfTrace, pageNamer } from '../../runner/causes/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
 import { UsageError } from '../../runner/platform/index.js'
-import { systemOf, type Trace } from '../../traces/index.js'
-import type { Note } from '../../traces/render/index.js'
+import { systemOf, type Trace, type TraceCode } from '../../traces/index.js'
+import { durableNote, type Note } from '../../traces/render/index.js'
 import { createEventDescriber, type Report, type ReportSources, reportOf } from '../../traces/report/index.js'
 import { NO_MODEL_NOTICE } from './html.js'
 import { embedModel, type PageModel } from './model.js'
 import { fullReport } from './page-data.js'
-import { sourcesOfTrace } from './source/sources.js'
+import { protocolOfVariant, sourcesOfTrace } from './source/sources.js'
 
 /** Budget of model steps for computing a page, beyond those of the trace. */
 const STEPS_MAX = 60_000
+
+/** The steps whose lines and conditions a page holds. */
+const CODE_STEPS_MAX = 300
 
 const isEndless = ({ lasso, verdict }: Trace): boolean => lasso !== undefined || verdict === 'unknown'
 
@@ -62,6 +66,17 @@ export async function reportOfFile(trace: Trace, file: string, modelFile: string
   return (await buildReport(trace, file, modelFile)).report
 }
 
+/** Returns the notes on a trace's violation and the code of its steps, or neither if its model is unavailable. */
+export async function annotationsOfFile(
+  trace: Trace,
+  file: string,
+): Promise<{ readonly notes: readonly Note[]; readonly code?: TraceCode | undefined }> {
+  const model = await tryWithModel(() => modelOf(trace, file, undefined))
+  return model === undefined
+    ? { notes: [] }
+    : { notes: notesOnTrace(model, trace), code: await codeOfTrace(model, trace) }
+}
+
 /** Returns the notes on a trace's violation, or none if its model is unavailable. */
 export async function notesOfFile(trace: Trace, file: string): Promise<readonly Note[]> {
   const model = await tryWithModel(() => modelOf(trace, file, undefined))
@@ -95,7 +110,15 @@ export async function withModel(
   { suite, file, key }: Pick<TracedModel, 'suite' | 'file' | 'key'>,
 ): Promise<PageParts> {
   const sources = await tryWithModel(() => sourcesOfTrace(trace, { suite, file }))
-  const report = sources === undefined ? unsourced : { ...unsourced, sources }
+  const protocol = protocolOfVariant(suite, trace.variant)
+  const code = sources && (await codeOfTrace({ suite, file, key, protocol }, trace, pageNamer({ file })))
+  const report: Report = {
+    ...unsourced,
+    ...(sources && {
+      sources: code === undefined ? sources : { ...sources, code: code.steps.slice(0, CODE_STEPS_MAX) },
+    }),
+    ...(code?.durable && { notes: [...(unsourced.notes ?? []), durableNote(code.durable)] }),
+  }
   const model = await embedModel(trace, suite, { file, suite: key })
   if (!('lacking' in model)) return { report, model }
   return { report: { ...report, missing: [...report.missing, `${NO_MODEL_NOTICE}: ${model.lacking}.`] } }

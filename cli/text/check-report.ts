@@ -3,6 +3,7 @@
  * sentence with the conclusion. A named target lists its properties, and a file its configurations.
  */
 
+import type { WithUnreached } from '../../runner/causes/index.js'
 import type { CheckContext, CheckPlan, TargetOutcome, ViolationsSoFar } from '../../runner/check/index.js'
 import { configName, type Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
@@ -33,6 +34,7 @@ export class CheckReport {
   readonly #listed: ReadonlySet<Target>
   readonly #advised = new Map<Target, string | undefined>()
   readonly #printers = new Map<Target, CounterexamplePrinter>()
+  readonly #hints = { hasNamedExplain: false }
   /** The target that the last counterexample belongs to. */
   #current: Target | undefined
 
@@ -51,7 +53,7 @@ export class CheckReport {
   found(violations: ViolationsSoFar, files: Files, isFinal = false): string {
     const { target } = violations
     const runs = this.#runsToDraw(violations)
-    const printer = this.#printers.get(target) ?? new CounterexamplePrinter(this.style)
+    const printer = this.#printers.get(target) ?? new CounterexamplePrinter(this.style, this.#hints)
     this.#printers.set(target, printer)
     const hadDrawn = printer.hasDrawn
     if (!hadDrawn && this.#listed.has(target) && this.#isDrawnElsewhere(target, runs)) return ''
@@ -66,7 +68,7 @@ export class CheckReport {
   }
 
   /** Returns everything that follows the counterexamples which `found` has returned. */
-  end(outcomes: readonly TargetOutcome[], summary: RunSummary, trials: FaultTrials = {}): string {
+  end(outcomes: readonly TargetOutcome[], summary: RunSummary, trials: FaultTrials & WithUnreached = {}): string {
     const { plan, style, flags } = this
     const context = { ...this.context, ...trials }
     const remaining = flags.quiet ? [] : outcomes.map((each) => this.found(each, context.files.get(each), true))

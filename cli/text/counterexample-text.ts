@@ -1,8 +1,9 @@
 /** Prints a target's counterexamples: the first as a diagram, the others as one line each. */
 
+import { isFiniteViolation } from '../../explore/causes/index.js'
 import { type AdvisedOutcome, counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { expected, type Target } from '../../runner/loading/index.js'
-import { faultlineCommand } from '../../runner/platform/index.js'
+import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { findTitle, renderTrace, type Trace, type TraceProperty } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
 import type { Style } from './style.js'
@@ -55,14 +56,15 @@ export function unexpectedRuns({ properties, counterexamples }: TargetFindings):
 }
 
 /**
- * Returns the unexpected violations, or else the expected ones, starting with the property that catches the planted
- * bug.
+ * Returns the unexpected violations, or else the expected ones. These start with the property that catches the planted bug,
+ * or else with those about how a run ends: a lost write says more about a design than a stale read.
  */
 export function runsToDraw(found: TargetFindings): SharedRun[] {
   const surprises = unexpectedRuns(found)
-  return surprises.length > 0
-    ? surprises
-    : groupBySchedule(found.counterexamples, (name) => name === found.target.caughtBy)
+  if (surprises.length > 0) return surprises
+  const { caughtBy } = found.target
+  const isAboutEnd = (name: string): boolean => found.counterexamples.get(name)!.property.kind === 'finally'
+  return groupBySchedule(found.counterexamples, (name) => (caughtBy === null ? isAboutEnd(name) : name === caughtBy))
 }
 
 /**
@@ -92,7 +94,11 @@ export class CounterexamplePrinter {
   #drawn: string | undefined
   readonly #printed = new Set<string>()
 
-  constructor(readonly style: Style) {}
+  /** The printers of one report share `hints`, so that it names a command once. */
+  constructor(
+    readonly style: Style,
+    readonly hints = { hasNamedExplain: false },
+  ) {}
 
   get drawn(): string | undefined {
     return this.#drawn
@@ -109,7 +115,7 @@ export class CounterexamplePrinter {
     if (first === undefined || this.hasDrawn) return ''
     this.#drawn = first.names[0]!
     return renderTrace(
-      first.trace,
+      { ...first.trace, code: found.code?.get(this.#drawn) },
       this.style.render,
       counterexampleNotes(found.target, first.trace, found.advice?.get(this.#drawn)),
     )
@@ -135,14 +141,22 @@ export class CounterexamplePrinter {
         ? []
         : [`This run also ${first.trace.verdict === 'unknown' ? 'stalls' : 'violates'}: ${titles(also)}.\n`]),
       ...(replay === undefined ? [] : [`again: ${replay}\n`]),
+      ...(replay === undefined ? [] : this.#explainLine(first.trace, found, files)),
       ...others.map((run) => otherRunLine(run, titles(run.names), files)),
       ...(known.length === 0 ? [] : [`Expected without the bug, too: violations of ${titles(known)}.\n`]),
     ].join('')
   }
+
+  #explainLine(trace: Trace, { code }: TargetFindings, files: Files): string[] {
+    const hasLines = isFiniteViolation(trace) && code?.get(this.#drawn!)?.steps.some((step) => step !== null)
+    if (!hasLines || this.hints.hasNamedExplain) return []
+    this.hints.hasNamedExplain = true
+    return [`lines to look at: ${faultlineCommand('explain', files!.get(this.#drawn!)!)}\n`]
+  }
 }
 
 function otherRunLine({ names, trace }: SharedRun, titles: string, files: Files): string {
-  const replay = replayHint(names, files)
+  const replay = isVerbose() ? replayHint(names, files) : undefined
   const what = trace.verdict === 'unknown' ? 'No progress either' : 'Also violated'
   return `${what}, in ${count(trace.steps.length, 'step')}: ${titles}${replay === undefined ? '' : `   (${replay})`}\n`
 }

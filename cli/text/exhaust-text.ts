@@ -36,8 +36,9 @@ import { expectedText, propertyRow, targetHead, thrownText } from './check-text.
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
 import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
+import { neverRanLine } from './never-ran-text.js'
 import { scopeSentence } from './scope-sentence.js'
-import { neverRanLine, uncheckedLines } from './scope-text.js'
+import { uncheckedLines } from './scope-text.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
 import { warningsText } from './warnings-text.js'
@@ -79,7 +80,7 @@ export function exhaustText(
 /** Only the limits are stated with `--quiet`, and below a counterexample, where the next step is to fix it. */
 function scopeLines(
   outcome: ExhaustOutcome,
-  { faults, failingFaults }: ExhaustContext,
+  { faults, failingFaults, unreached }: ExhaustContext,
   style: Style,
   onlyLimits: boolean,
 ): string[] {
@@ -91,7 +92,7 @@ function scopeLines(
   const setting = { target, budgets: report.budgets, hasMessages: report.activity?.hasMessages === true }
   return [
     ...limits,
-    ...(isVerbose() ? [] : neverRanLine(target, report.never.handlersNever, style)),
+    ...neverRanLine(target, isVerbose() ? [] : report.never.handlersNever, unreached, style),
     ...uncheckedLines(findUnchecked('exhaust', [setting], faults, failingFaults)),
   ]
 }
@@ -163,7 +164,7 @@ const DEPTH_FIRST_END_TEXTS: Partial<typeof SEARCH_END_TEXTS> = {
   running: (report) => `interrupted, depth first; ${count(report.judged, 'state')} judged`,
 }
 
-/** Example: `16,668 states · 32,971 generated · depth 21 · every reachable state · 0.3 s`. */
+/** Example: `16,668 states · 32,971 counting repeats · depth 21 · every reachable state · 0.3 s`. */
 function searchText(outcome: ExhaustOutcome, { dot, atMost }: Style): string {
   const phrases = isVerbose() ? searchPhrases(outcome, atMost) : extentPhrases(outcome)
   return (outcome.report ? [...phrases, `${outcome.seconds.toFixed(1)} s`] : phrases).join(` ${dot} `)
@@ -184,7 +185,7 @@ function extentPhrases({ report, interrupted, target }: ExhaustOutcome): string[
   if (report.order === 'symbolic') return symbolicPhrases(report)
   return [
     `${count(report.distinct, 'state')}${(report.reductions.symmetry?.permutations ?? 1) > 1 ? ' up to symmetry' : ''}`,
-    `${withCommas(report.generated)} generated`,
+    `${withCommas(report.generated)} counting repeats`,
     `${report.order === 'depth-first' ? 'longest path' : 'depth'} ${report.statesPerDepth.length}`,
     ((report.order === 'depth-first' ? DEPTH_FIRST_END_TEXTS[report.end] : undefined) ?? SEARCH_END_TEXTS[report.end])(
       report,

@@ -1,7 +1,7 @@
 /** The lines of a report that say what was checked, what was not, and which command checks that. */
 
+import type { WithUnreached } from '../../runner/causes/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
-import { modelKind } from '../../kernel/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import {
   type CheckContext,
@@ -26,9 +26,10 @@ import { applicableFaults, type Target } from '../../runner/loading/index.js'
 import { SEED_DEFAULT } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
-import { count, escapeInvisible, widthOf } from '../../traces/render/index.js'
+import { count, escapeInvisible } from '../../traces/render/index.js'
 import { coverageLines } from './coverage-text.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
+import { neverRanLine, neverRanLines } from './never-ran-text.js'
 import { scopeSentence } from './scope-sentence.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrap.js'
@@ -52,7 +53,7 @@ export function targetEffortLines(outcome: TargetOutcome, context: CheckContext,
 /** Below a counterexample the next step is to fix it, so what was not checked is left out. */
 export function targetAdviceLines(
   outcome: TargetOutcome,
-  context: CheckContext,
+  context: CheckContext & WithUnreached,
   style: Style,
   isDrawn: boolean,
 ): string[] {
@@ -60,14 +61,14 @@ export function targetAdviceLines(
   const { guided } = outcome
   const isGuidedShown = isGuidedNotable(outcome) || (guided?.end === 'skipped' && context.guided?.isRequested)
   const details = isVerbose()
-    ? coverageLines(outcome, context, style)
+    ? [...coverageLines(outcome, context, style), ...neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style)]
     : [
         ...(isGuidedShown
           ? guidedLines(outcome, context).map((line, i) =>
               escapeInvisible(i === 0 ? `Guided search: ${line}` : `  ${line}`),
             )
           : []),
-        ...(isDrawn ? [] : neverRanLines([outcome], style)),
+        ...(isDrawn ? [] : neverRanLines([outcome], context, style)),
       ]
   const unchecked = isDrawn ? [] : [...uncheckedSettings([outcome], context), ...unsearched([outcome], context)]
   return [...details, ...uncheckedLines(unchecked)]
@@ -151,7 +152,7 @@ export function filesScopeLines(
   ]
   return [
     ...wrapped(escapeInvisible(sentences.join(' ')), style, 0),
-    ...bySuite.flatMap((own) => neverRanLines(own, style)),
+    ...bySuite.flatMap((own) => neverRanLines(own, context, style)),
     ...uncheckedLines(unchecked),
     ...wholeBudgetAdvice(bySuite.flat(), context),
     ...finishingAdvice(outcomes),
@@ -206,25 +207,6 @@ export const uncheckedLines = (unchecked: readonly Unchecked[]): string[] =>
 
 export const uncheckedLead = ({ what, command, isExample }: Unchecked): string =>
   `Not checked: ${what}.${command === undefined ? '' : isExample ? ' Try one:' : ' Try:'}`
-
-/** Lists the handlers that ran in none of these configurations of a suite, and so are untested. */
-function neverRanLines(outcomes: readonly TargetOutcome[], style: Style): string[] {
-  const reports = outcomes.flatMap(({ coverage }) => coverage ?? [])
-  const hasRun = (name: string): boolean =>
-    reports.some(({ handlers, handlersNever }) => name in handlers && !handlersNever.includes(name))
-  const never = new Set(reports.flatMap(({ handlersNever }) => handlersNever).filter((name) => !hasRun(name)))
-  return neverRanLine(outcomes[0]!.target, [...never], style)
-}
-
-/** Returns one line with as many names as fit, or none without names. */
-export function neverRanLine({ protocol }: Target, never: readonly string[], style: Style): string[] {
-  const textOf = (shown: number): string => {
-    const more = shown === never.length ? '' : ` and ${never.length - shown} more`
-    return escapeInvisible(`Never ${modelKind(protocol).terms.hadEffect}: ${never.slice(0, shown).join(', ')}${more}`)
-  }
-  const fits = (shown: number): boolean => isVerbose() || widthOf(textOf(shown)) <= style.render.width
-  return never.length === 0 ? [] : [textOf(never.map((_, i) => never.length - i).find(fits) ?? 1)]
-}
 
 export const isUndeclared = ({ target }: TargetOutcome, { verdict, expected, inherited }: CheckedProperty): boolean =>
   target.caughtBy === null && verdict === 'invalid' && expected === null && inherited === undefined

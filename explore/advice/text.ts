@@ -43,6 +43,8 @@ function formatBound({ complete, states, steps, sampled, counterexampleSteps, up
   return `no violation ${parts.join(', nor ')}${upTo === undefined ? '' : `, up to ${upTo}`}`
 }
 
+const NESTED_CHANGES_MAX = 3
+
 interface FieldChange {
   /** `name=value`. */
   readonly to: string
@@ -58,8 +60,10 @@ function listChanges({ protocol }: Suite, failing: object, patch: ConfigPatch): 
       (each) => formatSettings(protocol.definition.fields, { [field]: each })[0],
     )
     // An object value appears as JSON if the setting has no spelling for it.
-    if (to === undefined || to.includes('={')) return listNestedChanges(field, before[field], value)
-    return [{ to, from: from?.slice(from.indexOf('=') + 1) || undefined }]
+    if (to !== undefined && !to.includes('={')) return [{ to, from: from?.slice(from.indexOf('=') + 1) || undefined }]
+    const nested = listNestedChanges(field, before[field], value)
+    if (nested.length <= NESTED_CHANGES_MAX) return nested
+    return [{ to: `${nested.length} entries of ${field} (--json lists them)`, from: undefined }]
   })
 }
 

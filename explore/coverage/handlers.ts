@@ -2,6 +2,8 @@
 import { implementationOf, type System } from '../../kernel/index.js'
 import { FLAG, type Reaction, STIMULUS, stimulusKind, stimulusOperand } from '../../kernel/system/index.js'
 
+export type HandlerTables = Pick<System, 'cluster' | 'locals' | 'messages' | 'reactions'>
+
 type Definition = System['cluster']['nodes'][number]['definition']
 
 /** Names of all handlers of roles that have nodes: `server.init`, `server.receive.vote`, `server.recover`. */
@@ -44,7 +46,7 @@ export function messageTypesOf({ cluster }: System): string[] {
 }
 
 /** The handler behind a reaction; `undefined` if none ran (a crash, a default, input that a node drops). */
-export function handlerOf(system: System, { before, stimulus }: Reaction): string | undefined {
+export function handlerOf(system: HandlerTables, { before, stimulus }: Reaction): string | undefined {
   const { cluster, locals, messages, reactions } = system
   const { role, definition } = cluster.nodes[locals.nodeOf(before)]!
   const operand = stimulusOperand(stimulus)
@@ -67,4 +69,4 @@ export function handlerOf(system: System, { before, stimulus }: Reaction): strin
   }
 }
 
-const isGray = ({ locals }: System, local: number): boolean => locals.has(local, FLAG.gray)
+const isGray = ({ locals }: HandlerTables, local: number): boolean => locals.has(local, FLAG.gray)

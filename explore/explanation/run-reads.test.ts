@@ -81,7 +81,7 @@ test('describes the other members of the view', () => {
     'shop is up (from the start), inFlight = [shop→shop upgrade] (since @1).',
   ])
   expect(whyOf((_, { history }) => history, finallyHolds)).toEqual([
-    'In the quiescent state, history = [] (from the start).',
+    'When nothing is left to do, history = [] (from the start).',
   ])
 })
 

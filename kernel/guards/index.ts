@@ -20,6 +20,7 @@ export {
   displayPath,
   findUserCaller,
   findUserFrame,
+  isToolSource,
   locationSuffix,
   type SourceLocation,
 } from './location.js'
@@ -29,7 +30,8 @@ export { installGuards, runGuarded } from './run-guarded.js'
 export { callUntracked, GuardScope, guardState, inspectUnguarded } from './scope.js'
 export { watchValue } from './slips/index.js'
 export { STEP_EVENT } from './slips/shapes.js'
+export { bindingOf } from './source/bindings.js'
 export { findKeyInCall, findKeyInFile, loadSource, type SourceFile } from './source/file.js'
 export { parseFunction, setSyntaxCache } from './source/parse.js'
-export { calleeNameOf, comparandOf, type SyntaxNode, stringOf } from './source/tree.js'
+export { calleeNameOf, comparandOf, isFunction, keyName, type SyntaxNode, stringOf } from './source/tree.js'
 export { type SourceHost, setSourceHost } from './source-host.js'

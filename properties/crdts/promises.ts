@@ -147,7 +147,7 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
         explain: (view) => {
           const ids = live(view)
           const [difference] = contentDifference(view, ids)
-          if (difference === undefined) return `In the quiescent state, ${valuesText(view, ids)}.`
+          if (difference === undefined) return `When nothing is left to do, ${valuesText(view, ids)}.`
           return [difference, `The state is quiescent, and every replica shows ${showValue(shownAt(view, ids[0]!))}.`]
         },
         ...options,
@@ -163,7 +163,7 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
         title: 'every replica eventually shows every accepted update',
         explain: (view) => [
           `The accepted updates are ${updatesText(all(view))}, which give ${showValue(expectedValue(view, all(view)))}.`,
-          `In the quiescent state, ${valuesText(view, live(view))}.`,
+          `When nothing is left to do, ${valuesText(view, live(view))}.`,
         ],
         ...options,
       },

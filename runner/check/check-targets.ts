@@ -2,6 +2,7 @@
 
 import type { BatchResult } from '../../explore/index.js'
 import { errorFact } from '../../explore/ledger/index.js'
+import { addCode } from '../causes/add-code.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { configName, isGeneral, type Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
@@ -49,6 +50,7 @@ export async function checkTargets(
   onProgress: (progress: RunProgress) => void,
   showsAdvice: AdviceFilter<ViolationsSoFar>,
   onViolations?: (violations: ViolationsSoFar) => void,
+  showsCode: AdviceFilter<ViolationsSoFar> = () => false,
 ): Promise<TargetOutcome[]> {
   const { usesDatabase, shardFindings } = checkPlan
   const planned = plannedTargets(checkPlan)
@@ -58,7 +60,7 @@ export async function checkTargets(
   const progress = new ProgressCounter(planned.length, onProgress)
   const entries = planned.map(({ target, plan }, position): Entry => {
     const advise = <Found extends ViolationsSoFar>(found: Found) =>
-      addAdvice(pool, found, plan.faults, stop, showsAdvice)
+      addAdvice(pool, found, plan.faults, stop, showsAdvice).then((advised) => addCode(pool, advised, stop, showsCode))
     // The final outcome asks for the advice again, and then records the error.
     const queue = new ViolationQueue(plan, (found) => advise(found).catch(() => found))
     const inputs = {

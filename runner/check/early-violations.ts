@@ -6,7 +6,7 @@ import type { TargetOutcome } from './target-outcome.js'
 
 /** The violations of a target so far. */
 export interface ViolationsSoFar
-  extends Pick<TargetOutcome, 'target' | 'properties' | 'counterexamples' | 'saved' | 'advice'> {
+  extends Pick<TargetOutcome, 'target' | 'properties' | 'counterexamples' | 'saved' | 'advice' | 'code'> {
   /** Other violations by the same runs are still being shrunk, and follow in the next report. */
   readonly isPartial?: boolean
 }

@@ -24,6 +24,8 @@ interface CheckObserver {
   readonly onViolations?: ((violations: ViolationsSoFar, files: ReadonlyMap<string, string>) => void) | undefined
   /** Selects the violations whose remedies are rechecked. Default: all, except expected ones in a check of the catalogue. */
   readonly showsAdvice?: AdviceFilter<ViolationsSoFar>
+  /** Selects the violations whose steps get their code. Default: none. */
+  readonly showsCode?: AdviceFilter<ViolationsSoFar>
 }
 
 export interface CheckRun {
@@ -39,7 +41,7 @@ export function runCheck(
   words: readonly string[],
   flags: CheckFlags,
   pool: WorkerPool,
-  { onPlan, onProgress = () => {}, onViolations, showsAdvice = () => true }: CheckObserver = {},
+  { onPlan, onProgress = () => {}, onViolations, showsAdvice = () => true, showsCode }: CheckObserver = {},
 ): Promise<CheckRun> {
   const makePlan = () => checkPlan(words, flags)
   return withinLimit(pool, words, flags, makePlan, async (plan, stop) => {
@@ -50,7 +52,7 @@ export function runCheck(
     const isAdvised: AdviceFilter<ViolationsSoFar> = (property, outcome) =>
       !(plan.isOverview && property.expected === 'refuted') && showsAdvice(property, outcome)
     const onEarly = onViolations && ((found: ViolationsSoFar) => onViolations(found, save(found)))
-    const declared = await checkTargets(pool, plan, stop, onProgress, isAdvised, onEarly)
+    const declared = await checkTargets(pool, plan, stop, onProgress, isAdvised, onEarly, showsCode)
     const outcomes = await withBeyondBounds(pool, plan, declared, stop)
     for (const outcome of outcomes) files.set(outcome, save(outcome))
     // The database holds only failures, and the next check would replay these within the declared bounds.

@@ -3,6 +3,7 @@ import { type RemedyAdvice, uncheckedAdvice } from '../../explore/advice/index.j
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
+import type { WithCode } from '../causes/add-code.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -10,7 +11,7 @@ import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
-export interface AdvisedOutcome {
+export interface AdvisedOutcome extends WithCode {
   /** Advice by property name. */
   readonly advice?: ReadonlyMap<string, RemedyAdvice>
 }

@@ -5,7 +5,7 @@ import { optionTypes } from '../options/option-types.js'
 
 const { boolean, folder, integer, path, pathAs } = optionTypes
 
-const MODEL_OPTION = {
+export const MODEL_OPTION = {
   modelFile: option(path, 'use this model file instead of the one that the trace names'),
 }
 

@@ -1,5 +1,6 @@
 /** The JSON report of `exhaust`. Field names are a public interface. */
 
+import type { UnreachedLines } from '../../explore/causes/index.js'
 import { coveredSteps } from '../../explore/exhaust/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { budgetsJson } from '../../kernel/system/index.js'
@@ -21,6 +22,7 @@ export interface ExhaustContext {
   readonly files: ReadonlyMap<string, string>
   readonly peakMemoryBytes: number
   readonly failingFaults?: FailingFaults | undefined
+  readonly unreached?: readonly UnreachedLines[] | undefined
   /** The budgets of `--faults`. */
   readonly faults?: Readonly<Record<string, number>> | undefined
 }

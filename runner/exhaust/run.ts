@@ -7,10 +7,12 @@ import {
   propertiesNotInCheckpoint,
   withoutVacuousPasses,
 } from '../../explore/unexercised/index.js'
+import { addCode } from '../causes/add-code.js'
 import { summariseTarget } from '../check/target-outcome.js'
 import { unexercisedBy } from '../check/unexercised.js'
 import { type WithUnsupported, withSupportedProperties } from '../check/unsupported.js'
 import type { FailingFaults } from '../check/wording/unchecked.js'
+import { LineWatch } from '../causes/line-watch.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { currentHost } from '../host/index.js'
@@ -59,15 +61,19 @@ export function searchRunner(
 ): (plan: SearchPlan) => Promise<ExhaustRun> {
   const free = uniqueNamer()
   return async (plan) => {
+    const lines = flags.suggestsFaults ? new LineWatch(pool) : undefined
     const search = (target: SearchPlan['target']) => exhaustWithAssertions(pool, { ...plan, target }, stop, onProgress)
     const searched = concludeSearch(await withSupportedProperties(plan.target, search), plan)
-    const outcome = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)
+    const advised = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)
+    // Only a text report suggests faults, and only it shows code.
+    const outcome = flags.suggestsFaults ? await addCode(pool, advised, stop, showsAdvice) : advised
     // The witness that `show` requests is not a failure.
     const database = flags.database && toModel(plan.target.protocol).savesSearchFailures && flags.show === undefined
     const files = traceSaver({ ...flags, isOverview: false, database }, free)(outcome)
     const peakMemoryBytes = currentHost().memory.peak()
+    const unreached = (await lines?.unreached([outcome]))?.unreached.get(outcome.target)
     const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
-    const context = { files, faults: flags.faults, peakMemoryBytes, failingFaults }
+    const context = { files, faults: flags.faults, peakMemoryBytes, failingFaults, unreached }
     return { outcome, context, summary: summarise([outcome], 'verdict') }
   }
 }

@@ -1,4 +1,5 @@
 /** What `check` and `exhaust` need from the place where they run, when they start no threads and write no files. */
+import type { Instrumenter } from '../../explore/causes/index.js'
 import type { SourceHost } from '../../kernel/guards/index.js'
 
 export interface RunnerHost {
@@ -9,6 +10,8 @@ export interface RunnerHost {
     startLoader(): Promise<unknown>
     /** Compiles and evaluates a model file, once, and returns its exports. */
     import(path: string): Promise<Record<string, unknown>>
+    /** Evaluates another copy of a model file and of the project's files that it imports, each as `instrument` rewrites it. */
+    importInstrumented(path: string, instrument: Instrumenter): Promise<Record<string, unknown>>
     /** Returns the stack frame of the user's code at which `import` threw `error`, if there is one. */
     locateError(error: Error, path: string): Promise<string | undefined>
   }

@@ -1,5 +1,5 @@
 /** Model files in Node. */
-import { statSync } from 'node:fs'
+import { realpathSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { BuildFailure } from 'esbuild'
@@ -26,6 +26,10 @@ export const nodeFiles: RunnerHost['files'] = {
   async import(path) {
     const { importSource } = await startLoader()
     return rejectIfStuck(importSource(path))
+  },
+  async importInstrumented(path, instrument) {
+    const { requireInstrumented } = await import('../loading/compiler/instrumented.js')
+    return requireInstrumented(realpathSync(path), instrument)
   },
   async locateError(error, path) {
     const ownFolder = fileURLToPath(OWN_FOLDER)

@@ -12,6 +12,7 @@ import type { FailedAssertion } from '../../kernel/assertions/index.js'
 import type { Budgets, ScheduledEvent } from '../../kernel/index.js'
 import type { ExperimentFinding, ExperimentName } from '../../properties/claims/data/index.js'
 import type { Trace } from '../../traces/index.js'
+import type { CauseAnswers, CauseJob } from '../causes/worker.js'
 import type { CompareAnswers, CompareJob } from '../check/compare/worker.js'
 import type { VaryAnswers, VaryJob } from '../check/vary/worker.js'
 import type { ReplayOutput } from '../counterexamples/result.js'
@@ -128,11 +129,12 @@ export type Job =
   | { readonly type: 'experiment'; readonly experiment: ExperimentName; readonly seed: number }
   /** For a kind of worker that is defined outside the runner, along with its requests and answers. */
   | { readonly type: 'custom'; readonly request: unknown }
+  | CauseJob
   | CompareJob
   | VaryJob
 
 /** The answer to each type of job. */
-export interface Answers extends CompareAnswers, VaryAnswers {
+export interface Answers extends CauseAnswers, CompareAnswers, VaryAnswers {
   /** The signature of the file's suites. */
   load: string
   replay: ReplayOutput

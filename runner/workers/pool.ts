@@ -60,6 +60,7 @@ export class WorkerPool {
   #threadsMax = 1
   #growthTimer: NodeJS.Timeout | undefined
   #interceptor: JobInterceptor = (_, execute) => execute()
+  #onLines: ((job: Job, answer: JobAnswer) => void) | undefined
 
   /** Executors start on demand. `memoryLimitBytes` bounds the heap of each worker thread. */
   constructor(
@@ -90,16 +91,24 @@ export class WorkerPool {
     this.#interceptor = interceptor
   }
 
+  /** Makes later jobs add the code that they reach to their answers, and passes each answer to `listener`. */
+  watchLines(listener: (job: Job, answer: JobAnswer) => void = () => {}): void {
+    this.#onLines = listener
+  }
+
   run<T extends Job['type']>(
     job: Job & { type: T },
     onProgress: (progress: ProgressOf<T>) => void = () => {},
   ): Promise<Answers[T]> {
     const execute = (): Promise<JobAnswer> =>
       new Promise((resolve, reject) => {
-        this.#queue.push({ job, resolve, reject, onProgress: onProgress as ProgressListener })
+        this.#queue.push({ job: this.#onLines ? Object.assign({ watchesLines: true }, job) : job, resolve, reject, onProgress: onProgress as ProgressListener })
         this.#dispatch()
       })
-    return this.#interceptor(job, execute) as Promise<Answers[T]>
+    const answer = this.#interceptor(job, execute)
+    // The caller handles a failure.
+    if (this.#onLines) answer.then((value) => this.#onLines!(job, value), () => {})
+    return answer as Promise<Answers[T]>
   }
 
   /** Makes running and future jobs return partial results. */

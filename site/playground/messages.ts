@@ -3,6 +3,7 @@
  * and can forge any of its messages, so the page shows them only as text, or passes them to the viewer's sandbox.
  */
 import type { Status } from '../../runner/summary/index.js'
+import type { StepCode } from '../../traces/index.js'
 
 export type Command = 'check' | 'exhaust'
 
@@ -26,6 +27,8 @@ export interface Counterexample {
   readonly data: string
   /** The page's exports, as JSON in gzip and base64. */
   readonly exports: string
+  /** For each step, what it executed in the model. */
+  readonly code: readonly (StepCode | null)[]
   readonly hasStepper: boolean
   /** The contents of the trace file that the reader can download. */
   readonly trace: string

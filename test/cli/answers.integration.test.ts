@@ -16,13 +16,13 @@ test("a planted bug's report starts with the bug, its cause, and the divergence 
   expect(stdout.indexOf('\nFOUND ')).toBeGreaterThan(stdout.indexOf('✗ violated here'))
   // Only one run is drawn; the others get one line each.
   expect(stdout.match(/VIOLATED/g)).toHaveLength(1)
-  expect(stdout.match(/^Also violated, in \d+ steps: .* \(faultline replay /gm)).toHaveLength(2)
+  expect(stdout.match(/^Also violated, in \d+ steps: /gm)).toHaveLength(2)
 })
 
-test("Raft's figure 8 fits in 60 lines with every field that the property reads, and --verbose shows the rest", async () => {
+test("Raft's figure 8 fits in 95 lines with every payload and every field that the property reads, and --verbose shows the rest", async () => {
   const cwd = folder()
   const { stdout } = await quickly('check raft/commits-earlier-terms', { cwd })
-  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(60)
+  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(95)
   for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'ledger: committed'])
     expect(stdout).toContain(change)
   expect(stdout).toMatch(/^SHORTENED --verbose adds /m)

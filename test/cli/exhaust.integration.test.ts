@@ -26,7 +26,7 @@ test('a complete search is valid without bounds, and reports its counts', async 
   expect(found.statesPerDepth).toHaveLength(found.depth)
   expect(found).toMatchObject({ distinct: 66, generated: 170, depth: 8 })
   expect(text.stdout).toMatch(/always +proved\n/)
-  expect(text.stdout).toMatch(/66 states · 170 generated · depth 8 · every reachable state/)
+  expect(text.stdout).toMatch(/66 states · 170 counting repeats · depth 8 · every reachable state/)
   expect(text.stdout).toMatch(/\nEach run had [^.]*, with at most 1 lost message\.\nNot checked: crashes, /)
 })
 

@@ -197,7 +197,7 @@ describe('show --html', () => {
     expect(ended).toMatchObject({ code: 0, stdout: 'page.html\n' })
     const page = dataIn(cwd, 'page.html')
     expect(page.steps).toHaveLength(7)
-    expect(page.facts).toEqual(['config film', '6 steps', 'shortest (proved)', 'found among 15 states'])
+    expect(page.facts).toEqual(['config film', '6 steps', 'shortest possible', 'found among 15 states'])
   })
 })
 

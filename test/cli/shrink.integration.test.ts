@@ -90,7 +90,7 @@ test('writes a shorter trace next to the input, which is unchanged', async () =>
   expect(written.origin).toEqual((JSON.parse(text) as Editable).origin)
   const replayed = await quickly(['replay', basename(result.trace!)], { cwd: join(at, dirname(result.trace!)) })
   expect(replayed.code).toBe(1)
-  expect(replayed.stdout).toContain('shrunk: 1 of 2 clients, 1 of 10 operations')
+  expect(replayed.stdout).toContain('reduced to 1 of 2 clients, 1 of 10 operations')
 })
 
 test('a shrunk trace is a fixed point, and is not overwritten', async () => {

@@ -12,7 +12,8 @@ import { builtSite, serveSite } from './serve.js'
 beforeAll(async () => void (await builtSite()), 900_000)
 
 /** The playground writes no files, and takes its own time. */
-const comparable = (report: string): string => report.replace(/^again: .*\n/gm, '').replace(/ · [\d.]+ s\b/g, '')
+const comparable = (report: string): string =>
+  report.replace(/^(again|lines to look at): .*\n/gm, '').replace(/ · [\d.]+ s\b/g, '')
 
 async function commandLine(command: string, file: string, source: string) {
   const cwd = folder()

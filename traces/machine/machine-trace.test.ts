@@ -68,7 +68,7 @@ test('renders the first state in full, then the changes of each action', () => {
     'WHY       The big jug holds 5 gallons.',
     '    0  start       small 0, big 0',
     '✗   1  FillBigJug  big 0→5',
-    'FOUND     by exhaustive search · 1 step · shortest (proved)',
+    'FOUND     by exhaustive search · 1 step · shortest possible',
     '',
   ])
   const odd = { ...filled, why: ['a “quoted” \u001b[31m escape'], lasso: { start: 1 } }

@@ -25,7 +25,7 @@ export const lines = (text: string, style: Omit<CaptionLine, 'text'>): CaptionLi
 /** Returns the full caption for a highlighted step, and the page's summary for any other. */
 export function stepLines({ steps }: Report, words: StepCaption, step: number, isNamed: boolean): CaptionLine[] {
   const { tone } = steps[step - 1]!
-  const fill: Ink = !isNamed ? 'soft' : tone === 'fault' || tone === 'client' ? tone : 'ink'
+  const fill: Ink = tone === 'fault' || tone === 'client' ? tone : 'ink'
   return [
     ...lines(isNamed ? words.event : fitEventText(words, SIZE, TEXT_WIDTH), { fill, isBold: isNamed }),
     ...(isNamed ? words.details.slice(0, 1).flatMap((text) => lines(text.trim(), { fill })) : []),

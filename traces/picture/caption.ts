@@ -43,7 +43,7 @@ function messageCaption(report: Report, message: ReportMessage, number: number):
   const { type, choice, isSwallowed } = report.steps[number - 1]!
   const { from, to, body, brief, type: name, isForged, form } = message
   const [sender, receiver] = [report.lanes[from]?.name, report.lanes[to]?.name]
-  const taken = choice === undefined ? '' : ` [${choice}]`
+  const taken = choice === undefined ? '' : ` (choice: ${choice})`
   if (form !== undefined) {
     const isArrival = type === 'deliver' && !isSwallowed
     const fate = isArrival ? '' : (FAULT_PREFIXES[type] ?? FAULT_PREFIXES.lose)

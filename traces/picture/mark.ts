@@ -99,15 +99,6 @@ export const group = (name: string, key: string, parts: readonly Mark[]): Mark =
   parts,
 })
 
-/** De-emphasises a mark. Shapes become translucent; text turns grey so that it stays readable. */
-export function fadeMark(mark: Mark): Mark {
-  if (mark.parts !== undefined) return { ...mark, parts: mark.parts.map(fadeMark) }
-  if (mark.name === 'text') return { ...mark, fill: 'soft' }
-  // Avoid `opacity`, which makes browsers paint each mark on its own layer.
-  const opacity = mark.stroke === undefined ? 'fill-opacity' : 'stroke-opacity'
-  return { ...mark, attributes: { ...mark.attributes, [opacity]: 0.42 } }
-}
-
 export function arrowhead(from: Point, to: Point, fill: Ink, length = 10.5): Mark {
   const angle = Math.atan2(to.y - from.y, to.x - from.x)
   const corner = (turn: number) =>

@@ -2,15 +2,15 @@
 import type { ReportMessage, ReportOperation } from '../report/index.js'
 import { type Geometry, GUTTER, LABEL_CHARACTER } from './geometry.js'
 import { laneMarks } from './lanes.js'
-import { fadeMark, group, type Ink, label, line, type Mark } from './mark.js'
+import { group, type Ink, label, line, type Mark } from './mark.js'
 import { dot, messageMark } from './messages.js'
 import { operationMark } from './operations.js'
 import type { DiagramIndex } from './spans.js'
 
 export interface Emphasis {
-  /** Highlighted steps; the others are faint. If absent, no step is faint. */
+  /** The steps whose captions are bold. If absent, all are. No step is faint: the cause is often in one that nothing cites. */
   readonly named?: ReadonlySet<number>
-  /** The selected step, which is never faint. */
+  /** The selected step, whose caption is bold too. */
   readonly chosen?: number
   /** Index of the followed message. */
   readonly followed?: number | undefined
@@ -29,8 +29,6 @@ export function diagramMarks(
   last: number,
 ): Mark[] {
   const { report, folding } = geometry
-  const strengthened = (mark: Mark, ...steps: readonly number[]) =>
-    steps.some((step) => isStrong(emphasis, step)) ? mark : fadeMark(mark)
   const operations = index
     .operations(first, last)
     .map((i) => report.operations[i]!)
@@ -41,19 +39,18 @@ export function diagramMarks(
   return [
     ...laneMarks(geometry, index, first, last),
     ...railMarks(geometry, emphasis, first, last),
-    ...operations.map((each) => strengthened(operationMark(each, geometry), each.beganAt, each.end?.step ?? 0)),
+    ...operations.map((each) => operationMark(each, geometry)),
     ...messages.map((i) => {
       const message = report.messages[i]!
       const isChosen = i === emphasis.followed
-      const mark = messageMark(message, geometry, {
+      return messageMark(message, geometry, {
         original: index.originalOf(message),
         isCrowded: crowded.has(sideOf(message)),
         isChosen,
         stub: index.stubOf(i),
       })
-      return isChosen ? mark : strengthened(mark, message.end?.step ?? 0)
     }),
-    ...steps.flatMap((step) => stepMarks(geometry, step).map((mark) => strengthened(mark, step))),
+    ...steps.flatMap((step) => stepMarks(geometry, step)),
   ]
 }
 

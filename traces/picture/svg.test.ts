@@ -138,16 +138,13 @@ describe('the picture of a counterexample', () => {
     expect(Number(gap!.height)).toBe(heightOf(crashed, 6) - heightOf(crashed, 5))
   })
 
-  it('draws a double line while a node leads, and fades steps that WHY does not cite', () => {
+  it('draws a double line while a node leads, and marks the steps that WHY cites, without fading the others', () => {
     const elements = parsed(toSvg(fixtures['failover-loses-write']!).text)
     const lanes = lines(elements).filter(({ x1, x2, stroke }) => x1 === x2 && stroke === COLORS.lane)
     const [begin, end] = [heightOf(elements, 9), heightOf(elements, 12)]
     const since = lanes.filter(({ y1, y2 }) => Number(y1) === begin && Number(y2) > end)
     expect(since).toHaveLength(2)
-    const fadeMark = elements.filter(
-      ({ attributes }) => (attributes['stroke-opacity'] ?? attributes['fill-opacity']) === '0.42',
-    )
-    expect(fadeMark.length).toBeGreaterThan(3)
+    expect(lines(elements).filter((attributes) => 'stroke-opacity' in attributes)).toEqual([])
     expect(texts(elements).filter((text) => text.startsWith('▸ '))).toEqual(['▸ 2', '▸ 5', '▸ 9', '▸ see WHY'])
   })
 

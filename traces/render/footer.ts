@@ -24,7 +24,7 @@ export function footerLines(
   const { trace } = scene
   const found = aboutPhrases(trace, limit.within(width - 12), true)
   return [
-    ...section('NEEDS', [needsPhrases(trace)], width, pen),
+    ...section('NEEDS', [needsPhrases(scene)], width, pen),
     ...section('IN FLIGHT', [inFlight(scene, limit.within(BODY_WIDTH_MAX))], width, pen),
     ...section(
       'FOLDED',
@@ -43,7 +43,7 @@ export function summaryFooterLines(scene: Scene, hint: string, width: number, li
   const [values, ...about] = aboutPhrases(trace, limit.within(width - 12), true)
   const config = trace.config.name === null ? values! : phrase(`config ${escapeInvisible(trace.config.name)}`)
   return [
-    ...section('NEEDS', [needsPhrases(trace, true)], width, pen),
+    ...section('NEEDS', [needsPhrases(scene, true)], width, pen),
     ...section('IN FLIGHT', [inFlightTypes(scene, limit)], width, pen),
     ...section('FOUND', [[config, ...about]], width, pen),
     ...section('SHORTENED', [[phrase(hint, 'dim')]], width, pen),

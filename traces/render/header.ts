@@ -30,19 +30,28 @@ export function headerLines(
   ]
 }
 
+/** Lines that the initial state may take in a summary before it is reduced to the deciding fields. */
+const START_LINES = 2
+
 /** Describes the initial state. Maps of records are omitted as bookkeeping unless the explanation names them. */
-export function startLines(trace: Trace, width: number, limit: WidthLimit, pen: Pen): string[] {
+export function startLines(trace: Trace, width: number, limit: WidthLimit, pen: Pen, isSummary = false): string[] {
   const mentioned = nodesMentionedIn(trace)
-  const isLeftOut = (field: string, value: Json | undefined) => {
+  const linesWithout = (isLeftOut: (field: string, value: Json | undefined) => boolean): string[] => {
+    const texts = startPhrases(trace, limit.within(width - 4), isLeftOut).map(({ text }) => text)
+    return indentedLines(
+      withStartLabel(texts).map((text) => phrase(text)),
+      width,
+      pen,
+    )
+  }
+  const isBookkeeping = (field: string, value: Json | undefined): boolean => {
     const shape = shapeOf(value)
     return !mentioned.has(field) && shape.kind === 'map' && shape.entries.some(([, entry]) => isComposite(entry))
   }
-  const phrases = startPhrases(trace, limit.within(width - 4), isLeftOut)
-  return indentedLines(
-    withStartLabel(phrases.map(({ text }) => text)).map((text) => phrase(text)),
-    width,
-    pen,
-  )
+  const lines = linesWithout(isBookkeeping)
+  if (!isSummary || lines.length <= START_LINES) return lines
+  const isRead = (field: string): boolean => trace.reads?.some((name) => name.endsWith(`.${field}`)) === true
+  return linesWithout((field, value) => isBookkeeping(field, value) || !(isRead(field) || mentioned.has(field)))
 }
 
 const indentedLines = (phrases: readonly Phrase[], width: number, pen: Pen): string[] =>
@@ -77,7 +86,7 @@ function configWords({ config }: Trace, given: WidthLimit): string {
   return name + value
 }
 
-/** Describes how shrinking changed the scenario: `shrunk: participants 2 instead of 3, 2 of 4 operations`. */
+/** Describes how shrinking changed the scenario: `reduced to participants 2 (from 3), 2 of 4 operations`. */
 function shrunkScenarioPhrases(
   { config: { value, instead = {} }, workload, clients }: Trace,
   limit: WidthLimit,
@@ -85,10 +94,10 @@ function shrunkScenarioPhrases(
   const now = (value ?? {}) as { readonly [field: string]: Json }
   const fields = Object.entries(instead).map(([field, before]) => {
     const [is, was] = [now[field] ?? null, before].map((json) => valueWords(json, limit))
-    return `${escapeInvisible(field)} ${is} instead of ${was}`
+    return `${escapeInvisible(field)} ${is} (from ${was})`
   })
   const parts = [...fields, ...(workload === undefined ? [] : workloadWords(workload, clients.length))]
-  return parts.length === 0 ? [] : [phrase(`shrunk: ${parts.join(', ')}`)]
+  return parts.length === 0 ? [] : [phrase(`reduced to ${parts.join(', ')}`)]
 }
 
 function workloadWords({ operations, of }: NonNullable<Trace['workload']>, clients: number): string[] {
@@ -134,7 +143,9 @@ export function minimalityWords(
   const among = searched === undefined ? '' : AMONG_WORDS[searched.among]
   switch (minimality) {
     case 'shortest':
-      return states === '' ? 'shortest (proved)' : `shortest${among} (proved, ${states})`
+      return states === ''
+        ? 'shortest possible'
+        : `shortest ${among === '' ? 'possible' : among.trim()} (${states} searched)`
     case '1-minimal':
       return states === ''
         ? '1-minimal (no step can be removed)'

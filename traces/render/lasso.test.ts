@@ -56,6 +56,6 @@ describe('a lasso', () => {
     const text = renderProtocolTrace(lassoAt(5, 'shortest'), plain())
     expect(text).not.toContain('from here on')
     expect(text).toContain('✗ it stays in this state forever')
-    expect(text.replaceAll(/\s+/g, ' ')).toContain('5 steps · then nothing more happens · shortest (proved)')
+    expect(text.replaceAll(/\s+/g, ' ')).toContain('5 steps · then nothing more happens · shortest possible')
   })
 })

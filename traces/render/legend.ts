@@ -1,24 +1,26 @@
 /** The legend of a terminal diagram. It lists only the symbols in use. */
 import { citedSteps, sentencesOf } from '../explanation/index.js'
-import type { Trace } from '../trace.js'
 import { type Lane, laneGlyph, type PartitionEvent, roleRanks } from './lanes.js'
 import type { Pen } from './pen.js'
+import type { Scene } from './scene.js'
+import { ABSENT_TEXT, NIL_TEXT } from './words/value.js'
 import { type Phrase, phrase, wrapPhrases } from './wrap.js'
 
 const SELF_EXPLANATORY_LENGTH = 4
 
 export function legendLines(
-  trace: Trace,
+  scene: Scene,
   lanes: readonly Lane[],
   names: readonly string[],
+  body: readonly string[],
   width: number,
   pen: Pen,
 ): string[] {
-  const phrases = [...symbols(trace, lanes, pen), ...abbreviations(lanes, names, pen)]
+  const phrases = [...symbols(scene, lanes, pen), ...notation(scene, body, pen), ...abbreviations(lanes, names, pen)]
   return wrapPhrases(phrases, width, pen, { separator: '', apart: 3, indent: 2 }).map(({ printed }) => printed)
 }
 
-function symbols(trace: Trace, lanes: readonly Lane[], pen: Pen): Phrase[] {
+function symbols({ trace, cited }: Scene, lanes: readonly Lane[], pen: Pen): Phrase[] {
   const { glyphs } = pen
   const events = new Set(trace.steps.map(({ event }) => event.type))
   const barriers = trace.steps.flatMap(({ event }) => (event.type === 'partition' ? [event] : []))
@@ -43,9 +45,28 @@ function symbols(trace: Trace, lanes: readonly Lane[], pen: Pen): Phrase[] {
     [events.has('pause'), `${glyphs.paused} paused`],
     [events.has('gray'), `${glyphs.gray} gray: answers health checks only`],
     [clients && unknown, `${glyphs.unknown} outcome unknown`],
-    [citedSteps(sentencesOf(trace)).length > 0, `${glyphs.cited} see WHY`],
+    [[...cited].some((step) => step < trace.steps.length), `${glyphs.cited} cited step`],
   ]
   return entries.filter(([used]) => used).map(([, text]) => phrase(text, 'dim'))
+}
+
+/** Explains the notation that occurs in the explanation or in the descriptions of the steps. */
+function notation({ trace, flights }: Scene, body: readonly string[], pen: Pen): Phrase[] {
+  const text = [...trace.why, ...body].join('\n')
+  const has = (symbol: string): boolean => text.includes(symbol) || text.includes(pen.clean(symbol))
+  const [step] = citedSteps(sentencesOf(trace))
+  const [operation, client, number] = /\b(client\d+)#(\d+)/.exec(text) ?? []
+  const absent = [...(has(ABSENT_TEXT) ? [ABSENT_TEXT] : []), ...(/\bnil\b/.test(text) ? [NIL_TEXT] : [])]
+  const entries = [
+    step !== undefined && `@${step} step ${step}`,
+    flights.size > 0 && 'm1 first message sent',
+    operation !== undefined && `${operation} operation ${number} of ${client}`,
+    absent.length > 0 && `${absent.join(', ')} no value`,
+    has(' + ') && '+ added',
+    has(' − ') && '− removed',
+    has('…') && '… left out',
+  ]
+  return entries.flatMap((entry) => (entry === false ? [] : [phrase(entry, 'dim')]))
 }
 
 function bridgeGlyph(lanes: readonly Lane[], barriers: readonly PartitionEvent[], pen: Pen): string {

@@ -5,9 +5,10 @@ import type { Pen } from './pen.js'
 import { rowNumber, rowsOf, type StepRow } from './rows.js'
 import { isCited, type Scene } from './scene.js'
 import { summaryPhrases } from './summary.js'
-import { rowPhrases } from './words/event.js'
+import { codePhrases } from './words/code.js'
+import { payloadLimitOf, rowPhrases } from './words/event.js'
 import { responsePhrases } from './words/operation.js'
-import { detailPhrases, effectPhrases, isIdle, notePhrases } from './words/step.js'
+import { detailPhrases, fullEffectPhrases, isIdle, notePhrases } from './words/step.js'
 import type { WidthLimit } from './words/width-limit.js'
 import { type Phrase, phrase, wrapPhrases } from './wrap.js'
 
@@ -56,17 +57,19 @@ function paragraphs(
   row: StepRow,
   limit: WidthLimit,
   heightOf?: (phrases: readonly Phrase[]) => number,
-): Phrase[][] {
+): (readonly Phrase[])[] {
   const { step } = row
   const named = 'node' in step.event && step.event.type !== 'invoke' ? step.event.node : undefined
   const effects =
     heightOf === undefined
-      ? effectPhrases(scene, step, limit, named)
+      ? fullEffectPhrases(scene, step, limit, named)
       : summaryPhrases(scene, step, limit, named, heightOf)
   const answers = responsePhrases(scene, step, limit)
+  const { location, condition } = codePhrases(scene, row)
   return [
-    [...rowPhrases(scene, row, limit), ...notePhrases(scene, step)],
-    isIdle(step, effects.length + answers.length) ? [phrase('changes nothing', 'dim')] : effects,
+    [...rowPhrases(scene, row, payloadLimitOf(scene, step, limit)), ...notePhrases(scene, step)],
+    [...(isIdle(step, effects.length + answers.length) ? [phrase('changes nothing', 'dim')] : effects), ...location],
+    condition,
     ...[...detailPhrases(step), ...answers].map((each) => [each]),
     row.last === scene.trace.steps.length ? [endWords(scene.trace)] : [],
   ].filter(({ length }) => length > 0)

@@ -1,53 +1,63 @@
-/** The NEEDS section: the faults, timeouts and ticks of a counterexample. */
-import type { SentencePart } from '../explanation/index.js'
+/** The NEEDS section: the faults, timeouts and ticks of a counterexample, and its other ingredients. */
+import { isStepCitation, partToText, type SentencePart } from '../explanation/index.js'
 import type { Trace } from '../trace.js'
+import { choicesOf, overtakesOf } from './ingredients.js'
+import type { Tone } from './pen.js'
 import { rowsOf, type StepRow } from './rows.js'
+import type { Scene } from './scene.js'
 import { escapeInvisible } from './text.js'
 import { isSegment } from './words/shape.js'
 import { formatSigned, tickParts, tickWords } from './words/time.js'
 import { citingPhrase, type Phrase, phrase } from './wrap.js'
 
+const OVERTAKES_MAX = 3
+
 /**
  * Lists the events and states only what the shrinker proved: that the property holds without each, or that one is not
  * needed by itself. Deliveries are only counted, since each has its own row in the diagram.
  */
-export function needsPhrases(trace: Trace, isSummary = false): Phrase[] {
+export function needsPhrases(scene: Scene, isSummary = false): Phrase[] {
+  const { trace } = scene
   if (trace.verdict !== undefined) return []
   if (trace.steps.length === 0) return [phrase('no steps: the initial state violates the property')]
-  const found = rowsOf(trace.steps, trace.lasso).flatMap((row) => {
+  const faults = rowsOf(trace.steps, trace.lasso).flatMap((row) => {
     const what = describeNeededRow(row)
     if (what === null) return []
     const isIdle = trace.needs !== undefined && !numbers(row).every((step) => trace.needs!.includes(step))
-    return [{ what: isIdle ? [...what, ' (not needed by itself)'] : what, count: isIdle ? 0 : numbers(row).length }]
+    const parts = isIdle ? [...what, ' (not needed by itself)'] : what
+    return [{ phrase: stepPhrase(parts, 'fault'), step: row.last, count: isIdle ? 0 : numbers(row).length }]
   })
+  const reordered = overtakesOf(scene)
+  // A message that never arrives is worth naming only if nothing else explains the run.
+  const overtakes = reordered.length + faults.length === 0 ? overtakesOf(scene, true) : reordered
+  const others = [...choicesOf(scene), ...overtakes.slice(0, OVERTAKES_MAX)].map(({ what, step }) => ({
+    phrase: stepPhrase([what, ...atStep(step)], 'plain'),
+    step,
+  }))
   // A summary omits what was proved, but keeps the caveat of an unshrunk trace.
   const isProved = trace.needs !== undefined || trace.minimality !== 'unshrunk'
-  const proof =
-    isSummary && isProved
-      ? []
-      : necessityPhrases(
-          trace,
-          found.reduce((sum, { count }) => sum + count, 0),
-        )
-  if (found.length === 0) {
-    const hasDelivery = trace.steps.some(({ event }) => event.type === 'deliver')
-    const order = phrase(
-      `no fault and no timeout${hasDelivery ? ': the order in which messages arrive is enough' : ''}`,
-    )
-    return trace.needs === undefined ? [order] : [order, ...proof]
-  }
+  const necessary = faults.reduce((sum, { count }) => sum + count, 0)
+  const isSilent = (isSummary && isProved) || (faults.length === 0 && trace.needs === undefined)
   return [
-    ...found.map(({ what }, i) => citingPhrase(found.length === 1 ? what : [`${i + 1} `, ...what], 'fault')),
-    ...proof,
+    ...[...faults, ...others].sort((a, b) => a.step - b.step).map((each) => each.phrase),
+    ...(faults.length === 0 ? [phrase('no fault and no timeout')] : []),
+    ...(isSilent ? [] : necessityPhrases(trace, necessary)),
   ]
 }
+
+const atStep = (step: number): SentencePart[] => [' (', { step }, ')']
+
+const stepPhrase = (parts: readonly SentencePart[], tone: Tone): Phrase => ({
+  ...citingPhrase(parts, tone),
+  text: parts.map((part) => (isStepCitation(part) ? `step ${part.step}` : partToText(part))).join(''),
+})
 
 const numbers = ({ first, last }: StepRow): number[] => Array.from({ length: last - first + 1 }, (_, i) => first + i)
 
 function describeNeededRow(row: StepRow): SentencePart[] | null {
-  if (row.first < row.last) return ['each tick of ', ...tickParts(row)]
+  if (row.first < row.last) return ['each tick of ', ...tickParts(row).map((part) => (part === '–' ? ' to ' : part))]
   const what = describeNeededEvent(row)
-  return what === null ? null : [`${what} `, { step: row.last }]
+  return what === null ? null : [what, ...atStep(row.last)]
 }
 
 function describeNeededEvent(row: StepRow): string | null {
@@ -99,7 +109,10 @@ function necessityPhrases({ needs: proved, minimality, steps, lasso }: Trace, co
   if (lasso !== undefined) return []
   if (proved === undefined && minimality === 'unshrunk')
     return [phrase('not shrunk: some of this may not be needed', 'dim')]
-  const listed = count === 1 ? 'without it the property holds' : 'removing any one of them makes the property hold'
+  const listed =
+    count === 1
+      ? 'without this fault or timeout the property holds'
+      : 'without any one of these faults and timeouts the property holds'
   const arrivals = (proved ?? []).filter((step) => steps[step - 1]?.event.type === 'deliver').length
   const arriving =
     arrivals === 1 ? 'the message that arrives is needed' : `each of the ${arrivals} messages that arrive is needed`

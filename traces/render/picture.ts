@@ -11,9 +11,17 @@ import { type Arrow, arrowsOf, type StepSketch, type Tag } from './sketch.js'
 import type { Stage } from './stage.js'
 import { summaryPhrases } from './summary.js'
 import { firstColumns, padToWidth, widthOf } from './text.js'
-import { briefEventWords, needsDescription, rowPhrases } from './words/event.js'
+import { codePhrases } from './words/code.js'
+import {
+  briefEventWords,
+  hasPayload,
+  needsDescription,
+  payloadLimitOf,
+  rowPhrases,
+  withoutOperationIds,
+} from './words/event.js'
 import { responsePhrases } from './words/operation.js'
-import { detailPhrases, effectPhrases, isIdle, notePhrases } from './words/step.js'
+import { detailPhrases, fullEffectPhrases, isIdle, notePhrases } from './words/step.js'
 import { readingAt } from './words/time.js'
 import type { WidthLimit } from './words/width-limit.js'
 import { type Phrase, phrase, wrapPhrases } from './wrap.js'
@@ -70,7 +78,13 @@ export function rowLines(picture: TextPicture, row: StepRow, sketch: StepSketch)
   for (const [index, line] of lines.entries()) draw(line, index)
   if (step.event.type === 'partition') stage.drawBarriers(lineAt(0))
   const shown = placed.map((item) => drawPlaced(picture, item, lineAt(item.line)))
-  const words = wordLines(picture, row, isSelfExplanatory(sketch, placed, shown))
+  const label = shown[placed.findIndex(({ what }) => what === sketch.arrow)]
+  const words = wordLines(
+    picture,
+    row,
+    isSelfExplanatory(sketch, placed, shown),
+    label && label !== 'nothing' ? sketch.arrow!.labels[label] : '',
+  )
   while (lines.length < words.length) {
     const index = lines.length
     draw(lineAt(index), index)
@@ -150,8 +164,8 @@ function drawPlaced({ layout, pen }: TextPicture, { what, from, to }: PlacedMark
 }
 
 /**
- * Whether the arrow or tag identifies the event without further text. A message needs only its id and type, since its
- * body belongs to the step that sent it; a call needs its full label.
+ * Whether the arrow or tag identifies the event without further text. A message needs only its id and type, and
+ * a call its full label.
  */
 function isSelfExplanatory(
   { arrow, tag }: StepSketch,
@@ -178,13 +192,17 @@ function wordLines(
   { scene, wordsWidth, limit, pen, isSummary }: TextPicture,
   row: StepRow,
   isEventShown: boolean,
+  arrowLabel: string,
 ): string[] {
   const { step } = row
-  const event = needsDescription(step)
-    ? rowPhrases(scene, row, limit)
-    : isEventShown
-      ? []
-      : [briefEventWords(scene, step, limit)]
+  const payloadLimit = payloadLimitOf(scene, step, limit)
+  const brief = briefEventWords(scene, isSummary ? withoutOperationIds(step) : step, payloadLimit)
+  const lacksPayload =
+    hasPayload(step) &&
+    ![brief, briefEventWords(scene, step, payloadLimit)].some(({ text }) => pen.clean(text) === arrowLabel)
+  const event = needsDescription(step) ? rowPhrases(scene, row, payloadLimit) : isEventShown ? [] : [brief]
+  // A paragraph of its own, so that it takes no room from the effects.
+  const payload = lacksPayload && event.length === 0 ? [brief] : []
   const eventNode = 'node' in step.event && step.event.type !== 'invoke' ? step.event.node : undefined
   // Do not repeat a node name that the event text or the clock note has just given.
   const named = readingAt(step).length > 0 ? actorOf(step.event) : event.length > 0 ? eventNode : undefined
@@ -193,11 +211,12 @@ function wordLines(
   const heightOf = (phrases: readonly Phrase[]) => wrapPhrases([...lead, ...phrases], wordsWidth, pen).length
   const effects = isSummary
     ? summaryPhrases(scene, step, limit, named, heightOf)
-    : effectPhrases(scene, step, limit, named)
+    : fullEffectPhrases(scene, step, limit, named)
   const idle = isIdle(step, effects.length + ends.length) ? [phrase('changes nothing', 'dim')] : []
-  const does = [...lead, ...effects, ...idle]
+  const { location, condition } = codePhrases(scene, row)
+  const does = [...lead, ...effects, ...idle, ...location]
   const violated = row.last === scene.trace.steps.length ? [endWords(scene.trace)] : []
   // Client responses get their own lines: they are the externally visible behaviour.
-  const paragraphs = [does, ...[...detailPhrases(step), ...ends].map((each) => [each]), violated]
+  const paragraphs = [payload, does, condition, ...[...detailPhrases(step), ...ends].map((each) => [each]), violated]
   return paragraphs.flatMap((phrases) => wrapPhrases(phrases, wordsWidth, pen)).map(({ printed }) => printed)
 }

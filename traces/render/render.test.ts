@@ -118,13 +118,13 @@ describe('NEEDS', () => {
     /NEEDS {5}.*(\n {10}.*)*/.exec(renderProtocolTrace(trace, plain(160)))?.[0] ?? ''
 
   it('claims that every fault is necessary only when the shrinker proved it', () => {
-    expect(needs(replayedEffect)).toContain('removing any one of them makes the property hold')
+    expect(needs(replayedEffect)).toContain('without any one of these faults and timeouts the property holds')
     expect(needs({ ...replayedEffect, minimality: 'unshrunk' })).toContain('not shrunk')
     expect(needs({ ...replayedEffect, minimality: 'unshrunk' })).not.toContain('makes the property hold')
   })
 
   it('uses the singular for a single fault', () => {
-    expect(needs(lockWithoutFencing)).toContain('without it the property holds')
+    expect(needs(lockWithoutFencing)).toContain('without this fault or timeout the property holds')
   })
 
   it('says when no fault was needed at all', () => {

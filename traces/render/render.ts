@@ -21,6 +21,7 @@ import { type Scene, sceneOf } from './scene.js'
 import { type StepSketch, stepSketchOf } from './sketch.js'
 import { Stage } from './stage.js'
 import { transcriptLegend, transcriptLines } from './transcript.js'
+import { durableNote } from './words/code.js'
 import { WidthLimit } from './words/width-limit.js'
 
 export interface RenderOptions {
@@ -84,7 +85,7 @@ export function renderSteps(
   if (layout === null) return renderAsList(scene, steps, width, pen, isSummary)
   const limit = valueWidthLimit(width - gutterWidth(scene) - layout.width - WORDS_GAP)
   const body = picture(scene, lanes, layout, rows, width, limit, pen, isSummary)
-  return { legend: legendLines(scene.trace, lanes, layout.names, width, pen), body, folded, limit }
+  return { legend: legendLines(scene, lanes, layout.names, body, width, pen), body, folded, limit }
 }
 
 /** Renders the trace as a list of events and their effects. Ends with a newline. */
@@ -92,6 +93,14 @@ export function renderStepList(trace: Trace, options: RenderOptions): string {
   const width = Math.max(WIDTH_MIN, options.width)
   const [scene, pen] = [sceneOf(trace), penFor(options)]
   return addFrame(scene, renderAsList(scene, trace.steps, width, pen), width, pen)
+}
+
+/** Lists the steps of a run that violates no property of its suite, without a heading or a mark. */
+export function stepListLines(trace: Trace, options: RenderOptions, isSummary: boolean): readonly string[] {
+  const scene = sceneOf({ ...trace, verdict: 'holds', why: [] })
+  const { body } = renderAsList(scene, trace.steps, Math.max(WIDTH_MIN, options.width), penFor(options), isSummary)
+  // The last line says that the property holds.
+  return body.slice(0, -1)
 }
 
 function renderAsList(
@@ -148,11 +157,11 @@ function addFrame(
   const lines = [
     ...explanationLines(
       { ...trace, ...explanationFields(reasonsOf(trace)), target: variantName(trace) },
-      notes,
+      trace.code?.durable === undefined ? notes : [...notes, durableNote(trace.code.durable)],
       width,
       pen,
     ),
-    ...startLines(trace, width, limit, pen),
+    ...startLines(trace, width, limit, pen, summary !== undefined),
     ...legend,
     ...(body.length === 0 ? [] : [rule, ...body]),
     rule,

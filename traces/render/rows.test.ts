@@ -57,9 +57,11 @@ describe('NEEDS', () => {
 
   it('claims that each tick is needed, not only all of them together', () => {
     expect(needs(new Story(setting).tick().tick().trace())).toContain(
-      'each tick of time 0→2 (@1–@2) · removing any one of them makes the property hold',
+      'each tick of time 0→2 (step 1 to step 2) · without any one of these faults and timeouts the property holds',
     )
-    expect(needs(new Story(setting).tick().trace())).toContain('time 0→1 @1 · without it the property holds')
+    expect(needs(new Story(setting).tick().trace())).toContain(
+      'time 0→1 (step 1) · without this fault or timeout the property holds',
+    )
   })
 })
 

@@ -31,6 +31,8 @@ export interface Scene {
   /** `node/timer` keys of the timers that fire. Changes to other timers are not shown. */
   readonly firedTimers: ReadonlySet<string>
   readonly cited: ReadonlySet<number>
+  /** The steps that are cited, and the last. */
+  readonly marked: ReadonlySet<TraceStep>
   /** Words of the explanation, except node ids. Used to find the fields and entries that it names. */
   readonly mentioned: ReadonlySet<string>
 }
@@ -52,12 +54,14 @@ export function sceneOf(trace: Trace): Scene {
     for (const id of step.lost) end(flights.get(id), number, 'undeliverable')
     for (const client of step.client) follow(operations, client, event, number)
   }
+  const cited = new Set([...citedSteps(sentencesOf(trace)), ...(trace.code?.cited ?? [])])
   return {
     trace,
     flights,
     operations,
     firedTimers,
-    cited: new Set(citedSteps(sentencesOf(trace))),
+    cited,
+    marked: new Set(trace.steps.filter((_, i) => cited.has(i + 1) || i === trace.steps.length - 1)),
     mentioned: nodesMentionedIn(trace),
   }
 }

@@ -2,7 +2,7 @@
 import type { TraceStep } from '../trace.js'
 import { actorOf, type Scene } from './scene.js'
 import { escapeInvisible } from './text.js'
-import { effectsByRelevance } from './words/step.js'
+import { effectPhrases, effectsByRelevance, showsAllChanges } from './words/step.js'
 import { fitSummary, isOverflowCount, isSend, type SummaryItem, splitClauses, summaryItems } from './words/summary.js'
 import { briefMessage } from './words/value.js'
 import type { WidthLimit } from './words/width-limit.js'
@@ -12,8 +12,9 @@ import { type Phrase, phrase } from './wrap.js'
 const SUMMARY_LINES = 2
 
 /**
- * Selects the effects of a step for its summary. Changes to fields that the property reads, overwritten log entries and undeliverable messages are
- * always kept. A trailing `…` marks omitted node state changes; omitted sends, timers and observer changes are not marked.
+ * Selects the effects of a step for its summary. It keeps undeliverable messages and, in full, overwritten log entries and changes
+ * to fields that the property reads. A marked step keeps all changes of its node. A trailing `…` marks omitted changes of a node;
+ * omitted sends, timers and observer changes are not marked.
  *
  * @param named A node that the preceding text has already named.
  * @param heightOf Lines that the step takes with these effects.
@@ -25,7 +26,8 @@ export function summaryPhrases(
   named: string | undefined,
   heightOf: (effects: readonly Phrase[]) => number,
 ): Phrase[] {
-  const { read, other } = effectsByRelevance(scene, step, limit)
+  const isWhole = showsAllChanges(scene, step)
+  const { read, other } = effectsByRelevance(scene, step, limit, limit.whole, isWhole ? limit.wide : limit)
   const owner = actorOf(step.event) ?? ('node' in step.event ? step.event.node : undefined)
   const prefix = owner === undefined ? '' : `${escapeInvisible(owner)}: `
   const bare = (text: string) => (text.startsWith(prefix) ? text.slice(prefix.length) : text)
@@ -34,11 +36,15 @@ export function summaryPhrases(
     phrases.flatMap(({ text, tone }) => (tone === 'plain' ? [bare(text)] : []))
 
   const facts = { ends: [], notes: [], read: nodeChanges(read), effects: nodeChanges(other), changes: step.changes }
-  const phrases = changePhrases(summaryItems(facts, scene.mentioned), lead, heightOf)
+  const phrases = changePhrases(summaryItems(facts, scene.mentioned), lead, isWhole ? () => 0 : heightOf)
   const required = [...other.filter(({ tone }) => tone === 'fault'), ...read.filter(({ tone }) => tone !== 'plain')]
 
   // A page draws a send as a line. The terminal draws only the arrival, so spare room goes to sends, then to timers.
-  for (const { text, tone } of other.filter((each) => isSend(each.text) || each.tone === 'dim')) {
+  const spare = effectPhrases(scene, { ...step, changes: [], observed: [] }, limit)
+  const isSilent = phrases.length + required.length + spare.length === 0 && step.client.length === 0
+  // An observer's bookkeeping is shown only where the step would otherwise look idle.
+  const bookkeeping = isSilent ? other : []
+  for (const { text, tone } of [...spare, ...bookkeeping].filter((each) => isSend(each.text) || each.tone === 'dim')) {
     const next = phrase(phrases.length === 0 && owner !== named ? text : bare(text), tone)
     // A call keeps its arguments, since its source line follows.
     const isCall = step.details !== undefined && isSend(text)

@@ -34,7 +34,7 @@ export function reportOf(trace: Trace, memory?: StepTextCache, order: readonly s
   const limit = new WidthLimit(PHRASE_WIDTH_MAX)
   const messages = messagesOf(context)
   const { name, title, kind } = trace.property
-  const needed = needsPhrases(trace)
+  const needed = needsPhrases(scene)
   const report: Report = {
     version: REPORT_VERSION,
     property: {

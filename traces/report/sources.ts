@@ -1,5 +1,7 @@
 /** The source code of a protocol's functions, for display in pages. */
 
+import type { StepCode } from '../code.js'
+
 export interface SourceFunction {
   /** The function's name in the source; absent if it is anonymous. */
   readonly name?: string
@@ -36,6 +38,8 @@ export interface ReportSources {
   readonly steps: readonly number[]
   /** Functions that ran besides the handler, in source order. */
   readonly calls: readonly (readonly number[])[]
+  /** For each step, the lines and conditions that it executed. Absent if the model cannot be instrumented. */
+  readonly code?: readonly (StepCode | null)[]
   /** A sentence on what the page omits, and why. */
   readonly missing?: string
 }

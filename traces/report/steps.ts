@@ -1,4 +1,6 @@
 /** Converts trace steps to report steps with their descriptions. */
+
+import { overtakesOf } from '../render/ingredients.js'
 import { nodeKey } from '../render/lanes.js'
 import { actorOf, type Scene, timerKey } from '../render/scene.js'
 import { stepSketchOf } from '../render/sketch.js'
@@ -7,12 +9,14 @@ import { rowPhrases } from '../render/words/event.js'
 import { responsePhrases } from '../render/words/operation.js'
 import { detailPhrases, effectPhrases, effectsByRelevance, isIdle, notePhrases } from '../render/words/step.js'
 import { WidthLimit } from '../render/words/width-limit.js'
-import type { Phrase } from '../render/wrap.js'
+import { type Phrase, phrase } from '../render/wrap.js'
 import type { TraceStep } from '../trace.js'
 import type { ReportContext } from './build.js'
 import type { ReportStep, ReportTone } from './report.js'
 
 const VALUE_WIDTH_MAX = 72
+/** For a caption. The state beside it has the whole value. */
+const READ_VALUE_WIDTH_MAX = 28
 
 /**
  * Cache of step descriptions, for traces with the same nodes and clients that share a prefix. An entry is valid while
@@ -33,10 +37,13 @@ export function stepsOf(
 ): ReportStep[] {
   const { trace, mentioned } = context.scene
   const why = [...mentioned, ...(trace.reads ?? [])].join(' ')
+  // A narrow diagram keeps each arrow within its row, so it cannot show this.
+  const overtakes = new Map(overtakesOf(context.scene).map(({ step, what }) => [step, what]))
   return trace.steps.map((step, i) => {
-    const cacheKey = `${why}|${cacheKeyOf(context.scene, step)}`
+    const overtake = overtakes.get(i + 1)
+    const cacheKey = `${why}|${overtake}|${cacheKeyOf(context.scene, step)}`
     const known = memory.get(step)
-    const stepText = known?.cacheKey === cacheKey ? known.stepText : describeStep(context, step, i + 1)
+    const stepText = known?.cacheKey === cacheKey ? known.stepText : describeStep(context, step, i + 1, overtake)
     if (known?.stepText !== stepText) memory.set(step, { cacheKey, stepText })
     return withLane(context, messages, step, stepText)
   })
@@ -48,14 +55,14 @@ function cacheKeyOf({ flights, firedTimers }: Scene, { message, timers }: TraceS
   return `${isLate} ${timers.map(({ node, timer }) => firedTimers.has(timerKey(node, timer))).join()}`
 }
 
-function describeStep({ scene, pen }: ReportContext, step: TraceStep, number: number): StepText {
+function describeStep({ scene, pen }: ReportContext, step: TraceStep, number: number, overtake?: string): StepText {
   const limit = new WidthLimit(VALUE_WIDTH_MAX)
   const [event, ...more] = rowPhrases(scene, { first: number, last: number, step }, limit)
   const ends = texts(responsePhrases(scene, step, limit))
   const effects = texts([...effectPhrases(scene, step, limit), ...detailPhrases(step)])
   const idle = isIdle(step, effects.length + ends.length) ? ['changes nothing'] : []
   const { tag } = stepSketchOf(scene, step, pen)
-  const notes = [...more, ...notePhrases(scene, step)]
+  const notes = [...more, ...notePhrases(scene, step), ...(overtake === undefined ? [] : [phrase(overtake)])]
   return {
     type: step.event.type,
     tone: toneOf(event),
@@ -77,7 +84,7 @@ function describeStep({ scene, pen }: ReportContext, step: TraceStep, number: nu
 /** A caption has one line, so observer fields stay behind the node's own changes even if the property reads them. */
 function byRelevanceOf(scene: Scene, step: TraceStep, limit: WidthLimit): Pick<ReportStep, 'byRelevance'> {
   if (scene.trace.reads === undefined) return {}
-  const { read, other } = effectsByRelevance(scene, step, limit)
+  const { read, other } = effectsByRelevance(scene, step, limit, limit.within(READ_VALUE_WIDTH_MAX))
   const ofNodes = read.filter(({ tone }) => tone === 'plain')
   if (ofNodes.length === 0) return {}
   return {

@@ -37,6 +37,7 @@ export function Controls({ view }: { view: TraceView }) {
         step <b>{step.value}</b> of {last}
       </output>
       <Search view={view} />
+      {doom !== undefined && <small class="odds">Red bars: how often random runs from that step fail</small>}
     </nav>
   )
 }

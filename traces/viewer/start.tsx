@@ -1,10 +1,12 @@
 /** Entry point of the self-contained trace page, which reads its data from the document. */
+import { effect } from '@preact/signals'
 import { render } from 'preact'
 import type { Report } from '../report/index.js'
 import type { StepperFactory } from '../report/stepper.js'
 import { App } from './app.js'
 import { attach } from './explore/explorer.js'
 import { listenToKeys } from './keys.js'
+import { foundStep } from './panels/source.js'
 import { startPage } from './payload.js'
 import { keepTheme } from './theme.js'
 import { syncWithUrl } from './url-state.js'
@@ -16,6 +18,9 @@ void startPage<Report>(document, (report, root) => {
   listenToKeys(view, document)
   root.replaceChildren()
   render(<App view={view} />, root)
+  // The playground marks the code of the step in its editor.
+  const { faultlineOnStep } = globalThis as { readonly faultlineOnStep?: (step: number | undefined) => void }
+  if (faultlineOnStep !== undefined) effect(() => faultlineOnStep(foundStep(view)))
   syncWithUrl(view, window, attachModel(view))
 })
 

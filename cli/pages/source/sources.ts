@@ -42,9 +42,11 @@ export function sourcesOf(model: ModelWithFile, config: object, run?: Run): Repo
   )
 }
 
+export const protocolOfVariant = ({ protocol, variants }: Suite, variant: string | null): AnyProtocol =>
+  [protocol, ...variants.map((bug) => bug.protocol)].find((each) => each.variant === variant) ?? protocol
+
 export function sourcesOfTrace(trace: Trace, { suite, file }: Pick<ModelWithFile, 'suite' | 'file'>): ReportSources {
-  const protocols = [suite.protocol, ...suite.variants.map((bug) => bug.protocol)]
-  const protocol = protocols.find(({ variant }) => variant === trace.variant) ?? suite.protocol
+  const protocol = protocolOfVariant(suite, trace.variant)
   const system = systemOf(trace, protocol)
   return sourcesOf({ file, suite, protocol }, system.cluster.config, replayOnModel(system, trace, 'the trace'))
 }

@@ -94,12 +94,7 @@ async function reproduce(
     groups: [{ targets: [target], isWholeSuite: false }],
     sampling: { ...reproduction.sampling, seed, start: violated.run!, faults, untilCaught: false },
   }
-  const [outcome] = await checkTargets(
-    pool,
-    plan,
-    stop,
-    () => {},
-    () => true,
-  )
+  const isShown = (): boolean => true
+  const [outcome] = await checkTargets(pool, plan, stop, () => {}, isShown, undefined, isShown)
   return outcome!.counterexamples.size > 0 ? outcome : undefined
 }

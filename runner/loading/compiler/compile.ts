@@ -28,10 +28,11 @@ const compiledFiles = new Map<string, Set<string>>()
 
 /**
  * Returns JavaScript with an inline source map. Import and export statements are kept; `export =` and `import =` become
- * CommonJS. `keepNames` preserves the names of functions and classes, at the price of a call for each.
+ * CommonJS. `keepNames` preserves the names of functions and classes, at the price of a call for each. `text` takes the place of
+ * the file's content.
  */
-export function compileFile(file: string, keepNames = false): string {
-  const source = readSource(file)
+export function compileFile(file: string, keepNames = false, text?: string): string {
+  const source = readSource(file, text)
   const found = findTsconfig(file)
   const config = found && { ...found, options: { ...found.options, useDefineForClassFields: definesFields(found) } }
   const options = [...ESBUILD_OPTIONS, 'useDefineForClassFields'].map((name) => [name, config?.options[name as never]])
@@ -61,8 +62,7 @@ export function esbuildFollowsTsconfig(file: string): boolean {
 }
 
 /** `tsc` inlines the members of a `declare const enum`, but esbuild drops it. Blanking the keyword keeps all positions. */
-function readSource(file: string): string {
-  const source = readFileSync(file, 'utf8')
+function readSource(file: string, source = readFileSync(file, 'utf8')): string {
   return TYPESCRIPT_FILE.test(file) ? source.replace(DECLARED_ENUM, (_, before) => `${before}       `) : source
 }
 

@@ -29,6 +29,7 @@ function start({ data, exports }: Counterexample, theme: string | undefined, por
   addScript({ type: 'application/json', id: 'report', textContent: data })
   addScript({ type: 'text/plain', id: 'exports-gzip', textContent: exports })
   if (port !== undefined) Object.assign(globalThis, { faultlineStepper: () => remoteStepper(port) })
+  Object.assign(globalThis, { faultlineOnStep: (step?: number) => parent.postMessage({ step }, '*') })
   if (theme !== undefined) document.documentElement.dataset.theme = theme
   addScript({ textContent: document.getElementById('viewer')!.textContent })
 }

@@ -7,6 +7,8 @@ import { lintGutter, setDiagnostics } from '@codemirror/lint'
 import { searchKeymap } from '@codemirror/search'
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
 import { classHighlighter } from '@lezer/highlight'
+import type { StepCode } from '../../../traces/code.js'
+import { markStep, stepMarks } from './step-marks.js'
 
 export class Editor {
   readonly #view: EditorView
@@ -18,6 +20,7 @@ export class Editor {
         lineNumbers(),
         lintGutter(),
         history(),
+        stepMarks,
         drawSelection(),
         highlightActiveLine(),
         indentOnInput(),
@@ -54,6 +57,13 @@ export class Editor {
     const indent = text.length - text.trimStart().length
     const marking = setDiagnostics(this.#view.state, [{ from: from + indent, to, severity: 'error', message }])
     this.#view.dispatch(marking, { effects: EditorView.scrollIntoView(from, { y: 'center' }) })
+  }
+
+  /** Marks the code of a step and scrolls to it, or removes the marks. */
+  showStep(code: StepCode | undefined): void {
+    const line = code && this.#lineAt(Number((code.decidedBy ?? code.location).line))
+    const scroll = line ? [EditorView.scrollIntoView(line.from, { y: 'nearest', yMargin: 80 })] : []
+    this.#view.dispatch({ effects: [markStep.of(code), ...scroll] })
   }
 
   goTo(line: number): void {

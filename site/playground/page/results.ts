@@ -17,6 +17,8 @@ function showView(isDiagram: boolean): void {
 export class Results {
   readonly #counterexamples: Counterexample[] = []
   readonly #citation: RegExp
+  /** The text that was checked. Line numbers mean nothing in another. */
+  readonly #source: string
   #hasMarkedError = false
 
   constructor(
@@ -26,6 +28,8 @@ export class Results {
   ) {
     this.#citation = new RegExp(`(${file.replaceAll('.', '\\.')}:\\d+)`)
     for (const element of [report, diagram, choice]) element.replaceChildren()
+    this.#source = editor.source
+    editor.showStep(undefined)
     views.hidden = true
     showView(false)
     showDiagram.onclick = () => showView(true)
@@ -75,6 +79,10 @@ export class Results {
       frame.contentWindow?.postMessage({ counterexample, theme }, '*', counterexample.hasStepper ? [port2] : [])
     }
     frame.addEventListener('load', start, { once: true })
+    window.onmessage = ({ source, data }) => {
+      if (source !== frame.contentWindow || this.editor.source !== this.#source) return
+      this.editor.showStep(counterexample.code[Number(data.step) - 1] ?? undefined)
+    }
     diagram.replaceChildren(frame)
     URL.revokeObjectURL(download.href)
     download.href = URL.createObjectURL(new Blob([counterexample.trace], { type: 'application/json' }))

@@ -2,7 +2,7 @@
 import { findUserFrame } from '../../../kernel/guards/index.js'
 import type { RunnerHost } from '../../../runner/host/index.js'
 import { probePositions } from './guard-probe.js'
-import { type Exports, evaluate } from './modules.js'
+import { type Exports, evaluate, evaluateInstrumented } from './modules.js'
 import { registerScript, translateStack } from './stack-frames.js'
 
 declare const SCRIPT_URLS: Readonly<Record<'immutable' | 'runner', string>>
@@ -43,6 +43,7 @@ export const browserHost: RunnerHost = {
       if (!modules.has(path)) modules.set(path, load(path))
       return modules.get(path)!
     },
+    importInstrumented: evaluateInstrumented,
     async locateError(error) {
       const frame = findUserFrame(error)
       return frame && `at ${frame.file.slice(1)}:${frame.line}:${frame.column}`

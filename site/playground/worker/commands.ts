@@ -5,6 +5,7 @@ import { runsToDraw } from '../../../cli/text/counterexample-text.js'
 import { exhaustText } from '../../../cli/text/exhaust-text.js'
 import { styleOf } from '../../../cli/text/style.js'
 import { closingText } from '../../../cli/text/summary-text.js'
+import { LineWatch } from '../../../runner/causes/index.js'
 import { runCheck, type TargetOutcome } from '../../../runner/check/index.js'
 import { type ExhaustOutcome, runExhaust } from '../../../runner/exhaust/index.js'
 import { setVerbose } from '../../../runner/platform/index.js'
@@ -28,6 +29,7 @@ async function check(request: RunRequest, pool: WorkerPool, send: Send): Promise
   const { target, flags } = parseFlags('check', request)
   setVerbose(flags.verbose === true, false)
   let report!: CheckReport
+  const lines = flags.quiet || flags.path !== undefined ? undefined : new LineWatch(pool)
   const { outcomes, context, summary } = await runCheck([target], flags, pool, {
     onPlan: (plan, context) => {
       report = new CheckReport(plan, context, styleOf(flags), flags)
@@ -35,6 +37,7 @@ async function check(request: RunRequest, pool: WorkerPool, send: Send): Promise
     onProgress: ({ runs = 0, steps = 0, guidedSteps = 0 }) =>
       send({ type: 'progress', text: `${withCommas(runs)} runs · ${withCommas(steps + guidedSteps)} steps` }),
     showsAdvice: ({ name }, outcome) => report.draws(outcome, name),
+    showsCode: ({ name }, outcome) => report.draws(outcome, name),
     onViolations: (violations, files) => {
       const text = report.found(violations, files)
       if (text !== '') send({ type: 'output', kind: 'violation', text })
@@ -42,8 +45,9 @@ async function check(request: RunRequest, pool: WorkerPool, send: Send): Promise
   })
   const errors = new Map(outcomes.flatMap(({ error }) => (error === undefined ? [] : [[error.message, error]])))
   for (const error of errors.values()) await reportError(error)
+  const unreached = await lines?.unreached(outcomes)
   const failingFaults = await trySuggestedFaults(pool, outcomes, context)
-  return { summary, outcomes, text: report.end(outcomes, summary, { failingFaults }) }
+  return { summary, outcomes, text: report.end(outcomes, summary, { failingFaults, ...unreached }) }
 }
 
 async function exhaust(request: RunRequest, pool: WorkerPool, send: Send): Promise<CommandRun> {

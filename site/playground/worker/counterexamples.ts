@@ -4,11 +4,13 @@ import { fullReport, machinePageOf, violatedProperty } from '../../../cli/pages/
 import { runsToDraw } from '../../../cli/text/counterexample-text.js'
 import { settingOfTrace, stepperOf } from '../../../explore/stepper/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'
+import { codeOfTrace } from '../../../runner/causes/index.js'
 import { counterexampleNotes } from '../../../runner/counterexamples/index.js'
 import { configName } from '../../../runner/loading/index.js'
 import { relativeTo } from '../../../runner/platform/index.js'
 import { formatTrace, propertyTitle, type Trace } from '../../../traces/index.js'
 import { machineTraceOf } from '../../../traces/machine/index.js'
+import { durableNote } from '../../../traces/render/index.js'
 import type { Stepper } from '../../../traces/report/index.js'
 import { compress, toBase64 } from '../compression.js'
 import type { Counterexample, StepperCall, StepperReply } from '../messages.js'
@@ -39,7 +41,12 @@ async function prepare(outcome: Outcome, name: string, namesTarget: boolean): Pr
   const { suite } = target
   const found = counterexamples.get(name)!
   const trace: Trace = { ...found, modelFile: relativeTo('/', found.modelFile) }
-  const notes = counterexampleNotes(target, trace, advice?.get(name))
+  const { file, suite: key } = target.reference
+  const code = outcome.code?.get(name) ?? (await codeOfTrace({ file, key, suite, protocol: target.protocol }, found))
+  const notes = [
+    ...counterexampleNotes(target, trace, advice?.get(name)),
+    ...(code?.durable ? [durableNote(code.durable)] : []),
+  ]
   const isMachine = trace.machine !== undefined
   const data = isMachine
     ? machinePageOf(machineTraceOf(trace))
@@ -52,6 +59,7 @@ async function prepare(outcome: Outcome, name: string, namesTarget: boolean): Pr
       page: isMachine ? 'machine' : 'trace',
       data: JSON.stringify(data),
       exports: toBase64(await compress(exports, 'gzip')),
+      code: code?.steps ?? [],
       // A run cannot continue past a failed assertion.
       hasStepper: !isMachine && !isAssertionsProperty(suite, name),
       trace: formatTrace(trace),

@@ -3,6 +3,7 @@
 import * as immutable from 'immutable'
 import * as history from '../../../checkers/history/index.js'
 import * as checkers from '../../../checkers/index.js'
+import { type Instrumenter, PROBES_VARIABLE } from '../../../explore/causes/index.js'
 import * as faultline from '../../../index.js'
 import * as machine from '../../../kernel/machine/index.js'
 import * as properties from '../../../properties/index.js'
@@ -40,4 +41,14 @@ export async function evaluate(source: string, path: string, rewritesReads: bool
   const url = urlOf(code)
   registerScript(url, path, toSource)
   return import(url)
+}
+
+const PROBES = 'faultline.playground.probes'
+
+/** The copy is not registered as a script, so the guards do not take it for the model, whose columns differ. */
+export async function evaluateInstrumented(path: string, instrument: Instrumenter): Promise<Exports> {
+  const { text, probes } = instrument(path)
+  Object.assign(globalThis, { [Symbol.for(PROBES)]: probes })
+  const bound = `const ${PROBES_VARIABLE} = globalThis[Symbol.for('${PROBES}')];${text}`
+  return import(urlOf(compile(bound, path.slice(1), modules, false).code))
 }

@@ -12,7 +12,7 @@ type Change = Omit<StateChange, 'node'>
 export function changeWords(name: string, { before, after }: Change, limit: WidthLimit): string {
   if (before === undefined) return `${name} = ${valueWords(after, limit)}`
   if (after === undefined) {
-    if (!isComposite(before)) return `${name} removed (was ${valueWords(before, limit)})`
+    if (!isComposite(before) || limit.width === Infinity) return `${name} removed (was ${valueWords(before, limit)})`
     limit.noteCut()
     return `${name} removed`
   }
@@ -39,11 +39,11 @@ const MEMBERS_MAX = 4
 
 /** Formats members added to a set or list as `+ participant2`, and removed ones as `− participant2`. */
 export function memberWords(changes: readonly Change[], isLoss: boolean, limit: WidthLimit): string {
-  const words = changes.slice(0, MEMBERS_MAX).map(({ before, after }) => {
+  const words = changes.slice(0, limit.isWide ? undefined : MEMBERS_MAX).map(({ before, after }) => {
     if (before !== undefined && isLoss) return valueWords(before, limit)
     return memberChangeWords(before === undefined, before ?? after, limit)
   })
-  if (changes.length <= MEMBERS_MAX) return words.join(' ')
+  if (changes.length === words.length) return words.join(' ')
   limit.noteCut()
   return `${words.join(' ')} … ${changes.length - MEMBERS_MAX} more`
 }

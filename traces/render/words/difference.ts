@@ -25,8 +25,12 @@ export interface DiffContext {
 
 /** Returns phrases to be joined with semicolons. */
 export function differenceWords(changes: readonly StateChange[], context: DiffContext, limit: WidthLimit): string[] {
-  const builder = new ClauseBuilder(context, limit.within(Math.min(limit.width, VALUE_WIDTH_MAX)))
-  const { chosen, left } = choose(builder.clausesOf(changeTreeOf(withoutShifts(changes))))
+  const builder = new ClauseBuilder(
+    context,
+    limit.isWide ? limit : limit.within(Math.min(limit.width, VALUE_WIDTH_MAX)),
+  )
+  const clauses = builder.clausesOf(changeTreeOf(withoutShifts(changes)))
+  const { chosen, left } = choose(clauses, limit.isWide ? Infinity : CHANGES_WIDTH_MAX)
   if (left > 0) limit.noteCut()
   return [...sentences(chosen), ...(left > 0 ? [`… +${left} more`] : [])]
 }
@@ -42,12 +46,15 @@ interface Clause {
 }
 
 /** Greedily picks the best-ranked clauses that fit, and at least one. `left` counts the omitted changes. */
-function choose(clauses: readonly Clause[]): { readonly chosen: readonly Clause[]; readonly left: number } {
+function choose(
+  clauses: readonly Clause[],
+  width: number,
+): { readonly chosen: readonly Clause[]; readonly left: number } {
   const ranked = [...clauses].sort((a, b) => a.rank - b.rank)
   const urgent = [...clauses].sort((a, b) => a.rank - b.rank || Number(b.isMentioned) - Number(a.isMentioned))
   const chosen = new Set<Clause>()
   const headings = new Set([''])
-  let limit = CHANGES_WIDTH_MAX
+  let limit = width
   for (const clause of urgent) {
     const heading = headings.has(clause.heading) ? 0 : widthOf(clause.heading) + 2
     const width = heading + widthOf(clause.text) + 2

@@ -6,6 +6,7 @@ import { isForged, type Scene } from '../scene.js'
 import { escapeInvisible } from '../text.js'
 import { type Phrase, phrase } from '../wrap.js'
 import { operationWords } from './operation.js'
+import { isOperationId, shapeOf } from './shape.js'
 import { clockWords, jumpWords, tickWords } from './time.js'
 import { valueWords } from './value.js'
 import type { WidthLimit } from './width-limit.js'
@@ -19,7 +20,7 @@ export function rowPhrases(scene: Scene, row: StepRow, limit: WidthLimit): Phras
 /** Formats an event: `participant1 → coordinator m3 vote(yes)`, `FAULT participant2 crashes`. */
 function eventWords(scene: Scene, step: TraceStep, limit: WidthLimit): Phrase {
   const { event } = step
-  const choice = 'choice' in event && event.choice !== undefined ? ` [${escapeInvisible(event.choice)}]` : ''
+  const choice = 'choice' in event && event.choice !== undefined ? ` (choice: ${escapeInvisible(event.choice)})` : ''
   switch (event.type) {
     case 'deliver':
       return phrase(
@@ -104,3 +105,23 @@ const DRAWN: ReadonlySet<ScheduledEvent['type']> = new Set(['deliver', 'invoke',
 
 /** Whether the event always needs text: faults do, and so does a choice among several transitions. */
 export const needsDescription = ({ event }: TraceStep): boolean => !DRAWN.has(event.type) || 'choice' in event
+
+/** Whether the step delivers a message with fields. A call or reply of real code is described where it is made. */
+export function hasPayload({ event }: TraceStep): boolean {
+  const shape = event.type === 'deliver' ? shapeOf(event.message) : undefined
+  return shape?.kind === 'message' && shape.isPositional === undefined && shape.fields.length > 0
+}
+
+/** A payload is shown where it arrives, and in full if that step is marked. */
+export function payloadLimitOf(scene: Scene, step: TraceStep, limit: WidthLimit): WidthLimit {
+  if (!hasPayload(step)) return limit
+  return scene.marked.has(step) ? limit.whole : limit.wide
+}
+
+/** The id of an operation in a payload only says whom to answer, which the diagram shows. */
+export function withoutOperationIds(step: TraceStep): TraceStep {
+  const { event } = step
+  if (event.type !== 'deliver' || !hasPayload(step)) return step
+  const fields = Object.entries(event.message as object).filter(([, value]) => !isOperationId(value))
+  return { ...step, event: { ...event, message: Object.fromEntries(fields) } }
+}

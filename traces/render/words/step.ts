@@ -16,14 +16,20 @@ import type { WidthLimit } from './width-limit.js'
  * Describes a step's effects on nodes, messages and observers; empty if it has none. `named` is a node that the
  * preceding text has already named, so its name is not repeated.
  */
-export function effectPhrases(scene: Scene, step: TraceStep, limit: WidthLimit, named?: string): Phrase[] {
+export function effectPhrases(
+  scene: Scene,
+  step: TraceStep,
+  limit: WidthLimit,
+  named?: string,
+  limitOf: (changes: readonly StateChange[]) => WidthLimit = () => limit,
+): Phrase[] {
   return [
-    ...nodePhrases(scene, step, limit, named),
+    ...nodePhrases(scene, step, limit, named, limitOf),
     ...step.lost.map((id) => lostWords(step, scene.flights.get(id), id, limit)),
     ...groupByNode(step.observed).flatMap(([name, changes]) =>
       withPrefix(
         `observer ${escapeInvisible(name)}: `,
-        differenceWords(changes, diffContextOf(scene, step), limit),
+        differenceWords(changes, diffContextOf(scene, step), limitOf(changes)),
       ).map((text) => phrase(text, 'dim')),
     ),
   ]
@@ -32,8 +38,6 @@ export function effectPhrases(scene: Scene, step: TraceStep, limit: WidthLimit, 
 /** The source lines of a simulated program's step. Summaries never leave them out. */
 export const detailPhrases = ({ details = [] }: TraceStep): Phrase[] =>
   details.map((text) => phrase(escapeInvisible(text), 'dim'))
-
-const READ_VALUE_WIDTH_MAX = 28
 
 /** The lists in which a handler replaced a record, as in a log. That is rare, and often the cause of what the property sees later. */
 function overwrittenLists({ trace }: Scene, step: TraceStep): string[] {
@@ -49,30 +53,55 @@ function overwrittenLists({ trace }: Scene, step: TraceStep): string[] {
   })
 }
 
-/** The effects of a step, split into the deciding changes (one phrase or more per field) and the rest. */
+/** Returns a function that gives the field of a change, if it is a deciding one. */
+function decidingFields(scene: Scene, step: TraceStep): (change: StateChange) => string | undefined {
+  const reads = [...(scene.trace.reads ?? []), ...overwrittenLists(scene, step)]
+  return ({ node, path }) => reads.find((name) => name === node || name === `${node}.${path[0]}`)
+}
+
+/** All effects of a step, for the terminal. Deciding changes are not cut, nor are the changes of a node in a marked step. */
+export function fullEffectPhrases(scene: Scene, step: TraceStep, limit: WidthLimit, named?: string): Phrase[] {
+  const fieldOf = decidingFields(scene, step)
+  return effectPhrases(scene, step, limit, named, (changes) => {
+    if (changes.some((change) => fieldOf(change) !== undefined)) return limit.whole
+    return showsAllChanges(scene, step) && step.changes.includes(changes[0]!) ? limit.wide : limit
+  })
+}
+
+/** The state of real code is mostly the bookkeeping of its runtime. */
+export const showsAllChanges = (scene: Scene, step: TraceStep): boolean =>
+  scene.marked.has(step) && step.details === undefined
+
+/** The effects of a step, split into the deciding changes (one phrase or more per field, within `readLimit`) and the rest. */
 export function effectsByRelevance(
   scene: Scene,
   step: TraceStep,
   limit: WidthLimit,
+  readLimit: WidthLimit,
+  changesLimit = limit,
 ): { read: Phrase[]; other: Phrase[] } {
-  const reads = [...(scene.trace.reads ?? []), ...overwrittenLists(scene, step)]
-  const fieldOf = ({ node, path }: StateChange) => reads.find((name) => name === node || name === `${node}.${path[0]}`)
+  const fieldOf = decidingFields(scene, step)
   const isOther = (change: StateChange) => fieldOf(change) === undefined
-  const narrow = limit.within(Math.min(limit.width, READ_VALUE_WIDTH_MAX))
   const quiet = { ...step, changes: [], observed: [], sent: [], lost: [], timers: [] }
   // Each field is formatted on its own, so that the width limit of `differenceWords` cannot drop it.
   const read = (['changes', 'observed'] as const).flatMap((list) =>
     [...new Set(step[list].flatMap((change) => fieldOf(change) ?? []))].flatMap((field) => {
       const { synced: _, ...alone } = { ...quiet, [list]: step[list].filter((change) => fieldOf(change) === field) }
-      return effectPhrases(scene, alone, narrow)
+      return effectPhrases(scene, alone, readLimit)
     }),
   )
   const rest = { ...step, changes: step.changes.filter(isOther), observed: step.observed.filter(isOther) }
-  return { read, other: effectPhrases(scene, rest, limit) }
+  return { read, other: effectPhrases(scene, rest, limit, undefined, () => changesLimit) }
 }
 
 /** Describes each node's changes, sends and timers: `coordinator: decision ∅→commit; sends …`. */
-function nodePhrases(scene: Scene, step: TraceStep, limit: WidthLimit, named: string | undefined): Phrase[] {
+function nodePhrases(
+  scene: Scene,
+  step: TraceStep,
+  limit: WidthLimit,
+  named: string | undefined,
+  limitOf: (changes: readonly StateChange[]) => WidthLimit,
+): Phrase[] {
   const changes = new Map(groupByNode(step.changes))
   const sends = new Map<string, SentMessage[]>()
   // A duplicate or forged message is not a send by the node, and the event text already describes it.
@@ -91,7 +120,7 @@ function nodePhrases(scene: Scene, step: TraceStep, limit: WidthLimit, named: st
     const parts = [
       ...withPrefix(
         isLoss(step) ? 'forgets ' : '',
-        differenceWords(changes.get(name) ?? [], diffContextOf(scene, step, name), limit),
+        differenceWords(changes.get(name) ?? [], diffContextOf(scene, step, name), limitOf(changes.get(name) ?? [])),
       ).map((text) => phrase(text)),
       ...sendWords(sends.get(name) ?? [], limit).map((text) => phrase(text, 'message')),
       ...timers

@@ -4,7 +4,7 @@ import { escapeInvisible, widthOf } from '../text.js'
 import { listEntries, type NestedEntry, partOf, partText, type TextPart } from './part.js'
 import { prune } from './prune.js'
 import { shapeOf } from './shape.js'
-import type { WidthLimit } from './width-limit.js'
+import { WidthLimit } from './width-limit.js'
 
 /** Text for null or a missing value in states and messages. */
 export const ABSENT_TEXT = '∅'
@@ -24,6 +24,8 @@ export function valueWords(value: Json | undefined, limit?: WidthLimit, absentTe
   if (text !== whole || whole.includes('…')) limit.noteCut()
   return text
 }
+
+export const shortValueWords = (value: Json, width: number): string => valueWords(value, new WidthLimit(width))
 
 /** Formats only the type of a message: `vote`. */
 export function messageType(body: Json, limit: WidthLimit): string {
@@ -71,6 +73,12 @@ function mostInformative(part: TextPart): NestedEntry | undefined {
   return first
 }
 
+/** A path holds a composite key or member as JSON. */
 export function keyWords(key: string): string {
+  try {
+    if (/^[[{]/.test(key)) return valueWords(JSON.parse(key) as Json)
+  } catch {
+    // It is a string that only starts like JSON.
+  }
   return key === '' ? "''" : escapeInvisible(key)
 }

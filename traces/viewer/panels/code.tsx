@@ -1,5 +1,6 @@
 /** Displays a function's source with its location and line numbers. */
 import { useEffect, useState } from 'preact/hooks'
+import { conditionText, type StepCode } from '../../code.js'
 import { type CodePiece, codeLines } from '../../report/code.js'
 import type { ReportSources, SourceFunction } from '../../report/index.js'
 import { inflateBase64 } from '../payload.js'
@@ -33,7 +34,8 @@ export function Heading({ called, source }: { called: string; source: FunctionSo
   )
 }
 
-export function Code({ called, source }: { called: string; source: FunctionSource }) {
+/** `ran` is the code of the selected step, whose lines and conditions are marked. */
+export function Code({ called, source, ran }: { called: string; source: FunctionSource; ran?: StepCode | undefined }) {
   if ('lacking' in source) return <p class="aside">The source is not shown: {isolatedText(source.lacking)}.</p>
   const lines = codeLines(source.text.replaceAll('\t', '  ').replaceAll('\r', ''))
   const edge = Math.min(...lines.filter((line) => line.length > 0).map(indentOf))
@@ -43,7 +45,7 @@ export function Code({ called, source }: { called: string; source: FunctionSourc
       <section class="code" tabIndex={0} aria-label={`Source of ${called}`} data-scrolls>
         <pre dir="ltr">
           {lines.map((line, i) => (
-            <Line key={i} of={source} number={source.from + i} pieces={line} edge={edge} />
+            <Line key={i} of={source} number={source.from + i} pieces={line} edge={edge} ran={ran} />
           ))}
         </pre>
       </section>
@@ -58,19 +60,28 @@ interface LineProps {
   readonly pieces: readonly CodePiece[]
   /** Common indentation to strip, in columns. */
   readonly edge: number
+  readonly ran: StepCode | undefined
 }
 
-function Line({ of: { line, last }, number, pieces, edge }: LineProps) {
+function Line({ of: { file, line, last }, number, pieces, edge, ran }: LineProps) {
+  const isAround = number < line || number > last
+  const hasRun = !isAround && ran !== undefined && Object.hasOwn(ran.lines, file) && ran.lines[file]!.includes(number)
+  const conditions = hasRun ? ran.conditions.filter((each) => each.file === file && each.line === number) : []
   const indent = Math.max(0, indentOf(pieces) - edge)
   // Wrapped lines get a hanging indent.
   const hanging = { paddingLeft: `${indent + 2}ch`, textIndent: `-${indent + 2}ch` }
   return (
-    <span class={number < line || number > last ? 'line around' : 'line'} data-line={number}>
+    <span class={isAround ? 'line around' : hasRun ? 'line ran' : 'line'} data-line={number}>
       <code style={hanging}>
         {pieces.map(({ kind, text }, i) => {
           const cut = i === 0 ? text.slice(Math.min(edge, indentOf(pieces))) : text
           return kind === 'other' || kind === 'name' ? isolatedText(cut) : <i class={kind}>{isolatedText(cut)}</i>
         })}
+        {conditions.map((condition, i) => (
+          <small key={i} class="condition">
+            {isolatedText(conditionText(condition))}
+          </small>
+        ))}
       </code>
     </span>
   )

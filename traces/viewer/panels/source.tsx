@@ -1,6 +1,7 @@
 /**
  * The source code behind the selected step: its handler, the functions that it called, and the variant's replacements.
  */
+import type { StepCode } from '../../code.js'
 import type { ReportSources } from '../../report/index.js'
 import { branchOfStep, MAIN } from '../state/branches.js'
 import { type FunctionSource, initialHandlers, type ReplacedFunction, sourcesAt } from '../state/sources.js'
@@ -13,7 +14,10 @@ export function SourcePanel({ view }: { view: TraceView }) {
   const sources = useSources()
   return (
     <>
-      <p class="aside">What runs in step {view.step.value}</p>
+      <p class="aside">
+        What runs in step {view.step.value}
+        {sources?.code?.[(foundStep(view) ?? 0) - 1] && '. The shaded lines ran.'}
+      </p>
       {sources === null && (
         <p class="aside">
           The source is not in this page: the model is missing, has changed since the trace was recorded, or was left
@@ -70,7 +74,7 @@ function StepSource({ view, sources }: { view: TraceView; sources: ReportSources
 }
 
 /** Returns the selected step if it belongs to the page's original run. */
-function foundStep({ exploration, step }: TraceView): number | undefined {
+export function foundStep({ exploration, step }: TraceView): number | undefined {
   const { tree, branch, comparison } = exploration
   const { name, isFixed } = branchOfStep(tree.value, branch.value, step.value)
   return name === MAIN && isFixed && comparison.value === undefined ? step.value : undefined
@@ -85,6 +89,7 @@ interface HandlerProps {
 
 function Handler({ view, sources, name, found }: HandlerProps) {
   const { handler, called, replaced, value } = sourcesAt(sources, view.report.target, name, found)
+  const ran = sources.code?.[(found ?? 0) - 1] ?? undefined
   const own = replaced.find((each) => each.name === name)
   return (
     <>
@@ -92,7 +97,7 @@ function Handler({ view, sources, name, found }: HandlerProps) {
       {handler === undefined ? (
         <MissingSourceNote name={name} sources={sources} />
       ) : (
-        <Code called={name} source={handler} />
+        <Code called={name} source={handler} ran={ran} />
       )}
       {own !== undefined && <Original of={own} base={sources.base} />}
       {replaced
@@ -103,12 +108,12 @@ function Handler({ view, sources, name, found }: HandlerProps) {
               <Heading called={each.name} source={each.source} />{' '}
               <small>replaced by this variant{each.hasRun === false && '; does not run in this step'}</small>
             </summary>
-            <Code called={each.name} source={each.source} />
+            <Code called={each.name} source={each.source} ran={ran} />
             <Original of={each} base={sources.base} />
           </details>
         ))}
       {value !== undefined && <p class="replaced">In this variant {isolatedText(value)}.</p>}
-      {called !== undefined && called.length > 0 && <CalledFunctions functions={called} />}
+      {called !== undefined && called.length > 0 && <CalledFunctions functions={called} ran={ran} />}
     </>
   )
 }
@@ -133,7 +138,7 @@ function Original({ of: { name, original }, base }: { of: ReplacedFunction; base
   )
 }
 
-function CalledFunctions({ functions }: { functions: readonly FunctionSource[] }) {
+function CalledFunctions({ functions, ran }: { functions: readonly FunctionSource[]; ran: StepCode | undefined }) {
   return (
     <>
       <h3>Also ran in this step</h3>
@@ -144,7 +149,7 @@ function CalledFunctions({ functions }: { functions: readonly FunctionSource[] }
             <summary>
               <Heading called={called} source={source} />
             </summary>
-            <Code called={called} source={source} />
+            <Code called={called} source={source} ran={ran} />
           </details>
         )
       })}

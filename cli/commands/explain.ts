@@ -1,0 +1,26 @@
+/** `faultline explain`: draws a counterexample with its code, and lists the lines to look at. */
+import { type EXPLAIN_OPTIONS, runExplain } from '../../runner/causes/index.js'
+import { readTraceSource } from '../../runner/loading/index.js'
+import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
+import { EXIT } from '../../runner/platform/index.js'
+import { renderTrace } from '../../traces/index.js'
+import { print, printJson } from '../print.js'
+import { styleOf } from '../text/style.js'
+import { suspectsText } from '../text/suspects-text.js'
+
+export async function explainCommand(
+  file: string,
+  flags: FlagsOf<typeof EXPLAIN_OPTIONS> & OutputFlags,
+): Promise<number> {
+  const source = readTraceSource(file)
+  const { output, code } = await runExplain(source, flags)
+  if (flags.json) printJson(output, flags)
+  else {
+    const style = styleOf(flags)
+    // The list states the durable fields itself.
+    const shown = code && output.reason === undefined ? { steps: code.steps, cited: [output.suspects[0]!.step] } : code
+    const diagram = flags.quiet ? '' : renderTrace({ ...source.trace, code: shown }, style.render)
+    print(diagram + suspectsText(output, style), flags)
+  }
+  return output.reason === undefined ? 0 : EXIT.unknown
+}

@@ -1,0 +1,51 @@
+/** The line of a report that names the code which never ran, and so is untested. */
+import type { UnreachedLines } from '../../explore/causes/index.js'
+import { modelKind } from '../../kernel/index.js'
+import type { WithUnreached } from '../../runner/causes/index.js'
+import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
+import type { Target } from '../../runner/loading/index.js'
+import { isVerbose } from '../../runner/platform/index.js'
+import { escapeInvisible } from '../../traces/render/index.js'
+import type { Style } from './style.js'
+import { wrapWords } from './wrap.js'
+
+/** Without `--verbose`. */
+const LINES_MAX = 3
+
+/** For the code that ran in none of these configurations of a suite. */
+export function neverRanLines(
+  outcomes: readonly TargetOutcome[],
+  { unreached }: CheckContext & WithUnreached,
+  style: Style,
+): string[] {
+  const reports = outcomes.flatMap(({ coverage, searched }) => (coverage ? [{ ...coverage, searched }] : []))
+  const hasRun = (name: string): boolean =>
+    reports.some(
+      ({ handlers, handlersNever, searched }) =>
+        name in handlers && !(handlersNever.includes(name) && (searched?.requested.handlersNever.includes(name) ?? true)),
+    )
+  const never = new Set(reports.flatMap(({ handlersNever }) => handlersNever).filter((name) => !hasRun(name)))
+  const { target } = outcomes[0]!
+  return neverRanLine(target, [...never], unreached?.get(target), style)
+}
+
+/** Example: `Never ran: b.recover, model.ts:13, 41-44, part of 50`. Returns nothing if all code ran. */
+export function neverRanLine(
+  { protocol }: Target,
+  handlers: readonly string[],
+  lines: readonly UnreachedLines[] = [],
+  style: Style,
+): string[] {
+  const names = [...handlers, ...lines.map((each, i) => rangeText(each, each.file !== lines[i - 1]?.file))]
+  const linesOf = (shown: number): string[] => {
+    const more = shown === names.length ? '' : ` and ${names.length - shown} more`
+    const text = `Never ${modelKind(protocol).terms.hadEffect}: ${names.slice(0, shown).join(', ')}${more}`
+    return wrapWords(escapeInvisible(text), style.render.width - 2).map((line, i) => (i === 0 ? line : `  ${line}`))
+  }
+  let shown = isVerbose() ? names.length : Math.min(names.length, LINES_MAX * style.render.width)
+  while (!isVerbose() && shown > 1 && linesOf(shown).length > (lines.length === 0 ? 1 : LINES_MAX)) shown--
+  return names.length === 0 ? [] : linesOf(shown)
+}
+
+const rangeText = ({ file, first, last, isPartial }: UnreachedLines, namesFile: boolean): string =>
+  `${isPartial ? 'part of ' : ''}${namesFile ? `${file}:` : ''}${first}${last === first ? '' : `-${last}`}`

@@ -1,0 +1,52 @@
+/** The lines that `explain` suggests looking at, each with its evidence. A change that passes is never called a fix. */
+import type { ExplainOutput } from '../../runner/causes/index.js'
+import { isVerbose } from '../../runner/platform/index.js'
+import { codeLineText, conditionText } from '../../traces/index.js'
+import { count, durableNote, escapeInvisible, penFor, truncateToWidth, withCommas } from '../../traces/render/index.js'
+import type { Style } from './style.js'
+import { wrapWords } from './wrap.js'
+
+const SHOWN_MAX = 3
+const LABEL = 'LOOK AT   '
+const EXPRESSION_WIDTH_MAX = 60
+
+export function suspectsText(output: ExplainOutput, style: Style): string {
+  const { suspects, durable, reason } = output
+  const { clean } = penFor(style.render)
+  if (reason !== undefined) return `${style.mark('unknown')} No lines were ranked: ${clean(escapeInvisible(reason))}.\n`
+  const width = style.render.width - LABEL.length
+  const wrapped = (text: string, indent: string): string[] =>
+    wrapWords(clean(escapeInvisible(text)), width - indent.length).map((line) => indent + line)
+  const lines = suspects.slice(0, isVerbose() ? undefined : SHOWN_MAX).flatMap((suspect, i) => {
+    const { step, source, condition } = suspect
+    const evidence = [
+      ...(condition === undefined ? [] : [conditionText(condition)]),
+      durable !== undefined && i === 0 ? durableNote(durable).text : changeText(suspect),
+    ]
+    return [
+      style.colors.bold(clean(escapeInvisible(`${codeLineText(suspect)}, at step ${step}`))),
+      ...wrapped(source, '  | '),
+      ...evidence.filter((text) => text !== '').flatMap((text) => wrapped(text, '  ')),
+    ]
+  })
+  return [...lines, ...wrapped(basisText(output), '').map(style.colors.dim)]
+    .map((line, i) => `${i === 0 ? style.colors.bold(LABEL) : ' '.repeat(LABEL.length)}${line}\n`)
+    .join('')
+}
+
+function changeText({ change }: ExplainOutput['suspects'][number]): string {
+  if (change === undefined) return ''
+  const [from, to] = [change.expression, change.replacement].map((text) => truncateToWidth(text, EXPRESSION_WIDTH_MAX))
+  return `With \`${to}\` in place of \`${from}\`, this run and ${change.runs} others pass.`
+}
+
+function basisText({ runs, changes }: ExplainOutput): string {
+  const { all, tried, removing, rechecked } = changes!
+  const extent = tried === all ? count(all, 'change') : `${withCommas(tried)} of ${count(all, 'change')}`
+  const recheck = removing === 0 ? '' : `, and ${withCommas(rechecked)} of those got a full recheck`
+  return (
+    `These are hints, not fixes. They come from comparing ${withCommas(runs!.failing)} failing with ` +
+    `${count(runs!.passing, 'passing run')}, and from trying ${extent} of one expression: ` +
+    `${removing === 0 ? 'none' : withCommas(removing)} made this run pass${recheck}.`
+  )
+}

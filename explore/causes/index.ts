@@ -1,0 +1,11 @@
+/** Finds the causes of a result in a model's source, with an instrumented copy of it. */
+export { findDurableFields } from './durable.js'
+export { findDurableLine, lineTextOf } from './durable-line.js'
+export { Executions } from './executions.js'
+export { PROBES_VARIABLE, type ProbeDetail } from './instrument.js'
+export { isFiniteViolation } from './neighbourhood.js'
+export { type Instrumenter, Probes } from './probes.js'
+export { type FileNamer, stepCodesOf } from './step-code.js'
+export { type Ranking, rankSuspects, type Suspect } from './suspects.js'
+export { ReachedCode } from './reached-code.js'
+export { type UnreachedLines, unreachedLines } from './unreached-lines.js'

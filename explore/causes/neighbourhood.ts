@@ -1,0 +1,57 @@
+/** Random runs in the setting of a counterexample, and the recheck of a changed model with them. */
+import { type AnyProtocol, type Run, System } from '../../kernel/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import { systemOptionsOf, type Trace } from '../../traces/index.js'
+import { continueRandomly, seededSource } from '../alternatives.js'
+import { followTrace } from '../follow-trace.js'
+import type { Judge } from '../judge.js'
+import type { Scheduler } from '../sample/schedulers/index.js'
+import { uniform } from '../sample/schedulers/uniform.js'
+
+export const RECHECK_RUNS = 120
+/** The steps of a run after its start. */
+const DEPTH = 60
+
+const withoutFaults: Scheduler = {
+  ...uniform,
+  begin: (_, random) => ({
+    choose: (_state, steps) => (steps.length === 0 ? undefined : steps[random.nextInt(0, steps.length - 1)]),
+  }),
+}
+
+/** Every other run starts with a prefix of `near`, where violations are dense. Half of the runs add no faults. */
+export function runNear(near: Run, index: number): Run {
+  const random = seededSource(`run ${index}`)
+  const start = near.prefix(index % 2 === 0 ? 0 : random.nextInt(0, near.length))
+  return continueRandomly(start, random, start.length + DEPTH, index % 4 < 2 ? uniform : withoutFaults)
+}
+
+/** The original has passed the checks of purity, which would double the cost of a short run. */
+export const changedSystem = (trace: Trace, protocol: AnyProtocol): System =>
+  new System(protocol, { ...systemOptionsOf(trace, protocol), checkPurity: false })
+
+/** Returns the run of a changed model on the steps of a counterexample, unless it violates the property too. */
+export function passingCounterpart(trace: Trace, system: System, property: AnyProperty): Run | undefined {
+  const { run, failsAt } = followTrace(trace, system, property)
+  return failsAt === undefined ? run : undefined
+}
+
+export const violatesAny = (run: Run, judge: Judge, properties: readonly AnyProperty[]): boolean =>
+  properties.some((property) => judge.failsAt(run, property) !== undefined)
+
+/** Returns the runs of a recheck, up to the first that violates a property. */
+export function recheckRuns(
+  near: Run,
+  judge: Judge,
+  properties: readonly AnyProperty[],
+): { runs: Run[]; hasPassed: boolean } {
+  const runs: Run[] = []
+  for (let i = 0; i < RECHECK_RUNS; i++) {
+    runs.push(runNear(near, i))
+    if (violatesAny(runs[i]!, judge, properties)) return { runs, hasPassed: false }
+  }
+  return { runs, hasPassed: true }
+}
+
+/** Whether the trace is a finite violation, which is what other runs can be compared with. */
+export const isFiniteViolation = ({ verdict, lasso }: Trace): boolean => verdict === undefined && lasso === undefined

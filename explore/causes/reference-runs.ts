@@ -1,0 +1,114 @@
+/** The runs of the unchanged model near a counterexample, against which lines and changes are measured. */
+import {
+  type AnyProtocol,
+  catchModelError,
+  ModelError,
+  Run,
+  type ScheduledEvent,
+  type System,
+} from '../../kernel/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import type { Trace } from '../../traces/index.js'
+import { optionsAt } from '../alternatives.js'
+import { Judge } from '../judge.js'
+import type { Executions } from './executions.js'
+import { RECHECK_RUNS, runNear, violatesAny } from './neighbourhood.js'
+import { Spectrum } from './spectrum.js'
+
+export interface ExplainedRun {
+  readonly trace: Trace
+  /** The trace, replayed on the instrumented protocol. */
+  readonly run: Run
+  readonly protocol: AnyProtocol
+  readonly property: AnyProperty
+  /** The other safety properties that are expected to hold, and the `sometimes` properties. */
+  readonly others: readonly AnyProperty[]
+  readonly executions: Executions
+}
+
+const SPECTRUM_RUNS = 300
+/** The failing runs, and as many passing ones, on which the disturbance of a change is measured. */
+const COMPARED_RUNS = 4
+/** The disturbance of a run that no longer reaches its `sometimes`. That of any other run is at most 3. */
+const LOST_WITNESS = 6
+
+export class ReferenceRuns {
+  readonly spectrum: Spectrum
+  readonly #compared: Record<'failing' | 'passing', ScheduledEvent[][]> = { failing: [], passing: [] }
+  /** The `sometimes` properties that a recheck of the unchanged model reaches, each with the shortest run that does. */
+  readonly #reached = new Map<AnyProperty, Run>()
+  #quiescent = 0
+
+  constructor(readonly explained: ExplainedRun) {
+    const { run: failing, property, others, executions } = explained
+    const judge = new Judge(failing.system)
+    this.spectrum = new Spectrum(executions)
+    this.spectrum.add(failing, 'failing')
+    for (let i = 0; i < SPECTRUM_RUNS; i++) {
+      // The model may have further mistakes, which are not the subject here.
+      const judged = catchModelError(() => {
+        const run = runNear(failing, i)
+        if (i < RECHECK_RUNS) {
+          if (judge.isQuiescent(run.last, property)) this.#quiescent++
+          for (const other of others.filter(({ kind }) => kind === 'sometimes')) {
+            const at = judge.reachedAt(run, other) ?? Infinity
+            if (at < (this.#reached.get(other)?.length ?? Infinity)) this.#reached.set(other, run.prefix(at))
+          }
+        }
+        return { run, failsAt: judge.failsAt(run, property) }
+      })
+      if (judged instanceof ModelError) continue
+      const { run, failsAt } = judged
+      const side = failsAt === undefined ? 'passing' : 'failing'
+      this.spectrum.add(failsAt === undefined ? run : run.prefix(failsAt), side)
+      if (this.#compared[side].length < COMPARED_RUNS) this.#compared[side].push(run.schedule())
+    }
+  }
+
+  /** A change that stops the protocol, or keeps its runs from ending, would pass most properties. */
+  isKeptBy(runs: readonly Run[], judge: Judge): boolean {
+    const { property } = this.explained
+    return (
+      runs.filter(({ last }) => judge.isQuiescent(last, property)).length >= this.#quiescent / 2 &&
+      [...this.#reached.keys()].every((witness) => runs.some((run) => judge.reaches(run, witness)))
+    )
+  }
+
+  /** Measures how far a changed system departs from the compared runs. It is infinite if one of them violates a property. */
+  disturbanceOf(system: System): number {
+    const judge = new Judge(system)
+    let sum = 0
+    for (const schedule of [...this.#compared.failing, ...this.#compared.passing]) {
+      const { run, isExact } = follow(schedule, system)
+      if (violatesAny(run, judge, [this.explained.property, ...this.explained.others])) return Infinity
+      sum += Number(!isExact) + (run.length === schedule.length ? 0 : 2 - run.length / schedule.length)
+    }
+    for (const [witness, run] of this.#reached)
+      if (!judge.reaches(follow(run.schedule(), system).run, witness)) sum += LOST_WITNESS
+    return sum
+  }
+}
+
+/** Takes each event, or else one with another payload, until there is neither. */
+function follow(schedule: readonly ScheduledEvent[], system: System): { run: Run; isExact: boolean } {
+  const run = new Run(system)
+  let isExact = true
+  for (const event of schedule) {
+    const exact = run.resolve(event)
+    const choice = exact ?? optionsAt(system, run.last).find((option) => isLike(option.event, event))?.choice
+    isExact &&= exact !== undefined
+    if (choice === undefined) break
+    run.take(choice)
+  }
+  return { run, isExact }
+}
+
+const typeOf = (message: unknown): unknown => (message as { readonly type: unknown }).type
+
+const isLike = (a: ScheduledEvent, b: ScheduledEvent): boolean =>
+  'to' in a &&
+  'to' in b &&
+  a.type === b.type &&
+  a.from === b.from &&
+  a.to === b.to &&
+  typeOf(a.message) === typeOf(b.message)

@@ -1,0 +1,147 @@
+/** Describes an execution for a reader: the line of its result, its conditions with their values, and its lines. */
+import { isRecord } from 'immutable'
+import { bindingOf, type SyntaxNode } from '../../kernel/guards/index.js'
+import { toJson } from '../../kernel/index.js'
+import type { CodeCondition, CodeLine, StepCode, Trace } from '../../traces/index.js'
+import { shortValueWords } from '../../traces/render/index.js'
+import type { Evaluation, Execution } from './executions.js'
+import { isComparison, isNegation, type Site, siteLine, textOf } from './instrument.js'
+
+/** Returns the name under which a report shows a file. */
+export type FileNamer = (file: string) => string
+
+const CONDITIONS_MAX = 60
+const VALUE_WIDTH_MAX = 40
+
+const isConnective = (node: SyntaxNode): boolean =>
+  isNegation(node) || (node.type === 'LogicalExpression' && node.operator !== '??')
+
+/** The whole condition of which this node is a part. */
+const wholeCondition = (node: SyntaxNode): SyntaxNode =>
+  isConnective(node.parent) ? wholeCondition(node.parent) : node
+
+/** Whether the node chooses the code that runs next. */
+const isBranching = (node: SyntaxNode): boolean => /\.(test|discriminant)$/.test(wholeCondition(node).role)
+
+/** Whether this is a condition without `!`, `&&` and `||`. */
+export const isCondition = ({ site: { kind, node }, value }: Evaluation): boolean =>
+  kind === 'value' &&
+  !isConnective(node) &&
+  node.type !== 'Literal' &&
+  (isBranching(node) || isComparison(node) || (isConnective(node.parent) && typeof value === 'boolean'))
+
+const isTest = (evaluation: Evaluation): boolean => isCondition(evaluation) && isBranching(evaluation.site.node)
+
+const isReturned = ({ role, parent }: SyntaxNode): boolean =>
+  /^(ReturnStatement\.argument|ArrowFunctionExpression\.body)$/.test(role) ||
+  (/^ConditionalExpression\.(consequent|alternate)$/.test(role) && isReturned(parent))
+
+const contains = (outer: Pick<Site, 'source' | 'node'>, inner: Site): boolean =>
+  outer.source === inner.source && outer.node.start <= inner.node.start && inner.node.end <= outer.node.end
+
+export const codeLineOf = (site: Site, nameOf: FileNamer): CodeLine => ({
+  file: nameOf(site.source.file),
+  line: siteLine(site),
+})
+
+/** Returns the code of each step; null where no instrumented code ran. */
+export function stepCodesOf(
+  { steps, reads = [] }: Trace,
+  executions: readonly (Execution | undefined)[],
+  nameOf: FileNamer,
+): (StepCode | null)[] {
+  return steps.map(({ changes }, i) => {
+    const read = changes.filter(({ node, path }) => reads.includes(`${node}.${path[0]}`))
+    return stepCodeOf(
+      executions[i],
+      [...read, ...changes].flatMap(({ path }) => path.slice(0, 1)),
+      nameOf,
+    )
+  })
+}
+
+/** `fields` are those that the step changed, the most relevant first. */
+function stepCodeOf(execution: Execution | undefined, fields: readonly string[], nameOf: FileNamer): StepCode | null {
+  if (execution === undefined || execution.log.length === 0) return null
+  const { log, result } = execution
+  const returnedAt = returnIndex(log, result)
+  const returned = log[Math.max(0, returnedAt)]!.site
+  const decision = decisionOf(log.slice(0, returnedAt + 1), returned)
+  const lines = new Map<string, Set<number>>()
+  for (const site of new Set(log.map(({ site }) => site))) {
+    const { file, line } = codeLineOf(site, nameOf)
+    lines.set(file, (lines.get(file) ?? new Set<number>()).add(line))
+  }
+  const conditions = log
+    .filter(isCondition)
+    .slice(-CONDITIONS_MAX)
+    .map((each) => describeCondition(each, nameOf))
+  return {
+    location: codeLineOf(fields.flatMap((field) => writerOf(log, field) ?? [])[0] ?? returned, nameOf),
+    ...(decision && { decidedBy: describeCondition(decision, nameOf) }),
+    lines: Object.fromEntries([...lines].map(([file, own]) => [file, [...own].sort((a, b) => a - b)])),
+    conditions: [...new Map(conditions.map((each) => [JSON.stringify(each), each])).values()],
+  }
+}
+
+/** The last method call that gave a record another value for the field. */
+function writerOf(log: readonly Evaluation[], field: string): Site | undefined {
+  return log.findLast(({ site, value, operands: [before] = [] }) => {
+    if (site.node.callee?.object === undefined || !isRecord(before) || !isRecord(value)) return false
+    return before.has(field) && value.has(field) && before.get(field) !== value.get(field)
+  })?.site
+}
+
+/** A result may pass through several functions. The innermost that tested a condition chose it, unlike one that only builds it. */
+function returnIndex(log: readonly Evaluation[], result: unknown): number {
+  const returns = log.filter(({ site, value }) => value === result && isReturned(site.node))
+  const deciding = new Set(log.filter(isTest).map(({ site }) => site.owner))
+  return log.indexOf(returns.find(({ site }) => deciding.has(site.owner)) ?? returns.at(-1)!)
+}
+
+/** The last condition before the branch that returns, preferably in its function. Later ones only compute what it returns, and
+ * count only if there is no other. */
+function decisionOf(log: readonly Evaluation[], returned: Site): Evaluation | undefined {
+  const entered = log.findLastIndex(({ site }) => site.kind !== 'value' && contains(site, returned))
+  const before = log.slice(0, Math.max(0, entered))
+  const tests = before.filter(isTest)
+  const last = tests.findLast(({ site }) => site.owner === returned.owner) ?? tests.at(-1) ?? log.findLast(isTest)
+  if (last === undefined) return undefined
+  // `if (isStale)` says less than the condition that `isStale` was computed from.
+  const { source, node: name } = last.site
+  const declarator = bindingOf(name)?.parent
+  const node = declarator?.parent.kind === 'const' ? declarator.init : undefined
+  const isPart = (each: Evaluation): boolean =>
+    each.site.source === source &&
+    each.site.kind === 'value' &&
+    !isConnective(each.site.node) &&
+    wholeCondition(each.site.node) === node
+  return log.slice(0, log.indexOf(last)).findLast(isPart) ?? last
+}
+
+export function describeCondition(evaluation: Evaluation, nameOf: FileNamer): CodeCondition {
+  const { site, value } = evaluation
+  const values = typeof value === 'boolean' ? operandsText(evaluation) : ''
+  return { ...codeLineOf(site, nameOf), text: textOf(site), outcome: valueText(value), ...(values && { values }) }
+}
+
+function operandsText({ site, operands = [] }: Evaluation): string {
+  if (isComparison(site.node)) return operands.map(valueText).join(` ${site.node.operator} `)
+  if (site.node.callee === undefined) return ''
+  // Constants say nothing new, and a whole state would be cut.
+  const named = site.operands.flatMap((operand, i) => {
+    const [name, text] = [textOf(operand), valueText(operands[i])]
+    return operand.node.type === 'Literal' || text.includes('…') ? [] : [`${name} = ${text}`]
+  })
+  return named.join(', ')
+}
+
+function valueText(value: unknown): string {
+  if (value === undefined || value === null || typeof value === 'number') return String(value)
+  try {
+    return shortValueWords(toJson(value), VALUE_WIDTH_MAX)
+  } catch {
+    // A function, or another value that no state can hold.
+    return '…'
+  }
+}

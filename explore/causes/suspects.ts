@@ -1,0 +1,92 @@
+/**
+ * Ranks the lines that a counterexample executes. First come the lines on which a change of one expression passes a recheck,
+ * then the others by their spectrum. A passing change is evidence about its line, and is often no fix.
+ * All work is bounded by counts, so the result depends only on the trace and the model.
+ */
+import { type CodeCondition, type CodeLine, codeLineText } from '../../traces/index.js'
+import { type ExpressionChange, listChanges } from './changes.js'
+import { lineTextOf } from './durable-line.js'
+import type { Evaluation } from './executions.js'
+import { type Site, siteLine, textOf } from './instrument.js'
+import { RECHECK_RUNS } from './neighbourhood.js'
+import { type ExplainedRun, ReferenceRuns } from './reference-runs.js'
+import { codeLineOf, describeCondition, type FileNamer, isCondition } from './step-code.js'
+import { type ChangeCounts, tryChanges } from './trials.js'
+
+export interface Suspect extends CodeLine {
+  /** The step of the counterexample that the line is suspected in. */
+  readonly step: number
+  /** The text of the line. */
+  readonly source: string
+  /** The last condition on the line in that step. */
+  readonly condition?: CodeCondition
+  /** With this change, the counterexample and `runs` other runs violate no property that is expected to hold. */
+  readonly change?: { readonly expression: string; readonly replacement: string; readonly runs: number }
+}
+
+export interface Ranking {
+  /** Best first. */
+  readonly suspects: readonly Suspect[]
+  /** The runs that were compared, including the counterexample. */
+  readonly runs: { readonly failing: number; readonly passing: number }
+  readonly changes: ChangeCounts
+}
+
+const SUSPECTS_MAX = 10
+
+interface Line {
+  readonly site: Site
+  readonly step: number
+  readonly suspicion: number
+}
+
+export function rankSuspects(explained: ExplainedRun, nameOf: FileNamer): Ranking {
+  const { run, executions } = explained
+  const reference = new ReferenceRuns(explained)
+  const logs = executions.of(run).map((execution) => execution?.log ?? [])
+  const keyOf = (site: Site): string => codeLineText(codeLineOf(site, nameOf))
+  const lines = new Map<string, Line>()
+  // Among equals, the code that ran last comes first.
+  for (const [at, log] of [...logs.entries()].reverse())
+    for (const evaluation of log.toReversed().filter(({ site }) => site.kind !== 'function')) {
+      const [{ site }, suspicion] = [evaluation, reference.spectrum.suspicionOf(evaluation)]
+      if (suspicion > (lines.get(keyOf(site))?.suspicion ?? -1))
+        lines.set(keyOf(site), { site, step: at + 1, suspicion })
+    }
+  const bySpectrum = [...lines.values()].sort((a, b) => b.suspicion - a.suspicion)
+  const ranks = new Map(bySpectrum.map(({ site }, rank) => [keyOf(site), rank]))
+  const changes = listChanges(logs.flat(), executions.probes.sites)
+    .map((change) => ({ change, rank: ranks.get(keyOf(change.site))! }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ change }) => change)
+  const { passing, counts } = tryChanges(changes, reference)
+  const describe = ({ site, step }: Omit<Line, 'suspicion'>): Suspect => {
+    const change = passing.find((each) => keyOf(each.site) === keyOf(site))
+    const at = change === undefined ? step : (firstChangedStep(change, logs) ?? step)
+    const condition = logs[at - 1]!.findLast((each) => isCondition(each) && keyOf(each.site) === keyOf(site))
+    return {
+      ...codeLineOf(site, nameOf),
+      step: at,
+      source: lineTextOf({ source: site.source, line: siteLine(site) }),
+      ...(condition && { condition: describeCondition(condition, nameOf) }),
+      ...(change && {
+        change: { expression: textOf(change.site), replacement: change.replacement, runs: RECHECK_RUNS },
+      }),
+    }
+  }
+  const changed = passing.map(({ site }) => lines.get(keyOf(site))!)
+  return {
+    suspects: [...new Set([...changed, ...bySpectrum])].slice(0, SUSPECTS_MAX).map(describe),
+    runs: { failing: reference.spectrum.failing, passing: reference.spectrum.passing },
+    changes: counts,
+  }
+}
+
+function firstChangedStep(
+  { site, apply }: ExpressionChange,
+  logs: readonly (readonly Evaluation[])[],
+): number | undefined {
+  const isChanged = ({ site: own, value, operands = [] }: Evaluation) =>
+    own === site && apply(value, operands) !== value
+  return logs.findIndex((log) => log.some(isChanged)) + 1 || undefined
+}

@@ -1,0 +1,68 @@
+/** Tries changes of one expression on a counterexample, and rechecks the most promising of those that make it pass. */
+import { catchModelError, type Run } from '../../kernel/index.js'
+import { Judge } from '../judge.js'
+import { type ExpressionChange, withChangedExpression } from './changes.js'
+import { siteLine } from './instrument.js'
+import { changedSystem, passingCounterpart, recheckRuns, violatesAny } from './neighbourhood.js'
+import type { ReferenceRuns } from './reference-runs.js'
+
+export interface ChangeCounts {
+  readonly all: number
+  /** Tried on the counterexample. */
+  readonly tried: number
+  /** Those with which it passes. */
+  readonly removing: number
+  /** Those of them that got a full recheck. */
+  readonly rechecked: number
+}
+
+/** Budgets in steps. A handler call, which a step needs only on a cache miss, counts as several. */
+const WORK = { trials: 250_000, rechecks: 350_000, perCall: 10 }
+/** Further lines with a passing change mostly hand on the same value. */
+const LINES_MAX = 3
+
+const isOnSameLine = (a: ExpressionChange, b: ExpressionChange): boolean =>
+  a.site.source === b.site.source && siteLine(a.site) === siteLine(b.site)
+
+/** Returns one passing change for each of a few lines. Those that disturb other runs least come first, then in the given order. */
+export function tryChanges(
+  changes: readonly ExpressionChange[],
+  reference: ReferenceRuns,
+): { passing: ExpressionChange[]; counts: ChangeCounts } {
+  const { trace, protocol, property, others, executions } = reference.explained
+  let spent = 0
+  /** A change under which the model throws says nothing. */
+  const ifRemoving = (change: ExpressionChange, examine: (near: Run) => void): void => {
+    const system = catchModelError(() =>
+      changedSystem(trace, withChangedExpression(protocol, executions.probes, change)),
+    )
+    if (system instanceof Error) return
+    catchModelError(() => {
+      const near = passingCounterpart(trace, system, property)
+      if (near !== undefined) examine(near)
+    })
+    spent += trace.steps.length + system.reactions.handlerCalls * WORK.perCall
+  }
+  const removing: { readonly change: ExpressionChange; readonly disturbance: number }[] = []
+  let tried = 0
+  while (tried < changes.length && spent < WORK.trials) {
+    const change = changes[tried++]!
+    ifRemoving(change, ({ system }) => removing.push({ change, disturbance: reference.disturbanceOf(system) }))
+  }
+  const passing: ExpressionChange[] = []
+  let rechecked = 0
+  spent = 0
+  const promising = removing.filter(({ disturbance }) => disturbance < Infinity)
+  for (const { change } of promising.sort((a, b) => a.disturbance - b.disturbance)) {
+    if (passing.length === LINES_MAX || spent >= WORK.rechecks) break
+    if (passing.some((other) => isOnSameLine(other, change))) continue
+    rechecked++
+    ifRemoving(change, (near) => {
+      const judge = new Judge(near.system)
+      const { runs, hasPassed } = recheckRuns(near, judge, [property, ...others])
+      spent += runs.reduce((sum, { length }) => sum + length, 0)
+      if (hasPassed && !violatesAny(near, judge, others) && reference.isKeptBy(runs, judge)) passing.push(change)
+    })
+  }
+  return { passing, counts: { all: changes.length, tried, removing: removing.length, rechecked } }
+}

@@ -1,0 +1,41 @@
+/** Adds the code behind its counterexamples to the outcome of a check or a search. */
+import type { PropertyVerdict } from '../../explore/index.js'
+import type { Trace, TraceCode } from '../../traces/index.js'
+import type { Target } from '../loading/targets.js'
+import { awaitJob } from '../workers/deadline.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+
+export interface WithCode {
+  /** By property name. */
+  readonly code?: ReadonlyMap<string, TraceCode>
+}
+
+interface Violations extends WithCode {
+  readonly target: Target
+  readonly properties: readonly PropertyVerdict[]
+  readonly counterexamples: ReadonlyMap<string, Trace>
+}
+
+/** A counterexample is reported when it is found, and again with the outcome of its target. */
+const known = new WeakMap<Trace, TraceCode | null>()
+
+export async function addCode<Outcome extends Violations>(
+  pool: WorkerPool,
+  outcome: Outcome,
+  stop: Stop,
+  isShown: (property: PropertyVerdict, outcome: Outcome) => boolean,
+): Promise<Outcome> {
+  const { target, properties, counterexamples } = outcome
+  const code = new Map<string, TraceCode>()
+  for (const property of target.protocol.definition.runtime === undefined ? properties : []) {
+    const trace = counterexamples.get(property.name)
+    if (trace === undefined || !isShown(property, outcome)) continue
+    if (!known.has(trace) && stop.reason() === undefined) {
+      const result = await awaitJob(pool, pool.run({ type: 'code', reference: target.reference, trace }), stop)
+      known.set(trace, 'answer' in result ? result.answer : null)
+    }
+    if (known.get(trace)) code.set(property.name, known.get(trace)!)
+  }
+  return code.size === 0 ? outcome : { ...outcome, code }
+}

@@ -1,0 +1,23 @@
+/** The part of a job's answer that says which code of a user's model it reached. */
+import type { WireTarget } from '../loading/wire-target.js'
+import type { Job } from '../workers/messages.js'
+
+export interface ReachedSites {
+  /** Of the model's source. The ids of another version mean other sites. */
+  readonly digest: string
+  readonly sites: readonly number[]
+}
+
+export interface WithReached {
+  /** Absent if the code is not known. */
+  readonly reached?: ReachedSites
+}
+
+/** The jobs that look for violations. */
+const WATCHED: ReadonlySet<Job['type']> = new Set(['batch', 'bounded', 'guided', 'lassos', 'exhaust'])
+
+/** Shipped models and planted bugs are not the code that a user is working on. */
+export function isWatchedJob(job: Job): job is Job & { readonly target: WireTarget } {
+  const { reference } = WATCHED.has(job.type) ? (job as { readonly target: WireTarget }).target : {}
+  return reference !== undefined && reference.file !== null && reference.variant === null
+}

@@ -1,0 +1,54 @@
+/** Finds the code behind the steps of a trace, in the thread that calls it. */
+import { Executions, type FileNamer, findDurableFields, stepCodesOf } from '../../explore/causes/index.js'
+import { catchModelError, ModelError, type Run } from '../../kernel/index.js'
+import { isAssertionsProperty } from '../../properties/internal.js'
+import { ReplayMismatch, replayTrace, systemOf, type Trace, type TraceCode } from '../../traces/index.js'
+import { logVerbose } from '../platform/verbose.js'
+import { runWithWatchdog } from '../workers/watchdog.js'
+import { type InstrumentedModel, instrumentedModel, type LoadedModel, terminalNamer } from './instrumented-model.js'
+
+/** A handler may loop in a state that only a durable field makes reachable. */
+const WATCHDOG_MS = 60_000
+
+export interface InstrumentedRun extends InstrumentedModel {
+  readonly run: Run
+  readonly executions: Executions
+}
+
+/** Returns `undefined` if the source is not available, or no longer behaves as the trace records. */
+export async function instrumentedRun(model: LoadedModel, trace: Trace): Promise<InstrumentedRun | undefined> {
+  const copy = await instrumentedModel(model, 'values')
+  if (copy === undefined) return undefined
+  try {
+    return { ...copy, run: replayTrace(trace, systemOf(trace, copy.protocol)), executions: new Executions(copy.probes) }
+  } catch (error) {
+    if (!(error instanceof ReplayMismatch || error instanceof ModelError)) throw error
+    logVerbose(() => `the instrumented model does not reproduce the trace: ${error.message}`)
+    return undefined
+  }
+}
+
+/** Returns `undefined` if there is nothing to say. A failed assertion already names its line. */
+export async function codeOfTrace(
+  model: LoadedModel,
+  trace: Trace,
+  nameOf: FileNamer = terminalNamer(model),
+): Promise<TraceCode | undefined> {
+  const { suite, protocol } = model
+  const property = suite.properties.find(({ name }) => name === trace.property.name)
+  if (property === undefined || isAssertionsProperty(suite, property.name)) return undefined
+  const replayed = await instrumentedRun(model, trace)
+  const steps = replayed === undefined ? [] : stepCodesOf(trace, replayed.executions.of(replayed.run), nameOf)
+  const durable = catchModelError(() => withinWatchdog(() => findDurableFields(trace, protocol, property)))
+  if (durable !== undefined && !(durable instanceof ModelError)) return { steps, durable }
+  return steps.some((step) => step !== null) ? { steps } : undefined
+}
+
+function withinWatchdog<T>(action: () => T): T | undefined {
+  try {
+    return runWithWatchdog(action, WATCHDOG_MS)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return undefined
+    throw error
+  }
+}

@@ -1,0 +1,28 @@
+/** The jobs that run an instrumented model. */
+import type { UnreachedLines } from '../../explore/causes/index.js'
+import type { Trace, TraceCode } from '../../traces/index.js'
+import type { ProtocolReference } from '../loading/find-protocol.js'
+import type { ReplayRequest } from '../workers/messages.js'
+import { type Explanation, explainTrace } from './explain.js'
+import { loadReference } from './instrumented-model.js'
+import type { ReachedSites } from './reached-sites.js'
+import { codeOfTrace } from './trace-code.js'
+import { findUnreached } from './watch-worker.js'
+
+export type CauseJob =
+  | { readonly type: 'explain'; readonly request: ReplayRequest }
+  | { readonly type: 'code'; readonly reference: ProtocolReference; readonly trace: Trace }
+  | { readonly type: 'unreached'; readonly reference: ProtocolReference; readonly reached: ReachedSites }
+
+export interface CauseAnswers {
+  explain: Explanation
+  /** Null if there is nothing to say. */
+  code: TraceCode | null
+  unreached: readonly UnreachedLines[]
+}
+
+export async function answerCauseJob(job: CauseJob): Promise<CauseAnswers[keyof CauseAnswers]> {
+  if (job.type === 'explain') return explainTrace(job.request)
+  if (job.type === 'unreached') return findUnreached(job.reference, job.reached)
+  return (await codeOfTrace(await loadReference(job.reference), job.trace)) ?? null
+}

@@ -1,0 +1,50 @@
+/** The user's code behind the steps of a trace. It describes the current source, so trace files do not store it. */
+
+export interface CodeLine {
+  /** Never absolute. */
+  readonly file: string
+  readonly line: number
+}
+
+export interface CodeCondition extends CodeLine {
+  /** The expression, on one line. */
+  readonly text: string
+  /** `true` or `false`, or else the value that was tested. */
+  readonly outcome: string
+  /** The values that it depended on, such as `1 <= 2`. */
+  readonly values?: string
+}
+
+export interface StepCode {
+  /** The line that made the most relevant change, or else the one that returned. */
+  readonly location: CodeLine
+  /** The last condition on the way to the `return`. */
+  readonly decidedBy?: CodeCondition
+  /** The lines that ran, by file, in ascending order. */
+  readonly lines: Readonly<Record<string, readonly number[]>>
+  /** In order of evaluation, without repetitions. A long list has only its end. */
+  readonly conditions: readonly CodeCondition[]
+}
+
+/** Fields that a crash forgets. If they are durable, neither the counterexample nor `runs` other runs violate the property. */
+export interface DurableFields {
+  readonly role: string
+  readonly fields: readonly string[]
+  /** The crash. */
+  readonly step: number
+  readonly runs: number
+}
+
+export interface TraceCode {
+  /** Null for a step that runs no handler, or one whose source is not available. */
+  readonly steps: readonly (StepCode | null)[]
+  readonly durable?: DurableFields
+  /** Steps that a note refers to. They are marked like those that the explanation cites. */
+  readonly cited?: readonly number[]
+}
+
+export const codeLineText = ({ file, line }: CodeLine): string => `${file}:${line}`
+
+/** Formats `serial <= last is true: 1 <= 2`. */
+export const conditionText = ({ text, outcome, values }: CodeCondition): string =>
+  `${text} is ${outcome}${values === undefined ? '' : `: ${values}`}`
