@@ -1,6 +1,6 @@
 /** `faultline mutate`: checks the mutants of a protocol against its suite, and reports the survivors. */
 import { expandTargets, onlyTarget } from '../../runner/loading/index.js'
-import { type MutateFlags, type MutationProgress, runMutate } from '../../runner/mutate/index.js'
+import { type MutateFlags, type MutationProgress, mutantLocator, runMutate } from '../../runner/mutate/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { exitCodeOf, writeText } from '../../runner/platform/index.js'
 import { print, printError, printJson } from '../print.js'
@@ -34,9 +34,10 @@ async function mutateAndReport(target: string, flags: MutateFlags & OutputFlags)
     loggedAt = now
     printError(parts.join(', '))
   }
-  const output = await runMutate(onlyTarget(words, 'of mutate'), flags, onProgress).finally(() => line.clear())
+  const word = onlyTarget(words, 'of mutate')
+  const output = await runMutate(word, flags, onProgress).finally(() => line.clear())
   if (flags.json) printJson(output, flags)
-  else print(mutateText(output, styleOf(flags), flags), flags)
+  else print(mutateText(output, styleOf(flags), flags, await mutantLocator(word, flags)), flags)
   if (flags.html !== undefined) writeText(flags.html, (await import('../pages/mutate-page.js')).mutatePage(output))
   if (flags.html !== undefined && !flags.json && !flags.quiet) print(`page: ${flags.html}\n`, flags)
   return exitCodeOf(output.verdict)

@@ -7,8 +7,8 @@ import {
   type SurvivorGroup,
   uncalledHandlerId,
 } from '../../runner/mutate/index.js'
-import { eventName } from '../../traces/index.js'
-import { count, escapeInvisible, truncateToWidth, widthOf } from '../../traces/render/index.js'
+import { type CodeLine, codeLineText } from '../../traces/index.js'
+import { count, escapeInvisible, stepListLines, truncateToWidth, widthOf } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 import { UNVIOLATED_ADVICE, UNVIOLATED_TITLE, unviolatedLines } from './unviolated-text.js'
 import { wrapped } from './wrap.js'
@@ -29,10 +29,10 @@ export const STATUS_LABELS: Readonly<Record<MutantStatus, string>> = {
 
 const GROUP_TITLES: Readonly<Record<string, string>> = {
   responses: 'The responses differ, and no property notices',
-  termination: 'The protocol stops, which the original never does, and no property notices',
-  'fewer outcomes': 'Some outcomes of the original become impossible',
-  'same outcomes': 'Same outcomes: harmless, or visible only during a run or in another configuration',
-  'not compared': 'Outcomes not compared: too many states, or no quiescent one',
+  termination: 'The protocol stops, which it never did before, and no property notices',
+  'fewer outcomes': 'Some runs can no longer end as they did',
+  'same outcomes': 'Runs end as before: harmless, or visible only during a run or in another configuration',
+  'not compared': 'Outcomes not compared: too many states, or no run finishes',
 }
 
 export const ACCEPTANCE_ADVICE =
@@ -109,7 +109,7 @@ export function limitSentences({ configs, mutants, counts, acceptedHandlers, par
   const accepted = mutants.filter(({ status, sampledIn }) => status === 'accepted' && sampledIn !== undefined)
   return [
     partial && 'Only the selected mutants and configurations were checked.',
-    large.length > 0 && `Outcomes were not compared in ${listed(large)}: too many states, or no quiescent one.`,
+    large.length > 0 && `Outcomes were not compared in ${listed(large)}: too many states, or no run finishes.`,
     sampled.length > 0 &&
       `The original did not get a whole default check in ${listed(sampled)}, so a rare branch may have no mutants; --thorough gives it one.`,
     counts.undecided > 0 &&
@@ -125,17 +125,21 @@ export function mutateText(
   output: MutateOutput,
   style: Style,
   { quiet, verbose }: { readonly quiet?: boolean; readonly verbose?: boolean },
+  locate: (mutant: string) => CodeLine | undefined = () => undefined,
 ): string {
   const { target, verdict, reason, mutants, groups } = output
   const { colors, dot, mark } = style
   if (mutants.length === 0) return `${mark(verdict)} ${target}: ${reason}\n`
   const oneLine = `${target}: ${countPhrases(output).join(` ${dot} `)}`
   const counts = widthOf(oneLine) <= style.render.width ? oneLine : `${target}: ${countPhrases(output).join('\n  ')}`
-  const summary = `${counts}\n\n${mark(verdict)} ${conclusionText(output)}`
+  const conclusion = conclusionText(output)
+  const summary = `${counts}\n\n${verdict === 'valid' && gapsText(output) !== '' ? dot : mark(verdict)} ${conclusion}`
   if (quiet) return `${summary}\n`
   const byId = new Map(mutants.map((mutant) => [mutant.id, mutant]))
   const lineOf = (mutant: MutantOutput): string => {
-    const [id, remarks] = [escapeInvisible(mutant.id), escapeInvisible(mutantRemarks(mutant).join('; '))]
+    const line = locate(mutant.id)
+    const id = escapeInvisible(line === undefined ? mutant.id : `${mutant.id} (${codeLineText(line)})`)
+    const remarks = escapeInvisible(mutantRemarks(mutant).join('; '))
     const gap = 5 + widthOf(id + remarks) <= style.render.width ? '   ' : '\n      '
     return remarks === '' ? id : id + gap + colors.dim(remarks)
   }
@@ -153,6 +157,8 @@ export function mutateText(
   const hidden = groups.slice(shown.length)
   const open = groups.flatMap((group) => group.mutants.map((id) => byId.get(id)!))
   const lines = [
+    ...wrapped(introText(output), style, 0),
+    '',
     ...shown.flatMap((group) => [
       ...section(
         `${groupTitle(group)} (${group.mutants.length})`,
@@ -167,8 +173,14 @@ export function mutateText(
           `${count(hidden.length, 'more group')} (--verbose shows them): ${hidden.map(({ name }) => name).join(', ')}`,
           '',
         ]),
-    ...section('Caught, but no property states what broke', withStatus('witness-lost', 'crash')),
-    ...section('Not finished, and so not caught', withStatus('timed-out', 'undecided')),
+    ...section(
+      'A check fails, but only with an error, or because something no longer happens. Add a property that says what broke',
+      withStatus('witness-lost', 'crash'),
+    ),
+    ...section(
+      'The checks of these did not finish, so they do not count as caught',
+      withStatus('timed-out', 'undecided'),
+    ),
     ...(verbose ? section('Caught by a property', withStatus('violation')) : []),
     ...(verbose ? section('Accepted', withStatus('accepted')) : []),
     ...section(`${UNVIOLATED_TITLE}. ${UNVIOLATED_ADVICE}`, unviolatedLines(output).map(escapeInvisible)),
@@ -181,18 +193,30 @@ export function mutateText(
   return `${lines.join('\n')}\n`
 }
 
-/** Starts with `Passed` if and only if the exit code is 0. */
-function conclusionText({ verdict, reason, counts, unusedAcceptances, uncalledHandlers }: MutateOutput): string {
+const introText = ({ target, mutants }: MutateOutput): string =>
+  `To test the properties of ${escapeInvisible(target)}, Faultline broke it in ${count(mutants.length, 'way')}, and checked each broken version ` +
+  '(a mutant). In a mutant, one handler leaves out an effect (drop), leaves a field unchanged (skip) or does nothing (ignore), ' +
+  'or a crash loses a durable field (volatile). A mutant that passes the check has survived: a property may be missing.'
+
+function gapsText({ counts, unusedAcceptances, uncalledHandlers }: MutateOutput): string {
   const open = counts.undecided + counts['timed-out']
-  const gaps = listText([
+  return listText([
     ...(counts.survived === 0 ? [] : [`${count(counts.survived, 'mutant')} survived`]),
     ...(open === 0 ? [] : [`${count(open, 'mutant')} did not finish`]),
     ...(unusedAcceptances.length === 0 ? [] : [`${count(unusedAcceptances.length, 'acceptance')} went unused`]),
     ...(uncalledHandlers.length === 0 ? [] : [`${count(uncalledHandlers.length, 'handler')} never ran`]),
   ])
+}
+
+/** Starts with `Passed` or `Finished` if and only if the exit code is 0. */
+function conclusionText(output: MutateOutput): string {
+  const { verdict, reason } = output
+  const gaps = gapsText(output)
   if (verdict !== 'valid')
     return `${verdict === 'invalid' ? 'Failed' : 'Unknown'}: ${reason ?? (gaps || 'the check was stopped')}.`
-  return gaps === '' ? 'Passed. Every mutant was caught or accepted.' : `Passed without --strict: ${gaps}.`
+  return gaps === ''
+    ? 'Passed. Every mutant was caught or accepted.'
+    : `Finished: ${gaps}. With --strict, that fails the command.`
 }
 
 function exampleLines({ example }: SurvivorGroup, { colors, render }: Style, isVerbose: boolean): string[] {
@@ -201,9 +225,7 @@ function exampleLines({ example }: SurvivorGroup, { colors, render }: Style, isV
   const shorten = (line: string): string => (isVerbose ? line : truncateToWidth(line, 2 * render.width))
   return [
     colors.dim(`  shortest run: ${count(trace.steps.length, 'step')} in ${config}, for ${escapeInvisible(mutant)}`),
-    ...trace.steps.map(
-      ({ event }, i) => `  ${String(i + 1).padStart(4)}  ${shorten(escapeInvisible(eventName(event)))}`,
-    ),
+    ...stepListLines(trace, { ...render, width: render.width - 2 }, !isVerbose).map((line) => `  ${line}`),
     ...trace.why.map((sentence) => `  ${shorten(escapeInvisible(sentence))}`),
   ]
 }

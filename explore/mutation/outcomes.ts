@@ -80,12 +80,12 @@ export function compareOutcomes(
   const read = outcomeReader(original, options)
   const explainNew = (view: AnyView): string[] =>
     known.length === 0
-      ? ['It ends in a quiescent state; the original has none.']
+      ? ['It comes to an end. No run of the original does.']
       : differencesFromNearest(read(view), known)
           .slice(0, DIFFERENCES_SHOWN)
           .map(
             ({ field, mutant, original }) =>
-              `It ends with ${field} = ${readable(mutant)}; the original's nearest outcome has ${readable(original)}.`,
+              `It ends with ${field} = ${readable(mutant)}. No run of the original ends like this; the most similar has ${readable(original)}.`,
           )
   const isKnown = amongProperty('the run ends as the original can', known, read, explainNew)
   const { outcomes, isComplete, trace } = searchOutcomes(mutant, options, limits, read, isKnown)
@@ -105,7 +105,7 @@ export function compareOutcomes(
       .slice(0, outcomes.length > 0 ? DIFFERENCES_SHOWN : 0)
       .map(
         ({ field, mutant: own, original: nearest }) =>
-          `It ends with ${field} = ${readable(own)}; the mutant's nearest outcome has ${readable(nearest)}.`,
+          `It ends with ${field} = ${readable(own)}; the most similar run of the mutant has ${readable(nearest)}.`,
       ),
   ]
   const isKept = amongProperty('the run ends as the mutant can', outcomes, read, explainLost)

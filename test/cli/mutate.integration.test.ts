@@ -30,14 +30,16 @@ test('reports survivors with a run, a neighbour and an entry to copy, the same o
   for (const line of [
     'gateway.op ends differently, and no property notices (1)',
     'shortest run: 3 steps in default, for gateway.receive.added: skip op',
-    "drop setTimer retry\n      'the client is answered' catches it in default with loss: 2",
-    "volatile total\n      'acknowledged means stored' catches it in default with crash: 1, restart: 1",
-    'Caught, but no property states what broke\n  gateway.receive.added: drop cancelTimer retry',
+    'Faultline broke it in 17 ways',
+    "drop setTimer retry (line)\n      'the client is answered' catches it in default with loss: 2",
+    "volatile total (line)\n      'acknowledged means stored' catches it in default with crash: 1, restart: 1",
+    'broke\n  gateway.receive.added: drop cancelTimer retry (line)',
+    'total 0→1; sends m2 added → gateway',
     "{ mutants: ['gateway.receive.added: skip op'], differs: ['gateway.op'], because: '' },",
     'counter: 17 mutants\n  11 caught by a property\n  1 caught only by an unreached `sometimes`\n  5 survived',
-    '✓ Passed without --strict: 5 mutants survived.',
+    'Finished: 5 mutants survived. With --strict, that fails the command.',
   ])
-    expect(one.stdout).toContain(line)
+    expect(one.stdout.replaceAll(/\(\S+\.ts:\d+\)/g, '(line)')).toContain(line)
   expect(readFileSync(page, 'utf8')).toMatch(
     /5 of 17 mutants survived[\s\S]*href="#-run-1"[\s\S]*id="-run-1" data-page/,
   )
@@ -125,8 +127,10 @@ test('a handler that only the default check reaches has mutants', async () => {
 
 test('the report writes values as traces do, says how a witness was lost, and sums up what was left out', async () => {
   const { stdout } = await run('collecting', '--quick')
-  expect(stdout).toContain("It ends with ticker.seen = {}; the original's nearest outcome has {a}.")
-  expect(stdout).toContain("skip isDone   'it is done' is no longer reached in default\n")
+  expect(stdout).toContain(
+    'It ends with ticker.seen = {}. No run of the original ends like this; the most similar has {a}.',
+  )
+  expect(stdout).toMatch(/skip isDone \(\S+:\d+\)\s+'it is done' is no longer reached in default\n/)
   expect(stdout).toContain("{ mutants: ['ticker.recover: never called'], because: '' },")
   expect(stdout).toContain('1 mutant survived, 1 acceptance went unused and 1 handler never ran.')
 })
@@ -151,8 +155,8 @@ test('a handler that is never called fails --strict, unless it is accepted', asy
 
 test('a mutant that stops an endless protocol differs in termination, not in responses', async () => {
   const { stdout } = await run('beating', '--only', 'retry: drop setTimer', '--quick')
-  expect(stdout).toContain('The protocol stops, which the original never does')
-  expect(stdout).toContain('It ends in a quiescent state; the original has none.')
+  expect(stdout).toContain('The protocol stops, which it never did before')
+  expect(stdout).toContain('It comes to an end. No run of the original does.')
 })
 
 test('a crash is a catch of its own kind', async () => {

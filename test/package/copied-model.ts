@@ -24,7 +24,9 @@ export async function findGapInCopiedModel({ app, sh }: Pick<Installation, 'app'
     expect(stdout).toContain(
       'sink.orderCount ends differently, and no property notices (1)\n  sink.receive.upsert: skip orderCount',
     )
-    expect(stdout).toMatch(/It ends with sink\.orderCount = 0; the original's nearest outcome has [1-9]/)
+    expect(stdout).toMatch(
+      /It ends with sink\.orderCount = 0\. No run of the original ends like this; the most similar has [1-9]/,
+    )
     // The copy keeps the suite's acceptances, so the gap is the only mutant left.
     expect(stdout).toMatch(/ \d+ accepted\n {2}0 survived\n {2}1 undecided\n/)
   } finally {
