@@ -1,5 +1,10 @@
 /** What other folders need of the kernel, but no model does. */
 export { findUnknownName } from './event-names.js'
 export { VIEW_SOURCE } from './runtime.js'
+export { describeBusyRun } from './system/busy.js'
+export { ALTERNATIVES_MAX } from './system/calls.js'
 export type { WorkloadOperation } from './system/cluster.js'
+export { hasDueWork, isClockHeld } from './system/enabled.js'
+export { currentEventOf } from './system/labels.js'
+export { OTHER_TIMER } from './system/timers.js'
 export type { ViewSource } from './view.js'

@@ -18,7 +18,7 @@ export const ROLE_OPTIONS = optionNames<RoleDefinition<VocabularyShape, unknown>
   timeout: 0,
   recover: 0,
 })
-export const CLOCK_OPTIONS = optionNames<Clock>({ horizon: 0, jumps: 0, skew: 0, synchronous: 0 })
+export const CLOCK_OPTIONS = optionNames<Clock>({ horizon: 0, jumps: 0, skew: 0, synchronous: 0, punctual: 0 })
 const PROTOCOL_OPTIONS = optionNames<Omit<ErasedProtocol, 'modelKind' | 'runningMachine'>>({
   name: 0,
   source: 0,

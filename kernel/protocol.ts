@@ -83,6 +83,8 @@ export interface Clock {
    * tick.
    */
   readonly synchronous?: boolean
+  /** For simulations: time does not advance while a node that is not paused has a due timer or an unfinished step. */
+  readonly punctual?: boolean
 }
 
 /** Partitions to choose from: two groups, two groups with one node that reaches both, or two with one direction blocked. */

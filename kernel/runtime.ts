@@ -73,8 +73,8 @@ export interface RoleRuntime {
   mayLoseMessage(message: never): boolean
   /** Whether the crash that led to this state may have dropped the operation with this id. */
   mayLoseOperation(state: never, operation: string): boolean
-  /** @internal Present for a process. Whether it has a timer without a delay, such as work on the thread pool. */
-  hasPromptTimer?(state: never, context: never): boolean
+  /** @internal The choice of `proceed` that stands for a choice of `timeout` in a trace of an earlier release, if any. */
+  proceedingFor?(choice: string): string | undefined
   /** @internal Drops a message at a node that is down, and tells its sender if the connection would. */
   readonly loseMessage?: Handler
   /** Drops an operation at a node that is down. */
@@ -87,7 +87,7 @@ export interface RoleRuntime {
   isWaiting(state: never): boolean
   /** Whether the node can take one of the events that only such roles have. */
   allows(event: RuntimeEvent, state: never, context: never): boolean
-  /** Carries out the next effect of a step that has several. */
+  /** Carries out the next effect of a step that has several, or else work that waits for no time, such as an immediate. */
   readonly proceed: Handler
   /** Makes one of the node's calls fail. */
   readonly callFailure: Handler
@@ -135,6 +135,8 @@ export interface ProtocolRuntime {
   describeTick(nodes: readonly RestingNode[], time: number): readonly string[]
   /** Whether the programs' timers, and the messages that they cause, would change nothing but hidden fields. */
   areTimersIdle(nodes: readonly RestingNode[]): boolean
+  /** @internal If they are not idle: the first timer with a visible effect, and that effect, as a clause. */
+  describeBusyTimers?(nodes: readonly RestingNode[]): string | undefined
   /** Present with `servers`. The cost of `areTimersIdle`, in steps; 0 if none of them is a server's. */
   countIdleSteps?(nodes: readonly RestingNode[]): number
   /** Whether a statement that never succeeds leaves the verdicts as they are. */

@@ -195,6 +195,8 @@ export interface ErasedRole {
   readonly recover?: ErasedHandler
   /** Takes the place of `receive` in a role whose message types are not known in advance. */
   readonly receiveAny?: ErasedHandler
+  /** @internal The actions of an implementation: the labels that a state offers, and the handler that takes one. */
+  readonly actions?: { offered(state: never, context: never): readonly string[]; readonly take: ErasedHandler }
   /** Fields for a runtime's own bookkeeping. Traces, reports and coverage features leave them out. */
   readonly hidden?: readonly string[]
   /** Present if a program backs the role. */

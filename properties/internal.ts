@@ -15,4 +15,11 @@ export { NAME_CAUSE } from './phrases.js'
 export type { Expectation, PropertyKind, StateProperty } from './property.js'
 export type { Remedies, Remedy, RemedyOptions } from './remedy.js'
 export type { AnyStepProperty, GeneralStepRule, NodeStepRule, RefinementRule } from './step.js'
-export { type Expected, exhaustiveExpectation, exhaustiveProperties, expectationIn, isSearchedIn } from './suite.js'
+export {
+  type Expected,
+  exhaustiveExpectation,
+  exhaustiveProperties,
+  expectationIn,
+  isSearchedIn,
+  suiteMadeBy,
+} from './suite.js'

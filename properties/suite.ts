@@ -1,6 +1,7 @@
 /** A suite: a protocol, its properties, and its planted bugs with the property that catches each. */
 
 import { announce, suggestName } from '../kernel/base/index.js'
+import type { Callee } from '../kernel/guards/index.js'
 import {
   type AnyProtocol,
   type ConfigOf,
@@ -96,7 +97,17 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
   properties: readonly Property<ViewOf<Protocol<V, R, O>>>[],
   options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> = {},
 ): Suite {
-  const declaration = declareSuite(suite, protocol.name, options)
+  return suiteMadeBy(suite, protocol, properties, options)
+}
+
+/** `callee` is the function that the user called, which locates the suite. */
+export function suiteMadeBy<V extends VocabularyShape, R extends Roles<V>, O>(
+  callee: Callee,
+  protocol: Protocol<V, R, O>,
+  properties: readonly Property<ViewOf<Protocol<V, R, O>>>[],
+  options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> = {},
+): Suite {
+  const declaration = declareSuite(callee, protocol.name, options)
   expectProperties(protocol.name, properties, declaration)
   const { variants = [], exhaustive, scenarios, summary, accepted } = options
   const erased = protocol as unknown as AnyProtocol
@@ -117,13 +128,13 @@ export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
       exhaustive: exhaustiveOf(erased, own, config, known),
     })),
     exhaustive: exhaustiveOf(erased, exhaustive, configs[0]!, known),
-    file: fileCalling(suite),
+    file: fileCalling(callee),
     ...(scenarios && { scenarios }),
     ...(accepted && { accepted: { protocol: erased, entries: accepted } }),
     ...(summary !== undefined && { summary }),
   }
   checkNames(made, configs)
-  return announce('suite', suite, declaration.attachTo(made))
+  return announce('suite', callee, declaration.attachTo(made))
 }
 
 function checkNames({ protocol, properties, variants }: Suite, configs: readonly string[]): void {

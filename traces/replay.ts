@@ -12,6 +12,7 @@ import {
   System,
   toJson,
 } from '../kernel/index.js'
+import { currentEventOf } from '../kernel/internal.js'
 import { fingerprintOf, recordStart, recordSteps, withoutDetails } from './record.js'
 import type { Trace } from './trace.js'
 import { withoutTraffic } from './traffic.js'
@@ -68,6 +69,9 @@ function buildSystem(trace: Trace, protocol: AnyProtocol): System {
     trace.nodes.some(({ id, role }) => id === node && protocol.definition.roles[role]?.definition.reliable)
   return new System(protocol, {
     reliableClocksJump: trace.steps.some(({ event }) => event.type === 'clock' && isReliable(event.node)),
+    fullTimerLabels: [trace.initially, ...trace.steps.map(({ timers }) => timers)].some((part) =>
+      textOf(part).includes('"timer(name: '),
+    ),
     config: namedConfig(trace, protocol) ?? config,
     faults: Object.fromEntries([...none, ...faults]),
     ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),
@@ -98,9 +102,8 @@ export function replayTrace(given: Trace, system: System): Run {
     trace.steps.map(({ event }) => event),
   )
   const steps = recordSteps(run)
-  const different = steps.findIndex(
-    (step, i) => textOf(withoutDetails(step)) !== textOf(withoutDetails(trace.steps[i]!)),
-  )
+  const expected = trace.steps.map((step) => ({ ...step, event: currentEventOf(system, step.event) }))
+  const different = steps.findIndex((step, i) => textOf(withoutDetails(step)) !== textOf(withoutDetails(expected[i]!)))
   if (different >= 0)
     throw new ReplayMismatch(
       different + 1,

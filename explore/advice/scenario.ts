@@ -28,7 +28,8 @@ export function findScenarioChange(before: Cluster, after: Cluster): string | un
 const listOperations = ({ workload, clients, nodes }: Cluster): unknown =>
   workload ?? clients.map((own) => own.map(({ invocation, nodes: at }) => [invocation, at.map((i) => nodes[i]!.id)]))
 
-const describeClock = ({ clock }: Cluster): string => [clock?.jumps, clock?.skew, clock?.synchronous].join(' ')
+const describeClock = ({ clock }: Cluster): string =>
+  [clock?.jumps, clock?.skew, clock?.synchronous, clock?.punctual].join(' ')
 
 const listLies = ({ forgeries, nodes }: Cluster): string[] =>
   forgeries.map(({ from, to, message }) => canonicalText(toJson([nodes[from]!.id, nodes[to]!.id, message])))

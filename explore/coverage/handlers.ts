@@ -10,13 +10,14 @@ export function handlersOf({ cluster }: System): string[] {
   return [...roles].flatMap(([role, definition]) => entriesOf(definition).map((entry) => `${role}.${entry}`))
 }
 
-function entriesOf({ invoke = {}, receive = {}, timeout = {}, recover }: Definition): string[] {
+function entriesOf({ invoke = {}, receive = {}, timeout = {}, recover, actions }: Definition): string[] {
   return [
     'init',
     ...Object.keys(invoke).map((f) => `invoke.${f}`),
     ...Object.keys(receive).map((type) => `receive.${type}`),
     ...Object.keys(timeout).map((timer) => `timeout.${timer}`),
     ...(recover ? ['recover'] : []),
+    ...(actions ? ['act'] : []),
   ]
 }
 
@@ -60,6 +61,8 @@ export function handlerOf(system: System, { before, stimulus }: Reaction): strin
       return isGray(system, before) ? undefined : `${role}.invoke.${reactions.operations[operand]!.f}`
     case STIMULUS.restart:
       return definition.recover ? `${role}.recover` : undefined
+    case STIMULUS.act:
+      return `${role}.act`
     case STIMULUS.start:
       return `${role}.init`
     default:

@@ -1,5 +1,5 @@
 /** Limits an explicit search to some events. Such a search can find violations, but proves nothing. */
-import { EVENT, kindOf, operandOf } from '../../kernel/index.js'
+import { EVENT, kindOf, nodeOf } from '../../kernel/index.js'
 import type { EventFilter } from './cluster-space.js'
 
 export interface EventRestriction {
@@ -12,7 +12,7 @@ export interface EventRestriction {
 export const restrictionFilter =
   ({ timerNodes }: EventRestriction): EventFilter =>
   (event) =>
-    timerNodes === undefined || kindOf(event) !== EVENT.timeout || timerNodes.includes(operandOf(event) >> 5)
+    timerNodes === undefined || kindOf(event) !== EVENT.timeout || timerNodes.includes(nodeOf(event))
 
 /** Whether a permutation of the nodes maps the restriction to itself. */
 export const preservesRestriction = ({ timerNodes = [] }: EventRestriction, permutation: readonly number[]): boolean =>

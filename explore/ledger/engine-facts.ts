@@ -58,7 +58,7 @@ export function factsOfRuns(findings: PropertyFindings, terms = PROTOCOL_KIND.te
 
 function gapOfRuns(property: AnyProperty, findings: PropertyFindings, noStep: string): Gap | undefined {
   const { runs, steps, coverage, activity } = findings
-  const { nonVacuousRuns, vacuous } = findings.of(property.name)
+  const { nonVacuousRuns, vacuous, busy } = findings.of(property.name)
   if (steps === 0) return unknownVerdict('vacuous', noStep)
   if (property.kind === 'sometimes')
     return unknownVerdict('limit', `not reached in ${runs} ${runs === 1 ? 'run' : 'runs'}`)
@@ -66,7 +66,9 @@ function gapOfRuns(property: AnyProperty, findings: PropertyFindings, noStep: st
   const withheld = withheldVerdictOf(property, activity)
   if (withheld !== undefined || nonVacuousRuns > 0) return withheld
   const fallback =
-    property.kind === 'finally' ? `none of ${runs} runs became quiescent` : 'no run could have violated it'
+    property.kind === 'finally'
+      ? `none of ${runs} runs became quiescent${busy ? `: in the first, ${busy}` : ''}`
+      : 'no run could have violated it'
   return unknownVerdict('vacuous', vacuous ?? fallback)
 }
 

@@ -128,7 +128,7 @@ export class SymbolicSpace {
         if (reached !== NO_WORDS) this.#reach(context, this.#applyEffect(state, group, effect), reached)
       })
     for (const event of this.contexts.environmentEvents(context)) {
-      const reached = kindOf(event) === EVENT.tick ? this.guards.mayTick(words, state[system.at.partition]!) : words
+      const reached = kindOf(event) === EVENT.tick ? this.guards.mayTick(words, state) : words
       if (reached !== NO_WORDS) this.#reach(context, system.step(state, event, 0).words, reached)
     }
   }

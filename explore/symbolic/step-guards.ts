@@ -1,4 +1,7 @@
 /** The preconditions that depend on several nodes, as filters of whole words. They mirror the kernel's `enabledEvents`. */
+import { getOrInsert } from '../../kernel/base/index.js'
+import type { State } from '../../kernel/index.js'
+import { hasDueWork } from '../../kernel/internal.js'
 import { FLAG } from '../../kernel/system/index.js'
 import { type Alphabet, LETTER } from './alphabet.js'
 import { ACCEPT_WORDS, REJECT_WORDS, type WordFilter, type WordSet, type WordSets } from './diagram/index.js'
@@ -21,6 +24,7 @@ class ListStates {
 
 export class StepGuards {
   readonly #tickFilters = new Map<number, WordFilter>()
+  readonly #dueFilters = new Map<string, WordFilter>()
   readonly #sendFilters = new Map<number, WordFilter>()
 
   constructor(
@@ -28,11 +32,23 @@ export class StepGuards {
     readonly alphabet: Alphabet,
   ) {}
 
-  /** The words in which the clock may tick: a synchronous network must first deliver what it can. */
-  mayTick(set: WordSet, partition: number): WordSet {
-    if (this.alphabet.system.cluster.clock?.synchronous !== true) return set
-    if (!this.#tickFilters.has(partition)) this.#tickFilters.set(partition, this.#tickFilter(partition))
-    return this.#tickFilters.get(partition)!(set)
+  /** The words in which the clock may tick: a synchronous network must first deliver what it can, and punctual nodes do what is due. */
+  mayTick(set: WordSet, context: State): WordSet {
+    const { cluster, at } = this.alphabet.system
+    const [partition, clocks] = [context[at.partition]!, context.slice(at.time, at.network).join()]
+    const punctual = cluster.clock!.punctual
+      ? getOrInsert(this.#dueFilters, clocks, () => this.#dueFilter(context))(set)
+      : set
+    if (!cluster.clock!.synchronous) return punctual
+    return getOrInsert(this.#tickFilters, partition, () => this.#tickFilter(partition))(punctual)
+  }
+
+  #dueFilter(context: State): WordFilter {
+    const { kinds, values, nodes, system } = this.alphabet
+    return this.sets.filter((state, letter) => {
+      if (kinds[letter] !== LETTER.local) return this.alphabet.isLastSeparator(letter) ? ACCEPT_WORDS : state
+      return hasDueWork(system, values[letter]!, system.nowAt(context, nodes[letter]!)) ? REJECT_WORDS : state
+    })
   }
 
   /** The words in which sending `envelope` makes a difference: it is not in flight, and not dead at its receiver. */

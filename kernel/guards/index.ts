@@ -1,4 +1,5 @@
 /** Guards against impure handlers, and source locations in a user's code. */
+export { guardDate } from './ambient.js'
 export { Declaration, declarationOf, optionNames } from './declaration.js'
 export {
   type AssumptionCode,
@@ -18,6 +19,7 @@ export {
   type Callee,
   captureStack,
   displayPath,
+  findOutermostCaller,
   findUserCaller,
   findUserFrame,
   locationSuffix,

@@ -94,6 +94,13 @@ export function findUserCaller(holder: StackHolder, isCaller = isOutsideImmutabl
   return caller !== undefined && isUserCode(caller) ? caller : undefined
 }
 
+/** Returns the outermost of the user's frames at the top of the stack. While a file loads, that is a line of that file. */
+export function findOutermostCaller(holder: StackHolder): SourceLocation | undefined {
+  const frames = parseFrames(holder)
+  const end = frames.findIndex((frame) => !isUserCode(frame))
+  return frames[(end < 0 ? frames.length : end) - 1]
+}
+
 /** Enough to pass through any operation of Immutable. */
 const CALLER_FRAMES_MAX = 32
 /** Enough to pass through the guards' own wrappers. */

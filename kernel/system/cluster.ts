@@ -7,6 +7,7 @@ import { configWith } from '../fields.js'
 import { declarationOf } from '../guards/declaration.js'
 import { ModelGuards } from '../guards/model-guards.js'
 import { trapUnknownReads } from '../guards/unknown-fields.js'
+import { implementationOf } from '../implementation.js'
 import { modelKind } from '../model-kind.js'
 import type { AnyProtocol, Clock, ErasedProtocol, Network } from '../protocol.js'
 import { CLOCK_OPTIONS } from '../protocol-options.js'
@@ -84,6 +85,8 @@ export interface ClusterClock {
   readonly jumps: readonly number[]
   readonly skew: number
   readonly synchronous: boolean
+  /** @internal */
+  readonly punctual: boolean
 }
 
 export interface ForgedMessage {
@@ -96,6 +99,8 @@ export interface ForgedMessage {
 export type WorkloadJson = readonly (readonly Json[])[]
 
 export interface ClusterOptions {
+  /** @internal Labels the timers of implementations as in the traces of earlier releases. */
+  readonly fullTimerLabels?: boolean
   /** A named configuration, or an object whose fields replace those of the first one. Default: the first. */
   readonly config?: string | object
   /** Overrides for individual budgets of the protocol. */
@@ -124,7 +129,10 @@ export function buildCluster(protocol: AnyProtocol, options: ClusterOptions = {}
   const clock = clockOf(location, protocol, config)
   const nodes = makeNodes(location, definition, config, clock)
   const guards = new ModelGuards(location, modelKind(protocol).declaredModel(protocol), config)
-  const timers = new Timers(timerNamesOf(definition), location, guards.diagnostics)
+  const timers = new Timers(timerNamesOf(definition), location, guards.diagnostics, {
+    isOpen: implementationOf(definition) !== undefined,
+    hasFullLabels: options.fullTimerLabels,
+  })
   const forgeries = forgedMessagesOf(location, definition, config, nodes)
   const workload = workloadOf(location, definition, config, options.workload)
   return {
@@ -292,7 +300,7 @@ function clockOf(location: string, protocol: AnyProtocol, config: object): Clust
   if (definition.clock === undefined) return null
   const given = perConfig<Clock>(location, 'clock', definition.clock, config)
   declarationOf(protocol)?.checkOptions(`${protocol.name}: clock`, given, CLOCK_OPTIONS)
-  const { horizon, jumps = [1, -1], skew = Infinity, synchronous = false } = given
+  const { horizon, jumps = [1, -1], skew = Infinity, synchronous = false, punctual = false } = given
   if (!Number.isInteger(horizon) || horizon < 0)
     throw new ModelError(location, `expected the clock's horizon to be a whole number of ticks, got ${horizon}`)
   if (jumps.length > JUMPS_MAX || !jumps.every((jump) => Number.isInteger(jump) && jump !== 0))
@@ -301,7 +309,12 @@ function clockOf(location: string, protocol: AnyProtocol, config: object): Clust
       `expected the clock's jumps to be whole numbers other than 0, got ${jumps.join(', ')}`,
     )
   if (!(skew >= 0)) throw new ModelError(location, `expected the clock's skew to be 0 or more, got ${skew}`)
-  return { reader: new ClockReader(), horizon, jumps, skew, synchronous }
+  if (punctual && !Object.values(definition.roles).some((role) => role.definition.runtime !== undefined))
+    throw new ModelError(
+      location,
+      'expected a simulated program for a punctual clock, got only timers without deadlines',
+    )
+  return { reader: new ClockReader(), horizon, jumps, skew, synchronous, punctual }
 }
 
 function forgedMessagesOf(

@@ -5,7 +5,7 @@
  */
 import { EVENT, kindOf, nodeOf, operandOf } from './events.js'
 import type { State } from './layout.js'
-import { STIMULUS } from './reactions.js'
+import { STIMULUS } from './stimuli.js'
 import type { System } from './system.js'
 
 /** Whether a node in this local state may drop an input. `operand` is an envelope, or the index of an operation. */

@@ -74,6 +74,7 @@ export const EVENTS = {
     isRuntime: true,
   },
   proceed: { kind: 20, of: 'node', where: { paused: false }, isRuntime: true },
+  act: { kind: 21, of: 'node', where: { paused: false } },
   clock: { kind: 15, of: 'jump', spends: ['clock'], isFault: true },
   giveUp: { kind: 9, of: 'client', spends: ['giveUp'], isFault: true },
   forge: { kind: 16, of: 'lie', spends: ['byzantine'], isFault: true },
@@ -107,11 +108,13 @@ export const eventOf = (kind: number, operand: number): number => (kind << OPERA
 export const kindOf = (event: number): number => event >> OPERAND_BITS
 export const operandOf = (event: number): number => event & ((1 << OPERAND_BITS) - 1)
 
-// Three kinds pack two numbers into the operand. A node has at most 32 timers; nodes and clock jumps number at most 64.
-export const timeoutEvent = (node: number, timer: number): number => eventOf(EVENT.timeout, (node << 5) | timer)
+// Three kinds pack two numbers into the operand. Nodes and clock jumps number at most 64. A timer's low five bits come
+// below its node, and the others, which only an implementation needs, above it.
+export const timeoutEvent = (node: number, timer: number): number =>
+  eventOf(EVENT.timeout, ((timer >> 5) << 11) | (node << 5) | (timer & 31))
 export const invokeEvent = (client: number, node: number): number => eventOf(EVENT.invoke, (client << 6) | node)
 export const clockEvent = (node: number, jump: number): number => eventOf(EVENT.clock, (node << 6) | jump)
-export const timerOf = (timeout: number): number => timeout & 31
+export const timerOf = (timeout: number): number => ((operandOf(timeout) >> 11) << 5) | (timeout & 31)
 export const clientOf = (invoke: number): number => operandOf(invoke) >> 6
 export const jumpOf = (clock: number): number => clock & 63
 
@@ -119,5 +122,6 @@ export const jumpOf = (clock: number): number => clock & 63
 export function nodeOf(event: number): number {
   const kind = kindOf(event)
   if (kind === EVENT.invoke) return event & 63
-  return operandOf(event) >> (kind === EVENT.timeout ? 5 : kind === EVENT.clock ? 6 : 0)
+  if (kind === EVENT.timeout) return (event >> 5) & 63
+  return operandOf(event) >> (kind === EVENT.clock ? 6 : 0)
 }

@@ -13,6 +13,7 @@ import {
   kindOf,
   nodeOf,
   operandOf,
+  timeoutEvent,
   timerOf,
 } from './events.js'
 import type { State } from './layout.js'
@@ -80,7 +81,7 @@ function fieldsOf(system: System, state: State, of: EventDefinition['of'], event
 
 function choiceOf(system: System, state: State, event: number, alternative: number): { choice?: string } {
   const first = system.alternatives(state, event)
-  const choice = first < 0 ? null : system.reactions.reaction(first + alternative).choice
+  const choice = first < 0 ? null : system.reactions.choiceAt(first, alternative)
   return choice === null ? {} : { choice }
 }
 
@@ -88,7 +89,8 @@ function choiceOf(system: System, state: State, event: number, alternative: numb
  * Returns the choice that matches a scheduled event, if it is enabled in `state`. An `invoke` matches its client's next
  * operation, whatever that is; other events match by content.
  */
-export function resolveEvent(system: System, state: State, scheduled: ScheduledEvent): ChosenEvent | undefined {
+export function resolveEvent(system: System, state: State, given: ScheduledEvent): ChosenEvent | undefined {
+  const scheduled = currentEventOf(system, given)
   const event = encode(system, scheduled)
   if (event === undefined || !isEnabled(system, state, event)) return undefined
   const count = system.alternativeCount(state, event)
@@ -96,8 +98,16 @@ export function resolveEvent(system: System, state: State, scheduled: ScheduledE
   if (wanted === undefined) return count === 1 ? { event, alternative: 0 } : undefined
   const first = system.alternatives(state, event)
   for (let alternative = 0; alternative < count; alternative++)
-    if (system.reactions.reaction(first + alternative).choice === wanted) return { event, alternative }
+    if (system.reactions.choiceAt(first, alternative) === wanted) return { event, alternative }
   return undefined
+}
+
+/** Earlier releases recorded the immediates of a simulated program, and its work on the thread pool, as timeouts. */
+export function currentEventOf({ cluster }: System, event: ScheduledEvent): ScheduledEvent {
+  if (event.type !== 'timeout' || event.choice === undefined) return event
+  const { runtime } = cluster.nodes.find(({ id }) => id === event.node)?.definition ?? {}
+  const choice = runtime?.proceedingFor?.(event.choice)
+  return choice === undefined ? event : { type: 'proceed', node: event.node, choice }
 }
 
 function encode(system: System, scheduled: ScheduledEvent): number | undefined {
@@ -118,8 +128,10 @@ function encodeOperand(system: System, scheduled: ScheduledEvent): number {
       const [from, to] = [nodeAt(scheduled.from), nodeAt(scheduled.to)]
       return from < 0 || to < 0 ? -1 : system.messages.find(from, to, scheduled.message)
     }
-    case 'timeout':
-      return both(nodeAt(scheduled.node), 5, cluster.timers.labels.indexOf(scheduled.timer))
+    case 'timeout': {
+      const [node, timer] = [nodeAt(scheduled.node), cluster.timers.find(scheduled.timer)]
+      return node < 0 || timer < 0 ? -1 : operandOf(timeoutEvent(node, timer))
+    }
     case 'invoke':
       return both(clientAt(system, scheduled.client), 6, nodeAt(scheduled.node))
     case 'clock':

@@ -16,7 +16,7 @@ import type { Timers } from './timers.js'
 export const FLAG = { up: 1, paused: 2, gray: 4, slow: 8 } as const
 const FLAG_BITS = 4
 const NODE_BITS = 6
-const NO_FIELDS: readonly string[] = []
+const NO_NAMES: readonly string[] = []
 
 /** A local state id determines its node, so memo keys need not include the node. Role states are interned per role. */
 export class Locals {
@@ -44,7 +44,7 @@ export class Locals {
     return this.#contentOf.length
   }
 
-  /** `timers` is a bit set over the cluster's timers, and `flags` one over `FLAG`. `disk` is for buffered roles. */
+  /** `timers` is a set of the cluster's `Timers`, and `flags` a bit set over `FLAG`. `disk` is for buffered roles. */
   idOf(node: number, state: unknown, timers: number, flags: number, location: string, disk?: unknown): number {
     const interner = this.#states[node]!
     const intern = (value: unknown) =>
@@ -143,8 +143,14 @@ export class Locals {
     return Object.fromEntries(Object.entries(json as object).filter(([field]) => !hidden.includes(field)))
   }
 
+  /** The labels of the actions that the node offers in this state. */
+  actionsOf(local: number): readonly string[] {
+    const { definition, context } = this.nodes[this.nodeOf(local)]!
+    return definition.actions?.offered(this.stateOf(local) as never, context as never) ?? NO_NAMES
+  }
+
   hiddenOf(node: number): readonly string[] {
-    return this.nodes[node]!.definition.hidden ?? NO_FIELDS
+    return this.nodes[node]!.definition.hidden ?? NO_NAMES
   }
 
   /** Whether two local states of one node are equal apart from their timers. */

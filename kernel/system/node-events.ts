@@ -1,8 +1,8 @@
 /** Faults and recoveries of nodes: their preconditions and effects. */
 import type { RuntimeEvent } from '../runtime.js'
-import { type BudgetName, EVENTS, type EventDefinition, type EventName } from './events.js'
+import { type BudgetName, EVENT, EVENTS, type EventDefinition, type EventName } from './events.js'
 import { FLAG } from './locals.js'
-import { STIMULUS, stimulusOf } from './reactions.js'
+import { STIMULUS, stimulusOf } from './stimuli.js'
 import type { System } from './system.js'
 
 export interface NodeEvent {
@@ -47,6 +47,7 @@ export const NODE_EVENTS: readonly NodeEvent[] = Object.entries<EventDefinition>
 export function canAffect(system: System, event: NodeEvent, local: number): boolean {
   const { locals } = system
   if ((locals.flagsOf(local) & event.mask) !== event.flags) return false
+  if (event.kind === EVENT.act) return locals.actionsOf(local).length > 0
   const { definition, context } = locals.nodes[locals.nodeOf(local)]!
   if (event.runtime !== undefined)
     return definition.runtime?.allows(event.runtime, locals.stateOf(local) as never, context as never) === true

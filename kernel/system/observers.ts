@@ -11,14 +11,8 @@ import type { Parts } from '../value/parts.js'
 import type { Rename } from '../value/rename.js'
 import { callOnce, type Handler } from './calls.js'
 import { type Cluster, protocolName } from './cluster.js'
-import {
-  PURITY_CHECK_FIRST,
-  PURITY_CHECK_INTERVAL,
-  type Reactions,
-  STIMULUS,
-  stimulusKind,
-  stimulusOperand,
-} from './reactions.js'
+import { PURITY_CHECK_FIRST, PURITY_CHECK_INTERVAL, type Reactions } from './reactions.js'
+import { STIMULUS, stimulusKind, stimulusOperand } from './stimuli.js'
 
 /** Defined in pages. Their model has been checked already, so the bundler can drop the validation. */
 declare const FAULTLINE_PAGE: true | undefined
@@ -237,6 +231,7 @@ export class Observers {
         return { type: 'timeout', timer: this.cluster.timers.of(operand) }
       case STIMULUS.invoke:
         return { type: 'invoke', operation: this.reactions.operations[operand]!.invocation }
+      case STIMULUS.act:
       case STIMULUS.proceed:
       case STIMULUS.callFailure:
         return { type: 'timeout', timer: STIMULUS_NAMES[stimulusKind(stimulus)] }

@@ -10,8 +10,9 @@ import { isDerived, isShipped } from '../provenance.js'
 import { callOnce, type Handler } from './calls.js'
 import { protocolName } from './cluster.js'
 import { statesAfterFaults } from './node-events.js'
-import { type Reaction, STIMULUS, stimulusOf } from './reactions.js'
+import type { Reaction } from './reactions.js'
 import { ReductionError } from './reduction-error.js'
+import { STIMULUS, stimulusOf } from './stimuli.js'
 import type { System } from './system.js'
 
 const [ALIVE, DEAD] = [0, 1]

@@ -12,7 +12,7 @@ const LOCATION = 'a copied state'
 export function copyLocal({ locals, cluster }: System, to: System, local: number): number {
   const timers = cluster.timers
     .in(locals.timersOf(local))
-    .reduce((bits, id) => bits | (1 << to.cluster.timers.idOf(cluster.timers.of(id), LOCATION)), 0)
+    .reduce((set, id) => to.cluster.timers.with(set, to.cluster.timers.idOf(cluster.timers.of(id), LOCATION), true), 0)
   const [node, flags] = [locals.nodeOf(local), locals.flagsOf(local)]
   return to.locals.idOf(node, locals.stateOf(local), timers, flags, LOCATION, locals.diskOf(local))
 }

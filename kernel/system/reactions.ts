@@ -12,27 +12,8 @@ import { completionOf } from './completions.js'
 import { checkDurable, FLAG, type Locals } from './locals.js'
 import type { Messages } from './messages.js'
 import type { WithProgramResults } from './program-results.js'
+import { entryOf, STIMULUS, stimulusKind, stimulusOf, stimulusOperand } from './stimuli.js'
 import type { Timer } from './timers.js'
-
-/** The kinds of input to a node. A stimulus packs its kind with an operand: an envelope, a timer or an operation. */
-export const STIMULUS = {
-  receive: 0,
-  timeout: 1,
-  invoke: 2,
-  restart: 3,
-  crash: 4,
-  powerLoss: 5,
-  start: 6,
-  wipe: 7,
-  callFailure: 8,
-  proceed: 9,
-}
-const OPERAND_BITS = 26
-const OPERAND_MASK = (1 << OPERAND_BITS) - 1
-
-export const stimulusOf = (kind: number, operand: number): number => (kind << OPERAND_BITS) | operand
-export const stimulusKind = (stimulus: number): number => stimulus >> OPERAND_BITS
-export const stimulusOperand = (stimulus: number): number => stimulus & OPERAND_MASK
 
 export interface Completion {
   /** Sequential id across all reactions. */
@@ -58,6 +39,11 @@ export interface Reaction extends WithProgramResults {
   readonly alternatives: number
 }
 
+interface Offer {
+  readonly local: number
+  readonly labels: readonly string[]
+}
+
 /** With more alternatives than this, reactions are built on demand, because a random run takes only one. */
 const EAGER_ALTERNATIVES_MAX = 63
 
@@ -67,6 +53,7 @@ const TIMED = -2
 export const PURITY_CHECK_FIRST = 500
 export const PURITY_CHECK_INTERVAL = 8
 const NONE = -1
+const ACT = stimulusOf(STIMULUS.act, 0)
 
 /** The only option of a stimulus that runs no handler. */
 const withoutEffects = (state: unknown): HandlerOptions => [[null, new Transition(state, [])]]
@@ -77,6 +64,8 @@ export class Reactions {
   /** Results of handlers that read their clock, by memo index and clock reading. */
   readonly #timedMemo = new PairTable()
   #timed = 0
+  /** The actions that nodes offer, by the id of the first. Real code takes only those that a run chooses. */
+  readonly #offers = new Map<number, Offer>()
   readonly #starts: Reaction[] = []
   readonly #operations: ReadonlyMap<string, number>
   readonly #nodes: ReadonlyMap<unknown, number>
@@ -112,20 +101,32 @@ export class Reactions {
     return this.#reactions[id] ?? this.#buildLazily(id)
   }
 
-  /** Calls the handler again, with the input of the nearest alternative that is built. The first always is. */
+  /** The number of alternatives that begin at `first`. */
+  countFrom(first: number): number {
+    return this.#reactions[first]?.alternatives ?? this.#offers.get(first)!.labels.length
+  }
+
+  /** The label of one of the alternatives that begin at `first`. */
+  choiceAt(first: number, alternative: number): string | null {
+    return this.#offers.get(first)?.labels[alternative] ?? this.reaction(first + alternative).choice
+  }
+
+  /** Calls the handler again, with the input of the nearest alternative that is built, or else of their offer. */
   #buildLazily(id: number): Reaction {
     let known = id
-    while (this.#reactions[known] === undefined) known--
-    const { before, stimulus, alternative } = this.#reactions[known]!
+    while (this.#reactions[known] === undefined && !this.#offers.has(known)) known--
+    const built = this.#reactions[known] ?? { before: this.#offers.get(known)!.local, stimulus: ACT, alternative: 0 }
+    const { before, stimulus } = built
+    const alternative = built.alternative + id - known
     const location = this.#locationOf(this.locals.nodeOf(before), stimulus)
-    const options = this.#dispatch(before, stimulus, location)
-    const reaction = this.#reactionOf(before, stimulus, options, alternative + id - known, location)
+    const options = this.#dispatch(before, stimulus, location, alternative)
+    const reaction = this.#reactionOf(before, stimulus, options, alternative, location)
     this.#reactions[id] = reaction
     return reaction
   }
 
   idsFrom(first: number): number[] {
-    return Array.from({ length: this.reaction(first).alternatives }, (_, i) => first + i)
+    return Array.from({ length: this.countFrom(first) }, (_, i) => first + i)
   }
 
   /**
@@ -164,10 +165,15 @@ export class Reactions {
   }
 
   #react(local: number, stimulus: number): number {
-    const node = this.locals.nodeOf(local)
-    const location = this.#locationOf(node, stimulus)
-    const options = this.#dispatch(local, stimulus, location)
     const first = this.#reactions.length
+    if (stimulus === ACT && this.cluster.clock === null) {
+      const labels = this.locals.actionsOf(local)
+      this.#offers.set(first, { local, labels })
+      for (const _ of labels) this.#reactions.push(undefined)
+      return first
+    }
+    const location = this.#locationOf(this.locals.nodeOf(local), stimulus)
+    const options = this.#dispatch(local, stimulus, location)
     // Building an alternative later calls its handler again. With a clock, that call could read another time.
     const made = options.length > EAGER_ALTERNATIVES_MAX && this.cluster.clock === null ? 1 : options.length
     for (let i = 0; i < options.length; i++)
@@ -193,7 +199,8 @@ export class Reactions {
     return reaction
   }
 
-  #dispatch(local: number, stimulus: number, location: string): HandlerOptions {
+  /** With `wanted`, the other alternatives may be placeholders. */
+  #dispatch(local: number, stimulus: number, location: string, wanted?: number): HandlerOptions {
     const { definition, context } = this.cluster.nodes[this.locals.nodeOf(local)]!
     const state = this.locals.stateOf(local)
     const operand = stimulusOperand(stimulus)
@@ -233,6 +240,11 @@ export class Reactions {
         return this.#outcome(location, definition.runtime?.callFailure, [state, context], local)
       case STIMULUS.proceed:
         return this.#outcome(location, definition.runtime?.proceed, [state, context], local)
+      case STIMULUS.act:
+        return this.locals.actionsOf(local).map((label, i) => {
+          if ((wanted ?? i) !== i) return [label, new Transition(state, [])]
+          return [label, this.#outcome(location, definition.actions!.take, [state, label, context], local)[0]![1]]
+        })
       default: {
         const reset = this.#reset(local, state, definition.durable)
         const { runtime } = definition
@@ -295,7 +307,7 @@ export class Reactions {
     // A timer that fires is spent; a crash clears them all.
     let timers = isDown ? 0 : this.locals.timersOf(before)
     let disk = this.locals.diskOf(kind === STIMULUS.wipe ? this.start(node).before : before)
-    if (kind === STIMULUS.timeout) timers &= ~(1 << stimulusOperand(stimulus))
+    if (kind === STIMULUS.timeout) timers = this.cluster.timers.with(timers, stimulusOperand(stimulus), false)
     let [lastMessage, lastBody]: [unknown, number] = [undefined, -1]
     for (const effect of effects) {
       switch (effect?.effect) {
@@ -308,11 +320,11 @@ export class Reactions {
           sends.push(this.messages.envelopeWith(node, this.#receiver(effect, location), lastBody))
           break
         case 'set-timer':
-          timers |= this.#timerBit(node, effect.timer, location)
+        case 'cancel-timer': {
+          const timer = this.#timerId(node, effect.timer, location)
+          timers = this.cluster.timers.with(timers, timer, effect.effect === 'set-timer')
           break
-        case 'cancel-timer':
-          timers &= ~this.#timerBit(node, effect.timer, location)
-          break
+        }
         case 'sync':
           if (disk === undefined)
             throw new ModelError(location, 'expected sync() in a role that is buffered, got one that is not')
@@ -354,7 +366,7 @@ export class Reactions {
     throw new ModelError(location, `expected to send to a node of the cluster, got ${String(to)}${hint}`)
   }
 
-  #timerBit(node: number, timer: Timer, location: string): number {
+  #timerId(node: number, timer: Timer, location: string): number {
     const { role, definition } = this.cluster.nodes[node]!
     const name = typeof timer === 'string' ? timer : timer?.type
     if (!definition.timeout?.[name])
@@ -362,7 +374,7 @@ export class Reactions {
         location,
         `expected a timer that role ${role} handles, got ${name}: there is no timeout.${name}`,
       )
-    return 1 << this.cluster.timers.idOf(timer, location)
+    return this.cluster.timers.idOf(timer, location)
   }
 
   #locationOf(node: number, stimulus: number): string {
@@ -370,29 +382,9 @@ export class Reactions {
     if (known >= 0) return this.#locations[known]!
     const { protocol, nodes, guards } = this.cluster
     const { place: location } = guards.trackerOf(
-      `${protocolName(protocol)}: ${nodes[node]!.role}.${this.#entryOf(stimulus)}`,
+      `${protocolName(protocol)}: ${nodes[node]!.role}.${entryOf(this, stimulus)}`,
     ).scope
     this.#locationIds.set(node, stimulus, this.#locations.push(location) - 1)
     return location
-  }
-
-  #entryOf(stimulus: number): string {
-    const operand = stimulusOperand(stimulus)
-    switch (stimulusKind(stimulus)) {
-      case STIMULUS.receive:
-        return `receive.${this.messages.typeOf(operand)}`
-      case STIMULUS.timeout:
-        return `timeout.${this.cluster.timers.nameOf(operand)}`
-      case STIMULUS.invoke:
-        return `invoke.${this.operations[operand]!.f}`
-      case STIMULUS.restart:
-        return 'recover'
-      case STIMULUS.callFailure:
-        return 'callFailure'
-      case STIMULUS.proceed:
-        return 'proceed'
-      default:
-        return 'crash'
-    }
   }
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../event.js'
 import { clientOf, EVENT, eventOf, KINDS, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
 import { describe } from './labels.js'
 import type { State } from './layout.js'
-import { STIMULUS, stimulusKind, stimulusOperand } from './reactions.js'
+import { STIMULUS, stimulusKind, stimulusOperand } from './stimuli.js'
 import type { System } from './system.js'
 
 /** The cause of a step of a protocol. `node` is the node at which it happens; for a message, that is the receiver. */
@@ -24,7 +24,7 @@ export type StepEvent<Message = { readonly type: string }> =
     }
   | { readonly type: 'crash'; readonly node: NodeId; readonly unsynced?: true }
   | {
-      readonly type: 'restart' | 'wipe' | 'pause' | 'resume' | 'gray' | 'slow' | 'proceed' | 'callFailure'
+      readonly type: 'restart' | 'wipe' | 'pause' | 'resume' | 'gray' | 'slow' | 'proceed' | 'callFailure' | 'act'
       readonly node: NodeId
     }
   | { readonly type: 'clock'; readonly node: NodeId; readonly by: number }

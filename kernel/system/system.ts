@@ -16,7 +16,8 @@ import { NODE_EVENTS, type NodeEvent } from './node-events.js'
 import { Observers } from './observers.js'
 import { Obsolescence } from './obsolete.js'
 import { allSplits, type Split } from './partitions.js'
-import { Reactions, STIMULUS, stimulusOf } from './reactions.js'
+import { Reactions } from './reactions.js'
+import { STIMULUS, stimulusOf } from './stimuli.js'
 import { type StepLog, Successors, stateFrom } from './successor.js'
 
 export interface SystemOptions extends ClusterOptions {
@@ -84,7 +85,8 @@ export class System {
       BUDGETS.map((name) => [name, { slot: this.at.budgets[name], limit: cluster.budgets[name] }]),
     ) as Record<BudgetName, BudgetSlot>
     this.nodeEvents = NODE_EVENTS.filter(
-      ({ spends, runtime }) =>
+      ({ kind, spends, runtime }) =>
+        (kind !== EVENT.act || cluster.nodes.some(({ definition }) => definition.actions !== undefined)) &&
         spends.every((name) => cluster.budgets[name] > 0) &&
         (runtime === undefined || protocol.definition.runtime !== undefined),
     )
@@ -166,7 +168,7 @@ export class System {
   dueTimers(local: number, now: number): readonly number[] {
     const { cluster, locals } = this
     const timers = locals.timersOf(local)
-    if (timers === 0 || cluster.clock === null) return cluster.timers.in(timers)
+    if (timers === 0 || cluster.protocol.definition.runtime === undefined) return cluster.timers.in(timers)
     const { definition, context } = cluster.nodes[locals.nodeOf(local)]!
     const isDue = definition.runtime?.isDue(locals.stateOf(local) as never, now, context as never) ?? true
     return cluster.timers.in(isDue ? timers : 0)
@@ -175,7 +177,7 @@ export class System {
   /** Returns the number of alternatives of an enabled event (see `choose` in the vocabulary). */
   alternativeCount(state: State, event: number): number {
     const first = this.alternatives(state, event)
-    return first < 0 ? 1 : this.reactions.reaction(first).alternatives
+    return first < 0 ? 1 : this.reactions.countFrom(first)
   }
 
   /** Returns the state after an enabled event. `alternative` counts from 0. Throws `ModelError` if a handler fails. */

@@ -70,6 +70,7 @@ function faultOf({ event }: TraceStep): { readonly f: string; readonly value?: J
     case 'giveUp':
     case 'tick':
     case 'proceed':
+    case 'act':
       return undefined
     case 'partition':
       return { f: event.type, value: event.groups.map((group) => [...group]) }
