@@ -96,7 +96,7 @@ export class TimerPacer {
     this.resting = []
     this.burst = this.burst.filter((event) => steps.includes(event))
     if (this.burst.length > 0) return this.burst
-    const work = steps.filter((event) => !isTimeEvent(event) || this.isPrompt(state, event))
+    const work = steps.filter((event) => !isTimeEvent(event))
     this.queue = [...new Set([...this.queue.filter((event) => work.includes(event)), ...work])]
     if (work.length > 0 && this.isLockstep) return this.happens(LOCKSTEP_PERCENT) ? this.queue.slice(0, 1) : work
     if (work.length === steps.length) return steps
@@ -120,15 +120,6 @@ export class TimerPacer {
   /** The first alternative of a timeout is the earliest deadline, which is a poll more often than maintenance. */
   prefersFirstAlternative(event: number): boolean {
     return isTimeout(event) && this.isUsual()
-  }
-
-  /** Such a timer continues a request. If it waited for all other work, the requests that hash a password would never race. */
-  private isPrompt(state: State, event: number): boolean {
-    if (!isTimeout(event)) return false
-    const { cluster, locals } = this.system
-    const { definition, context } = cluster.nodes[nodeOf(event)]!
-    const own = locals.stateOf(state[nodeOf(event)]!)
-    return definition.runtime?.hasPromptTimer?.(own as never, context as never) === true
   }
 
   private isUsual(): boolean {

@@ -58,6 +58,7 @@ export class PropertyFindings {
       this.#byName.set(found.property, {
         ...known,
         ...found,
+        ...(known.busy !== undefined && { busy: known.busy }),
         ...(known.stall !== undefined && (known.stall.isProved || !found.stall?.isProved) && { stall: known.stall }),
         nonVacuousRuns: known.nonVacuousRuns + found.nonVacuousRuns,
       })

@@ -21,6 +21,7 @@ export const SCHEDULE_OPTIONS = {
   faults: 0,
   workload: 0,
   reliableClocksJump: 0,
+  fullTimerLabels: 0,
   checkPurity: 0,
   depth: 0,
   scheduler: 0,

@@ -92,7 +92,7 @@ function alternativeOf({ system, last }: Run, event: number, scheduled: Schedule
   if (wanted === undefined) return count === 1 ? { event, alternative: 0 } : undefined
   const first = system.alternatives(last, event)
   for (let alternative = 0; first >= 0 && alternative < count; alternative++)
-    if (system.reactions.reaction(first + alternative).choice === wanted) return { event, alternative }
+    if (system.reactions.choiceAt(first, alternative) === wanted) return { event, alternative }
   return undefined
 }
 
