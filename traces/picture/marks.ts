@@ -78,7 +78,7 @@ function stepMarks(geometry: Geometry, number: number): Mark[] {
   if (step?.lane === undefined || !geometry.folding.isDrawn(step.lane)) return []
   const [x, y] = [geometry.x(step.lane), geometry.y(number)]
   const key = `step ${number}`
-  if (step.tag === undefined || step.type === 'proceed')
+  if (step.tag === undefined || step.type === 'proceed' || step.type === 'act')
     return step.type === 'lose' || step.type === 'duplicate'
       ? []
       : [{ ...dot({ x, y }, 3.5, TONES[step.tone]), class: 'dot', key }]

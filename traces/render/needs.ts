@@ -87,6 +87,7 @@ function describeNeededEvent(row: StepRow): string | null {
       if (row.step.swallowed !== 'down') return null
       return `loss of ${event.type === 'invoke' ? `${event.client}'s request` : message} in the crash`
     case 'proceed':
+    case 'act':
       return null
     default:
       return 'node' in event ? `${event.type} of ${event.node}` : event.type

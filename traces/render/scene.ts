@@ -134,6 +134,7 @@ export function actorOf(event: ScheduledEvent): NodeId | undefined {
     case 'invoke':
     case 'restart':
     case 'proceed':
+    case 'act':
     case 'callFailure':
       return event.node
     default:

@@ -85,6 +85,8 @@ function eventSketch(scene: Scene, step: TraceStep, pen: Pen): Pick<StepSketch, 
       return { tag: { lane: nodeKey(event.node), text: pen.clean(`[${event.timer}]`), tone: 'fault' } }
     case 'proceed':
       return { tag: { lane: nodeKey(event.node), text: '[cont]', tone: 'plain' } }
+    case 'act':
+      return { tag: { lane: nodeKey(event.node), text: pen.clean(`[${event.choice}]`), tone: 'plain' } }
     case 'callFailure':
       return { tag: { lane: nodeKey(event.node), text: '[fail]', tone: 'fault' } }
     case 'clock':

@@ -45,6 +45,8 @@ function eventWords(scene: Scene, step: TraceStep, limit: WidthLimit): Phrase {
       return phrase(`${event.node} restarts${choice}`, 'fault')
     case 'proceed':
       return phrase(`${event.node} continues${choice}`)
+    case 'act':
+      return phrase(`${event.node}: ${escapeInvisible(event.choice ?? 'an action')}`, 'client')
     case 'callFailure':
       return phrase(`FAULT ${event.node}: ${escapeInvisible(event.choice ?? 'a call fails')}`, 'fault')
     case 'resume':

@@ -5,6 +5,7 @@ import type { StepperNext } from '../../report/index.js'
 const KINDS = {
   deliver: 'messages',
   proceed: 'unfinished steps',
+  act: 'actions',
   timeout: 'timeouts',
   invoke: 'client operations',
   giveUp: 'client operations',
