@@ -23,6 +23,7 @@ const PROGRAMS = [
   'runner/loading/compiler/hooks',
   'runner/loading/compiler/bundle-host',
   'programs/implementation/adapters/supervisor-main',
+  'programs/implementation/adapters/thread-main',
   'systems/servers/supervisor-main',
 ]
 /** The file in dist/ that records the inputs of the build. */

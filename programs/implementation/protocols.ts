@@ -17,6 +17,7 @@ import {
   unknownNameError,
   type VocabularyShape,
 } from '../../kernel/index.js'
+import { OTHER_TIMER } from '../../kernel/internal.js'
 import { describeValue } from '../../kernel/value/index.js'
 import type { Property } from '../../properties/index.js'
 import { expectedFailuresOf } from '../shared/index.js'
@@ -24,7 +25,7 @@ import { driverOf } from './adapters/adapter.js'
 import { agreesWithModel, raisesNoException, takesPart } from './checks.js'
 import { type HostContext, ImplementationHost } from './events/host.js'
 import { comparedRoleOf, type ExpectedValue } from './roles/compared-role.js'
-import { type ErasedMapping, hostedRoleOf, OTHER_TIMER } from './roles/hosted-role.js'
+import { type ErasedMapping, hostedRoleOf } from './roles/hosted-role.js'
 import { ModelWords } from './roles/model-words.js'
 import { isTranslated, type RoleSetting } from './roles/role-support.js'
 import { logOf } from './roles/step-log.js'
@@ -35,7 +36,12 @@ import type { ImplementationOptions, RoleComparison, RoleImplementation } from '
 const STEP_COST = 10
 
 type AnyOptions = ImplementationOptions<VocabularyShape>
-type ErasedEntry = ErasedMapping & { adapter?: unknown; assumes?: readonly string[]; value?: ExpectedValue }
+type ErasedEntry = ErasedMapping & {
+  adapter?: unknown
+  assumes?: readonly string[]
+  leavesOut?: readonly string[]
+  value?: ExpectedValue
+}
 
 const OPTIONS = optionNames<AnyOptions>({ name: 0, configs: 0, faults: 0, bounds: 0, network: 0, checks: 0 })
 const COMPARISON_OPTIONS = optionNames<RoleComparison<VocabularyShape, unknown>>({ adapter: 0, value: 0, assumes: 0 })
@@ -47,6 +53,7 @@ const IMPLEMENTATION_OPTIONS = optionNames<RoleImplementation<VocabularyShape, u
 /** The way in which an implementation takes part in a protocol. */
 interface Mode {
   readonly optionNames: readonly string[]
+  readonly costs?: Pick<ImplementationRuntime, 'stepCost' | 'startCost'> | undefined
   createRole(role: RoleSetting, entry: ErasedEntry, declaration: Declaration): ErasedRole
   properties(roles: readonly string[]): readonly Property<unknown>[]
 }
@@ -123,6 +130,23 @@ export function compared<V extends VocabularyShape, R extends Roles<V>, O, Confi
   return derive(protocol as never, roles as never, options as never, COMPARED, new Declaration(compared)) as never
 }
 
+/** `implemented` for a kit, whose caller `declaration` locates. */
+export function hostedBy(
+  declaration: Declaration,
+  model: AnyProtocol,
+  entries: Readonly<Record<string, ErasedEntry>>,
+  name: string,
+  costs: Mode['costs'],
+): AnyProtocol {
+  return derive(
+    model,
+    entries,
+    { name },
+    { ...HOSTED, optionNames: [...IMPLEMENTATION_OPTIONS, 'leavesOut'], costs },
+    declaration,
+  )
+}
+
 function derive(
   model: AnyProtocol,
   entries: Readonly<Record<string, ErasedEntry>>,
@@ -149,7 +173,7 @@ function derive(
   const words = new ModelWords([Object.values(base.roles).map(({ definition }) => definition), base.observers])
   const settings = realRoles.map((role) => {
     declaration.checkOptions(`${name}: ${role}`, entries[role], mode.optionNames)
-    const { adapter, assumes = [] } = entries[role] ?? {}
+    const { adapter, assumes = [], leavesOut } = entries[role] ?? {}
     const driver = driverOf(adapter)
     if (driver === undefined)
       throw new ModelError(
@@ -158,7 +182,17 @@ function derive(
       )
     const host = new ImplementationHost(driver, base.clock !== undefined, delivery === 'repeated' && ignored === 'kept')
     const model = base.roles[role]!.definition
-    return { name: role, model, host, realRoles, words, assumes: [assumes].flat(), location, digest: driver.digest }
+    return {
+      name: role,
+      model,
+      host,
+      realRoles,
+      words,
+      assumes: [assumes].flat(),
+      leavesOut,
+      location,
+      digest: driver.digest,
+    }
   })
   const roles = known.map((role) => {
     const setting = settings.find(({ name }) => name === role)
@@ -174,6 +208,7 @@ function derive(
   )
   const runtime: ImplementationRuntime = {
     stepCost: STEP_COST,
+    ...mode.costs,
     sourceDigest: settings.map(({ digest }) => digest).join(),
     sourceFolder: '.',
     properties: [...mode.properties(realRoles), raisesNoException(realRoles), ...realRoles.map(takesPart)],
@@ -186,7 +221,11 @@ function derive(
       guardEvent,
       isTranslated,
       logOf,
-      optionalHandlers: realRoles.map((role) => `${role}.timeout.${OTHER_TIMER}`),
+      optionalHandlers: settings.flatMap(({ name: role, model: { recover } }) => [
+        `${role}.timeout.${OTHER_TIMER}`,
+        `${role}.act`,
+        ...(recover ? [] : [`${role}.recover`]),
+      ]),
       sendingRoles: mode === HOSTED && hasMessages ? realRoles : [],
     },
   }

@@ -9,6 +9,11 @@ export interface AdapterMessage {
   readonly [field: string]: Json
 }
 
+/** Something that the node's user may do now, such as an edit: its label, or the label with arguments for the adapter. */
+export type AdapterAction = string | { readonly label: string; readonly args?: Json }
+
+export const labelOfAction = (action: AdapterAction): string => (typeof action === 'string' ? action : action.label)
+
 /** Discards the node's earlier instance, and starts a new one. */
 export interface InitEvent<Config = { readonly [field: string]: Json }> {
   readonly type: 'init'
@@ -38,6 +43,15 @@ export type AdapterEvent<Message = AdapterMessage> = { readonly node: NodeId; re
   | { readonly type: 'timeout'; readonly timer: string; readonly data?: { readonly [field: string]: Json } }
 )
 
+/** The node takes one of the `actions` of its last reply. An adapter that offers none never gets this event. */
+export interface AdapterActionEvent {
+  readonly type: 'action'
+  readonly node: NodeId
+  readonly now?: number
+  readonly label: string
+  readonly args?: Json
+}
+
 /** Everything that a node did in response to one event. */
 export interface AdapterReply<State = Json, Message = AdapterMessage> {
   /** The node's state after the event, in any form that the mapping understands. */
@@ -52,6 +66,8 @@ export interface AdapterReply<State = Json, Message = AdapterMessage> {
   }[]
   /** All that is now on stable storage. Leave it out if it has not changed. After a write, null is an error. */
   readonly disk?: Json
+  /** The actions that are possible until the next reply, with distinct labels. They spend no budget, so limit them in the adapter. */
+  readonly actions?: readonly AdapterAction[]
   /** Lines to show at this step of a counterexample. */
   readonly log?: readonly string[]
   /** Equal for two states of the node only if they respond alike to all later events. Such states are merged. */

@@ -2,6 +2,8 @@
 export { nothingUncaught } from './checks.js'
 export { type HttpRequestOptions, request } from './http/request.js'
 export { type HttpServiceOptions, httpService } from './http/service.js'
+export { type DistributedLockOptions, distributedLock } from './lock/distributed-lock.js'
+export type { LockClient, LockContext } from './lock/types.js'
 export type { SimulatedProtocol, SimulationClock, SimulationOptions, SimulationSettings } from './options.js'
 export { behavesSerially, retriesAreIdempotent, type SerialOptions } from './serial/properties.js'
 export { type PostgresOptions, postgres } from './servers/postgres/postgres.js'

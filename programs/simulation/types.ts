@@ -27,7 +27,7 @@ type CallsOf<Role> =
   Role extends ServiceRole<infer Methods, unknown>
     ? Methods
     : Role extends (context: never) => infer Methods
-      ? Methods
+      ? Awaited<Methods>
       : Role extends RoleOf<readonly [unknown, unknown, unknown, infer Operation extends { f: string }], never, unknown>
         ? { [F in Operation['f']]: (...fields: FieldArguments<Fields<Extract<Operation, { f: F }>, 'f'>>) => unknown }
         : never

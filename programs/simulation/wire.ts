@@ -44,6 +44,8 @@ type InputEvent =
       readonly driverTimers?: true
       /** The roles or nodes that outside names stand for. Absent if there are none. */
       readonly hosts?: Readonly<Record<string, string>>
+      /** Set if the program exports `connect` for `distributedLock`, in place of the role. */
+      readonly isLock?: true
       /** Set if the program is an entry file, which has started once it listens, on `port` if that is given. */
       readonly process?: { readonly port?: number | undefined }
     }

@@ -114,6 +114,7 @@ const optionProbes = (name: string, wrong: object, meant: string): Probe[] => [
 
 const LINES = entries.history.writeJsonLines(WRITE_SKEW)
 const adapter = implementation('inProcess', () => ({}))
+const replicatedType = { name: 'r', create: yes, updates: yes, read: yes, apply: yes }
 
 export const PROBES: Readonly<Record<string, Probes>> = {
   root: {
@@ -266,6 +267,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
     ...each(['behavesSerially', 'retriesAreIdempotent', 'postgres', 'redis'], (name) => [
       warns((options) => simulation(name, options)),
     ]),
+    distributedLock: [throws('did you mean leaseMs?', () => simulation('distributedLock', { name: 'l', leasMs: 1 }))],
     httpService: [refuses((options) => simulation('httpService', { entry: 'app.js', ...options }))],
     request: [refuses((options) => simulation('request', 'GET /', options))],
     simulation: [throws('did you mean workload?', () => simulation('simulation', { name: 's', worklaod: yes }))],
@@ -275,6 +277,10 @@ export const PROBES: Readonly<Record<string, Probes>> = {
       throws('(shop, bank)', () => implementation(name, payments, { bnak: { adapter } })),
       throws('did you mean faults?', () => implementation(name, payments, {}, { fualts: {} })),
     ]),
+    replicated: [
+      throws('did you mean combine?', () => implementation('replicated', { ...replicatedType, combnie: yes })),
+      throws('did you mean causal?', () => implementation('replicated', { ...replicatedType, delivery: 'casual' })),
+    ],
     jsonLines: [warns((options) => implementation('jsonLines', 'node', [], options))],
   },
   vitest: {

@@ -50,3 +50,6 @@ export class AdapterFailure extends Error {
     super(problem)
   }
 }
+
+/** The connection has discarded its instances in the middle of an exchange, which can be repeated from `init`. */
+export class InstancesLost extends Error {}

@@ -8,7 +8,7 @@ import { watchPromises } from './promise-watch.js'
 import { SeededEnvironment } from './seeded-environment.js'
 
 type Step = (event: AdapterEvent) => AdapterReply
-type Create = (init: InitEvent) => Step
+export type Create = (init: InitEvent) => Step
 
 // A library may bind `crypto.getRandomValues` while it loads. It then gets the hook if it is imported after this module.
 installGuards()
@@ -44,7 +44,7 @@ interface Instance {
 /** A mistake in the adapter, as opposed to an exception of the implementation. */
 class ContractError extends Error {}
 
-class LocalConnection implements Connection {
+export class LocalConnection implements Connection {
   generation = 0
   private readonly instances = new Map<string, Instance>()
 
@@ -76,8 +76,7 @@ class LocalConnection implements Connection {
         `calls ${environment.refused}(), whose effect would come after the step. Give the library timers and a network that the adapter controls, or run it with jsonLines`,
       )
     if (problem !== undefined) throw new ContractError(`${problem}. Run async code with jsonLines`)
-    const { log } = environment
-    return textOf(log.length === 0 ? reply : { ...reply, log: [...log, ...(reply.log ?? [])] })
+    return textOf(environment.withLog(reply))
   }
 
   private call(instance: Instance, event: AdapterEvent): AdapterReply {
@@ -102,7 +101,7 @@ function expectType<T>(value: T, type: 'function' | 'object', expected: string):
 }
 
 /** Adds the file and line that threw, without the folder, which differs between machines. */
-function describeException(error: unknown): string {
+export function describeException(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : ''
   const site = /^\s+at .*[\\/]([^\\/?:]+)(?:\?[^:]*)?(:\d+):\d+\)?$/m.exec(stack)
   return `${String(error)}${site === null ? '' : ` (${site[1]}${site[2]})`}`

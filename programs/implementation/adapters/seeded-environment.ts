@@ -2,7 +2,7 @@
 import { format } from 'node:util'
 import seedrandom from 'seedrandom'
 import { guardState } from '../../../kernel/guards/index.js'
-import type { InitEvent } from '../wire.js'
+import type { AdapterReply, InitEvent } from '../wire.js'
 
 const EPOCH_MS = Date.UTC(2020, 0, 1)
 const TICK_MS = 1000
@@ -14,34 +14,50 @@ const HARMLESS_TICKS = new Set(['doEmitWarning', 'afterWriteTick', 'afterWrite']
 
 export class SeededEnvironment {
   /** The lines that the last call logged. */
-  log: string[] = []
+  private log: string[] = []
   /** The first function that the last call used although it has no substitute. The call may have caught the error. */
   refused: string | undefined
   private generator: (() => number) | undefined
   private events = 0
   private elapsedMs = 0
 
-  constructor(private readonly init: Pick<InitEvent, 'seed' | 'restarts'>) {}
+  constructor(
+    private readonly init: Pick<InitEvent, 'seed' | 'restarts'>,
+    /** Substitutes for further functions, by name. */
+    private readonly others: Readonly<Record<string, (...args: never[]) => unknown>> = {},
+  ) {}
 
   /** Calls `action` for one event. `now` is the node's clock in ticks, if the protocol has one. */
   run<T>(now: number | undefined, action: () => T): T {
+    // The guards leave it alone, because Node.js itself depends on it.
+    const { nextTick } = process
+    process.nextTick = (callback, ...args) =>
+      HARMLESS_TICKS.has(callback.name) ? nextTick(callback, ...args) : this.refuse('process.nextTick')
+    const leave = this.enter(now)
+    try {
+      return action()
+    } finally {
+      leave()
+      process.nextTick = nextTick
+    }
+  }
+
+  /** Begins an event, and returns the function that ends it. */
+  enter(now: number | undefined): () => void {
     this.elapsedMs = (now === undefined ? this.init.restarts * LIFE_MS : now * TICK_MS) + this.events++
     this.log = []
     this.refused = undefined
     const originals = CONSOLE_METHODS.map((name) => console[name])
     for (const name of CONSOLE_METHODS) console[name] = this.capture
-    // The guards leave it alone, because Node.js itself depends on it.
-    const { nextTick } = process
-    process.nextTick = (callback, ...args) =>
-      HARMLESS_TICKS.has(callback.name) ? nextTick(callback, ...args) : this.refuse('process.nextTick')
     guardState.substitute = this.substitute
-    try {
-      return action()
-    } finally {
+    return () => {
       guardState.substitute = undefined
-      process.nextTick = nextTick
       for (const [i, name] of CONSOLE_METHODS.entries()) console[name] = originals[i]!
     }
+  }
+
+  withLog(reply: AdapterReply): AdapterReply {
+    return this.log.length === 0 ? reply : { ...reply, log: [...this.log, ...(reply.log ?? [])] }
   }
 
   private readonly capture = (...args: unknown[]): void => void this.log.push(...format(...args).split('\n'))
@@ -77,7 +93,7 @@ export class SeededEnvironment {
         return [Math.floor(ms / 1000), (ms % 1000) * 1e6]
       }
       default:
-        return this.refuse(name)
+        return Object.hasOwn(this.others, name) ? this.others[name]!(...(args as never[])) : this.refuse(name)
     }
   }
 

@@ -1,6 +1,6 @@
 /** The event histories of an implementation's nodes, with their replies. */
 import { HistoryTree, historyKeyOf, type RecordedInput, stepsUpTo } from '../../shared/index.js'
-import type { AdapterEvent } from '../wire.js'
+import type { AdapterActionEvent, AdapterEvent } from '../wire.js'
 
 /** The facts that hold from one `init` of a node to its crash. */
 export interface NodeLife {
@@ -15,6 +15,8 @@ export interface EventStep extends RecordedInput<EventStep> {
   readonly life: NodeLife
   /** The last disk that the node reported, as JSON text. */
   readonly disk: string
+  /** The labels of the actions that the reply offers. */
+  readonly actions?: readonly string[]
   /** The step that stands for this one in a node's state, if it has a fingerprint. */
   representative?: EventStep
   /** For a representative: the first step that led to its state, and whose history it shares. */
@@ -42,7 +44,7 @@ export class EventTree extends HistoryTree<EventStep> {
 
 /** Names an event for a message: `receive prepare from coordinator`. */
 export function eventText(input: string, { restarts }: NodeLife): string {
-  const event = JSON.parse(input) as AdapterEvent
+  const event = JSON.parse(input) as AdapterEvent | AdapterActionEvent
   switch (event.type) {
     case 'init':
       return restarts === 0 ? 'init' : 'init after a crash'
@@ -52,6 +54,8 @@ export function eventText(input: string, { restarts }: NodeLife): string {
       return `receive ${event.message.type} from ${event.from}`
     case 'timeout':
       return `timeout ${event.timer}`
+    case 'action':
+      return `action ${event.label}`
   }
 }
 

@@ -119,6 +119,10 @@ export class ImplementationHost {
     return { key, reply: this.primary.responseOf(step.outputText).reply, step }
   }
 
+  actionsAfter(context: HostContext, key: string): readonly string[] {
+    return this.stepOf(key, this.systemOf(context)).actions ?? []
+  }
+
   /** Reports a reply that the mapping cannot use. `problem` continues a sentence whose subject is the adapter. */
   reject(context: HostContext, { step }: HostedStep, problem: string): never {
     return this.unguarded(context, () => {
@@ -136,10 +140,10 @@ export class ImplementationHost {
     const step = system.tree.extend(parent, input, (key) => {
       if (this.redelivers && stepsUpTo(parent).length >= REDELIVERY_HISTORY_MAX)
         throw this.primary.errorAt(pending, ENDLESS_REDELIVERY, true)
-      const { text, reply, disk = diskBefore } = this.primary.apply(pending)
+      const { text, reply, actions, disk = diskBefore } = this.primary.apply(pending)
       if (disk === 'null' && diskBefore !== 'null') throw this.primary.errorAt(pending, AMBIGUOUS_DISK)
       fresh = reply
-      return { key, parent, input, life, outputText: text, disk }
+      return { key, parent, input, life, outputText: text, disk, actions }
     })
     if (fresh !== undefined) this.primary.arrive(step)
     const isDue = fresh !== undefined && this.countStep(life.scenario, kind)
@@ -149,9 +153,9 @@ export class ImplementationHost {
     return { key: (step.representative ?? step).key, reply, step }
   }
 
-  private merge(tree: EventTree, step: EventStep, { fingerprint, state, exception }: AdapterReply): void {
+  private merge(tree: EventTree, step: EventStep, { fingerprint, state, actions, exception }: AdapterReply): void {
     if (fingerprint !== undefined && exception === undefined)
-      step.representative = tree.merge(step, JSON.stringify([fingerprint, state]))
+      step.representative = tree.merge(step, JSON.stringify([fingerprint, state, ...(actions ?? [])]))
     if (step.representative !== undefined || step.parent?.original !== undefined) this.fingerprints.add(step)
   }
 

@@ -1,7 +1,7 @@
 /** Brings a node of one connection to the end of a history, and compares every replayed reply with the recorded one. */
 import { stepsUpTo } from '../../shared/index.js'
-import { AdapterFailure, type Connection, type Driver } from '../adapters/adapter.js'
-import type { AdapterReply } from '../wire.js'
+import { AdapterFailure, type Connection, type Driver, InstancesLost } from '../adapters/adapter.js'
+import { type AdapterReply, labelOfAction } from '../wire.js'
 import { type EventStep, eventText, type NodeLife } from './event-tree.js'
 import { differenceOf, InvalidReply, parseReply } from './reply.js'
 import { TextCache } from './text-cache.js'
@@ -24,6 +24,7 @@ export type PendingStep = Pick<EventStep, 'parent' | 'input' | 'life'>
 export interface Response {
   readonly text: string
   readonly reply: AdapterReply
+  readonly actions: readonly string[]
   /** The JSON text of the disk, if the step wrote it. */
   readonly disk: string | undefined
 }
@@ -70,7 +71,8 @@ export class Replayer {
     if (known !== undefined) return known
     const reply = parseReply(text)
     const isWritten = reply.disk !== undefined && reply.exception === undefined
-    return this.responses.set(text, { text, reply, disk: isWritten ? JSON.stringify(reply.disk) : undefined })
+    const actions = (reply.actions ?? []).map(labelOfAction)
+    return this.responses.set(text, { text, reply, actions, disk: isWritten ? JSON.stringify(reply.disk) : undefined })
   }
 
   arrive(step: EventStep): void {
@@ -122,6 +124,10 @@ export class Replayer {
       this.compare(recorded, replies)
       return replies.at(-1)!
     } catch (error) {
+      if (error instanceof InstancesLost) {
+        this.connect()
+        return this.run(stepsUpTo(next === undefined ? recorded.at(-1) : next.parent), next)
+      }
       if (!(error instanceof AdapterFailure)) throw error
       const { replies, message, isTimeout } = error
       // An earlier line may be the cause.

@@ -1,5 +1,6 @@
 /** Parses and validates the replies of an adapter. */
 import { suggestName } from '../../../kernel/base/index.js'
+import { ALTERNATIVES_MAX } from '../../../kernel/internal.js'
 import type { AdapterReply } from '../wire.js'
 
 /** The message continues a sentence whose subject is the adapter. */
@@ -7,10 +8,11 @@ export class InvalidReply extends Error {}
 
 type Fields = Record<string, unknown>
 
-const REPLY_FIELDS = ['state', 'sent', 'done', 'disk', 'log', 'fingerprint', 'exception']
+const REPLY_FIELDS = ['state', 'sent', 'done', 'disk', 'actions', 'log', 'fingerprint', 'exception']
 const SENT_FIELDS = ['to', 'message']
 const DONE_FIELDS = ['id', 'value', 'error', 'indefinite']
-const NULLABLE_FIELDS = ['state', 'value', 'disk']
+const ACTION_FIELDS = ['label', 'args']
+const NULLABLE_FIELDS = ['state', 'value', 'disk', 'args']
 const EXCERPT_MAX = 200
 const LONG_INTEGER = /[:,[]\s*-?\d{16,}\s*[,}\]]/
 
@@ -19,7 +21,7 @@ export const shortened = (text: string): string => (text.length > EXCERPT_MAX ? 
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Fields that are null, except `state`, `value` and `disk`, are removed, since many languages write an empty list that way. Throws `InvalidReply`. */
+/** Fields that are null, except those that hold any JSON, are removed, since many languages write an empty list that way. Throws `InvalidReply`. */
 export function parseReply(text: string): AdapterReply {
   const reply = parseObject(text)
   const expect = (isValid: boolean, expected: string): void => {
@@ -35,7 +37,7 @@ export function parseReply(text: string): AdapterReply {
     }
   }
   expectFields(reply, REPLY_FIELDS, 'a reply')
-  const { sent = [], done = [], log = [], fingerprint = '', exception = '' } = reply
+  const { sent = [], done = [], actions = [], log = [], fingerprint = '', exception = '' } = reply
   expect(Array.isArray(sent) && sent.every(isObject), 'sent to be a list of { to, message }')
   for (const each of sent as Fields[]) {
     expectFields(each, SENT_FIELDS, 'an entry of sent')
@@ -56,6 +58,15 @@ export function parseReply(text: string): AdapterReply {
       'a string as error, and a boolean as indefinite',
     )
   }
+  expect(Array.isArray(actions), 'actions to be a list')
+  const labels = (actions as unknown[]).map((action) => {
+    if (isObject(action)) expectFields(action, ACTION_FIELDS, 'an entry of actions')
+    const label = isObject(action) ? action.label : action
+    expect(typeof label === 'string' && label !== '', 'each action to be a label or { label, args }')
+    return label
+  })
+  expect(new Set(labels).size === labels.length, 'actions with distinct labels')
+  expect(labels.length <= ALTERNATIVES_MAX, `at most ${ALTERNATIVES_MAX} actions at a time`)
   expect(Array.isArray(log) && log.every((line) => typeof line === 'string'), 'log to be a list of strings')
   expect(typeof fingerprint === 'string' && typeof exception === 'string', 'a string as fingerprint and as exception')
   if (LONG_INTEGER.test(text)) expect(!hasUnsafeInteger(reply), 'integers below 2^53 (write larger ones as strings)')

@@ -3,10 +3,11 @@ import { is } from 'immutable'
 import { suggestName } from '../../../kernel/base/index.js'
 import { callUntracked } from '../../../kernel/guards/index.js'
 import { canonicalText, type ErasedEffect, type ErasedRole, Transition, toJson } from '../../../kernel/index.js'
+import { OTHER_TIMER } from '../../../kernel/internal.js'
 import { describeValue, fieldsOf } from '../../../kernel/value/index.js'
 import type { HostContext, HostEvent, HostedStep } from '../events/host.js'
 import { TextCache } from '../events/text-cache.js'
-import type { AdapterMessage, AdapterReply } from '../wire.js'
+import { type AdapterMessage, type AdapterReply, labelOfAction } from '../wire.js'
 import { type KernelMessage, mappedMessage, unmappedMessage, wireTextOf } from './messages.js'
 import { initialMismatch } from './model-words.js'
 import {
@@ -19,6 +20,7 @@ import {
   type ModelFields,
 } from './node-state.js'
 import {
+  actionInput,
   type ClientOperation,
   invokeInput,
   type ModelTimer,
@@ -45,9 +47,6 @@ export interface ErasedMapping {
     readonly fromModel?: (message: object) => AdapterMessage
   }
 }
-
-/** The kernel needs the names of timers in advance, so one that the model lacks is data of this timer. */
-export const OTHER_TIMER = 'timer'
 
 type SentMessage = NonNullable<AdapterReply['sent']>[number]
 
@@ -85,6 +84,7 @@ export function hostedRoleOf(role: RoleSetting, mapping: ErasedMapping): ErasedR
     invoke: tableOf(Object.keys(invoke), () => handlers.invoke.bind(handlers)),
     receiveAny: handlers.receive.bind(handlers),
     timeout: tableOf([...Object.keys(timeout), OTHER_TIMER], onTimeout),
+    actions: { offered: handlers.offered.bind(handlers), take: handlers.act.bind(handlers) },
     durable: handlers.durable,
     hidden: BOOKKEEPING_FIELDS,
     ...(reliable && { reliable }),
@@ -135,6 +135,15 @@ class HostedHandlers {
   timeout(state: HostedState, timer: ModelTimer, context: HostContext): Transition<HostedState> {
     const isOther = typeof timer !== 'string' && timer.type === OTHER_TIMER && 'name' in timer
     return this.apply(state, timeoutInput(isOther ? String(timer.name) : timer), context)
+  }
+
+  offered(state: HostedState, context: HostContext): readonly string[] {
+    return isStopped(state) ? [] : this.role.host.actionsAfter(context, state.$memory)
+  }
+
+  act(state: HostedState, label: string, context: HostContext): Transition<HostedState> {
+    const { actions } = this.role.host.lastStepOf(context, state.$memory).reply
+    return this.apply(state, actionInput(actions!.find((action) => labelOfAction(action) === label)!), context)
   }
 
   private apply(state: HostedState, event: HostEvent, context: HostContext): Transition<HostedState> {

@@ -9,7 +9,7 @@ import {
 } from '../../../kernel/guards/index.js'
 import { type ErasedRole, type Json, ModelError, Transition, toJson } from '../../../kernel/index.js'
 import type { HostContext, HostEvent, ImplementationHost } from '../events/host.js'
-import type { AdapterReply } from '../wire.js'
+import type { AdapterAction, AdapterReply } from '../wire.js'
 import type { ModelWords } from './model-words.js'
 import type { ModelFields } from './node-state.js'
 
@@ -20,6 +20,8 @@ export interface RoleSetting {
   /** The roles that implementations run. */
   readonly realRoles: readonly string[]
   readonly assumes: readonly string[]
+  /** For a kit: the scenarios that its check does not cover. */
+  readonly leavesOut?: readonly string[] | undefined
   readonly words: ModelWords
   /** The place to which notes refer. */
   readonly location: SourceLocation
@@ -49,6 +51,11 @@ export function timeoutInput(timer: ModelTimer): HostEvent {
   const rest = typeof timer === 'string' ? '' : `,"data":${JSON.stringify(data)}`
   return { kind: `timeout ${type}`, fields: `"type":"timeout","timer":${JSON.stringify(type)}${rest}` }
 }
+
+export const actionInput = (action: AdapterAction): HostEvent => ({
+  kind: 'action',
+  fields: `"type":"action",${JSON.stringify(typeof action === 'string' ? { label: action } : action).slice(1, -1)}`,
+})
 
 export const tableOf = <T>(names: readonly string[], entry: (name: string) => T): Record<string, T> =>
   Object.fromEntries(names.map((name) => [name, entry(name)]))
@@ -100,6 +107,7 @@ export function noteAssumptions(role: RoleSetting, specific: readonly string[] =
   const message = () => `the result for role ${role.name} assumes that ${[...general, ...role.assumes].join('; ')}`
   // What the user has declared stays visible.
   note(role, 'adapter-assumptions', 'general', message, role.assumes.length === 0 ? 'the adapter' : undefined)
+  if (role.leavesOut) note(role, 'adapter-assumptions', 'gaps', () => `not checked: ${role.leavesOut!.join('; ')}`)
 }
 
 const FOREIGN_MESSAGE = 'untranslated message'

@@ -29,7 +29,7 @@ export function logOf(system: System, before: State, reaction: Reaction): readon
 
 type Call = readonly [handler?: ((...args: never[]) => unknown) | undefined, ...args: unknown[]]
 
-function callOf({ cluster, locals, messages, reactions }: System, { before, stimulus }: Reaction): Call {
+function callOf({ cluster, locals, messages, reactions }: System, { before, stimulus, choice }: Reaction): Call {
   const { definition } = cluster.nodes[locals.nodeOf(before)]!
   const operand = stimulusOperand(stimulus)
   switch (stimulusKind(stimulus)) {
@@ -43,6 +43,8 @@ function callOf({ cluster, locals, messages, reactions }: System, { before, stim
       const timer = cluster.timers.of(operand)
       return typeof timer === 'string' ? [definition.timeout?.[timer]] : [definition.timeout?.[timer.type], timer]
     }
+    case STIMULUS.act:
+      return [definition.actions?.take, choice]
     default:
       return stimulusKind(stimulus) === STIMULUS.restart ? [definition.recover] : []
   }

@@ -1,7 +1,9 @@
 /** Turns each read of something that the mapping does not supply into an error. A default value would pass unchecked. */
 import { Record } from 'immutable'
 import { captureStack, findUserCaller, guardState, locationSuffix } from '../../../kernel/guards/index.js'
-import { type AnyView, ModelError } from '../../../kernel/index.js'
+import { type AnyView, canonicalText, ModelError, toJson } from '../../../kernel/index.js'
+import { fieldsOf } from '../../../kernel/value/index.js'
+import { shortened } from '../events/reply.js'
 import { isUnmappedMessage, type KernelMessage as Message } from './messages.js'
 
 /**
@@ -59,6 +61,7 @@ export const guardEvent = <T extends object>(event: T): T =>
   'message' in event && event.message ? guardEnvelope(event as never) : event
 
 interface Observation {
+  readonly role: string
   readonly before?: { [IS_SAME_IN_MODEL]?(other: unknown): boolean }
   readonly after?: unknown
   readonly event: { readonly message?: Message }
@@ -98,13 +101,23 @@ export function guardObserver(observer: ErasedObserver): ErasedObserver {
       const next = observer.observe(state, guardObservation(seen))
       return current.read ?? next
     } catch (error) {
-      if (current.read === undefined) throw error
+      if (current.read === undefined) throw withMappedFields(error, seen)
       return current.read
     } finally {
       observation = undefined
     }
   }
   return { init: observer.init, observe }
+}
+
+/** A model's observer does not throw on the model's own states, so the likely cause is a mapped value of another form. */
+function withMappedFields(error: unknown, { role, after }: Observation): unknown {
+  if (!(error instanceof Error) || !Record.isRecord(after) || !(IS_SAME_IN_MODEL in after)) return error
+  const fields = fieldsOf(after).filter((field) => !field.startsWith('$'))
+  const values = fields.map((field) => `${field}: ${shortened(canonicalText(toJson(after.get(field as never))))}`)
+  if (values.length > 0)
+    error.message += `. ${role}.state returned { ${values.join(', ')} }; each field needs the form that it has in the model. To check a replicated data type without a model, use replicated`
+  return error
 }
 
 export function guardView(view: AnyView): AnyView {

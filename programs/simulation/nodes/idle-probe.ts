@@ -1,12 +1,14 @@
 /**
  * Decides whether the pending timers of programs are idle, such as a poll that finds nothing. The probe runs the cluster
  * ahead without faults and without the bound on timeouts: in each round, every pending timer fires, every message is
- * delivered, and the clocks advance further than in the round before. The timers are idle if nothing visible changes.
+ * delivered, and the clocks advance further than in the round before; a punctual clock advances only to each deadline.
+ * The timers are idle if nothing visible changes.
  * While an operation is pending, idle timers mean a hang, so the programs must also be in a cycle.
  */
 import { is } from 'immutable'
 import { Choice, type ErasedEffect, type RestingNode, type Transition } from '../../../kernel/index.js'
 import { isServerState, SERVER_TIMER } from '../servers/server-transition.js'
+import { hasSameContents } from '../services/key-value-store.js'
 import type { WireTimer } from '../wire.js'
 import { hasRepeatingReads } from './cycle-detector.js'
 import { isProgramState, type ProgramState, pendingOperationsOf } from './node-state.js'
@@ -17,6 +19,8 @@ import type { LoadedProgram, NodeContext } from './program.js'
 const HANG_FACTOR = 20
 /** More deliveries after one timer count as activity. */
 const DELIVERIES_MAX = 200
+/** After this many in one round, the remaining timers fire late, so that a fast poll cannot hide a distant deadline. */
+const PUNCTUAL_FIRINGS_MAX = 20
 const TICKS_MAX = 2 ** 24
 const MS_PER_ADVANCE = 1000
 /** The characters of code whose loading counts as one step. */
@@ -56,6 +60,20 @@ export function areTimersIdle(
   return true
 }
 
+export function describeBusyTimers(
+  program: LoadedProgram,
+  roles: ReadonlyMap<string, ProgramRole>,
+  nodes: readonly RestingNode[],
+  rounds: number,
+): string | undefined {
+  const probe = new IdleProbe(program, roles, nodes)
+  if (probe.runRounds(rounds) !== 'active') return undefined
+  const changed = probe.changedNodes().map((id) => `the state of ${id}`)
+  const effect =
+    changed.length > 0 ? `keeps changing ${changed.join(' and ')}` : 'ends an operation, or keeps sending messages'
+  return `${probe.lastTimer} is not idle: it ${effect}`
+}
+
 /**
  * The number of steps in the rounds of a probe, or 0 if the timers never reach a server. The nodes must be started again
  * after it, so the size of the program counts too.
@@ -77,6 +95,8 @@ export class IdleProbe {
   stepCount = 0
   usesServer = false
   firesServerTimeouts = true
+  /** Names the timer that fired last. */
+  lastTimer = ''
   readonly states: Map<string, unknown>
   private readonly network: Send[] = []
   /** For each program, the key of its step after each input. */
@@ -84,9 +104,11 @@ export class IdleProbe {
   private hasCompleted = false
   /** In ticks, or in seconds without a clock. */
   advance = 0
+  /** Replaces `advance` for the real servers. */
+  protected serverAdvance: number | undefined
 
   constructor(
-    private readonly program: LoadedProgram,
+    protected readonly program: LoadedProgram,
     private readonly roles: ReadonlyMap<string, ProgramRole>,
     private readonly nodes: readonly RestingNode[],
   ) {
@@ -98,10 +120,41 @@ export class IdleProbe {
     for (let round = 0; round < count; round++) {
       const timers = this.pendingTimers()
       if (timers.length === 0 && !this.hasServerTimeout()) return 'stopped'
-      this.advance += round === 0 ? 0 : Math.min(4 ** round, TICKS_MAX / 64)
+      if (this.isPunctual && timers.length > 0) {
+        const lastTick = Math.max(...timers.map(([{ now }, { dueTick }]) => dueTick! - now))
+        if (!this.fireInOrder(lastTick)) return 'active'
+      } else this.advance += round === 0 ? 0 : Math.min(4 ** round, TICKS_MAX / 64)
       if (!timers.every(([node, timer]) => this.fire(node, timer)) || !this.fireServerTimeouts()) return 'active'
     }
     return 'idle'
+  }
+
+  private get isPunctual(): boolean {
+    return this.program.clockOf?.((this.nodes[0]!.context as NodeContext).config).punctual === true
+  }
+
+  /** Fires the timers that are due within `ticks` of the start, each on time. Returns whether nothing visible changed. */
+  private fireInOrder(ticks: number): boolean {
+    for (let count = 0; count < PUNCTUAL_FIRINGS_MAX; count++) {
+      const next = this.earliestTimer()
+      if (next === undefined || next[1].dueTick! - next[0].now > ticks) break
+      if (!this.fire(...next)) return false
+    }
+    return true
+  }
+
+  /** With a clock: the pending timer of one of `nodes` whose deadline comes first. */
+  protected earliestTimer(nodes = this.nodes): readonly [RestingNode, WireTimer] | undefined {
+    const firsts = nodes.flatMap((node) =>
+      this.timersOf(node)
+        .slice(0, 1)
+        .map((timer) => [node, timer] as const),
+    )
+    return firsts.sort(([a, first], [b, second]) => first.dueTick! - a.now - (second.dueTick! - b.now))[0]
+  }
+
+  changedNodes(): string[] {
+    return this.nodes.flatMap(({ id, state }) => (looksSame(state, this.states.get(id), this.isPunctual) ? [] : id))
   }
 
   /** Shortest delay first. */
@@ -111,8 +164,9 @@ export class IdleProbe {
   }
 
   /** Fires a timer if it is still pending, and delivers what follows from it. Returns whether nothing visible changed. */
-  private fire(node: RestingNode, { id, dueTick = 0 }: WireTimer): boolean {
+  protected fire(node: RestingNode, { id, delayMs, dueTick = 0 }: WireTimer): boolean {
     if (!this.timersOf(node).some((timer) => timer.id === id)) return true
+    this.lastTimer = `the timer of ${delayMs} ms at ${node.id}`
     this.advance = Math.max(this.advance, dueTick - node.now)
     const transition = new NodeTransition(
       this.roles.get(node.role)!,
@@ -131,6 +185,7 @@ export class IdleProbe {
   private fireServerTimeouts(): boolean {
     return this.servers().every((node) => {
       if (!this.firesServerTimeouts || !this.isTimeoutDue(node, node.now + this.advance)) return true
+      this.lastTimer = `a timeout of ${node.id}`
       this.run(node, this.program.roles.get(node.role)!.timeout![SERVER_TIMER] as Handler)
       return this.settle()
     })
@@ -145,7 +200,7 @@ export class IdleProbe {
   }
 
   /** Delivers all messages, and lets the servers finish their requests. Returns whether nothing visible changed. */
-  private settle(): boolean {
+  protected settle(): boolean {
     const runtimeOf = ({ role }: RestingNode) => this.program.roles.get(role)!.runtime!
     const isBusy = (node: RestingNode) =>
       runtimeOf(node).allows('proceed', this.states.get(node.id) as never, node.context as never)
@@ -156,7 +211,7 @@ export class IdleProbe {
       if (busy === undefined) this.deliver(this.network.shift()!)
       else this.run(busy, runtimeOf(busy).proceed as Handler)
     }
-    return !this.hasCompleted && this.nodes.every(({ id: name, state }) => looksSame(state, this.states.get(name)))
+    return !this.hasCompleted && this.changedNodes().length === 0
   }
 
   /** Whether every program that ran is back in an earlier state, or repeats the same steps. */
@@ -186,7 +241,7 @@ export class IdleProbe {
     this.run(node, handler, { ...message, from })
   }
 
-  private run(node: RestingNode, handler: Handler, ...args: unknown[]): void {
+  protected run(node: RestingNode, handler: Handler, ...args: unknown[]): void {
     const outcome = handler(this.states.get(node.id), ...args, this.contextOf(node))
     this.take(node, outcome instanceof Choice ? outcome.options[0]![1] : outcome)
   }
@@ -204,14 +259,17 @@ export class IdleProbe {
     else if (isProgramState(state)) this.visited.set(node, [...(this.visited.get(node) ?? []), state.step])
   }
 
-  private contextOf({ context, now }: RestingNode): NodeContext {
-    const later: NodeContext = Object.create(context, { now: { value: now + this.advance } })
+  private contextOf({ context, now, state }: RestingNode): NodeContext {
+    const advance = (isServerState(state) ? this.serverAdvance : undefined) ?? this.advance
+    const later: NodeContext = Object.create(context, { now: { value: now + advance } })
     if (this.advance > 0) probeTimes.set(later, this.advance * MS_PER_ADVANCE)
     return later
   }
 }
 
-function looksSame(before: unknown, after: unknown): boolean {
+/** With a punctual clock, a key that is renewed never expires, so a later deadline is no change. */
+function looksSame(before: unknown, after: unknown, isPunctual: boolean): boolean {
+  if (isPunctual && hasSameContents(before, after)) return true
   if (isServerState(before) && isServerState(after)) return is(before.data, after.data)
   if (!isProgramState(before) || !isProgramState(after)) return is(before, after)
   return is(before.disk, after.disk) && is(before.show, after.show) && before.uncaught === after.uncaught

@@ -27,6 +27,8 @@ const NONE: readonly never[] = []
 
 const isOrdered = ({ kind }: WireTimer): boolean => kind !== 'pooled'
 
+const isPrompt = ({ delayMs }: WireTimer): boolean => delayMs === 0
+
 export class InputStep {
   /** At least one. The last holds the final disk and `show`. */
   readonly parts: readonly StepPart[]
@@ -88,15 +90,29 @@ export class InputStep {
     this.order = (parent?.order ?? TimerOrder.EMPTY).after(facts.firedTimer, hasTicks ? NONE : timers.filter(isOrdered))
   }
 
-  /** The timers that may fire before all others. With a clock, they must be due, and deadlines decide. */
-  nextTimers(clock: { readonly now: number }): readonly WireTimer[] {
+  /** The timers with a delay that may fire before all others. With a clock, they must be due. */
+  dueTimers(clock: { readonly now: number }): readonly WireTimer[] {
+    return this.leadingTimers().filter(
+      ({ delayMs, dueTick }) => delayMs > 0 && (dueTick === undefined || dueTick <= clock.now),
+    )
+  }
+
+  /** The immediate and the work on the thread pool that may run next. They wait for no time. */
+  promptTimers(): readonly WireTimer[] {
+    return this.timers.some(isPrompt) ? this.leadingTimers().filter(isPrompt) : NONE
+  }
+
+  /** With a clock, deadlines decide, but an immediate need not wait for a timer that is overdue. */
+  private leadingTimers(): readonly WireTimer[] {
     const { timers } = this
     if (timers[0]?.dueTick === undefined)
       return timers.filter((each) => !isOrdered(each) || this.order.mayFire(each.id))
     const first = timers.find(isOrdered)
+    const immediate = timers.find((each) => isOrdered(each) && isPrompt(each))
     const rival = first?.kind === 'late-immediate' ? timers.find(({ delayMs }) => delayMs > 0) : undefined
-    const mayLead = (each: WireTimer) => !isOrdered(each) || each === first || (each === rival && each.delayMs === 1)
-    return timers.filter((each) => mayLead(each) && each.dueTick! <= clock.now)
+    return timers.filter(
+      (each) => !isOrdered(each) || each === first || each === immediate || (each === rival && each.delayMs === 1),
+    )
   }
 
   history(): InputStep[] {

@@ -56,8 +56,6 @@ export interface TimerFacts {
   /** Whether a timeout of this node has deleted data. */
   isExpiry(node: number, before: State, after: State): boolean
   pendingIn(state: State): readonly string[]
-  /** Those without a delay. */
-  promptAt(node: number, state: State): readonly string[]
   firedAt(node: number, after: State): string
 }
 
@@ -174,13 +172,12 @@ export class SerialRuns {
     if (kindOf(event) === EVENT.tick)
       return state[system.at.time]! < allowance.time ? [() => this.take(run, event, 0)] : []
     const node = nodeOf(event)
-    const prompt = timers.promptAt(node, state)
     const isCounted = allowance.counted.has(node)
-    if (allowance.timers === 0 || (isCounted && allowance.countedTimers === 0 && prompt.length === 0)) return []
+    if (allowance.timers === 0 || (isCounted && allowance.countedTimers === 0)) return []
     return Array.from({ length: system.alternativeCount(state, event) }, (_, alternative) => () => {
       const after = this.take(run, event, alternative)
       const fired = timers.firedAt(node, after.state)
-      const countedTimers = allowance.countedTimers - Number(isCounted && !prompt.includes(fired))
+      const countedTimers = allowance.countedTimers - Number(isCounted)
       if (countedTimers < 0 || (isBusy && olderTimers.includes(fired))) return undefined
       return { ...after, allowance: { ...allowance, countedTimers, timers: allowance.timers - 1 } }
     })

@@ -2,7 +2,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import { KernelBug } from '../../../kernel/index.js'
 import { programUrl } from '../../../runner/platform/index.js'
-import { limitHeapGrowth } from '../../shared/index.js'
+import { awaitSignal, limitHeapGrowth } from '../../shared/index.js'
 import { MissingToolError, SandboxError } from '../sandbox/errors.js'
 import type { ServerSpec } from './driver.js'
 import type { ServerAnswer, ServerJob } from './thread-protocol.js'
@@ -30,12 +30,6 @@ let jobCount = 0
 
 /** The job may succeed if it is repeated from a reset. */
 export class TransientServerError extends SandboxError {}
-
-/** Returns false at the timeout. The notification for one answer may arrive only during the wait for the next. */
-export function awaitSignal(signal: Int32Array, timeoutMs: number): boolean {
-  while (Atomics.load(signal, 0) === 0) if (Atomics.wait(signal, 0, 0, timeoutMs) === 'timed-out') return false
-  return true
-}
 
 export class ServerThread {
   /** The key of the state that the server is in; `undefined` if it needs a reset. */

@@ -76,6 +76,10 @@ export function keysExpiringIn(state: unknown, fromMs: number, toMs: number): st
   return [...expiring.keys()].sort()
 }
 
+/** Whether both states are those of a store, and differ at most in when their keys expire. */
+export const hasSameContents = (first: unknown, second: unknown): boolean =>
+  first instanceof Store && second instanceof Store && is((first as Store).disk, (second as Store).disk)
+
 /** Creates the role of a key-value store: `roles: { kv: keyValueStore() }`. */
 export function keyValueStore<Value = unknown>(): KeyValueStore<Value> {
   return defineService({

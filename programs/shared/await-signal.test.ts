@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
-import { awaitSignal } from './server-thread.js'
+import { awaitSignal } from './await-signal.js'
 
 // `notify` returns the number of threads that it woke, so each loop ends once the test is waiting.
 const LATE_NOTIFIER = `const { workerData: signal } = require('node:worker_threads')

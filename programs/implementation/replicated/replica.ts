@@ -1,0 +1,174 @@
+/** One replica of a data type as an adapter: it offers the user's updates and the ways to exchange them as actions. */
+import { describeValue } from '../../../kernel/value/index.js'
+import type { AdapterActionEvent, AdapterEvent, AdapterReply, InitEvent } from '../wire.js'
+import { type AnyReplicatedType, LETTERS, UPDATES_DEFAULT } from './type.js'
+import { type Carried, UpdateSet } from './update-set.js'
+import { comparableText, pack, unpack } from './values.js'
+
+export type Packet = Carried & { readonly type: 'change' | 'state' | 'version' | 'diff'; readonly body: string }
+
+export type ReplicaStatus = {
+  readonly value: string
+  /** The ids of its complete updates. */
+  readonly updates: string
+  /** The ids of the others. While there are any, the value is not judged. */
+  readonly early: string
+  /** The value that the replica had when it was saved, if it has just reopened with another. */
+  readonly savedAs: string
+}
+
+/** Yields each value that may be a promise. */
+type Steps<Result = void> = Generator<unknown, Result, unknown>
+
+/** How often a replica may take each of these actions in a run. */
+const LIMITS = { 'send state': 2, 'save and reopen': 1, 'ask for a diff': 2, 'go offline': 1, 'catch up': 1 }
+type Exchange = keyof typeof LIMITS
+const EXCHANGES = Object.keys(LIMITS) as Exchange[]
+
+export class Replica {
+  private doc: unknown
+  private value = ''
+  private readonly seen = new UpdateSet()
+  private readonly peers: readonly string[]
+  private readonly rank: number
+  private readonly left = { ...LIMITS }
+  private updateCount = 0
+  private idCount = 0
+  private offered: Readonly<Record<string, (() => unknown) | undefined>> = {}
+  private readonly emitted: string[] = []
+  private sent: { to: string; message: Packet }[] = []
+  /** The changes that causal delivery holds back. */
+  private readonly held: Packet[] = []
+  /** The changes that wait for the replica, while it is offline. */
+  private missed: Packet[] | undefined
+
+  constructor(
+    private readonly type: AnyReplicatedType,
+    private readonly init: InitEvent,
+    private readonly idle: () => unknown,
+  ) {
+    this.peers = init.nodes.replica!.filter((id) => id !== init.node)
+    this.rank = init.nodes.replica!.indexOf(init.node)
+  }
+
+  *handle(event: AdapterEvent<Packet> | AdapterActionEvent): Steps<AdapterReply<ReplicaStatus, Packet>> {
+    const { type, seen, value: before } = this
+    this.sent = []
+    const label = event.type === 'action' ? event.label : ''
+    const update = Object.hasOwn(this.offered, label) ? this.offered[label] : undefined
+    if (event.type === 'init') this.doc = yield type.create(event.node, this.emit)
+    else if (event.type === 'receive') yield* this.receive(event.message, event.from)
+    else if (update === undefined) yield* this.exchange(label as Exchange)
+    else {
+      this.updateCount++
+      yield update()
+    }
+    yield this.idle()
+    this.value = comparableText(yield type.read(this.doc))
+    const changes = this.emitted.splice(0)
+    if (type.apply === undefined) {
+      if (update !== undefined) seen.addOwn(this.newId())
+    } else if (update !== undefined && changes.length === 0 && this.value !== before)
+      return { exception: `no change for '${label}': the value became ${this.value}, but nothing was passed to emit` }
+    // A change that the library makes by itself, such as a clean-up after a merge, is an update too.
+    else for (const body of changes) this.broadcast({ type: 'change', ...seen.addOwn(this.newId()), body })
+    const { ids, perhaps } = seen.saved()
+    const isAltered =
+      update === undefined && label === 'save and reopen' && perhaps.length === 0 && this.value !== before
+    const state = {
+      value: this.value,
+      updates: ids.join(' '),
+      early: perhaps.join(' '),
+      savedAs: isAltered ? before : '',
+    }
+    return { state, sent: this.sent, actions: yield* this.actions() }
+  }
+
+  private readonly emit = (change: unknown): void => void this.emitted.push(pack(change))
+
+  private newId(): string {
+    return `${this.rank + 1}.${++this.idCount}`
+  }
+
+  private broadcast(message: Packet): void {
+    for (const to of this.peers) this.sent.push({ to, message })
+  }
+
+  private *actions(): Steps<string[]> {
+    const { type, seen, missed } = this
+    const { updatesEach = UPDATES_DEFAULT } = type
+    const fresh = LETTERS[this.rank * updatesEach + this.updateCount]!
+    this.offered = (this.updateCount < updatesEach ? yield type.updates(this.doc, fresh) : {}) as typeof this.offered
+    const updates = Object.keys(this.offered).filter((label) => this.offered[label])
+    const invalid = updates.find((label) => typeof this.offered[label] !== 'function')
+    if (invalid !== undefined)
+      throw new TypeError(
+        `expected updates to give a function as '${invalid}', got ${describeValue(this.offered[invalid])}`,
+      )
+    const isPossible: Record<Exchange, unknown> = {
+      'send state': type.save && type.merge && !seen.isEmpty,
+      'save and reopen': type.save && !seen.isEmpty,
+      'ask for a diff': type.diff,
+      'go offline': type.combine,
+      'catch up': missed?.length,
+    }
+    return [...updates, ...EXCHANGES.filter((label) => this.left[label] > 0 && isPossible[label])]
+  }
+
+  private *exchange(label: Exchange): Steps {
+    const { type, seen } = this
+    this.left[label]--
+    if (label === 'send state')
+      this.broadcast({ type: 'state', ...seen.saved(), body: pack(yield type.save!(this.doc)) })
+    else if (label === 'ask for a diff')
+      this.broadcast({ type: 'version', ids: [], after: [], perhaps: [], body: pack(yield type.version!(this.doc)) })
+    else if (label === 'go offline') this.missed = []
+    else yield* label === 'catch up' ? this.catchUp() : this.reopen()
+  }
+
+  private *reopen(): Steps {
+    const { type } = this
+    const [saved, id] = [unpack(pack(yield type.save!(this.doc))), `${this.init.node}-1`]
+    this.doc = yield type.load ? type.load(saved, id, this.emit) : type.create(id, this.emit)
+    if (!type.load) yield type.merge!(this.doc, saved)
+    this.seen.forgetEarly()
+  }
+
+  /** Applies the missed changes as one batch. Those that causal delivery would hold back follow singly. */
+  private *catchUp(): Steps {
+    const { held, seen } = this
+    held.push(...this.missed!)
+    this.missed = undefined
+    const batch: unknown[] = []
+    for (let next = this.takeReady(); next !== undefined; next = this.takeReady()) {
+      batch.push(unpack(next.body))
+      seen.add(next)
+    }
+    if (batch.length > 0) yield this.type.apply!(this.doc, unpack(pack(yield this.type.combine!(batch))))
+  }
+
+  private *receive(packet: Packet, from: string): Steps {
+    const { type, seen } = this
+    if (packet.type === 'version') {
+      const body = pack(yield type.diff!(this.doc, unpack(packet.body)))
+      this.sent.push({ to: from, message: { type: 'diff', ...seen.saved(), body } })
+    } else if (packet.type === 'change') (this.missed ?? this.held).push(packet)
+    else {
+      yield type.merge!(this.doc, unpack(packet.body))
+      seen.add(packet)
+    }
+    for (let next = this.takeReady(); next !== undefined; next = this.takeReady()) {
+      yield type.apply!(this.doc, unpack(next.body))
+      seen.add(next)
+    }
+  }
+
+  /** Removes the oldest held change that the library is ready for. */
+  private takeReady(): Packet | undefined {
+    const { held, seen } = this
+    const { delivery = 'any' } = this.type
+    const index = held.findIndex(({ after }) => delivery === 'any' || seen.hasAll(after))
+    const [next] = index < 0 ? [] : held.splice(index, 1)
+    return next !== undefined && delivery === 'causal-once' && seen.hasAll(next.ids) ? this.takeReady() : next
+  }
+}

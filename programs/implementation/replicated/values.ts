@@ -1,0 +1,75 @@
+/** Converts the values of a library to text: exactly for the network, and in a canonical form for comparison. */
+
+type Fields = Record<string, unknown>
+
+const hasToJson = (value: object): value is { toJSON(): unknown } => typeof (value as Fields).toJSON === 'function'
+const bytesOf = ({ buffer, byteOffset, byteLength }: ArrayBufferView): Buffer =>
+  Buffer.from(buffer, byteOffset, byteLength)
+const mapFields = (value: object, convert: (field: unknown) => unknown): Fields =>
+  Object.fromEntries(Object.entries(value).map(([key, field]) => [key, convert(field)]))
+
+/** Any value that JSON does not preserve becomes a list that starts with a tag, and so does every array. */
+function encode(value: unknown): unknown {
+  if (value === undefined) return ['undefined']
+  if (typeof value === 'bigint' || (typeof value === 'number' && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)))
+    return [typeof value, String(value)]
+  if (typeof value !== 'object' || value === null) return value
+  if (Array.isArray(value)) return ['array', ...value.map(encode)]
+  if (ArrayBuffer.isView(value))
+    return [Buffer.isBuffer(value) ? 'Buffer' : value[Symbol.toStringTag as never], bytesOf(value).toString('base64')]
+  if (value instanceof ArrayBuffer) return ['ArrayBuffer', Buffer.from(value).toString('base64')]
+  if (value instanceof Map || value instanceof Set)
+    return [value instanceof Map ? 'Map' : 'Set', ...[...value].map(encode)]
+  if (value instanceof Date) return ['Date', value.getTime()]
+  return hasToJson(value) ? encode(value.toJSON()) : mapFields(value, encode)
+}
+
+function decode(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  if (!Array.isArray(value)) return mapFields(value, decode)
+  const [tag, ...items] = value as [string, ...never[]]
+  switch (tag) {
+    case 'undefined':
+      return undefined
+    case 'bigint':
+      return BigInt(items[0]!)
+    case 'number':
+      return Number(items[0])
+    case 'array':
+      return items.map(decode)
+    case 'Map':
+      return new Map(items.map(decode) as never[])
+    case 'Set':
+      return new Set(items.map(decode))
+    case 'Date':
+      return new Date(items[0]!)
+    default: {
+      // A copy, since a small Buffer shares its memory with others.
+      const { buffer } = new Uint8Array(Buffer.from(items[0]!, 'base64'))
+      if (tag === 'ArrayBuffer') return buffer
+      return tag === 'Buffer' ? Buffer.from(buffer) : new globalThis[tag as 'Uint8Array'](buffer)
+    }
+  }
+}
+
+export const pack = (value: unknown): string => JSON.stringify(encode(value))
+export const unpack = (text: string): never => decode(JSON.parse(text)) as never
+
+/** Equal values give equal text, whatever the order of their keys and members. */
+export function comparableText(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value)
+  if (typeof value !== 'object' || value === null) return String(value)
+  if (Array.isArray(value)) return `[${value.map(comparableText).join(', ')}]`
+  if (ArrayBuffer.isView(value)) return `0x${bytesOf(value).toString('hex')}`
+  if (value instanceof ArrayBuffer) return comparableText(new Uint8Array(value))
+  const unordered = (members: string[]): string => `{${members.sort().join(', ')}}`
+  if (value instanceof Set) return unordered([...value].map(comparableText))
+  if (value instanceof Map)
+    return unordered([...value].map(([key, item]) => `${comparableText(key)}: ${comparableText(item)}`))
+  if (hasToJson(value)) return comparableText(value.toJSON())
+  if (Symbol.iterator in value) return comparableText([...(value as Iterable<unknown>)])
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined)
+  return unordered(
+    fields.map(([key, field]) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: ${comparableText(field)}`),
+  )
+}

@@ -1,0 +1,45 @@
+/** What a user writes for `distributedLock`. The program's side of it runs in the sandbox. */
+
+/** The argument of the program's export `connect`. */
+export interface LockContext {
+  /** The name of this process, such as `app1`. */
+  readonly self: string
+  /** The host names of the servers. */
+  readonly hosts: readonly [string, ...string[]]
+  /** Call it when the library reports that this process no longer holds the lock. */
+  lost(): void
+}
+
+/** The result of `connect`, which may be a promise. Faults begin once every process has connected. */
+export interface LockClient<Handle = unknown> {
+  /** Resolves to a handle. A falsy result or an error means that the lock was not acquired. It may wait for a holder. */
+  acquire(): Promise<Handle | false | null | undefined>
+  /** An error, or the result `false`, means that the release has failed. */
+  release(handle: Handle): unknown
+  /** The fencing token of an acquisition. */
+  token?(handle: Handle): number | bigint
+}
+
+export interface LockConfig {
+  readonly releases: boolean
+  readonly brokenConnections: number
+  readonly crashes: number
+  /** `late`: processes and messages may be late by any time. `punctual`: none is. */
+  readonly time: 'still' | 'late' | 'punctual'
+  readonly tickMs: number
+  /** If given, the last process tries to acquire at these times, and not when its client says so. */
+  readonly contendsAtMs?: readonly number[]
+  /** Whether the other processes acquire during their start. */
+  readonly startsHeld?: boolean
+}
+
+/** What properties read of a process. */
+export interface LockShow {
+  /** `holds` lasts from the end of `acquire` until the start of `release`, or until `lost`. */
+  status?: 'acquiring' | 'refused' | 'holds' | 'lost' | 'releasing' | 'released' | 'not released'
+  /** The time at which the last `acquire` began, in milliseconds from the start. The lease began no earlier. */
+  askedAtMs?: number
+  /** In decimal. */
+  token?: string
+  error?: string
+}
