@@ -4,7 +4,7 @@
 export const AREAS: Readonly<Record<string, readonly string[]>> = {
   package: ['test/package', 'test/compatibility', 'test/loader'],
   pages: ['test/viewer', 'test/site', 'cli/pages', 'traces'],
-  'real-code': ['programs', 'test/simulation', 'test/implementation', 'examples'],
+  'real-code': ['programs', 'test/simulation', 'test/implementation', 'test/libraries', 'examples'],
   'real-systems': ['checkers', 'systems', 'test/conformance', 'test/local', 'test/recording', 'test/servers'],
   catalogue: ['models', 'properties'],
   searches: ['kernel', 'explore', 'test/soundness', 'test/progress'],

@@ -43,6 +43,7 @@ export const LONG_FILES = [
   // These mostly wait for other processes.
   'test/simulation/postgres/published-bugs',
   'test/simulation/frameworks',
+  'test/libraries/published',
   'test/simulation/serial/postgres',
   'test/package/pnpm-commonjs',
   'test/cli/docs',

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Installs the pinned packages of test/simulation/frameworks into the user's cache if they are missing, and prints their node_modules.
+# Installs the pinned packages of a folder of tests into the user's cache if they are missing, and prints their node_modules.
+#   tools/frameworks.sh [FOLDER]    (default: test/simulation/frameworks)
 set -euo pipefail
 
-source=$(cd "$(dirname "$0")/../test/simulation/frameworks" && pwd)
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/faultline/frameworks-$(cksum <"$source/package-lock.json" | cut -d' ' -f1)
+source=$(cd "$(dirname "$0")/../${1:-test/simulation/frameworks}" && pwd)
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/faultline/$(basename "$source")-$(cksum <"$source/package-lock.json" | cut -d' ' -f1)
 
 if [ ! -d "$cache" ]; then
   mkdir -p "$(dirname "$cache")"

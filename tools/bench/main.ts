@@ -17,6 +17,7 @@ import { fromRoot } from './paths.js'
 import { benchPhases } from './phases.js'
 import { benchProvable, PROVABLE_USAGE } from './provable.js'
 import { benchRecord, RECORD_USAGE } from './record.js'
+import { benchReplicated } from './replicated.js'
 import { machine } from './results.js'
 import { benchSampling } from './sampling.js'
 import { benchSeeds, SEEDS_USAGE } from './seeds.js'
@@ -131,6 +132,7 @@ else if (what === 'shrinking') printShrinking(only)
 else if (what === 'simulation') benchSimulation()
 else if (what === 'simulation-memory') benchSimulationMemory(Number(only ?? 600))
 else if (what === 'implementation') await benchImplementation(process.argv.slice(3))
+else if (what === 'replicated') await benchReplicated()
 else if (what === 'servers') await benchServers(process.argv.slice(3))
 else if (what === 'phases') benchPhases()
 else if (what === 'audit') benchAudit()
@@ -148,7 +150,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, phases, steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], playground, peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, phases, steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], playground, replicated, peers [peer …] [small|full|long], threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }

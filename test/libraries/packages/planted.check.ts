@@ -1,0 +1,66 @@
+/** A grow-only set with every method, and copies of it that each have a bug which only one scenario shows. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type ReplicatedType, replicated } from 'faultline/implementation'
+
+type Doc = { items: Set<string>; own: string[]; emit(items: string[]): void }
+type Type = ReplicatedType<Doc, string[], string[], string[]>
+
+function addAll({ items }: Doc, added: string[]): void {
+  for (const item of added) items.add(item)
+}
+function add(doc: Doc, item: string): void {
+  doc.items.add(item)
+  doc.own.push(item)
+  doc.emit([item])
+}
+
+const correct: Omit<Type, 'name'> = {
+  create: (_, emit) => ({ items: new Set(), own: [], emit }),
+  updates: (doc, fresh) => ({ [`add ${fresh}`]: () => add(doc, fresh) }),
+  read: ({ items }) => items,
+  apply: addAll,
+  combine: (changes) => changes.flat(),
+  save: ({ items }) => [...items],
+  merge: addAll,
+  version: ({ items }) => [...items],
+  diff: ({ items }, version) => [...items].filter((item) => !version.includes(item)),
+  updatesEach: 2,
+}
+const withoutStates = { save: undefined, merge: undefined, version: undefined, diff: undefined }
+const toggle = ({ items }: Doc, added: string[]) => added.map((item) => items.delete(item) || items.add(item))
+const later =
+  <A extends unknown[], R>(call: (...args: A) => R) =>
+  (...args: A) =>
+    sleep(5000).then(() => call(...args))
+
+const changes: Record<string, Partial<Type>> = {
+  correct: {},
+  'order-matters': { ...withoutStates, read: ({ items }) => [...items] },
+  'not-idempotent': { ...withoutStates, apply: toggle },
+  'needs-one-delivery': { ...withoutStates, apply: toggle, delivery: 'causal-once' },
+  'batch-loses': { combine: (all) => all.at(-1)! },
+  'relay-loses': {
+    merge: (doc, saved) => addAll(doc, saved.slice(0, 2)),
+    load: (saved, _, emit) => ({ items: new Set(saved), own: [], emit }),
+    version: undefined,
+    diff: undefined,
+  },
+  'reopening-loses': {
+    ...withoutStates,
+    save: ({ own }) => own,
+    load: (own, _, emit) => ({ items: new Set(own), own, emit }),
+  },
+  'diff-loses': { diff: ({ own }) => own },
+  'constant-read': { read: () => 0 },
+  'never-emits': { create: () => ({ items: new Set(), own: [], emit() {} }) },
+  'random-ids': { updates: (doc) => ({ add: () => add(doc, `${crypto.randomUUID()} ${Date.now()}`) }) },
+  'async-correct': {
+    apply: later(addAll),
+    read: async ({ items }) => items,
+    updates: (doc) => ({ add: () => queueMicrotask(() => add(doc, `${Math.random()} ${new Date()}`)) }),
+  },
+  'async-batch-loses': { combine: later((all: string[][]) => all.at(-1)!) },
+  'async-rejects': { merge: () => void Promise.reject(new Error('in the background')) },
+}
+
+export const suites = Object.entries(changes).map(([name, change]) => replicated({ name, ...correct, ...change }))

@@ -1,0 +1,68 @@
+/** `replicated` on data types with planted bugs. */
+import { expect, test } from 'vitest'
+import { replicated } from '../../programs/implementation/index.js'
+import { project } from './project.js'
+
+const QUICK = '--runs 20 --states 0 --guided 0 --no-database'
+
+test('each planted bug is found, and no correct type is blamed', async () => {
+  const { stdout } = await project({ needsPackages: false })(`check planted.check.ts ${QUICK} --workers 1 --json`)
+  const report: { targets: { target: string; properties: { name: string; verdict: string }[] }[] } = JSON.parse(stdout)
+  const failures = report.targets.map(({ target, properties }) => [
+    target,
+    properties.flatMap(({ name, verdict }) => (verdict === 'valid' ? [] : `${verdict}: ${name}`)),
+  ])
+  const diverges = 'invalid: the same updates give the same value'
+  const raises = expect.arrayContaining(['invalid: the implementation raises no exception'])
+  expect(Object.fromEntries(failures)).toEqual({
+    correct: [],
+    'order-matters': [diverges],
+    'not-idempotent': [diverges],
+    'needs-one-delivery': [],
+    'batch-loses': [diverges],
+    'relay-loses': [diverges],
+    'reopening-loses': [diverges, 'invalid: a saved state reopens with the same value'],
+    'diff-loses': [diverges],
+    'constant-read': ['unknown: replicas show different values'],
+    'never-emits': raises,
+    'random-ids': [],
+    'async-correct': [],
+    'async-batch-loses': [diverges],
+    'async-rejects': raises,
+  })
+})
+
+test('a counterexample of an asynchronous type has the labels and values, replays, and is the same on two workers', async () => {
+  const run = project({ needsPackages: false })
+  const command = `check planted.check.ts/async-batch-loses ${QUICK} --workers`
+  const [one, two] = [await run(`${command} 1`), await run(`${command} 2`)]
+  expect(two.stdout).toBe(one.stdout)
+  expect(one.text).toMatch(/shows \{"\w"\}, but replica\d showed \{"\w", "\w"\}.*go offline.*catch up/)
+  expect(one.text).toMatch(/replica\d: add \w;/)
+  const replayed = await run(`replay ${/faultline replay (\S+)/.exec(one.text)![1]}`)
+  expect(replayed.code, replayed.text).toBe(1)
+})
+
+test('the report names the scenarios that the options rule out', async () => {
+  const { code, text } = await project({ needsPackages: false })(
+    `check planted.check.ts/needs-one-delivery ${QUICK} --workers 1`,
+  )
+  expect(code, text).toBe(0)
+  expect(text).toMatch(
+    /not checked: changes out of causal order.*duplicated changes; relayed states.*reopening.*sync by version/,
+  )
+  expect(text).not.toContain('batches')
+})
+
+test.each([
+  [{}, 'expected apply or merge'],
+  [{ apply: 1 }, 'expected apply to be a function'],
+  [{ apply() {}, save() {} }, 'expected merge or load beside save'],
+  [{ apply() {}, version() {}, diff() {} }, 'expected merge beside diff'],
+  [{ apply() {}, replicas: 1 }, 'expected replicas to be a whole number of at least 2'],
+  [{ apply() {}, updatesEach: 20 }, 'expected at most 52 updates'],
+])('options that cannot be checked are refused: %o', (options, message) => {
+  expect(() => replicated({ name: 'type', create() {}, updates: () => ({}), read() {}, ...options } as never)).toThrow(
+    message,
+  )
+})
