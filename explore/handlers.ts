@@ -44,7 +44,9 @@ export function callHandlerOf(
       return call(definition.receive?.[messages.typeOf(operand)], messages.receivedForm(operand))
     case STIMULUS.timeout: {
       const timer = cluster.timers.of(operand)
-      return typeof timer === 'string' ? call(definition.timeout?.[timer]) : call(definition.timeout?.[timer.type], timer)
+      return typeof timer === 'string'
+        ? call(definition.timeout?.[timer])
+        : call(definition.timeout?.[timer.type], timer)
     }
     case STIMULUS.invoke: {
       const { f, invocation } = reactions.operations[operand]!

@@ -22,7 +22,8 @@ export function neverRanLines(
   const hasRun = (name: string): boolean =>
     reports.some(
       ({ handlers, handlersNever, searched }) =>
-        name in handlers && !(handlersNever.includes(name) && (searched?.requested.handlersNever.includes(name) ?? true)),
+        name in handlers &&
+        !(handlersNever.includes(name) && (searched?.requested.handlersNever.includes(name) ?? true)),
     )
   const never = new Set(reports.flatMap(({ handlersNever }) => handlersNever).filter((name) => !hasRun(name)))
   const { target } = outcomes[0]!

@@ -1,8 +1,8 @@
 /** The lines of a report that say what was checked, what was not, and which command checks that. */
 
-import type { WithUnreached } from '../../runner/causes/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
+import type { WithUnreached } from '../../runner/causes/index.js'
 import {
   type CheckContext,
   type CheckedProperty,
@@ -61,7 +61,10 @@ export function targetAdviceLines(
   const { guided } = outcome
   const isGuidedShown = isGuidedNotable(outcome) || (guided?.end === 'skipped' && context.guided?.isRequested)
   const details = isVerbose()
-    ? [...coverageLines(outcome, context, style), ...neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style)]
+    ? [
+        ...coverageLines(outcome, context, style),
+        ...neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style),
+      ]
     : [
         ...(isGuidedShown
           ? guidedLines(outcome, context).map((line, i) =>

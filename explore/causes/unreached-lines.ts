@@ -57,12 +57,18 @@ const nodesOf = (sites: ReadonlySet<Site>): Set<SyntaxNode> =>
 const isDefensive = (node: SyntaxNode): boolean => node.type === 'ThrowStatement'
 
 /** The functions that code outside handlers may call. They are matched by name, which errs towards more. */
-function sharedFunctions({ sources }: Probes, ran: ReadonlySet<SyntaxNode>, entered: ReadonlySet<SyntaxNode>): Set<SyntaxNode> {
+function sharedFunctions(
+  { sources }: Probes,
+  ran: ReadonlySet<SyntaxNode>,
+  entered: ReadonlySet<SyntaxNode>,
+): Set<SyntaxNode> {
   const nodes = sources.flatMap((source) => source.nodes)
   const functions = nodes.filter(isFunction)
   const uses = nodes
     .filter(({ type, role }) => type === 'Identifier' && !/\.(id|key|params|local|exported)$|^TS/.test(role))
-    .filter(({ role, name, parent }) => role !== 'ImportSpecifier.imported' || name !== (parent.local as SyntaxNode).name)
+    .filter(
+      ({ role, name, parent }) => role !== 'ImportSpecifier.imported' || name !== (parent.local as SyntaxNode).name,
+    )
     .map((use) => ({ use, within: ancestorsOf(use).filter(isFunction) }))
   const isOutsideHandlers = ({ use, within }: (typeof uses)[number]): boolean => {
     if (isInHandlerTable(use)) return false
@@ -70,7 +76,11 @@ function sharedFunctions({ sources }: Probes, ran: ReadonlySet<SyntaxNode>, ente
     if (within.length === 0) return use.role !== 'CallExpression.callee'
     // A helper counts once it is shared, and a callback inside a handler's helper never does.
     const outermostUnrun = within.findLast((each) => !ran.has(each))
-    return outermostUnrun !== undefined && variableNameOf(outermostUnrun) === undefined && !within.some((each) => entered.has(each))
+    return (
+      outermostUnrun !== undefined &&
+      variableNameOf(outermostUnrun) === undefined &&
+      !within.some((each) => entered.has(each))
+    )
   }
   const shared = new Set<SyntaxNode>()
   for (let open = uses.filter(isOutsideHandlers); open.length > 0; ) {
@@ -94,14 +104,18 @@ function linesOf({ kind, source, node: own }: Site, nameOf: FileNamer): Unreache
   const after = /.*/.exec(text.slice(end, end + 500))![0]
   const file = nameOf(source.file)
   const [from, to] = [first.line + Number(!BEFORE.test(before)), last.line - Number(!AFTER.test(after))]
-  return from <= to ? [{ file, first: from, last: to }] : [{ file, first: first.line, last: first.line, isPartial: true }]
+  return from <= to
+    ? [{ file, first: from, last: to }]
+    : [{ file, first: first.line, last: first.line, isPartial: true }]
 }
 
 /** Sorts by file and line, joins adjacent ranges, and drops what another range includes. */
 function mergeRanges(ranges: readonly UnreachedLines[]): UnreachedLines[] {
   const merged: UnreachedLines[] = []
   const order = (a: UnreachedLines, b: UnreachedLines): number =>
-    Number(a.file > b.file) - Number(a.file < b.file) || a.first - b.first || Number(!b.isPartial) - Number(!a.isPartial)
+    Number(a.file > b.file) - Number(a.file < b.file) ||
+    a.first - b.first ||
+    Number(!b.isPartial) - Number(!a.isPartial)
   for (const range of ranges.toSorted(order)) {
     const previous = merged.at(-1)?.file === range.file ? merged.at(-1)! : undefined
     if (previous !== undefined && range.last <= previous.last) continue

@@ -2,7 +2,7 @@
 export type { WithCode } from './add-code.js'
 export type { ExplainOutput } from './explain.js'
 export { pageNamer } from './instrumented-model.js'
+export { LineWatch, type WithUnreached } from './line-watch.js'
 export { EXPLAIN_OPTIONS } from './options.js'
 export { runExplain } from './run.js'
 export { codeOfTrace } from './trace-code.js'
-export { LineWatch, type WithUnreached } from './line-watch.js'

@@ -25,7 +25,10 @@ const suiteKey = ({ reference }: Pick<WireTarget, 'reference'>): string =>
   JSON.stringify([reference.file, reference.suite, reference.variant])
 
 export class LineWatch {
-  readonly #answers: { readonly job: Job & { readonly target: WireTarget }; readonly reached?: ReachedSites | undefined }[] = []
+  readonly #answers: {
+    readonly job: Job & { readonly target: WireTarget }
+    readonly reached?: ReachedSites | undefined
+  }[] = []
 
   /** Create it before the pool gets its first job. */
   constructor(readonly pool: WorkerPool) {
@@ -44,7 +47,8 @@ export class LineWatch {
       const answers = this.#answers.filter(({ job }) => suiteKey(job.target) === key && !isDiscarded(job, own))
       const reached = answers.flatMap((each) => each.reached ?? [])
       const { reference } = own[0]!.target
-      if (reached.length < Math.max(1, answers.length) || reached.some(({ digest }) => digest !== reached[0]!.digest)) continue
+      if (reached.length < Math.max(1, answers.length) || reached.some(({ digest }) => digest !== reached[0]!.digest))
+        continue
       const all = { digest: reached[0]!.digest, sites: [...new Set(reached.flatMap(({ sites }) => sites))] }
       const lines = await this.pool.run({ type: 'unreached', reference, reached: all }).catch(() => [])
       for (const { target } of own) unreached.set(target, lines)

@@ -8,11 +8,11 @@ import {
   withoutVacuousPasses,
 } from '../../explore/unexercised/index.js'
 import { addCode } from '../causes/add-code.js'
+import { LineWatch } from '../causes/line-watch.js'
 import { summariseTarget } from '../check/target-outcome.js'
 import { unexercisedBy } from '../check/unexercised.js'
 import { type WithUnsupported, withSupportedProperties } from '../check/unsupported.js'
 import type { FailingFaults } from '../check/wording/unchecked.js'
-import { LineWatch } from '../causes/line-watch.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { currentHost } from '../host/index.js'

@@ -102,12 +102,21 @@ export class WorkerPool {
   ): Promise<Answers[T]> {
     const execute = (): Promise<JobAnswer> =>
       new Promise((resolve, reject) => {
-        this.#queue.push({ job: this.#onLines ? Object.assign({ watchesLines: true }, job) : job, resolve, reject, onProgress: onProgress as ProgressListener })
+        this.#queue.push({
+          job: this.#onLines ? Object.assign({ watchesLines: true }, job) : job,
+          resolve,
+          reject,
+          onProgress: onProgress as ProgressListener,
+        })
         this.#dispatch()
       })
     const answer = this.#interceptor(job, execute)
     // The caller handles a failure.
-    if (this.#onLines) answer.then((value) => this.#onLines!(job, value), () => {})
+    if (this.#onLines)
+      answer.then(
+        (value) => this.#onLines!(job, value),
+        () => {},
+      )
     return answer as Promise<Answers[T]>
   }
 
