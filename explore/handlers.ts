@@ -1,5 +1,5 @@
 /** Repeats the handler call of a step. */
-import type { ErasedRole, Run } from '../kernel/index.js'
+import { type ErasedRole, type Run, systemKind } from '../kernel/index.js'
 import { type Reaction, STIMULUS, stimulusKind, stimulusOperand } from '../kernel/system/index.js'
 import { type HandlerTables, handlerOf } from './coverage/handlers.js'
 
@@ -21,7 +21,10 @@ export function callAt({ system, states, reactions }: Run, at: number): Call | u
   if (name === undefined) return undefined
   const node = locals.nodeOf(reaction.before)
   const { definition, context } = cluster.nodes[node]!
+  const { repeatCall } = systemKind(system)
   const repeat = (): unknown => {
+    if (repeatCall)
+      return repeatCall(system, reaction.before, system.messages.bodyOf(stimulusOperand(reaction.stimulus)))
     cluster.clock?.reader.show(system.nowAt(states[at]!, node))
     return callHandlerOf(system, reaction, definition, context)
   }

@@ -41,6 +41,8 @@ export interface ModelKind {
   localJson(system: System, local: number): Json
   /** @internal Set if the model computes its own steps. It is called before the system has any table. */
   createNode?(system: System): NativeNode
+  /** @internal Set with `createNode`. Calls the user's function behind a message, without the node's memo. */
+  repeatCall?(system: System, local: number, message: unknown): unknown
   /** The names of the global variables. A protocol has none. */
   variables(system: System): string[]
   /** @internal Completes an error that arose in the last state of a run, and returns the error to report. */

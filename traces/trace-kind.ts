@@ -71,6 +71,8 @@ export const formatTrace = (trace: Trace): string => traceKind(trace).format(tra
 
 /** Renders a trace for the terminal, with a final newline. Not in `TraceKind`, so that pages do not bundle it. */
 export const renderTrace = (trace: Trace, options: RenderOptions, notes: readonly Note[] = []): string =>
-  trace.machine ? renderMachineTrace(machineTraceOf(trace), options, notes) : renderProtocolTrace(trace, options, notes)
+  trace.machine
+    ? renderMachineTrace(machineTraceOf(trace), options, notes, trace.code)
+    : renderProtocolTrace(trace, options, notes)
 
 export const createEventDescriber = (trace: Trace): EventDescriber => traceKind(trace).describeEvents(trace)

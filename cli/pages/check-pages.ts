@@ -13,7 +13,7 @@ import { indexPage } from './index-page.js'
 import type { RunLink } from './index-properties.js'
 import { fullReport, violatedProperty } from './page-data.js'
 import { tracePage } from './trace-page.js'
-import { type PageParts, withModel } from './trace-report.js'
+import { type PageParts, sourcesWithCode, withModel } from './trace-report.js'
 
 type PageSource = Pick<TargetOutcome, 'target' | 'counterexamples' | 'advice'>
 
@@ -79,7 +79,9 @@ async function counterexamplePage(
   if (property === undefined || trace === undefined) return undefined
   const relocated = { ...trace, modelFile: relativeTo(folder, trace.modelFile) }
   const parts = () => pagePartsWithoutAlternatives(relocated, property, source, isOverview)
-  return tracePage(relocated, { parts }, index)
+  const model = { suite: target.suite, file: target.reference.file, key: target.reference.suite }
+  const sources = async () => (isOverview ? undefined : (await sourcesWithCode(relocated, model)).sources)
+  return tracePage(relocated, { parts, sources }, index)
 }
 
 /**

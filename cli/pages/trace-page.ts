@@ -11,12 +11,12 @@ import type { PageParts } from './trace-report.js'
 /** Loads the parts of a page that need the model. Only those that the page shows are loaded. */
 interface PageLoader {
   parts(): Promise<PageParts>
-  sources?(): Promise<ReportSources | undefined>
+  sources(): Promise<ReportSources | undefined>
 }
 
 /** `overview` is the HTML of a check's index, which the page embeds and links to. */
 export async function tracePage(trace: Trace, load: PageLoader, overview?: string): Promise<string> {
-  if (trace.machine) return machineTracePage(machineTraceOf(trace), await load.sources?.(), overview)
+  if (trace.machine) return machineTracePage(machineTraceOf(trace), await load.sources(), overview)
   const { report, model } = await load.parts()
   return reportPage(report, model, pageExports(trace, report.notes), overview)
 }

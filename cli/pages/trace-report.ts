@@ -109,19 +109,28 @@ export async function withModel(
   unsourced: Report,
   { suite, file, key }: Pick<TracedModel, 'suite' | 'file' | 'key'>,
 ): Promise<PageParts> {
-  const sources = await tryWithModel(() => sourcesOfTrace(trace, { suite, file }))
-  const protocol = protocolOfVariant(suite, trace.variant)
-  const code = sources && (await codeOfTrace({ suite, file, key, protocol }, trace, pageNamer({ file })))
+  const { sources, durable } = await sourcesWithCode(trace, { suite, file, key })
   const report: Report = {
     ...unsourced,
-    ...(sources && {
-      sources: code === undefined ? sources : { ...sources, code: code.steps.slice(0, CODE_STEPS_MAX) },
-    }),
-    ...(code?.durable && { notes: [...(unsourced.notes ?? []), durableNote(code.durable)] }),
+    ...(sources && { sources }),
+    ...(durable && { notes: [...(unsourced.notes ?? []), durableNote(durable)] }),
   }
   const model = await embedModel(trace, suite, { file, suite: key })
   if (!('lacking' in model)) return { report, model }
   return { report: { ...report, missing: [...report.missing, `${NO_MODEL_NOTICE}: ${model.lacking}.`] } }
+}
+
+/** Returns the source of a model with the lines that each step ran, and the fields that a crash must not forget. */
+export async function sourcesWithCode(
+  trace: Trace,
+  { suite, file, key }: Pick<TracedModel, 'suite' | 'file' | 'key'>,
+): Promise<{ readonly sources?: ReportSources | undefined; readonly durable?: TraceCode['durable'] }> {
+  const sources = await tryWithModel(() => sourcesOfTrace(trace, { suite, file }))
+  const protocol = protocolOfVariant(suite, trace.variant)
+  const code = sources && (await codeOfTrace({ suite, file, key, protocol }, trace, pageNamer({ file })))
+  return code
+    ? { sources: { ...sources, code: code.steps.slice(0, CODE_STEPS_MAX) }, durable: code.durable }
+    : { sources }
 }
 
 /** Returns the source of a trace's model, or `undefined` if the model is missing or has changed. */
@@ -130,7 +139,7 @@ export const sourcesOfFile = (
   file: string,
   modelFile?: string | undefined,
 ): Promise<ReportSources | undefined> =>
-  tryWithModel(async () => sourcesOfTrace(trace, await modelOf(trace, file, modelFile)))
+  tryWithModel(async () => (await sourcesWithCode(trace, await modelOf(trace, file, modelFile))).sources)
 
 const NO_EVIDENCE =
   'The history is drawn without linearization points and cycles: the checker of the trace is missing, or does not fit it.'

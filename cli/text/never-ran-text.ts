@@ -37,14 +37,22 @@ export function neverRanLine(
   lines: readonly UnreachedLines[] = [],
   style: Style,
 ): string[] {
-  const names = [...handlers, ...lines.map((each, i) => rangeText(each, each.file !== lines[i - 1]?.file))]
+  const { hadEffect } = modelKind(protocol).terms
+  const ranges = lines.map((each, i) => rangeText(each, each.file !== lines[i - 1]?.file))
+  // An action that changes nothing has still run, so it does not belong in a list of lines.
+  const labelled = new Map([[hadEffect, handlers]])
+  labelled.set('ran', [...(labelled.get('ran') ?? []), ...ranges])
+  return [...labelled].flatMap(([label, names]) => listLines(label, names, lines.length === 0 ? 1 : LINES_MAX, style))
+}
+
+function listLines(label: string, names: readonly string[], linesMax: number, style: Style): string[] {
   const linesOf = (shown: number): string[] => {
     const more = shown === names.length ? '' : ` and ${names.length - shown} more`
-    const text = `Never ${modelKind(protocol).terms.hadEffect}: ${names.slice(0, shown).join(', ')}${more}`
+    const text = `Never ${label}: ${names.slice(0, shown).join(', ')}${more}`
     return wrapWords(escapeInvisible(text), style.render.width - 2).map((line, i) => (i === 0 ? line : `  ${line}`))
   }
   let shown = isVerbose() ? names.length : Math.min(names.length, LINES_MAX * style.render.width)
-  while (!isVerbose() && shown > 1 && linesOf(shown).length > (lines.length === 0 ? 1 : LINES_MAX)) shown--
+  while (!isVerbose() && shown > 1 && linesOf(shown).length > linesMax) shown--
   return names.length === 0 ? [] : linesOf(shown)
 }
 

@@ -19,7 +19,7 @@ import {
   Transition,
 } from '../../kernel/index.js'
 import { type AnyMachine, anyValue } from '../../kernel/machine/index.js'
-import type { ErasedAction } from '../../kernel/machine/internal.js'
+import { type ErasedStep, wrapActions } from '../../kernel/machine/internal.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { ASSERTIONS_HOLD, type Past, suiteOf } from '../../properties/internal.js'
 import { type RoleHandler, wrapHandlers } from '../mutation/index.js'
@@ -112,22 +112,20 @@ markShipped(machineHolds)
 /** The failing action sets one more variable. */
 function recordingMachine(original: AnyMachine): RecordingModel {
   const { symmetric: _, ...definition } = original.definition
-  const record = (action: ErasedAction): ErasedAction =>
-    typeof action === 'function'
-      ? (variables) =>
-          catchAssertion(
-            () => action(variables),
-            (assertion) => ({ [ASSERTION_MARKER]: assertion }),
-          )
-      : { values: action.values, body: (value) => record(action.body(value)) }
+  const record =
+    (step: ErasedStep): ErasedStep =>
+    (variables) =>
+      catchAssertion(
+        () => step(variables),
+        (assertion) => ({ [ASSERTION_MARKER]: assertion }),
+      )
   const machine: AnyMachine = {
     ...original,
     definition: {
       ...definition,
       variables: (config) => ({ ...definition.variables(config), [ASSERTION_MARKER]: anyValue() }),
       init: (config) => [definition.init(config)].flat().map((start) => ({ ...start, [ASSERTION_MARKER]: null })),
-      actions: (config) =>
-        Object.fromEntries(Object.entries(definition.actions(config)).map(([name, action]) => [name, record(action)])),
+      actions: wrapActions(definition.actions, record),
     },
   }
   const explain = (variables: RecordedVariables, past: Past<RecordedVariables>): string =>

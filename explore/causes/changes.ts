@@ -2,11 +2,8 @@
 import { isRecord } from 'immutable'
 import { getOrInsert, hasPlainPrototype } from '../../kernel/base/index.js'
 import { calleeNameOf, comparandOf, keyName, stringOf } from '../../kernel/guards/index.js'
-import type { AnyProtocol } from '../../kernel/index.js'
-import { wrapAllHandlers } from '../mutation/index.js'
 import type { Evaluation } from './executions.js'
 import { isComparison, isNegation, type Site, textOf } from './instrument.js'
-import type { ProbeListener, Probes } from './probes.js'
 
 export interface ExpressionChange {
   readonly site: Site
@@ -31,8 +28,6 @@ const UPDATE =
 /** Arguments and keys whose strings are names, which the kernel would refuse to see changed. */
 const NAME_SLOT = /^(set|get|update)(In)?#0$|^(type|f)$/
 const OTHER_STRINGS_MAX = 4
-/** Branches that one handler call may take before it counts as endless. */
-const BRANCHES_MAX = 100_000
 
 /** Lists the changes of the expressions in a log, in order of their first evaluation. `sites` are those of the whole model. */
 export function listChanges(log: readonly Evaluation[], sites: readonly Site[]): ExpressionChange[] {
@@ -103,24 +98,4 @@ function slotOf({ node }: Site): string | undefined {
   if (role !== 'CallExpression.arguments') return keyName(comparandOf(node))
   const [method, position] = [calleeNameOf(parent), parent.arguments!.indexOf(node)]
   return (method === 'set' && position === 1 && stringOf(parent.arguments![0])) || `${method}#${position}`
-}
-
-/** Returns the instrumented protocol with a change in its handlers. Observers and properties keep the original code. */
-export function withChangedExpression(
-  protocol: AnyProtocol,
-  probes: Probes,
-  { site, apply }: ExpressionChange,
-): AnyProtocol {
-  let branches = 0
-  const listener: ProbeListener = {
-    only: site,
-    reach() {
-      if (++branches > BRANCHES_MAX) throw new RangeError('the changed handler does not return')
-    },
-    pass: (_, value, operands) => apply(value, operands),
-  }
-  return wrapAllHandlers(protocol, (_role, _name, handler) => (...args) => {
-    branches = 0
-    return probes.during(listener, () => handler(...args))
-  })
 }

@@ -1,6 +1,6 @@
 /** Records what the handler of a step executes, by calling it again in an instrumented model. */
 import { getOrInsert } from '../../kernel/base/index.js'
-import type { Run, System } from '../../kernel/index.js'
+import { type Run, type System, systemKind } from '../../kernel/index.js'
 import { callAt } from '../handlers.js'
 import type { Site } from './instrument.js'
 import type { Probes } from './probes.js'
@@ -30,8 +30,9 @@ export class Executions {
     return call && getOrInsert(known, call.reaction, () => recordExecution(this.probes, call.repeat))
   }
 
+  /** By the steps that a report shows, which leave out the choice of an initial state. */
   of(run: Run): (Execution | undefined)[] {
-    return run.choices.map((_, at) => this.at(run, at))
+    return run.choices.map((_, at) => this.at(run, at)).slice(systemKind(run.system).setupSteps(run.system))
   }
 }
 

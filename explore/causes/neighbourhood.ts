@@ -1,10 +1,10 @@
 /** Random runs in the setting of a counterexample, and the recheck of a changed model with them. */
 import { type AnyProtocol, type Run, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { systemOptionsOf, type Trace } from '../../traces/index.js'
+import { systemOptionsOf, type Trace, traceKind } from '../../traces/index.js'
 import { continueRandomly, seededSource } from '../alternatives.js'
 import { followTrace } from '../follow-trace.js'
-import type { Judge } from '../judge.js'
+import { Judge } from '../judge.js'
 import type { Scheduler } from '../sample/schedulers/index.js'
 import { uniform } from '../sample/schedulers/uniform.js'
 
@@ -32,8 +32,13 @@ export const changedSystem = (trace: Trace, protocol: AnyProtocol): System =>
 
 /** Returns the run of a changed model on the steps of a counterexample, unless it violates the property too. */
 export function passingCounterpart(trace: Trace, system: System, property: AnyProperty): Run | undefined {
-  const { run, failsAt } = followTrace(trace, system, property)
-  return failsAt === undefined ? run : undefined
+  const kind = traceKind(trace)
+  if (kind.storesSchedule) {
+    const { run, failsAt } = followTrace(trace, system, property)
+    return failsAt === undefined ? run : undefined
+  }
+  const { run } = kind.replayEnabled(trace, system)
+  return new Judge(system).failsAt(run, property) === undefined ? run : undefined
 }
 
 export const violatesAny = (run: Run, judge: Judge, properties: readonly AnyProperty[]): boolean =>

@@ -3,12 +3,13 @@
  * The result depends only on the work, and not on what earlier work left in the caches.
  */
 import { is } from 'immutable'
-import type { LookupListener } from '../../kernel/attribution/index.js'
+import { type LookupListener, lookups } from '../../kernel/attribution/index.js'
 import { type AnyProtocol, Choice, protocolName, type System, Transition } from '../../kernel/index.js'
 import type { Reaction } from '../../kernel/system/index.js'
 import { handlerOf } from '../coverage/handlers.js'
 import { callHandlerOf } from '../handlers.js'
 import type { ProbeListener, Probes } from './probes.js'
+import type { CodeRecorder } from './recorder.js'
 
 type Reactions = System['reactions']
 
@@ -31,7 +32,7 @@ interface Calls {
 /** Of so many repeated calls, one is compared with the original, and so is each that takes a new path. */
 const COMPARISON_INTERVAL = 16
 
-export class ReachedCode {
+export class ReachedCode implements CodeRecorder {
   readonly #root: Path = { site: -1, parent: undefined, children: new Map(), period: 0 }
   readonly #calls = new WeakMap<Reactions, Calls | null>()
   /** For each site, the last call that reached it. */
@@ -53,7 +54,11 @@ export class ReachedCode {
     this.#lastCalls = new Int32Array(probes.sites.length)
   }
 
-  readonly onLookup: LookupListener = (reactions, first, now) => {
+  start(): void {
+    lookups.listener = this.#onLookup
+  }
+
+  readonly #onLookup: LookupListener = (reactions, first, now) => {
     if (!this.#isFaithful) return
     try {
       if (this.#last?.[0] !== reactions) this.#switchTo(reactions)
@@ -69,8 +74,8 @@ export class ReachedCode {
     }
   }
 
-  /** Returns the ids of the sites reached since the last call, in ascending order; null if they are not known. */
-  take(): number[] | null {
+  stop(): number[] | null {
+    lookups.listener = undefined
     const reached = [...this.#reached].sort((a, b) => a - b)
     this.#reached = new Set()
     this.#last = undefined

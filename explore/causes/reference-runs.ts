@@ -11,6 +11,7 @@ import type { AnyProperty } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import { optionsAt } from '../alternatives.js'
 import { Judge } from '../judge.js'
+import type { PropertyBinder } from './changed-model.js'
 import type { Executions } from './executions.js'
 import { RECHECK_RUNS, runNear, violatesAny } from './neighbourhood.js'
 import { Spectrum } from './spectrum.js'
@@ -66,25 +67,25 @@ export class ReferenceRuns {
   }
 
   /** A change that stops the protocol, or keeps its runs from ending, would pass most properties. */
-  isKeptBy(runs: readonly Run[], judge: Judge): boolean {
-    const { property } = this.explained
+  isKeptBy(runs: readonly Run[], judge: Judge, bind: PropertyBinder): boolean {
+    const property = bind(this.explained.property)
     return (
       runs.filter(({ last }) => judge.isQuiescent(last, property)).length >= this.#quiescent / 2 &&
-      [...this.#reached.keys()].every((witness) => runs.some((run) => judge.reaches(run, witness)))
+      [...this.#reached.keys()].every((witness) => runs.some((run) => judge.reaches(run, bind(witness))))
     )
   }
 
   /** Measures how far a changed system departs from the compared runs. It is infinite if one of them violates a property. */
-  disturbanceOf(system: System): number {
+  disturbanceOf(system: System, bind: PropertyBinder): number {
     const judge = new Judge(system)
     let sum = 0
     for (const schedule of [...this.#compared.failing, ...this.#compared.passing]) {
       const { run, isExact } = follow(schedule, system)
-      if (violatesAny(run, judge, [this.explained.property, ...this.explained.others])) return Infinity
+      if (violatesAny(run, judge, [this.explained.property, ...this.explained.others].map(bind))) return Infinity
       sum += Number(!isExact) + (run.length === schedule.length ? 0 : 2 - run.length / schedule.length)
     }
     for (const [witness, run] of this.#reached)
-      if (!judge.reaches(follow(run.schedule(), system).run, witness)) sum += LOST_WITNESS
+      if (!judge.reaches(follow(run.schedule(), system).run, bind(witness))) sum += LOST_WITNESS
     return sum
   }
 }

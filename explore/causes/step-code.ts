@@ -50,7 +50,7 @@ export function stepCodesOf(
   executions: readonly (Execution | undefined)[],
   nameOf: FileNamer,
 ): (StepCode | null)[] {
-  return steps.map(({ changes }, i) => {
+  return steps.slice(steps.length - executions.length).map(({ changes }, i) => {
     const read = changes.filter(({ node, path }) => reads.includes(`${node}.${path[0]}`))
     return stepCodeOf(
       executions[i],

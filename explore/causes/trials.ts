@@ -1,7 +1,8 @@
 /** Tries changes of one expression on a counterexample, and rechecks the most promising of those that make it pass. */
 import { catchModelError, type Run } from '../../kernel/index.js'
 import { Judge } from '../judge.js'
-import { type ExpressionChange, withChangedExpression } from './changes.js'
+import { type PropertyBinder, withChangedExpression } from './changed-model.js'
+import type { ExpressionChange } from './changes.js'
 import { siteLine } from './instrument.js'
 import { changedSystem, passingCounterpart, recheckRuns, violatesAny } from './neighbourhood.js'
 import type { ReferenceRuns } from './reference-runs.js'
@@ -32,14 +33,13 @@ export function tryChanges(
   const { trace, protocol, property, others, executions } = reference.explained
   let spent = 0
   /** A change under which the model throws says nothing. */
-  const ifRemoving = (change: ExpressionChange, examine: (near: Run) => void): void => {
-    const system = catchModelError(() =>
-      changedSystem(trace, withChangedExpression(protocol, executions.probes, change)),
-    )
+  const ifRemoving = (change: ExpressionChange, examine: (near: Run, bind: PropertyBinder) => void): void => {
+    const { protocol: changed, bind } = withChangedExpression(protocol, executions.probes, change)
+    const system = catchModelError(() => changedSystem(trace, changed))
     if (system instanceof Error) return
     catchModelError(() => {
-      const near = passingCounterpart(trace, system, property)
-      if (near !== undefined) examine(near)
+      const near = passingCounterpart(trace, system, bind(property))
+      if (near !== undefined) examine(near, bind)
     })
     spent += trace.steps.length + system.reactions.handlerCalls * WORK.perCall
   }
@@ -47,7 +47,9 @@ export function tryChanges(
   let tried = 0
   while (tried < changes.length && spent < WORK.trials) {
     const change = changes[tried++]!
-    ifRemoving(change, ({ system }) => removing.push({ change, disturbance: reference.disturbanceOf(system) }))
+    ifRemoving(change, ({ system }, bind) =>
+      removing.push({ change, disturbance: reference.disturbanceOf(system, bind) }),
+    )
   }
   const passing: ExpressionChange[] = []
   let rechecked = 0
@@ -57,11 +59,12 @@ export function tryChanges(
     if (passing.length === LINES_MAX || spent >= WORK.rechecks) break
     if (passing.some((other) => isOnSameLine(other, change))) continue
     rechecked++
-    ifRemoving(change, (near) => {
+    ifRemoving(change, (near, bind) => {
       const judge = new Judge(near.system)
-      const { runs, hasPassed } = recheckRuns(near, judge, [property, ...others])
+      const { runs, hasPassed } = recheckRuns(near, judge, [property, ...others].map(bind))
       spent += runs.reduce((sum, { length }) => sum + length, 0)
-      if (hasPassed && !violatesAny(near, judge, others) && reference.isKeptBy(runs, judge)) passing.push(change)
+      if (hasPassed && !violatesAny(near, judge, others.map(bind)) && reference.isKeptBy(runs, judge, bind))
+        passing.push(change)
     })
   }
   return { passing, counts: { all: changes.length, tried, removing: removing.length, rechecked } }

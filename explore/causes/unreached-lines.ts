@@ -15,7 +15,7 @@ export interface UnreachedLines {
   readonly isPartial?: true
 }
 
-const HANDLER_KEY = /^(init|invoke|receive|timeout|recover|rules)$/
+const HANDLER_KEY = /^(init|invoke|receive|timeout|recover|rules|actions)$/
 /** What may share a line with a branch without being code of its own. */
 const [BEFORE, AFTER] = [/^[\s?:;]*$/, /^[\s,;)\]}]*(\/\/.*)?$/]
 

@@ -3,7 +3,7 @@ import { ModelError } from '../errors.js'
 import { describeValue } from '../value/describe.js'
 import { canonicalText, toJson } from '../value/json.js'
 import { callDefinition } from './definition-errors.js'
-import type { AnyMachine, ErasedAction, ErasedStep } from './machine.js'
+import type { AnyMachine, ErasedAction, ErasedMachine, ErasedStep } from './machine.js'
 
 /** An action with its quantified parameters bound. */
 export interface ActionInstance {
@@ -51,3 +51,14 @@ const labelOf = (action: string, chosen: readonly unknown[]): string =>
   chosen.length === 0 ? action : `${action}(${chosen.map(textOf).join(', ')})`
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : canonicalText(toJson(value)))
+
+/** Returns the action with `wrap` applied to the function of each instance. */
+const wrapSteps = (action: ErasedAction, wrap: (step: ErasedStep) => ErasedStep): ErasedAction =>
+  typeof action === 'function'
+    ? wrap(action)
+    : { values: action.values, body: (value) => wrapSteps(action.body(value), wrap) }
+
+export const wrapActions =
+  (actions: ErasedMachine['actions'], wrap: (step: ErasedStep) => ErasedStep): ErasedMachine['actions'] =>
+  (config) =>
+    Object.fromEntries(Object.entries(actions(config)).map(([name, action]) => [name, wrapSteps(action, wrap)]))

@@ -94,6 +94,11 @@ export const MACHINE_KIND: ModelKind = {
   setupSteps: (system) => (hasInitialState(system, system.initial) ? 0 : 1),
   localJson: ({ locals }, local) => locals.jsonOf(local),
   createNode: (system) => new MachineNode(system),
+  repeatCall(system, local, message) {
+    const machine = machineOf(system)
+    const action = machine.system.actions.find(({ label }) => label === (message as ActionMessage).label)
+    return action?.step(machine.system.variablesOf(system.locals.stateOf(local) as MachineState) as never)
+  },
   variables: (system) => machineOf(system).system.layout.variables.map(({ name }) => name),
   blame(error, run) {
     const machine = machineOf(run.system)

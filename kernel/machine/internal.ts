@@ -1,4 +1,6 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
+export { type ActionListener, actionCalls } from './action-listener.js'
+export { type ActionInstance, actionInstancesOf, wrapActions } from './actions.js'
 export {
   ACTION_PREFIX,
   hasInitialState,
@@ -12,7 +14,7 @@ export {
 } from './as-protocol.js'
 export type { Start } from './domains.js'
 export { OutsideDomain, type PackedField, type Variable } from './fields.js'
-export type { ErasedAction } from './machine.js'
+export type { ErasedAction, ErasedStep } from './machine.js'
 export { type AnswerWithReads, impurityError } from './machine-system.js'
 export { exampleInitialStates, initialStateTest, mappedState } from './mapped-states.js'
 export { NO_OUTCOME } from './outcomes.js'

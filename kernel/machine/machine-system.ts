@@ -9,6 +9,7 @@ import { runGuarded } from '../guards/run-guarded.js'
 import { isShipped } from '../provenance.js'
 import { describeNonBoolean, describeValue } from '../value/describe.js'
 import type { Json } from '../value/json.js'
+import { type ActionListener, actionCalls } from './action-listener.js'
 import { type ActionInstance, actionInstancesOf, actionsOf } from './actions.js'
 import type { Write } from './assignments.js'
 import { atEntry, callDefinition, toModelError } from './definition-errors.js'
@@ -58,6 +59,7 @@ export class MachineSystem {
   /** Index into `actions` of the action that produced the last successor. */
   lastAction = -1
   #firstInitial: MachineState | undefined
+  #listener: ActionListener | undefined
   /** Per word, the bits in which initial states differ. */
   readonly #initialBits: Int32Array
   readonly #view: VariablesView
@@ -152,6 +154,7 @@ export class MachineSystem {
   successors(state: MachineState, emit: EmitWords): void {
     const words = this.#words
     for (let i = 0; i < state.length; i++) words[i] = state[i]!
+    if (this.#listener !== actionCalls.listener) this.#changeListener()
     const leaves = this.#trees.findAll(state)
     const within = this.#withinConstraint(emit)
     for (let action = 0; action < leaves.length; action++) {
@@ -265,7 +268,11 @@ export class MachineSystem {
       }
     }
     try {
-      return { answer: this.#call(place, evaluate, state, calls), read: [...this.#view.read] }
+      const outcome = { answer: this.#call(place, evaluate, state, calls), read: [...this.#view.read] }
+      const { listener } = actionCalls
+      if (listener?.model === this.machine.name)
+        listener.onCall(this.actions[action]!, this.config, this.#view.variables, outcome.answer !== NO_OUTCOME)
+      return outcome
     } catch (error) {
       throw markAssertion(atEntry(this.machine, ['actions', name], error))
     }
@@ -322,6 +329,11 @@ export class MachineSystem {
   /** Returns the variables by name, as JSON. */
   jsonOf(state: MachineState): Readonly<Record<string, Json>> {
     return Object.fromEntries(this.layout.variables.map((variable) => [variable.name, variableToJson(state, variable)]))
+  }
+
+  #changeListener(): void {
+    this.#listener = actionCalls.listener
+    if (this.#listener?.model === this.machine.name) this.#trees.clear()
   }
 
   #learn(action: number, state: MachineState): number {

@@ -89,7 +89,7 @@ export class ReadTrees {
    * contradicts the tree, which means that the function is impure.
    */
   learn(tree: number, state: readonly number[], read: readonly PackedField[], leaf: number): boolean {
-    if (this.#used + 3 * this.#hashedBranches.size > WORDS_MAX) this.#clear()
+    if (this.#used + 3 * this.#hashedBranches.size > WORDS_MAX) this.clear()
     let put = (child: number): void => {
       this.roots[tree] = child
     }
@@ -117,11 +117,13 @@ export class ReadTrees {
     return true
   }
 
-  #clear(): void {
+  /** @internal */
+  clear(): void {
     this.roots.fill(UNANSWERED)
     this.#hashedBranches = new PairTable(16)
     this.#forks.fill(UNANSWERED)
     this.#used = 1
+    this.#leaves = new Int32Array(0)
   }
 
   #fork(field: PackedField): number {

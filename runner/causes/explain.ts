@@ -41,7 +41,7 @@ export async function explainTrace(request: ReplayRequest): Promise<Explanation>
     code,
   })
   const model = await modelOf(trace, file, modelFile)
-  if (!hasHandlerSource(model)) return unranked('only the handlers of a protocol are ranked, not machines or real code')
+  if (!hasHandlerSource(model)) return unranked('only the code of a model file is ranked, not real code')
   const { verdict } = (await runReplay(request)).output
   if (verdict === 'valid') return unranked('the trace does not violate its property')
   if (isAssertionsProperty(model.suite, model.property.name)) return unranked('a failed assertion names its own line')

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type FileNamer, type ProbeDetail, Probes } from '../../explore/causes/index.js'
 import { getOrInsert } from '../../kernel/base/index.js'
-import { type AnyProtocol, isShipped, markShipped, modelKind } from '../../kernel/index.js'
+import { type AnyProtocol, isShipped, markShipped } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { currentHost } from '../host/index.js'
 import { findExportedSuites } from '../loading/exported-suites.js'
@@ -37,10 +37,10 @@ interface Copy extends Pick<InstrumentedModel, 'probes' | 'loaded'> {
 /** By detail and file. A thread evaluates each only once, like the original. */
 const copies = new Map<string, Promise<Copy | undefined>>()
 
-/** Whether the steps of a model are calls of handlers in a file. Real code and plain machines have none. */
+/** Whether the steps of a model are calls of handlers or actions in a file. Those of real code are not. */
 export function hasHandlerSource({ file, protocol }: Pick<LoadedModel, 'file' | 'protocol'>): boolean {
   const isInMemory = file !== null && currentEnvironment().inMemory?.file === file
-  return !isInMemory && protocol.definition.runtime === undefined && modelKind(protocol).hasNetwork
+  return !isInMemory && protocol.definition.runtime === undefined
 }
 
 export async function instrumentedModel(

@@ -2,7 +2,7 @@
 import { Executions, type FileNamer, findDurableFields, stepCodesOf } from '../../explore/causes/index.js'
 import { catchModelError, ModelError, type Run } from '../../kernel/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
-import { ReplayMismatch, replayTrace, systemOf, type Trace, type TraceCode } from '../../traces/index.js'
+import { ReplayMismatch, systemOf, type Trace, type TraceCode, traceKind } from '../../traces/index.js'
 import { logVerbose } from '../platform/verbose.js'
 import { runWithWatchdog } from '../workers/watchdog.js'
 import { type InstrumentedModel, instrumentedModel, type LoadedModel, terminalNamer } from './instrumented-model.js'
@@ -20,7 +20,11 @@ export async function instrumentedRun(model: LoadedModel, trace: Trace): Promise
   const copy = await instrumentedModel(model, 'values')
   if (copy === undefined) return undefined
   try {
-    return { ...copy, run: replayTrace(trace, systemOf(trace, copy.protocol)), executions: new Executions(copy.probes) }
+    return {
+      ...copy,
+      run: traceKind(trace).replay(trace, systemOf(trace, copy.protocol)),
+      executions: new Executions(copy.probes),
+    }
   } catch (error) {
     if (!(error instanceof ReplayMismatch || error instanceof ModelError)) throw error
     logVerbose(() => `the instrumented model does not reproduce the trace: ${error.message}`)

@@ -1,14 +1,19 @@
 /** Runs a job while recording the code that it reaches, and turns the code of all jobs into the lines that never ran. */
 import { createHash } from 'node:crypto'
-import { type Probes, ReachedCode, type UnreachedLines, unreachedLines } from '../../explore/causes/index.js'
-import { lookups } from '../../kernel/attribution/index.js'
+import {
+  type CodeRecorder,
+  codeRecorderOf,
+  type Probes,
+  type UnreachedLines,
+  unreachedLines,
+} from '../../explore/causes/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import type { ProtocolReference } from '../loading/find-protocol.js'
 import type { JobAnswer } from '../workers/executor.js'
 import { instrumentedModel, loadReference, terminalNamer } from './instrumented-model.js'
 import type { ReachedSites } from './reached-sites.js'
 
-const recorders = new WeakMap<AnyProtocol, { readonly code: ReachedCode; readonly digest: string }>()
+const recorders = new WeakMap<AnyProtocol, { readonly code: CodeRecorder; readonly digest: string }>()
 
 const digestOf = ({ sources }: Probes): string =>
   createHash('sha256')
@@ -24,17 +29,15 @@ export async function withReachedSites(
   const copy = await instrumentedModel(await loadReference(reference), 'branches')
   if (copy === undefined) return run()
   const { protocol, probes } = copy
-  const recorder = recorders.get(protocol) ?? { code: new ReachedCode(protocol, probes), digest: digestOf(probes) }
+  const recorder = recorders.get(protocol) ?? { code: codeRecorderOf(protocol, probes), digest: digestOf(probes) }
   recorders.set(protocol, recorder)
-  const outer = lookups.listener
   let sites: number[] | null
   let answer: JobAnswer
-  lookups.listener = recorder.code.onLookup
+  recorder.code.start()
   try {
     answer = await run()
   } finally {
-    lookups.listener = outer
-    sites = recorder.code.take()
+    sites = recorder.code.stop()
   }
   if (sites === null || answer === null) return answer
   return { ...(answer as object), reached: { digest: recorder.digest, sites } }

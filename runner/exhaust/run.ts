@@ -61,7 +61,8 @@ export function searchRunner(
 ): (plan: SearchPlan) => Promise<ExhaustRun> {
   const free = uniqueNamer()
   return async (plan) => {
-    const lines = flags.suggestsFaults ? new LineWatch(pool) : undefined
+    // A checkpoint does not say which code the earlier part of its search reached.
+    const lines = flags.suggestsFaults && !flags.resume ? new LineWatch(pool) : undefined
     const search = (target: SearchPlan['target']) => exhaustWithAssertions(pool, { ...plan, target }, stop, onProgress)
     const searched = concludeSearch(await withSupportedProperties(plan.target, search), plan)
     const advised = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)

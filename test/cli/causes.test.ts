@@ -116,3 +116,46 @@ describe('explain', () => {
     expect(suspects[0]!.file).toBe('models/two-phase-commit/variants.ts')
   })
 })
+
+describe('a plain machine', () => {
+  const VAULT = `import { anyValue, oneOf, range, variables } from 'faultline/machine'
+import { always, machineSuite, sometimes } from 'faultline/properties'
+const { machine, forSome } = variables(() => ({ balance: oneOf(...range(-3, 4)), last: anyValue<string>() }))
+const vault = machine({
+  name: 'vault',
+  configs: { small: {} },
+  init: () => [1, 2].map((balance) => ({ balance, last: 'none' })),
+  actions: () => ({
+    Deposit: ({ balance }) => balance < 4 && { balance: balance + 1, last: 'deposit' },
+    Withdraw: forSome([3], (amount) => ({ balance }) => {
+      if (balance + 1 < amount) return false
+      if (balance > 4) {
+        return { balance: 0 }
+      }
+      return { balance: balance - amount, last: 'withdrawal' }
+    }),
+    Idle: ({ balance }) => balance > 9 && {},
+  }),
+})
+export const checks = machineSuite(vault, [
+  always('never overdrawn', ({ balance }) => balance >= 0),
+  sometimes('money is withdrawn', ({ last }) => last === 'withdrawal'),
+])
+`
+
+  test('names the line of each action, and explain finds the guard', async () => {
+    const { stdout, ranked, explain } = await check({ 'model.ts': VAULT })
+    expect(stdout).toMatch(/^✗ +1 +Withdraw\(3\) .* · model\.ts:15$/m)
+    const guard = (await ranked()).suspects.slice(0, 3).find(({ line }) => line === 11)
+    expect(guard).toMatchObject({ step: 1, condition: { values: '3 < 3' }, change: { runs: 120 } })
+    expect((await explain()).stdout).toContain('model.ts:11, at step 1')
+  })
+
+  test.each(['check', 'exhaust'])('%s names the branch that never ran apart from the idle action', async (command) => {
+    const cwd = folder()
+    writeFileSync(join(cwd, 'model.ts'), VAULT.replace('balance + 1 < amount', 'balance < amount'))
+    const { code, stdout } = await quickly(`${command} model.ts`, { cwd })
+    expect(code, stdout).toBe(0)
+    expect(stdout).toMatch(/^Never changed anything: \S*Idle\nNever ran: model\.ts:13$/m)
+  })
+})

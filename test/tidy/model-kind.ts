@@ -15,6 +15,8 @@ export const KIND_TESTERS: Readonly<Record<string, string>> = {
   'explore/steps/system-steps.ts': 'chooses the StepSource',
   'explore/assertions/recording.ts': 'chooses how a failed assertion is recorded',
   'explore/assertions/follow.ts': 'chooses how the steps of a changed model are matched',
+  'explore/causes/changed-model.ts': 'chooses whether handlers or actions are changed',
+  'explore/causes/recorder.ts': 'chooses the CodeRecorder',
   'explore/coverage/diagnose.ts': 'chooses the tables to scan',
   'cli/pages/trace-page.ts': 'chooses the page of a trace',
   'site/playground/worker/counterexamples.ts': "chooses the playground's viewer",

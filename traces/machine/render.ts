@@ -3,12 +3,14 @@
 import { ASSERTION_MARKER } from '../../kernel/assertions/index.js'
 import { isRecord } from '../../kernel/base/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
+import { codeLineText, type TraceCode } from '../code.js'
 import type { Note } from '../headline.js'
 import { explanationLines } from '../render/explanation.js'
 import { lengthWords, minimalityWords, originWords } from '../render/header.js'
 import { penFor } from '../render/pen.js'
 import { joinedLines, type RenderOptions, WIDTH_MIN } from '../render/render.js'
 import { section } from '../render/section.js'
+import { escapeInvisible } from '../render/text.js'
 import { changeWords, memberChangeWords } from '../render/words/change.js'
 import { valueWords } from '../render/words/value.js'
 import { WidthLimit } from '../render/words/width-limit.js'
@@ -47,13 +49,18 @@ export function renderMachineTrace(
   trace: MachineTraceFile,
   options: RenderOptions,
   notes: readonly Note[] = [],
+  code?: TraceCode,
 ): string {
   const { steps: states, lasso, machine: target } = trace
   const pen = penFor(options)
   const width = Math.max(WIDTH_MIN, options.width)
   const steps = states.length - 1
   const start = lasso?.start
-  const rows = stepRows(states).map((row, i) => `${i === steps && trace.verdict === undefined ? '✗' : ' '} ${row}`)
+  const rows = stepRows(states).map((row, i) => {
+    const mark = i === steps && trace.verdict === undefined ? '✗' : code?.cited?.includes(i) ? pen.glyphs.cited : ' '
+    const location = code?.steps[i - 1]?.location
+    return `${mark} ${row}${location === undefined ? '' : ` · ${escapeInvisible(codeLineText(location))}`}`
+  })
   const found = originPhrases(trace, true).map((text) => phrase(text))
   return joinedLines([
     ...explanationLines({ ...trace, target }, notes, width, pen),

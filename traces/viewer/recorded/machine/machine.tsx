@@ -113,7 +113,7 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
           </h2>
           <VariableList before={trees[step.value - 1]} state={trees[step.value]!} />
         </section>
-        <ActionSource label={page.steps[step.value]!.action} />
+        <ActionSource label={page.steps[step.value]!.action} step={step.value} />
       </main>
     </PageLayout>
   )
@@ -162,7 +162,7 @@ const SIGNS: readonly Sign[] = [
 /**
  * Shows an action's source. `label` includes its arguments, as in `Prepare(rm1)`, and is null for the initial state.
  */
-function ActionSource({ label }: { label: string | null }) {
+function ActionSource({ label, step }: { label: string | null; step: number }) {
   const sources = useSources()
   if (!sources) return null
   const action = label?.replace(/\(.*/s, '')
@@ -174,7 +174,7 @@ function ActionSource({ label }: { label: string | null }) {
       <h2 id="source-title">
         <Heading called={action ?? 'init'} source={handler} />
       </h2>
-      <Code called={action ?? 'init'} source={handler} />
+      <Code called={action ?? 'init'} source={handler} ran={sources.code?.[step - 1] ?? undefined} />
     </section>
   )
 }
