@@ -1,8 +1,24 @@
 /** The general configurations: no scripted election, a client at each server, and every fault that Raft tolerates. */
 import type { Config } from './configs.js'
-import { add, at, read, remove, transfer, write } from './operations.js'
+import { add, at, read, reconfigure, remove, transfer, write } from './operations.js'
 
 const networkFaults = { loss: 1, duplication: 1, partition: 1, pause: 1 }
+
+/** Each changes one server at a time. */
+const singleChanges = [
+  at('server1', remove('server4'), add('server4'), write(1), transfer('server2'), read),
+  at('server2', remove('server1'), write(2), add('server1'), read),
+  at('server3', write(3), remove('server3'), read, transfer('server1')),
+  at('server4', remove('server2'), add('server2'), write(4), read),
+]
+
+/** Only a change of several servers has old and new majorities that can be disjoint, which is what joint consensus is for. */
+const jointChanges = [
+  singleChanges[0]!,
+  at('server2', reconfigure('server2', 'server3'), write(2), add('server1'), read),
+  at('server3', reconfigure('server1', 'server4'), write(3), read, transfer('server1')),
+  singleChanges[3]!,
+]
 
 /** Any leader has changes to make, and with four servers the others can replace it during one. */
 export const general = {
@@ -16,12 +32,7 @@ export const general = {
   heartbeats: true,
   sync: 'leader-in-parallel',
   candidates: null,
-  clients: [
-    at('server1', remove('server4'), add('server4'), write(1), transfer('server2'), read),
-    at('server2', remove('server1'), write(2), add('server1'), read),
-    at('server3', write(3), remove('server3'), read, transfer('server1')),
-    at('server4', remove('server2'), add('server2'), write(4), read),
-  ],
+  clients: jointChanges,
   faults: { crash: 1, restart: 1, unsynced: 1, ...networkFaults },
   terms: 5,
   timeouts: 14,
@@ -39,5 +50,5 @@ const unprotected: Config = {
 
 export const addedConfigs = {
   'general-joint': unprotected,
-  'general-single-server': { ...unprotected, changes: 'single-server' },
+  'general-single-server': { ...unprotected, changes: 'single-server', clients: singleChanges },
 } satisfies Record<string, Config>

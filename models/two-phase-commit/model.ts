@@ -33,12 +33,14 @@ export interface TwoPhaseCommit {
     crash: 'recovers' | 'is final'
     /** Fault budgets, if nodes recover. Default: one crash, one lost message and one duplicated message. */
     faults?: Faults
+    /** The clients that ask for the same transaction to commit, as after a retry. Default: 1. */
+    clients?: number
     /** Timeout budget. Default: 2. */
     timeouts?: number
   }
 }
 
-const { role, next, send, setTimer, complete, protocol } = vocabulary<TwoPhaseCommit>()
+const { role, next, send, setTimer, complete, abandon, protocol } = vocabulary<TwoPhaseCommit>()
 
 const Coordinator = Record({
   role: 'coordinator' as const,
@@ -61,8 +63,13 @@ const coordinator = role({
   init: () => Coordinator(),
   durable: ['op', 'decision'],
   invoke: {
-    commit: (state, { id }, { nodes }) =>
-      next(state.set('op', id), ...nodes.participant.map((p) => send(p, { type: 'prepare' })), setTimer('votes')),
+    commit(state, { id }, { nodes }) {
+      // A repeated request gets the decision. Until there is one, it takes over the vote, and the earlier one ends without an outcome.
+      if (state.op !== null && state.decision) return next(state, complete(id, state.decision))
+      const superseded = state.op === null ? [] : [abandon(state.op)]
+      const prepares = nodes.participant.map((p) => send(p, { type: 'prepare' }))
+      return next(state.set('op', id), ...superseded, ...prepares, setTimer('votes'))
+    },
   },
   receive: {
     vote: (state, { from, vote }, { nodes }) => {
@@ -124,10 +131,18 @@ const fields: Fields<Config> = {
   },
   crash: { about: 'whether a crashed node can restart', values: ['recovers', 'is final'] },
   faults: { about: 'fault budgets, if nodes recover', budgets: networkFaults },
+  clients: { about: 'clients that ask for the transaction to commit', least: 1, tried: 2 },
   timeouts: { about: 'timeout budget', least: 0, tried: 3 },
 }
 
-const general: Config = { participants: 3, unwilling: [], crash: 'recovers', faults: everyFault, timeouts: 6 }
+const general: Config = {
+  participants: 3,
+  unwilling: [],
+  crash: 'recovers',
+  faults: everyFault,
+  clients: 2,
+  timeouts: 6,
+}
 const generalConfigs = { general, 'general-unwilling': { ...general, unwilling: ['participant2'] } }
 
 export const twoPhaseCommit = protocol({
@@ -154,7 +169,7 @@ export const twoPhaseCommit = protocol({
       ? undefined
       : `expected unwilling to name participants (${nodes.join(', ')}), got ${unknown}`
   },
-  workload: () => [[{ f: 'commit' }]],
+  workload: ({ clients = 1 }) => Array.from({ length: clients }, () => [{ f: 'commit' }]),
   faults: ({ crash, faults = { loss: 1, duplication: 1, crash: 1, restart: 1 } }) =>
     crash === 'recovers' ? faults : { crash: 1, restart: 0 },
   bounds: ({ timeouts = 2 }) => ({ timeout: timeouts }),

@@ -27,8 +27,8 @@ const mayBlockForever = (config: Config): boolean => config.crash === 'is final'
 const participantsThatDecided = ({ nodes, ids }: View, decision: Decision) =>
   ids.participant.filter((_, i) => nodes.participant[i]!.decision === decision)
 
-/** The outcome reported to the client, if any. */
-const reportedOutcome = ({ history }: View) => history.find(({ type }) => type === 'ok')?.value
+/** The outcomes reported to clients. */
+const reportedOutcomes = ({ history }: View) => history.flatMap(({ type, value }) => (type === 'ok' ? [value] : []))
 
 const isDecision = (value: unknown): boolean => value === 'commit' || value === 'abort'
 
@@ -80,21 +80,21 @@ const noVotersAbort = finallyHolds<View>('every participant that voted no aborts
   explain: (view) => `${undecidedNoVoters(view).join(' and ')} voted no, but ends without an abort on record.`,
 })
 
-const responseMatchesDecision = always<View>(
-  'the client is told what the participants do',
-  (view) => {
-    if (!view.history.some(({ type }) => type === 'ok')) return true
-    const answer = reportedOutcome(view)
-    return isDecision(answer) && participantsThatDecided(view, answer === 'commit' ? 'abort' : 'commit').length === 0
+const wrongOutcomes = (view: View) =>
+  reportedOutcomes(view).filter(
+    (answer) =>
+      !isDecision(answer) || participantsThatDecided(view, answer === 'commit' ? 'abort' : 'commit').length > 0,
+  )
+
+const responseMatchesDecision = always<View>('the client is told what the participants do', none(wrongOutcomes), {
+  title: 'the response matches the decision of the participants',
+  explain(view) {
+    const [answer] = wrongOutcomes(view)
+    return isDecision(answer)
+      ? `The client was told ${answer}, and a participant did the opposite.`
+      : 'The response to the client says neither commit nor abort.'
   },
-  {
-    title: 'the response matches the decision of the participants',
-    explain: (view) =>
-      isDecision(reportedOutcome(view))
-        ? `The client was told ${reportedOutcome(view)}, and a participant did the opposite.`
-        : 'The response to the client says neither commit nor abort.',
-  },
-)
+})
 
 function resourceManagerState({ vote, decision }: View['nodes']['participant'][number]) {
   if (decision !== null) return decision === 'commit' ? 'committed' : 'aborted'
@@ -176,7 +176,7 @@ export const twoPhaseCommitSuite = catalogueSuite(
       only: allVoteYes,
     }),
     sometimes('every participant aborts', ({ nodes }) => nodes.participant.every((p) => p.decision === 'abort')),
-    sometimes('the client is told to have committed', (view) => reportedOutcome(view) === 'commit', {
+    sometimes('the client is told to have committed', (view) => reportedOutcomes(view).includes('commit'), {
       title: 'the client receives a commit response',
       only: allVoteYes,
     }),
