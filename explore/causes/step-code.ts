@@ -1,7 +1,7 @@
 /** Describes an execution for a reader: the line of its result, its conditions with their values, and its lines. */
 import { isRecord } from 'immutable'
 import { bindingOf, type SyntaxNode } from '../../kernel/guards/index.js'
-import { toJson } from '../../kernel/index.js'
+import { Transition, toJson } from '../../kernel/index.js'
 import type { CodeCondition, CodeLine, StepCode, Trace } from '../../traces/index.js'
 import { shortValueWords } from '../../traces/render/index.js'
 import type { Evaluation, Execution } from './executions.js'
@@ -92,15 +92,31 @@ function writerOf(log: readonly Evaluation[], field: string): Site | undefined {
   })?.site
 }
 
-/** A result may pass through several functions. The innermost that tested a condition chose it, unlike one that only builds it. */
+/**
+ * A result may pass through several functions, which may wrap or extend it. The last that tested a condition before it returned
+ * such a value chose it, unlike one that only builds it.
+ */
 function returnIndex(log: readonly Evaluation[], result: unknown): number {
-  const returns = log.filter(({ site, value }) => value === result && isReturned(site.node))
-  const deciding = new Set(log.filter(isTest).map(({ site }) => site.owner))
-  return log.indexOf(returns.find(({ site }) => deciding.has(site.owner)) ?? returns.at(-1)!)
+  const isAlike = (value: unknown): boolean =>
+    value === result || (result instanceof Transition && value instanceof Transition)
+  const lastTests = new Map<Site | undefined, number>()
+  let [best, bestTest] = [-1, -1]
+  for (const [i, evaluation] of log.entries()) {
+    const { site, value } = evaluation
+    if (site.kind === 'function') lastTests.delete(site)
+    else if (isTest(evaluation)) lastTests.set(site.owner, i)
+    else if (isAlike(value) && isReturned(site.node)) {
+      const test = lastTests.get(site.owner) ?? -1
+      if (test > bestTest || bestTest < 0) [best, bestTest] = [i, test]
+    }
+  }
+  return best
 }
 
-/** The last condition before the branch that returns, preferably in its function. Later ones only compute what it returns, and
- * count only if there is no other. */
+/**
+ * The last condition before the branch that returns, preferably in its function. Later ones only compute what it returns, and
+ * count only if there is no other.
+ */
 function decisionOf(log: readonly Evaluation[], returned: Site): Evaluation | undefined {
   const entered = log.findLastIndex(({ site }) => site.kind !== 'value' && contains(site, returned))
   const before = log.slice(0, Math.max(0, entered))

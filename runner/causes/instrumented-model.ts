@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url'
 import { type FileNamer, type ProbeDetail, Probes } from '../../explore/causes/index.js'
 import { getOrInsert } from '../../kernel/base/index.js'
 import { type AnyProtocol, isShipped, markShipped } from '../../kernel/index.js'
+import type { AnyMachine } from '../../kernel/machine/index.js'
 import type { Suite } from '../../properties/index.js'
+import { ofMachine, suiteOf } from '../../properties/internal.js'
 import { currentHost } from '../host/index.js'
 import { findExportedSuites } from '../loading/exported-suites.js'
 import { type ProtocolReference, protocolIn } from '../loading/find-protocol.js'
@@ -55,16 +57,28 @@ export async function instrumentedModel(
     const copy = await loadCopy(file, detail)
     if (copy === undefined) continue
     const { suites, values } = findExportedSuites(copy.exported)
-    // The suite of a built-in protocol is not copied: its properties read states only by the names of their fields.
-    const suite = model.file === null ? model.suite : suites.get(model.key)
-    const candidates =
-      model.file === null ? [...values] : [suite?.protocol, ...(suite?.variants ?? []).map((bug) => bug.protocol)]
-    const protocol = (candidates as (AnyProtocol | undefined)[]).find(isSame)
+    const suite = model.file === null ? shippedCopy(model.suite, values, isSame) : suites.get(model.key)
+    const protocol = suite && [suite.protocol, ...suite.variants.map((bug) => bug.protocol)].find(isSame)
     if (suite === undefined || protocol === undefined) continue
     if (isShipped(model.protocol)) markShipped(protocol)
     return { suite, protocol, probes: copy.probes, loaded: copy.loaded }
   }
   return undefined
+}
+
+/** The properties of a built-in model are not copied: they read states only by the names of their fields or variables. */
+function shippedCopy(
+  suite: Suite,
+  values: ReadonlySet<object>,
+  isSame: (other: AnyProtocol) => boolean,
+): Suite | undefined {
+  const exported = [...values] as (AnyProtocol & AnyMachine)[]
+  if (suite.protocol.definition.machine === undefined) {
+    const protocol = exported.find(isSame)
+    return protocol && { ...suite, protocol, variants: [] }
+  }
+  const machine = exported.find(({ name, definition }) => name === suite.protocol.name && definition?.actions)
+  return machine && suiteOf({ machine, properties: suite.properties.map(ofMachine), file: null })
 }
 
 const loadCopy = (file: string, detail: ProbeDetail): Promise<Copy | undefined> =>

@@ -17,6 +17,7 @@ export const KIND_TESTERS: Readonly<Record<string, string>> = {
   'explore/assertions/follow.ts': 'chooses how the steps of a changed model are matched',
   'explore/causes/changed-model.ts': 'chooses whether handlers or actions are changed',
   'explore/causes/recorder.ts': 'chooses the CodeRecorder',
+  'runner/causes/instrumented-model.ts': 'picks a shipped model among the exports of its source',
   'explore/coverage/diagnose.ts': 'chooses the tables to scan',
   'cli/pages/trace-page.ts': 'chooses the page of a trace',
   'site/playground/worker/counterexamples.ts': "chooses the playground's viewer",

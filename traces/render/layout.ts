@@ -26,12 +26,16 @@ const CALL_WIDTH_MAX = 12
 /** Maximum width of a lane name without its trailing number. */
 const STEM_WIDTH_MAX = 24
 
-/** Lays out the lanes within `available` columns. Returns null if they do not fit even with the shortest names. */
+/**
+ * Lays out the lanes within `available` columns. Returns null if they do not fit even with the shortest names. Without
+ * `fitsPayloads`, the room that payloads would take on their arrows is left to the text.
+ */
 export function laneLayoutOf(
   lanes: readonly Lane[],
   sketches: readonly StepSketch[],
   available: number,
   pen: Pen,
+  fitsPayloads = true,
 ): LaneLayout | null {
   const builder = new Builder(lanes, available, pen)
   const arrows = sketches.flatMap(arrowsOf)
@@ -48,8 +52,7 @@ export function laneLayoutOf(
   for (const width of [6, 8, STEM_WIDTH_MAX]) builder.name(width)
   builder.widenFor(arrows, 'short')
   builder.widenFor(ofClients.filter(isLong), 'full')
-  builder.widenFor(arrows, 'brief')
-  builder.widenFor(arrows, 'full')
+  if (fitsPayloads) for (const label of ['brief', 'full'] as const) builder.widenFor(arrows, label)
   builder.align()
   return builder.layout()
 }

@@ -24,6 +24,10 @@ import { transcriptLegend, transcriptLines } from './transcript.js'
 import { durableNote } from './words/code.js'
 import { WidthLimit } from './words/width-limit.js'
 
+/** Narrow lanes are chosen if the diagram then takes less than this share of the lines. Long traces are drawn only once. */
+const NARROW_GAIN = 0.9
+const COMPARED_ROWS_MAX = 100
+
 export interface RenderOptions {
   /** Maximum line width in columns. Values below 40 count as 40. */
   readonly width: number
@@ -73,19 +77,19 @@ export function renderSteps(
     (row): Drawn => ({ row, sketch: stepSketchOf(scene, row.step, pen) }),
   )
   const lanesWidth = width - gutterWidth(scene) - WORDS_GAP - wordsWidthMin(width)
-  const layout =
-    lanes.length === 0
-      ? null
-      : laneLayoutOf(
-          lanes,
-          rows.map(({ sketch }) => sketch),
-          lanesWidth,
-          pen,
-        )
-  if (layout === null) return renderAsList(scene, steps, width, pen, isSummary)
-  const limit = valueWidthLimit(width - gutterWidth(scene) - layout.width - WORDS_GAP)
-  const body = picture(scene, lanes, layout, rows, width, limit, pen, isSummary)
-  return { legend: legendLines(scene, lanes, layout.names, body, width, pen), body, folded, limit }
+  const sketches = rows.map(({ sketch }) => sketch)
+  const draw = (fitsPayloads: boolean): RenderedSteps | undefined => {
+    const layout = lanes.length === 0 ? null : laneLayoutOf(lanes, sketches, lanesWidth, pen, fitsPayloads)
+    if (layout === null) return undefined
+    const limit = valueWidthLimit(width - gutterWidth(scene) - layout.width - WORDS_GAP)
+    const body = picture(scene, lanes, layout, rows, width, limit, pen, isSummary)
+    return { legend: legendLines(scene, lanes, layout.names, body, width, pen), body, folded, limit }
+  }
+  const wide = draw(true)
+  if (wide === undefined) return renderAsList(scene, steps, width, pen, isSummary)
+  // A payload that does not fit on its arrow is in the text too, where wide lanes leave it little room.
+  const narrow = rows.length <= COMPARED_ROWS_MAX ? draw(false) : undefined
+  return narrow !== undefined && narrow.body.length < wide.body.length * NARROW_GAIN ? narrow : wide
 }
 
 /** Renders the trace as a list of events and their effects. Ends with a newline. */
