@@ -68,11 +68,12 @@ export function isolationBody(isolation: TransactionsOutcome, style: Style): str
 
 function partText(part: IsolationPart, all: number, { render, colors }: Style, isNamed: boolean): string[] {
   const width = render.width - INDENT.length
-  const { level, anomaly, rows, why } = part
+  const { level, anomaly, rows, uncited, why } = part
   const named = anomaly === undefined ? '' : ` (${anomaly})`
   const prefix = isNamed ? `not ${level}: ` : ''
-  const summary = summaryOf(rows.length, all)
-  const lines = wrapped(why, render)
+  const summary = summaryOf(rows.length - uncited.length, all)
+  const context = `${uncited.join(', ')} ${uncited.length === 1 ? 'is' : 'are'} listed only as context for these reads and writes.`
+  const lines = wrapped(uncited.length === 0 ? why : [...why, context], render)
   return ['', colors.bold(capitalise(`${prefix}${summary}${named}:`)), '', ...rowsText(rows, width), '', ...lines, '']
 }
 

@@ -45,6 +45,8 @@ export interface IsolationPart extends HistoryExplanation {
   readonly level: IsolationLevel
   readonly anomaly?: string
   readonly rows: readonly PartRow[]
+  /** @internal The names of the rows that the proof does not cite, such as one that writes what the others read. */
+  readonly uncited: readonly string[]
   /** The core as a history file. */
   readonly text: string
 }
@@ -160,11 +162,23 @@ export function undecidedLevels(levels: Lattice['levels']): readonly IsolationLe
 
 function partOf(recorded: RecordedTransactions, evidence: IsolationEvidence, createNamer: CreateNamer): IsolationPart {
   const { level, anomaly, transactions } = evidence
+  const cited = new Set<number>()
+  const explanation = explainWithCitations((cite) => {
+    const namer = createNamer(cite)
+    const transaction: typeof namer.transaction = (index) => {
+      cited.add(index)
+      return namer.transaction(index)
+    }
+    return explainIsolation(evidence, { ...namer, transaction })
+  })
+  const rows = transactions.map((each) => rowOf(recorded, each))
+  const hasProof = (evidence.flaw ?? evidence.contradiction) !== undefined
   return {
     level,
     ...(anomaly === undefined ? {} : { anomaly }),
-    rows: transactions.map((each) => rowOf(recorded, each)),
-    ...explainWithCitations((cite) => explainIsolation(evidence, createNamer(cite))),
+    rows,
+    uncited: hasProof ? rows.flatMap(({ name }, i) => (cited.has(transactions[i]!.transaction) ? [] : name)) : [],
+    ...explanation,
     text: textOf(recorded, evidence),
   }
 }

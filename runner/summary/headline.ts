@@ -70,7 +70,8 @@ function passedText({ knownViolations, caughtBugs, targets, beyondBounds }: RunS
   ]
   const hasUndeclared = targets.some(({ undeclared }) => undeclared.length > 0)
   const passed = hasUndeclared ? 'Passed, where the suite has an expectation.' : 'Passed.'
-  if (found.length === 0) return hasUndeclared || beyondBounds.length > 0 ? passed : `${passed} No violation was found.`
+  if (found.length === 0)
+    return hasUndeclared || beyondBounds.length > 0 ? passed : `${passed} No violation was found in what was checked.`
   return `${passed} ${found.join(' and ')} ${knownViolations + caughtBugs === 1 ? 'was' : 'were'} found, as the suite expects.`
 }
 

@@ -3,7 +3,7 @@ import type { ReportMessage, ReportOperation } from '../report/index.js'
 import { type Geometry, GUTTER, LABEL_CHARACTER } from './geometry.js'
 import { laneMarks } from './lanes.js'
 import { group, type Ink, label, line, type Mark } from './mark.js'
-import { dot, messageMark } from './messages.js'
+import { dot, messageMarks } from './messages.js'
 import { operationMark } from './operations.js'
 import type { DiagramIndex } from './spans.js'
 
@@ -36,20 +36,21 @@ export function diagramMarks(
   const crowded = new Set(operations.flatMap(responseSide))
   const messages = index.messages(first, last).filter((i) => isShown(report.messages[i]!, geometry))
   const steps = Array.from({ length: last - first + 1 }, (_, i) => first + i).filter((step) => !folding.isFolded(step))
+  const drawn = messages.map((i) => {
+    const message = report.messages[i]!
+    return messageMarks(message, geometry, {
+      original: index.originalOf(message),
+      isCrowded: crowded.has(sideOf(message)),
+      isChosen: i === emphasis.followed,
+      stub: index.stubOf(i),
+    })
+  })
   return [
     ...laneMarks(geometry, index, first, last),
     ...railMarks(geometry, emphasis, first, last),
     ...operations.map((each) => operationMark(each, geometry)),
-    ...messages.map((i) => {
-      const message = report.messages[i]!
-      const isChosen = i === emphasis.followed
-      return messageMark(message, geometry, {
-        original: index.originalOf(message),
-        isCrowded: crowded.has(sideOf(message)),
-        isChosen,
-        stub: index.stubOf(i),
-      })
-    }),
+    ...drawn.map(({ arrow }) => arrow),
+    ...drawn.map((each) => each.label),
     ...steps.flatMap((step) => stepMarks(geometry, step)),
   ]
 }

@@ -3,6 +3,8 @@ import type { ReportMessage } from '../report/index.js'
 import { firstFittingLabel, type Geometry } from './geometry.js'
 import { arrowhead, cross, group, type Ink, label, line, type Mark, type Point, path, type Stroke } from './mark.js'
 
+const LOOP_WIDTH = 26
+
 export interface MessageStyle {
   readonly original?: ReportMessage | undefined
   /** Whether a response arrow occupies the same side of the row in which the message arrives. */
@@ -12,7 +14,12 @@ export interface MessageStyle {
   readonly stub: number
 }
 
-export function messageMark(message: ReportMessage, geometry: Geometry, emphasis: MessageStyle): Mark {
+/** The label is separate, so that it can be drawn above the lines of all messages. */
+export function messageMarks(
+  message: ReportMessage,
+  geometry: Geometry,
+  emphasis: MessageStyle,
+): { readonly arrow: Mark; readonly label: Mark } {
   const { original, stub, isChosen } = emphasis
   const [start, end] = [geometry.startOf(message, original), geometry.endOf(message, stub)]
   const how = message.end?.how ?? 'flying'
@@ -23,14 +30,19 @@ export function messageMark(message: ReportMessage, geometry: Geometry, emphasis
   // A stacked arrow is nearly horizontal, so its label goes below it, as it does beside a response.
   const isCrowded = emphasis.isCrowded || geometry.isStacked
   const isLoop = message.from === message.to
-  return group(`message ${how}`, message.id, [
+  const arrow = group(`message ${how}`, message.id, [
     ...(isLoop ? loop(message, start, end, stroke) : [line(start.x, start.y, end.x, end.y, stroke)]),
     ...(original === undefined ? [] : [dot(start, 4, 'fault')]),
     ...((how === 'delivered' && !isLoop) || how === 'swallowed' ? [arrowhead(start, end, 'message')] : []),
     ...(isLost || how === 'swallowed' ? [cross(end)] : []),
     ...(how === 'flying' ? [openEnd(end)] : []),
-    ...(isLoop ? [] : [labelOf(message, start, end, { ...emphasis, isCrowded }, ink)]),
   ])
+  const text = isLoop
+    ? label(start.x + LOOP_WIDTH, end.y - 6, `${message.id} ${message.type}`, { fill: ink })
+    : message.end === undefined
+      ? stubLabelOf(message, geometry, end, isChosen, ink)
+      : labelOf(message, start, end, { ...emphasis, isCrowded }, ink)
+  return { arrow, label: { ...text, key: `label ${message.id}` } }
 }
 
 export const dot = ({ x, y }: Point, r: number, fill: Ink): Mark => ({
@@ -46,13 +58,25 @@ export const openEnd = ({ x, y }: Point): Mark => ({
   attributes: { cx: x, cy: y, r: 3 },
 })
 
+/** Names the type of a message in flight too, if that fits before the next lane. */
+function stubLabelOf(
+  { id, type, from, to }: ReportMessage,
+  geometry: Geometry,
+  end: Point,
+  bold: boolean,
+  fill: Ink,
+): Mark {
+  const [start, gap] = [geometry.x(from), (geometry.x(to) - geometry.x(from)) / Math.abs(to - from)]
+  const x = end.x + Math.sign(gap) * 7
+  const text = firstFittingLabel([`${id} ${type}`, id], Math.abs(gap) - Math.abs(x - start) - 4)
+  return label(x, end.y + 4, text, { fill, bold, anchor: gap > 0 ? 'start' : 'end' })
+}
+
 function labelOf(message: ReportMessage, start: Point, end: Point, emphasis: MessageStyle, fill: Ink): Mark {
   const { isCrowded, isChosen: bold } = emphasis
   const isRightwards = end.x > start.x
   const side = isRightwards ? -1 : 1
   const { id, body, brief, type, isForged, isLate } = message
-  if (message.end === undefined)
-    return label(end.x - side * 7, end.y + 4, id, { fill, bold, anchor: isRightwards ? 'start' : 'end' })
   const slope = (end.y - start.y) / Math.max(1, Math.abs(end.x - start.x))
   // The gap between the message's line and a response arrow widens with distance from the receiver.
   const away = isCrowded ? 12 : Math.min(44, Math.max(15, 5 / Math.max(0.01, slope)))
@@ -67,12 +91,8 @@ function labelOf(message: ReportMessage, start: Point, end: Point, emphasis: Mes
 }
 
 function loop(message: ReportMessage, start: Point, end: Point, stroke: Stroke): Mark[] {
-  const bulge = start.x + 26
+  const bulge = start.x + LOOP_WIDTH
   const curve = `M${start.x},${start.y} C${bulge},${start.y + 6} ${bulge},${end.y - 6} ${end.x + 3},${end.y}`
   const isArriving = message.end?.how === 'delivered'
-  return [
-    path(curve, stroke),
-    ...(isArriving ? [arrowhead({ x: end.x + 14, y: end.y - 4 }, end, 'message')] : []),
-    label(bulge, end.y - 6, `${message.id} ${message.type}`, { fill: stroke.stroke }),
-  ]
+  return [path(curve, stroke), ...(isArriving ? [arrowhead({ x: end.x + 14, y: end.y - 4 }, end, 'message')] : [])]
 }
