@@ -14,16 +14,24 @@ const singleChanges = [
 
 /** Only a change of several servers has old and new majorities that can be disjoint, which is what joint consensus is for. */
 const jointChanges = [
-  singleChanges[0]!,
-  at('server2', reconfigure('server2', 'server3'), write(2), add('server1'), read),
-  at('server3', reconfigure('server1', 'server4'), write(3), read, transfer('server1')),
-  singleChanges[3]!,
+  at('server1', reconfigure('server2', 'server3', 'server4'), write(1), transfer('server2'), read),
+  at('server2', reconfigure('server2', 'server4'), write(2), add('server1'), transfer('server4'), read),
+  at('server3', remove('server3'), write(3), read, transfer('server1')),
+  at('server4', write(4), remove('server2'), add('server2'), read),
 ]
 
-/** Any leader has changes to make, and with four servers the others can replace it during one. */
+/** The usual maintenance: whichever voter leads first replaces itself with the spare. */
+const replacements = [
+  at('server1', reconfigure('server2', 'server3', 'server4'), write(1), read),
+  at('server2', reconfigure('server1', 'server3', 'server4'), write(2), read),
+  at('server3', reconfigure('server1', 'server2', 'server4'), write(3), read),
+  at('server4', reconfigure('server1', 'server4'), write(4), transfer('server1'), read),
+]
+
+/** Three voters and a spare. Any leader has changes to make, and the others can replace it during one. */
 export const general = {
   servers: 4,
-  members: 4,
+  members: 3,
   elected: false,
   changes: 'joint',
   snapshotCount: 3,
@@ -49,6 +57,6 @@ const unprotected: Config = {
 }
 
 export const addedConfigs = {
-  'general-joint': unprotected,
-  'general-single-server': { ...unprotected, changes: 'single-server', clients: singleChanges },
+  'general-joint': { ...unprotected, clients: replacements },
+  'general-single-server': { ...unprotected, members: 4, changes: 'single-server', clients: singleChanges },
 } satisfies Record<string, Config>
