@@ -1,7 +1,7 @@
 /** The changes of one expression that are tried on a counterexample. They are applied by the probes, without reloading. */
 import { isRecord } from 'immutable'
 import { getOrInsert, hasPlainPrototype } from '../../kernel/base/index.js'
-import { calleeNameOf, comparandOf, keyName, stringOf } from '../../kernel/guards/index.js'
+import { calleeNameOf, comparandOf, keyName, stringOf } from '../../kernel/guards/source/index.js'
 import type { Evaluation } from './executions.js'
 import { isComparison, isNegation, type Site, textOf } from './instrument.js'
 

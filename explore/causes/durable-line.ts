@@ -1,13 +1,13 @@
 /** Finds the line that says which fields of a role are durable. */
+import { declarationOf } from '../../kernel/guards/index.js'
 import {
-  declarationOf,
   findKeyInCall,
   keyName,
   loadSource,
   type SourceFile,
   type SyntaxNode,
   stringOf,
-} from '../../kernel/guards/index.js'
+} from '../../kernel/guards/source/index.js'
 import type { AnyProtocol, System } from '../../kernel/index.js'
 import { recordExecution } from './executions.js'
 import { ancestorsOf } from './instrument.js'

@@ -2,7 +2,7 @@
  * Inserts probes into the functions of a source file. It only inserts text, and no line break, so the result is in the
  * same language, has the same lines, and evaluates the same expressions in the same order.
  */
-import { calleeNameOf, isFunction, type SourceFile, type SyntaxNode } from '../../kernel/guards/index.js'
+import { calleeNameOf, isFunction, type SourceFile, type SyntaxNode } from '../../kernel/guards/source/index.js'
 
 /** The variable through which instrumented code reaches its `ProbeCalls`. The loader binds it. */
 export const PROBES_VARIABLE = '__faultlineProbes'

@@ -1,5 +1,5 @@
 /** What instrumented code calls. The probes are inert unless a listener is set, so properties and observers run unchanged. */
-import { loadSource, type SourceFile } from '../../kernel/guards/index.js'
+import { loadSource, type SourceFile } from '../../kernel/guards/source/index.js'
 import { insertProbes, type ProbeDetail, type Site } from './instrument.js'
 
 export interface ProbeListener {

@@ -1,6 +1,6 @@
 /** Describes an execution for a reader: the line of its result, its conditions with their values, and its lines. */
 import { isRecord } from 'immutable'
-import { bindingOf, type SyntaxNode } from '../../kernel/guards/index.js'
+import { bindingOf, type SyntaxNode } from '../../kernel/guards/source/index.js'
 import { Transition, toJson } from '../../kernel/index.js'
 import type { CodeCondition, CodeLine, StepCode, Trace } from '../../traces/index.js'
 import { shortValueWords } from '../../traces/render/index.js'

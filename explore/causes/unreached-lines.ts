@@ -2,7 +2,7 @@
  * Turns the sites that handlers reached into the lines that never ran. It lists only branches of functions that a handler
  * entered and that nothing else can call, since the calls of properties and observers are not recorded.
  */
-import { isFunction, keyName, type SyntaxNode } from '../../kernel/guards/index.js'
+import { isFunction, keyName, type SyntaxNode } from '../../kernel/guards/source/index.js'
 import { ancestorsOf, type Site } from './instrument.js'
 import type { Probes } from './probes.js'
 import type { FileNamer } from './step-code.js'

@@ -1,0 +1,4 @@
+/** The syntax tree of a user's source, for the guards and for the instrumentation that explains results. */
+export { bindingOf } from './bindings.js'
+export { findKeyInCall, loadSource, type SourceFile } from './file.js'
+export { calleeNameOf, comparandOf, isFunction, keyName, type SyntaxNode, stringOf } from './tree.js'
