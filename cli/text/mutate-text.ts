@@ -219,12 +219,14 @@ function conclusionText(output: MutateOutput): string {
     : `Finished: ${gaps}. With --strict, that fails the command.`
 }
 
-function exampleLines({ example }: SurvivorGroup, { colors, render }: Style, isVerbose: boolean): string[] {
+function exampleLines({ name, example }: SurvivorGroup, { colors, render }: Style, isVerbose: boolean): string[] {
   if (example === undefined) return []
   const { mutant, config, trace } = example
   const shorten = (line: string): string => (isVerbose ? line : truncateToWidth(line, 2 * render.width))
   return [
-    colors.dim(`  shortest run: ${count(trace.steps.length, 'step')} in ${config}, for ${escapeInvisible(mutant)}`),
+    colors.dim(
+      `  shortest run: ${count(trace.steps.length, 'step')} in ${config}, ${name === 'fewer outcomes' ? 'impossible with' : 'for'} ${escapeInvisible(mutant)}`,
+    ),
     ...stepListLines(trace, { ...render, width: render.width - 2 }, !isVerbose).map((line) => `  ${line}`),
     ...trace.why.map((sentence) => `  ${shorten(escapeInvisible(sentence))}`),
   ]

@@ -1,7 +1,8 @@
 /** The changes of one expression that are tried on a counterexample. They are applied by the probes, without reloading. */
 import { isRecord } from 'immutable'
 import { getOrInsert, hasPlainPrototype } from '../../kernel/base/index.js'
-import { calleeNameOf, comparandOf, keyName, stringOf } from '../../kernel/guards/source/index.js'
+import { calleeNameOf, comparandOf, keyName, type SyntaxNode, stringOf } from '../../kernel/guards/source/index.js'
+import { lineTextOf } from './durable-line.js'
 import type { Evaluation } from './executions.js'
 import { isComparison, isNegation, type Site, textOf } from './instrument.js'
 
@@ -98,4 +99,21 @@ function slotOf({ node }: Site): string | undefined {
   if (role !== 'CallExpression.arguments') return keyName(comparandOf(node))
   const [method, position] = [calleeNameOf(parent), parent.arguments!.indexOf(node)]
   return (method === 'set' && position === 1 && stringOf(parent.arguments![0])) || `${method}#${position}`
+}
+
+/** Returns a change as a text edit that can be made in only one way: of the expression, or of as much around it as that takes. */
+export function editOf({ site, replacement }: ExpressionChange): { expression: string; replacement: string } {
+  const { source, node } = site
+  const text = source.text!
+  const line = lineTextOf({ source, line: source.locate(node).line })
+  const isAmbiguous = ({ start, end }: SyntaxNode): boolean => line.split(text.slice(start, end)).length > 2
+  let outer = node
+  while (isAmbiguous(outer) && !text.slice(outer.parent.start, outer.parent.end).includes('\n')) outer = outer.parent
+  const isOperand = /^(Binary|Unary|Member)Expression$/.test(node.parent.type) && !isComparison(node.parent)
+  const value = isOperand && replacement.includes(' ') ? `(${replacement})` : replacement
+  const own = node.parent.shorthand ? `${node.name}: ${value}` : value
+  return {
+    expression: textOf({ ...site, node: outer }),
+    replacement: text.slice(outer.start, node.start) + own + text.slice(node.end, outer.end),
+  }
 }

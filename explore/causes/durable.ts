@@ -1,9 +1,16 @@
 /** Tests whether a counterexample depends on a field that a crash forgets, by making the field durable. It needs no source. */
-import { type AnyProtocol, catchModelError } from '../../kernel/index.js'
+import type { AnyProtocol } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { DurableFields, Trace } from '../../traces/index.js'
 import { Judge } from '../judge.js'
-import { changedSystem, isFiniteViolation, passingCounterpart, RECHECK_RUNS, recheckRuns } from './neighbourhood.js'
+import {
+  changedSystem,
+  isFiniteViolation,
+  passingCounterpart,
+  RECHECK_RUNS,
+  recheckRuns,
+  unlessBroken,
+} from './neighbourhood.js'
 
 type Candidate = Omit<DurableFields, 'runs'>
 
@@ -14,7 +21,7 @@ export function findDurableFields(
 ): DurableFields | undefined {
   if (!isFiniteViolation(trace) || protocol.definition.runtime !== undefined) return undefined
   const passes = (candidate: Candidate): boolean =>
-    catchModelError(() => {
+    unlessBroken(() => {
       const system = changedSystem(trace, withDurable(protocol, candidate))
       const near = passingCounterpart(trace, system, property)
       return near !== undefined && recheckRuns(near, new Judge(system), [property]).hasPassed

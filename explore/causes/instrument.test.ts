@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { fileWith } from '../../test/cli/run.js'
 import type { Trace } from '../../traces/index.js'
 import { conditionText } from '../../traces/index.js'
-import { listChanges } from './changes.js'
+import { editOf, listChanges } from './changes.js'
 import { recordExecution } from './executions.js'
 import { PROBES_VARIABLE, type ProbeDetail, textOf } from './instrument.js'
 import { Probes } from './probes.js'
@@ -113,4 +113,15 @@ test('each change computes what its replacement says', () => {
     const { value, operands = [] } = record(state).log.find((each) => each.site === site)!
     expect(apply(value, operands), textOf(site)).toEqual(evaluate(`const f = (s) => ${replacement}`)(state))
   }
+})
+
+test('an edit names enough of its line to be made in only one way', () => {
+  const { probes, record } = instrumented('const f = (row) => [Math.abs(row), { row }, 2 * row]')
+  expect(listChanges(record(3).log, probes.sites).map(editOf)).toEqual(
+    expect.arrayContaining([
+      { expression: 'Math.abs(row)', replacement: 'Math.abs(0)' },
+      { expression: '{ row }', replacement: '{ row: 0 }' },
+      { expression: '2 * row', replacement: '2 * (row + 1)' },
+    ]),
+  )
 })

@@ -1,5 +1,6 @@
 /** Random runs in the setting of a counterexample, and the recheck of a changed model with them. */
-import { type AnyProtocol, type Run, System } from '../../kernel/index.js'
+import { HistoryError } from '../../checkers/history/index.js'
+import { type AnyProtocol, ModelError, type Run, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { systemOptionsOf, type Trace, traceKind } from '../../traces/index.js'
 import { continueRandomly, seededSource } from '../alternatives.js'
@@ -24,6 +25,16 @@ export function runNear(near: Run, index: number): Run {
   const random = seededSource(`run ${index}`)
   const start = near.prefix(index % 2 === 0 ? 0 : random.nextInt(0, near.length))
   return continueRandomly(start, random, start.length + DEPTH, index % 4 < 2 ? uniform : withoutFaults)
+}
+
+/** A model that throws, or gives a malformed history, says nothing about the counterexample. */
+export function unlessBroken<T>(action: () => T): T | undefined {
+  try {
+    return action()
+  } catch (error) {
+    if (error instanceof ModelError || error instanceof HistoryError) return undefined
+    throw error
+  }
 }
 
 /** The original has passed the checks of purity, which would double the cost of a short run. */

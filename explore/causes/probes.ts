@@ -6,6 +6,8 @@ export interface ProbeListener {
   /** The only expression that it needs, if it does not need all. */
   readonly only?: Site
   reach(site: Site, id: number): void
+  /** The code compares a value by identity with an object that only this copy of the model has. */
+  compareIdentity?(): void
   /** Returns the value that the expression takes. `operands` are the values of `site.operands`. */
   pass(site: Site, value: unknown, operands: readonly unknown[]): unknown
 }
@@ -14,6 +16,7 @@ export interface ProbeListener {
 export interface ProbeCalls {
   reach(index: number): void
   pass(index: number, value: unknown): unknown
+  compare(value: unknown): unknown
 }
 
 /** Instruments a file for the loader. */
@@ -43,6 +46,10 @@ export class Probes {
     const probes: ProbeCalls = {
       reach: (index) => this.listener?.reach(sites[index]!, first + index),
       pass: (index, value) => (this.listener === undefined ? value : this.#pass(sites[index]!, value)),
+      compare: (value) => {
+        if (Object(value) === value || typeof value === 'symbol') this.listener?.compareIdentity?.()
+        return value
+      },
     }
     return { text, probes }
   }

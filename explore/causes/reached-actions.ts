@@ -41,7 +41,7 @@ export class ReachedActions implements CodeRecorder, ActionListener {
     if (!this.#isFaithful) return
     try {
       const result = this.probes.during(this.#listener, () => this.#stepsIn(config).get(label)!(variables as never))
-      this.#isFaithful = result !== false || !isEnabled
+      this.#isFaithful &&= result !== false || !isEnabled
     } catch {
       this.#isFaithful = false
     }
@@ -60,6 +60,9 @@ export class ReachedActions implements CodeRecorder, ActionListener {
   readonly #listener: ProbeListener = {
     reach: (_, id) => {
       this.#isReached[id] = 1
+    },
+    compareIdentity: () => {
+      this.#isFaithful = false
     },
     pass: (_, value) => value,
   }

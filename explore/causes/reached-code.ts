@@ -29,9 +29,6 @@ interface Calls {
   readonly inits: readonly Path[]
 }
 
-/** Of so many repeated calls, one is compared with the original, and so is each that takes a new path. */
-const COMPARISON_INTERVAL = 16
-
 export class ReachedCode implements CodeRecorder {
   readonly #root: Path = { site: -1, parent: undefined, children: new Map(), period: 0 }
   readonly #calls = new WeakMap<Reactions, Calls | null>()
@@ -40,7 +37,6 @@ export class ReachedCode implements CodeRecorder {
   #reached = new Set<number>()
   #last: readonly [Reactions, Calls | null] | undefined
   #path = this.#root
-  #hasNewPath = false
   #period = 1
   #call = 0
   #now = 0
@@ -118,13 +114,11 @@ export class ReachedCode implements CodeRecorder {
     const node = locals.nodeOf(reaction.before)
     const { definition } = this.protocol.definition.roles[cluster.nodes[node]!.role]!
     const result = this.#trace(() => callHandlerOf(tables, reaction, definition, contexts[node]!))
-    if (this.#hasNewPath || this.#call % COMPARISON_INTERVAL === 0) {
-      const first: unknown = result instanceof Choice ? result.options[0]?.[1] : result
-      this.#isFaithful &&=
-        first instanceof Transition &&
-        first.effects.filter(({ effect }) => effect === 'send').length === reaction.sends.length &&
-        is(first.state, locals.stateOf(reaction.after))
-    }
+    const first: unknown = result instanceof Choice ? result.options[0]?.[1] : result
+    this.#isFaithful &&=
+      first instanceof Transition &&
+      first.effects.filter(({ effect }) => effect === 'send').length === reaction.sends.length &&
+      is(first.state, locals.stateOf(reaction.after))
     return this.#path
   }
 
@@ -135,9 +129,10 @@ export class ReachedCode implements CodeRecorder {
       const parent = this.#path
       const known = parent.children.get(site)
       this.#path = known ?? { site, parent, children: new Map(), period: 0 }
-      if (known !== undefined) return
-      parent.children.set(site, this.#path)
-      this.#hasNewPath = true
+      if (known === undefined) parent.children.set(site, this.#path)
+    },
+    compareIdentity: () => {
+      this.#isFaithful = false
     },
     pass: (_, value) => value,
   }
@@ -146,7 +141,6 @@ export class ReachedCode implements CodeRecorder {
   #trace(call: () => unknown): unknown {
     this.#call++
     this.#path = this.#root
-    this.#hasNewPath = false
     return this.probes.during(this.#listener, call)
   }
 }

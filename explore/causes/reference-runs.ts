@@ -1,19 +1,12 @@
 /** The runs of the unchanged model near a counterexample, against which lines and changes are measured. */
-import {
-  type AnyProtocol,
-  catchModelError,
-  ModelError,
-  Run,
-  type ScheduledEvent,
-  type System,
-} from '../../kernel/index.js'
+import { type AnyProtocol, Run, type ScheduledEvent, type System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import { optionsAt } from '../alternatives.js'
 import { Judge } from '../judge.js'
 import type { PropertyBinder } from './changed-model.js'
 import type { Executions } from './executions.js'
-import { RECHECK_RUNS, runNear, violatesAny } from './neighbourhood.js'
+import { RECHECK_RUNS, runNear, unlessBroken, violatesAny } from './neighbourhood.js'
 import { Spectrum } from './spectrum.js'
 
 export interface ExplainedRun {
@@ -47,7 +40,7 @@ export class ReferenceRuns {
     this.spectrum.add(failing, 'failing')
     for (let i = 0; i < SPECTRUM_RUNS; i++) {
       // The model may have further mistakes, which are not the subject here.
-      const judged = catchModelError(() => {
+      const judged = unlessBroken(() => {
         const run = runNear(failing, i)
         if (i < RECHECK_RUNS) {
           if (judge.isQuiescent(run.last, property)) this.#quiescent++
@@ -58,7 +51,7 @@ export class ReferenceRuns {
         }
         return { run, failsAt: judge.failsAt(run, property) }
       })
-      if (judged instanceof ModelError) continue
+      if (judged === undefined) continue
       const { run, failsAt } = judged
       const side = failsAt === undefined ? 'passing' : 'failing'
       this.spectrum.add(failsAt === undefined ? run : run.prefix(failsAt), side)

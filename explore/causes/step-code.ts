@@ -30,6 +30,8 @@ export const isCondition = ({ site: { kind, node }, value }: Evaluation): boolea
   node.type !== 'Literal' &&
   (isBranching(node) || isComparison(node) || (isConnective(node.parent) && typeof value === 'boolean'))
 
+const isConstant = (node: SyntaxNode | undefined): boolean => node?.type === 'Literal' || node?.name === 'undefined'
+
 const isTest = (evaluation: Evaluation): boolean => isCondition(evaluation) && isBranching(evaluation.site.node)
 
 const isReturned = ({ role, parent }: SyntaxNode): boolean =>
@@ -142,7 +144,12 @@ export function describeCondition(evaluation: Evaluation, nameOf: FileNamer): Co
 }
 
 function operandsText({ site, operands = [] }: Evaluation): string {
-  if (isComparison(site.node)) return operands.map(valueText).join(` ${site.node.operator} `)
+  if (isComparison(site.node)) {
+    const [left, right] = operands.map(valueText)
+    // `x === null is true` has already given the value.
+    const isKnown = left === right && site.node.operator!.includes('==') && isConstant(site.operands.at(-1)?.node)
+    return isKnown ? '' : `${left} ${site.node.operator} ${right}`
+  }
   if (site.node.callee === undefined) return ''
   // Constants say nothing new, and a whole state would be cut.
   const named = site.operands.flatMap((operand, i) => {

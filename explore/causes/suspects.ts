@@ -4,10 +4,10 @@
  * All work is bounded by counts, so the result depends only on the trace and the model.
  */
 import { type CodeCondition, type CodeLine, codeLineText } from '../../traces/index.js'
-import { type ExpressionChange, listChanges } from './changes.js'
+import { type ExpressionChange, editOf, listChanges } from './changes.js'
 import { lineTextOf } from './durable-line.js'
 import type { Evaluation } from './executions.js'
-import { type Site, siteLine, textOf } from './instrument.js'
+import { type Site, siteLine } from './instrument.js'
 import { RECHECK_RUNS } from './neighbourhood.js'
 import { type ExplainedRun, ReferenceRuns } from './reference-runs.js'
 import { codeLineOf, describeCondition, type FileNamer, isCondition } from './step-code.js'
@@ -70,7 +70,7 @@ export function rankSuspects(explained: ExplainedRun, nameOf: FileNamer): Rankin
       source: lineTextOf({ source: site.source, line: siteLine(site) }),
       ...(condition && { condition: describeCondition(condition, nameOf) }),
       ...(change && {
-        change: { expression: textOf(change.site), replacement: change.replacement, runs: RECHECK_RUNS },
+        change: { ...editOf(change), runs: RECHECK_RUNS },
       }),
     }
   }

@@ -1,10 +1,11 @@
 /** Tries changes of one expression on a counterexample, and rechecks the most promising of those that make it pass. */
-import { catchModelError, type Run } from '../../kernel/index.js'
+import type { Run } from '../../kernel/index.js'
 import { Judge } from '../judge.js'
 import { type PropertyBinder, withChangedExpression } from './changed-model.js'
 import type { ExpressionChange } from './changes.js'
-import { siteLine } from './instrument.js'
-import { changedSystem, passingCounterpart, recheckRuns, violatesAny } from './neighbourhood.js'
+import { type Site, siteLine } from './instrument.js'
+import { changedSystem, passingCounterpart, recheckRuns, unlessBroken, violatesAny } from './neighbourhood.js'
+import type { ProbeListener } from './probes.js'
 import type { ReferenceRuns } from './reference-runs.js'
 
 export interface ChangeCounts {
@@ -32,16 +33,27 @@ export function tryChanges(
 ): { passing: ExpressionChange[]; counts: ChangeCounts } {
   const { trace, protocol, property, others, executions } = reference.explained
   let spent = 0
-  /** A change under which the model throws says nothing. */
+  /** The expressions that a property or an observer evaluates too. An edit would change those as well, unlike a trial. */
+  const shared = new Set<Site>()
   const ifRemoving = (change: ExpressionChange, examine: (near: Run, bind: PropertyBinder) => void): void => {
     const { protocol: changed, bind } = withChangedExpression(protocol, executions.probes, change)
-    const system = catchModelError(() => changedSystem(trace, changed))
-    if (system instanceof Error) return
-    catchModelError(() => {
-      const near = passingCounterpart(trace, system, bind(property))
-      if (near !== undefined) examine(near, bind)
+    const outsideHandlers: ProbeListener = {
+      only: change.site,
+      reach() {},
+      pass(site, value) {
+        shared.add(site)
+        return value
+      },
+    }
+    executions.probes.during(outsideHandlers, () => {
+      const system = unlessBroken(() => changedSystem(trace, changed))
+      if (system === undefined) return
+      unlessBroken(() => {
+        const near = passingCounterpart(trace, system, bind(property))
+        if (near !== undefined) examine(near, bind)
+      })
+      spent += trace.steps.length + system.reactions.handlerCalls * WORK.perCall
     })
-    spent += trace.steps.length + system.reactions.handlerCalls * WORK.perCall
   }
   const removing: { readonly change: ExpressionChange; readonly disturbance: number }[] = []
   let tried = 0
@@ -57,14 +69,15 @@ export function tryChanges(
   const promising = removing.filter(({ disturbance }) => disturbance < Infinity)
   for (const { change } of promising.sort((a, b) => a.disturbance - b.disturbance)) {
     if (passing.length === LINES_MAX || spent >= WORK.rechecks) break
-    if (passing.some((other) => isOnSameLine(other, change))) continue
+    if (shared.has(change.site) || passing.some((other) => isOnSameLine(other, change))) continue
     rechecked++
     ifRemoving(change, (near, bind) => {
       const judge = new Judge(near.system)
       const { runs, hasPassed } = recheckRuns(near, judge, [property, ...others].map(bind))
       spent += runs.reduce((sum, { length }) => sum + length, 0)
-      if (hasPassed && !violatesAny(near, judge, others.map(bind)) && reference.isKeptBy(runs, judge, bind))
-        passing.push(change)
+      const isPassing =
+        hasPassed && !violatesAny(near, judge, others.map(bind)) && reference.isKeptBy(runs, judge, bind)
+      if (isPassing && !shared.has(change.site)) passing.push(change)
     })
   }
   return { passing, counts: { all: changes.length, tried, removing: removing.length, rechecked } }

@@ -69,9 +69,13 @@ export function uniqueWarnings(warnings: readonly ModelWarning[]): ModelWarning[
     (a, b) => compare(a.file, b.file) || a.line - b.line || compare(a.message, b.message),
   )
   // A discarded update may be found both in the source and at run time.
-  const isSameUpdate = (a: ModelWarning, b: ModelWarning): boolean =>
-    a.code === 'dropped-update' && b.code === a.code && a.file === b.file && a.line === b.line
-  return sorted.filter((warning, i) => !sorted.slice(0, i).some((earlier) => isSameUpdate(earlier, warning)))
+  const isSameUpdate = (a: ModelWarning, b: ModelWarning): boolean => a.code === 'dropped-update' && a.line === b.line
+  // A string that is computed has many near misses, and one suggestion is enough.
+  const isSameText = (a: ModelWarning, b: ModelWarning): boolean =>
+    a.code === 'misspelt-text' && a.line === b.line && a.column === b.column
+  const repeats = (a: ModelWarning, b: ModelWarning): boolean =>
+    b.code === a.code && a.file === b.file && (isSameUpdate(a, b) || isSameText(a, b))
+  return sorted.filter((warning, i) => !sorted.slice(0, i).some((earlier) => repeats(earlier, warning)))
 }
 
 /** A warning that stands unless some run establishes one of the facts in `unless`. */

@@ -38,20 +38,30 @@ export class LineWatch {
     })
   }
 
-  /** Leaves out a suite that failed or was stopped, and one whose lines are not known for all of its work. */
+  /**
+   * Suites may share code, so a line counts as reached if any of them reached it, and is listed for only one. There are no lines
+   * for a suite that failed or was stopped, and none at all unless the reached code is known for all work.
+   */
   async unreached(outcomes: readonly Outcome[]): Promise<Required<WithUnreached>> {
     const unreached = new Map<Target, readonly UnreachedLines[]>()
+    const ofSuite = (key: string) => outcomes.filter(({ target }) => suiteKey(target) === key)
+    const answers = this.#answers.filter(({ job }) => !isDiscarded(job, ofSuite(suiteKey(job.target))))
+    const isModel = ({ target }: Outcome): boolean => target.protocol.definition.runtime === undefined
+    const modelAnswers = answers.filter(({ job }) => ofSuite(suiteKey(job.target)).some(isModel))
+    if (modelAnswers.some(({ reached }) => reached === undefined)) return { unreached }
+    const all: Record<string, number[]> = {}
+    for (const [digest, sites] of modelAnswers.flatMap(({ reached }) => Object.entries(reached!)))
+      all[digest] = [...new Set([...(all[digest] ?? []), ...sites])]
+    const listed = new Set<string>()
     for (const key of new Set(outcomes.map(({ target }) => suiteKey(target)))) {
-      const own = outcomes.filter(({ target }) => suiteKey(target) === key)
+      const own = ofSuite(key)
+      if (!modelAnswers.some(({ job }) => suiteKey(job.target) === key)) continue
       if (own.some((each) => each.asExpected === false || each.interrupted || each.isCutShort || each.error)) continue
-      const answers = this.#answers.filter(({ job }) => suiteKey(job.target) === key && !isDiscarded(job, own))
-      const reached = answers.flatMap((each) => each.reached ?? [])
       const { reference } = own[0]!.target
-      if (reached.length < Math.max(1, answers.length) || reached.some(({ digest }) => digest !== reached[0]!.digest))
-        continue
-      const all = { digest: reached[0]!.digest, sites: [...new Set(reached.flatMap(({ sites }) => sites))] }
       const lines = await this.pool.run({ type: 'unreached', reference, reached: all }).catch(() => [])
-      for (const { target } of own) unreached.set(target, lines)
+      const fresh = lines.filter((each) => !listed.has(JSON.stringify(each)))
+      for (const each of fresh) listed.add(JSON.stringify(each))
+      for (const { target } of own) unreached.set(target, fresh)
     }
     return { unreached }
   }

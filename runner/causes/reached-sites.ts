@@ -2,11 +2,8 @@
 import type { WireTarget } from '../loading/wire-target.js'
 import type { Job } from '../workers/messages.js'
 
-export interface ReachedSites {
-  /** Of the model's source. The ids of another version mean other sites. */
-  readonly digest: string
-  readonly sites: readonly number[]
-}
+/** For each file of a model, by the digest of its name and text, the indices of its sites that were reached. */
+export type ReachedSites = Readonly<Record<string, readonly number[]>>
 
 export interface WithReached {
   /** Absent if the code is not known. */

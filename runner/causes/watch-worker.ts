@@ -1,5 +1,6 @@
 /** Runs a job while recording the code that it reaches, and turns the code of all jobs into the lines that never ran. */
 import { createHash } from 'node:crypto'
+import { basename } from 'node:path'
 import {
   type CodeRecorder,
   codeRecorderOf,
@@ -13,13 +14,25 @@ import type { JobAnswer } from '../workers/executor.js'
 import { instrumentedModel, loadReference, terminalNamer } from './instrumented-model.js'
 import type { ReachedSites } from './reached-sites.js'
 
-const recorders = new WeakMap<AnyProtocol, { readonly code: CodeRecorder; readonly digest: string }>()
+const recorders = new WeakMap<AnyProtocol, { readonly code: CodeRecorder; readonly files: readonly FileSites[] }>()
 
-const digestOf = ({ sources }: Probes): string =>
-  createHash('sha256')
-    .update(JSON.stringify(sources.map(({ text }) => text)))
-    .digest('hex')
-    .slice(0, 16)
+/** The sites of a file have the ids from `first` on. Its digest is the same in every model that imports it. */
+interface FileSites {
+  readonly digest: string
+  readonly first: number
+  readonly count: number
+}
+
+function filesOf({ sources, sites }: Probes): FileSites[] {
+  return sources.map((source) => ({
+    digest: createHash('sha256')
+      .update(`${basename(source.file)} ${source.text}`)
+      .digest('hex')
+      .slice(0, 16),
+    first: sites.findIndex((site) => site.source === source),
+    count: sites.filter((site) => site.source === source).length,
+  }))
+}
 
 /** Adds `reached` to the answer, if the model can be instrumented. */
 export async function withReachedSites(
@@ -29,7 +42,7 @@ export async function withReachedSites(
   const copy = await instrumentedModel(await loadReference(reference), 'branches')
   if (copy === undefined) return run()
   const { protocol, probes } = copy
-  const recorder = recorders.get(protocol) ?? { code: codeRecorderOf(protocol, probes), digest: digestOf(probes) }
+  const recorder = recorders.get(protocol) ?? { code: codeRecorderOf(protocol, probes), files: filesOf(probes) }
   recorders.set(protocol, recorder)
   let sites: number[] | null
   let answer: JobAnswer
@@ -40,12 +53,20 @@ export async function withReachedSites(
     sites = recorder.code.stop()
   }
   if (sites === null || answer === null) return answer
-  return { ...(answer as object), reached: { digest: recorder.digest, sites } }
+  const ids = sites
+  const reached = recorder.files.map(({ digest, first, count }) => [
+    digest,
+    ids.flatMap((id) => (id >= first && id < first + count ? [id - first] : [])),
+  ])
+  return { ...(answer as object), reached: Object.fromEntries(reached) }
 }
 
+/** `reached` may cover other models too. Returns nothing if a file has changed since. */
 export async function findUnreached(reference: ProtocolReference, reached: ReachedSites): Promise<UnreachedLines[]> {
   const model = await loadReference(reference)
   const copy = await instrumentedModel(model, 'branches')
-  if (copy === undefined || digestOf(copy.probes) !== reached.digest) return []
-  return unreachedLines(copy.probes, new Set(reached.sites), copy.loaded, terminalNamer(model))
+  const files = copy === undefined ? [] : filesOf(copy.probes)
+  if (copy === undefined || files.some(({ digest }) => !Object.hasOwn(reached, digest))) return []
+  const ids = files.flatMap(({ digest, first }) => reached[digest]!.map((index) => first + index))
+  return unreachedLines(copy.probes, new Set(ids), copy.loaded, terminalNamer(model))
 }

@@ -108,6 +108,18 @@ describe('explain', () => {
     expect((await quickly('check changed.ts --runs 200 --states 2000 --no-database', { cwd })).code).toBe(0)
   })
 
+  test('suggests no change of an expression that a property evaluates too', async () => {
+    const source = OFF_BY_ONE.replace('const Payer =', 'const worth = (amount: number) => amount - 1\nconst Payer =')
+      .replace('state.balance + amount - 1', 'state.balance + worth(amount)')
+      .replace('=== 100)', '=== worth(101))')
+      .replace('=== 35', '> 30')
+    const { suspects } = await (await check({ 'model.ts': source })).ranked()
+    expect(suspects.filter(({ change }) => change).map(({ line }) => line)).not.toContain(
+      lineWith(source, 'const worth'),
+    )
+    expect(suspects.some(({ change }) => change)).toBe(true)
+  })
+
   test('finds the source of a shipped model', async () => {
     const cwd = folder()
     const { stdout } = await quickly('check two-phase-commit/silence-is-consent --bail --no-database', { cwd })

@@ -77,3 +77,29 @@ test('no line is listed if the copy of the model behaves differently', async () 
   const byIdentity = SOURCE.replace('!isSmall(id)', 'state.constructor !== Bank().constructor')
   expect(await neverRan('check model.ts', byIdentity)).toBeUndefined()
 })
+
+test.each([
+  ['a class', 'state.phase instanceof Busy'],
+  ['a constant', 'state.phase === BUSY'],
+])(
+  'no line is listed if a handler compares by identity with %s, even where the result is the same',
+  async (_, test) => {
+    const source = SOURCE.replace(
+      'const Bank = Record({',
+      'const Busy = Record({}); const BUSY = Busy(); const Bank = Record({ phase: BUSY,',
+    )
+      .replace('if (id === 3) {\n        return next(state)', `if (${test} && id === 3) {\n        return next(state)`)
+      .replace('      return next(Bank({', '      if (id === 3) return next(state)\n      return next(Bank({')
+    expect(await neverRan('check model.ts', source)).toBeUndefined()
+  },
+)
+
+test('a line that another suite reaches is not listed, and no line is listed twice', async () => {
+  const source = `${SOURCE.replace(', three: { ids: [1, 3] }', '')}
+const other = protocol({ ...payments.definition, name: 'other', configs: { three: { ids: [1, 3] } } })
+export const more = suite(other, checks.properties)`
+  const cwd = folder()
+  writeFileSync(join(cwd, 'model.ts'), source)
+  const { stdout } = await quickly('check model.ts', { cwd })
+  expect(stdout.match(/^Never ran: .*/gm)).toEqual(['Never ran: model.ts:19-20, part of 22'])
+})

@@ -30,7 +30,7 @@ export function listLines(
   const heightOf = (phrases: readonly Phrase[]) =>
     1 + wrapPhrases(phrases, width - gutter - 4, pen, { indent: 2 }).length
   return rowsOf(steps, scene.trace.lasso).flatMap((row) => {
-    const [event, ...consequences] = paragraphs(scene, row, limit, isSummary ? heightOf : undefined)
+    const [event, ...consequences] = paragraphs(scene, row, width - gutter - 6, limit, isSummary ? heightOf : undefined)
     const repeats = describeCycleStart(scene.trace, row)
     const mark =
       repeats === undefined
@@ -55,6 +55,7 @@ export function listLines(
 function paragraphs(
   scene: Scene,
   row: StepRow,
+  width: number,
   limit: WidthLimit,
   heightOf?: (phrases: readonly Phrase[]) => number,
 ): (readonly Phrase[])[] {
@@ -65,7 +66,7 @@ function paragraphs(
       ? fullEffectPhrases(scene, step, limit, named)
       : summaryPhrases(scene, step, limit, named, heightOf)
   const answers = responsePhrases(scene, step, limit)
-  const { location, condition } = codePhrases(scene, row)
+  const { location, condition } = codePhrases(scene, row, width)
   return [
     [...rowPhrases(scene, row, payloadLimitOf(scene, step, limit)), ...notePhrases(scene, step)],
     [...(isIdle(step, effects.length + answers.length) ? [phrase('changes nothing', 'dim')] : effects), ...location],

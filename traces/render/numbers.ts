@@ -5,4 +5,11 @@ export const withCommas = (n: number): string => String(n).replace(/\B(?=(\d{3})
 
 /** `1 run`, `2,000 runs`, `3 properties` */
 export const count = (n: number, what: string): string =>
-  `${withCommas(n)} ${n === 1 ? what : `${what}s`.replace(/([^aeiou])ys$/, '$1ies')}`
+  `${withCommas(n)} ${
+    n === 1
+      ? what
+      : `${what}s`
+          .replace(/([^aeiou])ys$/, '$1ies')
+          .replace(/(ch|sh|x)s$/, '$1es')
+          .replace(/epoches$/, 'epochs')
+  }`

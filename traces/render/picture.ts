@@ -213,7 +213,7 @@ function wordLines(
     ? summaryPhrases(scene, step, limit, named, heightOf)
     : fullEffectPhrases(scene, step, limit, named)
   const idle = isIdle(step, effects.length + ends.length) ? [phrase('changes nothing', 'dim')] : []
-  const { location, condition } = codePhrases(scene, row)
+  const { location, condition } = codePhrases(scene, row, wordsWidth)
   const does = [...lead, ...effects, ...idle, ...location]
   const violated = row.last === scene.trace.steps.length ? [endWords(scene.trace)] : []
   // Client responses get their own lines: they are the externally visible behaviour.

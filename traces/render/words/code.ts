@@ -1,12 +1,14 @@
 /** Describes the code behind a step, and what the rechecks of a changed model showed. */
-import { codeLineText, conditionText, type DurableFields } from '../../code.js'
+import { type CodeCondition, type CodeLine, codeLineText, conditionText, type DurableFields } from '../../code.js'
 import type { Note } from '../../headline.js'
 import type { StepRow } from '../rows.js'
 import type { Scene } from '../scene.js'
-import { escapeInvisible, truncateToWidth } from '../text.js'
+import { escapeInvisible, truncateToWidth, widthOf } from '../text.js'
 import { type Phrase, phrase } from '../wrap.js'
 
 const EXPRESSION_WIDTH_MAX = 80
+/** Room for a separator, or for the ellipsis in 7-bit characters. */
+const CONTINUATION_WIDTH = 2
 
 export interface CodePhrases {
   /** Follows the effects of the step. */
@@ -15,19 +17,25 @@ export interface CodePhrases {
   readonly condition: readonly Phrase[]
 }
 
+/** Leaves out leading folders, since a location that is broken across lines would read as another line number. */
+function fittedLocation(location: CodeLine, width: number): string {
+  const parts = codeLineText(location).split('/')
+  const shortened = parts.map((_, i) => (i === 0 ? parts : ['…', ...parts.slice(i)]).join('/'))
+  return shortened.find((text) => widthOf(text) <= width - CONTINUATION_WIDTH) ?? parts.at(-1)!
+}
+
 /** A step that changes no state gives the condition that decided that. Any other gives its line if it is marked. */
-export function codePhrases(scene: Scene, row: StepRow): CodePhrases {
+export function codePhrases(scene: Scene, row: StepRow, width: number): CodePhrases {
   const { location, decidedBy } = scene.trace.code?.steps[row.last - 1] ?? {}
-  if (decidedBy !== undefined && row.step.changes.length === 0) {
-    const text = truncateToWidth(escapeInvisible(decidedBy.text), EXPRESSION_WIDTH_MAX)
-    const words = `${codeLineText(decidedBy)} ${conditionText({ ...decidedBy, text })}`
-    return { location: [], condition: [phrase(escapeInvisible(words))] }
-  }
-  const isMarked = scene.marked.has(row.step)
-  return {
-    location: location && isMarked ? [phrase(escapeInvisible(codeLineText(location)), 'dim')] : [],
-    condition: [],
-  }
+  if (decidedBy !== undefined && row.step.changes.length === 0)
+    return { location: [], condition: [conditionPhrase(decidedBy, width)] }
+  const isShown = location !== undefined && scene.marked.has(row.step)
+  return { location: isShown ? [phrase(escapeInvisible(fittedLocation(location, width)), 'dim')] : [], condition: [] }
+}
+
+function conditionPhrase(condition: CodeCondition, width: number): Phrase {
+  const text = truncateToWidth(escapeInvisible(condition.text), EXPRESSION_WIDTH_MAX)
+  return phrase(escapeInvisible(`${fittedLocation(condition, width)} ${conditionText({ ...condition, text })}`))
 }
 
 export function durableNote({ role, fields, step, runs }: DurableFields): Note {
