@@ -22,6 +22,7 @@ export function withChangedExpression(
   let branches = 0
   const listener: ProbeListener = {
     only: site,
+    refusesNaN: true,
     reach() {
       if (++branches > BRANCHES_MAX) throw new RangeError('the changed code does not return')
     },

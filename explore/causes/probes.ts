@@ -5,6 +5,8 @@ import { insertProbes, type ProbeDetail, type Site } from './instrument.js'
 export interface ProbeListener {
   /** The only expression that it needs, if it does not need all. */
   readonly only?: Site
+  /** A changed model often computes NaN, on which a package may loop forever, where no probe counts its steps. */
+  readonly refusesNaN?: boolean
   reach(site: Site, id: number): void
   /** The code compares a value by identity with an object that only this copy of the model has. */
   compareIdentity?(): void
@@ -67,7 +69,8 @@ export class Probes {
   }
 
   #pass(site: Site, given: unknown): unknown {
-    const { only } = this.listener!
+    const { only, refusesNaN } = this.listener!
+    if (refusesNaN && Number.isNaN(given)) throw new RangeError('the changed code computes NaN')
     if (only !== undefined && only !== site) {
       if (site.isOperand && only.operands.includes(site)) this.#pending.push([site, given])
       return given

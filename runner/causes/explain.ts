@@ -15,7 +15,10 @@ import { modelOf } from '../counterexamples/model-of-trace.js'
 import { runReplay } from '../counterexamples/replay.js'
 import type { ReplayRequest } from '../workers/messages.js'
 import { hasHandlerSource, terminalNamer } from './instrumented-model.js'
-import { codeOfTrace, instrumentedRun } from './trace-code.js'
+import { codeOfTrace, instrumentedRun, withinWatchdog } from './trace-code.js'
+
+/** Far beyond what the counted work takes. Only a loop inside a package gets there. */
+const RANKING_MS_MAX = 300_000
 
 /** The output of `faultline explain --json`. */
 export interface ExplainOutput extends Partial<Omit<Ranking, 'suspects'>> {
@@ -54,7 +57,9 @@ export async function explainTrace(request: ReplayRequest): Promise<Explanation>
     return unranked('the source of the model cannot be instrumented (--verbose says why)', code)
   const nameOf = terminalNamer(model)
   const others = otherProperties(replayed.suite, trace)
-  const { suspects, ...work } = rankSuspects({ ...replayed, trace, property, others }, nameOf)
+  const ranking = withinWatchdog(() => rankSuspects({ ...replayed, trace, property, others }, nameOf), RANKING_MS_MAX)
+  if (ranking === undefined) return unranked('a changed version of the model does not return', code)
+  const { suspects, ...work } = ranking
   const durable = code?.durable
   const declared = durable && findDurableLine(model.protocol, durable.role, replayed.run.system, replayed.probes)
   const first: Suspect[] = declared

@@ -48,9 +48,10 @@ export async function codeOfTrace(
   return steps.some((step) => step !== null) ? { steps } : undefined
 }
 
-function withinWatchdog<T>(action: () => T): T | undefined {
+/** Returns `undefined` if a changed model does not return. */
+export function withinWatchdog<T>(action: () => T, timeoutMs = WATCHDOG_MS): T | undefined {
   try {
-    return runWithWatchdog(action, WATCHDOG_MS)
+    return runWithWatchdog(action, timeoutMs)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return undefined
     throw error

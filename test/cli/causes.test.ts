@@ -120,6 +120,13 @@ describe('explain', () => {
     expect(suspects.some(({ change }) => change)).toBe(true)
   })
 
+  test('survives changes that malform a history, or give a library an endless range', async () => {
+    const cwd = folder()
+    const { stdout } = await quickly('check snapshot-isolation/forgets-readers --bail --no-database', { cwd })
+    const command = /^lines to look at: (?:npx )?faultline (.*)/m.exec(stdout)![1]!
+    expect(await quickly(`${command} --quiet`, { cwd })).toMatchObject({ code: 0, stdout: expect.stringContaining('LOOK AT') })
+  })
+
   test('finds the source of a shipped model', async () => {
     const cwd = folder()
     const { stdout } = await quickly('check two-phase-commit/silence-is-consent --bail --no-database', { cwd })
