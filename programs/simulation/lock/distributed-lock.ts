@@ -9,8 +9,8 @@ import type { ErasedOptions } from '../scenario.js'
 import { redis } from '../servers/redis/redis.js'
 import { declaredServers, type ServerRole } from '../servers/role.js'
 import { simulate } from '../simulation.js'
-import { type LockSettings, lockObserverOf, lockProperties } from './properties.js'
-import type { LockConfig } from './types.js'
+import { lockObserverOf, lockProperties } from './properties.js'
+import type { LockConfig, LockSettings } from './types.js'
 
 export interface DistributedLockOptions {
   /** Lower-case words joined by hyphens. */
@@ -44,24 +44,25 @@ const RENEWAL_TICKS_PER_LEASE = 5
 const START_COST = 10
 /** Without a lease, it only decides which timers may fire. */
 const LEASE_MS_ASSUMED = 20_000
-const HORIZONS = { still: 0, late: 2, punctual: 12 }
-const TIMEOUTS = { still: 4, late: 4, punctual: Infinity }
+const HORIZONS = { still: 0, late: 2, punctual: 12, paused: 1 }
+const TIMEOUTS = { still: 4, late: 4, punctual: Infinity, paused: 2 }
 
 function configsOf({ leaseMs, renews }: LockSettings): Record<string, LockConfig> {
-  const plain = { releases: false, brokenConnections: 0, crashes: 0 }
+  const plain = { releases: 0, brokenConnections: 0, crashes: 0 } as const
   // While time stands still, the timers that are due in the first tick fire, and no lease ends.
   const holding: LockConfig = { ...plain, time: 'still', tickMs: Math.floor((leaseMs ?? LEASE_MS_ASSUMED) / 2) }
-  const releasing = { ...holding, releases: true }
+  const releasing: LockConfig = { ...holding, releases: 2 }
   // Runs that release seldom have all holders at once, so the first configuration never does.
-  const untimed = {
+  const untimed: Record<string, LockConfig> = {
     holding,
     releasing,
     'broken-connection': { ...releasing, brokenConnections: 1 },
-    crash: { ...releasing, crashes: 1 },
+    crash: { ...holding, releases: 1, crashes: 1 },
   }
   if (leaseMs === undefined) return untimed
+  const pause: LockConfig = { ...holding, releases: 1, time: 'paused' }
   // A random run would spend its ticks and its faults before the lock is held, and contend for it too early.
-  const expiry: LockConfig = { ...plain, time: 'late', tickMs: leaseMs, contendsAtMs: [HORIZONS.late * leaseMs] }
+  const expiry: LockConfig = { ...plain, releases: 1, time: 'late', tickMs: leaseMs, contendsAtMs: [HORIZONS.late * leaseMs] }
   const tickMs = Math.floor(leaseMs / RENEWAL_TICKS_PER_LEASE)
   const contendsAtMs = [7, 9, HORIZONS.punctual].map((tick) => tick * tickMs)
   const renewal: LockConfig = {
@@ -72,18 +73,21 @@ function configsOf({ leaseMs, renews }: LockSettings): Record<string, LockConfig
     contendsAtMs,
     startsHeld: true,
   }
-  return { ...untimed, expiry, ...(renews && { renewal }) }
+  return { ...untimed, pause, expiry, ...(renews && { renewal }) }
 }
 
-function workloadOf({ releases, contendsAtMs, startsHeld }: LockConfig, processes: number): object[][] {
-  const clients = startsHeld ? 0 : contendsAtMs === undefined ? processes : processes - 1
-  const operations = releases ? ['acquire', 'release'] : ['acquire']
-  return Array.from({ length: clients }, (_, i) => operations.map((f) => ({ f, at: `app${i + 1}` })))
+function workloadOf({ releases, time, contendsAtMs, startsHeld }: LockConfig, processes: number): object[][] {
+  const clients = startsHeld ? 0 : time === 'paused' ? 1 : contendsAtMs === undefined ? processes : processes - 1
+  const round = releases > 0 ? ['acquire', 'release'] : ['acquire']
+  return Array.from({ length: clients }, (_, i) =>
+    (i === 0 && releases > 1 ? [...round, ...round] : round).map((f) => ({ f, at: `app${i + 1}` })),
+  )
 }
 
 /**
  * Returns a suite that checks a lock on real servers: the limit on holders, the order of fencing tokens, that a lock without a
- * holder is free, and that every call ends. A holder that outlives its lease is noted as a known limit.
+ * holder is free, that a late process leaves its successor's lock alone, and that every call ends. A holder that outlives its
+ * lease is noted as a known limit.
  *
  *     export const mutex = distributedLock({ name: 'mutex', file: 'mutex.ts', leaseMs: 10_000 })
  * @throws ModelError if an option is invalid, or the program cannot connect
@@ -115,8 +119,8 @@ export function distributedLock(options: DistributedLockOptions): Suite {
     clock: ({ time, tickMs }: LockConfig) => ({
       horizon: HORIZONS[time],
       tickMs,
-      synchronous: time === 'punctual',
-      punctual: time === 'punctual',
+      synchronous: time === 'punctual' || time === 'paused',
+      punctual: time === 'punctual' || time === 'paused',
     }),
     observers: { lock: lockObserverOf(settings) },
     // Waiting for a holder is no hang, so the kit has a property of its own.

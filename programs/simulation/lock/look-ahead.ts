@@ -1,4 +1,4 @@
-/** Runs a lock ahead from a state without messages in flight, on one schedule without faults. */
+/** Runs a lock ahead from a state, on one schedule without faults. */
 import { guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, type RestingNode } from '../../../kernel/index.js'
 import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
@@ -11,11 +11,15 @@ import type { LockShow } from './types.js'
 
 /** Enough for the retries of a library, and few enough that a process that polls does not wait out a leaked lease. */
 const FIRINGS_MAX = 30
+/** For an attempt that should fail. Its retries would all find the same lock. */
+const BRIEF_FIRINGS_MAX = 3
 
 export const showOf = (state: unknown): LockShow => (state as ProgramState).show.toObject() as LockShow
 
+/** Times are ticks after the state from which the probe began. */
 export class LockProbe extends IdleProbe {
   private readonly handlers: ProgramHandlers
+  private newcomerCount = 0
 
   constructor(
     { program, roles }: SimulatedPrograms,
@@ -25,57 +29,97 @@ export class LockProbe extends IdleProbe {
     this.handlers = new ProgramHandlers(roles.get('app')!)
   }
 
+  showOf(id: string): LockShow {
+    return showOf(this.states.get(id))
+  }
+
   /** Fires timers, ever later, until `isDone`. Returns whether that happens. */
   waitFor(isDone: (shows: readonly LockShow[]) => boolean): boolean {
     const apps = this.members.filter(({ role }) => role === 'app')
     for (let round = 0; round < FIRINGS_MAX; round++) {
-      if (isDone(apps.map(({ id }) => showOf(this.states.get(id))))) return true
+      if (isDone(apps.map(({ id }) => this.showOf(id)))) return true
       if (!this.fireNext(apps, Infinity) && this.runRounds(1) === 'stopped' && round > 0) break
       this.advance += Math.floor(round / 2)
     }
-    return isDone(apps.map(({ id }) => showOf(this.states.get(id))))
+    return isDone(apps.map(({ id }) => this.showOf(id)))
   }
 
-  /** Lets the processes finish what is due within `ticks`, and then that much time pass. */
-  pass(ticks: number): void {
-    for (let count = 0; count < FIRINGS_MAX && this.fireNext(this.members, ticks); count++);
-    this.advance = ticks
+  /** Lets the processes finish what is due by `tick`, and then moves the time there. */
+  pass(tick: number): void {
+    for (let count = 0; count < FIRINGS_MAX && this.fireNext(this.members, tick); count++);
+    this.advance = tick
   }
 
-  /** Starts a new process, which tries to acquire the lock while the time of the servers stands still. */
-  admit(self: string): LockShow {
-    const { role, context, now } = this.members.find((node) => node.role === 'app')!
-    const own: NodeContext = Object.create(context, { self: { value: self } })
-    const node = { id: self, role, context: own, now, isUp: true, state: ProgramState() }
+  deliverAll(messages: AnyView['inFlight']): void {
+    for (const { from, to, message } of messages) this.network.push({ effect: 'send', from, to, message })
+    this.settle()
+  }
+
+  /** Fires the timers of one process that are due by `tick`, while the time of the servers stands still. */
+  runTimers(id: string, tick = this.advance, isBusy: () => unknown = () => true, firingsMax = FIRINGS_MAX): void {
     const start = this.advance
-    this.members.push(node)
     this.serverAdvance = start
-    const show = () => showOf(this.states.get(self))
-    const runWhile = (isBusy: () => unknown): void => {
-      this.settle()
-      for (let count = 0; count < FIRINGS_MAX && isBusy() && this.fireNext([node], Infinity); count++);
-    }
-    this.run(node, (_, later) => this.handlers.init(later as NodeContext))
-    runWhile(() => this.program.stepOf((this.states.get(self) as ProgramState).step, own).starting)
-    this.run(node, (state, later) =>
-      this.handlers.invoke(state as ProgramState, { id: self, f: 'acquire' }, later as NodeContext),
-    )
-    runWhile(() => show().status === 'acquiring')
+    this.settle()
+    for (let count = 0; count < firingsMax && isBusy() && this.fireNext([this.nodeOf(id)], tick); count++);
     this.advance = start
-    return show()
+    this.serverAdvance = undefined
   }
 
-  private fireNext(nodes: readonly RestingNode[], ticksMax: number): boolean {
+  /** Starts a process, and returns its name. */
+  startNewcomer(): string {
+    const id = `newcomer${++this.newcomerCount}`
+    const { role, context, now } = this.members.find((node) => node.role === 'app')!
+    const own: NodeContext = Object.create(context, { self: { value: id } })
+    this.members.push({ id, role, context: own, now, isUp: true, state: ProgramState() })
+    this.run(this.nodeOf(id), (_, later) => this.handlers.init(later as NodeContext))
+    this.runTimers(id, Infinity, () => this.program.stepOf((this.states.get(id) as ProgramState).step, own).starting)
+    return id
+  }
+
+  /** An attempt that should succeed, so it may retry. */
+  acquire(id = this.startNewcomer()): LockShow {
+    this.invoke(id, 'acquire')
+    this.runTimers(id, Infinity, () => this.showOf(id).status === 'acquiring')
+    return this.showOf(id)
+  }
+
+  /** Whether a new process gets the lock in this tick. By a later one, its own clock may rightly say that a lease has ended. */
+  admitsNewcomer(): boolean {
+    const id = this.startNewcomer()
+    this.invoke(id, 'acquire')
+    this.runTimers(id, this.advance, () => this.showOf(id).status === 'acquiring', BRIEF_FIRINGS_MAX)
+    return this.showOf(id).status === 'holds'
+  }
+
+  release(id: string): void {
+    this.invoke(id, 'release')
+    this.runTimers(id)
+  }
+
+  private invoke(id: string, f: string): void {
+    this.run(this.nodeOf(id), (state, later) =>
+      this.handlers.invoke(state as ProgramState, { id, f }, later as NodeContext),
+    )
+  }
+
+  private nodeOf(id: string): RestingNode {
+    return this.members.find((node) => node.id === id)!
+  }
+
+  private fireNext(nodes: readonly RestingNode[], tickMax: number): boolean {
     const next = this.earliestTimer(nodes)
-    if (next === undefined || next[1].dueTick! - next[0].now > ticksMax) return false
+    if (next === undefined || next[1].dueTick! - next[0].now > tickMax) return false
     this.fire(...next)
     return true
   }
 }
 
 /** Calls `use` with a probe of the viewed state, or returns `undefined` if a message or a step is still under way there. */
-export function lookAhead<T>(view: AnyView, use: (probe: LockProbe) => T): T | undefined {
-  if (view.inFlight.length > 0) return undefined
+export const lookAhead = <T>(view: AnyView, use: (probe: LockProbe) => T): T | undefined =>
+  view.inFlight.length > 0 ? undefined : lookPastMessages(view, use)
+
+/** Like `lookAhead`, but the messages in flight are left out of the probe. */
+export function lookPastMessages<T>(view: AnyView, use: (probe: LockProbe) => T): T | undefined {
   const { system, localOf }: ViewSource = Reflect.get(view, VIEW_SOURCE)
   const { cluster, locals } = system
   const nodes = cluster.nodes.map(({ id, role, context }) => {

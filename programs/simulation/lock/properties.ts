@@ -1,35 +1,11 @@
 /** The properties of a lock. They read only what its processes are told, so they fit any way of storing it. */
-import { Set as ImmutableSet, is, Record } from 'immutable'
 import { guardState, makeWarning } from '../../../kernel/guards/index.js'
 import type { AnyView, NodeId } from '../../../kernel/index.js'
 import { always, type Property, sometimes } from '../../../properties/index.js'
-import { lookAhead, showOf } from './look-ahead.js'
-import type { LockConfig, LockShow } from './types.js'
-
-export interface LockSettings {
-  readonly limit: number
-  readonly leaseMs: number | undefined
-  readonly renews: boolean
-  readonly hasToken: boolean
-}
-
-const Facts = Record({
-  /** The processes that have had a broken connection. */
-  disconnected: ImmutableSet<string>(),
-  crashed: ImmutableSet<string>(),
-  /** Pairs `a b`, where `a` had its token before `b` began to acquire. */
-  precedes: ImmutableSet<string>(),
-  withToken: ImmutableSet<string>(),
-})
-type Facts = ReturnType<typeof Facts>
-
-interface Observation {
-  readonly node: string
-  readonly role: string
-  readonly event: { readonly type: string; readonly timer?: unknown }
-  readonly before: unknown
-  readonly after: unknown
-}
+import { Facts, observeLock } from './facts.js'
+import { type LockProbe, lookAhead, showOf } from './look-ahead.js'
+import { PauseRules } from './pause.js'
+import { type LockConfig, type LockSettings, type LockShow, ticksPastLease } from './types.js'
 
 const note = (message: string): void =>
   guardState.scope?.diagnostics.warn(makeWarning('real-server', message, { file: '', line: 0, column: 0 }))
@@ -39,7 +15,7 @@ function noteGaps({ limit, leaseMs, renews, hasToken }: LockSettings): void {
     ...(hasToken ? [] : ['fencing tokens (needs token)']),
     ...(leaseMs === undefined ? ['expiry (needs leaseMs)'] : []),
     ...(renews ? [] : ['renewal (needs renews)']),
-    `more than ${limit + 1} processes, or a second acquisition by one`,
+    `more than ${limit + 1} processes, or concurrent calls in one`,
     'servers that fail',
     'clocks that drift',
   ]
@@ -51,20 +27,7 @@ export const lockObserverOf = (settings: LockSettings) => ({
     noteGaps(settings)
     return Facts()
   },
-  observe(facts: Facts, { node, role, event, before, after }: Observation): Facts {
-    if (role !== 'app') return facts
-    const { disconnected, crashed, precedes, withToken } = facts
-    const later = facts.merge({
-      disconnected: event.timer === 'callFailure' ? disconnected.add(node) : disconnected,
-      crashed: event.type === 'crash' ? crashed.add(node) : crashed,
-      precedes:
-        showOf(after).status === 'acquiring' && showOf(before).status !== 'acquiring'
-          ? precedes.union(withToken.map((first) => `${first} ${node}`))
-          : precedes,
-      withToken: showOf(after).token === undefined ? withToken : withToken.add(node),
-    })
-    return is(later, facts) ? facts : later
-  },
+  observe: observeLock,
 })
 
 type Process = LockShow & { readonly id: NodeId }
@@ -89,22 +52,32 @@ class LockRules {
     return processesOf(view).filter((each) => holds(each) && (time !== 'late' || isInLease(each)))
   }
 
-  excess(holders: readonly Process[]): string | undefined {
-    return holders.length > this.settings.limit ? `${namesOf(holders)} hold the lock at once.` : undefined
+  excess(view: AnyView): string | undefined {
+    const { limit } = this.settings
+    const holders = this.entitled(view)
+    if (holders.length > limit) return `${namesOf(holders)} hold the lock at once.`
+    // A release or a late request can free the lock after all have contended. Without releases, a contender is still to come.
+    if (holders.length < limit || (view.config as LockConfig).releases === 0) return undefined
+    const isShared = (probe: LockProbe) => probe.admitsNewcomer() && holders.every(({ id }) => holds(probe.showOf(id)))
+    if (!lookAhead(view, isShared)) return undefined
+    return `${namesOf(holders)} ${limit === 1 ? 'holds' : 'hold'} the lock, but a new process acquires it too.`
   }
 
   misorderedToken(view: AnyView): string | undefined {
-    const { precedes } = view.observers.lock as Facts
+    const { floors } = view.observers.lock as Facts
     const owners = processesOf(view).filter(({ token }) => token !== undefined)
-    for (const first of owners)
-      for (const second of owners) {
+    for (const second of owners) {
+      for (const first of owners) {
         if (first === second || BigInt(first.token!) < BigInt(second.token!)) continue
         const tokens = `${first.id} has the token ${first.token}, and ${second.id} has ${second.token}`
-        if (precedes.has(`${first.id} ${second.id}`)) return `${tokens}, although it acquired the lock later.`
         if (first.token === second.token) return `${tokens} too.`
         if (this.settings.limit === 1 && this.entitled(view).some(({ id }) => id === second.id))
           return `${tokens}, although ${second.id} holds the lock within its lease.`
       }
+      const floor = floors.get(second.id)
+      if (floor !== undefined && BigInt(second.token!) <= BigInt(floor))
+        return `${second.id} has the token ${second.token}, although ${floor} was given out before it began to acquire.`
+    }
     return undefined
   }
 
@@ -113,24 +86,33 @@ class LockRules {
     const { limit, leaseMs } = this.settings
     const processes = processesOf(view)
     if (processes.some((each) => holds(each) || isWaiting(each))) return undefined
-    const { disconnected, crashed } = view.observers.lock as Facts
+    const { disconnected, failed, crashed } = view.observers.lock as Facts
+    // A later release of the only slot shows that the failed call has not kept it.
     const isInDoubt = processes.some(
-      ({ id, status }) => crashed.has(id) || (disconnected.has(id) && status !== 'released' && status !== undefined),
+      ({ id, status }) => crashed.has(id) || (failed.has(id) && (limit > 1 || status !== 'released')),
     )
-    const ticks = isInDoubt && leaseMs !== undefined ? Math.ceil(leaseMs / (view.config as LockConfig).tickMs) + 1 : 0
-    return lookAhead(view, (probe) => {
+    const ticks = isInDoubt && leaseMs !== undefined ? ticksPastLease(this.settings, view) : 0
+    const describe = (who: string, { status, error }: LockShow): string | undefined => {
+      if (status === 'holds') return undefined
+      const past = processes.flatMap((each) =>
+        !crashed.has(each.id) ? (each.status ? `${each.id}: ${each.status}` : []) : `${each.id}: crashed`,
+      )
+      const when = ticks > 0 ? ', even after the lease' : isInDoubt ? '. If the lock expires, set leaseMs' : ''
+      return `Nobody holds the lock${past.length > 0 ? ` (${past.join(', ')})` : ''}, but ${who} ${status === 'refused' ? 'is refused' : 'waits in vain'}${error ? ` (${error})` : ''}${when}.`
+    }
+    const ofNewcomers = lookAhead(view, (probe) => {
       probe.pass(ticks)
-      for (let count = 0; count < limit; count++) {
-        const { status, error } = probe.admit(`newcomer${count + 1}`)
-        if (status === 'holds') continue
-        const past = processes.flatMap((each) =>
-          !crashed.has(each.id) ? (each.status ? `${each.id}: ${each.status}` : []) : `${each.id}: crashed`,
-        )
-        const when = ticks > 0 ? ', even after the lease' : isInDoubt ? '. If the lock expires, set leaseMs' : ''
-        const who = limit === 1 ? 'a new process' : `new process number ${count + 1} of ${limit}`
-        return `Nobody holds the lock${past.length > 0 ? ` (${past.join(', ')})` : ''}, but ${who} ${status === 'refused' ? 'is refused' : 'waits in vain'}${error ? ` (${error})` : ''}${when}.`
-      }
-      return undefined
+      let flaw: string | undefined
+      for (let count = 1; count <= limit; count++)
+        flaw ??= describe(limit === 1 ? 'a new process' : `new process number ${count} of ${limit}`, probe.acquire())
+      return flaw
+    })
+    // A client need not survive a fault, and the processes are alike.
+    const [{ id, status }] = processes as [Process]
+    if (ofNewcomers !== undefined || status === undefined || disconnected.size + crashed.size > 0) return ofNewcomers
+    return lookAhead(view, (probe) => {
+      probe.pass(0)
+      return describe(`another attempt of ${id}`, probe.acquire(id))
     })
   }
 
@@ -155,26 +137,32 @@ export function lockProperties(
 ): Property<AnyView>[] {
   const { limit, leaseMs, renews, hasToken } = settings
   const rules = new LockRules(settings)
-  const when = (time: LockConfig['time']) => ({
-    only: Object.keys(configs).filter((name) => configs[name]!.time === time),
+  const pauses = new PauseRules(settings)
+  const where = (matches: (config: LockConfig) => boolean) => ({
+    only: Object.keys(configs).filter((name) => matches(configs[name]!)),
   })
+  const when = (time: LockConfig['time']) => where((config) => config.time === time)
+  const misorderedToken = (view: AnyView): string | undefined =>
+    rules.misorderedToken(view) ??
+    ((view.config as LockConfig).time === 'paused' ? pauses.misorderedToken(view) : undefined)
   const isRenewed = (view: AnyView): boolean =>
     processesOf(view).some(
       (each) => holds(each) && view.time * (view.config as LockConfig).tickMs > each.askedAtMs! + leaseMs!,
     )
   // Reaching it also shows that leases do end, and that the other properties were tested across an expiry.
   const isOutlived = (view: AnyView): boolean => {
-    if (rules.excess(processesOf(view).filter(holds)) === undefined || rules.excess(rules.entitled(view))) return false
+    if (!pauses.isOutlived(view)) return false
     note(OUTLIVED)
     return true
   }
   const holders = limit === 1 ? 'one process holds' : `${limit} processes hold`
   const properties: (Property<AnyView> | false)[] = [
-    never(`at most ${holders} the lock`, (view) => rules.excess(rules.entitled(view))),
-    hasToken && never('tokens follow the order of acquisition', (view) => rules.misorderedToken(view)),
-    never('a lock that nobody holds is free', (view) => rules.leak(view), {
-      only: Object.keys(configs).filter((name) => configs[name]!.releases),
-    }),
+    never(`at most ${holders} the lock`, (view) => rules.excess(view)),
+    hasToken && never('tokens follow the order of acquisition', misorderedToken),
+    never('a lock that nobody holds is free', (view) => rules.leak(view), where(({ releases, time }) => releases > 0 && time !== 'late')),
+    leaseMs !== undefined &&
+      never("a late process leaves its successor's lock alone", (view) => pauses.disturbance(view), when('paused')),
+    renews && never('a late holder learns that the lock is lost', (view) => pauses.unnoticedLoss(view), when('paused')),
     never('acquire and release end', (view) => rules.hang(view), when('still')),
     sometimes<AnyView>('the lock is acquired', (view) => processesOf(view).some(holds)),
     sometimes<AnyView>(
@@ -183,7 +171,7 @@ export function lockProperties(
       { only: ['releasing'] },
     ),
     leaseMs !== undefined &&
-      sometimes<AnyView>('known limit: a late holder outlives its lease', isOutlived, when('late')),
+      sometimes<AnyView>('known limit: a late holder outlives its lease', isOutlived, when('paused')),
     renews && sometimes<AnyView>('a holder renews its lease', isRenewed, when('punctual')),
   ]
   return properties.filter((property) => property !== false)

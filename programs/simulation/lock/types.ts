@@ -1,4 +1,5 @@
 /** What a user writes for `distributedLock`. The program's side of it runs in the sandbox. */
+import type { AnyView } from '../../../kernel/index.js'
 
 /** The argument of the program's export `connect`. */
 export interface LockContext {
@@ -10,7 +11,7 @@ export interface LockContext {
   lost(): void
 }
 
-/** The result of `connect`, which may be a promise. Faults begin once every process has connected. */
+/** The result of `connect`, which may be a promise. It may acquire again after a release or a refusal. */
 export interface LockClient<Handle = unknown> {
   /** Resolves to a handle. A falsy result or an error means that the lock was not acquired. It may wait for a holder. */
   acquire(): Promise<Handle | false | null | undefined>
@@ -20,12 +21,24 @@ export interface LockClient<Handle = unknown> {
   token?(handle: Handle): number | bigint
 }
 
+export interface LockSettings {
+  readonly limit: number
+  readonly leaseMs: number | undefined
+  readonly renews: boolean
+  readonly hasToken: boolean
+}
+
+/** The ticks after which a lease that began by the present one has ended. */
+export const ticksPastLease = ({ leaseMs }: LockSettings, { config }: AnyView): number =>
+  Math.ceil(leaseMs! / (config as LockConfig).tickMs) + 1
+
 export interface LockConfig {
-  readonly releases: boolean
+  /** How often the first process acquires and releases. The others do so once. With 0, all acquire and none releases. */
+  readonly releases: 0 | 1 | 2
   readonly brokenConnections: number
   readonly crashes: number
-  /** `late`: processes and messages may be late by any time. `punctual`: none is. */
-  readonly time: 'still' | 'late' | 'punctual'
+  /** `late`: processes and messages may be late by any time. `punctual`: none is. `paused`: the only process may stall. */
+  readonly time: 'still' | 'late' | 'punctual' | 'paused'
   readonly tickMs: number
   /** If given, the last process tries to acquire at these times, and not when its client says so. */
   readonly contendsAtMs?: readonly number[]

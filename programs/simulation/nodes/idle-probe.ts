@@ -98,7 +98,7 @@ export class IdleProbe {
   /** Names the timer that fired last. */
   lastTimer = ''
   readonly states: Map<string, unknown>
-  private readonly network: Send[] = []
+  protected readonly network: Send[] = []
   /** For each program, the key of its step after each input. */
   private readonly visited = new Map<RestingNode, string[]>()
   private hasCompleted = false

@@ -31,6 +31,8 @@ export async function createLockClient(
   }
   let handle: unknown
   async function acquire(): Promise<boolean> {
+    delete show.token
+    delete show.error
     show.status = 'acquiring'
     show.askedAtMs = running.node.uptime()
     handle = await attempt(() => client.acquire())

@@ -1,0 +1,94 @@
+/**
+ * Judges what follows if the only process stalls in a state, with its requests in flight, until its lease has ended and
+ * successors hold the lock. Random runs seldom stall a process between just the right two commands, so every state is tried.
+ * A tick is half a lease, and the process resumes one tick after the successors, which is within their lease.
+ */
+import type { AnyView } from '../../../kernel/index.js'
+import { type LockProbe, lookPastMessages, showOf } from './look-ahead.js'
+import { type LockSettings, ticksPastLease } from './types.js'
+
+const PAUSED = 'app1'
+
+export class PauseRules {
+  constructor(private readonly settings: LockSettings) {}
+
+  /** Whether a holder can be succeeded. If none can, the other rules have judged nothing. */
+  isOutlived(view: AnyView): boolean {
+    return this.holds(view) && this.afterPause(view, () => true) === true
+  }
+
+  disturbance(view: AnyView): string | undefined {
+    const { inFlight } = view
+    const freed = this.afterPause(view, (probe) => {
+      this.resume(probe, inFlight)
+      const { status } = probe.showOf(PAUSED)
+      const releases = status === 'holds' || status === 'lost'
+      if (releases) probe.release(PAUSED)
+      return probe.admitsNewcomer() && `it resumes${releases ? ' and releases' : ''}`
+    })
+    if (freed) return this.story(`Once ${freed}, a further process acquires the lock too.`)
+    // The comparison keeps a lease that is a little longer than `leaseMs` from counting as extended.
+    const endsOnTime = (resumes: boolean) =>
+      this.afterPause(view, (probe) => {
+        if (resumes) this.resume(probe, inFlight)
+        probe.advance++
+        return probe.admitsNewcomer()
+      })
+    if (!this.holds(view) || endsOnTime(true) !== false || !endsOnTime(false)) return undefined
+    return this.story('Once it resumes, it extends or retakes the lock, which then outlasts the new lease.')
+  }
+
+  unnoticedLoss(view: AnyView): string | undefined {
+    const { inFlight } = view
+    const leaseTicks = ticksPastLease(this.settings, view)
+    const isUnaware = (probe: LockProbe): boolean => {
+      const holds = () => probe.showOf(PAUSED).status === 'holds'
+      this.resume(probe, inFlight)
+      probe.runTimers(PAUSED, probe.advance + leaseTicks, holds)
+      return holds()
+    }
+    if (!this.holds(view) || !this.afterPause(view, isUnaware)) return undefined
+    return this.story('It resumes, but a whole lease later it has still not called lost.')
+  }
+
+  /** With several holders, a late one may rightly draw its token after another's. */
+  misorderedToken(view: AnyView): string | undefined {
+    if (this.settings.limit > 1) return undefined
+    const { inFlight } = view
+    return this.afterPause(view, (probe, [successor]) => {
+      this.resume(probe, inFlight)
+      const [late, present] = [probe.showOf(PAUSED).token, probe.showOf(successor!).token!]
+      if (late === undefined || BigInt(late) < BigInt(present)) return undefined
+      return this.story(`Once it resumes, it has the token ${late}, and the new holder has ${present}.`)
+    })
+  }
+
+  private holds(view: AnyView): boolean {
+    return showOf(view.stateOf(PAUSED)).status === 'holds'
+  }
+
+  private story(ending: string): string {
+    const { limit } = this.settings
+    const successors = limit === 1 ? 'another process acquires' : `${limit} other processes acquire`
+    return `${PAUSED} stalls here, with any requests in flight, until its lease ends and ${successors} the lock. ${ending}`
+  }
+
+  private resume(probe: LockProbe, requests: AnyView['inFlight']): void {
+    probe.deliverAll(requests)
+    probe.runTimers(PAUSED)
+  }
+
+  /** `undefined` if the successors are kept out, as by an open transaction. A state with a reply in flight is left to the next. */
+  private afterPause<T>(view: AnyView, use: (probe: LockProbe, successors: string[]) => T): T | undefined {
+    if (showOf(view.stateOf(PAUSED)).status === undefined || view.inFlight.some(({ to }) => to === PAUSED))
+      return undefined
+    const ticks = ticksPastLease(this.settings, view)
+    return lookPastMessages(view, (probe) => {
+      probe.advance = ticks
+      const successors = Array.from({ length: this.settings.limit }, () => probe.startNewcomer())
+      if (!successors.every((id) => probe.acquire(id).status === 'holds')) return undefined
+      probe.advance++
+      return use(probe, successors)
+    })
+  }
+}

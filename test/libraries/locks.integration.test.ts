@@ -1,0 +1,50 @@
+/** A default check of `distributedLock` on locks with textbook bugs, and on their correct originals. */
+import { expect, test } from 'vitest'
+import { isThorough, some } from '../thorough.js'
+import { project } from './project.js'
+
+const SHARED = 'at most one process holds the lock'
+const LEAK = 'a lock that nobody holds is free'
+const DISTURBED = "a late process leaves its successor's lock alone"
+
+function check(name: string) {
+  const options =
+    name === 'pooled-advisory-lock'
+      ? `file: '${name}.ts', server: postgres()`
+      : `file: 'planted-locks.ts', env: { PLANTED: '${name}' }, leaseMs: 3000,
+         renews: ${name.startsWith('renewal')}, limit: ${name.startsWith('semaphore') ? 2 : 1}`
+  const text = `import { distributedLock, postgres } from 'faultline/simulation'
+    export const lock = distributedLock({ name: '${name}', ${options} })`
+  return project({ files: { 'lock.check.ts': text } })('check lock.check.ts --bail --workers 1 --no-database')
+}
+
+const BUGS: [name: string, property: string, evidence: RegExp][] = [
+  ['plain-del', DISTURBED, /resumes and releases, a further process acquires/],
+  ['get-then-del', DISTURBED, /resumes, a further process acquires/],
+  ['constant-token', DISTURBED, /resumes and releases, a further process acquires/],
+  ['no-lease', LEAK, /crashed.*even after the lease/],
+  ['setnx-then-expire', LEAK, /crashed.*even after the lease/],
+  ['single-use', LEAK, /another attempt of app1 is refused/],
+  ['remembers-refusal', LEAK, /another attempt of app1 is refused/],
+  ['remembers-holding', SHARED, /app1 holds the lock, but a new process acquires it too/],
+  ['counts-retries', LEAK, /released.*a new process is refused.*breaks/],
+  ['renewal-extends', DISTURBED, /extends or retakes the lock/],
+  ['renewal-retakes', DISTURBED, /Once it resumes/],
+  ['renewal-is-silent', 'a late holder learns that the lock is lost', /still not called lost/],
+  ['renewal-goes-on', LEAK, /released.*a new process is refused/],
+  ['semaphore-counts-first', 'at most 2 processes hold the lock', /hold the lock at once/],
+  ['pooled-advisory-lock', LEAK, /released.*a new process is refused/],
+]
+
+test.each(some(BUGS, 3))('%s violates "%s"', async (name, property, evidence) => {
+  const { code, text } = await check(name)
+  expect(code, text).toBe(1)
+  expect(text).toContain(`VIOLATED: ${property}`)
+  expect(text).toMatch(evidence)
+})
+
+// The ordinary tier has a short check of a correct lease in published.integration.test.ts.
+test.runIf(isThorough).each(['correct', 'renewal-correct', 'semaphore-correct'])('%s passes', async (name) => {
+  const { code, text } = await check(name)
+  expect(code, text).toBe(0)
+})

@@ -1,0 +1,65 @@
+/** A correct lease and a correct semaphore, and copies with a textbook bug each. `PLANTED` selects one. */
+import type { LockClient, LockContext } from 'faultline/simulation'
+import { Redis } from 'ioredis'
+
+const LEASE_MS = 3000
+const COUNT = `if redis.call('exists', 'lock') == 1 and redis.call('hexists', 'lock', ARGV[1]) == 0 then return 0 end
+  redis.call('hincrby', 'lock', ARGV[1], 1) return redis.call('pexpire', 'lock', ${LEASE_MS})`
+const UNCOUNT = `if redis.call('hexists', 'lock', ARGV[1]) == 1 and redis.call('hincrby', 'lock', ARGV[1], -1) == 0
+  then redis.call('del', 'lock') end`
+const TAKE_SLOT = `for _, slot in ipairs({ 'a', 'b' }) do if redis.call('get', slot) == ARGV[1] then return slot end end
+  for _, slot in ipairs({ 'a', 'b' }) do if redis.call('set', slot, ARGV[1], 'NX', 'PX', ${LEASE_MS}) then return slot end end`
+
+interface Commands {
+  take(): Promise<unknown>
+  free(handle: unknown): Promise<unknown>
+  /** A falsy result means that the lock is lost. */
+  renew?(): Promise<unknown>
+}
+
+export function connect({ hosts: [host], self, lost }: LockContext): LockClient {
+  const planted = process.env.PLANTED!
+  const redis = new Redis({ host })
+  const owner = planted === 'constant-token' ? 'locked' : self
+  const ifOwner = (command: string, key = 'lock') =>
+    redis.eval(`return redis.call('get', KEYS[1]) == ARGV[1] and redis.call(${command})`, 1, key, owner)
+  const isOwner = async () => (await redis.get('lock')) === owner
+  const take = () => redis.set('lock', owner, 'PX', LEASE_MS, 'NX')
+  const free = () => ifOwner("'del', KEYS[1]")
+  const renew = () => ifOwner(`'pexpire', KEYS[1], ${LEASE_MS}`)
+  const freeSlot = (slot: unknown) => ifOwner("'del', KEYS[1]", slot as string)
+  let memory: unknown
+  const changes: Record<string, Partial<Commands>> = {
+    'plain-del': { free: () => redis.del('lock') },
+    'get-then-del': { free: async () => (await isOwner()) && redis.del('lock') },
+    'no-lease': { take: () => redis.setnx('lock', owner) },
+    'setnx-then-expire': { take: async () => (await redis.setnx('lock', owner)) && redis.pexpire('lock', LEASE_MS) },
+    'single-use': { take: async () => !memory && (memory = await take()) },
+    'remembers-refusal': { take: async () => (memory = memory !== null && (await take())) || (memory = null) },
+    'remembers-holding': { take: async () => (memory ||= await take()) },
+    'counts-retries': { take: () => redis.eval(COUNT, 0, owner), free: () => redis.eval(UNCOUNT, 0, owner) },
+    'renewal-correct': { renew },
+    'renewal-extends': { renew: async () => (await isOwner()) && redis.pexpire('lock', LEASE_MS) },
+    'renewal-retakes': { renew: () => redis.set('lock', owner, 'PX', LEASE_MS) },
+    'renewal-is-silent': { renew: () => renew().then(() => true) },
+    'renewal-goes-on': { renew: async () => (await renew()) || take() },
+    'semaphore-correct': { take: () => redis.eval(TAKE_SLOT, 0, owner), free: freeSlot },
+    'semaphore-counts-first': {
+      take: async () => (await redis.keys('*')).length < 2 && (await redis.set(owner, owner, 'PX', LEASE_MS)) && owner,
+      free: freeSlot,
+    },
+  }
+  const commands: Commands = { take, free, ...changes[planted] }
+  let renewal: NodeJS.Timeout | undefined
+  return {
+    async acquire() {
+      const handle = await commands.take()
+      if (handle && commands.renew) renewal = setInterval(async () => (await commands.renew!()) || lost(), LEASE_MS / 3)
+      return handle
+    },
+    async release(handle) {
+      if (planted !== 'renewal-goes-on') clearInterval(renewal)
+      await commands.free(handle)
+    },
+  }
+}
