@@ -147,6 +147,8 @@ export interface ProtocolRuntime {
   readonly hasProcesses?: boolean
   /** @internal The cost of starting a process, which each branch of a search repeats, as a multiple of a small program's. */
   readonly startCost?: number
+  /** @internal Replaces `startCost` in the budgets of these configurations. */
+  readonly startCosts?: ReadonlyMap<unknown, number>
   /** Whether default budgets also shrink with the background work of the programs. */
   readonly adaptsBudgets?: boolean
 }

@@ -16,7 +16,8 @@ export async function withBackgroundBudgets(
   plan: SamplingPlan,
   stop: Stop,
 ): Promise<SamplingPlan> {
-  const { adaptsBudgets, startCost = 1 } = target.protocol.definition.runtime ?? {}
+  const { adaptsBudgets, startCosts, startCost: usualCost = 1 } = target.protocol.definition.runtime ?? {}
+  const startCost = startCosts?.get(target.config) ?? usualCost
   if (plan.defaults === undefined) return plan
   if (!adaptsBudgets) return scaleToStart(plan, startCost)
   // The first batch reports the same error.

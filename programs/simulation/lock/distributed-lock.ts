@@ -42,6 +42,8 @@ const OPTIONS = optionNames<DistributedLockOptions>({
 const RENEWAL_TICKS_PER_LEASE = 5
 /** A search starts a process again for each branch, so random runs find more in the same time. */
 const START_COST = 10
+/** A lone process has few states. This lets a default search reach the end of a round with a lost reply. */
+const LONE_START_COST = 4
 /** Without a lease, it only decides which timers may fire. */
 const LEASE_MS_ASSUMED = 20_000
 const HORIZONS = { still: 0, late: 2, punctual: 12, paused: 1 }
@@ -56,13 +58,21 @@ function configsOf({ leaseMs, renews }: LockSettings): Record<string, LockConfig
   const untimed: Record<string, LockConfig> = {
     holding,
     releasing,
-    'broken-connection': { ...releasing, brokenConnections: 1 },
+    // Among the steps of several processes, few random runs break a connection just before a reply.
+    retry: { ...releasing, brokenConnections: 1, isAlone: true },
+    'broken-connection': { ...holding, releases: 1, brokenConnections: 1 },
     crash: { ...holding, releases: 1, crashes: 1 },
   }
   if (leaseMs === undefined) return untimed
-  const pause: LockConfig = { ...holding, releases: 1, time: 'paused' }
+  const pause: LockConfig = { ...holding, releases: 1, time: 'paused', isAlone: true }
   // A random run would spend its ticks and its faults before the lock is held, and contend for it too early.
-  const expiry: LockConfig = { ...plain, releases: 1, time: 'late', tickMs: leaseMs, contendsAtMs: [HORIZONS.late * leaseMs] }
+  const expiry: LockConfig = {
+    ...plain,
+    releases: 1,
+    time: 'late',
+    tickMs: leaseMs,
+    contendsAtMs: [HORIZONS.late * leaseMs],
+  }
   const tickMs = Math.floor(leaseMs / RENEWAL_TICKS_PER_LEASE)
   const contendsAtMs = [7, 9, HORIZONS.punctual].map((tick) => tick * tickMs)
   const renewal: LockConfig = {
@@ -76,11 +86,14 @@ function configsOf({ leaseMs, renews }: LockSettings): Record<string, LockConfig
   return { ...untimed, pause, expiry, ...(renews && { renewal }) }
 }
 
-function workloadOf({ releases, time, contendsAtMs, startsHeld }: LockConfig, processes: number): object[][] {
-  const clients = startsHeld ? 0 : time === 'paused' ? 1 : contendsAtMs === undefined ? processes : processes - 1
+function workloadOf({ releases, contendsAtMs, startsHeld }: LockConfig, processes: number): object[][] {
+  const clients = startsHeld ? 0 : contendsAtMs === undefined ? processes : processes - 1
   const round = releases > 0 ? ['acquire', 'release'] : ['acquire']
   return Array.from({ length: clients }, (_, i) =>
-    (i === 0 && releases > 1 ? [...round, ...round] : round).map((f) => ({ f, at: `app${i + 1}` })),
+    (i === 0 && releases > 1 ? [...round, ...round] : round).map((f) => ({
+      f,
+      at: processes === 1 ? 'app' : `app${i + 1}`,
+    })),
   )
 }
 
@@ -105,15 +118,16 @@ export function distributedLock(options: DistributedLockOptions): Suite {
   if (leaseMs !== undefined || renews) expectCount(caller, 'leaseMs', leaseMs, RENEWAL_TICKS_PER_LEASE)
   const settings = { limit, leaseMs, renews, hasToken: false }
   const configs = configsOf(settings)
+  const processesOf = ({ isAlone }: LockConfig): number => (isAlone ? 1 : limit + 1)
   const given = {
     name,
     file,
     alias,
     env,
     configs,
-    cluster: { app: limit + 1, server: servers },
+    cluster: (config: LockConfig) => ({ app: processesOf(config), server: servers }),
     roles: { server },
-    workload: (config: LockConfig) => workloadOf(config, limit + 1),
+    workload: (config: LockConfig) => workloadOf(config, processesOf(config)),
     faults: ({ brokenConnections, crashes }: LockConfig) => ({ callFailure: brokenConnections, crash: crashes }),
     bounds: ({ time }: LockConfig) => ({ timeout: TIMEOUTS[time] }),
     clock: ({ time, tickMs }: LockConfig) => ({
@@ -128,6 +142,9 @@ export function distributedLock(options: DistributedLockOptions): Suite {
   }
   const protocol = simulate(given as unknown as ErasedOptions, declaration, {
     startCost: START_COST,
+    startCosts: new Map(
+      Object.keys(configs).flatMap((each) => (configs[each]!.isAlone ? [[each, LONE_START_COST]] : [])),
+    ),
     selectMethods(methods) {
       settings.hasToken = methods.includes('token')
       return methods.filter((method) => method !== 'token')

@@ -4,10 +4,11 @@
  * A tick is half a lease, and the process resumes one tick after the successors, which is within their lease.
  */
 import type { AnyView } from '../../../kernel/index.js'
+import type { CrashNotice } from '../servers/server-transition.js'
 import { type LockProbe, lookPastMessages, showOf } from './look-ahead.js'
 import { type LockSettings, ticksPastLease } from './types.js'
 
-const PAUSED = 'app1'
+const PAUSED = 'app'
 
 export class PauseRules {
   constructor(private readonly settings: LockSettings) {}
@@ -15,6 +16,18 @@ export class PauseRules {
   /** Whether a holder can be succeeded. If none can, the other rules have judged nothing. */
   isOutlived(view: AnyView): boolean {
     return this.holds(view) && this.afterPause(view, () => true) === true
+  }
+
+  /** A process that stalls may keep others out with an open transaction, but one that crashes may not. */
+  leak(view: AnyView): string | undefined {
+    const message: CrashNotice = { type: 'disconnect', $life: 0 }
+    const notices = view.ids.server!.map((to) => ({ from: PAUSED, to, message }))
+    const isFreed = this.afterLease(view, (probe) => {
+      probe.deliverAll(notices)
+      return this.admitSuccessors(probe) !== undefined
+    })
+    if (isFreed !== false) return undefined
+    return `If ${PAUSED} crashes here, and any requests in flight are lost, others cannot acquire the lock, even after the lease.`
   }
 
   disturbance(view: AnyView): string | undefined {
@@ -78,17 +91,28 @@ export class PauseRules {
     probe.runTimers(PAUSED)
   }
 
-  /** `undefined` if the successors are kept out, as by an open transaction. A state with a reply in flight is left to the next. */
+  private admitSuccessors(probe: LockProbe): string[] | undefined {
+    const successors = Array.from({ length: this.settings.limit }, () => probe.startNewcomer())
+    return successors.every((id) => probe.acquire(id).status === 'holds') ? successors : undefined
+  }
+
+  /** `undefined` if the successors are kept out. */
   private afterPause<T>(view: AnyView, use: (probe: LockProbe, successors: string[]) => T): T | undefined {
+    return this.afterLease(view, (probe) => {
+      const successors = this.admitSuccessors(probe)
+      probe.advance++
+      return successors && use(probe, successors)
+    })
+  }
+
+  /** A state with a reply in flight is left to the next one. */
+  private afterLease<T>(view: AnyView, use: (probe: LockProbe) => T): T | undefined {
     if (showOf(view.stateOf(PAUSED)).status === undefined || view.inFlight.some(({ to }) => to === PAUSED))
       return undefined
     const ticks = ticksPastLease(this.settings, view)
     return lookPastMessages(view, (probe) => {
       probe.advance = ticks
-      const successors = Array.from({ length: this.settings.limit }, () => probe.startNewcomer())
-      if (!successors.every((id) => probe.acquire(id).status === 'holds')) return undefined
-      probe.advance++
-      return use(probe, successors)
+      return use(probe)
     })
   }
 }

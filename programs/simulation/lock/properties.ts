@@ -81,16 +81,16 @@ class LockRules {
     return undefined
   }
 
-  /** A crash, or a failure after a broken connection, leaves open what the server has done, so a lease may have to run out. */
+  /** A crash or a broken connection may leave open what the server has done, and then a lease may have to run out. */
   leak(view: AnyView): string | undefined {
     const { limit, leaseMs } = this.settings
     const processes = processesOf(view)
     if (processes.some((each) => holds(each) || isWaiting(each))) return undefined
-    const { disconnected, failed, crashed } = view.observers.lock as Facts
+    const { disconnected, failed, crashed, hasStrayRequest } = view.observers.lock as Facts
     // A later release of the only slot shows that the failed call has not kept it.
-    const isInDoubt = processes.some(
-      ({ id, status }) => crashed.has(id) || (failed.has(id) && (limit > 1 || status !== 'released')),
-    )
+    const isInDoubt =
+      hasStrayRequest ||
+      processes.some(({ id, status }) => crashed.has(id) || (failed.has(id) && (limit > 1 || status !== 'released')))
     const ticks = isInDoubt && leaseMs !== undefined ? ticksPastLease(this.settings, view) : 0
     const describe = (who: string, { status, error }: LockShow): string | undefined => {
       if (status === 'holds') return undefined
@@ -142,9 +142,8 @@ export function lockProperties(
     only: Object.keys(configs).filter((name) => matches(configs[name]!)),
   })
   const when = (time: LockConfig['time']) => where((config) => config.time === time)
-  const misorderedToken = (view: AnyView): string | undefined =>
-    rules.misorderedToken(view) ??
-    ((view.config as LockConfig).time === 'paused' ? pauses.misorderedToken(view) : undefined)
+  const orAfterPause = (rule: 'misorderedToken' | 'leak') => (view: AnyView) =>
+    rules[rule](view) ?? ((view.config as LockConfig).time === 'paused' ? pauses[rule](view) : undefined)
   const isRenewed = (view: AnyView): boolean =>
     processesOf(view).some(
       (each) => holds(each) && view.time * (view.config as LockConfig).tickMs > each.askedAtMs! + leaseMs!,
@@ -158,8 +157,12 @@ export function lockProperties(
   const holders = limit === 1 ? 'one process holds' : `${limit} processes hold`
   const properties: (Property<AnyView> | false)[] = [
     never(`at most ${holders} the lock`, (view) => rules.excess(view)),
-    hasToken && never('tokens follow the order of acquisition', misorderedToken),
-    never('a lock that nobody holds is free', (view) => rules.leak(view), where(({ releases, time }) => releases > 0 && time !== 'late')),
+    hasToken && never('tokens follow the order of acquisition', orAfterPause('misorderedToken')),
+    never(
+      'a lock that nobody holds is free',
+      orAfterPause('leak'),
+      where(({ releases, time }) => releases > 0 && time !== 'late'),
+    ),
     leaseMs !== undefined &&
       never("a late process leaves its successor's lock alone", (view) => pauses.disturbance(view), when('paused')),
     renews && never('a late holder learns that the lock is lost', (view) => pauses.unnoticedLoss(view), when('paused')),

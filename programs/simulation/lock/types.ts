@@ -40,6 +40,8 @@ export interface LockConfig {
   /** `late`: processes and messages may be late by any time. `punctual`: none is. `paused`: the only process may stall. */
   readonly time: 'still' | 'late' | 'punctual' | 'paused'
   readonly tickMs: number
+  /** Whether there is only one process, which leaves few enough states to search. */
+  readonly isAlone?: boolean
   /** If given, the last process tries to acquire at these times, and not when its client says so. */
   readonly contendsAtMs?: readonly number[]
   /** Whether the other processes acquire during their start. */

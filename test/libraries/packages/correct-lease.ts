@@ -7,11 +7,14 @@ const ACQUIRE = "return redis.call('set', KEYS[1], ARGV[1], 'NX', 'PX', 3000) an
 
 export function connect({ hosts: [host], self, lost }: LockContext) {
   const redis = new Redis({ host })
-  const ifOwner = (script: string) => redis.eval(IF_OWNER + script, 1, 'lock', self)
+  let [owner, attempts] = ['', 0]
+  const ifOwner = (script: string) => redis.eval(IF_OWNER + script, 1, 'lock', owner)
   let renewal: NodeJS.Timeout
   return {
     async acquire() {
-      const token = await redis.eval(ACQUIRE, 2, 'lock', 'token', self)
+      // A release that is repeated after a broken connection must not free the next acquisition.
+      owner = `${self} ${++attempts}`
+      const token = await redis.eval(ACQUIRE, 2, 'lock', 'token', owner)
       const renew = async () => (await ifOwner("return redis.call('pexpire', KEYS[1], 3000)")) || lost()
       if (token) renewal = setInterval(renew, 1000)
       return token

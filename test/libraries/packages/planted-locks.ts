@@ -20,7 +20,7 @@ interface Commands {
 export function connect({ hosts: [host], self, lost }: LockContext): LockClient {
   const planted = process.env.PLANTED!
   const redis = new Redis({ host })
-  const owner = planted === 'constant-token' ? 'locked' : self
+  let [owner, attempts] = ['', 0]
   const ifOwner = (command: string, key = 'lock') =>
     redis.eval(`return redis.call('get', KEYS[1]) == ARGV[1] and redis.call(${command})`, 1, key, owner)
   const isOwner = async () => (await redis.get('lock')) === owner
@@ -53,6 +53,7 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
   let renewal: NodeJS.Timeout | undefined
   return {
     async acquire() {
+      owner = planted === 'constant-token' ? 'locked' : `${self} ${++attempts}`
       const handle = await commands.take()
       if (handle && commands.renew) renewal = setInterval(async () => (await commands.renew!()) || lost(), LEASE_MS / 3)
       return handle
