@@ -44,6 +44,7 @@ export const LONG_FILES = [
   'test/simulation/postgres/published-bugs',
   'test/simulation/frameworks',
   'test/libraries/published',
+  'test/libraries/locks',
   'test/simulation/serial/postgres',
   'test/package/pnpm-commonjs',
   'test/cli/docs',

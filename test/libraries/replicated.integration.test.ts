@@ -23,6 +23,10 @@ test('each planted bug is found, and no correct type is blamed', async () => {
     'relay-loses': [diverges],
     'reopening-loses': [diverges, 'invalid: a saved state reopens with the same value'],
     'diff-loses': [diverges],
+    'waits-for-earlier': [],
+    'drops-early': [diverges],
+    'reopening-blocks-early': [diverges],
+    'shares-labels': [diverges],
     'constant-read': ['unknown: replicas show different values'],
     'never-emits': raises,
     'random-ids': [],
@@ -41,6 +45,17 @@ test('a counterexample of an asynchronous type has the labels and values, replay
   expect(one.text).toMatch(/replica\d: add \w;/)
   const replayed = await run(`replay ${/faultline replay (\S+)/.exec(one.text)![1]}`)
   expect(replayed.code, replayed.text).toBe(1)
+})
+
+test('an asynchronous type is not replaced by a later one of the same name', async () => {
+  const text = `import { replicated } from 'faultline/implementation'
+    const type = { name: 'twin', create: async () => [], updates: () => ({}), read: () => 0, apply() {} }
+    export const first = replicated(type)
+    replicated(type)`
+  const run = project({ needsPackages: false, files: { 'twins.check.ts': text } })
+  const { code, text: report } = await run(`check twins.check.ts ${QUICK} --workers 1`)
+  expect(code, report).toBeGreaterThan(1)
+  expect(report).toContain('declares the name twin twice')
 })
 
 test('the report names the scenarios that the options rule out', async () => {

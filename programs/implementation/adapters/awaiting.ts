@@ -31,10 +31,12 @@ export interface ThreadAnswer {
 
 const TIMEOUT_MS = 30_000
 
-/** `name` must identify the adapter among those that loading `file` declares. */
+/** `name` identifies the adapter among those that loading `file` declares. */
 export function awaitingAdapter(name: string, file: string | undefined, create: CreateAwaiting): ImplementationAdapter {
   const declared = (globalThis as { [AWAITING_ADAPTERS]?: AwaitingAdapters })[AWAITING_ADAPTERS]
-  declared?.set(name, serveEvents(create))
+  // The thread could not tell which of the two is meant, and would check one in place of the other.
+  const problem = `is asynchronous, and its file declares the name ${name} twice. Give each type a name of its own`
+  declared?.set(name, declared.has(name) ? async () => ({ replies: [], problem }) : serveEvents(create))
   const thread = new AdapterThread(name, file)
   return adapterOf('inProcess', { name, digest: '', connect: () => new MovingConnection(create, thread) })
 }

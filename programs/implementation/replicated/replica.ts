@@ -34,11 +34,13 @@ export class Replica {
   private readonly left = { ...LIMITS }
   private updateCount = 0
   private idCount = 0
-  private offered: Readonly<Record<string, (() => unknown) | undefined>> = {}
+  private offered = new Map<string, () => unknown>()
   private readonly emitted: string[] = []
   private sent: { to: string; message: Packet }[] = []
   /** The changes that causal delivery holds back. */
   private readonly held: Packet[] = []
+  /** The changes that the library has got or made, which a saved state may lack for as long as they are early. */
+  private readonly given: Packet[] = []
   /** The changes that wait for the replica, while it is offline. */
   private missed: Packet[] | undefined
 
@@ -55,7 +57,7 @@ export class Replica {
     const { type, seen, value: before } = this
     this.sent = []
     const label = event.type === 'action' ? event.label : ''
-    const update = Object.hasOwn(this.offered, label) ? this.offered[label] : undefined
+    const update = event.type === 'action' ? this.offered.get(label) : undefined
     if (event.type === 'init') this.doc = yield type.create(event.node, this.emit)
     else if (event.type === 'receive') yield* this.receive(event.message, event.from)
     else if (update === undefined) yield* this.exchange(label as Exchange)
@@ -71,10 +73,14 @@ export class Replica {
     } else if (update !== undefined && changes.length === 0 && this.value !== before)
       return { exception: `no change for '${label}': the value became ${this.value}, but nothing was passed to emit` }
     // A change that the library makes by itself, such as a clean-up after a merge, is an update too.
-    else for (const body of changes) this.broadcast({ type: 'change', ...seen.addOwn(this.newId()), body })
+    else
+      for (const body of changes) {
+        const change: Packet = { type: 'change', ...seen.addOwn(this.newId()), body }
+        this.given.push(change)
+        this.broadcast(change)
+      }
     const { ids, perhaps } = seen.saved()
-    const isAltered =
-      update === undefined && label === 'save and reopen' && perhaps.length === 0 && this.value !== before
+    const isAltered = label === 'save and reopen' && perhaps.length === 0 && this.value !== before
     const state = {
       value: this.value,
       updates: ids.join(' '),
@@ -98,13 +104,15 @@ export class Replica {
     const { type, seen, missed } = this
     const { updatesEach = UPDATES_DEFAULT } = type
     const fresh = LETTERS[this.rank * updatesEach + this.updateCount]!
-    this.offered = (this.updateCount < updatesEach ? yield type.updates(this.doc, fresh) : {}) as typeof this.offered
-    const updates = Object.keys(this.offered).filter((label) => this.offered[label])
-    const invalid = updates.find((label) => typeof this.offered[label] !== 'function')
-    if (invalid !== undefined)
-      throw new TypeError(
-        `expected updates to give a function as '${invalid}', got ${describeValue(this.offered[invalid])}`,
-      )
+    const updates = (this.updateCount < updatesEach ? yield type.updates(this.doc, fresh) : {}) as object
+    this.offered = new Map()
+    for (const [label, update] of Object.entries(updates)) {
+      if (!update) continue
+      if (typeof update !== 'function')
+        throw new TypeError(`expected updates to give a function as '${label}', got ${describeValue(update)}`)
+      // An update with the label of an exchange would take its place, and that scenario would go unchecked.
+      this.offered.set(Object.hasOwn(LIMITS, label) ? `${label} (update)` : label, update)
+    }
     const isPossible: Record<Exchange, unknown> = {
       'send state': type.save && type.merge && !seen.isEmpty,
       'save and reopen': type.save && !seen.isEmpty,
@@ -112,7 +120,7 @@ export class Replica {
       'go offline': type.combine,
       'catch up': missed?.length,
     }
-    return [...updates, ...EXCHANGES.filter((label) => this.left[label] > 0 && isPossible[label])]
+    return [...this.offered.keys(), ...EXCHANGES.filter((label) => this.left[label] > 0 && isPossible[label])]
   }
 
   private *exchange(label: Exchange): Steps {
@@ -131,19 +139,16 @@ export class Replica {
     const [saved, id] = [unpack(pack(yield type.save!(this.doc))), `${this.init.node}-1`]
     this.doc = yield type.load ? type.load(saved, id, this.emit) : type.create(id, this.emit)
     if (!type.load) yield type.merge!(this.doc, saved)
-    this.seen.forgetEarly()
+    // They come again, as they would from a server. Otherwise the replica could never be judged again.
+    for (const { ids, body } of this.given) if (!this.seen.hasAll(ids)) yield type.apply!(this.doc, unpack(body))
   }
 
   /** Applies the missed changes as one batch. Those that causal delivery would hold back follow singly. */
   private *catchUp(): Steps {
-    const { held, seen } = this
-    held.push(...this.missed!)
+    this.held.push(...this.missed!)
     this.missed = undefined
     const batch: unknown[] = []
-    for (let next = this.takeReady(); next !== undefined; next = this.takeReady()) {
-      batch.push(unpack(next.body))
-      seen.add(next)
-    }
+    for (let next = this.takeReady(); next !== undefined; next = this.takeReady()) batch.push(unpack(next.body))
     if (batch.length > 0) yield this.type.apply!(this.doc, unpack(pack(yield this.type.combine!(batch))))
   }
 
@@ -157,18 +162,20 @@ export class Replica {
       yield type.merge!(this.doc, unpack(packet.body))
       seen.add(packet)
     }
-    for (let next = this.takeReady(); next !== undefined; next = this.takeReady()) {
+    for (let next = this.takeReady(); next !== undefined; next = this.takeReady())
       yield type.apply!(this.doc, unpack(next.body))
-      seen.add(next)
-    }
   }
 
-  /** Removes the oldest held change that the library is ready for. */
+  /** Removes the oldest held change that the library is ready for, and counts it as arrived. */
   private takeReady(): Packet | undefined {
     const { held, seen } = this
     const { delivery = 'any' } = this.type
     const index = held.findIndex(({ after }) => delivery === 'any' || seen.hasAll(after))
     const [next] = index < 0 ? [] : held.splice(index, 1)
-    return next !== undefined && delivery === 'causal-once' && seen.hasAll(next.ids) ? this.takeReady() : next
+    if (next === undefined) return undefined
+    if (delivery === 'causal-once' && seen.hasAll(next.ids)) return this.takeReady()
+    seen.add(next)
+    this.given.push(next)
+    return next
   }
 }

@@ -16,14 +16,3 @@ test('an update is complete exactly if it has arrived with all that it depends o
   })
   fc.assert(property, { seed: 1, numRuns: 500 })
 })
-
-test('after a reopening, an update that came early stays in doubt until it arrives again', () => {
-  const set = new UpdateSet()
-  const second = { ids: ['b'], after: ['a'], perhaps: [] }
-  set.add(second)
-  set.forgetEarly()
-  set.add({ ids: ['a'], after: [], perhaps: [] })
-  expect(set.saved()).toMatchObject({ ids: ['a'], perhaps: ['b'] })
-  set.add(second)
-  expect(set.saved()).toMatchObject({ ids: ['a', 'b'], perhaps: [] })
-})

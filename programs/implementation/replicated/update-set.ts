@@ -15,7 +15,7 @@ export type Carried = {
 export class UpdateSet {
   /** Updates that have arrived with all their dependencies. */
   private readonly complete = new Set<string>()
-  private early: Carried[] = []
+  private readonly early: Carried[] = []
   /** Updates that may have had an effect, but are not complete. */
   private readonly doubtful = new Set<string>()
 
@@ -48,10 +48,5 @@ export class UpdateSet {
   /** What a saved state of the replica carries. */
   saved(): Carried {
     return { ids: [...this.complete].sort(), after: [], perhaps: [...this.doubtful].sort() }
-  }
-
-  /** After the replica has reopened, the updates that came early stay in doubt until they arrive again. */
-  forgetEarly(): void {
-    this.early = []
   }
 }

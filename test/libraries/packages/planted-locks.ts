@@ -28,15 +28,15 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
   const free = () => ifOwner("'del', KEYS[1]")
   const renew = () => ifOwner(`'pexpire', KEYS[1], ${LEASE_MS}`)
   const freeSlot = (slot: unknown) => ifOwner("'del', KEYS[1]", slot as string)
-  let memory: unknown
+  const results: unknown[] = []
   const changes: Record<string, Partial<Commands>> = {
     'plain-del': { free: () => redis.del('lock') },
     'get-then-del': { free: async () => (await isOwner()) && redis.del('lock') },
     'no-lease': { take: () => redis.setnx('lock', owner) },
     'setnx-then-expire': { take: async () => (await redis.setnx('lock', owner)) && redis.pexpire('lock', LEASE_MS) },
-    'single-use': { take: async () => !memory && (memory = await take()) },
-    'remembers-refusal': { take: async () => (memory = memory !== null && (await take())) || (memory = null) },
-    'remembers-holding': { take: async () => (memory ||= await take()) },
+    'single-use': { take: async () => !results.some(Boolean) && take() },
+    'remembers-refusal': { take: async () => results.every(Boolean) && take() },
+    'remembers-holding': { take: async () => results.at(-1) || take() },
     'counts-retries': { take: () => redis.eval(COUNT, 0, owner), free: () => redis.eval(UNCOUNT, 0, owner) },
     'renewal-correct': { renew },
     'renewal-extends': { renew: async () => (await isOwner()) && redis.pexpire('lock', LEASE_MS) },
@@ -55,6 +55,7 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
     async acquire() {
       owner = planted === 'constant-token' ? 'locked' : `${self} ${++attempts}`
       const handle = await commands.take()
+      results.push(handle)
       if (handle && commands.renew) renewal = setInterval(async () => (await commands.renew!()) || lost(), LEASE_MS / 3)
       return handle
     },

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ReplicatedType, replicated } from 'faultline/implementation'
 
-type Doc = { items: Set<string>; own: string[]; emit(items: string[]): void }
+type Doc = { items: Set<string>; own: string[]; emit(items: string[]): void; waiting?: string[][] }
 type Type = ReplicatedType<Doc, string[], string[], string[]>
 
 function addAll({ items }: Doc, added: string[]): void {
@@ -33,6 +33,23 @@ const later =
   (...args: A) =>
     sleep(5000).then(() => call(...args))
 
+/** Each change also lists what its author had. The library may wait for that, but must not lose the change. */
+const dependent = (keepsEarly: boolean): Partial<Type> => ({
+  ...withoutStates,
+  combine: undefined,
+  create: (_, emit) => {
+    const doc: Doc = { items: new Set(), own: [], emit: ([item]) => emit([item!, ...doc.items]), waiting: [] }
+    return doc
+  },
+  apply(doc, change) {
+    const isReady = ([item, ...had]: string[]) => had.every((each) => each === item || doc.items.has(each))
+    if (keepsEarly || isReady(change)) doc.waiting!.push(change)
+    for (const _ of doc.waiting!) for (const ready of doc.waiting!.filter(isReady)) doc.items.add(ready[0]!)
+  },
+  save: ({ items }) => [...items],
+  load: (saved, id, emit) => Object.assign(dependent(true).create!(id, emit), { items: new Set(saved) }),
+})
+
 const changes: Record<string, Partial<Type>> = {
   correct: {},
   'order-matters': { ...withoutStates, read: ({ items }) => [...items] },
@@ -51,6 +68,27 @@ const changes: Record<string, Partial<Type>> = {
     load: (own, _, emit) => ({ items: new Set(own), own, emit }),
   },
   'diff-loses': { diff: ({ own }) => own },
+  'waits-for-earlier': dependent(true),
+  'drops-early': dependent(false),
+  'reopening-blocks-early': {
+    ...dependent(true),
+    // The saved state says that the waiting changes have arrived, but leaves them out.
+    save: ({ items, waiting }) => [...items, ...waiting!.map(([item]) => `seen ${item}`)],
+    load(saved, id, emit) {
+      const doc = dependent(true).create!(id, emit) as Doc
+      addAll(
+        doc,
+        saved.filter((item) => item.length === 1),
+      )
+      doc.waiting!.push = (change) =>
+        saved.includes(`seen ${change[0]}`) ? 0 : Array.prototype.push.call(doc.waiting, change)
+      return doc
+    },
+  },
+  'shares-labels': {
+    combine: (all) => all.at(-1)!,
+    updates: (doc, fresh) => ({ 'go offline': () => add(doc, fresh) }),
+  },
   'constant-read': { read: () => 0 },
   'never-emits': { create: () => ({ items: new Set(), own: [], emit() {} }) },
   'random-ids': { updates: (doc) => ({ add: () => add(doc, `${crypto.randomUUID()} ${Date.now()}`) }) },
