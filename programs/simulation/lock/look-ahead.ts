@@ -91,9 +91,10 @@ export class LockProbe extends IdleProbe {
     return this.showOf(id).status === 'holds'
   }
 
-  release(id: string): void {
+  release(id: string): LockShow {
     this.invoke(id, 'release')
     this.runTimers(id)
+    return this.showOf(id)
   }
 
   private invoke(id: string, f: string): void {

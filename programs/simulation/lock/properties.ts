@@ -84,9 +84,13 @@ class LockRules {
   /** A crash or a broken connection may leave open what the server has done, and then a lease may have to run out. */
   leak(view: AnyView): string | undefined {
     const { limit, leaseMs } = this.settings
-    const processes = processesOf(view)
-    if (processes.some((each) => holds(each) || isWaiting(each))) return undefined
     const { disconnected, failed, crashed, hasStrayRequest } = view.observers.lock as Facts
+    const present = processesOf(view)
+    const [{ id, status }] = present as [Process]
+    // Releasing ahead finds the harm of a lost reply several steps sooner, which brings it within a default search.
+    const releases = present.length === 1 && status === 'holds' && disconnected.has(id)
+    const processes: Process[] = releases ? [{ id, status: 'released' }] : present
+    if (processes.some((each) => holds(each) || isWaiting(each))) return undefined
     // A later release of the only slot shows that the failed call has not kept it.
     const isInDoubt =
       hasStrayRequest ||
@@ -98,9 +102,10 @@ class LockRules {
         !crashed.has(each.id) ? (each.status ? `${each.id}: ${each.status}` : []) : `${each.id}: crashed`,
       )
       const when = ticks > 0 ? ', even after the lease' : isInDoubt ? '. If the lock expires, set leaseMs' : ''
-      return `Nobody holds the lock${past.length > 0 ? ` (${past.join(', ')})` : ''}, but ${who} ${status === 'refused' ? 'is refused' : 'waits in vain'}${error ? ` (${error})` : ''}${when}.`
+      return `${releases ? `If ${id} releases here, nobody` : 'Nobody'} holds the lock${past.length > 0 ? ` (${past.join(', ')})` : ''}, but ${who} ${status === 'refused' ? 'is refused' : 'waits in vain'}${error ? ` (${error})` : ''}${when}.`
     }
     const ofNewcomers = lookAhead(view, (probe) => {
+      if (releases && probe.release(id).status !== 'released') return undefined
       probe.pass(ticks)
       let flaw: string | undefined
       for (let count = 1; count <= limit; count++)
@@ -108,7 +113,6 @@ class LockRules {
       return flaw
     })
     // A client need not survive a fault, and the processes are alike.
-    const [{ id, status }] = processes as [Process]
     if (ofNewcomers !== undefined || status === undefined || disconnected.size + crashed.size > 0) return ofNewcomers
     return lookAhead(view, (probe) => {
       probe.pass(0)
