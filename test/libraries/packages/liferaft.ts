@@ -4,6 +4,7 @@ import Log from '@markwylde/liferaft/log.js'
 import memdown from 'memdown'
 
 // memdown answers with setImmediate. Answering within the step leaves the depth of a run to the elections.
+// It also hides another bug, at which a check would stop first: a server grants two votes while it awaits its log.
 for (const { prototype } of [memdown, memdown().iterator().constructor]) prototype._nextTick = process.nextTick
 
 export function server({ self, nodes, call, show }) {
