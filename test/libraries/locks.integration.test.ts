@@ -7,7 +7,8 @@ const SHARED = 'at most one process holds the lock'
 const LEAK = 'a lock that nobody holds is free'
 const DISTURBED = "a late process leaves its successor's lock alone"
 
-function check(name: string) {
+function check(target: string) {
+  const [name, ...flags] = target.split(' ') as [string, ...string[]]
   const options =
     name === 'pooled-advisory-lock'
       ? `file: '${name}.ts', server: postgres()`
@@ -15,13 +16,16 @@ function check(name: string) {
          renews: ${name.startsWith('renewal')}, limit: ${name.startsWith('semaphore') ? 2 : 1}`
   const text = `import { distributedLock, postgres } from 'faultline/simulation'
     export const lock = distributedLock({ name: '${name}', ${options} })`
-  return project({ files: { 'lock.check.ts': text } })('check lock.check.ts --bail --workers 1 --no-database')
+  return project({ files: { 'lock.check.ts': text } })(
+    `check lock.check.ts ${flags.join(' ')} --bail --workers 1 --no-database`,
+  )
 }
 
 const BUGS: [name: string, property: string, evidence: RegExp][] = [
-  ['plain-del', DISTURBED, /resumes and releases, a further process acquires/],
+  // Without the flag, these two would stop at `retry`, where a repeated release frees the process's own next acquisition.
+  ['plain-del --config pause', DISTURBED, /resumes and releases, a further process acquires/],
+  ['constant-token --config pause', DISTURBED, /resumes and releases, a further process acquires/],
   ['get-then-del', DISTURBED, /resumes, a further process acquires/],
-  ['constant-token', DISTURBED, /resumes and releases, a further process acquires/],
   ['no-lease', LEAK, /even after the lease/],
   ['setnx-then-expire', LEAK, /even after the lease/],
   ['single-use', LEAK, /another attempt of app1 is refused/],
@@ -36,7 +40,7 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['pooled-advisory-lock', LEAK, /released.*a new process is refused/],
 ]
 
-test.each(some(BUGS, 3))('%s violates "%s"', async (name, property, evidence) => {
+test.each(some(BUGS, 5))('%s violates "%s"', async (name, property, evidence) => {
   const { code, text } = await check(name)
   expect(code, text).toBe(1)
   expect(text).toContain(`VIOLATED: ${property}`)
