@@ -1,5 +1,7 @@
 /** What other folders need of the kernel, but no model does. */
 export { findUnknownName } from './event-names.js'
+export { guardDate } from './guards/ambient.js'
+export { findOutermostCaller } from './guards/location.js'
 export { VIEW_SOURCE } from './runtime.js'
 export { describeBusyRun } from './system/busy.js'
 export { ALTERNATIVES_MAX } from './system/calls.js'

@@ -1,5 +1,4 @@
 /** Guards against impure handlers, and source locations in a user's code. */
-export { guardDate } from './ambient.js'
 export { Declaration, declarationOf, optionNames } from './declaration.js'
 export {
   type AssumptionCode,
@@ -19,7 +18,6 @@ export {
   type Callee,
   captureStack,
   displayPath,
-  findOutermostCaller,
   findUserCaller,
   findUserFrame,
   isToolSource,

@@ -44,6 +44,7 @@ test.runIf(isThorough).each([
     /app1 has the token 2, and app2 has 1/,
   ],
   [`liferaft.check.ts ${SAMPLED}`, 'servers apply the same commands', /applied = \[server\d@1\].*\[server\d@2\]/],
+  // The inbox of pg-transactional-outbox.
   ['inbox.check.ts', 'a message takes effect wholly and once, or not at all', /ROLLBACK/],
   ['groupmq.check.ts', 'no job runs before its time', /in an hour/],
 ])('%s violates "%s"', expectViolation)

@@ -1,6 +1,6 @@
 /** Runs the nodes of an asynchronous library, in a thread that does nothing else. Its timers take no real time. */
 import { MessageChannel } from 'node:worker_threads'
-import { guardDate } from '../../../kernel/guards/index.js'
+import { guardDate } from '../../../kernel/internal.js'
 import type { AdapterActionEvent, AdapterEvent, AdapterReply, InitEvent } from '../wire.js'
 import type { ThreadAnswer, ThreadJob } from './awaiting.js'
 import { describeException } from './in-process.js'

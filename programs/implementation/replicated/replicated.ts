@@ -1,8 +1,9 @@
 /** Checks any replicated data type without a model: the updates that a replica has received must determine its value. */
 import { Map as ImmutableMap, Record } from 'immutable'
 import { knownName } from '../../../kernel/base/index.js'
-import { captureStack, Declaration, findOutermostCaller, optionNames } from '../../../kernel/guards/index.js'
+import { captureStack, Declaration, optionNames } from '../../../kernel/guards/index.js'
 import { ModelError, markShipped, type NodeId, predicateOf, type ViewOf, vocabulary } from '../../../kernel/index.js'
+import { findOutermostCaller } from '../../../kernel/internal.js'
 import { describeValue } from '../../../kernel/value/index.js'
 import { always, type Property, type Suite, sometimes } from '../../../properties/index.js'
 import { suiteMadeBy } from '../../../properties/internal.js'
