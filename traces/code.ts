@@ -38,7 +38,9 @@ export interface DurableFields {
 export interface TraceCode {
   /** Null for a step that runs no handler, or one whose source is not available. */
   readonly steps: readonly (StepCode | null)[]
-  readonly durable?: DurableFields
+  readonly durable?: DurableFields | undefined
+  /** The steps at which a message overtakes another, although the property fails without that too. */
+  readonly incidentalOvertakes?: readonly number[]
   /** Steps that a note refers to. They are marked like those that the explanation cites. */
   readonly cited?: readonly number[]
 }

@@ -6,7 +6,7 @@ import { EXIT } from '../../runner/platform/index.js'
 import { renderTrace } from '../../traces/index.js'
 import { print, printJson } from '../print.js'
 import { styleOf } from '../text/style.js'
-import { suspectsText } from '../text/suspects-text.js'
+import { shownSuspects, suspectsText } from '../text/suspects-text.js'
 
 export async function explainCommand(
   file: string,
@@ -18,7 +18,10 @@ export async function explainCommand(
   else {
     const style = styleOf(flags)
     // The list states the durable fields itself.
-    const shown = code && output.reason === undefined ? { steps: code.steps, cited: [output.suspects[0]!.step] } : code
+    const shown =
+      code && output.reason === undefined
+        ? { ...code, durable: undefined, cited: shownSuspects(output).map(({ step }) => step) }
+        : code
     const diagram = flags.quiet ? '' : renderTrace({ ...source.trace, code: shown }, style.render)
     print(diagram + suspectsText(output, style), flags)
   }

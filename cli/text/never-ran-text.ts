@@ -12,11 +12,12 @@ import { wrapWords } from './wrap.js'
 /** Without `--verbose`. */
 const LINES_MAX = 3
 
-/** For the code that ran in none of these configurations of a suite. */
+/** For the code that ran in none of these configurations of a suite. A report on several suites names it. */
 export function neverRanLines(
   outcomes: readonly TargetOutcome[],
   { unreached }: CheckContext & WithUnreached,
   style: Style,
+  namesSuite = false,
 ): string[] {
   const reports = outcomes.flatMap(({ coverage, searched }) => (coverage ? [{ ...coverage, searched }] : []))
   const hasRun = (name: string): boolean =>
@@ -27,7 +28,7 @@ export function neverRanLines(
     )
   const never = new Set(reports.flatMap(({ handlersNever }) => handlersNever).filter((name) => !hasRun(name)))
   const { target } = outcomes[0]!
-  return neverRanLine(target, [...never], unreached?.get(target), style)
+  return neverRanLine(target, [...never], unreached?.get(target), style, namesSuite ? ` in ${target.name}` : '')
 }
 
 /** Example: `Never ran: b.recover, model.ts:13, 41-44, part of 50`. Returns nothing if all code ran. */
@@ -36,13 +37,16 @@ export function neverRanLine(
   handlers: readonly string[],
   lines: readonly UnreachedLines[] = [],
   style: Style,
+  where = '',
 ): string[] {
   const { hadEffect } = modelKind(protocol).terms
   const ranges = lines.map((each, i) => rangeText(each, each.file !== lines[i - 1]?.file))
   // An action that changes nothing has still run, so it does not belong in a list of lines.
   const labelled = new Map([[hadEffect, handlers]])
   labelled.set('ran', [...(labelled.get('ran') ?? []), ...ranges])
-  return [...labelled].flatMap(([label, names]) => listLines(label, names, lines.length === 0 ? 1 : LINES_MAX, style))
+  return [...labelled].flatMap(([label, names]) =>
+    listLines(label + where, names, lines.length === 0 ? 1 : LINES_MAX, style),
+  )
 }
 
 function listLines(label: string, names: readonly string[], linesMax: number, style: Style): string[] {

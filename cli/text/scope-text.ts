@@ -155,7 +155,7 @@ export function filesScopeLines(
   ]
   return [
     ...wrapped(escapeInvisible(sentences.join(' ')), style, 0),
-    ...bySuite.flatMap((own) => neverRanLines(own, context, style)),
+    ...bySuite.flatMap((own) => neverRanLines(own, context, style, bySuite.length > 1)),
     ...uncheckedLines(unchecked),
     ...wholeBudgetAdvice(bySuite.flat(), context),
     ...finishingAdvice(outcomes),

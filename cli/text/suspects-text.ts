@@ -10,16 +10,20 @@ const SHOWN_MAX = 3
 const LABEL = 'LOOK AT   '
 const EXPRESSION_WIDTH_MAX = 60
 
+export const shownSuspects = ({ suspects }: ExplainOutput): ExplainOutput['suspects'] =>
+  suspects.slice(0, isVerbose() ? undefined : SHOWN_MAX)
+
 export function suspectsText(output: ExplainOutput, style: Style): string {
-  const { suspects, durable, reason } = output
+  const { durable, reason } = output
   const { clean } = penFor(style.render)
   if (reason !== undefined) return `${style.mark('unknown')} No lines were ranked: ${clean(escapeInvisible(reason))}.\n`
   const width = style.render.width - LABEL.length
   const wrapped = (text: string, indent: string): string[] =>
     wrapWords(clean(escapeInvisible(text)), width - indent.length).map((line) => indent + line)
-  const lines = suspects.slice(0, isVerbose() ? undefined : SHOWN_MAX).flatMap((suspect, i) => {
-    const { step, source, condition } = suspect
+  const lines = shownSuspects(output).flatMap((suspect, i) => {
+    const { step, source, condition, values = [] } = suspect
     const evidence = [
+      values.length === 0 ? '' : `with ${values.join(', ')}`,
       ...(condition === undefined ? [] : [conditionText(condition)]),
       durable !== undefined && i === 0 ? durableNote(durable).text : changeText(suspect),
     ]

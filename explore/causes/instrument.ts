@@ -2,14 +2,8 @@
  * Inserts probes into the functions of a source file. It only inserts text, and no line break, so the result is in the
  * same language, has the same lines, and evaluates the same expressions in the same order.
  */
-import {
-  bindingOf,
-  calleeNameOf,
-  isFunction,
-  type SourceFile,
-  type SyntaxNode,
-  stringOf,
-} from '../../kernel/guards/source/index.js'
+import { calleeNameOf, isFunction, type SourceFile, type SyntaxNode } from '../../kernel/guards/source/index.js'
+import { identityUseOf } from './identity.js'
 
 /** The variable through which instrumented code reaches its `ProbeCalls`. The loader binds it. */
 export const PROBES_VARIABLE = '__faultlineProbes'
@@ -62,22 +56,6 @@ export const isComparison = ({ type, operator = '' }: SyntaxNode): boolean =>
 
 export const isNegation = ({ type, operator }: SyntaxNode): boolean => type === 'UnaryExpression' && operator === '!'
 
-/**
- * Whether the node may name an object of the model's files that a value is compared with by identity. The copy has its own such
- * objects, so it takes another branch than the original when it is given the original's values.
- */
-function isOwnComparand(node: SyntaxNode): boolean {
-  const { role, parent } = node
-  const isClass = role === 'BinaryExpression.right' && parent.operator === 'instanceof'
-  if (!isClass && role !== 'SwitchCase.test' && !(isComparison(parent) && !/[<>]/.test(parent.operator!))) return false
-  let root = node
-  while (root.object !== undefined) root = root.object
-  const binding = bindingOf(root)
-  if (binding === undefined) return false
-  const from = binding.role.startsWith('Import') ? stringOf(binding.parent.parent.source as SyntaxNode) : undefined
-  return !/^(faultline|immutable)\b/.test(from ?? '') && (isClass || !ancestorsOf(binding).some(isFunction))
-}
-
 /** A call around part of an optional chain would end its short circuit. */
 function isInOptionalChain(node: SyntaxNode | undefined): boolean {
   return node !== undefined && (node.optional === true || isInOptionalChain(node.object ?? node.callee))
@@ -117,7 +95,8 @@ export function insertProbes(source: SourceFile, detail: ProbeDetail): Instrumen
         if (STATEMENT_IN_LIST.test(role)) insert(start, `${reach(add('branch'))};`)
         else if (SOLE_STATEMENT.test(role)) wrap(` {${reach(add('branch'))};`, '}')
       }
-      if (detail === 'branches' && isOwnComparand(node)) wrap(` ${PROBES_VARIABLE}.compare((`, '))')
+      const use = detail === 'branches' && !isInOptionalChain(node) ? identityUseOf(node) : undefined
+      if (use !== undefined) wrap(` ${PROBES_VARIABLE}.compare('${use}',(`, '))')
       const access = accessOf(node)
       const isRead = READ.test(role) || isNegation(parent) || (access !== undefined && values.has(access))
       if (detail === 'values' && isRead && !NO_VALUE.test(node.type) && role !== 'SwitchCase.test') {

@@ -1,5 +1,6 @@
 /** What instrumented code calls. The probes are inert unless a listener is set, so properties and observers run unchanged. */
 import { loadSource, type SourceFile } from '../../kernel/guards/source/index.js'
+import { dependsOnIdentity, type IdentityUse } from './identity.js'
 import { insertProbes, type ProbeDetail, type Site } from './instrument.js'
 
 export interface ProbeListener {
@@ -8,7 +9,7 @@ export interface ProbeListener {
   /** A changed model often computes NaN, on which a package may loop forever, where no probe counts its steps. */
   readonly refusesNaN?: boolean
   reach(site: Site, id: number): void
-  /** The code compares a value by identity with an object that only this copy of the model has. */
+  /** The code compares a value by identity with an object, which may be one that only this copy of the model has. */
   compareIdentity?(): void
   /** Returns the value that the expression takes. `operands` are the values of `site.operands`. */
   pass(site: Site, value: unknown, operands: readonly unknown[]): unknown
@@ -18,7 +19,7 @@ export interface ProbeListener {
 export interface ProbeCalls {
   reach(index: number): void
   pass(index: number, value: unknown): unknown
-  compare(value: unknown): unknown
+  compare(use: IdentityUse, value: unknown): unknown
 }
 
 /** Instruments a file for the loader. */
@@ -48,8 +49,8 @@ export class Probes {
     const probes: ProbeCalls = {
       reach: (index) => this.listener?.reach(sites[index]!, first + index),
       pass: (index, value) => (this.listener === undefined ? value : this.#pass(sites[index]!, value)),
-      compare: (value) => {
-        if (Object(value) === value || typeof value === 'symbol') this.listener?.compareIdentity?.()
+      compare: (use, value) => {
+        if (dependsOnIdentity(use, value)) this.listener?.compareIdentity?.()
         return value
       },
     }

@@ -143,6 +143,18 @@ export function describeCondition(evaluation: Evaluation, nameOf: FileNamer): Co
   return { ...codeLineOf(site, nameOf), text: textOf(site), outcome: valueText(value), ...(values && { values }) }
 }
 
+const VALUES_MAX = 6
+
+/** The variables and fields that some evaluations read, as `name = value`. Those whose value would be cut are left out. */
+export function namedValues(evaluations: readonly Evaluation[]): string[] {
+  const isRead = ({ site: { kind, node } }: Evaluation): boolean =>
+    kind === 'value' &&
+    (node.type === 'MemberExpression' || (node.type === 'Identifier' && !isConstant(node))) &&
+    (node.role !== 'MemberExpression.object' || node.parent.role === 'CallExpression.callee')
+  const values = new Map(evaluations.filter(isRead).map(({ site, value }) => [textOf(site), valueText(value)]))
+  return [...values].flatMap(([name, text]) => (text.includes('…') ? [] : `${name} = ${text}`)).slice(0, VALUES_MAX)
+}
+
 function operandsText({ site, operands = [] }: Evaluation): string {
   if (isComparison(site.node)) {
     const [left, right] = operands.map(valueText)

@@ -10,7 +10,7 @@ import type { Evaluation } from './executions.js'
 import { type Site, siteLine } from './instrument.js'
 import { RECHECK_RUNS } from './neighbourhood.js'
 import { type ExplainedRun, ReferenceRuns } from './reference-runs.js'
-import { codeLineOf, describeCondition, type FileNamer, isCondition } from './step-code.js'
+import { codeLineOf, describeCondition, type FileNamer, isCondition, namedValues } from './step-code.js'
 import { type ChangeCounts, tryChanges } from './trials.js'
 
 export interface Suspect extends CodeLine {
@@ -20,6 +20,8 @@ export interface Suspect extends CodeLine {
   readonly source: string
   /** The last condition on the line in that step. */
   readonly condition?: CodeCondition
+  /** The variables and fields that the line read in that step, as `name = value`. */
+  readonly values?: readonly string[]
   /** With this change, the counterexample and `runs` other runs violate no property that is expected to hold. */
   readonly change?: { readonly expression: string; readonly replacement: string; readonly runs: number }
 }
@@ -63,12 +65,14 @@ export function rankSuspects(explained: ExplainedRun, nameOf: FileNamer): Rankin
   const describe = ({ site, step }: Omit<Line, 'suspicion'>): Suspect => {
     const change = passing.find((each) => keyOf(each.site) === keyOf(site))
     const at = change === undefined ? step : (firstChangedStep(change, logs) ?? step)
-    const condition = logs[at - 1]!.findLast((each) => isCondition(each) && keyOf(each.site) === keyOf(site))
+    const onLine = logs[at - 1]!.filter((each) => keyOf(each.site) === keyOf(site))
+    const [condition, values] = [onLine.findLast(isCondition), namedValues(onLine)]
     return {
       ...codeLineOf(site, nameOf),
       step: at,
       source: lineTextOf({ source: site.source, line: siteLine(site) }),
       ...(condition && { condition: describeCondition(condition, nameOf) }),
+      ...(values.length > 0 && { values }),
       ...(change && {
         change: { ...editOf(change), runs: RECHECK_RUNS },
       }),

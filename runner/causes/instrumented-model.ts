@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type FileNamer, type ProbeDetail, Probes } from '../../explore/causes/index.js'
 import { getOrInsert } from '../../kernel/base/index.js'
-import { type AnyProtocol, isShipped, markShipped } from '../../kernel/index.js'
+import { type AnyProtocol, isShipped, markShipped, protocolName } from '../../kernel/index.js'
 import type { AnyMachine } from '../../kernel/machine/index.js'
 import type { Suite } from '../../properties/index.js'
 import { ofMachine, suiteOf } from '../../properties/internal.js'
@@ -63,6 +63,7 @@ export async function instrumentedModel(
     if (isShipped(model.protocol)) markShipped(protocol)
     return { suite, protocol, probes: copy.probes, loaded: copy.loaded }
   }
+  logVerbose(() => `no instrumented file exports ${protocolName(model.protocol)}`)
   return undefined
 }
 
@@ -103,19 +104,21 @@ export async function loadReference(reference: ProtocolReference): Promise<Loade
 
 const packageFolder = (): string => dirname(fileURLToPath(PACKAGE))
 
-/** A folder of `models/` has the name of its protocol, unless it holds several. Its entry file then names their exports. */
+/** A folder of `models/` has the name of its protocol, unless it holds several. One of its files then has the name as a string. */
 function shippedEntries(protocol: string): string[] {
   const models = join(packageFolder(), 'models')
   const entryOf = (folder: string): string => join(models, folder, 'index.ts')
   const exists = (file: string): boolean => currentHost().files.kindOf(file) === 'file'
   if (exists(entryOf(protocol.split('/')[0]!))) return [entryOf(protocol.split('/')[0]!)]
   if (!exists(join(models, 'index.ts'))) return []
-  const exported = new RegExp(`\\b${protocol.replaceAll('-', '')}\\b`, 'i')
-  const folders = readdirSync(models, { withFileTypes: true }).filter((entry) => entry.isDirectory())
-  return folders
-    .map(({ name }) => entryOf(name))
-    .filter((file) => exists(file) && exported.test(readFileSync(file, 'utf8')))
+  const declares = (folder: string): boolean =>
+    readdirSync(join(models, folder))
+      .filter((name) => name.endsWith('.ts'))
+      .some((name) => readFileSync(join(models, folder, name), 'utf8').includes(`'${protocol}'`))
+  return readdirSync(models)
+    .filter((folder) => !folder.includes('.') && exists(entryOf(folder)) && declares(folder))
     .sort()
+    .map(entryOf)
 }
 
 /** Names files as a terminal can open them: from the working directory, or from the package for a built-in model. */

@@ -1,5 +1,11 @@
 /** Finds the code behind the steps of a trace, in the thread that calls it. */
-import { Executions, type FileNamer, findDurableFields, stepCodesOf } from '../../explore/causes/index.js'
+import {
+  Executions,
+  type FileNamer,
+  findDurableFields,
+  findIncidentalOvertakes,
+  stepCodesOf,
+} from '../../explore/causes/index.js'
 import { catchModelError, ModelError, type Run } from '../../kernel/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import { ReplayMismatch, systemOf, type Trace, type TraceCode, traceKind } from '../../traces/index.js'
@@ -43,9 +49,14 @@ export async function codeOfTrace(
   if (property === undefined || isAssertionsProperty(suite, property.name)) return undefined
   const replayed = await instrumentedRun(model, trace)
   const steps = replayed === undefined ? [] : stepCodesOf(trace, replayed.executions.of(replayed.run), nameOf)
-  const durable = catchModelError(() => withinWatchdog(() => findDurableFields(trace, protocol, property)))
-  if (durable !== undefined && !(durable instanceof ModelError)) return { steps, durable }
-  return steps.some((step) => step !== null) ? { steps } : undefined
+  const recheck = () => ({
+    durable: findDurableFields(trace, protocol, property),
+    incidentalOvertakes: findIncidentalOvertakes(trace, protocol, property),
+  })
+  const found = catchModelError(() => withinWatchdog(recheck))
+  const { durable, incidentalOvertakes = [] } = found instanceof ModelError ? {} : (found ?? {})
+  const hasNews = durable !== undefined || incidentalOvertakes.length > 0 || steps.some((step) => step !== null)
+  return hasNews ? { steps, incidentalOvertakes, ...(durable && { durable }) } : undefined
 }
 
 /** Returns `undefined` if a changed model does not return. */

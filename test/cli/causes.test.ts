@@ -39,7 +39,7 @@ describe('a report', () => {
     const condition = `model.ts:${lineWith(SWALLOWING, CONDITION)} ${CONDITION} is true: 1 <= 2`
     expect(flowed(stdout)).toContain(condition)
     expect(stdout).toContain(`model.ts:${lineWith(SWALLOWING, 'state.balance + amount')}\n`)
-    expect(stdout).toMatch(/^NEEDS +m2 overtakes m1 \(step 3\)/m)
+    expect(stdout).toMatch(/^NEEDS +m2 overtakes m1 \(step 3\) · no fault/m)
     expect(stdout).not.toContain('CRASH')
     expect(stdout.match(/faultline explain/g)).toHaveLength(1)
     expect(flowed((await quickly(['replay', trace], { cwd })).stdout)).toContain(condition)
@@ -90,6 +90,7 @@ describe('explain', () => {
     const line = lineWith(SWALLOWING, CONDITION)
     const [first, again] = [await ranked(), await ranked()]
     expect(first.suspects[0]).toMatchObject({ file: 'model.ts', line, step: 4, condition: { values: '1 <= 2' } })
+    expect(first.suspects[0]!.values).toEqual(expect.arrayContaining(['serial = 1', 'state.booked = {2}']))
     expect(again).toEqual(first)
     const { code, stdout } = await explain()
     expect(code).toBe(0)
@@ -124,7 +125,10 @@ describe('explain', () => {
     const cwd = folder()
     const { stdout } = await quickly('check snapshot-isolation/forgets-readers --bail --no-database', { cwd })
     const command = /^lines to look at: (?:npx )?faultline (.*)/m.exec(stdout)![1]!
-    expect(await quickly(`${command} --quiet`, { cwd })).toMatchObject({ code: 0, stdout: expect.stringContaining('LOOK AT') })
+    expect(await quickly(`${command} --quiet`, { cwd })).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('LOOK AT'),
+    })
   })
 
   test('finds the source of a shipped model', async () => {

@@ -81,6 +81,8 @@ test('no line is listed if the copy of the model behaves differently', async () 
 test.each([
   ['a class', 'state.phase instanceof Busy'],
   ['a constant', 'state.phase === BUSY'],
+  ['the members of an array', '[BUSY].includes(state.phase)'],
+  ['the keys of a table', 'new Map([[BUSY, 1]]).get(state.phase)'],
 ])(
   'no line is listed if a handler compares by identity with %s, even where the result is the same',
   async (_, test) => {
@@ -101,5 +103,5 @@ export const more = suite(other, checks.properties)`
   const cwd = folder()
   writeFileSync(join(cwd, 'model.ts'), source)
   const { stdout } = await quickly('check model.ts', { cwd })
-  expect(stdout.match(/^Never ran: .*/gm)).toEqual(['Never ran: model.ts:19-20, part of 22'])
+  expect(stdout.match(/^Never ran.*/gm)).toEqual(['Never ran in payments: model.ts:19-20, part of 22'])
 })

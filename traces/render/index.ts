@@ -1,6 +1,7 @@
 /** Renders traces for the terminal. */
 export type { Note } from '../headline.js'
 export { CanvasLine } from './canvas.js'
+export { allOvertakes } from './ingredients.js'
 export { lanesOf } from './lanes.js'
 export { count, withCommas } from './numbers.js'
 export { type Pen, penFor, type Tone } from './pen.js'

@@ -1,12 +1,17 @@
 /** What a counterexample takes besides faults and timeouts: the choices of handlers, and messages that overtake others. */
 import { getOrInsert } from '../../kernel/base/index.js'
-import { actorOf, type Flight, type Scene } from './scene.js'
+import type { Trace } from '../trace.js'
+import { actorOf, type Flight, type Scene, sceneOf } from './scene.js'
 import { escapeInvisible } from './text.js'
 import { isSegment } from './words/shape.js'
 
 export interface Ingredient {
   readonly what: string
   readonly step: number
+}
+
+export interface Overtake extends Ingredient {
+  readonly overtaken: Flight
 }
 
 /** A choice of real code is a fault or a detail of its schedule, which its own row explains. */
@@ -22,21 +27,31 @@ export function choicesOf({ trace }: Scene): Ingredient[] {
  * Lists the messages that arrive before an earlier one from the same sender, in order of arrival. With `isPending`, the earlier
  * one is still in flight at the end; otherwise it arrives later. O(messages), apart from sorting.
  */
-export function overtakesOf({ flights }: Scene, isPending = false): Ingredient[] {
+export function overtakesOf({ flights }: Scene, isPending = false): Overtake[] {
   const dueAt = ({ end }: Flight): number =>
     isPending ? (end === undefined ? Infinity : 0) : end?.how === 'delivered' ? end.step : 0
   const slower = (a: Flight | undefined, b: Flight): Flight => (a !== undefined && dueAt(a) > dueAt(b) ? a : b)
   // By link: the message that is due last, among all so far and among those of earlier steps.
   const links = new Map<string, { sentAt: number; all?: Flight; earlier?: Flight | undefined }>()
-  const found: Ingredient[] = []
+  const found: Overtake[] = []
   for (const flight of flights.values()) {
     const { message, sentAt, end } = flight
     if (message.copyOf !== undefined || isSegment(message.body)) continue
     const link = getOrInsert(links, JSON.stringify([message.from, message.to]), () => ({ sentAt }))
     if (link.sentAt < sentAt) Object.assign(link, { sentAt, earlier: link.all })
     if (end?.how === 'delivered' && link.earlier !== undefined && dueAt(link.earlier) > end.step)
-      found.push({ what: `${message.id} overtakes ${link.earlier.message.id}`, step: end.step })
+      found.push({
+        what: `${message.id} overtakes ${link.earlier.message.id}`,
+        step: end.step,
+        overtaken: link.earlier,
+      })
     link.all = slower(link.all, flight)
   }
   return found.sort((a, b) => a.step - b.step)
+}
+
+/** The messages of a trace that overtake one which arrives later, or which never does. */
+export function allOvertakes(trace: Trace): Overtake[] {
+  const scene = sceneOf(trace)
+  return [...overtakesOf(scene), ...overtakesOf(scene, true)]
 }

@@ -1,7 +1,7 @@
 /** The NEEDS section: the faults, timeouts and ticks of a counterexample, and its other ingredients. */
 import { isStepCitation, partToText, type SentencePart } from '../explanation/index.js'
 import type { Trace } from '../trace.js'
-import { choicesOf, overtakesOf } from './ingredients.js'
+import { choicesOf, type Ingredient, overtakesOf } from './ingredients.js'
 import type { Tone } from './pen.js'
 import { rowsOf, type StepRow } from './rows.js'
 import type { Scene } from './scene.js'
@@ -27,9 +27,10 @@ export function needsPhrases(scene: Scene, isSummary = false): Phrase[] {
     const parts = isIdle ? [...what, ' (not needed by itself)'] : what
     return [{ phrase: stepPhrase(parts, 'fault'), step: row.last, count: isIdle ? 0 : numbers(row).length }]
   })
-  const reordered = overtakesOf(scene)
+  const isNeeded = ({ step }: Ingredient): boolean => !trace.code?.incidentalOvertakes?.includes(step)
+  const reordered = overtakesOf(scene).filter(isNeeded)
   // A message that never arrives is worth naming only if nothing else explains the run.
-  const overtakes = reordered.length + faults.length === 0 ? overtakesOf(scene, true) : reordered
+  const overtakes = reordered.length + faults.length === 0 ? overtakesOf(scene, true).filter(isNeeded) : reordered
   const others = [...choicesOf(scene), ...overtakes.slice(0, OVERTAKES_MAX)].map(({ what, step }) => ({
     phrase: stepPhrase([what, ...atStep(step)], 'plain'),
     step,
