@@ -37,6 +37,9 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['renewal-is-silent', 'a late holder learns that the lock is lost', /still not called lost/],
   ['renewal-goes-on', LEAK, /released.*a new process is refused/],
   ['semaphore-counts-first', 'at most 2 processes hold the lock', /hold the lock at once/],
+  ['refusal-prolongs --config pause', LEAK, /each attempt of theirs prolongs it/],
+  ['semaphore-last-lease --config pause', LEAK, /each attempt of theirs prolongs it/],
+  ['semaphore-first-lease --config pause', 'at most 2 processes hold the lock', /so 3 hold it within their leases/],
   ['pooled-advisory-lock', LEAK, /released.*a new process is refused/],
 ]
 

@@ -13,7 +13,7 @@ export interface ReplicatedType<Doc, Saved = unknown, Change = unknown, Version 
   create(id: string, emit: (change: Change) => void): Awaitable<Doc>
   /** The updates that are possible now, by label. `fresh` is a letter that no other update of the run gets. */
   updates(doc: Doc, fresh: string): Awaitable<{ readonly [label: string]: (() => unknown) | undefined }>
-  /** The value that an application sees. The order of an object's keys, of a Map and of a Set does not count. */
+  /** The value that an application sees, as data: an instance of a class needs `toJSON` or an iterator. The order of an object's keys, of a Map and of a Set does not count. */
   read(doc: Doc): unknown
   /** Applies a change of another replica. */
   apply?(doc: Doc, change: Change): unknown

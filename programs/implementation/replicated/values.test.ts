@@ -44,3 +44,13 @@ test('values that JSON would confuse are told apart', () => {
   ]
   expect(new Set(confused.map(comparableText)).size).toBe(confused.length)
 })
+
+test('a value that may hide its content is refused, since all such values would look equal', () => {
+  class Text {
+    #text = 'a'
+    length = this.#text.length
+  }
+  expect(() => comparableText({ text: new Text() })).toThrow('got an instance of Text')
+  expect(() => comparableText([() => 1])).toThrow('got a function')
+  expect(() => comparableText({ text: Promise.resolve('a') })).toThrow('got an instance of Promise')
+})

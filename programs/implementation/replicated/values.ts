@@ -55,10 +55,16 @@ function decode(value: unknown): unknown {
 export const pack = (value: unknown): string => JSON.stringify(encode(value))
 export const unpack = (text: string): never => decode(JSON.parse(text)) as never
 
-/** Equal values give equal text, whatever the order of their keys and members. */
+const opaqueError = (what: string): TypeError =>
+  new TypeError(
+    `expected read to return data, got ${what} in its result, which may hide its content: convert it in read`,
+  )
+
+/** Equal values give equal text, whatever the order of their keys and members. Throws for a value whose content may be hidden. */
 export function comparableText(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value)
-  if (typeof value !== 'object' || value === null) return String(value)
+  if (Object(value) !== value) return String(value)
+  if (typeof value !== 'object' || value === null) throw opaqueError('a function')
   if (Array.isArray(value)) return `[${value.map(comparableText).join(', ')}]`
   if (ArrayBuffer.isView(value)) return `0x${bytesOf(value).toString('hex')}`
   if (value instanceof ArrayBuffer) return comparableText(new Uint8Array(value))
@@ -68,6 +74,9 @@ export function comparableText(value: unknown): string {
     return unordered([...value].map(([key, item]) => `${comparableText(key)}: ${comparableText(item)}`))
   if (hasToJson(value)) return comparableText(value.toJSON())
   if (Symbol.iterator in value) return comparableText([...(value as Iterable<unknown>)])
+  const prototype: object | null = Object.getPrototypeOf(value)
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
+    throw opaqueError(`an instance of ${prototype.constructor.name || 'a class'}`)
   const fields = Object.entries(value).filter(([, field]) => field !== undefined)
   return unordered(
     fields.map(([key, field]) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: ${comparableText(field)}`),

@@ -76,18 +76,19 @@ export class LockProbe extends IdleProbe {
     return id
   }
 
-  /** An attempt that should succeed, so it may retry. */
+  /** An attempt that should succeed, so it may retry. It continues the one that the process is still making. */
   acquire(id = this.startNewcomer()): LockShow {
-    this.invoke(id, 'acquire')
-    this.runTimers(id, Infinity, () => this.showOf(id).status === 'acquiring')
+    const isAcquiring = () => this.showOf(id).status === 'acquiring'
+    if (!isAcquiring()) this.invoke(id, 'acquire')
+    this.runTimers(id, Infinity, isAcquiring)
     return this.showOf(id)
   }
 
-  /** Whether a new process gets the lock in this tick. By a later one, its own clock may rightly say that a lease has ended. */
-  admitsNewcomer(): boolean {
-    const id = this.startNewcomer()
-    this.invoke(id, 'acquire')
-    this.runTimers(id, this.advance, () => this.showOf(id).status === 'acquiring', BRIEF_FIRINGS_MAX)
+  /** Whether a process gets the lock in this tick. By a later one, its own clock may rightly say that a lease has ended. */
+  admitsNewcomer(id = this.startNewcomer()): boolean {
+    const isAcquiring = () => this.showOf(id).status === 'acquiring'
+    if (!isAcquiring()) this.invoke(id, 'acquire')
+    this.runTimers(id, this.advance, isAcquiring, BRIEF_FIRINGS_MAX)
     return this.showOf(id).status === 'holds'
   }
 

@@ -9,6 +9,8 @@ import { type LockProbe, lookPastMessages, showOf } from './look-ahead.js'
 import { type LockSettings, ticksPastLease } from './types.js'
 
 const PAUSED = 'app'
+/** Within the first lease. A tick later that has ended, and the leases that begin here have not. */
+const LATER_HOLDERS_TICK = 1.5
 
 export class PauseRules {
   constructor(private readonly settings: LockSettings) {}
@@ -18,16 +20,44 @@ export class PauseRules {
     return this.holds(view) && this.afterPause(view, () => true) === true
   }
 
-  /** A process that stalls may keep others out with an open transaction, but one that crashes may not. */
+  /**
+   * A process that stalls may keep others out with an open transaction, but one that crashes may not. Another tries to acquire
+   * the lock in each tick meanwhile, which must not keep the lease alive.
+   */
   leak(view: AnyView): string | undefined {
     const message: CrashNotice = { type: 'disconnect', $life: 0 }
     const notices = view.ids.server!.map((to) => ({ from: PAUSED, to, message }))
-    const isFreed = this.afterLease(view, (probe) => {
-      probe.deliverAll(notices)
-      return this.admitSuccessors(probe) !== undefined
+    const isFreed = (isPolled: boolean) =>
+      this.afterLease(view, (probe) => {
+        const end = probe.advance
+        probe.advance = 0
+        probe.deliverAll(notices)
+        const poller = probe.startNewcomer()
+        for (probe.advance = isPolled ? 1 : end; probe.advance < end; probe.advance++)
+          if (probe.admitsNewcomer(poller)) probe.release(poller)
+        // An attempt that began before the lease ended may give up just then.
+        if (probe.showOf(poller).status === 'acquiring' && probe.acquire(poller).status === 'holds')
+          probe.release(poller)
+        return this.admitSuccessors(probe, poller) !== undefined
+      })
+    if (isFreed(true) !== false) return undefined
+    const cause = isFreed(false) ? ': each attempt of theirs prolongs it' : ''
+    return `If ${PAUSED} crashes here, and any requests in flight are lost, others cannot acquire the lock, even after the lease${cause}.`
+  }
+
+  /** The holders of a semaphore need not begin together, so the end of one lease must free only one slot. */
+  excess(view: AnyView): string | undefined {
+    const { limit } = this.settings
+    if (limit === 1 || !this.holds(view)) return undefined
+    const isExceeded = this.afterLease(view, (probe) => {
+      probe.advance = LATER_HOLDERS_TICK
+      const later = Array.from({ length: limit - 1 }, () => probe.startNewcomer())
+      if (!later.every((id) => probe.admitsNewcomer(id))) return false
+      probe.advance++
+      return probe.admitsNewcomer() && probe.admitsNewcomer()
     })
-    if (isFreed !== false) return undefined
-    return `If ${PAUSED} crashes here, and any requests in flight are lost, others cannot acquire the lock, even after the lease.`
+    if (!isExceeded) return undefined
+    return `${PAUSED} stalls here, and others take the remaining slots late in its lease. Once that ends, two more acquire the lock, so ${limit + 1} hold it within their leases.`
   }
 
   disturbance(view: AnyView): string | undefined {
@@ -91,8 +121,8 @@ export class PauseRules {
     probe.runTimers(PAUSED)
   }
 
-  private admitSuccessors(probe: LockProbe): string[] | undefined {
-    const successors = Array.from({ length: this.settings.limit }, () => probe.startNewcomer())
+  private admitSuccessors(probe: LockProbe, first = probe.startNewcomer()): string[] | undefined {
+    const successors = [first, ...Array.from({ length: this.settings.limit - 1 }, () => probe.startNewcomer())]
     return successors.every((id) => probe.acquire(id).status === 'holds') ? successors : undefined
   }
 

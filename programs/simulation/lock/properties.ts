@@ -16,6 +16,7 @@ function noteGaps({ limit, leaseMs, renews, hasToken }: LockSettings): void {
     ...(leaseMs === undefined ? ['expiry (needs leaseMs)'] : []),
     ...(renews ? [] : ['renewal (needs renews)']),
     `more than ${limit + 1} processes, or concurrent calls in one`,
+    ...(leaseMs === undefined ? [] : ['anything that takes more than two leases']),
     'servers that fail',
     'clocks that drift',
   ]
@@ -60,7 +61,7 @@ class LockRules {
     if (holders.length < limit || (view.config as LockConfig).releases === 0) return undefined
     const isShared = (probe: LockProbe) => probe.admitsNewcomer() && holders.every(({ id }) => holds(probe.showOf(id)))
     if (!lookAhead(view, isShared)) return undefined
-    return `${namesOf(holders)} ${limit === 1 ? 'holds' : 'hold'} the lock, but a new process acquires it too.`
+    return `${namesOf(holders)} ${limit === 1 ? 'holds' : 'hold'} the lock, but a new process acquires it too${view.time > 0 ? '. Is leaseMs longer than the real lease?' : '.'}`
   }
 
   misorderedToken(view: AnyView): string | undefined {
@@ -146,7 +147,7 @@ export function lockProperties(
     only: Object.keys(configs).filter((name) => matches(configs[name]!)),
   })
   const when = (time: LockConfig['time']) => where((config) => config.time === time)
-  const orAfterPause = (rule: 'misorderedToken' | 'leak') => (view: AnyView) =>
+  const orAfterPause = (rule: 'excess' | 'misorderedToken' | 'leak') => (view: AnyView) =>
     rules[rule](view) ?? ((view.config as LockConfig).time === 'paused' ? pauses[rule](view) : undefined)
   const isRenewed = (view: AnyView): boolean =>
     processesOf(view).some(
@@ -160,7 +161,7 @@ export function lockProperties(
   }
   const holders = limit === 1 ? 'one process holds' : `${limit} processes hold`
   const properties: (Property<AnyView> | false)[] = [
-    never(`at most ${holders} the lock`, (view) => rules.excess(view)),
+    never(`at most ${holders} the lock`, orAfterPause('excess')),
     hasToken && never('tokens follow the order of acquisition', orAfterPause('misorderedToken')),
     never(
       'a lock that nobody holds is free',

@@ -9,6 +9,9 @@ const UNCOUNT = `if redis.call('hexists', 'lock', ARGV[1]) == 1 and redis.call('
   then redis.call('del', 'lock') end`
 const TAKE_SLOT = `for _, slot in ipairs({ 'a', 'b' }) do if redis.call('get', slot) == ARGV[1] then return slot end end
   for _, slot in ipairs({ 'a', 'b' }) do if redis.call('set', slot, ARGV[1], 'NX', 'PX', ${LEASE_MS}) then return slot end end`
+const PROLONG = `local won = redis.call('setnx', 'lock', ARGV[1]) redis.call('pexpire', 'lock', ${LEASE_MS}) return won`
+const JOIN = `if redis.call('scard', 'slots') == 2 then return 0 end
+  redis.call('sadd', 'slots', ARGV[1]) redis.call('pexpire', 'slots', ${LEASE_MS}, unpack(ARGV, 2)) return 1`
 
 interface Commands {
   take(): Promise<unknown>
@@ -34,6 +37,7 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
     'get-then-del': { free: async () => (await isOwner()) && redis.del('lock') },
     'no-lease': { take: () => redis.setnx('lock', owner) },
     'setnx-then-expire': { take: async () => (await redis.setnx('lock', owner)) && redis.pexpire('lock', LEASE_MS) },
+    'refusal-prolongs': { take: () => redis.eval(PROLONG, 0, owner) },
     'single-use': { take: async () => !results.some(Boolean) && take() },
     'remembers-refusal': { take: async () => results.every(Boolean) && take() },
     'remembers-holding': { take: async () => results.at(-1) || take() },
@@ -44,6 +48,8 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
     'renewal-is-silent': { renew: () => renew().then(() => true) },
     'renewal-goes-on': { renew: async () => (await renew()) || take() },
     'semaphore-correct': { take: () => redis.eval(TAKE_SLOT, 0, owner), free: freeSlot },
+    'semaphore-first-lease': { take: () => redis.eval(JOIN, 0, owner, 'NX'), free: () => redis.srem('slots', owner) },
+    'semaphore-last-lease': { take: () => redis.eval(JOIN, 0, owner), free: () => redis.srem('slots', owner) },
     'semaphore-counts-first': {
       take: async () => (await redis.keys('*')).length < 2 && (await redis.set(owner, owner, 'PX', LEASE_MS)) && owner,
       free: freeSlot,
