@@ -1,9 +1,10 @@
 /** The runs of the unchanged model near a counterexample, against which lines and changes are measured. */
-import { type AnyProtocol, Run, type ScheduledEvent, type System } from '../../kernel/index.js'
+import { type AnyProtocol, canonicalText, localJson, Run, type ScheduledEvent, type System, toJson } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import { optionsAt } from '../alternatives.js'
 import { Judge } from '../judge.js'
+import { clientHistory } from '../past.js'
 import type { PropertyBinder } from './changed-model.js'
 import type { Executions } from './executions.js'
 import { RECHECK_RUNS, runNear, unlessBroken, violatesAny } from './neighbourhood.js'
@@ -21,14 +22,26 @@ export interface ExplainedRun {
 }
 
 const SPECTRUM_RUNS = 300
-/** The failing runs, and as many passing ones, on which the disturbance of a change is measured. */
-const COMPARED_RUNS = 4
-/** The disturbance of a run that no longer reaches its `sometimes`. That of any other run is at most 3. */
+/** The runs on which the disturbance of a change is measured. A real fix leaves most passing runs as they were. */
+const COMPARED_RUNS = { passing: 10, failing: 4 }
+/** The disturbance of a run that no longer reaches its `sometimes`. That of any other run is at most 5. */
 const LOST_WITNESS = 6
+
+interface ComparedRun {
+  readonly schedule: readonly ScheduledEvent[]
+  /** For a passing run. A failing one must end differently. */
+  readonly outcome: readonly string[] | undefined
+}
+
+/** The responses of a run, and the last states of its nodes. */
+const outcomeOf = (run: Run): string[] => [
+  canonicalText(toJson(clientHistory(run).history)),
+  canonicalText(run.system.cluster.nodes.map((_, node) => localJson(run.system, run.last[node]!))),
+]
 
 export class ReferenceRuns {
   readonly spectrum: Spectrum
-  readonly #compared: Record<'failing' | 'passing', ScheduledEvent[][]> = { failing: [], passing: [] }
+  readonly #compared: Record<'failing' | 'passing', ComparedRun[]> = { failing: [], passing: [] }
   /** The `sometimes` properties that a recheck of the unchanged model reaches, each with the shortest run that does. */
   readonly #reached = new Map<AnyProperty, Run>()
   #quiescent = 0
@@ -55,7 +68,8 @@ export class ReferenceRuns {
       const { run, failsAt } = judged
       const side = failsAt === undefined ? 'passing' : 'failing'
       this.spectrum.add(failsAt === undefined ? run : run.prefix(failsAt), side)
-      if (this.#compared[side].length < COMPARED_RUNS) this.#compared[side].push(run.schedule())
+      if (this.#compared[side].length < COMPARED_RUNS[side])
+        this.#compared[side].push({ schedule: run.schedule(), outcome: side === 'passing' ? outcomeOf(run) : undefined })
     }
   }
 
@@ -68,14 +82,16 @@ export class ReferenceRuns {
     )
   }
 
-  /** Measures how far a changed system departs from the compared runs. It is infinite if one of them violates a property. */
-  disturbanceOf(system: System, bind: PropertyBinder): number {
+  /** Measures how far a changed system departs from the compared runs. It is infinite from `limit` on, or if one violates a property. */
+  disturbanceOf(system: System, bind: PropertyBinder, limit: number): number {
     const judge = new Judge(system)
     let sum = 0
-    for (const schedule of [...this.#compared.failing, ...this.#compared.passing]) {
+    for (const { schedule, outcome } of [...this.#compared.passing, ...this.#compared.failing]) {
       const { run, isExact } = follow(schedule, system)
-      if (violatesAny(run, judge, [this.explained.property, ...this.explained.others].map(bind))) return Infinity
       sum += Number(!isExact) + (run.length === schedule.length ? 0 : 2 - run.length / schedule.length)
+      if (outcome !== undefined) sum += outcomeOf(run).filter((part, i) => part !== outcome[i]).length
+      if (sum >= limit || violatesAny(run, judge, [this.explained.property, ...this.explained.others].map(bind)))
+        return Infinity
     }
     for (const [witness, run] of this.#reached)
       if (!judge.reaches(follow(run.schedule(), system).run, bind(witness))) sum += LOST_WITNESS

@@ -149,7 +149,7 @@ const VALUES_MAX = 6
 export function namedValues(evaluations: readonly Evaluation[]): string[] {
   const isRead = ({ site: { kind, node } }: Evaluation): boolean =>
     kind === 'value' &&
-    (node.type === 'MemberExpression' || (node.type === 'Identifier' && !isConstant(node))) &&
+    (node.type === 'MemberExpression' || bindingOf(node) !== undefined) &&
     (node.role !== 'MemberExpression.object' || node.parent.role === 'CallExpression.callee')
   const values = new Map(evaluations.filter(isRead).map(({ site, value }) => [textOf(site), valueText(value)]))
   return [...values].flatMap(([name, text]) => (text.includes('…') ? [] : `${name} = ${text}`)).slice(0, VALUES_MAX)

@@ -20,6 +20,8 @@ export interface ChangeCounts {
 
 /** Budgets in steps. A handler call, which a step needs only on a cache miss, counts as several. */
 const WORK = { trials: 250_000, rechecks: 350_000, perCall: 10 }
+/** A change that disturbs more than this many others is not measured to its end. */
+const CANDIDATES_MAX = 24
 /** Further lines with a passing change mostly hand on the same value. */
 const LINES_MAX = 3
 
@@ -59,15 +61,17 @@ export function tryChanges(
   let tried = 0
   while (tried < changes.length && spent < WORK.trials) {
     const change = changes[tried++]!
+    const limit = removing[CANDIDATES_MAX - 1]?.disturbance ?? Infinity
     ifRemoving(change, ({ system }, bind) =>
-      removing.push({ change, disturbance: reference.disturbanceOf(system, bind) }),
+      removing.push({ change, disturbance: reference.disturbanceOf(system, bind, limit) }),
     )
+    removing.sort((a, b) => Number(a.disturbance > b.disturbance) - Number(a.disturbance < b.disturbance))
   }
   const passing: ExpressionChange[] = []
   let rechecked = 0
   spent = 0
   const promising = removing.filter(({ disturbance }) => disturbance < Infinity)
-  for (const { change } of promising.sort((a, b) => a.disturbance - b.disturbance)) {
+  for (const { change } of promising) {
     if (passing.length === LINES_MAX || spent >= WORK.rechecks) break
     if (shared.has(change.site) || passing.some((other) => isOnSameLine(other, change))) continue
     rechecked++
