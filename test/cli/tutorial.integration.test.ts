@@ -90,7 +90,7 @@ test('the page of the tutorial shows the copy in flight', async () => {
   await quickly('check replication.check.ts --runs 100 --html report.html', { cwd })
   const { page, complaints } = await opened(join(cwd, 'report.html'))
   expect(await page.textContent('article.flying')).toMatch(/m1 copy\(.*\) primary → backup/)
-  expect([await page.locator('svg .message.flying').allTextContents(), complaints]).toEqual([['m1'], []])
+  expect([await page.locator('svg .message-label.flying').allTextContents(), complaints]).toEqual([['m1 copy'], []])
 })
 
 test.each([

@@ -42,7 +42,7 @@ export function messageMarks(
     : message.end === undefined
       ? stubLabelOf(message, geometry, end, isChosen, ink)
       : labelOf(message, start, end, { ...emphasis, isCrowded }, ink)
-  return { arrow, label: { ...text, key: `label ${message.id}` } }
+  return { arrow, label: { ...text, class: `message-label ${how}`, key: `label ${message.id}` } }
 }
 
 export const dot = ({ x, y }: Point, r: number, fill: Ink): Mark => ({
