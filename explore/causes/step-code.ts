@@ -1,5 +1,6 @@
 /** Describes an execution for a reader: the line of its result, its conditions with their values, and its lines. */
-import { isRecord } from 'immutable'
+import { isImmutable, isRecord } from 'immutable'
+import { hasPlainPrototype } from '../../kernel/base/index.js'
 import { bindingOf, type SyntaxNode } from '../../kernel/guards/source/index.js'
 import { Transition, toJson } from '../../kernel/index.js'
 import type { CodeCondition, CodeLine, StepCode, Trace } from '../../traces/index.js'
@@ -173,6 +174,8 @@ function operandsText({ site, operands = [] }: Evaluation): string {
 
 function valueText(value: unknown): string {
   if (value === undefined || value === null || typeof value === 'number') return String(value)
+  // The view of a machine's function or set keeps its content out of reach.
+  if (typeof value === 'object' && !isImmutable(value) && !Array.isArray(value) && !hasPlainPrototype(value)) return '…'
   try {
     return shortValueWords(toJson(value), VALUE_WIDTH_MAX)
   } catch {

@@ -4,9 +4,8 @@
  * All work is bounded by counts, so the result depends only on the trace and the model.
  */
 import { type CodeCondition, type CodeLine, codeLineText } from '../../traces/index.js'
-import { type ExpressionChange, editOf, listChanges } from './changes.js'
+import { editOf, listChanges } from './changes.js'
 import { lineTextOf } from './durable-line.js'
-import type { Evaluation } from './executions.js'
 import { type Site, siteLine } from './instrument.js'
 import { RECHECK_RUNS } from './neighbourhood.js'
 import { type ExplainedRun, ReferenceRuns } from './reference-runs.js'
@@ -64,7 +63,8 @@ export function rankSuspects(explained: ExplainedRun, nameOf: FileNamer): Rankin
   const { passing, counts } = tryChanges(changes, reference)
   const describe = ({ site, step }: Omit<Line, 'suspicion'>): Suspect => {
     const change = passing.find((each) => keyOf(each.site) === keyOf(site))
-    const at = change === undefined ? step : (firstChangedStep(change, logs) ?? step)
+    const at =
+      change !== undefined && logs[change.step - 1]?.some((each) => each.site === change.site) ? change.step : step
     const onLine = logs[at - 1]!.filter((each) => keyOf(each.site) === keyOf(site))
     const [condition, values] = [onLine.findLast(isCondition), namedValues(onLine)]
     return {
@@ -84,13 +84,4 @@ export function rankSuspects(explained: ExplainedRun, nameOf: FileNamer): Rankin
     runs: { failing: reference.spectrum.failing, passing: reference.spectrum.passing },
     changes: counts,
   }
-}
-
-function firstChangedStep(
-  { site, apply }: ExpressionChange,
-  logs: readonly (readonly Evaluation[])[],
-): number | undefined {
-  const isChanged = ({ site: own, value, operands = [] }: Evaluation) =>
-    own === site && apply(value, operands) !== value
-  return logs.findIndex((log) => log.some(isChanged)) + 1 || undefined
 }

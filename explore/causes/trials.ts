@@ -1,5 +1,6 @@
 /** Tries changes of one expression on a counterexample, and rechecks the most promising of those that make it pass. */
-import type { Run } from '../../kernel/index.js'
+import { type Run, systemKind } from '../../kernel/index.js'
+import { recordSteps } from '../../traces/index.js'
 import { Judge } from '../judge.js'
 import { type PropertyBinder, withChangedExpression } from './changed-model.js'
 import type { ExpressionChange } from './changes.js'
@@ -18,6 +19,11 @@ export interface ChangeCounts {
   readonly rechecked: number
 }
 
+export interface PassingChange extends ExpressionChange {
+  /** The step of the counterexample from which the changed model behaves differently. */
+  readonly step: number
+}
+
 /** Budgets in steps. A handler call, which a step needs only on a cache miss, counts as several. */
 const WORK = { trials: 250_000, rechecks: 350_000, perCall: 10 }
 /** A change that disturbs more than this many others is not measured to its end. */
@@ -28,12 +34,19 @@ const LINES_MAX = 3
 const isOnSameLine = (a: ExpressionChange, b: ExpressionChange): boolean =>
   a.site.source === b.site.source && siteLine(a.site) === siteLine(b.site)
 
+function firstDifference(original: Run, changed: Run): number {
+  const [before, after] = [original, changed].map((run) => recordSteps(run).map((step) => JSON.stringify(step)))
+  return (
+    before!.findIndex((text, i) => text !== after![i]) + 1 - systemKind(original.system).setupSteps(original.system)
+  )
+}
+
 /** Returns one passing change for each of a few lines. Those that disturb other runs least come first, then in the given order. */
 export function tryChanges(
   changes: readonly ExpressionChange[],
   reference: ReferenceRuns,
-): { passing: ExpressionChange[]; counts: ChangeCounts } {
-  const { trace, protocol, property, others, executions } = reference.explained
+): { passing: PassingChange[]; counts: ChangeCounts } {
+  const { trace, run, protocol, property, others, executions } = reference.explained
   let spent = 0
   /** The expressions that a property or an observer evaluates too. An edit would change those as well, unlike a trial. */
   const shared = new Set<Site>()
@@ -67,7 +80,7 @@ export function tryChanges(
     )
     removing.sort((a, b) => Number(a.disturbance > b.disturbance) - Number(a.disturbance < b.disturbance))
   }
-  const passing: ExpressionChange[] = []
+  const passing: PassingChange[] = []
   let rechecked = 0
   spent = 0
   const promising = removing.filter(({ disturbance }) => disturbance < Infinity)
@@ -81,7 +94,7 @@ export function tryChanges(
       spent += runs.reduce((sum, { length }) => sum + length, 0)
       const isPassing =
         hasPassed && !violatesAny(near, judge, others.map(bind)) && reference.isKeptBy(runs, judge, bind)
-      if (isPassing && !shared.has(change.site)) passing.push(change)
+      if (isPassing && !shared.has(change.site)) passing.push({ ...change, step: firstDifference(run, near) })
     })
   }
   return { passing, counts: { all: changes.length, tried, removing: removing.length, rechecked } }

@@ -42,6 +42,9 @@ export interface MachineOptions {
   readonly config?: string | object
 }
 
+/** Defined in pages, where nothing listens to calls. */
+declare const FAULTLINE_PAGE: true | undefined
+
 const DISABLED = leafOf(NO_OUTCOME)
 
 /** Purity check: the first `PURITY_CHECK_FIRST` calls of each function are repeated, and then one in `PURITY_CHECK_INTERVAL`. */
@@ -270,7 +273,7 @@ export class MachineSystem {
     try {
       const outcome = { answer: this.#call(place, evaluate, state, calls), read: [...this.#view.read] }
       const { listener } = actionCalls
-      if (listener?.model === this.machine.name)
+      if (typeof FAULTLINE_PAGE === 'undefined' && listener?.model === this.machine.name)
         listener.onCall(this.actions[action]!, this.config, this.#view.variables, outcome.answer !== NO_OUTCOME)
       return outcome
     } catch (error) {

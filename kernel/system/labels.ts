@@ -20,6 +20,9 @@ import type { State } from './layout.js'
 import type { Split } from './partitions.js'
 import type { System } from './system.js'
 
+/** Defined in pages, which embed no real code. */
+declare const FAULTLINE_PAGE: true | undefined
+
 /** An enabled event, and the index of the alternative taken. */
 export interface ChosenEvent {
   readonly event: number
@@ -90,7 +93,7 @@ function choiceOf(system: System, state: State, event: number, alternative: numb
  * operation, whatever that is; other events match by content.
  */
 export function resolveEvent(system: System, state: State, given: ScheduledEvent): ChosenEvent | undefined {
-  const scheduled = currentEventOf(system, given)
+  const scheduled = typeof FAULTLINE_PAGE === 'undefined' ? currentEventOf(system, given) : given
   const event = encode(system, scheduled)
   if (event === undefined || !isEnabled(system, state, event)) return undefined
   const count = system.alternativeCount(state, event)

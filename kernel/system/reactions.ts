@@ -16,6 +16,9 @@ import type { WithProgramResults } from './program-results.js'
 import { entryOf, STIMULUS, stimulusKind, stimulusOf, stimulusOperand } from './stimuli.js'
 import type { Timer } from './timers.js'
 
+/** Defined in pages, which embed no real code. */
+declare const FAULTLINE_PAGE: true | undefined
+
 export interface Completion {
   /** Sequential id across all reactions. */
   readonly id: number
@@ -168,7 +171,7 @@ export class Reactions {
 
   #react(local: number, stimulus: number): number {
     const first = this.#reactions.length
-    if (stimulus === ACT && this.cluster.clock === null) {
+    if (typeof FAULTLINE_PAGE === 'undefined' && stimulus === ACT && this.cluster.clock === null) {
       const labels = this.locals.actionsOf(local)
       this.#offers.set(first, { local, labels })
       for (const _ of labels) this.#reactions.push(undefined)
@@ -243,6 +246,7 @@ export class Reactions {
       case STIMULUS.proceed:
         return this.#outcome(location, definition.runtime?.proceed, [state, context], local)
       case STIMULUS.act:
+        if (typeof FAULTLINE_PAGE !== 'undefined') return []
         return this.locals.actionsOf(local).map((label, i) => {
           if ((wanted ?? i) !== i) return [label, new Transition(state, [])]
           return [label, this.#outcome(location, definition.actions!.take, [state, label, context], local)[0]![1]]

@@ -13,6 +13,9 @@ import type { Rename } from '../value/rename.js'
 /** A timer as `setTimer` accepts it and as its handler receives it. */
 export type Timer = string | { readonly type: string }
 
+/** Defined in pages, which embed no implementation. */
+declare const FAULTLINE_PAGE: true | undefined
+
 /** Each timer of a model takes one bit of a local state. */
 const TIMERS_MAX = 20
 
@@ -91,7 +94,8 @@ export class Timers {
 
   /** Returns the set in which the timer is present or absent. */
   with(set: number, id: number, isPresent: boolean): number {
-    if (!this.options.isOpen) return isPresent ? set | (1 << id) : set & ~(1 << id)
+    if (typeof FAULTLINE_PAGE !== 'undefined' || !this.options.isOpen)
+      return isPresent ? set | (1 << id) : set & ~(1 << id)
     const others = this.in(set).filter((each) => each !== id)
     const ids = isPresent ? this.#sorted([...others, id]) : others
     const key = ids.join()

@@ -40,6 +40,8 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['refusal-prolongs --config pause', LEAK, /each attempt of theirs prolongs it/],
   ['semaphore-last-lease --config pause', LEAK, /each attempt of theirs prolongs it/],
   ['semaphore-first-lease --config pause', 'at most 2 processes hold the lock', /so 3 hold it within their leases/],
+  ['takes-over-blindly --config takeover', SHARED, /app2 and app3 hold the lock at once/],
+  ['renewal-first-term-only --config second-term', SHARED, /runs out unnoticed/],
   ['pooled-advisory-lock', LEAK, /released.*a new process is refused/],
 ]
 

@@ -83,7 +83,9 @@ function configsOf({ leaseMs, renews }: LockSettings): Record<string, LockConfig
     contendsAtMs,
     startsHeld: true,
   }
-  return { ...untimed, pause, expiry, ...(renews && { renewal }) }
+  const takeover: LockConfig = { ...expiry, releases: 0, contenders: 2, startsHeld: true }
+  const secondTerm: LockConfig = { ...releasing, tickMs, isAlone: true, renewalTicks: RENEWAL_TICKS_PER_LEASE + 2 }
+  return { ...untimed, pause, expiry, takeover, ...(renews && { renewal, 'second-term': secondTerm }) }
 }
 
 function workloadOf({ releases, contendsAtMs, startsHeld }: LockConfig, processes: number): object[][] {
@@ -118,7 +120,7 @@ export function distributedLock(options: DistributedLockOptions): Suite {
   if (leaseMs !== undefined || renews) expectCount(caller, 'leaseMs', leaseMs, RENEWAL_TICKS_PER_LEASE)
   const settings = { limit, leaseMs, renews, hasToken: false }
   const configs = configsOf(settings)
-  const processesOf = ({ isAlone }: LockConfig): number => (isAlone ? 1 : limit + 1)
+  const processesOf = ({ isAlone, contenders = 1 }: LockConfig): number => (isAlone ? 1 : limit + contenders)
   const given = {
     name,
     file,

@@ -15,7 +15,7 @@ function noteGaps({ limit, leaseMs, renews, hasToken }: LockSettings): void {
     ...(hasToken ? [] : ['fencing tokens (needs token)']),
     ...(leaseMs === undefined ? ['expiry (needs leaseMs)'] : []),
     ...(renews ? [] : ['renewal (needs renews)']),
-    `more than ${limit + 1} processes, or concurrent calls in one`,
+    `more than ${limit + (leaseMs === undefined ? 1 : 2)} processes, or concurrent calls in one`,
     ...(leaseMs === undefined ? [] : ['anything that takes more than two leases']),
     'servers that fail',
     'clocks that drift',
@@ -57,11 +57,24 @@ class LockRules {
     const { limit } = this.settings
     const holders = this.entitled(view)
     if (holders.length > limit) return `${namesOf(holders)} hold the lock at once.`
+    const { renewalTicks } = view.config as LockConfig
+    if (renewalTicks !== undefined)
+      return holders.length === 0 ? undefined : this.lapse(view, holders[0]!.id, renewalTicks)
     // A release or a late request can free the lock after all have contended. Without releases, a contender is still to come.
     if (holders.length < limit || (view.config as LockConfig).releases === 0) return undefined
     const isShared = (probe: LockProbe) => probe.admitsNewcomer() && holders.every(({ id }) => holds(probe.showOf(id)))
     if (!lookAhead(view, isShared)) return undefined
     return `${namesOf(holders)} ${limit === 1 ? 'holds' : 'hold'} the lock, but a new process acquires it too${view.time > 0 ? '. Is leaseMs longer than the real lease?' : '.'}`
+  }
+
+  private lapse(view: AnyView, holder: string, ticks: number): string | undefined {
+    const isExceeded = lookAhead(view, (probe) => {
+      probe.pass(ticks)
+      const newcomers = Array.from({ length: this.settings.limit })
+      return newcomers.every(() => probe.admitsNewcomer()) && holds(probe.showOf(holder))
+    })
+    if (!isExceeded) return undefined
+    return `If ${holder} keeps the lock from here, without any fault, its lease runs out unnoticed and others take its place.`
   }
 
   misorderedToken(view: AnyView): string | undefined {
@@ -166,7 +179,7 @@ export function lockProperties(
     never(
       'a lock that nobody holds is free',
       orAfterPause('leak'),
-      where(({ releases, time }) => releases > 0 && time !== 'late'),
+      where(({ releases, time, renewalTicks }) => releases > 0 && time !== 'late' && renewalTicks === undefined),
     ),
     leaseMs !== undefined &&
       never("a late process leaves its successor's lock alone", (view) => pauses.disturbance(view), when('paused')),

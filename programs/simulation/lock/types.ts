@@ -42,8 +42,12 @@ export interface LockConfig {
   readonly tickMs: number
   /** Whether there is only one process, which leaves few enough states to search. */
   readonly isAlone?: boolean
-  /** If given, the last process tries to acquire at these times, and not when its client says so. */
+  /** If given, the processes beyond the limit try to acquire at these times, and not when a client says so. */
   readonly contendsAtMs?: readonly number[]
+  /** The number of those processes. Default: 1. */
+  readonly contenders?: number
+  /** If given, each holder is run ahead by this many ticks, in which its renewals must keep others out. */
+  readonly renewalTicks?: number
   /** Whether the other processes acquire during their start. */
   readonly startsHeld?: boolean
 }

@@ -38,6 +38,13 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
     'no-lease': { take: () => redis.setnx('lock', owner) },
     'setnx-then-expire': { take: async () => (await redis.setnx('lock', owner)) && redis.pexpire('lock', LEASE_MS) },
     'refusal-prolongs': { take: () => redis.eval(PROLONG, 0, owner) },
+    'takes-over-blindly': {
+      async take() {
+        const deadline = String(Date.now() + LEASE_MS)
+        if (await redis.setnx('lock', deadline)) return deadline
+        return Number((await redis.get('lock')) ?? Infinity) < Date.now() && (await redis.set('lock', deadline))
+      },
+    },
     'single-use': { take: async () => !results.some(Boolean) && take() },
     'remembers-refusal': { take: async () => results.every(Boolean) && take() },
     'remembers-holding': { take: async () => results.at(-1) || take() },
@@ -45,6 +52,7 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
     'renewal-correct': { renew },
     'renewal-extends': { renew: async () => (await isOwner()) && redis.pexpire('lock', LEASE_MS) },
     'renewal-retakes': { renew: () => redis.set('lock', owner, 'PX', LEASE_MS) },
+    'renewal-first-term-only': { renew: async () => attempts > 1 || renew() },
     'renewal-is-silent': { renew: () => renew().then(() => true) },
     'renewal-goes-on': { renew: async () => (await renew()) || take() },
     'semaphore-correct': { take: () => redis.eval(TAKE_SLOT, 0, owner), free: freeSlot },

@@ -48,7 +48,7 @@ export async function createLockClient(
     show.status = 'releasing'
     show.status = (await attempt(() => client.release(handle))) === false ? 'not released' : 'released'
   }
-  if (self === nodes.app!.at(-1))
+  if (nodes.app!.slice(-(config.contenders ?? 1)).includes(self))
     for (const atMs of config.contendsAtMs ?? [])
       setTimeout(() => (show.status ?? 'refused') === 'refused' && acquire(), atMs)
   else if (config.startsHeld) await acquire()
