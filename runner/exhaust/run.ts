@@ -28,6 +28,9 @@ import type { ExhaustFlags } from './options.js'
 import { type SearchPlan, searchPlan } from './plan.js'
 import type { ExhaustOutcome } from './search.js'
 
+/** The instrumented copy of a model takes tens of megabytes, which a search with less memory than this needs for itself. */
+const LINES_MEMORY_MIN = 256 * 2 ** 20
+
 export interface ExhaustRun {
   readonly outcome: ExhaustOutcome
   readonly context: ExhaustContext
@@ -62,7 +65,8 @@ export function searchRunner(
   const free = uniqueNamer()
   return async (plan) => {
     // A checkpoint does not say which code the earlier part of its search reached.
-    const lines = flags.suggestsFaults && !flags.resume ? new LineWatch(pool) : undefined
+    const hasRoom = (flags.memoryLimit ?? Infinity) >= LINES_MEMORY_MIN
+    const lines = flags.suggestsFaults && !flags.resume && hasRoom ? new LineWatch(pool) : undefined
     const search = (target: SearchPlan['target']) => exhaustWithAssertions(pool, { ...plan, target }, stop, onProgress)
     const searched = concludeSearch(await withSupportedProperties(plan.target, search), plan)
     const advised = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)

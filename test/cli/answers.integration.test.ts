@@ -19,11 +19,11 @@ test("a planted bug's report starts with the bug, its cause, and the divergence 
   expect(stdout.match(/^Also violated, in \d+ steps: /gm)).toHaveLength(2)
 })
 
-test("Raft's figure 8 fits in 95 lines with every payload and every field that the property reads, and --verbose shows the rest", async () => {
+test("Raft's figure 8 fits in 82 lines with every payload and every field that the property reads, and --verbose shows the rest", async () => {
   const cwd = folder()
   const { stdout } = await quickly('check raft/commits-earlier-terms', { cwd })
-  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(95)
-  for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'ledger: committed'])
+  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(82)
+  for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'committed: [0] = '])
     expect(stdout).toContain(change)
   expect(stdout).toMatch(/^SHORTENED --verbose adds /m)
   expect(stdout).toContain('✓ 20 more: 14 passed ')

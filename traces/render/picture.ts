@@ -19,6 +19,7 @@ import {
   payloadLimitOf,
   rowPhrases,
   withoutOperationIds,
+  withPayloadReferences,
 } from './words/event.js'
 import { responsePhrases } from './words/operation.js'
 import { detailPhrases, fullEffectPhrases, isIdle, notePhrases } from './words/step.js'
@@ -214,7 +215,8 @@ function wordLines(
     : fullEffectPhrases(scene, step, limit, named)
   const idle = isIdle(step, effects.length + ends.length) ? [phrase('changes nothing', 'dim')] : []
   const { location, condition } = codePhrases(scene, row, wordsWidth)
-  const does = [...lead, ...effects, ...idle, ...location]
+  const shown = [...payload, ...event].map(({ text }) => text).join()
+  const does = [...lead, ...withPayloadReferences(step, shown, effects), ...idle, ...location]
   const violated = row.last === scene.trace.steps.length ? [endWords(scene.trace)] : []
   // Client responses get their own lines: they are the externally visible behaviour.
   const paragraphs = [payload, does, condition, ...[...detailPhrases(step), ...ends].map((each) => [each]), violated]

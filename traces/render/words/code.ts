@@ -24,13 +24,30 @@ function fittedLocation(location: CodeLine, width: number): string {
   return shortened.find((text) => widthOf(text) <= width - CONTINUATION_WIDTH) ?? parts.at(-1)!
 }
 
+/** The line that a step shows, if any. */
+function shownLine({ trace, marked }: Scene, at: number): CodeLine | undefined {
+  const { location, decidedBy } = trace.code?.steps[at] ?? {}
+  if (decidedBy !== undefined && trace.steps[at]!.changes.length === 0) return decidedBy
+  return marked.has(trace.steps[at]!) ? location : undefined
+}
+
+/** A file is named without its folders if it is the last of that name that the diagram has shown. */
+function abbreviated<Line extends CodeLine>(scene: Scene, at: number, line: Line): Line {
+  const nameOf = ({ file }: CodeLine): string => file.slice(file.lastIndexOf('/') + 1)
+  for (let earlier = at - 1; earlier >= 0; earlier--) {
+    const other = shownLine(scene, earlier)
+    if (other !== undefined && nameOf(other) === nameOf(line)) return other.file === line.file ? { ...line, file: nameOf(line) } : line
+  }
+  return line
+}
+
 /** A step that changes no state gives the condition that decided that. Any other gives its line if it is marked. */
 export function codePhrases(scene: Scene, row: StepRow, width: number): CodePhrases {
-  const { location, decidedBy } = scene.trace.code?.steps[row.last - 1] ?? {}
-  if (decidedBy !== undefined && row.step.changes.length === 0)
-    return { location: [], condition: [conditionPhrase(decidedBy, width)] }
-  const isShown = location !== undefined && scene.marked.has(row.step)
-  return { location: isShown ? [phrase(escapeInvisible(fittedLocation(location, width)), 'dim')] : [], condition: [] }
+  const shown = shownLine(scene, row.last - 1)
+  if (shown === undefined) return { location: [], condition: [] }
+  const line = abbreviated(scene, row.last - 1, shown)
+  if ('outcome' in line) return { location: [], condition: [conditionPhrase(line as CodeCondition, width)] }
+  return { location: [phrase(escapeInvisible(fittedLocation(line, width)), 'dim')], condition: [] }
 }
 
 function conditionPhrase(condition: CodeCondition, width: number): Phrase {

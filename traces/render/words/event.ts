@@ -120,6 +120,20 @@ export function payloadLimitOf(scene: Scene, step: TraceStep, limit: WidthLimit)
   return scene.marked.has(step) ? limit.whole : limit.wide
 }
 
+/** A shorter value is easier to read again than to look up. */
+const REFERRED_WIDTH_MIN = 40
+
+/** Refers to the long values of a payload that the step has just shown in full, as in `m1.revision`. */
+export function withPayloadReferences(step: TraceStep, shown: string, effects: readonly Phrase[]): readonly Phrase[] {
+  if (step.event.type !== 'deliver' || !hasPayload(step)) return effects
+  return Object.entries(step.event.message as { readonly [field: string]: Json }).reduce((phrases, [field, value]) => {
+    const text = valueWords(value)
+    if (text.length < REFERRED_WIDTH_MIN || !shown.includes(text)) return phrases
+    const reference = `${step.message}.${escapeInvisible(field)}`
+    return phrases.map((each) => ({ ...each, text: each.text.split(text).join(reference) }))
+  }, effects)
+}
+
 /** The id of an operation in a payload only says whom to answer, which the diagram shows. */
 export function withoutOperationIds(step: TraceStep): TraceStep {
   const { event } = step
