@@ -1,7 +1,10 @@
 /** Converts a request of the workload to a message for a program, and the response to the outcome of the operation. */
+import { isUtf8 } from 'node:buffer'
+import * as zlib from 'node:zlib'
 import { type ErasedEffect, type Json, toJson } from '../../../kernel/index.js'
 import { decodeValue, type Encoded, encodeValue } from '../guest/environment/codec.js'
-import type { HttpRequestData, HttpResponseData } from '../guest/environment/http-message.js'
+import { codingsOf, decodeContent } from '../guest/environment/content-coding.js'
+import { type HttpRequestData, type HttpResponseData, valuesOfHeader } from '../guest/environment/http-message.js'
 import type { WireResult } from '../wire.js'
 import type { RequestDetails } from './request.js'
 
@@ -23,11 +26,23 @@ export function encodeRequest(line: string, details: RequestDetails | undefined,
 }
 
 export const headerValuesOf = ({ headers }: HttpResponseData, wanted: string): string[] =>
-  headers.flatMap(([name, value]) => (name === wanted.toLowerCase() ? value : []))
+  valuesOfHeader(headers, wanted.toLowerCase())
+
+/** A body that cannot be decompressed stays as it is. */
+function decompressedBodyOf({ headers, body }: HttpResponseData): HttpResponseData['body'] {
+  const codings = codingsOf(headers)
+  if (body === null || codings.length === 0) return body
+  try {
+    const bytes = Buffer.from(decodeContent(zlib, codings, Buffer.from(body)))
+    return isUtf8(bytes) ? bytes.toString() : bytes
+  } catch {
+    return body
+  }
+}
 
 /** JSON is parsed, bytes that are not text become Base64, and no content is `null`. */
 export function parsedBodyOf(response: HttpResponseData): Json {
-  const { body } = response
+  const body = decompressedBodyOf(response)
   if (body === null || body.length === 0) return null
   if (typeof body !== 'string') return Buffer.from(body).toString('base64')
   try {

@@ -4,6 +4,7 @@
  */
 import { firstDivergence, HistoryTree, historyKeyOf } from '../../shared/index.js'
 import type { NodeInstance } from '../guest/environment/boundary.js'
+import { isProvisional } from '../guest/environment/http-message.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
 import type { NodeInput, NodeMemory } from '../wire.js'
@@ -140,5 +141,5 @@ const memoryOf = ({ instance }: LiveNode): NodeMemory =>
 function factsOf(input: NodeInput): InputFacts {
   if (input.kind === 'start') return { disk: JSON.stringify(input.disk) }
   if (input.kind === 'timer') return { firedTimer: input.id }
-  return input.kind === 'reply' ? { answeredCall: input.id } : {}
+  return input.kind === 'reply' && !isProvisional(input.result) ? { answeredCall: input.id } : {}
 }

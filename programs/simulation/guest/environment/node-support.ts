@@ -1,9 +1,9 @@
 /** The services of the environment that the runtime of a node uses. */
 import { type Encoded, EncodingError, encodeValue } from './codec.js'
 import { isHttpRequestData } from './http-message.js'
-import type * as FetchPart from './library/fetch.js'
+import type * as HandlerPart from './library/fetch-handler.js'
 import { loadPart, requireModule } from './modules.js'
-import type { NodePort } from './port.js'
+import type { HttpExchange, NodePort } from './port.js'
 import { createRandomStream } from './random.js'
 import { refuseUse } from './refusals.js'
 import { type ProgramExports, running } from './running.js'
@@ -20,7 +20,7 @@ function createLoadingPort(node: NodePort): NodePort {
     randomUint32: createRandomStream('shared modules'),
     setTimer: refuse('set a timer'),
     http: { listen: refuse('listen'), freePort: refuse('listen') },
-    call: refuse('call a node'),
+    request: refuse('call a node'),
     connect: refuse('open a connection'),
   })
 }
@@ -67,10 +67,10 @@ export function methodNamesOf(methods: unknown): string[] {
   return [...names]
 }
 
-export function callMethod(methods: object, name: string, args: readonly unknown[]): unknown {
+export function callMethod(methods: object, name: string, args: readonly unknown[], exchange?: HttpExchange): unknown {
   const method = (methods as Record<string, unknown>)[name]
   if (typeof method !== 'function') throw new TypeError(`the node has no method named ${name}`)
-  if (name === 'fetch' && isHttpRequestData(args[0]))
-    return (loadPart('fetch') as typeof FetchPart).serveRequest(args[0], method.bind(methods))
+  if (name === 'fetch' && exchange !== undefined && isHttpRequestData(args[0]))
+    return (loadPart('fetch-handler') as typeof HandlerPart).serveRequest(args[0], exchange, method.bind(methods))
   return method.apply(methods, args)
 }

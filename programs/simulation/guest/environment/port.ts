@@ -38,11 +38,33 @@ export interface ClientConnection {
 export interface HttpResponder {
   /** `pattern` is the matched route, such as `/orders/:id`, if the framework exposes it. */
   reply(response: HttpResponseData, pattern: string | undefined): void
-  /** Closes the connection without a response. */
-  reset(): void
+  /** Closes the connection before the response is complete. */
+  fail(error: Error): void
 }
 
-export type HttpAcceptor = (request: HttpRequestData, responder: HttpResponder) => void
+/** The connection of a request whose reply is not complete. */
+export interface HttpExchange {
+  /** False for a client of the workload, which waits for the whole reply and never disconnects. */
+  readonly isFromNode: boolean
+  /** Sends the headers and the body so far. */
+  flush(response: HttpResponseData): void
+  /** Asks the client to report a disconnect, which costs two messages. `flush` asks too. */
+  watch(): void
+  onDisconnect: (() => void) | undefined
+}
+
+export type HttpAcceptor = (request: HttpRequestData, exchange: HttpExchange, responder: HttpResponder) => void
+
+/** Receives the headers and the body so far, which only grows. */
+export type HttpProgressListener = (response: HttpResponseData) => void
+
+export interface HttpCall {
+  readonly reply: Promise<HttpResponseData>
+  /** Until this is called or the step ends, `abandon` or an exit of the process takes the request back. */
+  markWritten(): void
+  /** Closes the connection. The request may still take effect, and `reply` may still settle. */
+  abandon(): void
+}
 
 export interface HttpPorts {
   /** Whether the program has created a server. */
@@ -68,7 +90,7 @@ export interface NodePort {
   clearTimer(id: number): void
   randomUint32(): number
   addresses(): readonly string[]
-  call(to: string, method: string, args: readonly unknown[]): Promise<unknown>
+  request(to: string, request: HttpRequestData, onProgress: HttpProgressListener): HttpCall
   servers(): readonly ServerNode[]
   /** Whether a connection opens in a later step, so that other events can come first. */
   delaysConnections(): boolean

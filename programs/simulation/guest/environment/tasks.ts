@@ -4,6 +4,7 @@ import { type AsyncContext, running } from './running.js'
 const resolved = Promise.resolve()
 let ticks: (() => void)[] = []
 const lateTasks: (() => void)[] = []
+const finalTasks: (() => void)[] = []
 
 export function expectFunction(callback: unknown): void {
   if (typeof callback === 'function') return
@@ -57,9 +58,14 @@ export function afterMicrotasks(callback: () => void): void {
   lateTasks.push(bindContext(callback))
 }
 
-/** Runs the oldest callback of `afterMicrotasks`, and its ticks. Returns whether there was one. */
+/** Runs a callback when the step has nothing else to do. */
+export function atEndOfStep(callback: () => void): void {
+  finalTasks.push(bindContext(callback))
+}
+
+/** Runs the oldest callback of `afterMicrotasks` or else of `atEndOfStep`, and its ticks. Returns whether there was one. */
 export function runLateTask(): boolean {
-  const task = lateTasks.shift()
+  const task = lateTasks.shift() ?? finalTasks.shift()
   if (task === undefined) return false
   runTask(task)
   runTicks()

@@ -1,6 +1,6 @@
 /** The HTTP servers of one node, by port. */
 import type { HttpRequestData } from '../environment/http-message.js'
-import type { HttpAcceptor, HttpPorts, HttpResponder } from '../environment/port.js'
+import type { HttpAcceptor, HttpExchange, HttpPorts, HttpResponder } from '../environment/port.js'
 
 const FIRST_FREE_PORT = 32_768
 
@@ -34,7 +34,7 @@ export class HttpListeners implements HttpPorts {
   }
 
   /** Calls `reply` or `fail` once, as soon as the program answers, so that the answer keeps its place among the effects. */
-  serve(request: HttpRequestData, reply: HttpResponder['reply'], fail: (error: Error) => void): void {
+  serve(request: HttpRequestData, exchange: HttpExchange, reply: HttpResponder['reply'], fail: (error: Error) => void): void {
     const accept = this.acceptorFor(request)
     if (accept === undefined) {
       fail(Object.assign(new Error('connection refused'), { code: 'ECONNREFUSED', definite: true }))
@@ -46,9 +46,9 @@ export class HttpListeners implements HttpPorts {
       isOpen = false
       action()
     }
-    accept(request, {
+    accept(request, exchange, {
       reply: (response, pattern) => end(() => reply(response, pattern)),
-      reset: () => end(() => fail(Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' }))),
+      fail: (error) => end(() => fail(error)),
     })
   }
 

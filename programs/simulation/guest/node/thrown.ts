@@ -3,10 +3,11 @@ import { type Encoded, encodeValue } from '../environment/codec.js'
 import { encodeOrRefuse } from '../environment/node-support.js'
 
 const ENGINE_ERRORS = [RangeError, ReferenceError, SyntaxError, TypeError]
+const NETWORK_FAILURES = ['fetch failed', 'terminated']
 
-/** The classes that suggest faulty code, whoever threw them. A failed `fetch` is a `TypeError` too, but an expected one. */
+/** The classes that suggest faulty code, whoever threw them. A broken `fetch` is a `TypeError` too, but an expected one. */
 export const isLikelyDefect = (error: unknown): boolean =>
-  ENGINE_ERRORS.some((type) => error instanceof type) && (error as Error).message !== 'fetch failed'
+  ENGINE_ERRORS.some((type) => error instanceof type) && !NETWORK_FAILURES.includes((error as Error).message)
 
 /** `node:assert`, Chai and others share this name. */
 export const isFailedAssertion = (error: unknown): boolean => error instanceof Error && error.name === 'AssertionError'

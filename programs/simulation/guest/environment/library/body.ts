@@ -1,29 +1,49 @@
 /** The body of a request or response. It becomes a stream only if the program asks for one, which is much slower. */
 import { refuseUse } from '../core.js'
+import { DOMException } from './dom-exception.js'
+import { readsOf } from './http-wire.js'
 import { TextDecoder, TextEncoder } from './text.js'
 
 type Content = Uint8Array | ReadableStream<Uint8Array>
 
 const tagOf = (value: unknown): unknown => (value as { [Symbol.toStringTag]?: string })[Symbol.toStringTag]
 
-async function readAll(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {
-  const reader = stream.getReader()
+/** `onWait` gets the chunks so far before each read. */
+export async function readAll(
+  reader: ReadableStreamDefaultReader<Uint8Array>,
+  onWait?: (chunks: readonly Uint8Array[]) => void,
+): Promise<Uint8Array> {
   const chunks: Uint8Array[] = []
-  for (let next = await reader.read(); !next.done; next = await reader.read()) {
-    if (!(next.value instanceof Uint8Array)) throw new TypeError('Received non-Uint8Array chunk')
-    chunks.push(next.value)
+  for (;;) {
+    onWait?.(chunks)
+    const { done, value } = await reader.read()
+    if (done) return new Uint8Array(Buffer.concat(chunks))
+    if (!(value instanceof Uint8Array)) throw new TypeError('Received non-Uint8Array chunk')
+    chunks.push(value)
   }
-  return new Uint8Array(Buffer.concat(chunks))
+}
+
+function streamOf(source: AsyncIterable<string | Uint8Array>): ReadableStream<Uint8Array> {
+  const chunks = source[Symbol.asyncIterator]()
+  const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
+    const { done, value } = await chunks.next()
+    if (done) controller.close()
+    else controller.enqueue(new Uint8Array(Buffer.from(value)))
+  }
+  return new ReadableStream({ pull, cancel: async () => void (await chunks.return?.()) }, { highWaterMark: 0 })
 }
 
 export class BodyContent {
   #content: Content
   #isRead = false
+  #isAborted = false
 
   constructor(
     content: Content,
     /** The default for the header `content-type`. */
     readonly type?: string,
+    /** Whether the program gave a stream, which has no length and cannot be sent twice. */
+    readonly isStream = !(content instanceof Uint8Array),
   ) {
     this.#content = content
   }
@@ -33,9 +53,13 @@ export class BodyContent {
     if (source instanceof ArrayBuffer) return new BodyContent(new Uint8Array(source.slice(0)))
     if (ArrayBuffer.isView(source))
       return new BodyContent(new Uint8Array(source.buffer, source.byteOffset, source.byteLength).slice())
-    if (tagOf(source) === 'ReadableStream') return new BodyContent(source as Content)
+    if (tagOf(source) === 'ReadableStream') {
+      const content = new BodyContent(source as Content)
+      if (content.#isUnusable) throw new TypeError('Response body object should not be disturbed or locked')
+      return content
+    }
     if (Object(source)[Symbol.asyncIterator] !== undefined)
-      return refuseUse('an async iterable as an HTTP body is not simulated: use a ReadableStream')
+      return new BodyContent(streamOf(source as AsyncIterable<Uint8Array>))
     const type = tagOf(source) === 'URLSearchParams' ? 'application/x-www-form-urlencoded' : 'text/plain'
     return new BodyContent(new TextEncoder().encode(String(source)), `${type};charset=UTF-8`)
   }
@@ -48,10 +72,10 @@ export class BodyContent {
   get stream(): ReadableStream<Uint8Array> {
     const content = this.#content
     if (!(content instanceof Uint8Array)) return content
-    const hasData = !this.#isRead && content.length > 0
+    const chunks = this.#isRead ? [] : readsOf(content)
     this.#content = new ReadableStream({
       start(controller) {
-        if (hasData) controller.enqueue(content)
+        for (const chunk of chunks) controller.enqueue(chunk)
         controller.close()
       },
     })
@@ -65,12 +89,17 @@ export class BodyContent {
 
   /** Consumes the body. The result is a promise only for a stream. */
   read(): Uint8Array | Promise<Uint8Array> {
-    const content = this.#take()
-    return content instanceof Uint8Array ? content : readAll(content)
+    const content = this.take()
+    return content instanceof Uint8Array ? content : readAll(content.getReader())
+  }
+
+  /** After an abort of its `fetch`, a body cannot be read, even if all of it has arrived. */
+  abort(): void {
+    this.#isAborted = true
   }
 
   transfer(): BodyContent {
-    return new BodyContent(this.#take())
+    return new BodyContent(this.take(), undefined, this.isStream)
   }
 
   clone(): BodyContent {
@@ -78,17 +107,22 @@ export class BodyContent {
     if (this.#content instanceof Uint8Array) return new BodyContent(this.#content.slice())
     const [kept, copy] = this.#content.tee()
     this.#content = kept
-    return new BodyContent(copy)
+    return new BodyContent(copy, undefined, this.isStream)
   }
 
-  #take(): Content {
+  take(): Content {
     this.#expectUsable()
+    if (this.#isAborted) throw new DOMException('The operation was aborted.', 'AbortError')
     this.#isRead = true
     return this.#content
   }
 
+  get #isUnusable(): boolean {
+    return this.isUsed || (this.#content as ReadableStream).locked
+  }
+
   #expectUsable(): void {
-    if (this.isUsed || (this.#content as ReadableStream).locked)
+    if (this.#isUnusable)
       throw new TypeError('Body is unusable: Body has already been read')
   }
 }

@@ -13,8 +13,25 @@ function toValue(value: unknown): string {
   return text
 }
 
+let sealHeaders: (headers: Headers, date: (() => string) | undefined) => void
+
+/** Makes the headers immutable. `date` gives the value of that header if there is none; iteration leaves it out. */
+export function seal(headers: Headers, date?: () => string): Headers {
+  sealHeaders(headers, date)
+  return headers
+}
+
 export class Headers {
   readonly #values = new Map<string, string[]>()
+  #isSealed = false
+  #date: (() => string) | undefined
+
+  static {
+    sealHeaders = (headers, date) => {
+      headers.#isSealed = true
+      headers.#date = date
+    }
+  }
 
   constructor(init: HeadersSource = []) {
     for (const pair of Symbol.iterator in init ? init : Object.entries(init)) {
@@ -24,15 +41,16 @@ export class Headers {
   }
 
   append(name: string, value: string): void {
-    this.#values.set(toName(name), [...(this.#values.get(toName(name)) ?? []), toValue(value)])
+    this.#mutable().set(toName(name), [...(this.#values.get(toName(name)) ?? []), toValue(value)])
   }
 
   set(name: string, value: string): void {
-    this.#values.set(toName(name), [toValue(value)])
+    this.#mutable().set(toName(name), [toValue(value)])
   }
 
   get(name: string): string | null {
-    return this.#values.get(toName(name))?.join(toName(name) === 'cookie' ? '; ' : ', ') ?? null
+    const key = toName(name)
+    return this.#values.get(key)?.join(key === 'cookie' ? '; ' : ', ') ?? (key === 'date' ? this.#date?.() : null) ?? null
   }
 
   getSetCookie(): string[] {
@@ -40,11 +58,11 @@ export class Headers {
   }
 
   has(name: string): boolean {
-    return this.#values.has(toName(name))
+    return this.get(name) !== null
   }
 
   delete(name: string): void {
-    this.#values.delete(toName(name))
+    this.#mutable().delete(toName(name))
   }
 
   *entries(): Generator<[string, string]> {
@@ -71,5 +89,10 @@ export class Headers {
 
   get [Symbol.toStringTag](): string {
     return 'Headers'
+  }
+
+  #mutable(): Map<string, string[]> {
+    if (this.#isSealed) throw new TypeError('immutable')
+    return this.#values
   }
 }

@@ -1,7 +1,9 @@
-/** `http.IncomingMessage`, and the socket of one HTTP exchange. Messages travel whole, so the socket carries no bytes. */
+/** `http.IncomingMessage`, and the socket of one HTTP exchange. Messages bypass the socket, which carries no bytes. */
+import type { EventEmitter } from 'node:events'
 import type { Readable as NodeReadable } from 'node:stream'
-import { refuseUse } from '../core.js'
-import type { HttpContent } from '../http-message.js'
+import { afterMicrotasks, isCalledByUser, refuseUse } from '../core.js'
+import type { HeaderLines } from '../http-message.js'
+import { readsOf } from './http-wire.js'
 import { Socket } from './socket.js'
 import { streamModule } from './stream.js'
 
@@ -34,7 +36,20 @@ export function callableClass<T extends object, Args extends unknown[]>(
   return Object.defineProperty(Class, 'name', { value: name }) as never
 }
 
+/** Calls `action` whenever the user's own code adds a listener for one of `events`. Packages add them to every message. */
+export function onUserListener(emitter: EventEmitter, events: readonly unknown[], action: () => void): void {
+  for (const method of ['addListener', 'on', 'once', 'prependListener', 'prependOnceListener']) {
+    function listen(this: object, ...args: unknown[]): unknown {
+      if (events.includes(args[0]) && isCalledByUser(listen)) action()
+      return Object.getPrototypeOf(emitter)[method].apply(this, args)
+    }
+    Object.defineProperty(emitter, method, { value: listen, configurable: true, writable: true })
+  }
+}
+
 export class ExchangeSocket extends Socket {
+  isReset = false
+
   constructor(localPort: number, remotePort: number, isSecure: boolean) {
     super()
     Object.assign(this, { localAddress: '10.0.1.1', localPort, remoteAddress: '10.0.1.2', remotePort })
@@ -43,6 +58,22 @@ export class ExchangeSocket extends Socket {
 
   override get pending(): boolean {
     return this.destroyed
+  }
+
+  /** Restarts the idle timeout. */
+  noteActivity(): void {
+    if (this.timeout) this.setTimeout(this.timeout)
+  }
+
+  override resetAndDestroy(): this {
+    this.isReset = true
+    return this.destroy()
+  }
+
+  /** Node's clients and servers close a connection that the other side has ended. */
+  override _final(done: () => void): void {
+    done()
+    afterMicrotasks(() => this.destroy())
   }
 
   override _writev(): void {
@@ -103,7 +134,7 @@ export const IncomingMessage = callableClass('IncomingMessage', IncomingMethods,
 })
 
 /** Sets what Node's parser knows before it emits the message. */
-export function receiveHead(message: HttpIncoming, fields: object, lines: HttpContent['headers']): void {
+export function receiveHead(message: HttpIncoming, fields: object, lines: HeaderLines, joinsAll = false): void {
   Object.assign(message, { httpVersionMajor: 1, httpVersionMinor: 1, httpVersion: '1.1', upgrade: false }, fields)
   const { headers, rawHeaders } = message
   for (const [name, value] of lines) {
@@ -111,13 +142,13 @@ export function receiveHead(message: HttpIncoming, fields: object, lines: HttpCo
     const earlier = Object.hasOwn(headers, name) ? headers[name] : undefined
     if (name === 'set-cookie') headers[name] = [...(earlier ?? []), value]
     else if (earlier === undefined) headers[name] = value
-    else if (!SINGLE_HEADERS.has(name)) headers[name] = `${earlier}${name === 'cookie' ? ';' : ','} ${value}`
+    else if (joinsAll || !SINGLE_HEADERS.has(name)) headers[name] = `${earlier}${name === 'cookie' ? ';' : ','} ${value}`
   }
 }
 
-export function receiveBody(message: HttpIncoming, body: HttpContent['body']): void {
-  if (message.destroyed) return
-  if (body !== null && body.length > 0) message.push(Buffer.from(body as string))
+export function receiveBody(message: HttpIncoming, bytes: Uint8Array, isLast: boolean): void {
+  for (const chunk of readsOf(bytes)) if (!message.destroyed) message.push(Buffer.from(chunk))
+  if (message.destroyed || !isLast) return
   message.complete = true
   message.push(null)
 }

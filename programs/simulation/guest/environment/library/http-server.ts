@@ -1,85 +1,26 @@
-/** `http.Server` and `http.ServerResponse`. A listening server receives the requests that reach its node. */
+/** `http.Server`. A listening server receives the requests that reach its node. */
 import type { EventEmitter as NodeEmitter } from 'node:events'
-import type * as NodeHttp from 'node:http'
-import { afterMicrotasks, nextTick, running } from '../core.js'
-import type { HttpRequestData } from '../http-message.js'
-import type { HttpResponder } from '../port.js'
-import { hostModule } from './bridge.js'
+import { nextTick, refuseUse, running } from '../core.js'
+import type { HttpAcceptor } from '../port.js'
 import { eventsModule } from './events.js'
-import {
-  callableClass,
-  codedError,
-  ExchangeSocket,
-  type HttpIncoming,
-  IncomingMessage,
-  receiveBody,
-  receiveHead,
-} from './http-incoming.js'
-import { closeHead, emitClose, expectOpenHead, type HeaderValue, OUTGOING, OutgoingMessage } from './http-outgoing.js'
+import { type ConnectionOptions, HttpConnection } from './http-connection.js'
+import { callableClass, codedError, ExchangeSocket } from './http-incoming.js'
 import type { Socket } from './socket.js'
 
 type Callback = (error?: Error | null, count?: number) => void
-type HeaderList = Readonly<Record<string, HeaderValue>> | readonly (HeaderValue | readonly HeaderValue[])[]
+type ServerOptions = ConnectionOptions & Readonly<Record<string, unknown>>
 
-interface ServerOptions {
-  readonly IncomingMessage?: typeof IncomingMessage
-  readonly ServerResponse?: typeof ServerResponse
-  readonly [setting: string]: unknown
+interface ListenOptions {
+  readonly port?: unknown
+  readonly host?: unknown
+  readonly path?: unknown
+  readonly signal?: AbortSignal
 }
 
-const { STATUS_CODES } = hostModule<typeof NodeHttp>('http')
 const Emitter = eventsModule as unknown as typeof NodeEmitter
 const CLIENT_PORT = 49_152
+const PORT_MAX = 65_535
 const TIMEOUT_DEFAULTS = { timeout: 0, keepAliveTimeout: 5_000, headersTimeout: 60_000, requestTimeout: 300_000 }
-
-class ResponseMethods extends OutgoingMessage {
-  declare statusCode: number
-  declare statusMessage: string | undefined
-
-  override _implicitHeader(): void {
-    this.writeHead(this.statusCode)
-  }
-
-  writeHead(given: number, reason?: string | HeaderList, list?: HeaderList): this {
-    expectOpenHead(this, 'write')
-    const status = given | 0
-    if (status < 100 || status > 999)
-      throw codedError('ERR_HTTP_INVALID_STATUS_CODE', `Invalid status code: ${given}`, RangeError)
-    this.statusCode = status
-    this.statusMessage = typeof reason === 'string' ? reason : this.statusMessage || (STATUS_CODES[status] ?? 'unknown')
-    const headers = (typeof reason === 'string' ? list : (list ?? reason)) ?? {}
-    if (Array.isArray(headers)) this.setHeaders(Array.isArray(headers[0]) ? headers : pairsOf(headers))
-    else for (const [name, value] of Object.entries(headers)) this.setHeader(name, value as HeaderValue)
-    if (status === 204 || status === 304 || status < 200) this._hasBody = false
-    closeHead(this, `HTTP/1.1 ${status} ${this.statusMessage}`, this._hasBody)
-    return this
-  }
-
-  assignSocket(socket: Socket): void {
-    this.socket = Object.assign(socket, { _httpMessage: this })
-    this.emit('socket', socket)
-  }
-
-  detachSocket(socket: Socket): void {
-    Object.assign(socket, { _httpMessage: null })
-    this.socket = null
-  }
-}
-
-// Interim responses are not delivered.
-for (const name of ['writeContinue', 'writeProcessing', 'writeEarlyHints'])
-  Reflect.set(ResponseMethods.prototype, name, (...args: unknown[]) => {
-    if (typeof args.at(-1) === 'function') nextTick(args.at(-1) as Callback)
-  })
-Object.assign(ResponseMethods.prototype, { statusCode: 200, statusMessage: undefined })
-
-export const pairsOf = (flat: readonly unknown[]): [string, HeaderValue][] =>
-  flat.flatMap((name, i) => (i % 2 === 0 ? [[name as string, flat[i + 1] as HeaderValue]] : []))
-
-export const ServerResponse = callableClass('ServerResponse', ResponseMethods, (self, req: HttpIncoming) => {
-  Reflect.apply(OutgoingMessage, self, [])
-  Object.assign(self, { req, sendDate: true, _sent100: false, _hasBody: req.method !== 'HEAD' })
-})
 
 const SERVER = Symbol('server')
 
@@ -92,9 +33,23 @@ interface ServerState {
   isClosing: boolean
 }
 
+function listenOptionsOf([first, second]: readonly unknown[]): ListenOptions {
+  if (typeof first === 'object' && first !== null) return first
+  if (typeof first === 'string' && !(Number(first) >= 0)) return { path: first }
+  return { port: typeof first === 'function' ? undefined : first, host: second }
+}
+
 /** A Unix socket gets a port too. */
-function addressOf([first, second]: readonly unknown[]): NonNullable<ServerState['address']> {
-  const { port, host } = (typeof first === 'object' && first !== null ? first : { port: first, host: second }) as never
+function addressOf(options: ListenOptions): NonNullable<ServerState['address']> {
+  const { host, path } = options
+  const port = 'port' in options ? (options.port ?? 0) : undefined
+  if (typeof port === 'number' || typeof port === 'string') {
+    if (String(port).trim() === '' || Number(port) !== Number(port) >>> 0 || Number(port) > PORT_MAX) {
+      const received = `type ${typeof port} (${typeof port === 'string' ? `'${port}'` : port})`
+      throw codedError('ERR_SOCKET_BAD_PORT', `options.port should be >= 0 and < 65536. Received ${received}.`, RangeError)
+    }
+  } else if (typeof path !== 'string')
+    throw codedError('ERR_INVALID_ARG_VALUE', `The argument 'options' must have the property "port" or "path"`, TypeError)
   const address = typeof host !== 'string' || host === '' ? '::' : host === 'localhost' ? '127.0.0.1' : host
   const number = Number(port) || running.node.http.freePort()
   return { address, family: address.includes(':') ? 'IPv6' : 'IPv4', port: number }
@@ -103,6 +58,8 @@ function addressOf([first, second]: readonly unknown[]): NonNullable<ServerState
 class ServerMethods extends Emitter {
   declare [SERVER]: ServerState
   declare timeout: number
+  declare maxConnections: number | undefined
+  declare maxHeadersCount: number | null
 
   get listening(): boolean {
     return this[SERVER].address !== null
@@ -112,8 +69,10 @@ class ServerMethods extends Emitter {
     if (this.listening)
       throw codedError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.')
     if (typeof args.at(-1) === 'function') this.once('listening', args.at(-1) as Callback)
-    const address = addressOf(args)
-    if (running.node.http.listen(address.port, (request, responder) => accept(this, request, responder))) {
+    const options = listenOptionsOf(args)
+    const address = addressOf(options)
+    options.signal?.addEventListener('abort', () => this.close())
+    if (running.node.http.listen(address.port, acceptorOf(this))) {
       this[SERVER].address = address
       nextTick(() => this.listening && this.emit('listening'))
     } else {
@@ -172,64 +131,25 @@ function closeIfDrained(server: ServerMethods): void {
   nextTick(() => server.emit('close'))
 }
 
-/** Express records the route that matched. */
-function patternOf(req: HttpIncoming): string | undefined {
-  const { route, baseUrl = '' } = req as { route?: { path?: unknown }; baseUrl?: string }
-  return typeof route?.path === 'string' && baseUrl === '' && !route.path.includes('*') ? route.path : undefined
-}
-
-function accept(
-  server: ServerMethods,
-  { method, url, headers, body }: HttpRequestData,
-  responder: HttpResponder,
-): void {
-  const { options, sockets, address, isSecure } = server[SERVER]
-  const socket = Object.assign(new ExchangeSocket(address!.port, CLIENT_PORT, isSecure), { server })
-  const req = new (options.IncomingMessage ?? IncomingMessage)(socket)
-  const [, host, path] = /^\w+:\/\/([^/]*)(.*)/s.exec(url)!
-  const has = (...names: string[]) => headers.some(([name]) => names.includes(name))
-  const length = body === null || has('content-length', 'transfer-encoding') ? [] : [String(Buffer.byteLength(body))]
-  receiveHead(req, { method, url: path || '/' }, [
-    ...(has('host') ? [] : [['host', host!] as const]),
-    ...headers,
-    ...length.map((text) => ['content-length', text] as const),
-  ])
-  const res = new (options.ServerResponse ?? ServerResponse)(req)
-  const release = () => sockets.delete(socket.setTimeout(0)) && closeIfDrained(server)
-  res[OUTGOING].send = (content) => {
-    if (socket.destroyed) return
-    const [, status, statusText] = /^\S+ (\d+) (.*)/.exec(res._header!)!
-    responder.reply({ status: Number(status), statusText: statusText!, ...content }, patternOf(req))
+const acceptorOf =
+  (server: ServerMethods): HttpAcceptor =>
+  (request, exchange, responder) => {
+    const { options, sockets, address, isSecure } = server[SERVER]
+    if (sockets.size >= server.maxConnections!) refuseUse('dropping a connection for maxConnections is not simulated')
+    if (request.headers.length >= (server.maxHeadersCount || Infinity))
+      refuseUse('dropping headers for maxHeadersCount is not simulated')
+    const socket = Object.assign(new ExchangeSocket(address!.port, CLIENT_PORT, isSecure), { server })
+    const release = () => sockets.delete(socket.setTimeout(0)) && closeIfDrained(server)
+    sockets.add(socket.setTimeout(server.timeout))
+    new HttpConnection(server, options, socket, exchange, responder, release).serve(request)
   }
-  res.on('finish', () => {
-    if (req.readableFlowing === null && req.listenerCount('readable') === 0) req.resume()
-    res.detachSocket(socket)
-    release()
-    nextTick(emitClose, res)
-  })
-  socket.on('timeout', () => {
-    const listened = [...(req.complete ? [] : [req]), res, server].map((target) => target.emit('timeout', socket))
-    if (!listened.includes(true)) socket.destroy()
-  })
-  socket.on('error', (error) => server.emit('clientError', error, socket))
-  socket.on('close', () => {
-    responder.reset()
-    req.destroy(codedError('ECONNRESET', 'aborted'))
-    emitClose(res)
-    release()
-  })
-  sockets.add(socket.setTimeout(server.timeout))
-  server.emit('connection', socket)
-  res.assignSocket(socket)
-  afterMicrotasks(() => receiveBody(req, body))
-  server.emit('request', req, res)
-}
 
 function serverClass(isSecure: boolean) {
   class Methods extends ServerMethods {}
   return callableClass('Server', Methods, (self, ...args: unknown[]) => {
     Reflect.apply(Emitter, self, [])
     const options = (typeof args[0] === 'object' && args[0] !== null ? args[0] : {}) as ServerOptions
+    if (options.uniqueHeaders) refuseUse('the option uniqueHeaders is not simulated')
     self[SERVER] = { options, isSecure, sockets: new Set(), address: null, isClosing: false }
     for (const [name, ms] of Object.entries(TIMEOUT_DEFAULTS)) Reflect.set(self, name, options[name] ?? ms)
     Object.assign(self, { timeout: 0, maxHeadersCount: null, maxRequestsPerSocket: 0 })

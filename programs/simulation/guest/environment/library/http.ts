@@ -10,7 +10,7 @@ type ModuleName = 'http' | 'https'
 const client = (): typeof Client => require('./http-client.js')
 const server = (): typeof Server => require('./http-server.js')
 
-/** An agent only holds its options. */
+/** An agent only holds its options, of which `http-agent.ts` applies the limits. */
 function agentClass(module: ModuleName): new (options?: object) => Exports {
   const { Agent: HostAgent } = hostModule<{ Agent: new (options?: object) => Exports }>(module)
   const EventEmitter = require('node:events')
@@ -33,7 +33,7 @@ function moduleOf(name: ModuleName, lazy: Readonly<Record<string, () => unknown>
   }
   function request(...args: unknown[]) {
     noteTls()
-    return client().createClientRequest(`${name}:`, args)
+    return client().createClientRequest(`${name}:`, members.globalAgent as object, args)
   }
   const members: Exports = {
     request,
@@ -45,7 +45,7 @@ function moduleOf(name: ModuleName, lazy: Readonly<Record<string, () => unknown>
   }
   const all = {
     Agent: () => agentClass(name),
-    globalAgent: () => new (members.Agent as ReturnType<typeof agentClass>)({ keepAlive: true }),
+    globalAgent: () => new (members.Agent as ReturnType<typeof agentClass>)({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
     Server: () => server().SERVER_CLASSES[name],
     ...lazy,
   }
@@ -59,7 +59,7 @@ export const httpModule = Object.assign(
     ClientRequest: () => client().ClientRequest,
     IncomingMessage: () => require('./http-incoming.js').IncomingMessage,
     OutgoingMessage: () => require('./http-outgoing.js').OutgoingMessage,
-    ServerResponse: () => server().ServerResponse,
+    ServerResponse: () => require('./http-response.js').ServerResponse,
   }),
   bridgeFunctions(hostModule('http'), ['validateHeaderName', 'validateHeaderValue']),
   { maxHeaderSize: 16_384, setMaxIdleHTTPParsers(): void {} },

@@ -1,4 +1,5 @@
 /** `node:zlib`, backed by Node's own. A stream gives all of its output when its input ends. */
+import { running } from '../core.js'
 import { bridgeFunctions, hostModule } from './bridge.js'
 import { finishInStep, withCallback } from './thread-pool.js'
 
@@ -11,8 +12,10 @@ function createStream(convert: (bytes: Uint8Array, options: unknown) => unknown,
     transform: (chunk: Uint8Array, _: unknown, done: () => void) => chunks.push(chunk) && done(),
     flush: (done: () => void) => withCallback(convert)(Buffer.concat(chunks), options, done),
   })
-  const flush = (...args: unknown[]) =>
+  const flush = (...args: unknown[]) => {
+    running.host.noteAssumption('the program flushes a zlib stream, whose output still waits for the end of its input')
     withCallback(() => {}, finishInStep)(args.find((arg) => typeof arg === 'function') ?? (() => {}))
+  }
   return Object.assign(stream, { flush, close: () => stream.destroy() })
 }
 
