@@ -65,7 +65,11 @@ export const isUndefined = (value: Encoded | undefined): boolean =>
   value === undefined || (value as { $type?: string } | null)?.$type === 'undefined'
 
 /** An encoded `Error`. `code` is set as on Node's system errors. `definite` says that the call had no effect. */
-export const encodedError = (message: string, code?: string, details: { readonly definite?: true; readonly syscall?: string } = {}): Encoded => ({
+export const encodedError = (
+  message: string,
+  code?: string,
+  details: { readonly definite?: true; readonly syscall?: string } = {},
+): Encoded => ({
   $type: 'Error',
   value: { name: 'Error', message, ...(code !== undefined && { fields: { code, ...details } }) },
 })

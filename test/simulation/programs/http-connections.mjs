@@ -24,10 +24,21 @@ function call(url, options, send = end) {
   return replyTo(req.on('error', () => {}))
 }
 
-const sending = (options, send, serverOptions) => () => withServer(echo, (url) => call(url, options, send), serverOptions)
-const replying = (reply) => () => withServer((_, res, seen) => reply(res, seen), (url) => call(url))
+const sending = (options, send, serverOptions) => () =>
+  withServer(echo, (url) => call(url, options, send), serverOptions)
+const replying = (reply) => () =>
+  withServer(
+    (_, res, seen) => reply(res, seen),
+    (url) => call(url),
+  )
 const status = async (reply) => (await reply)[0]
-const rejected = (options, send) => async () => (await withServer((_, res) => res.end(), (url) => status(call(url, options, send)))).result
+const rejected = (options, send) => async () =>
+  (
+    await withServer(
+      (_, res) => res.end(),
+      (url) => status(call(url, options, send)),
+    )
+  ).result
 
 /** Returns the events of the client, after `act` has been given the request and its response. */
 const interrupted = (serve, act) => () =>
@@ -59,9 +70,14 @@ const PROBES = {
   lengthInCharacters: sending({ method: 'POST', headers: { 'content-length': 4 } }, (req) => req.end('"zë"')),
   lengthWithoutEnd: sending({ method: 'POST', headers: { 'content-length': 1 } }, (req) => req.write('a')),
   flushedGet: sending({}, (req) => req.flushHeaders()),
-  writeAfterConnect: sending({ method: 'POST' }, (req) => req.once('socket', (socket) => socket.once('connect', () => req.write('a') && req.end()))),
+  writeAfterConnect: sending({ method: 'POST' }, (req) =>
+    req.once('socket', (socket) => socket.once('connect', () => req.write('a') && req.end())),
+  ),
   invalidLength: sending({ method: 'POST', headers: { 'content-length': 'many' } }),
-  lengthAndEncoding: sending({ method: 'POST', headers: { 'content-length': 1, 'transfer-encoding': 'chunked' } }, (req) => req.end('a')),
+  lengthAndEncoding: sending(
+    { method: 'POST', headers: { 'content-length': 1, 'transfer-encoding': 'chunked' } },
+    (req) => req.end('a'),
+  ),
   unknownMethod: sending({ method: 'FETCH' }),
   invalidMethod: sending({ method: 'a b' }),
   noHost: rejected({ setHost: false }),
@@ -127,7 +143,10 @@ const PROBES = {
     const arrived = gate()
     return withServer(
       () => arrived.open('arrived'),
-      async (url) => [await outcomeOf(() => call(url, {}, (req) => req.end(() => req.destroy()))), await arrived.opened],
+      async (url) => [
+        await outcomeOf(() => call(url, {}, (req) => req.end(() => req.destroy()))),
+        await arrived.opened,
+      ],
     )
   },
   oneSocket: () =>
@@ -145,7 +164,11 @@ const PROBES = {
     ),
   wrongAgent: () => outcomeOf(() => http.request('http://127.0.0.1/', { agent: new https.Agent() })),
   invalidPorts: () =>
-    Promise.all([Number.NaN, -1, 70_000, 1.5, '', {}].map((port) => outcomeOf(() => http.createServer().listen(port, '127.0.0.1')))),
+    Promise.all(
+      [Number.NaN, -1, 70_000, 1.5, '', {}].map((port) =>
+        outcomeOf(() => http.createServer().listen(port, '127.0.0.1')),
+      ),
+    ),
 }
 
 export const main = () => PROBES

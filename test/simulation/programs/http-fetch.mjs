@@ -86,7 +86,9 @@ const PROBES = {
   unknownCoding: encoded('other', 'a'),
   emptyGzip: encoded('gzip', ''),
   invalidGzip: encoded('gzip', 'not compressed'),
-  gzipStream: replying((res) => Readable.from(['a', 'b']).pipe(zlib.createGzip()).pipe(res.setHeader('content-encoding', 'gzip'))),
+  gzipStream: replying((res) =>
+    Readable.from(['a', 'b']).pipe(zlib.createGzip()).pipe(res.setHeader('content-encoding', 'gzip')),
+  ),
   closed: replying((res) => res.destroy()),
   ended: replying((res) => res.socket.end()),
   reset: replying((res) => res.socket.resetAndDestroy()),

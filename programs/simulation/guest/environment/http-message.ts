@@ -77,6 +77,7 @@ export function describeHttpMessage(value: unknown): string | undefined {
     ? `${value.method} ${value.url.replace(/^\w+:\/\/[^/]*/, '')}`
     : status?.toString()
   if (head === undefined) return undefined
-  const text = body === null || body.length === 0 ? '' : ` ${typeof body === 'string' ? body : `(${body.length} bytes)`}`
+  const text =
+    body === null || body.length === 0 ? '' : ` ${typeof body === 'string' ? body : `(${body.length} bytes)`}`
   return `${head}${text}${isTruncated ? ' (truncated)' : ''}`
 }

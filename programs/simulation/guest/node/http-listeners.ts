@@ -34,7 +34,12 @@ export class HttpListeners implements HttpPorts {
   }
 
   /** Calls `reply` or `fail` once, as soon as the program answers, so that the answer keeps its place among the effects. */
-  serve(request: HttpRequestData, exchange: HttpExchange, reply: HttpResponder['reply'], fail: (error: Error) => void): void {
+  serve(
+    request: HttpRequestData,
+    exchange: HttpExchange,
+    reply: HttpResponder['reply'],
+    fail: (error: Error) => void,
+  ): void {
     const accept = this.acceptorFor(request)
     if (accept === undefined) {
       fail(Object.assign(new Error('connection refused'), { code: 'ECONNREFUSED', definite: true }))

@@ -1,7 +1,12 @@
 /** The calls of a node that await their result. */
 import type { WireResult } from '../../wire.js'
 import { decodeValue } from '../environment/codec.js'
-import { type HttpDisconnect, type HttpProgress, type HttpResponseData, isHttpProgress } from '../environment/http-message.js'
+import {
+  type HttpDisconnect,
+  type HttpProgress,
+  type HttpResponseData,
+  isHttpProgress,
+} from '../environment/http-message.js'
 import type { HttpCall, HttpProgressListener } from '../environment/port.js'
 import { running } from '../environment/running.js'
 

@@ -122,8 +122,7 @@ export class BodyContent {
   }
 
   #expectUsable(): void {
-    if (this.#isUnusable)
-      throw new TypeError('Body is unusable: Body has already been read')
+    if (this.#isUnusable) throw new TypeError('Body is unusable: Body has already been read')
   }
 }
 

@@ -24,7 +24,8 @@ const MISDIRECTED_REQUEST = 421
 const BODY_HEADER = /^content-(encoding|language|length|location|type)$/
 const CONDITIONAL_HEADER = /^if-(match|modified-since|none-match|range|unmodified-since)$/
 /** The ports of other protocols, which the Fetch standard blocks. */
-const BAD_PORTS = `1 7 9 11 13 15 17 19 20 21 22 23 25 37 42 43 53 69 77 79 87 95 101 102 103 104 109 110 111 113 115 117 119 123
+const BAD_PORTS =
+  `1 7 9 11 13 15 17 19 20 21 22 23 25 37 42 43 53 69 77 79 87 95 101 102 103 104 109 110 111 113 115 117 119 123
   135 137 139 143 161 179 389 427 465 512 513 514 515 526 530 531 532 540 548 554 556 563 587 601 636 989 990 993 995 1719 1720
   1723 2049 3659 4045 4190 5060 5061 6000 6566 6665 6666 6667 6668 6669 6679 6697 10080`.split(/\s+/)
 
@@ -39,7 +40,8 @@ function expectSendable(headers: Headers, length: number): void {
   const invalid = ['transfer-encoding', 'keep-alive', 'upgrade'].find((name) => headers.has(name))
   if (invalid !== undefined || !/^(close|keep-alive)$/i.test(headers.get('connection') ?? 'close'))
     throw undiciError('InvalidArgumentError', 'UND_ERR_INVALID_ARG', `invalid ${invalid ?? 'connection'} header`)
-  if (headers.has('expect')) throw undiciError('NotSupportedError', 'UND_ERR_NOT_SUPPORTED', 'expect header not supported')
+  if (headers.has('expect'))
+    throw undiciError('NotSupportedError', 'UND_ERR_NOT_SUPPORTED', 'expect header not supported')
   const declared = Number.parseInt(headers.get('content-length') ?? String(length), 10)
   if (Number.isNaN(declared))
     throw undiciError('InvalidArgumentError', 'UND_ERR_INVALID_ARG', 'invalid content-length header')
@@ -79,16 +81,24 @@ function exchange(request: HttpRequestData, signal: AbortSignal): Promise<Reply>
   signal.throwIfAborted()
   const url = new URL(request.url)
   const target = httpTargetOf(url, 'fetch of')
-  if (BAD_PORTS.includes(url.port)) throw networkError(new Error('bad port'))
+  if (BAD_PORTS.includes(Reflect.get(url, 'port'))) throw networkError(new Error('bad port'))
   let body: FetchedBody | undefined
   let settle: { resolve(reply: Reply): void; reject(error: unknown): void }
   const receive = (head: HttpResponseData, isFinal: boolean): void => {
-    if (body !== undefined) return body.update(head, isFinal)
+    if (body !== undefined) {
+      body.update(head, isFinal)
+      return
+    }
     const error = headErrorOf(head.statusText, head.headers)
     if (error !== undefined) {
       const isOverflow = error.code === 'HPE_HEADER_OVERFLOW'
-      settle.reject(isOverflow ? undiciError('HeadersOverflowError', 'UND_ERR_HEADERS_OVERFLOW', 'Headers Overflow Error') : networkError(error))
-      return call.abandon()
+      settle.reject(
+        isOverflow
+          ? undiciError('HeadersOverflowError', 'UND_ERR_HEADERS_OVERFLOW', 'Headers Overflow Error')
+          : networkError(error),
+      )
+      call.abandon()
+      return
     }
     if (signal.aborted) return
     body = new FetchedBody(head, isFinal, call.abandon)
@@ -117,7 +127,8 @@ function redirected(request: HttpRequestData, status: number, location: string):
   const url = URL.parse(location, request.url)
   if (url === null) throw networkError(new TypeError('Invalid URL'))
   if (!/^https?:$/.test(url.protocol)) throw networkError(new Error('URL scheme must be a HTTP(S) scheme'))
-  if (url.username || url.password) throw networkError(new Error('cross origin not allowed for request mode "cors"'))
+  if (/^\w+:\/\/[^/]*@/.test(url.href))
+    throw networkError(new Error('cross origin not allowed for request mode "cors"'))
   const becomesGet = status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST'
   const isSameOrigin = url.origin === new URL(request.url).origin
   const headers = request.headers.filter(

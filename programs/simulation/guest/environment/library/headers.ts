@@ -50,7 +50,9 @@ export class Headers {
 
   get(name: string): string | null {
     const key = toName(name)
-    return this.#values.get(key)?.join(key === 'cookie' ? '; ' : ', ') ?? (key === 'date' ? this.#date?.() : null) ?? null
+    return (
+      this.#values.get(key)?.join(key === 'cookie' ? '; ' : ', ') ?? (key === 'date' ? this.#date?.() : null) ?? null
+    )
   }
 
   getSetCookie(): string[] {

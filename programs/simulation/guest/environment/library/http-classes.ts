@@ -75,7 +75,9 @@ function settingsOf(options: RequestOptions, base: RequestSettings): RequestSett
   for (const [name, allowed] of Object.entries(ALLOWED_SETTINGS)) {
     const value = Reflect.get(options, name)
     if (value !== undefined && !allowed.includes(value))
-      throw new TypeError(`Request constructor: ${value} is not an accepted type. Expected one of ${allowed.join(', ')}.`)
+      throw new TypeError(
+        `Request constructor: ${value} is not an accepted type. Expected one of ${allowed.join(', ')}.`,
+      )
   }
   const entries = Object.entries(base).map(([name, value]) => [name, Reflect.get(options, name) ?? value])
   return Object.fromEntries(entries)
@@ -119,7 +121,13 @@ export class Request extends BodyOwner {
   constructor(input: unknown, options?: RequestOptions | null) {
     super()
     const base = input instanceof Request ? input : undefined
-    const { method = base?.method ?? 'GET', headers = base?.headers, signal = base?.signal, body, duplex } = options ?? {}
+    const {
+      method = base?.method ?? 'GET',
+      headers = base?.headers,
+      signal = base?.signal,
+      body,
+      duplex,
+    } = options ?? {}
     this.#url = base?.url ?? parseUrl(input)
     if (/^\w+:\/\/[^/]*@/.test(this.#url))
       throw new TypeError(`Request cannot be constructed from a URL that includes credentials: ${String(input)}`)
@@ -191,7 +199,11 @@ const DEFAULT_FIELDS: ResponseFields = { status: 200, statusText: '', type: 'def
 let fillResponse: (response: Response, fields: ResponseFields, headers: Headers) => void
 
 /** Creates a response that the constructor would reject, or that has fields which it cannot set. */
-export function createResponse(fields: Partial<ResponseFields>, headers: Headers, content: BodyContent | null): Response {
+export function createResponse(
+  fields: Partial<ResponseFields>,
+  headers: Headers,
+  content: BodyContent | null,
+): Response {
   const response = Object.assign(new Response(), { [CONTENT]: content })
   fillResponse(response, { ...DEFAULT_FIELDS, ...fields }, headers)
   return response

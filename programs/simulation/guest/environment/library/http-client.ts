@@ -15,7 +15,15 @@ import {
   receiveBody,
   receiveHead,
 } from './http-incoming.js'
-import { closeHead, emitClose, type HeaderList, OUTGOING, OutgoingMessage, pairsOf, validatedPairsOf } from './http-outgoing.js'
+import {
+  closeHead,
+  emitClose,
+  type HeaderList,
+  OUTGOING,
+  OutgoingMessage,
+  pairsOf,
+  validatedPairsOf,
+} from './http-outgoing.js'
 import {
   currentDateHeader,
   fromWireBody,
@@ -137,7 +145,8 @@ class Transfer {
         if (socket.destroyed) return
         socket.connecting = false
         this.#call?.markWritten()
-        for (const event of ['connect', 'ready', ...('encrypted' in socket ? ['secureConnect'] : [])]) socket.emit(event)
+        for (const event of ['connect', 'ready', ...('encrypted' in socket ? ['secureConnect'] : [])])
+          socket.emit(event)
         const expectsContinue = /^100-continue$/i.test(String(req.getHeader('expect')))
         if (expectsContinue) req.emit('continue')
         if (expectsContinue || req[OUTGOING].isHeadWritten) this.#expectCompletion()
@@ -153,13 +162,21 @@ class Transfer {
     const { method, path } = this.req
     if (method === 'CONNECT' || hasHeader(headers, 'upgrade')) refuseUpgrade()
     if (this.#call !== undefined)
-      refuseUse('writing after the end of an HTTP request is not simulated. Set its content-length to that of the whole body')
+      refuseUse(
+        'writing after the end of an HTTP request is not simulated. Set its content-length to that of the whole body',
+      )
     if (!isComplete) {
       if (!this.socket.connecting) this.#expectCompletion()
       return
     }
     const body = bytes.length > 0 ? toWireBody(bytes) : null
-    const request: HttpRequestData = { method, url: this.origin + path, headers, body, ...(!hasHeader(headers, 'host') && { omitsHost: true }) }
+    const request: HttpRequestData = {
+      method,
+      url: this.origin + path,
+      headers,
+      body,
+      ...(!hasHeader(headers, 'host') && { omitsHost: true }),
+    }
     if (this.#hasSocket) this.#start(request)
     else this.#queued = request
   }
@@ -204,7 +221,8 @@ class Transfer {
     const res = new IncomingMessage(socket)
     receiveHead(res, { statusCode: status, statusMessage: statusText, req }, headers, options.joinDuplicateHeaders)
     if (!hasHeader(headers, 'date')) {
-      const set = (value: unknown) => Object.defineProperty(res.headers, 'date', { value, writable: true, enumerable: true })
+      const set = (value: unknown) =>
+        Object.defineProperty(res.headers, 'date', { value, writable: true, enumerable: true })
       Object.defineProperty(res.headers, 'date', { configurable: true, get: currentDateHeader, set })
     }
     req.res = res
@@ -229,7 +247,11 @@ function expectValid({ protocol, path, method, socketPath, agent, uniqueHeaders 
   if (/[^\u0021-\u00ff]/.test(path ?? ''))
     throw codedError('ERR_UNESCAPED_CHARACTERS', 'Request path contains unescaped characters', TypeError)
   if ((protocol || usual) !== expected)
-    throw codedError('ERR_INVALID_PROTOCOL', `Protocol "${protocol || usual}" not supported. Expected "${expected}"`, TypeError)
+    throw codedError(
+      'ERR_INVALID_PROTOCOL',
+      `Protocol "${protocol || usual}" not supported. Expected "${expected}"`,
+      TypeError,
+    )
   if (method && !/^[\w!#$%&'*+.^`|~-]+$/.test(method))
     throw codedError('ERR_INVALID_HTTP_TOKEN', `Method must be a valid HTTP token ["${method}"]`, TypeError)
   if (socketPath || (path && !path.startsWith('/')))
@@ -237,9 +259,16 @@ function expectValid({ protocol, path, method, socketPath, agent, uniqueHeaders 
   if (uniqueHeaders) refuseUse('the option uniqueHeaders is not simulated')
 }
 
-function setInitialHeaders(req: RequestMethods, { headers, auth, setHost = true }: ClientOptions, authority: string): void {
+function setInitialHeaders(
+  req: RequestMethods,
+  { headers, auth, setHost = true }: ClientOptions,
+  authority: string,
+): void {
   // Node sends a list as it is.
-  if (Array.isArray(headers)) return closeRequestHead(req, validatedPairsOf(headers))
+  if (Array.isArray(headers)) {
+    closeRequestHead(req, validatedPairsOf(headers))
+    return
+  }
   for (const [name, value] of pairsOf(headers ?? {})) req.setHeader(name, value)
   if (setHost && !req.getHeader('host')) req.setHeader('Host', authority)
   if (auth && !req.getHeader('authorization'))
@@ -265,7 +294,14 @@ function initialise(req: RequestMethods, usualProtocol: string, globalAgent: Age
   if (listener) req.once('response', listener)
   const [origin, socket] = [`${protocol}//${authority}`, new ExchangeSocket(CLIENT_PORT, port, isSecure)]
   const transfer = new Transfer(req, socket, origin, options)
-  req.once('close', claimSocket(agent || {}, origin, bindContext(() => transfer.open())))
+  req.once(
+    'close',
+    claimSocket(
+      agent || {},
+      origin,
+      bindContext(() => transfer.open()),
+    ),
+  )
   const timeout = options.timeout ?? (agent ? agent.options?.timeout : undefined)
   // The timeout of the global agent only emits an event, so it needs a timer only if the user listens.
   if (timeout && agent === globalAgent && options.timeout === undefined)
@@ -277,7 +313,7 @@ function initialise(req: RequestMethods, usualProtocol: string, globalAgent: Age
 }
 
 export const ClientRequest = callableClass('ClientRequest', RequestMethods, (self, ...args: unknown[]) =>
-  initialise(self, 'http:', require('./http.js').httpModule.globalAgent, args),
+  initialise(self, 'http:', {}, args),
 )
 
 export function createClientRequest(protocol: string, globalAgent: Agent, args: readonly unknown[]): RequestMethods {

@@ -61,7 +61,9 @@ export class HttpConnection {
     socket.on('error', (error) => server.emit('clientError', error, socket))
     socket.on('close', () => {
       const details = socket.isReset && { syscall: 'read' }
-      this.responder.fail(Object.assign(codedError('ECONNRESET', details ? 'read ECONNRESET' : 'socket hang up'), details))
+      this.responder.fail(
+        Object.assign(codedError('ECONNRESET', details ? 'read ECONNRESET' : 'socket hang up'), details),
+      )
       this.release()
     })
     server.emit('connection', socket)

@@ -142,7 +142,8 @@ export function receiveHead(message: HttpIncoming, fields: object, lines: Header
     const earlier = Object.hasOwn(headers, name) ? headers[name] : undefined
     if (name === 'set-cookie') headers[name] = [...(earlier ?? []), value]
     else if (earlier === undefined) headers[name] = value
-    else if (joinsAll || !SINGLE_HEADERS.has(name)) headers[name] = `${earlier}${name === 'cookie' ? ';' : ','} ${value}`
+    else if (joinsAll || !SINGLE_HEADERS.has(name))
+      headers[name] = `${earlier}${name === 'cookie' ? ';' : ','} ${value}`
   }
 }
 

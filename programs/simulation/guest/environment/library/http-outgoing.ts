@@ -54,7 +54,8 @@ interface OutgoingState {
 export function pairsOf(headers: HeaderList): HeaderPair[] {
   if (!Array.isArray(headers)) return Object.entries(headers) as HeaderPair[]
   if (Array.isArray(headers[0])) return headers
-  if (headers.length % 2 !== 0) throw codedError('ERR_INVALID_ARG_VALUE', "The argument 'headers' is invalid", TypeError)
+  if (headers.length % 2 !== 0)
+    throw codedError('ERR_INVALID_ARG_VALUE', "The argument 'headers' is invalid", TypeError)
   return headers.flatMap((name, i): HeaderPair[] => (i % 2 === 0 ? [[name, headers[i + 1]]] : []))
 }
 
@@ -161,7 +162,10 @@ function append(message: HttpOutgoing, bytes: Uint8Array, callback: Callback | u
     state.chunks.push(bytes)
     state.writtenLength += bytes.length
   } else if (state.rejectsBodyWrites && bytes.length > 0)
-    throw codedError('ERR_HTTP_BODY_NOT_ALLOWED', 'Adding content for this request method or response status is not allowed.')
+    throw codedError(
+      'ERR_HTTP_BODY_NOT_ALLOWED',
+      'Adding content for this request method or response status is not allowed.',
+    )
   return true
 }
 
@@ -230,7 +234,11 @@ class OutgoingMethods extends Stream {
   setHeaders(headers: Iterable<readonly [string, HeaderValue]>): this {
     expectOpenHead(this, 'set')
     if (typeof Object(headers).get !== 'function')
-      throw codedError('ERR_INVALID_ARG_TYPE', 'The "headers" argument must be an instance of Headers or Map', TypeError)
+      throw codedError(
+        'ERR_INVALID_ARG_TYPE',
+        'The "headers" argument must be an instance of Headers or Map',
+        TypeError,
+      )
     const cookies: HeaderValue[] = []
     for (const [name, value] of headers)
       if (name === 'set-cookie') cookies.push(value)
@@ -342,13 +350,33 @@ class OutgoingMethods extends Stream {
   }
 }
 
-Object.assign(OutgoingMethods.prototype, { writableCorked: 0, writableObjectMode: false, writableHighWaterMark: HIGH_WATER_MARK })
+Object.assign(OutgoingMethods.prototype, {
+  writableCorked: 0,
+  writableObjectMode: false,
+  writableHighWaterMark: HIGH_WATER_MARK,
+})
 
 export type HttpOutgoing = OutgoingMethods
 
 export const OutgoingMessage = callableClass('OutgoingMessage', OutgoingMethods, (self) => {
   Reflect.apply(Stream, self, [])
-  self[OUTGOING] = { fields: new Map(), hasFields: false, lines: [], chunks: [], writtenLength: 0, bufferedLength: 0, needsDrain: false, corks: 0, length: undefined, isHeadWritten: false, isFlushScheduled: false, flushedLength: undefined, isOpenEnded: false, rejectsBodyWrites: false, send: undefined }
+  self[OUTGOING] = {
+    fields: new Map(),
+    hasFields: false,
+    lines: [],
+    chunks: [],
+    writtenLength: 0,
+    bufferedLength: 0,
+    needsDrain: false,
+    corks: 0,
+    length: undefined,
+    isHeadWritten: false,
+    isFlushScheduled: false,
+    flushedLength: undefined,
+    isOpenEnded: false,
+    rejectsBodyWrites: false,
+    send: undefined,
+  }
   Object.assign(self, { socket: null, writable: true, finished: false, destroyed: false, errored: null })
   Object.assign(self, { _header: null, _hasBody: true, _closed: false, chunkedEncoding: false, shouldKeepAlive: true })
   // `stream.finished` recognises an outgoing message by these.

@@ -93,5 +93,11 @@ export type HttpResponse = ResponseMethods
 
 export const ServerResponse = callableClass('ServerResponse', ResponseMethods, (self, req: HttpIncoming) => {
   Reflect.apply(OutgoingMessage, self, [])
-  Object.assign(self, { req, sendDate: true, _sent100: false, _expect_continue: false, _hasBody: req.method !== 'HEAD' })
+  Object.assign(self, {
+    req,
+    sendDate: true,
+    _sent100: false,
+    _expect_continue: false,
+    _hasBody: req.method !== 'HEAD',
+  })
 })

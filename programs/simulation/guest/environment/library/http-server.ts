@@ -46,10 +46,18 @@ function addressOf(options: ListenOptions): NonNullable<ServerState['address']> 
   if (typeof port === 'number' || typeof port === 'string') {
     if (String(port).trim() === '' || Number(port) !== Number(port) >>> 0 || Number(port) > PORT_MAX) {
       const received = `type ${typeof port} (${typeof port === 'string' ? `'${port}'` : port})`
-      throw codedError('ERR_SOCKET_BAD_PORT', `options.port should be >= 0 and < 65536. Received ${received}.`, RangeError)
+      throw codedError(
+        'ERR_SOCKET_BAD_PORT',
+        `options.port should be >= 0 and < 65536. Received ${received}.`,
+        RangeError,
+      )
     }
   } else if (typeof path !== 'string')
-    throw codedError('ERR_INVALID_ARG_VALUE', `The argument 'options' must have the property "port" or "path"`, TypeError)
+    throw codedError(
+      'ERR_INVALID_ARG_VALUE',
+      `The argument 'options' must have the property "port" or "path"`,
+      TypeError,
+    )
   const address = typeof host !== 'string' || host === '' ? '::' : host === 'localhost' ? '127.0.0.1' : host
   const number = Number(port) || running.node.http.freePort()
   return { address, family: address.includes(':') ? 'IPv6' : 'IPv4', port: number }

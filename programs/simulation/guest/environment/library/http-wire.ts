@@ -75,7 +75,10 @@ export function headErrorOf(start: string, lines: HeaderLines, maxSize = MAX_HEA
 /** Adds the headers that the client has left out of the message. */
 function headersOf(request: HttpRequestData, host: string, length: number): HeaderLines {
   const { method, url, headers, isOperation, omitsHost } = request
-  const defaults: Record<string, string> = { ...(!omitsHost && { host }), ...(!isOperation && { connection: 'keep-alive' }) }
+  const defaults: Record<string, string> = {
+    ...(!omitsHost && { host }),
+    ...(!isOperation && { connection: 'keep-alive' }),
+  }
   if (isSentByFetch(request)) {
     const codings = `${url.startsWith('https:') ? 'br, ' : ''}gzip, deflate`
     Object.assign(defaults, { accept: '*/*', 'accept-encoding': codings, 'accept-language': '*' })

@@ -45,7 +45,8 @@ function moduleOf(name: ModuleName, lazy: Readonly<Record<string, () => unknown>
   }
   const all = {
     Agent: () => agentClass(name),
-    globalAgent: () => new (members.Agent as ReturnType<typeof agentClass>)({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
+    globalAgent: () =>
+      new (members.Agent as ReturnType<typeof agentClass>)({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
     Server: () => server().SERVER_CLASSES[name],
     ...lazy,
   }
