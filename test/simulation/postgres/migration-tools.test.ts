@@ -19,6 +19,8 @@ function planOf(files: Files, path?: string): string {
 }
 
 const TERN_DOWN = '\n---- create above / drop below ----\nx'
+const DBMATE = '-- migrate:up\na\n-- migrate:down'
+const IMAGE = 'docker-entrypoint-initdb.d'
 const LIQUIBASE = '--liquibase formatted sql\n--changeset me:1'
 
 test.each<[Files, string, string]>([
@@ -61,8 +63,10 @@ test.each<[Files, string, string]>([
   ],
   [{ '1_a.sql': 'a\n-- //@UNDO\nx', 'bootstrap.sql': 'x' }, '.', 'MyBatis Migrations a:implicit'],
   [{ '1.sql': `${LIQUIBASE} dbms:postgresql\na` }, '.', 'Liquibase a:implicit'],
-  [{ 'V1__a.sql': `-- $\{comment}\na`, 'V1__a.sql.conf': 'executeInTransaction=false' }, 'V1__a.sql', 'Flyway a:none'],
+  [{ 'V1__a.sql': 'a', 'V1__a.sql.conf': 'executeInTransaction=false' }, 'V1__a.sql', 'Flyway a:none'],
   [{ '1_a.sql': '-- migrate:up\na\n-- migrate:down\nx' }, '1_a.sql', 'dbmate a:explicit'],
+  [{ 'V1__a.sql': 'a', 'R__b.sql': 'b', 'R__b_rollback.sql': 'c' }, '.', 'Flyway a:implicit b:implicit c:implicit'],
+  [{ 'V1__a.sql': 'a', 'rollback/V2__b.sql': 'b' }, '.', 'Flyway a:implicit b:implicit'],
   [{ '1_a.up.pgsql': 'a', '2_b.up.sql': 'b' }, '.', 'golang-migrate or sqlx a:implicit b:implicit'],
   [{ '1.sql': 'a', 'R__views.sql': 'b' }, '.', 'undefined a:implicit | b:implicit'],
 ])('the folder %j, from %s, is planned as %s', (files, path, plan) => {
@@ -85,7 +89,7 @@ test.each<[Files, string]>([
   [{ '1.sql': '-- !Ups\na;\n-- !Downs\nx' }, 'uses -- !Downs'],
   [{ '1.a.sql': '-- depends: 2.b\na', '2.b.sql': 'b' }, 'depends on 2.b'],
   [{ '1_a.up.sql': 'a', '2_b.sql': 'b' }, 'is run by sqlx, but not by golang-migrate'],
-  [{ '1_a.sql': '-- migrate:up\na', '2_b.sql': 'b' }, 'has 0 lines "-- migrate:up"'],
+  [{ '1_a.sql': DBMATE, '2_b.sql': 'b' }, 'has 0 lines "-- migrate:up"'],
   [{ '1_a.sql': 'x;\n-- Up Migration\na' }, 'has SQL above its first marker'],
   [{ '1_a.sql': '-- +goose Up\n-- +goose ENVSUB ON\na' }, 'uses -- +goose ENVSUB ON'],
   [{ '1_a.sql': `select '{{ .tenant }}'${TERN_DOWN}` }, 'uses {{ .tenant }}'],
@@ -95,6 +99,27 @@ test.each<[Files, string]>([
   [{ 'atlas.sum': 'h1:\n1.sql h1:', '1.sql': '-- atlas:checkpoint\n\na' }, 'uses -- atlas:checkpoint'],
   [{ 'changelog.xml': '<databaseChangeLog>', '1.sql': 'a' }, 'is a Liquibase changelog'],
   [{ '1.sql': `${LIQUIBASE} context:test\na` }, 'uses context:test'],
+  [{ 'V1__a.sql': `-- $\{a comment}\na` }, `has the placeholder $\{a comment}`],
+  [{ 'V1__a.sql': 'a', 'R__b.sql': 'b', 'old/R__b.sql': 'b' }, 'has the same version'],
+  [{ 'V1__a.sql': 'a', 'R__b.py': '' }, 'is run by Flyway, but is not plain SQL'],
+  [{ '1_a.sql': DBMATE, '1_b.sql': DBMATE }, 'has the same version as 1_a.sql, which dbmate rejects'],
+  [{ '1_a.sql': '-- migrate:up\na' }, 'needs one line "-- migrate:down"'],
+  [{ '1_a.sql': '-- migrate:down\n-- migrate:up\na' }, 'needs one line "-- migrate:down"'],
+  [{ '1_a.sql': `/* a */\n${DBMATE}` }, 'above its first marker'],
+  [{ '1_a.up.sql': 'a', '01_b.up.sql': 'b' }, 'has the same version'],
+  [{ '1_a.up.sql': 'a', '2_b.up.txt': 'b' }, 'is not plain SQL'],
+  [{ '1_a.sql': '-- +goose Up\ndo $$ begin a;\nend $$;' }, 'would cut at a semicolon'],
+  [{ '1_a.sql': '-- +goose Up\na;\nb\n' }, 'without a semicolon'],
+  [{ '1_a.sql': `a${TERN_DOWN}`, '3_b.sql': 'b' }, 'follows a gap'],
+  [{ '1_a.sql': '-- Up Migration\na', 'seed.js': '' }, 'is run by node-pg-migrate'],
+  [{ '1_a.sql': '-- Up Migration\na', '1_a_rollback.sql': 'x' }, 'is named as a reverse'],
+  [{ [`${IMAGE}/a.sql`]: 'a', [`${IMAGE}/seed.sh`]: '' }, 'is run by the PostgreSQL image'],
+  [{ [`${IMAGE}/a.sql`]: 'a', [`${IMAGE}/seed.sql.zst`]: '' }, 'is run by the PostgreSQL image'],
+  [{ [`${IMAGE}/a.sql`]: 'a', [`${IMAGE}/B.sql`]: 'b' }, "depends on the image's locale"],
+  [{ 'a.sql': 'a', 'seed.sh': 'psql -c "select 1"' }, 'may change the database'],
+  [{ 'a.sql': 'create database a;\n\\c a\nx;\n\\c b\n' }, 'connects to the databases a and b'],
+  [{ 'a.sql': '\\connect a\n' }, 'which it does not create'],
+  [{ 'a.sql': 'create table t ();\ncreate database a;\n\\c a\n' }, 'has statements for another database'],
 ])('the folder %j is refused, since it %s', (files, problem) => {
   expect(() => stepsOf(files)).toThrow(problem)
   expect(() => stepsOf(files)).toThrow('setup: { command:')
@@ -119,6 +144,10 @@ test.each<[Files, RegExp]>([
   [{ '09.sql': "set local lock_timeout = '1s'; a", '10.sql': 'begin; set local role web; b; commit' }, /^$/],
   [{ '1.sql': 'set role web; a; reset role', '2.sql': 'set search_path = a', '3.sql': 'set search_path = b' }, /^$/],
   [{ '1.sql': `${LIQUIBASE}\na` }, /found no changelog/],
+  [{ '1.sql': 'a', 'seed.ts': '', 'rows.csv': '' }, /^ran only the SQL files .*rows.csv, \S*seed.ts/],
+  [{ 'db/1_a.up.sql': 'a', 'seed.ts': '', 'README.md': '', '.gitkeep': '' }, /^ran only .* not \S*seed.ts\. /],
+  [{ '1_a.sql': 'a', '1_a_rollback.sql': 'x' }, /^took \S*1_a_rollback.sql for the reverse/],
+  [{ 'V1__a.sql': 'a; create index concurrently on t (a)' }, /Flyway may reject/],
   [{ 'users/1.sql': 'a', 'orders/2.sql': 'b' }, /^$/],
 ])('the notes on %j match %s', (files, notes) => {
   const steps = stepsOf(files)

@@ -1,4 +1,5 @@
 /** Runs folders of migrations on one server, and compares the results with those of the real tools. */
+import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { drizzle } from 'drizzle-orm/node-postgres'
@@ -13,6 +14,7 @@ import { Backend } from '../../../programs/simulation/servers/postgres/backend.j
 import { resolveSetup } from '../../../programs/simulation/servers/postgres/setup/resolve.js'
 import { SqlRunner } from '../../../programs/simulation/servers/postgres/setup/sql-runner.js'
 import type { SqlStep } from '../../../programs/simulation/servers/postgres/setup/steps.js'
+import { findPostgresqlTool } from '../../../systems/servers/index.js'
 import { PostgresqlServer } from '../../servers/postgresql.js'
 import { allocatePort, ServerGroup, serverOptions, UNPRIVILEGED } from '../../servers/process.js'
 import { tries } from '../../thorough.js'
@@ -27,7 +29,7 @@ import {
   probe,
   USE_VALUE,
 } from './migration-folders.js'
-import { scriptSimulation } from './scripts.js'
+import { scriptOutcomes, scriptSimulation } from './scripts.js'
 import { writeFolder } from './write-folder.js'
 
 const PASSWORD = 'secret'
@@ -150,9 +152,30 @@ test("an error names its file, and one that the tool's transaction causes names 
   await expect(setupResultOf(writeFolder({ '1.sql': `${log("'a'")} lock log; table typo` }))).rejects.toThrow(
     /1\.sql fails: relation "typo" does not exist/,
   )
-  await expect(setupResultOf(writeFolder({ '1_a.sql': `-- migrate:up\n${log("'a'")}${INDEX}` }))).rejects.toThrow(
-    /1_a\.sql fails: .*dbmate runs it in a transaction.*setup: \{ command/,
-  )
+  await expect(
+    setupResultOf(writeFolder({ '1_a.sql': `-- migrate:up\n${log("'a'")}${INDEX}-- migrate:down` })),
+  ).rejects.toThrow(/1_a\.sql fails: .*dbmate runs it in a transaction.*setup: \{ command/)
+})
+
+test('dbmate cannot run a concurrent index among other statements, even without its transaction', async () => {
+  const files = { '1_a.sql': `-- migrate:up transaction:false\n${log("'a'")}${INDEX}-- migrate:down` }
+  await expect(setupResultOf(writeFolder(files))).rejects.toThrow('cannot run inside a transaction block')
+})
+
+test('a dump with --create loads, and later files get the settings of its database', async () => {
+  await withBackend(async (backend) => {
+    await backend.run('create database "my-shop"')
+    await backend.run('alter database "my-shop" set search_path = shop')
+    await backend.run('grant connect on database "my-shop" to pg_monitor')
+  })
+  const shop = await Backend.open({ port, password: PASSWORD }, { user: 'postgres', database: 'my-shop' })
+  await shop.run('create schema shop; create table items as select 1 as id').finally(() => shop.close())
+  const args = ['--create', '--clean', '-h', '127.0.0.1', '-p', String(port), '-U', 'postgres', 'my-shop']
+  const dump = execFileSync(findPostgresqlTool('pg_dump'), args, { encoding: 'utf8', env: { PGPASSWORD: PASSWORD } })
+  const setup = writeFolder({ '1.sql': dump, '2.sql': 'insert into items values (2)' })
+  const db = postgres({ setup, watch: { items: 'select id from shop.items order by id' } })
+  const outcomes = scriptOutcomes(scriptSimulation(db), { scripts: [['select 1']] }, ({ data }) => JSON.stringify(data))
+  expect(outcomes).toEqual(['{"items":[{"id":1},{"id":2}]}'])
 })
 
 test('a result names a file that the tool does not run', async () => {

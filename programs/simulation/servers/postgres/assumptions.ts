@@ -3,6 +3,11 @@ import { abbreviate } from './features.js'
 
 const STATEMENT_WIDTH_MAX = 60
 
+const NAMED_FILES_MAX = 5
+
+const filesText = (sources: readonly string[]): string =>
+  sources.length > NAMED_FILES_MAX ? `${sources[0]} and ${sources.length - 1} more` : sources.join(', ')
+
 export const ASSUMPTIONS = {
   always:
     'runs each SQL statement without interruption until it ends or waits for a lock, so races inside one statement were not explored; a query without ORDER BY returns one order; text sorts by code point (collation C)',
@@ -43,6 +48,12 @@ export const ASSUMPTIONS = {
     `ran the SQL after the comment "${abbreviate(marker, STATEMENT_WIDTH_MAX)}" in ${source}. If that SQL reverses a migration, the wrong schema was checked: start it with the line -- migrate:down`,
   skippedMigrations: (tool: string, source: string, count: number) =>
     `did not run ${source}${count > 1 ? ` and ${count - 1} more` : ''}, since ${tool} does not. To run a file anyway, add its URL to setup`,
+  otherFiles: (sources: readonly string[]) =>
+    `ran only the SQL files of a folder, and not ${filesText(sources)}. If such a file changes the database, add a command for it to setup`,
+  skippedReverses: (sources: readonly string[]) =>
+    `took ${filesText(sources)} for the reverse of a migration, and did not run it, since the folder identifies no migration tool. If yours runs every file, list them in setup`,
+  splitTransaction: (tool: string, source: string) =>
+    `ran the statements of ${source} one at a time, since one of them allows no transaction. With its default settings, ${tool} may reject that file`,
   noChangelog:
     'ran all Liquibase files of a folder by name, and found no changelog beside them. If yours lists other files or another order, list their URLs in setup',
   numericOrder: (first: string, second: string) =>

@@ -5,8 +5,15 @@ import { ASSUMPTIONS } from '../assumptions.js'
 import { splitQuery } from '../statements.js'
 import type { MigrationFolder } from './folder.js'
 import { byLeadingNumber, orderMigrations } from './order.js'
-import { forwardMigrationsOf, forwardSqlOf } from './reverse.js'
-import { expectAbsent, hasMarker, type MigrationTool, sessionPerFile } from './tool.js'
+import { expectNoReverse, forwardSqlOf } from './reverse.js'
+import {
+  expectAbsent,
+  hasMarker,
+  leadingDigitsOf,
+  leadingNumberOf,
+  type MigrationTool,
+  sessionPerFile,
+} from './tool.js'
 
 const TOP_LEVEL = /^[^/]*\.sql$/
 const STARTS_WITH_NUMBER = /^\d[^/]*\.sql$/
@@ -36,20 +43,49 @@ function expectNoPreamble(folder: MigrationFolder, name: string, { preamble }: U
 }
 
 /** Each statement is a query, and so is each block between `StatementBegin` and `StatementEnd`. */
-const queriesOf = (sql: string): string[] =>
-  sql
-    .split(/^--\s*\+\w+ Statement(?:Begin|End)\b.*/im)
-    .flatMap((part, i) => (i % 2 === 1 ? part : splitQuery(part).map((statement) => statement.sql)))
+function queriesOf(folder: MigrationFolder, name: string, sql: string): string[] {
+  const endsLine = /;[ \t]*(--.*)?\r?$/m
+  return sql.split(/^--\s*\+\w+ Statement(?:Begin|End)\b.*/im).flatMap((part, i) => {
+    if (i % 2 === 1) return part
+    // These tools end a statement at each line that ends with a semicolon, and only there.
+    const statements = splitQuery(part).map((statement) => statement.sql)
+    if (statements.some((statement) => endsLine.test(statement.replace(/^\s*--.*/gm, ''))))
+      throw folder.refusal(
+        name,
+        'has a statement that its migration tool would cut at a semicolon',
+        'Put StatementBegin and StatementEnd around it',
+      )
+    if (statements.length > 0 && part.endsWith(statements.at(-1)!) && !part.endsWith(';'))
+      throw folder.refusal(name, 'has a statement without a semicolon, which its migration tool rejects', 'Add one')
+    return statements
+  })
+}
+
+const DBMATE_MARKER = /^--\s*migrate:(up|down)(?!\S)(.*)/m
 
 export const DBMATE: MigrationTool = {
   name: 'dbmate',
   recognizes: (folder) => hasMarker(folder, STARTS_WITH_NUMBER, /^--\s*migrate:up\b/m),
   list: (folder) => [folder.matching(STARTS_WITH_NUMBER)],
+  versionOf: leadingDigitsOf,
   parse(folder, name) {
-    const up = upSectionOf(folder, name, /^--\s*migrate:(up|down)\b(.*)/m, '-- migrate:up')
-    expectNoPreamble(folder, name, up)
-    return { queries: [up.sql], transaction: /\btransaction:false\b/.test(up.options) ? 'implicit' : 'explicit' }
+    const up = upSectionOf(folder, name, DBMATE_MARKER, '-- migrate:up')
+    const directions = Array.from(folder.read(name).matchAll(new RegExp(DBMATE_MARKER, 'gm')), ([, each]) => each)
+    if (directions.join() !== 'up,down')
+      throw folder.refusal(
+        name,
+        'needs one line "-- migrate:down" below its up section, or dbmate rejects it',
+        'Correct it',
+      )
+    if (/^\s*(?!--)\S/m.test(up.preamble))
+      throw folder.refusal(
+        name,
+        'has more than line comments above its first marker, which dbmate rejects',
+        'Move it below',
+      )
+    return { queries: [up.sql], transaction: /\stransaction:false(?!\S)/.test(up.options) ? 'implicit' : 'explicit' }
   },
+  keepsQueriesWhole: true,
 }
 
 export const GOOSE: MigrationTool = {
@@ -61,8 +97,10 @@ export const GOOSE: MigrationTool = {
     const up = upSectionOf(folder, name, /^--\s*\+goose\s+(up|down)\b(.*)/im, '-- +goose Up')
     expectNoPreamble(folder, name, up)
     const isDisabled = /^--\s*\+goose\s+no transaction/im.test(folder.read(name))
-    return { queries: queriesOf(up.sql), transaction: isDisabled ? 'implicit' : 'explicit' }
+    return { queries: queriesOf(folder, name, up.sql), transaction: isDisabled ? 'implicit' : 'explicit' }
   },
+  versionOf: leadingNumberOf,
+  keepsQueriesWhole: true,
 }
 
 export const SQL_MIGRATE: MigrationTool = {
@@ -71,8 +109,12 @@ export const SQL_MIGRATE: MigrationTool = {
   list: (folder) => [byLeadingNumber(folder.matching(TOP_LEVEL))],
   parse(folder, name) {
     const { options, sql } = upSectionOf(folder, name, /^-- \+migrate (Up|Down)\b(.*)/m, '-- +migrate Up')
-    return { queries: queriesOf(sql), transaction: /\bnotransaction\b/.test(options) ? 'implicit' : 'explicit' }
+    return {
+      queries: queriesOf(folder, name, sql),
+      transaction: /\bnotransaction\b/.test(options) ? 'implicit' : 'explicit',
+    }
   },
+  keepsQueriesWhole: true,
 }
 
 const UP_HEADING = /^\s*--[\s-]*up\s+migration/im
@@ -81,7 +123,8 @@ const UP_HEADING = /^\s*--[\s-]*up\s+migration/im
 export const NODE_PG_MIGRATE: MigrationTool = {
   name: 'node-pg-migrate',
   recognizes: (folder) => hasMarker(folder, STARTS_WITH_NUMBER, /^-- Up Migration\r?$/m),
-  list: (folder) => [byLeadingNumber(forwardMigrationsOf(folder.matching(/^[^./][^/]*\.sql$/)))],
+  list: (folder) => [byLeadingNumber(expectNoReverse(folder, folder.matching(/^[^./][^/]*\.sql$/), 'node-pg-migrate'))],
+  otherFiles: /^[^/]*\.[cm]?[jt]s$/,
   parse(folder, name) {
     const text = folder.read(name)
     if (!UP_HEADING.test(text)) return { queries: [forwardSqlOf(text, folder.sourceOf(name))], transaction: 'implicit' }
@@ -95,7 +138,13 @@ export const NODE_PG_MIGRATE: MigrationTool = {
 export const TERN: MigrationTool = {
   name: 'tern',
   recognizes: (folder) => hasMarker(folder, NUMBERED, /^---- (create above \/ drop below|tern: disable-tx) ----/m),
-  list: (folder) => sessionPerFile(byLeadingNumber(folder.matching(NUMBERED))),
+  list(folder) {
+    const names = byLeadingNumber(folder.matching(NUMBERED))
+    const misplaced = names.find((name, i) => Number(leadingNumberOf(name)) > i + 1)
+    if (misplaced === undefined) return sessionPerFile(names)
+    throw folder.refusal(misplaced, 'follows a gap in the versions, which tern rejects', 'Number the files from 1')
+  },
+  versionOf: leadingNumberOf,
   parse(folder, name) {
     const sql = folder.read(name).split('---- create above / drop below ----')[0]!
     // An array constant such as '{{1,2}}' is not a template.
@@ -108,6 +157,7 @@ export const MYBATIS: MigrationTool = {
   name: 'MyBatis Migrations',
   recognizes: (folder) => hasMarker(folder, NUMBERED, /^--\s*\/\/\s*@UNDO/im),
   list: (folder) => sessionPerFile(folder.matching(NUMBERED)),
+  versionOf: leadingNumberOf,
   parse(folder, name) {
     const sql = forwardSqlOf(folder.read(name), folder.sourceOf(name))
     expectAbsent(folder, name, /\$\{[\w.]+\}|@DELIMITER/, sql)
@@ -136,7 +186,7 @@ export const LIQUIBASE: MigrationTool = {
   list(folder) {
     const changelog = changelogOf(folder)
     if (changelog !== undefined) throw folder.refusal(changelog, 'is a Liquibase changelog, which decides what runs')
-    const names = orderMigrations(forwardMigrationsOf(folder.sqlNames))
+    const names = orderMigrations(expectNoReverse(folder, folder.sqlNames, 'Liquibase'))
     const moved = names.find((name, i) => i > 0 && name < names[i - 1]!)
     if (moved === undefined) return sessionPerFile(names)
     throw folder.refusal(moved, "has a position that only Liquibase's changelog determines", 'List the files in order')

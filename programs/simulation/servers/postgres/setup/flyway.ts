@@ -1,15 +1,14 @@
 /** Flyway's folders. Left out: baselines, placeholders, and callbacks other than `beforeMigrate` and `afterMigrate`. */
 import { basename } from 'node:path'
-import { tokensOf } from '../statements.js'
 import type { MigrationFolder } from './folder.js'
 import { sortedBy, sortKeyOf, unknownOrder } from './order.js'
-import { forwardMigrationsOf } from './reverse.js'
 import { expectAbsent, type MigrationTool } from './tool.js'
 
 const VERSIONED = /(?:^|\/)V(\d+(?:[._]\d+)*)(__[^/]*)?\.sql$/
 const REPEATABLE = /(^|\/)R__[^/]*\.sql$/
 const BEFORE = /(^|\/)beforeMigrate(__[^/]*)?\.sql$/
 const AFTER = /(^|\/)afterMigrate(__[^/]*)?\.sql$/
+const UNDO = /(^|\/)U\d+([._]\d+)*(__[^/]*)?\.sql$/
 const HIDDEN_FOLDER = /(^|\/)\.[^/]*\//
 
 /** `1`, `01` and `1.0` are one version. */
@@ -18,7 +17,7 @@ const versionKeyOf = (name: string): string => sortKeyOf(VERSIONED.exec(name)![1
 const descriptionOf = (name: string): string => basename(name, '.sql').replaceAll('_', ' ')
 
 function list(folder: MigrationFolder): string[][] {
-  const names = forwardMigrationsOf(folder.sqlNames.filter((name) => !HIDDEN_FOLDER.test(name)))
+  const names = folder.sqlNames.filter((name) => !HIDDEN_FOLDER.test(name) && !UNDO.test(name))
   const unknown = names.find((name) => ![VERSIONED, REPEATABLE, BEFORE, AFTER].some((kind) => kind.test(name)))
   if (unknown !== undefined) throw unknownOrder(unknown)
   const sorted = (kind: RegExp, keyOf = descriptionOf): string[] =>
@@ -26,10 +25,7 @@ function list(folder: MigrationFolder): string[][] {
       names.filter((name) => kind.test(name)),
       keyOf,
     )
-  const versioned = sorted(VERSIONED, versionKeyOf)
-  const i = versioned.findIndex((name, i) => i > 0 && versionKeyOf(name) === versionKeyOf(versioned[i - 1]!))
-  if (i >= 0) throw folder.refusal(versioned[i]!, `has the same version as ${versioned[i - 1]}`, 'Rename one')
-  return [sorted(BEFORE), [...versioned, ...sorted(REPEATABLE)], sorted(AFTER)]
+  return [sorted(BEFORE), [...sorted(VERSIONED, versionKeyOf), ...sorted(REPEATABLE)], sorted(AFTER)]
 }
 
 /** The keys that the file's `.conf` turns off. */
@@ -42,25 +38,19 @@ function disabledKeysOf(folder: MigrationFolder, name: string): string[] {
   return [...text.matchAll(/^[ \t]*(\w+) *= *false/gm)].map(([, key]) => key!)
 }
 
-function withoutComments(sql: string): string {
-  let [text, start] = ['', 0]
-  for (const [token, end] of tokensOf(sql)) {
-    text += token === ' ' ? token : sql.slice(start, end)
-    start = end
-  }
-  return text
-}
-
 export const FLYWAY: MigrationTool = {
   name: 'Flyway',
   recognizes: (folder) =>
     folder.matching(VERSIONED).some((name) => name.includes('__')) ||
     folder.sqlNames.every((name) => REPEATABLE.test(name)),
   list,
+  versionOf: (name) => (VERSIONED.test(name) ? versionKeyOf(name) : descriptionOf(name)),
+  otherFiles: /(^|\/)([VB]\d|R__|before[A-Z]|after[A-Z])[^/]*\.(java|kt|class|sh|bash|py|ps1|bat|cmd)$/,
   parse(folder, name) {
     const sql = folder.read(name)
     const disabled = disabledKeysOf(folder, name)
-    const placeholder = /\$\{[\w.:-]+\}/.exec(withoutComments(sql))?.[0]
+    // Flyway replaces placeholders before it parses, so also in comments and strings.
+    const placeholder = /\$\{[^}\n]*\}?/.exec(sql)?.[0]
     if (placeholder !== undefined && !disabled.includes('placeholderReplacement'))
       throw folder.refusal(
         name,

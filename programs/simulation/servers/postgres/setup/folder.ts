@@ -1,5 +1,5 @@
 /** The files that a URL of `setup` names. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { decodeFile } from '../../../../../checkers/history/bytes/index.js'
 import { ModelError } from '../../../../../kernel/index.js'
@@ -13,7 +13,7 @@ export class MigrationFolder {
   readonly sqlNames: readonly string[]
   private readonly texts = new Map<string, string>()
 
-  /** `names` are sorted relative paths, with forward slashes. */
+  /** `names` are the sorted relative paths of its files, with forward slashes. */
   private constructor(
     readonly path: string,
     readonly names: readonly string[],
@@ -25,7 +25,8 @@ export class MigrationFolder {
 
   static ofDirectory(path: string): MigrationFolder {
     const names = readdirSync(path, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll(sep, '/'))
-    return new MigrationFolder(path, names.sort())
+    const isFile = (name: string): boolean => !statSync(join(path, name), { throwIfNoEntry: false })?.isDirectory()
+    return new MigrationFolder(path, names.filter(isFile).sort())
   }
 
   static ofFile(path: string): MigrationFolder {

@@ -3,8 +3,9 @@ import { basename, dirname } from 'node:path'
 import type { MigrationFolder } from './folder.js'
 import { byLeadingNumber, sortedBy } from './order.js'
 import { dependsOnTransaction } from './plain.js'
+import { withOwnDatabase } from './psql-script.js'
 import type { MigrationScript } from './steps.js'
-import { expectAbsent, type MigrationTool, oneQuery, sessionPerFile } from './tool.js'
+import { expectAbsent, leadingDigitsOf, leadingNumberOf, type MigrationTool, oneQuery, sessionPerFile } from './tool.js'
 
 const JOURNAL = 'meta/_journal.json'
 const MIGRATION_IN_FOLDER = /^[^/]+\/migration\.sql$/
@@ -111,10 +112,14 @@ export const GOLANG_MIGRATE: MigrationTool = {
     if (foreign !== undefined) throw folder.refusal(foreign, 'is named for another database', 'List the files to run')
     return [byLeadingNumber(folder.matching(UP_FILE))]
   },
+  versionOf: leadingNumberOf,
+  otherFiles: UP_FILE,
   parse: oneQuery,
 }
 
 const DIESEL_FILE = /^[^./][^/]*\/up\.sql$/
+
+const dieselVersionOf = (name: string): string => name.split(/[_/]/)[0]!.replaceAll('-', '')
 
 export const DIESEL: MigrationTool = {
   name: 'Diesel',
@@ -122,7 +127,9 @@ export const DIESEL: MigrationTool = {
     folder
       .matching(DIESEL_FILE)
       .some((name) => /^\d{4}-\d\d-\d\d-\d{6}|_diesel_initial_setup\//.test(name) || folder.exists('../diesel.toml')),
-  list: (folder) => [sortedBy(folder.matching(DIESEL_FILE), (name) => name.split(/[_/]/)[0]!.replaceAll('-', ''))],
+  list: (folder) => [sortedBy(folder.matching(DIESEL_FILE), dieselVersionOf)],
+  versionOf: dieselVersionOf,
+  keepsQueriesWhole: true,
   parse(folder, name): MigrationScript {
     const metadata = `${dirname(name)}/metadata.toml`
     const isDisabled = folder.exists(metadata) && !/^\s*run_in_transaction\s*=\s*true/m.test(folder.read(metadata))
@@ -138,6 +145,7 @@ export const SUPABASE: MigrationTool = {
     const isLegacyInit = (name: string): boolean => /^\d{14}_init\.sql$/.test(name) && name < '20211209'
     return sessionPerFile(folder.matching(NUMBERED).filter((name, i) => i > 0 || !isLegacyInit(name)))
   },
+  versionOf: leadingDigitsOf,
   parse: oneQuery,
 }
 
@@ -145,8 +153,15 @@ export const SUPABASE: MigrationTool = {
 export const DOCKER_IMAGE: MigrationTool = {
   name: 'the PostgreSQL image',
   recognizes: (folder) => basename(folder.path) === 'docker-entrypoint-initdb.d',
-  list: (folder) => sessionPerFile(folder.matching(/^[^./][^/]*\.sql$/)),
-  parse: (folder, name) => ({ queries: [folder.read(name)], transaction: 'none' }),
+  list(folder) {
+    // The Debian image sorts in the locale en_US, and the Alpine image by code point.
+    const names = folder.matching(/^[^./][^/]*\.sql$/)
+    const moved = names.toSorted((a, b) => a.localeCompare(b, 'en')).find((name, i) => name !== names[i])
+    if (moved === undefined) return sessionPerFile(names)
+    throw folder.refusal(moved, "has a position that depends on the image's locale", 'List the files in their order')
+  },
+  otherFiles: /^[^/]*\.(sh|sql\.(gz|xz|zst))$/,
+  parse: (folder, name) => ({ queries: [withOwnDatabase(folder, name, folder.read(name))], transaction: 'none' }),
 }
 
 export const ATLAS: MigrationTool = {

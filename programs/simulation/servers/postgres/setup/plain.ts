@@ -3,6 +3,7 @@ import { ASSUMPTIONS } from '../assumptions.js'
 import { beginsTransaction, type PostgresStatement, splitQuery } from '../statements.js'
 import type { MigrationFolder } from './folder.js'
 import { orderMigrations } from './order.js'
+import { withOwnDatabase } from './psql-script.js'
 import { forwardMigrationsOf, forwardSqlOf } from './reverse.js'
 import type { SqlStep } from './steps.js'
 import { expectAbsent } from './tool.js'
@@ -34,7 +35,7 @@ export function plainFileStep(folder: MigrationFolder, name: string): SqlStep {
   const source = folder.sourceOf(name)
   // Play's evolutions also escape semicolons, so dropping the reverse would not be enough.
   expectAbsent(folder, name, /^(--|#).*!Downs\s*$/m)
-  return plainStep(forwardSqlOf(folder.read(name), source), source)
+  return plainStep(withOwnDatabase(folder, name, forwardSqlOf(folder.read(name), source)), source)
 }
 
 /** Notes a setting that one step leaves changed, and that a later step would inherit in a shared session. */
@@ -77,7 +78,9 @@ export function plainFolderSteps(folder: MigrationFolder): SqlStep[] {
   const names = orderMigrations(forwardMigrationsOf(folder.sqlNames))
   expectDependenciesFirst(folder, names)
   const steps = names.map((name) => plainFileStep(folder, name))
+  const reverses = folder.sqlNames.filter((name) => !names.includes(name)).map((name) => folder.sourceOf(name))
   const notes = [
+    ...(reverses.length > 0 ? [ASSUMPTIONS.skippedReverses(reverses)] : []),
     ...orderNotesOf(folder, names),
     ...resetSettingNotesOf(steps),
     ...steps.flatMap((step) => step.notes).slice(0, 1),

@@ -19,7 +19,7 @@ export interface SetupCommand {
 export type PostgresSetup = string | URL | SetupCommand
 
 /** A migration in one of these forms cannot be run, and must not be skipped. */
-const CODE_FILE = /\.([cm]?[jt]s|go|py|rb|java|kt|cs|rs|php|exs|fizz|sh|xml|ya?ml|sql\.(gz|tmpl|j2))$/i
+const CODE_FILE = /\.([cm]?[jt]s|go|py|rb|java|kt|cs|rs|php|exs|fizz|sh|ps1|xml|ya?ml|sql\.(gz|xz|zst|bz2|tmpl|j2))$/i
 
 function readMigrations(url: URL): SqlStep[] {
   const path = fileURLToPath(url)
@@ -27,12 +27,12 @@ function readMigrations(url: URL): SqlStep[] {
   if (status === undefined)
     throw new ModelError('postgres', `expected setup to name a file or a folder, got ${path}, which does not exist`)
   const folder = status.isDirectory() ? MigrationFolder.ofDirectory(path) : MigrationFolder.ofFile(path)
-  const code = folder.names.map((name) => join(folder.path, name)).filter((name) => CODE_FILE.test(name))
-  const migration = code.find((name) => /[/\\]V?\d[^/\\]*$/.test(name))
+  const code = folder.names.filter((name) => CODE_FILE.test(name))
+  const migration = code.find((name) => /(^|\/)V?\d/.test(name))
   if (folder.sqlNames.length === 0 || migration !== undefined)
     throw new ModelError(
       'postgres',
-      `expected setup to name SQL files, got ${migration ?? code[0] ?? path}. For migrations in code, give the command that runs them: setup: { command: 'npx knex migrate:latest' }`,
+      `expected setup to name SQL files, got ${code.length > 0 ? join(folder.path, migration ?? code[0]!) : path}. For migrations in code, give the command that runs them: setup: { command: 'npx knex migrate:latest' }`,
     )
   return status.isDirectory() ? folderSteps(folder) : fileSteps(folder)
 }

@@ -2,6 +2,7 @@
 import { basename, dirname } from 'node:path'
 import { ModelError } from '../../../../../kernel/index.js'
 import { splitQuery, tokensOf } from '../statements.js'
+import type { MigrationFolder } from './folder.js'
 
 /** A whole part of the path, as with golang-migrate, Diesel, sqlx and Postgrator, or Flyway's prefix. */
 const REVERSE_FILE = /(^|[/\\.])(down|undo|rollback|revert)[/\\.]|(^|[/\\])U\d[\d._]*__[^/\\]*$/i
@@ -49,6 +50,13 @@ function isReverse(name: string, names: readonly string[]): boolean {
 /** `names` are the paths of SQL files, relative to their folder. */
 export const forwardMigrationsOf = (names: readonly string[]): string[] =>
   names.filter((name) => !isReverse(name, names))
+
+/** For a tool that runs every file. The folder may only imitate its layout, so neither running nor skipping is safe. */
+export function expectNoReverse(folder: MigrationFolder, names: readonly string[], tool: string): readonly string[] {
+  const reverse = names.find((name) => isReverse(name, names))
+  if (reverse === undefined) return names
+  throw folder.refusal(reverse, `is named as a reverse, but ${tool} would run it`, 'List the files to run')
+}
 
 const hasSql = (section: { readonly text: string }): boolean => splitQuery(section.text).length > 0
 

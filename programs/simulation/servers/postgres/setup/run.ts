@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { LOOPBACK, type Supervisor } from '../../../../../systems/servers/index.js'
 import { ServerRefusal } from '../../driver.js'
-import type { Backend, PostgresAddress } from '../backend.js'
+import { Backend, type PostgresAddress } from '../backend.js'
 import { DATABASE_NAME, SUPERUSER } from '../database.js'
 import { SqlRunner } from './sql-runner.js'
 import type { SetupStep } from './steps.js'
@@ -17,10 +17,26 @@ export async function runSetup(
   supervisor: Supervisor,
   hasClock: boolean,
 ): Promise<void> {
-  for (const step of steps)
-    if ('migrations' in step) await new SqlRunner(step, backend, hasClock).run()
-    else await runCommand(step.command, step.cwd, address, backend, supervisor)
+  let session = backend
+  try {
+    for (const step of steps) {
+      if ('migrations' in step) await new SqlRunner(step, session, hasClock).run()
+      else await runCommand(step.command, step.cwd, address, session, supervisor)
+      if (!changesDefaults(step)) continue
+      if (session !== backend) session.close()
+      session = await Backend.open(address, { user: SUPERUSER, database: DATABASE_NAME })
+    }
+  } finally {
+    if (session !== backend) session.close()
+  }
 }
+
+/** The settings of a database or a role apply only to sessions that begin afterwards. */
+const changesDefaults = (step: SetupStep): boolean =>
+  'migrations' in step &&
+  step.migrations.some(({ queries }) =>
+    queries.some((sql) => /\balter\s+(database|role|user)\b[^;]*\b(re)?set\b/i.test(sql)),
+  )
 
 async function runCommand(
   command: string,

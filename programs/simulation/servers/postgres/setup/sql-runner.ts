@@ -80,15 +80,22 @@ export class SqlRunner {
 
   private async runMigration({ queries, transaction, source }: Migration, isShared: boolean): Promise<void> {
     if (transaction === 'explicit' && !isShared) await this.control('begin', source)
-    for (const statements of queries.map(statementsOf).flatMap(transactionsOf)) {
-      const runEach = async (): Promise<void> => {
-        for (const statement of statements) await this.execute(statement, source)
+    for (const query of queries.map(statementsOf))
+      for (const statements of transactionsOf(query)) {
+        const runEach = async (): Promise<void> => {
+          for (const statement of statements) await this.execute(statement, source)
+        }
+        const isWhole = this.step.keepsQueriesWhole === true
+        // A lone statement is atomic by itself, but PostgreSQL accepts LOCK only in a transaction block.
+        const needsBlock =
+          (isWhole ? query : statements).length > 1 || statements.some(({ code }) => code.startsWith('lock '))
+        if (!needsBlock || transaction === 'none' || this.isInTransaction) await runEach()
+        else if (isWhole) {
+          await this.control('begin', source)
+          await runEach()
+          await this.control('commit', source)
+        } else if (!(await this.tryTransaction(runEach, source))) await runEach()
       }
-      // A lone statement is atomic by itself, but PostgreSQL accepts LOCK only in a transaction block.
-      const needsBlock = statements.length > 1 || statements.some(({ code }) => code.startsWith('lock '))
-      const isImplicit = needsBlock && transaction !== 'none' && !this.isInTransaction
-      if (!isImplicit || !(await this.tryTransaction(runEach, source))) await runEach()
-    }
     // A file may also leave its own transaction open.
     if (!isShared) await this.control('commit', source)
     await this.backend.run(`${RESET_EMPTY_PATH}; ${this.step.afterEach ?? ''}`)
@@ -156,7 +163,7 @@ export class SqlRunner {
 
 function adviceFor(message: string, sql: string): string {
   if (/^\s*\\/m.test(sql))
-    return `. Only psql runs commands that start with a backslash. Dump without --create, or use setup: { command: 'psql -v ON_ERROR_STOP=1 -f FILE' }`
+    return `. Only psql runs commands that start with a backslash. Use setup: { command: 'psql -v ON_ERROR_STOP=1 -f FILE' }`
   const [, kind, name] = /^(role|database) (".*") does not exist/.exec(message) ?? []
   if (kind === 'role') return `. A dump has no roles, so begin setup with: create role ${name}`
   return kind === 'database' ? `. The database of a simulation is named ${DATABASE_NAME}` : ''

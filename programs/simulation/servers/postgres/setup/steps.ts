@@ -24,6 +24,8 @@ export interface SqlStep {
   readonly tool?: string
   /** Whether one transaction spans all migrations, in place of their own. */
   readonly sharesTransaction?: boolean
+  /** Whether a query fails if its statements cannot share a transaction. Otherwise they then run one at a time. */
+  readonly keepsQueriesWhole?: boolean
   /** SQL that runs after each migration. */
   readonly afterEach?: string
   /** What the result must state about this step, as clauses that follow the server's name. */

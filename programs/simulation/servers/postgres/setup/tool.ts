@@ -9,6 +9,12 @@ export interface MigrationTool {
   list(folder: MigrationFolder): string[][]
   /** Throws for a file that uses a feature which Faultline cannot follow. */
   parse(folder: MigrationFolder, name: string): MigrationScript
+  /** What two files must not share, since the tool rejects them. */
+  versionOf?(name: string): string
+  /** The files that it also runs, although they are not SQL. */
+  readonly otherFiles?: RegExp
+  /** Whether it has no setting that divides a query whose statements cannot share a transaction. */
+  readonly keepsQueriesWhole?: boolean
   readonly sharesTransaction?: boolean
   /** SQL with which it resets the session after each file. */
   readonly afterEach?: string
@@ -19,6 +25,11 @@ export interface MigrationTool {
 }
 
 export const sessionPerFile = (names: readonly string[]): string[][] => names.map((name) => [name])
+
+/** For the tools that read a version as a number, so that `01` is `1`. */
+export const leadingNumberOf = (name: string): string => /^0*(\d+)/.exec(name)![1]!
+
+export const leadingDigitsOf = (name: string): string => /^\d+/.exec(name)![0]
 
 /** Whether a file whose path matches has the marker. */
 export const hasMarker = (folder: MigrationFolder, path: RegExp, marker: RegExp): boolean =>
