@@ -31,7 +31,7 @@ export const main = () => ({
   },
   bytes: async () => (await post('/echo', new Uint8Array([0xff, 0]))).bytes(),
   byteOrderMark: async () => (await post('/echo', '\ufeffa')).bytes(),
-  stream: async () => (await post('/echo', new Response('streamed').body)).text(),
+  stream: async () => (await post('/echo', new Response('streamed').body, { duplex: 'half' })).text(),
   notFound: async () => (await fetch(new Request('http://bank/unknown'))).status,
   async redirect() {
     const [followed, manual] = [await post('/see-other', 'x'), await post('/see-other', 'x', { redirect: 'manual' })]

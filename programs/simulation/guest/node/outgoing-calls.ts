@@ -9,9 +9,10 @@ import {
 } from '../environment/http-message.js'
 import type { HttpCall, HttpProgressListener } from '../environment/port.js'
 import { running } from '../environment/running.js'
+import { STANDING_NOTES } from '../environment/standing-notes.js'
 
 const UNNOTICED_DISCONNECT =
-  "the program abandons an HTTP request; its server is told only if it has begun to reply, or if its own code, not a package, listens for 'close' or 'aborted' or reads request.signal"
+  "the program abandons an HTTP request; its server is told only if it has begun to reply, or if its own code, not a package, has called on('close') or on('aborted') or has read request.signal"
 
 /** Takes back the request of a call, if the current step has made it. Returns whether it did. */
 type Retraction = () => boolean
@@ -56,6 +57,7 @@ export class OutgoingCalls {
   request(to: string, request: unknown, onProgress: HttpProgressListener): HttpCall {
     const id = this.nextId()
     const retract = this.send(to, 'fetch', [request], id)
+    running.host.noteAssumption(STANDING_NOTES.HTTP)
     this.unwritten.add(retract)
     let latest: HttpProgress | undefined
     let isAbandoned = false

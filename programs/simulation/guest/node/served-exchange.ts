@@ -1,6 +1,7 @@
 /** An HTTP request that a node is serving, until its reply is complete. */
 import type { HttpProgress, HttpResponseData } from '../environment/http-message.js'
 import type { HttpExchange } from '../environment/port.js'
+import { running } from '../environment/running.js'
 import { atEndOfStep } from '../environment/tasks.js'
 
 export class ServedExchange implements HttpExchange {
@@ -27,6 +28,7 @@ export class ServedExchange implements HttpExchange {
   }
 
   watch(): void {
+    running.host.noteAssumption('a server listens for the disconnect of an HTTP client, but is not told if that client crashes')
     atEndOfStep(() => this.sequence === 0 && this.flush())
   }
 

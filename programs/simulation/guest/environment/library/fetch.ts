@@ -81,7 +81,7 @@ function exchange(request: HttpRequestData, signal: AbortSignal): Promise<Reply>
   signal.throwIfAborted()
   const url = new URL(request.url)
   const target = httpTargetOf(url, 'fetch of')
-  if (BAD_PORTS.includes(Reflect.get(url, 'port'))) throw networkError(new Error('bad port'))
+  if (BAD_PORTS.includes(url.port)) throw networkError(new Error('bad port'))
   let body: FetchedBody | undefined
   let settle: { resolve(reply: Reply): void; reject(error: unknown): void }
   const receive = (head: HttpResponseData, isFinal: boolean): void => {
@@ -127,7 +127,7 @@ function redirected(request: HttpRequestData, status: number, location: string):
   const url = URL.parse(location, request.url)
   if (url === null) throw networkError(new TypeError('Invalid URL'))
   if (!/^https?:$/.test(url.protocol)) throw networkError(new Error('URL scheme must be a HTTP(S) scheme'))
-  if (/^\w+:\/\/[^/]*@/.test(url.href))
+  if (url.username || url.password)
     throw networkError(new Error('cross origin not allowed for request mode "cors"'))
   const becomesGet = status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST'
   const isSameOrigin = url.origin === new URL(request.url).origin

@@ -56,6 +56,9 @@ export class URL {
   declare protocol: string
   declare host: string
   declare hostname: string
+  declare port: string
+  declare username: string
+  declare password: string
   declare origin: string
   declare hash: string
 
