@@ -34,7 +34,7 @@ export function withOwnDatabase(folder: MigrationFolder, name: string, text: str
     throw folder.refusal(name, `connects to ${target}, which it does not create`, 'Remove that line')
   if (splitQuery(preamble).some(({ code }) => !IS_CLUSTER_WIDE.test(code)))
     throw folder.refusal(name, `has statements for another database before it connects to ${target}`, fix)
-  const template = /\btemplate\s*=?\s*"?(?!template[01]\b)(\w+)/i.exec(creation[2]!)?.[1]
+  const template = /\btemplate\b\s*=?\s*"?(?!template[01]\b|default\b)(\w+)/i.exec(creation[2]!)?.[1]
   if (template !== undefined) throw folder.refusal(name, `copies the database ${template}`)
   const owner = OWNER.exec(creation[2]!)?.[1]
   const ifOwn = (database: string, replacement: string, original: string) =>
