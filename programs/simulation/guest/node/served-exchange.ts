@@ -28,7 +28,9 @@ export class ServedExchange implements HttpExchange {
   }
 
   watch(): void {
-    running.host.noteAssumption('a server listens for the disconnect of an HTTP client, but is not told if that client crashes')
+    running.host.noteAssumption(
+      'a server listens for the disconnect of an HTTP client, but is not told if that client crashes',
+    )
     atEndOfStep(() => this.sequence === 0 && this.flush())
   }
 

@@ -127,8 +127,7 @@ function redirected(request: HttpRequestData, status: number, location: string):
   const url = URL.parse(location, request.url)
   if (url === null) throw networkError(new TypeError('Invalid URL'))
   if (!/^https?:$/.test(url.protocol)) throw networkError(new Error('URL scheme must be a HTTP(S) scheme'))
-  if (url.username || url.password)
-    throw networkError(new Error('cross origin not allowed for request mode "cors"'))
+  if (url.username || url.password) throw networkError(new Error('cross origin not allowed for request mode "cors"'))
   const becomesGet = status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST'
   const isSameOrigin = url.origin === new URL(request.url).origin
   const headers = request.headers.filter(

@@ -6,8 +6,8 @@ import type { MigrationFolder } from './folder.js'
 /** pg_dump sets the encoding first if the name needs quotes. */
 const CONNECT = /^(?:\\encoding \w+\r?\n)?\\c(?:onnect)?[ \t]+(.*?);?[ \t]*\r?$/gm
 const NAME = String.raw`("(?:[^"]|"")+"|[\p{L}\d_$]+)`
-const CREATE = new RegExp(String.raw`^create database ${NAME}([^;]*);`, 'gimu')
-const DROP = new RegExp(String.raw`^drop database (?:if exists )?${NAME}[^;]*;`, 'gimu')
+const CREATE = new RegExp(`^create database ${NAME}([^;]*);`, 'gimu')
+const DROP = new RegExp(`^drop database (?:if exists )?${NAME}[^;]*;`, 'gimu')
 const OWNER = new RegExp(String.raw`\bowner\s*=?\s*${NAME}`, 'iu')
 const USE = new RegExp(String.raw`^((?:alter|comment|grant|revoke)\b[^;\n]*?\bdatabase )${NAME}`, 'gimu')
 /** Statements that leave nothing in the database to which psql connects first. */

@@ -1,7 +1,7 @@
 /** What a node has done in the current step. */
 import type { NodeOutput, WireEffect, WireHttpReply, WireMessage, WireResult } from '../../wire.js'
 
-export class StepLog {
+export class OutputLog {
   readonly sends: WireMessage[] = []
   readonly completions: { id: number; result: WireResult }[] = []
   readonly effects: Required<WireEffect>[] = []
