@@ -57,7 +57,11 @@ export default defineConfig(({ mode }) => ({
     setupFiles: ['test/setup.ts'],
     testTimeout: mode === 'thorough' ? 3_600_000 : 300_000,
     hookTimeout: 300_000,
-    env: mode === 'thorough' ? { FAULTLINE_THOROUGH: '1', FAULTLINE_LARGE: '1' } : {},
+    // On a busy machine, any command may become long enough to log its progress.
+    env: {
+      FAULTLINE_PROGRESS_SECONDS: '0',
+      ...(mode === 'thorough' && { FAULTLINE_THOROUGH: '1', FAULTLINE_LARGE: '1' }),
+    },
     // Unit tests are CPU-bound. Integration tests often wait for other processes, which need cores of their own.
     maxWorkers: mode === 'unit' ? Math.min(availableParallelism(), 6) : 3,
     execArgv: mode === 'thorough' ? [] : [...V8_FLAGS],

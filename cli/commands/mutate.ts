@@ -3,7 +3,7 @@ import { expandTargets, onlyTarget } from '../../runner/loading/index.js'
 import { type MutateFlags, type MutationProgress, mutantLocator, runMutate } from '../../runner/mutate/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { exitCodeOf, writeText } from '../../runner/platform/index.js'
-import { print, printError, printJson } from '../print.js'
+import { print, printJson } from '../print.js'
 import { mutateText } from '../text/mutate-text.js'
 import { ProgressLine } from '../text/progress-line.js'
 import { styleOf } from '../text/style.js'
@@ -15,8 +15,6 @@ const PHASES = {
   survivors: 'long checks of survivors',
   neighbours: 'survivors in neighbouring configurations',
 }
-/** Without a terminal, progress is logged at this interval. */
-const LOG_INTERVAL_MS = 15_000
 
 export const mutateCommand = (target: string, flags: MutateFlags & OutputFlags): Promise<number> =>
   withReportFiles(flags, () => mutateAndReport(target, flags))
@@ -25,15 +23,8 @@ async function mutateAndReport(target: string, flags: MutateFlags & OutputFlags)
   const { words } = await expandTargets([target], flags.modelFile)
   const line = new ProgressLine(flags.quiet === true)
   const begin = performance.now()
-  let loggedAt = begin
-  const onProgress = ({ phase, done, total }: MutationProgress): void => {
-    const now = performance.now()
-    const parts = [`${done}/${total} ${PHASES[phase]}`, `${((now - begin) / 1000).toFixed(0)} s`]
-    line.draw(parts)
-    if (line.isShown || flags.quiet || now - loggedAt < LOG_INTERVAL_MS) return
-    loggedAt = now
-    printError(parts.join(', '))
-  }
+  const onProgress = ({ phase, done, total }: MutationProgress): void =>
+    line.draw([`${done}/${total} ${PHASES[phase]}`, `${((performance.now() - begin) / 1000).toFixed(0)} s`])
   const word = onlyTarget(words, 'of mutate')
   const output = await runMutate(word, flags, onProgress).finally(() => line.clear())
   if (flags.json) printJson(output, flags)

@@ -1,24 +1,47 @@
-/** A line on standard error that is redrawn in place. It is written only if standard error is a terminal. */
+/** Progress on standard error: a line that is redrawn in place on a terminal, and otherwise an occasional line of log. */
 import { firstColumns, widthOf } from '../../traces/render/index.js'
 import { currentIo } from '../io.js'
+import { printError } from '../print.js'
 
 const ERASE = '\r\x1b[K'
 const COLUMNS_DEFAULT = 80
+const LOG_INTERVAL_DEFAULT_SECONDS = 15
+
+/** A caller of `main` reads its streams, and has no use for a log. */
+function logIntervalMs(): number {
+  const { env, ownsProcess } = currentIo()
+  const seconds = Number(env.FAULTLINE_PROGRESS_SECONDS || LOG_INTERVAL_DEFAULT_SECONDS)
+  return ownsProcess && seconds > 0 ? seconds * 1000 : Infinity
+}
 
 export class ProgressLine {
-  readonly isShown: boolean
+  readonly isTerminal: boolean
+  /** A command that ends sooner logs nothing. */
+  protected readonly logIntervalMs: number
+  #loggedAt = performance.now()
   #isDrawn = false
 
   constructor(isQuiet: boolean) {
-    this.isShown = !isQuiet && currentIo().stderr.isTTY === true
+    this.isTerminal = !isQuiet && currentIo().stderr.isTTY === true
+    this.logIntervalMs = isQuiet ? Infinity : logIntervalMs()
+  }
+
+  /** Whether `draw` would write anything now. */
+  get isShown(): boolean {
+    return this.isTerminal || performance.now() - this.#loggedAt >= this.logIntervalMs
   }
 
   /**
-   * Drops parts from the end until the line fits, because erasing a wrapped line leaves its first rows behind. The last
-   * column stays free: some terminals wrap as soon as it is written.
+   * On a terminal, drops parts from the end until the line fits, because erasing a wrapped line leaves its first rows behind.
+   * The last column stays free: some terminals wrap as soon as it is written.
    */
   draw(parts: readonly string[]): void {
     if (!this.isShown) return
+    if (!this.isTerminal) {
+      this.#loggedAt = performance.now()
+      printError(`progress: ${parts.join(', ')}`)
+      return
+    }
     const { stderr } = currentIo()
     const width = (stderr.columns || COLUMNS_DEFAULT) - 1
     const kept = [...parts]

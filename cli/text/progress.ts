@@ -1,16 +1,28 @@
-/** The progress line of `check` and `record`. */
+/** The progress of `check`. */
 import type { RunProgress } from '../../runner/options/index.js'
+import { setActivityListener } from '../../runner/platform/index.js'
 import { withCommas } from '../../traces/render/index.js'
+import { printError } from '../print.js'
 import { ProgressLine } from './progress-line.js'
+
+const REDRAW_MS = 250
+const TICK_MS = 1_000
+/** Findings, and activities on a terminal, are shown after this share of the log's interval. */
+const EARLY_SHARE = 1 / 3
 
 export class Progress extends ProgressLine {
   #drawnAt = 0
   readonly #begin = performance.now()
+  #counts: RunProgress | undefined
+  /** The findings that are neither printed nor in the report, with their times. */
+  readonly #findings = new Set<{ readonly text: string; readonly at: number }>()
 
-  show({ done, total, runs = 0, steps: runSteps = 0, guidedSteps = 0, cells }: RunProgress): void {
+  show(counts: RunProgress): void {
+    this.#counts = counts
     const now = performance.now()
-    if (!this.isShown || now - this.#drawnAt < 250) return
+    if (!this.isShown || now - this.#drawnAt < REDRAW_MS) return
     this.#drawnAt = now
+    const { done, total, runs = 0, steps: runSteps = 0, guidedSteps = 0, cells } = counts
     const steps = runSteps + guidedSteps
     const seconds = (now - this.#begin) / 1000
     this.draw([
@@ -21,5 +33,45 @@ export class Progress extends ProgressLine {
       `${Math.round(process.memoryUsage().rss / 2 ** 20)} MB`,
       `${seconds.toFixed(0)} s`,
     ])
+  }
+
+  /** Also reports while no count changes, once `work` has become long. */
+  async during<T>(work: () => Promise<T>): Promise<T> {
+    if (this.logIntervalMs === Infinity) return work().finally(() => this.clear())
+    const timer = setInterval(() => this.#tick(), Math.min(TICK_MS, this.logIntervalMs)).unref()
+    setActivityListener({
+      onBlockingWork: (description) => this.#showActivity(description),
+      onFinding: (text) => {
+        const finding = { text, at: performance.now() }
+        this.#findings.add(finding)
+        return () => void this.#findings.delete(finding)
+      },
+    })
+    try {
+      return await work()
+    } finally {
+      clearInterval(timer)
+      setActivityListener(undefined)
+      this.clear()
+    }
+  }
+
+  #tick(): void {
+    const now = performance.now()
+    if (now - this.#begin < this.logIntervalMs * EARLY_SHARE) return
+    for (const finding of this.#findings) {
+      // Most findings are shrunk at once, and their report follows.
+      if (now - finding.at < Math.min(TICK_MS, this.logIntervalMs)) continue
+      this.#findings.delete(finding)
+      this.clear()
+      printError(finding.text)
+    }
+    if (this.#counts === undefined) this.#showActivity('starting')
+    else this.show(this.#counts)
+  }
+
+  #showActivity(description: string): void {
+    const elapsedMs = performance.now() - this.#begin
+    if (elapsedMs >= this.logIntervalMs * EARLY_SHARE) this.draw([description, `${(elapsedMs / 1000).toFixed(0)} s`])
   }
 }

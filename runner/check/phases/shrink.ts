@@ -4,6 +4,8 @@ import { isLiveness } from '../../../properties/index.js'
 import { levelsAmong } from '../../../properties/lattices/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
+import { configName } from '../../loading/targets.js'
+import { announceFinding } from '../../platform/activity.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { urgentViolations } from '../early-violations.js'
@@ -45,23 +47,27 @@ export function shrinkFinding(state: CheckState, property: CheckedProperty, work
   const fact = state.ledger.finding(property)!
   const key = JSON.stringify([fact.property, fact.type, fact.source, fact.origin])
   if (fact.trace === undefined && !state.shrinking.has(key))
-    state.shrinking.set(key, shrink(state, fact, isLiveness(property), workers))
+    state.shrinking.set(key, shrink(state, fact, property, workers))
   return state.shrinking.get(key) ?? Promise.resolve()
 }
 
 async function shrink(
-  { inputs: { pool, stop }, wire, plan: { seed, depth, proofStates }, ledger }: CheckState,
+  { inputs: { pool, stop }, target: checked, wire, plan: { seed, depth, proofStates }, ledger }: CheckState,
   fact: WitnessFact | StallFact,
-  isLasso: boolean,
+  verdict: CheckedProperty,
   workers: number,
 ): Promise<void> {
   const { property, origin, path } = fact
   const run = path ?? origin.run
   if (run === undefined) return
   const request = { property, seed: origin.guided?.seed ?? seed, run, depth, proofStates, workers }
-  const target = isLasso ? { ...wire, properties: [property] } : wire
+  const target = isLiveness(verdict) ? { ...wire, properties: [property] } : wire
   let trace: Trace | undefined
+  const isUnexpected = verdict.verdict === 'invalid' && verdict.kind !== 'sometimes' && verdict.expected === 'holds'
+  const found = `found: ${checked.name} (${configName(checked)}) violates '${property}'. Shrinking it; Ctrl-C prints it as it is`
+  const announcements = isUnexpected ? [announceFinding(found)] : []
   const job = pool.run({ type: 'counterexample', target, request }, (unproved) => {
+    if (isUnexpected && trace === undefined) announcements.push(announceFinding(explanationOf(unproved)))
     trace = unproved
   })
   try {
@@ -70,5 +76,9 @@ async function shrink(
   } catch (error) {
     ledger.add(errorFact(error))
   }
+  for (const withdraw of announcements) withdraw()
   ledger.add({ ...fact, trace })
 }
+
+const explanationOf = ({ property, steps, why }: Trace): string =>
+  [`found: '${property.name}' fails after ${steps.length} steps`, ...why.map((line) => `  ${line}`)].join('\n')
