@@ -19,6 +19,7 @@ const PROGRAMS = [
   'cli/program',
   'cli/commands/worker-jobs',
   'cli/explorer/worker',
+  'programs/simulation/sandbox/hasher-main',
   'programs/simulation/servers/thread-main',
   'runner/loading/compiler/hooks',
   'runner/loading/compiler/bundle-host',

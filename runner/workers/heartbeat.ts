@@ -22,8 +22,6 @@ export function publishHeartbeat(heartbeat: Int32Array): void {
   holder[HEARTBEAT] = heartbeat
 }
 
-export const isPoolWorker = (): boolean => holder[HEARTBEAT] !== undefined
-
 /** Outside a worker, nothing watches the result. */
 export const ownHeartbeat = (): Int32Array => holder[HEARTBEAT] ?? new Int32Array(1)
 

@@ -5,7 +5,8 @@ import { runInNewContext } from 'node:vm'
 import { gunzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { describe, expect, test } from 'vitest'
-import { bundleProjectSync } from '../../runner/loading/compiler/bundle-sync.js'
+import { BuildInputs } from '../../runner/loading/compiler/build-inputs.js'
+import { ProjectBundler } from '../../runner/loading/compiler/bundle-sync.js'
 import { projectPlugin } from '../../runner/loading/compiler/bundler-plugin.js'
 import { modelFiles } from '../../runner/loading/model-files.js'
 import { expectRefused, faultline, filesIn, quickly } from '../cli/run.js'
@@ -27,7 +28,7 @@ describe.each(Object.entries(PROBE_PROJECTS))('%s', (_, { files, observed, needs
     const options = { absWorkingDir, entryPoints: ['probe.ts'], bundle: true, globalName: 'probe' }
     const bundles = [
       await build({ ...options, write: false, logLevel: 'silent', target: 'es2022', plugins: [projectPlugin] }),
-      bundleProjectSync({ ...options, logLevel: 'silent', target: 'es2022' }),
+      new ProjectBundler(absWorkingDir, new BuildInputs()).build({ ...options, logLevel: 'silent', target: 'es2022' }),
     ]
     for (const { outputFiles } of bundles)
       expect(runInNewContext(`${outputFiles[0]!.text}; JSON.stringify(probe.observed)`)).toBe(JSON.stringify(observed))
@@ -40,7 +41,7 @@ test('decorator metadata without TypeScript is refused by the name of the option
     /probe\.ts has decorators and .*tsconfig\.json sets emitDecoratorMetadata.*npm install --save-dev typescript/
   await expectRefused(CHECK, message, { cwd })
   const options = { absWorkingDir: cwd, entryPoints: ['probe.ts'], bundle: true, logLevel: 'silent' as const }
-  expect(() => bundleProjectSync(options)).toThrow(message)
+  expect(() => new ProjectBundler(cwd, new BuildInputs()).build(options)).toThrow(message)
 })
 
 test('decorator metadata follows an edit of an imported type', async () => {

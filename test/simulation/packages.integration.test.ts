@@ -103,6 +103,17 @@ describe('a native add-on', () => {
   })
 })
 
+test('a compiler that a package lists as a peer stays out of the bundle', () => {
+  const file = writeProgram({
+    'main.mjs': mainWith('return orm.load', "import orm from 'orm'"),
+    'node_modules/orm/package.json': '{ "peerDependencies": { "driver": "*", "ts-node": "*" } }',
+    'node_modules/orm/index.js': 'exports.load = (name) => require(name)',
+    'node_modules/driver/index.js': '',
+    'node_modules/ts-node/index.js': '',
+  })
+  expect(Object.keys(new Sandbox(file).bundle.modules).join()).toMatch(/^(?!.*ts-node).*driver/)
+})
+
 describe('a subpath of an alias', () => {
   const main = mainWith("return readFile('key')", "import { readFile } from 'node:fs/promises'")
 

@@ -76,7 +76,7 @@ class ValueTrace {
   }
 }
 
-const traces = new WeakMap<Sandbox, ValueTrace>()
+const traces = new WeakMap<Sandbox['bundle'], ValueTrace>()
 
 function isPeriodic(steps: readonly string[]): boolean {
   for (let period = 1; period * REPETITIONS_MIN <= steps.length; period++)
@@ -88,7 +88,7 @@ function isPeriodic(steps: readonly string[]): boolean {
 export function hasRepeatingReads(sandbox: Sandbox, last: InputStep, count: number): boolean {
   const inputs = last.history().map(({ input }) => input)
   if (inputs.length <= count) return false
-  if (!traces.has(sandbox)) traces.set(sandbox, new ValueTrace(sandbox))
+  if (!traces.has(sandbox.bundle)) traces.set(sandbox.bundle, new ValueTrace(sandbox))
   const before = (share: number) => inputs.length - Math.floor(count * share)
-  return isPeriodic(traces.get(sandbox)!.record(inputs, before(3 / 4), before(1 / 2)))
+  return isPeriodic(traces.get(sandbox.bundle)!.record(inputs, before(3 / 4), before(1 / 2)))
 }

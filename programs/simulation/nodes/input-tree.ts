@@ -4,7 +4,7 @@
  */
 import { firstDivergence, HistoryTree, historyKeyOf } from '../../shared/index.js'
 import type { NodeInstance } from '../guest/environment/boundary.js'
-import { SandboxError } from '../sandbox/errors.js'
+import { SandboxError, UnbundledFileError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
 import type { NodeInput, NodeMemory } from '../wire.js'
 import { snapshotOf } from './heap-snapshot.js'
@@ -24,10 +24,14 @@ const CODE_PER_REPLAY = 100_000
 
 interface LiveNode {
   readonly sandbox: Sandbox
+  /** The node cannot continue once its sandbox has another bundle. */
+  readonly bundle: Sandbox['bundle']
   readonly instance: NodeInstance
   /** Present while its memory can be compared. */
   functions?: NodeFunctions | undefined
 }
+
+const newNode = (sandbox: Sandbox): LiveNode => ({ sandbox, bundle: sandbox.bundle, instance: sandbox.create() })
 
 export class InputTree extends HistoryTree<InputStep> {
   /** The starts of nodes whose memory cannot be compared. */
@@ -55,7 +59,7 @@ export class InputTree extends HistoryTree<InputStep> {
     const atTime = this.known(timedKey, parent, timed)
     if (atTime !== undefined) return atTime
 
-    const { node, output } = this.execute(sandbox, parent, timed, service !== undefined)
+    const { node, output } = this.executeIncluding(sandbox, parent, timed, service !== undefined)
     // The output ends with its flags, and a quote inside a string is escaped.
     const isTimed = /"readsClock":true(,"drawsRandom":true)?\}$/.test(output.slice(-40))
     const [key, input] = isTimed ? [timedKey, timed] : [anyTimeKey, timeless]
@@ -63,10 +67,20 @@ export class InputTree extends HistoryTree<InputStep> {
     this.add(step)
     if (node.functions !== undefined && service?.(step)) step.representative = this.representativeOf(step, node)
     const interval = Math.min(REPLAYED_FIRST, Math.ceil(sandbox.bundle.code.length / CODE_PER_REPLAY))
-    if (this.size <= REPLAYED_FIRST && this.size % interval === 0)
-      this.replay({ sandbox, instance: sandbox.create() }, step.history(), [])
+    if (this.size <= REPLAYED_FIRST && this.size % interval === 0) this.replay(newNode(sandbox), step.history(), [])
     this.keep(step.representative, node)
     return step
+  }
+
+  /** Repeats the step until the bundle has every file of the project that it loads. */
+  private executeIncluding(...args: Parameters<InputTree['execute']>): ReturnType<InputTree['execute']> {
+    for (;;)
+      try {
+        return this.execute(...args)
+      } catch (error) {
+        if (!(error instanceof UnbundledFileError)) throw error
+        args[0].include(error.file)
+      }
   }
 
   private execute(
@@ -76,11 +90,9 @@ export class InputTree extends HistoryTree<InputStep> {
     isService: boolean,
   ): { node: LiveNode; output: string } {
     const waiting = parent && this.live.get(parent)
-    if (waiting !== undefined) {
-      this.release(parent!)
-      return { node: waiting, output: this.replay(waiting, [], [input]) }
-    }
-    const node: LiveNode = { sandbox, instance: sandbox.create() }
+    if (waiting !== undefined) this.release(parent!)
+    if (waiting?.bundle === sandbox.bundle) return { node: waiting, output: this.replay(waiting, [], [input]) }
+    const node = newNode(sandbox)
     const history = parent?.history() ?? []
     const start = history[0]?.input ?? input
     if (!isService || this.opaqueStarts.has(start)) return { node, output: this.replay(node, history, [input]) }
@@ -120,13 +132,13 @@ export class InputTree extends HistoryTree<InputStep> {
   private keep(step: InputStep, node: LiveNode): void {
     this.release(step)
     this.live.set(step, node)
-    this.liveCode += node.sandbox.bundle.code.length
+    this.liveCode += node.bundle.code.length
     while (this.live.size > LIVE_MAX || (this.liveCode > LIVE_CODE_MAX && this.live.size > LIVE_MIN))
       this.release(this.live.keys().next().value!)
   }
 
   private release(step: InputStep): void {
-    this.liveCode -= this.live.get(step)?.sandbox.bundle.code.length ?? 0
+    this.liveCode -= this.live.get(step)?.bundle.code.length ?? 0
     this.live.delete(step)
   }
 }

@@ -8,7 +8,6 @@ import v8 from 'node:v8'
 import type { ServerTraffic } from '../../../kernel/index.js'
 import { PROGRAM_FILE } from '../guest/environment/boundary.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
-import { createLocator } from '../sandbox/source-lines.js'
 import type { Located, NodeInput, NodeOutput, WireRequest, WireSegment } from '../wire.js'
 import type { InputStep } from './input-step.js'
 import type { ProgramState } from './node-state.js'
@@ -34,16 +33,13 @@ export class SourceLocator {
   private readonly outputs = new WeakMap<InputStep, NodeOutput>()
   private readonly requestSites = new WeakMap<InputStep, ReturnType<typeof locateRequests>>()
   private readonly files = new Map<string, readonly string[]>()
-  private readonly locate: ReturnType<typeof createLocator>
 
   /** The names of files in descriptions start from `folder`. */
   constructor(
     private readonly program: LoadedProgram,
     private readonly sandbox: Sandbox,
     private readonly folder: string,
-  ) {
-    this.locate = createLocator(sandbox.bundle.sourceMap)
-  }
+  ) {}
 
   /** The source of the timer that fired, and of each call that the transition sends. */
   describe(before: ProgramState, after: ProgramState, context: NodeContext): string[] {
@@ -225,7 +221,7 @@ export class SourceLocator {
   }
 
   private userLineOf(site: NodeJS.CallSite): string | undefined {
-    const source = this.locate(site.getLineNumber()!, site.getColumnNumber()!)
+    const source = this.sandbox.locate(site.getLineNumber()!, site.getColumnNumber()!)
     return source === undefined || source.file.includes('node_modules/') ? undefined : `${source.file}:${source.line}`
   }
 }

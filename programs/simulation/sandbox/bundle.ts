@@ -2,9 +2,10 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
-import { buildOnce, bundleProjectSync, sharedWithWorkers } from '../../../runner/loading/compiler/index.js'
+import { type BuildInputs, buildOnce, ProjectBundler, storedBundle } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
-import type { Aliases } from './aliases.js'
+import { reportActivity } from '../../../runner/platform/index.js'
+import { type Aliases, isFilePath } from './aliases.js'
 import {
   type ComputedImports,
   entryWithImports,
@@ -17,7 +18,8 @@ import { SandboxError } from './errors.js'
 import { expectInitialisedImports } from './import-cycles.js'
 import { type InstrumentedCode, instrument } from './instrument.js'
 import { LOCATION_MARKERS, ModulePaths, moduleStartsOf } from './module-paths.js'
-import { buildResolving, completeGlobLookup, type ExternalImport } from './resolution.js'
+import { requestedNameOf } from './requested-files.js'
+import { buildResolving, completeGlobLookup, type ExternalImport, ImportResolution } from './resolution.js'
 import { findScannedModules } from './scanned-modules.js'
 import { needsModuleFormat, toAsyncScript } from './top-level-await.js'
 
@@ -31,6 +33,8 @@ export interface ProgramBundle extends InstrumentedCode {
   /** The import graph, by path relative to the folder of the entry file. */
   readonly modules: Metafile['inputs']
   readonly files: readonly string[]
+  /** The real paths of the files that were added because the program asked for them. */
+  readonly requested: readonly string[]
   /** Whether it has a top-level `await`. */
   readonly isAsync: boolean
 }
@@ -76,21 +80,92 @@ function checkAliases(folder: string, alias: Readonly<Record<string, string>>): 
   }
 }
 
-/** With `computed`, the program is a module of a generated entry file. */
-function build(folder: string, entry: string, alias: Aliases, isAsync: boolean, computed?: ComputedImports) {
-  const generated =
-    computed &&
-    (isAsync ? moduleWithImports(entry, computed, alias) : { contents: entryWithImports(entry, computed), alias: {} })
-  const { outputFiles, metafile, externals } = buildResolving(
-    folder,
-    entry,
-    { ...BUILT_IN_ALIASES, ...alias, ...generated?.alias },
-    (resolution) =>
-      bundleProjectSync({
+interface Build {
+  readonly text: string
+  readonly map: string
+  readonly metafile: Metafile
+  readonly externals: ProgramBundle['externals']
+  readonly isAsync: boolean
+  readonly resolution: ImportResolution
+}
+
+/** A scanned module may load further ones. */
+const SCAN_ROUNDS_MAX = 3
+
+class ProgramBuilder {
+  private readonly bundler: ProjectBundler
+
+  constructor(
+    private readonly folder: string,
+    private readonly entry: string,
+    private readonly alias: Aliases,
+    private readonly inputs: BuildInputs,
+  ) {
+    this.bundler = new ProjectBundler(folder, inputs)
+    for (const to of Object.values(alias)) {
+      inputs.addImport(to, resolve(folder, entry))
+      if (isFilePath(to)) inputs.addTree(resolve(folder, to))
+    }
+  }
+
+  /** Only what the program imports by literal names. */
+  buildPlain(): Build {
+    try {
+      return this.build(false)
+    } catch (error) {
+      if (!needsModuleFormat(error)) throw error
+      return this.build(true)
+    }
+  }
+
+  /** A computed import that cannot be bundled is refused only if the program asks for it, as it has for `requested`. */
+  complete(plain: Build, isMain: boolean, requested: readonly string[]): Build {
+    const { folder, entry, alias, inputs } = this
+    let offered: ComputedImports = Object.fromEntries(requested.map((file) => [requestedNameOf(folder, file), file]))
+    let result = requested.length > 0 ? this.build(plain.isAsync, offered, plain) : plain
+    for (let round = 0; round < SCAN_ROUNDS_MAX; round++) {
+      const modules = result.metafile.inputs
+      const paths = new ModulePaths(folder, Object.keys(modules), alias)
+      const texts = moduleTextsOf(result.text, modules)
+      const computed = { ...findComputedImports(texts, modules, folder, paths, Object.keys(alias), inputs), ...offered }
+      const scanned = isMain ? findScannedModules(texts, folder, paths, inputs) : {}
+      const all = { ...scanned, ...computed }
+      if (Object.keys(all).length === Object.keys(offered).length) break
+      const hasScanned = Object.keys(all).length > Object.keys(computed).length
+      const whole = this.attempt(all, plain)
+      result = whole ?? (hasScanned ? this.attempt(computed, plain) : undefined) ?? result
+      offered = all
+      if (whole === undefined || !hasScanned) break
+    }
+    // The bundler gives `exports` to every CommonJS module but the entry file.
+    const needsEntry = result === plain && plain.metafile.inputs[entry]?.format !== 'esm'
+    return needsEntry ? this.build(plain.isAsync, {}, plain) : result
+  }
+
+  private attempt(computed: ComputedImports, plain: Build): Build | undefined {
+    for (const target of Object.values(computed)) this.inputs.addImport(target, resolve(this.folder, this.entry))
+    try {
+      return Object.keys(computed).length > 0 ? this.build(plain.isAsync, computed, plain) : undefined
+    } catch (error) {
+      if ((error as Partial<BuildFailure>).errors === undefined) throw error
+      return undefined
+    }
+  }
+
+  /** With `computed`, the program is a module of a generated entry file. */
+  private build(isAsync: boolean, computed?: ComputedImports, plain?: Build): Build {
+    const { folder, entry, alias } = this
+    const generated =
+      computed &&
+      (isAsync ? moduleWithImports(entry, computed, alias) : { contents: entryWithImports(entry, computed), alias: {} })
+    const aliases = { ...BUILT_IN_ALIASES, ...alias, ...generated?.alias }
+    const resolution = new ImportResolution(folder, aliases, plain?.resolution)
+    const { outputFiles, metafile, externals } = buildResolving(folder, entry, resolution, (resolved) => {
+      reportActivity(`bundling ${entry}`)
+      return this.bundler.build({
         ...RESOLUTION,
-        ...resolution,
+        ...resolved,
         ...(isAsync && { format: 'esm' }),
-        absWorkingDir: folder,
         ...(generated === undefined
           ? { entryPoints: [`./${entry}`] }
           : { stdin: { contents: generated.contents, resolveDir: folder } }),
@@ -103,73 +178,44 @@ function build(folder: string, entry: string, alias: Aliases, isAsync: boolean, 
         banner: { js: "'use strict';" },
         sourcemap: 'external',
         sourcesContent: false,
-      }),
-  )
-  const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
-  const text = isAsync ? toAsyncScript(textOf('.js')) : textOf('.js')
-  return { text, map: textOf('.js.map'), metafile, externals, isAsync }
-}
-
-function buildInEitherFormat(folder: string, entry: string, alias: Aliases) {
-  try {
-    return build(folder, entry, alias, false)
-  } catch (error) {
-    if (!needsModuleFormat(error)) throw error
-    return build(folder, entry, alias, true)
+      })
+    })
+    const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
+    const text = isAsync ? toAsyncScript(textOf('.js')) : textOf('.js')
+    return { text, map: textOf('.js.map'), metafile, externals, isAsync, resolution }
   }
-}
-
-type Build = ReturnType<typeof build>
-
-/** A scanned module may load further ones. */
-const SCAN_ROUNDS_MAX = 3
-
-/** A computed import that cannot be bundled is refused only if the program asks for it. */
-function completeBuild(folder: string, entry: string, alias: Aliases, plain: Build, isMain: boolean): Build {
-  const attempt = (computed: ComputedImports): Build | undefined => {
-    try {
-      return Object.keys(computed).length > 0 ? build(folder, entry, alias, plain.isAsync, computed) : undefined
-    } catch (error) {
-      if ((error as Partial<BuildFailure>).errors === undefined) throw error
-      return undefined
-    }
-  }
-  let [result, offered]: [Build, ComputedImports] = [plain, {}]
-  for (let round = 0; round < SCAN_ROUNDS_MAX; round++) {
-    const { inputs } = result.metafile
-    const paths = new ModulePaths(folder, Object.keys(inputs), alias)
-    const texts = moduleTextsOf(result.text, inputs)
-    const computed = { ...findComputedImports(texts, inputs, folder, paths, Object.keys(alias)), ...offered }
-    const scanned = isMain ? findScannedModules(texts, folder, paths) : {}
-    const all = { ...scanned, ...computed }
-    if (Object.keys(all).length === Object.keys(offered).length) break
-    const hasScanned = Object.keys(all).length > Object.keys(computed).length
-    const whole = attempt(all)
-    result = whole ?? (hasScanned ? attempt(computed) : undefined) ?? result
-    offered = all
-    if (whole === undefined || !hasScanned) break
-  }
-  // The bundler gives `exports` to every CommonJS module but the entry file.
-  const needsEntry = result === plain && plain.metafile.inputs[entry]?.format !== 'esm'
-  return needsEntry ? build(folder, entry, alias, plain.isAsync, {}) : result
 }
 
 /** Relative paths in `alias` start from the folder of `file`. `isMain` makes it the main module. */
-export function bundleProgram(file: string, alias: Readonly<Record<string, string>>, isMain = false): ProgramBundle {
+export function bundleProgram(
+  file: string,
+  alias: Aliases,
+  isMain = false,
+  requested: readonly string[] = [],
+): ProgramBundle {
   if (!existsSync(file)) throw new SandboxError(`the program ${file} does not exist`)
   const path = realpathSync(file)
-  const bundle = sharedWithWorkers([path, alias, isMain], () => buildProgram(path, alias, isMain))
+  const bundle = storedBundle([path, alias, isMain, requested], (inputs) =>
+    buildProgram(path, alias, isMain, requested, inputs),
+  )
   recordProgram({ entry: resolve(file), files: bundle.files, aliases: Object.values(alias) })
   return bundle
 }
 
-function buildProgram(path: string, alias: Aliases, isMain: boolean): ProgramBundle {
+function buildProgram(
+  path: string,
+  alias: Aliases,
+  isMain: boolean,
+  requested: readonly string[],
+  inputs: BuildInputs,
+): ProgramBundle {
   const [folder, entry] = [dirname(path), basename(path)]
   checkAliases(folder, alias)
   try {
-    const plain = buildInEitherFormat(folder, entry, alias)
+    const builder = new ProgramBuilder(folder, entry, alias, inputs)
+    const plain = builder.buildPlain()
     expectInitialisedImports(plain.text, plain.map, plain.metafile.inputs, folder)
-    const { text, map, metafile, externals, isAsync } = completeBuild(folder, entry, alias, plain, isMain)
+    const { text, map, metafile, externals, isAsync } = builder.complete(plain, isMain, requested)
     const names = Object.keys(metafile.inputs)
     const located = new ModulePaths(folder, names, alias).locateModules(completeGlobLookup(text))
     const code = isMain ? withMainModule(located, names, entry) : located
@@ -183,6 +229,7 @@ function buildProgram(path: string, alias: Aliases, isMain: boolean): ProgramBun
       externals,
       modules: metafile.inputs,
       files,
+      requested,
       isAsync,
     }
   } catch (error) {

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { posix, resolve } from 'node:path'
 import type { Metafile } from 'esbuild'
+import type { BuildInputs } from '../../../runner/loading/compiler/index.js'
 import type { Aliases } from './aliases.js'
 import { type ModulePaths, moduleStartsOf, packageFolderOf } from './module-paths.js'
 
@@ -16,6 +17,8 @@ export type ComputedImports = Readonly<Record<string, string>>
 const LOCATED_REQUIRE =
   /(?<![\w$.])require\((?:[\w$.]+\.(?:join|resolve)\()?(?:`\$\{)?["`]__faultline_dirname__(?:"\})?([^"`$]*["`](?:(?:,| \+) "[^"]*")*)\)/g
 const COMPUTED_REQUIRE = /(?<![\w$.])require\([\w$]/
+/** These are peers of a package's command line. They are larger than most services, and a bundle is compiled already. */
+const COMPILERS = ['typescript', 'ts-node', 'tsx', '@swc/core', '@babel/core']
 
 function dependenciesOf(manifest: string): { peers: string[]; own: string[] } {
   try {
@@ -29,7 +32,8 @@ function dependenciesOf(manifest: string): { peers: string[]; own: string[] } {
   }
 }
 
-function resolveFrom(importer: string, name: string): string | undefined {
+function resolveFrom(importer: string, name: string, inputs: BuildInputs): string | undefined {
+  inputs.addImport(name, importer)
   try {
     const found = createRequire(importer).resolve(name)
     return found === name ? undefined : found
@@ -48,6 +52,7 @@ function dependencyImportsOf(
   modules: Metafile['inputs'],
   folder: string,
   aliased: readonly string[],
+  inputs: BuildInputs,
 ): [string, string][] {
   const imports = Object.entries(modules).flatMap(([file, module]) =>
     file.startsWith(`${loader}/`) ? module.imports : [],
@@ -55,24 +60,30 @@ function dependencyImportsOf(
   const manifest = resolve(folder, loader, 'package.json')
   const { peers, own } = dependenciesOf(manifest)
   const quoted = [...own, ...peers].filter((name) => code.includes(`"${name}"`))
-  return [...new Set([...quoted, ...peers])].flatMap((name) => {
+  return [...new Set([...quoted, ...peers.filter((name) => !COMPILERS.includes(name))])].flatMap((name) => {
     const bundled = imports.find(
       ({ original, kind, external }) => original === name && kind === 'require-call' && !external,
     )
     if (bundled !== undefined && quoted.includes(name)) return [[name, resolve(folder, bundled.path)]]
     if (imports.some(({ original, path }) => `${original ?? path}/`.startsWith(`${name}/`))) return []
     // By name, the program shares the module and its alias. In a workspace, only the loader may be able to see it.
-    const [shared, nested] = [resolveFrom(resolve(folder, 'program.js'), name), resolveFrom(manifest, name)]
+    const [shared, nested] = [resolve(folder, 'program.js'), manifest].map((from) => resolveFrom(from, name, inputs))
     const isShared = shared !== undefined && (shared === nested || peers.includes(name))
     const target = isShared || (nested !== undefined && aliased.includes(name)) ? name : nested
     return target === undefined ? [] : [[name, target]]
   })
 }
 
-function locatedImportsOf(file: string, text: string, folder: string, paths: ModulePaths): [string, string][] {
+function locatedImportsOf(
+  file: string,
+  text: string,
+  folder: string,
+  paths: ModulePaths,
+  inputs: BuildInputs,
+): [string, string][] {
   return [...text.matchAll(LOCATED_REQUIRE)].flatMap(([, rest]) => {
     const path = `./${rest!.replace(/["`], "/g, '/').replace(/["`]( \+ ")?/g, '')}`
-    const target = resolveFrom(resolve(folder, file), posix.normalize(path).replace(/^(?!\.\.\/)/, './'))
+    const target = resolveFrom(resolve(folder, file), posix.normalize(path).replace(/^(?!\.\.\/)/, './'), inputs)
     return target === undefined ? [] : [[posix.join(posix.dirname(paths.pathOf(file)), path), target]]
   })
 }
@@ -91,13 +102,16 @@ export function findComputedImports(
   folder: string,
   paths: ModulePaths,
   aliased: readonly string[],
+  inputs: BuildInputs,
 ): ComputedImports {
   const loaders = texts.flatMap(([file, text]) => (COMPUTED_REQUIRE.test(text) ? (packageFolderOf(file) ?? []) : []))
   const codeOf = (loader: string) =>
     texts.flatMap(([file, text]) => (packageFolderOf(file) === loader ? text : [])).join('')
   return Object.fromEntries([
-    ...[...new Set(loaders)].flatMap((loader) => dependencyImportsOf(loader, codeOf(loader), modules, folder, aliased)),
-    ...texts.flatMap(([file, text]) => locatedImportsOf(file, text, folder, paths)),
+    ...[...new Set(loaders)].flatMap((loader) =>
+      dependencyImportsOf(loader, codeOf(loader), modules, folder, aliased, inputs),
+    ),
+    ...texts.flatMap(([file, text]) => locatedImportsOf(file, text, folder, paths, inputs)),
   ])
 }
 

@@ -1,6 +1,9 @@
 /** The errors of the sandbox, and the explanation of a refusal. */
+import { resolve } from 'node:path'
 import type { Metafile } from 'esbuild'
 import type { Refusal } from '../guest/environment/boundary.js'
+import { packageFolderOf } from './module-paths.js'
+import { adviceForNative, declaresNativeCode, isAddonLoader } from './native-packages.js'
 
 /** The program cannot be simulated. The message gives the cause and the fix. */
 export class SandboxError extends Error {
@@ -13,6 +16,16 @@ export class InconclusiveError extends SandboxError {}
 /** This machine lacks a tool for one of the program's steps. */
 export class MissingToolError extends InconclusiveError {}
 
+/** The program has asked for a file of its project that the bundle lacks. The step may be repeated with a larger bundle. */
+export class UnbundledFileError extends SandboxError {
+  constructor(
+    message: string,
+    readonly file: string,
+  ) {
+    super(message)
+  }
+}
+
 /** The shortest import chain from `entry` to each file, nearest files first. */
 function importChains(entry: string, modules: Metafile['inputs']): Map<string, string[]> {
   const chains = new Map([[entry, [entry]]])
@@ -22,12 +35,7 @@ function importChains(entry: string, modules: Metafile['inputs']): Map<string, s
   return chains
 }
 
-/** Native packages that have a replacement in JavaScript with the same interface. */
-const PORTABLE_PACKAGES: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' }
-
 const withoutFolder = (file: string): string => file.replace(/.*node_modules\//, '')
-
-const ADDON_LOADER = /node_modules\/(@mapbox\/)?(node-pre-gyp|node-gyp-build|bindings)\//
 
 const packageOf = (file: string): string | undefined => /.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(file)?.[1]
 
@@ -40,28 +48,47 @@ function lastPackageOf(chain: readonly string[], modules: Metafile['inputs']): s
   return written?.startsWith(name) ? written : name
 }
 
-export function explainRefusal(refusal: Refusal, entry: string, modules: Metafile['inputs']) {
+/** The client that Prisma generates may lie anywhere in a project. */
+const PRISMA_RUNTIME = /(^|\/)runtime\/(library|binary)\.m?js$/
+
+/** The package whose native code the refusal is about. Several packages share a loader, so that is never the one. */
+function nativePackageOf({ isNative, module, frames }: Refusal, folder: string): string | undefined {
+  if (isNative && module !== undefined && !module.endsWith('.node') && !/\b(linux|darwin|win32)-/.test(module))
+    return module
+  const position = frames.findIndex(({ file }) => !isAddonLoader(file))
+  const file = frames[position]?.file ?? ''
+  if (isNative && PRISMA_RUNTIME.test(file)) return '@prisma/client'
+  const owner = packageFolderOf(file)
+  return owner !== undefined && (isNative || position > 0 || declaresNativeCode(resolve(folder, owner)))
+    ? packageOf(file)
+    : undefined
+}
+
+interface ImportGraph {
+  readonly folder: string
+  readonly entry: string
+  readonly modules: Metafile['inputs']
+}
+
+export function explainRefusal(refusal: Refusal, { folder, entry, modules }: ImportGraph): string {
   const { message, module, frames, isUnsimulated } = refusal
   const site = frames.find(({ file }) => !file.includes('node_modules/')) ?? frames[0]
   const headline = site === undefined ? message : `${message} (at ${withoutFolder(site.file)}:${site.line})`
   if (!isUnsimulated) return headline
+  const native = nativePackageOf(refusal, folder)
+  if (native !== undefined)
+    return `${native} has native code, which cannot run here: ${headline}. ${adviceForNative(native)}`
   const chains = importChains(entry, modules)
   const importsModule = (file: string) =>
     modules[file]?.imports.some(({ path, external }) => external && path.replace(/^node:/, '') === module)
   const onStack = frames.map(({ file }) => file)
   const importer = [...onStack, ...chains.keys()].find(importsModule) ?? onStack[0] ?? entry
-  const whole = chains.get(importer) ?? [importer]
-  // Blame the package that called the add-on loader: several packages share the loader, so aliasing it would not help.
-  const caller = onStack.find((file) => !ADDON_LOADER.test(file))
-  const chain = (ADDON_LOADER.test(importer) && chains.get(caller!)) || whole
-  const portable = chain.map(packageOf).find((each) => each !== undefined && Object.hasOwn(PORTABLE_PACKAGES, each))
-  const name = portable ?? lastPackageOf(chain, modules) ?? module
+  const chain = chains.get(importer) ?? [importer]
+  const name = lastPackageOf(chain, modules) ?? module
   if (name === undefined) return headline
   return [
     headline,
     `Import chain: ${[...chain.map(withoutFolder), ...(module === undefined ? [] : [module])].join(' > ')}`,
-    portable === undefined
-      ? `Replace it with a fake in the options of the simulation: alias: { '${name}': './fake.ts' }`
-      : `Install ${PORTABLE_PACKAGES[name]}, and name it in the options of the simulation: alias: { ${name}: '${PORTABLE_PACKAGES[name]}' }`,
+    `Replace it with a fake in the options of the simulation: alias: { '${name}': './fake.ts' }`,
   ].join('\n')
 }

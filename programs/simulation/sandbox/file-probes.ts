@@ -15,8 +15,6 @@ const PLATFORM_FILE = /^\/(etc\/(os|alpine)-release|usr\/bin\/ldd)$/
 
 const ENVIRONMENT_ADVICE =
   "Give the variables that the program needs in the option env, as in env: { DATABASE_URL: 'postgres://db/app' }; the file then counts as absent"
-const PLATFORM_ADVICE =
-  'Use its JavaScript or WebAssembly build. Prisma has one from 6.16 on: set engineType = "client" in its generator, and use @prisma/adapter-pg'
 
 function withAncestors(folders: readonly string[]): Set<string> {
   const all = new Set(folders)
@@ -45,10 +43,7 @@ export class FileProbes {
     const path = posix.normalize(given)
     const isCollector = frames.some(({ file }) => file.includes('node_modules/pidusage/'))
     if (PLATFORM_FILE.test(path) && !isCollector)
-      return {
-        reason: `a package reads ${path}, probably to choose a native binary, which cannot run here`,
-        advice: PLATFORM_ADVICE,
-      }
+      return { reason: `a package reads ${path}, probably to choose a native binary`, isNative: true }
     // Collectors of metrics look here, and do without.
     if (/^\/(proc|sys)\//.test(path) || PLATFORM_FILE.test(path)) {
       this.absences.add(STANDING_NOTES.metrics)

@@ -1,10 +1,14 @@
 /** Decides what happens when a program asks for a module that is not in its bundle. */
 import { createRequire, isBuiltin } from 'node:module'
 import { resolve } from 'node:path'
-import type { ImportKind, ProgramLine } from '../guest/environment/boundary.js'
+import type { ImportKind, NativePackage, ProgramLine } from '../guest/environment/boundary.js'
 import { type Aliases, isFilePath } from './aliases.js'
 import type { ProgramBundle } from './bundle.js'
-import type { ExternalImport } from './resolution.js'
+import { hasherAt } from './hasher-calls.js'
+import { hasherOf } from './native-packages.js'
+import { type ExternalImport, resolveFrom } from './resolution.js'
+
+const PACKAGE_NAME = /^(@[^/]+\/)?\w[^/]*$/
 
 function isNotInstalled(importer: string, id: string): boolean {
   try {
@@ -20,6 +24,7 @@ const packageNameOf = (id: string): string => id.replace(/^\/node_modules\/(?=(@
 
 export class ImportClassifier {
   private readonly computed = new Map<string, ExternalImport>()
+  private readonly hashers = new Map<string, NativePackage | undefined>()
 
   /** `absences` receives a sentence for each module that is reported as missing. */
   constructor(
@@ -35,6 +40,19 @@ export class ImportClassifier {
       this.bundle.externals.get(id) ?? this.classifyComputed(packageNameOf(String(id)), callers())
     if (assumption !== undefined) this.absences.add(assumption)
     return kind
+  }
+
+  /** A replacement takes precedence, and a subpath of a hasher is not its interface. */
+  findHasher(id: string, [caller]: readonly ProgramLine[]): NativePackage | undefined {
+    const { folder, entry, externals } = this.bundle
+    if (!PACKAGE_NAME.test(id) || (Object.hasOwn(this.alias, id) && !externals.has(id))) return undefined
+    const key = `${id}\0${caller?.file}`
+    if (!this.hashers.has(key)) {
+      const file = resolveFrom(resolve(folder, caller?.file ?? entry), id) ?? resolveFrom(resolve(folder, entry), id)
+      const name = file === undefined ? undefined : hasherOf(file)
+      this.hashers.set(key, name === undefined ? undefined : hasherAt(name, file!))
+    }
+    return this.hashers.get(key)
   }
 
   /** A package is missing only if no caller could load it. The folder from which a path starts is unknown. */

@@ -25,7 +25,8 @@ export class ProgramFiles {
 
   /** Without `hasProject`, only packages can be read. */
   constructor(
-    private readonly paths: ModulePaths,
+    /** Replaced when the bundle grows. */
+    public paths: ModulePaths,
     private readonly hasProject: boolean,
   ) {}
 
@@ -40,15 +41,26 @@ export class ProgramFiles {
     return this.entries.get(path)
   }
 
-  /** The working directory, `/`, is the project's folder. */
+  /** The real path that a path of the sandbox has outside packages. The working directory, `/`, is the project's folder. */
+  realPathOf(given: string): string {
+    const path = posix.resolve('/', given)
+    return this.paths.inProject(path) ?? join(this.paths.project, path)
+  }
+
+  mayRead(real: string): boolean {
+    return this.hasProject && !this.namesOf(real).some((name) => name !== '..' && isWithheld(name))
+  }
+
+  private namesOf(real: string): string[] {
+    return relative(this.paths.project, real).split(/[\\/]/)
+  }
+
   private readOwn(path: string): FileEntry | undefined {
     if (!this.hasProject) return undefined
-    const { project } = this.paths
-    const real = this.paths.inProject(path) ?? join(project, path)
-    const names = relative(project, real).split(/[\\/]/)
-    if (names.some((name) => name !== '..' && isWithheld(name)))
+    const real = this.realPathOf(path)
+    if (!this.mayRead(real))
       // Packages guess the layout of a project from its folders.
-      return names.includes('node_modules') && existsSync(join(real, '/')) ? { kind: 'folder' } : undefined
+      return this.namesOf(real).includes('node_modules') && existsSync(join(real, '/')) ? { kind: 'folder' } : undefined
     const found = readEntry(real)
     if (found.kind === 'missing') return undefined
     const shown = found.kind === 'folder' && { names: found.names!.filter((name) => !isWithheld(name)) }

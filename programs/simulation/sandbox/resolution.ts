@@ -1,6 +1,6 @@
 /**
  * Leaves out of a bundle the imports that cannot be in it, so that they fail only if they run, as in Node: drivers that
- * are not installed, and optional native add-ons.
+ * are not installed, optional native add-ons, and the password hashers that the host runs.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
@@ -9,6 +9,7 @@ import type { BuildFailure, Message, Metafile } from 'esbuild'
 import type { ImportKind } from '../guest/environment/boundary.js'
 import { type Aliases, expandAliases, isFilePath } from './aliases.js'
 import { packageFolderOf } from './module-paths.js'
+import { hasherOf } from './native-packages.js'
 
 type Modules = Metafile['inputs']
 type Build<Result> = (resolution: { alias: Record<string, string>; external: string[] }) => Result
@@ -21,7 +22,7 @@ export interface ExternalImport {
 
 const UNRESOLVED = /^Could not resolve "([^"]+)"(?: \(originally "([^"]+)"\))?/
 
-function resolveFrom(importer: string, id: string): string | undefined {
+export function resolveFrom(importer: string, id: string): string | undefined {
   try {
     return createRequire(importer).resolve(id)
   } catch {
@@ -50,6 +51,12 @@ function optionalAddons(folder: string, modules: Modules): string[] {
         verdicts.set(original, verdicts.get(original) !== false && isOptional(folder, file, original))
     }
   return [...verdicts.keys()].filter((name) => verdicts.get(name))
+}
+
+/** The names under which the bundled password hashers are installed. */
+function hashersAmong(folder: string, modules: Modules): string[] {
+  const packages = new Set(Object.keys(modules).flatMap((file) => packageFolderOf(file) ?? []))
+  return [...packages].flatMap((each) => (hasherOf(resolve(folder, each)) ? each.replace(/.*node_modules\//, '') : []))
 }
 
 /** The files that load with `entry`, whatever the program does. */
@@ -87,20 +94,33 @@ function classifyExternals(
   return externals
 }
 
+/** The import that leads to a binary without naming its extension, such as the package for one platform. */
+function binaryImportOf({ text, location }: Message): string | undefined {
+  if (location === null || !text.startsWith('No loader is configured for ".node" files')) return undefined
+  return Buffer.from(location.lineText).toString('utf8', location.column + 1, location.column + location.length - 1)
+}
+
 /** Makes the bundler resolve every subpath of an alias to the replacement itself, so that its metafile lists them. */
 const SUBPATH_MARK = '?'
 
-class ImportResolution {
-  readonly unresolved = new Set<string>()
-  readonly addons: string[] = []
+export class ImportResolution {
+  readonly unresolved: Set<string>
+  readonly addons: string[]
+  readonly hashers: Set<string>
   private readonly alias: Record<string, string>
-  private readonly deferred: { readonly id: string; readonly error: Message }[] = []
+  private readonly deferred: { readonly id: string; readonly error: Message }[]
 
+  /** `earlier` is that of a build with fewer modules, whose failures then need not be repeated. */
   constructor(
     private readonly folder: string,
     given: Aliases,
+    earlier?: ImportResolution,
   ) {
-    this.alias = expandAliases(folder, given)
+    this.alias = { ...earlier?.alias, ...expandAliases(folder, given) }
+    this.unresolved = new Set(earlier?.unresolved)
+    this.addons = [...(earlier?.addons ?? [])]
+    this.hashers = new Set(earlier?.hashers)
+    this.deferred = [...(earlier?.deferred ?? [])]
   }
 
   /** Repeats `build` while deferring its unresolved imports helps. */
@@ -109,7 +129,10 @@ class ImportResolution {
     const marked = Object.fromEntries(files.map((name) => [name, this.alias[name] + mark]))
     for (;;)
       try {
-        return build({ alias: { ...this.alias, ...marked }, external: ['*.node', ...this.unresolved, ...this.addons] })
+        return build({
+          alias: { ...this.alias, ...marked },
+          external: ['*.node', ...this.unresolved, ...this.addons, ...this.hashers],
+        })
       } catch (failure) {
         const { errors = [] } = failure as Partial<BuildFailure>
         if (errors.filter((error) => this.defer(error)).length === 0) throw failure
@@ -151,7 +174,7 @@ class ImportResolution {
       return !this.addons.includes(name) && this.addons.push(name) > 0
     }
     const [, target, original] = UNRESOLVED.exec(error.text) ?? []
-    const id = original ?? target
+    const id = original ?? target ?? binaryImportOf(error)
     if (id === undefined || error.location === null || this.unresolved.has(id)) return false
     if (original !== undefined && !Object.hasOwn(this.alias, id)) this.keep(id, error.location.file)
     else {
@@ -169,16 +192,17 @@ class ImportResolution {
 export function buildResolving<Result extends { readonly metafile: Metafile }>(
   folder: string,
   entry: string,
-  alias: Aliases,
+  resolution: ImportResolution,
   build: Build<Result>,
 ): Result & { readonly externals: ReadonlyMap<string, ExternalImport> } {
-  const resolution = new ImportResolution(folder, alias)
-  const { unresolved, addons } = resolution
+  const { unresolved, addons, hashers } = resolution
   resolution.keepSubpaths(build)
   let result = resolution.run(build)
   const optional = optionalAddons(folder, result.metafile.inputs)
   addons.push(...optional)
-  if (optional.length > 0) result = resolution.run(build)
+  const found = hashersAmong(folder, result.metafile.inputs)
+  for (const name of found) hashers.add(name)
+  if (optional.length + found.length > 0) result = resolution.run(build)
   const modules = result.metafile.inputs
   const errors = resolution.fatalErrors(entry, modules)
   if (errors.length > 0) throw Object.assign(new Error(errors[0]!.text), { errors })

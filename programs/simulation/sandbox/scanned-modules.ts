@@ -1,13 +1,14 @@
 /**
  * Finds the files that a service may load by scanning a folder, as ORMs do with models and frameworks with routes. They are
- * bundled, but run only if it asks for them.
+ * bundled, but run only if it asks for them. This guess only saves the further builds that requested files would need.
  */
 import { readdirSync } from 'node:fs'
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path'
+import type { BuildInputs } from '../../../runner/loading/compiler/index.js'
 import type { ComputedImports } from './computed-imports.js'
 import { type ModulePaths, packageFolderOf } from './module-paths.js'
 
-const SOURCE = /(?<!\.(d|test|spec|e2e-spec|check))\.[cm]?[jt]s$/
+export const SCANNED_SOURCE = /(?<!\.(d|test|spec|e2e-spec|check))\.[cm]?[jt]s$/
 const SKIPPED_FOLDER = /^(\..*|node_modules|coverage|public|static|tests?|__tests__)$/
 /** A project with more files has something else below it, such as other projects. */
 const FILES_MAX = 5_000
@@ -16,7 +17,7 @@ function sourcesBelow(folder: string, found: string[] = []): string[] {
   for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
     if (found.length > FILES_MAX) break
     if (entry.isDirectory() && !SKIPPED_FOLDER.test(entry.name)) sourcesBelow(join(folder, entry.name), found)
-    else if (entry.isFile() && SOURCE.test(entry.name)) found.push(join(folder, entry.name))
+    else if (entry.isFile() && SCANNED_SOURCE.test(entry.name)) found.push(join(folder, entry.name))
   }
   return found
 }
@@ -29,6 +30,7 @@ export function findScannedModules(
   texts: readonly (readonly [file: string, text: string])[],
   folder: string,
   paths: ModulePaths,
+  inputs: BuildInputs,
 ): ComputedImports {
   const own = texts.filter(([file]) => packageFolderOf(file) === undefined)
   const scanning = own.filter(([, text]) => /__faultline_(dirname|url)__|\*\.|\breaddir|\bcwd\(/.test(text))
@@ -39,6 +41,7 @@ export function findScannedModules(
   const listed = scanning.flatMap(([file, text]) => (/\breaddir/.test(text) ? dirname(resolve(folder, file)) : []))
   // Only the tree of the entry file, since a project may also hold its own compiled copy.
   const top = join(paths.project, relative(paths.project, folder).split(sep)[0]!)
+  inputs.addTree(top)
   const isScanned = (file: string): boolean =>
     listed.includes(dirname(file)) ||
     suffixes.some((suffix) => basename(file).includes(`${suffix}.`)) ||

@@ -9,8 +9,14 @@ const CHECK_INTERVAL_MS = 5
 const MAX_GROWTH_MB = 512
 // The guards of the kernel replace the clocks while a handler runs.
 const readNanoseconds = process.hrtime.bigint
+const { cpuUsage } = process
 /** Counts the steps of all sandboxes of this thread, from 1. */
 let stepNumber = BETWEEN_STEPS
+
+function readCpuMs(): number {
+  const { user, system } = cpuUsage()
+  return (user + system) / 1000
+}
 
 export const describeEndlessStep = (limit: string): string =>
   `a step did not end within ${limit}: look for an endless loop or chain of promises. ` +
@@ -20,6 +26,7 @@ export const describeEndlessStep = (limit: string): string =>
 export class StepWatchdog {
   private startMs: number | undefined
   private startHeapBytes: number | undefined
+  private startCpuMs: number | undefined
   private nextCheckMs = 0
   private readonly heartbeat = ownHeartbeat()
 
@@ -30,6 +37,7 @@ export class StepWatchdog {
     this.heartbeat[0] = stepNumber
     this.startMs = undefined
     this.startHeapBytes = undefined
+    this.startCpuMs = undefined
   }
 
   finish(): void {
@@ -44,7 +52,10 @@ export class StepWatchdog {
       this.nextCheckMs = nowMs + CHECK_INTERVAL_MS
     }
     if (nowMs < this.nextCheckMs) return undefined
-    if (nowMs - this.startMs > this.timeoutMs) return describeEndlessStep(`${this.timeoutMs} ms`)
+    this.startCpuMs ??= readCpuMs()
+    // A large service loads in one step, and on a busy machine spends most of it waiting for a processor.
+    if (nowMs - this.startMs > this.timeoutMs && readCpuMs() - this.startCpuMs > this.timeoutMs)
+      return describeEndlessStep(`${this.timeoutMs} ms`)
     const heapBytes = getHeapStatistics().used_heap_size
     this.startHeapBytes ??= heapBytes
     if (heapBytes - this.startHeapBytes > MAX_GROWTH_MB * 2 ** 20)

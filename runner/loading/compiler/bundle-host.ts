@@ -1,7 +1,8 @@
-/** The child process of `bundleProjectSync`. Reads esbuild's options as JSON, and prints the output or the errors. */
+/** The child process of `ProjectBundler`. Reads esbuild's options as JSON, and prints the output or the errors. */
 import { json } from 'node:stream/consumers'
 import { type BuildFailure, type BuildOptions, build } from 'esbuild'
 import { projectPlugin } from './bundler-plugin.js'
+import { usedDependencies } from './disk-cache.js'
 
 const options = (await json(process.stdin)) as BuildOptions
 const result = await build({ ...options, write: false, plugins: [projectPlugin] }).then(
@@ -11,4 +12,4 @@ const result = await build({ ...options, write: false, plugins: [projectPlugin] 
     return { errors: error.errors }
   },
 )
-process.stdout.write(JSON.stringify(result))
+process.stdout.write(JSON.stringify({ ...result, dependencies: [...usedDependencies] }))

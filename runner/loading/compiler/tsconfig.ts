@@ -55,6 +55,12 @@ export function findTsconfig(source: string): Tsconfig | undefined {
   const sources = new Set<string>()
   const hasReferences = referencesOf(nearest).length > 0
   const file = (hasReferences ? findOwner(source, nearest, sources, new Set()) : undefined) ?? nearest
+  const config = readTsconfig(file)
+  return { ...config, isReferenced: file !== nearest, sources: [...new Set([...sources, ...config.sources])] }
+}
+
+export function readTsconfig(file: string): Tsconfig {
+  const sources = new Set<string>()
   const { options, pathsFolder, missingBase } = merge(file, dirname(file), sources, [])
   const paths = Object.entries(options.paths ?? {}).map(([pattern, targets]) => [
     pattern,
@@ -63,7 +69,7 @@ export function findTsconfig(source: string): Tsconfig | undefined {
   return {
     file,
     options: { ...options, paths: Object.fromEntries(paths) },
-    isReferenced: file !== nearest,
+    isReferenced: false,
     sources: [...sources],
     missingBase,
   }

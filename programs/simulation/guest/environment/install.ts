@@ -1,6 +1,7 @@
 /** Installs the deterministic globals in the context, and implements the guest's side of a step. */
 import { CAUGHT_GLOBAL, type Guest, type Host, type NodeInstance } from './boundary.js'
 import { type BuiltInChange, redoBuiltInChanges, snapshotBuiltIns, undoBuiltInChanges } from './built-ins.js'
+import { beginCallerLog } from './caller-log.js'
 import { installDate } from './date.js'
 import { replaceEngineApis } from './engine-apis.js'
 import { installErrorClasses } from './engine-errors.js'
@@ -51,6 +52,7 @@ export function installEnvironment(host: Host, createNode: () => SteppedNode): G
   running.host = host
   installGlobals()
   const sharedScope = host.sharedModules ? createScope() : undefined
+  const started = new WeakSet<SteppedNode>()
   let node: SteppedNode
   return {
     promiseHooks: PROMISE_HOOKS,
@@ -64,6 +66,8 @@ export function installEnvironment(host: Host, createNode: () => SteppedNode): G
     },
     begin(input) {
       running.context = undefined
+      beginCallerLog(sharedScope === undefined && !started.has(node) ? input : undefined)
+      started.add(node)
       clearLastMatch()
       runTask(() => node.begin(input))
       runTicks()

@@ -5,7 +5,8 @@
 import type NodePath from 'node:path'
 import * as core from './core.js'
 import type * as PureModules from './library/pure-modules.js'
-import { createRefusingStub, refuseUse } from './refusals.js'
+import { exportsOfNative } from './native-package.js'
+import { createRefusingStub, refuseNative, refuseUse } from './refusals.js'
 import { running } from './running.js'
 import { captureFrames } from './stack.js'
 import { addStandIns, refuseOtherMembers } from './stand-ins.js'
@@ -129,6 +130,14 @@ function packageDataOf(id: string): unknown {
   return scope.modules.get(path)
 }
 
+function hasherNamed(id: string): unknown {
+  const { host, scope } = running
+  const key = `native ${id}`
+  const native = scope.modules.has(key) ? undefined : host.findHasher(id, captureFrames)
+  if (native !== undefined) scope.modules.set(key, exportsOfNative(native, id))
+  return scope.modules.get(key)
+}
+
 /** The `require` of the program, for the imports that the bundler left external. */
 export function requireModule(id: string): unknown {
   const { imports = {} } = running.scope
@@ -137,7 +146,12 @@ export function requireModule(id: string): unknown {
   if (Object.hasOwn(imports, key)) return imports[key]!()
   const data = packageDataOf(String(id))
   if (data !== undefined) return data
-  switch (running.host.classifyImport(id, captureFrames)) {
+  const kind = running.host.classifyImport(id, captureFrames)
+  const hasher = kind === 'builtin' || kind.startsWith('missing') ? undefined : hasherNamed(String(id))
+  if (hasher !== undefined) return hasher
+  const own = kind === 'computed' ? running.host.findProjectModule(String(id), captureFrames) : undefined
+  if (own !== undefined && Object.hasOwn(imports, own)) return imports[own]!()
+  switch (kind) {
     case 'missing':
       throw Object.assign(new Error(`Cannot find module '${id}'`), { code: 'MODULE_NOT_FOUND' })
     case 'missing-esm':
@@ -145,7 +159,7 @@ export function requireModule(id: string): unknown {
     case 'ambiguous':
       return refuseUse(`${id} is installed, but the bundler cannot resolve it for every file that imports it`, id)
     case 'native':
-      return refuseUse(`the native module ${id} is not simulated`, id)
+      return refuseNative(`the native module ${id} is not simulated`, id)
     case 'computed':
       return refuseUse(
         `${id} is not in the bundle: import it by a literal name, with import or a function named require`,

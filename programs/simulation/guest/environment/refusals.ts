@@ -8,6 +8,11 @@ export function refuseUse(message: string, module?: string, isUnsimulated = modu
   throw new Error(message)
 }
 
+export function refuseNative(message: string, module?: string): never {
+  running.host.refuse({ message, module, isUnsimulated: true, isNative: true, frames: captureFrames() })
+  throw new Error(message)
+}
+
 /** `path` names the API, as in `net.connect`. */
 export const refuseApi = (path: string, module?: string): never => refuseUse(`${path} is not simulated`, module, true)
 

@@ -3,7 +3,7 @@
  * not exist, as in Node, and is refused if it does. So is any change, except to a log.
  */
 import type { FileEntry } from '../boundary.js'
-import { addStandIns, captureFrames, finishInPool, refuseApi, refuseUse, running } from '../core.js'
+import { addStandIns, captureFrames, finishInPool, refuseApi, refuseNative, refuseUse, running } from '../core.js'
 import { hostModule } from './bridge.js'
 import { FILE_READS, throwFileError } from './file-reads.js'
 import { Dirent, Stats } from './file-stats.js'
@@ -41,6 +41,7 @@ function lookUp(api: string, path: unknown): { text: string; entry: FileEntry } 
   const text = textOf(path) ?? refuseApi(api, 'fs')
   const entry = running.host.readFile(text)
   const obstacle = entry === undefined ? running.host.probeFile(text, captureFrames()) : undefined
+  if (obstacle?.isNative) refuseNative(obstacle.reason)
   if (obstacle?.advice !== undefined) refuseUse(`${obstacle.reason}. ${obstacle.advice}`)
   if (obstacle !== undefined) refuseUse(`${api} is not simulated, and ${obstacle.reason}`, 'fs')
   return { text, entry: entry ?? { kind: 'missing' } }

@@ -1,5 +1,5 @@
 /** `process.env`, which starts with the option `env`. A result states which unset variables the program depends on. */
-import { isCalledByUser, running } from '../core.js'
+import { isReadByUser, running } from '../core.js'
 
 /** Read by the engine and by helpers, on any object. */
 const PROTOCOL_KEYS = /^(then|toJSON|__esModule)$/
@@ -9,7 +9,7 @@ let isPassedByUser = false
 
 /** The switches that packages read by themselves, such as `DEBUG`, would bury the variables of the program. */
 function noteRead(name: string | undefined, trap: (...args: never[]) => unknown): void {
-  if (isPassedByUser || isCalledByUser(trap)) running.host.noteUnsetVariable(name)
+  if (isPassedByUser || isReadByUser(trap)) running.host.noteUnsetVariable(name)
 }
 
 function noteIfUnset(target: object, key: string | symbol, trap: (...args: never[]) => unknown): void {
@@ -39,7 +39,7 @@ const initial = new Proxy(values, { get, has, ownKeys, set })
 let current: unknown = initial
 
 function getEnvironment(): unknown {
-  isPassedByUser = isCalledByUser(getEnvironment)
+  isPassedByUser = isReadByUser(getEnvironment)
   return current
 }
 
