@@ -161,8 +161,8 @@ export interface WireHttpReply {
 }
 
 export interface WireStart {
-  /** The latest error that the program has logged or caught. */
-  readonly lastError: string | undefined
+  /** The latest errors that the program has logged or caught, oldest first. */
+  readonly errors: readonly string[]
   /** The ports on which it listens, none of which is the expected one. */
   readonly ports: readonly number[]
 }

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { suite } from '../../index.js'
-import { behavesSerially, httpService, redis, request, simulation } from '../../programs/simulation/index.js'
+import { behavesSerially, httpService, postgres, redis, request, simulation } from '../../programs/simulation/index.js'
 import { observedValues, outcomesAfter } from './inline-program.js'
 import { useProgramFolders } from './sandbox-driver.js'
 
@@ -114,6 +114,12 @@ describe('the verdict is unknown', () => {
     ['nothing listens', "console.error('KEY is missing')", /api never listens.*KEY is missing/],
     ['a handler swallows the error', "Promise.reject(new Error('no key')).catch(() => {})", /never listens.*no key/],
     ['the start exits', 'process.exit(3)', /api never listens.*process\.exit\(3\)/],
+    ['the start aborts', "console.error('no module'); process.abort()", /never listens.*no module.*process\.abort\(\)/],
+    [
+      'a later line hides the error',
+      "console.error(new Error('no pool', { cause: new Error('bad postgres://a:hunter2@db') })); console.log('\\x1b[31mfatal')",
+      /last errors: Error: no pool, caused by Error: bad postgres:\/\/a:\*\*\*@db \(main\.mjs:1\); fatal\)/,
+    ],
     ['no request succeeds', serving("res.statusCode = 401; return 'no token'"), /401.*no token/],
     ['the requests change nothing', serving('await new Promise(setImmediate); return 1'), /changed no compared data/],
   ])('if %s', async (_, source, reason) => {
@@ -124,6 +130,12 @@ describe('the verdict is unknown', () => {
       expect(properties[0]!.reason).toMatch(reason)
     }
   })
+})
+
+test('a service that fails while it loads is reported before its database is set up', async () => {
+  const roles = { db: postgres({ setup: 'not SQL' }), api: service("throw new Error('no key')") }
+  const { properties } = await exhaust(suite(simulate({ roles }), [behavesSerially()]))
+  expect(properties[0]!.reason).toMatch(/api never listens.*no key/)
 })
 
 test('random runs find a race after work on the thread pool, among timers that never stop', async () => {

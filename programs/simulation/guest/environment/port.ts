@@ -58,7 +58,7 @@ export interface NodePort {
   /** The node or role that a host names: by the option `hosts`, by its own name, or as a port of this node. */
   resolveHost(host: string, port: number): string | undefined
   /** Ends the process. Nothing that the program does afterwards has an effect. */
-  exit(code: unknown): never
+  exit(call: string): never
   /** The wall clock, in milliseconds since 1970. */
   now(): number
   /** The monotonic clock, in milliseconds since the node started. */

@@ -146,7 +146,8 @@ export const process = {
   getBuiltinModule: (id: string): unknown =>
     hostModule<typeof NodeModule>('module').isBuiltin(id) ? require(id) : undefined,
   binding,
-  exit: (code?: unknown): never => running.node.exit(code ?? process.exitCode ?? 0),
+  exit: (code?: unknown): never => running.node.exit(`process.exit(${String(code ?? process.exitCode ?? 0)})`),
+  abort: (): never => running.node.exit('process.abort()'),
   setSourceMapsEnabled(): void {},
   getuid: () => USER_ID,
   geteuid: () => USER_ID,
@@ -161,7 +162,7 @@ Object.defineProperty(process, 'env', ENV_PROPERTY)
 Object.defineProperty(process, 'config', lazyMember('config', 'process.config', true, buildConfig))
 
 // The host's `process` cannot serve as the list: its members depend on how it was started.
-const REFUSED_FUNCTIONS = `abort assert chdir dlopen initgroups kill loadEnvFile openStdin reallyExit setegid seteuid setgid
+const REFUSED_FUNCTIONS = `assert chdir dlopen initgroups kill loadEnvFile openStdin reallyExit setegid seteuid setgid
   setgroups setuid setUncaughtExceptionCaptureCallback`
 const REFUSED_VALUES = 'allowedNodeEnvironmentFlags debugPort moduleLoadList report stdin'
 
