@@ -80,7 +80,7 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
   const { origin, modelFile, unshrunk, proofStates = 0, onUnproved, ...limits } = options
   const { system } = judge
   const cost = backgroundCostOf(system)
-  const { startCost = 1 } = system.cluster.protocol.definition.runtime ?? {}
+  const { startCost = 1, hasProcesses } = system.cluster.protocol.definition.runtime ?? {}
   let candidatesLeft = Math.min(
     cost === 1 ? Infinity : BACKGROUND_CANDIDATES / cost ** 3,
     startCost === 1 ? Infinity : PROCESS_CANDIDATES / startCost ** 2,
@@ -107,6 +107,8 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
     minimiseCounterexample(found, { system, failsAt }, allowed, property, {
       ...limits,
       ...(cost > 1 && { shouldStop }),
+      // Most new candidates start the process again, and the quadratic passes would have most of them.
+      ...(hasProcesses && startCost > 1 && { isQuick: true }),
       proofStates,
       ...(onUnproved === undefined ? {} : { onUnproved: (simplified) => onUnproved(toTrace(simplified)) }),
     })
