@@ -1,6 +1,6 @@
 /** Measures simulations with a real PostgreSQL on the lost update of the examples, and on a web service. Needs an idle machine. */
 import { execFileSync, spawn } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { cpus, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -10,7 +10,7 @@ import { descendantsOf, processTable } from './processes.js'
 import { reportTable } from './results.js'
 import { formatCount, table } from './text.js'
 
-export const SERVERS_USAGE = 'servers [times|speed [command …]|memory [seconds]|service [command …]]'
+export const SERVERS_USAGE = 'servers [times|speed [command …]|memory [seconds]|service [command …]|repeat]'
 
 const EXAMPLE = fromRoot('examples/databases/lost-update.check.ts')
 const RUN_COUNTS = [100, 1_000, 10_000]
@@ -57,11 +57,16 @@ function memoryUseOf(pid: number): MemoryUse {
   }
 }
 
-async function measure(command: readonly string[], expectedCode = 0, samplesMemory = false): Promise<Measured> {
+async function measure(
+  command: readonly string[],
+  expectedCode = 0,
+  samplesMemory = false,
+  env = process.env,
+): Promise<Measured> {
   const out = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
   const [begin, busy] = [performance.now(), busySeconds()]
   const elapsed = (): number => (performance.now() - begin) / 1000
-  const child = spawn(command[0]!, [...command.slice(1), '--out', out], { stdio: ['ignore', 'pipe', 'ignore'] })
+  const child = spawn(command[0]!, [...command.slice(1), '--out', out], { env, stdio: ['ignore', 'pipe', 'ignore'] })
   let violationSeconds: number | undefined
   const memory: MemoryUse[] = []
   child.stdout.on('data', (chunk: Buffer) => {
@@ -143,33 +148,63 @@ async function printMemory(seconds: number): Promise<void> {
   )
 }
 
-/** `other` is a `check` command for the same service, such as that of another version. */
-async function printService(other: readonly string[]): Promise<void> {
+/** Calls `action` with a copy of the services of the framework tests, which has their packages. */
+async function withServices(action: (project: string) => Promise<void>): Promise<void> {
   const project = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
   try {
     cpSync(fromRoot('test/simulation/frameworks'), project, { recursive: true })
     const packages = execFileSync(fromRoot('tools/frameworks.sh'), { encoding: 'utf8' }).trim()
     symlinkSync(packages, join(project, 'node_modules'))
-    const check = [process.execPath, COMMAND, 'check', join(project, 'ledger/ledger.check.mjs'), '--no-database']
-    const runs = ['--runs', '100', ...RANDOM_RUNS_ONLY]
-    const commands = { 'default check': check, '100 runs': [...check, ...runs] }
-    const rows: string[][] = []
-    for (const [name, command] of Object.entries({
-      ...commands,
-      ...(other.length > 0 && { other: [...other, ...runs] }),
-    })) {
-      const { seconds, cpuSeconds, memory } = await measure(command, 0, true)
-      const peak = Math.max(...memory.map(({ proportionalBytes }) => proportionalBytes))
-      rows.push([name, seconds.toFixed(1), cpuSeconds.toFixed(1), formatCount(peak / 2 ** 20)])
-    }
-    const about =
-      'A service on Express and Sequelize with 18 models and 72 routes (`test/simulation/frameworks/ledger`). Two clients make two requests each. CPU time and memory (PSS, sampled every two seconds) include the server.'
-    const header = ['work', 'seconds', 'CPU seconds', 'peak MiB']
-    if (other.length > 0) table(about, header, rows)
-    const own = rows.slice(0, Object.keys(commands).length)
-    reportTable('servers', { name: 'service', title: 'Real servers: a web service', about, header, rows: own }, true)
+    await action(project)
   } finally {
     rmSync(project, { recursive: true })
+  }
+}
+
+/** `other` is a `check` command for the same service, such as that of another version. */
+async function printService(project: string, other: readonly string[]): Promise<void> {
+  const check = [process.execPath, COMMAND, 'check', join(project, 'ledger/ledger.check.mjs'), '--no-database']
+  const runs = ['--runs', '100', ...RANDOM_RUNS_ONLY]
+  const commands = { 'default check': check, '100 runs': [...check, ...runs] }
+  const rows: string[][] = []
+  for (const [name, command] of Object.entries({
+    ...commands,
+    ...(other.length > 0 && { other: [...other, ...runs] }),
+  })) {
+    const { seconds, cpuSeconds, memory } = await measure(command, 0, true)
+    const peak = Math.max(...memory.map(({ proportionalBytes }) => proportionalBytes))
+    rows.push([name, seconds.toFixed(1), cpuSeconds.toFixed(1), formatCount(peak / 2 ** 20)])
+  }
+  const about =
+    'A service on Express and Sequelize with 18 models and 72 routes (`test/simulation/frameworks/ledger`). Two clients make two requests each. CPU time and memory (PSS, sampled every two seconds) include the server.'
+  const header = ['work', 'seconds', 'CPU seconds', 'peak MiB']
+  if (other.length > 0) table(about, header, rows)
+  const own = rows.slice(0, Object.keys(commands).length)
+  reportTable('servers', { name: 'service', title: 'Real servers: a web service', about, header, rows: own }, true)
+}
+
+async function printRepeat(project: string): Promise<void> {
+  // An empty cache. The servers run as another user, who must be able to reach their folders.
+  const TMPDIR = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
+  chmodSync(TMPDIR, 0o755)
+  const env = { ...process.env, TMPDIR }
+  const check = [process.execPath, COMMAND, 'check', join(project, 'coupons/coupons.check.mjs'), '--no-database']
+  const run = () => measure([...check, '--runs', '5', ...RANDOM_RUNS_ONLY], 0, false, env)
+  try {
+    // Faultline's own bytecode is not what this measures.
+    await measure([...onExample('check', 'fixed'), '--runs', '5', ...RANDOM_RUNS_ONLY], 0, false, env)
+    const [first, again] = [await run(), await run()]
+    const rows = Object.entries({ first, again }).map(([name, { seconds, cpuSeconds }]) => [
+      name,
+      ...[seconds, cpuSeconds].map((value) => value.toFixed(1)),
+      (cpuSeconds / first.cpuSeconds).toFixed(2),
+    ])
+    const about =
+      'Five runs of a service on NestJS and TypeORM (`test/simulation/frameworks/coupons`), with an empty cache and then unchanged. CPU time includes the server.'
+    const header = ['check', 'seconds', 'CPU seconds', 'share of the first']
+    reportTable('servers', { name: 'repeat', title: 'Real servers: a repeated check', about, header, rows }, true)
+  } finally {
+    rmSync(TMPDIR, { recursive: true, force: true })
   }
 }
 
@@ -177,6 +212,7 @@ export async function benchServers([what = 'times', ...rest]: readonly string[])
   if (what === 'times') await printTimes()
   else if (what === 'speed') await printSpeed(rest)
   else if (what === 'memory') await printMemory(Number(rest[0] ?? RECORDED_SECONDS))
-  else if (what === 'service') await printService(rest)
+  else if (what === 'service') await withServices((project) => printService(project, rest))
+  else if (what === 'repeat') await withServices(printRepeat)
   else throw new Error(`expected ${SERVERS_USAGE}, got ${what}`)
 }
