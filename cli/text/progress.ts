@@ -1,6 +1,6 @@
 /** The progress of `check`. */
 import type { RunProgress } from '../../runner/options/index.js'
-import { setActivityListener } from '../../runner/platform/index.js'
+import { setActivityListener } from '../../runner/platform/activity/index.js'
 import { withCommas } from '../../traces/render/index.js'
 import { printError } from '../print.js'
 import { ProgressLine } from './progress-line.js'

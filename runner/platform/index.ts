@@ -1,5 +1,4 @@
 /** The process and its machine: errors, files, paths, the environment and secrets. */
-export { announceFinding, reportActivity, setActivityListener } from './activity.js'
 export { ADDRESS_SPACE } from './address-space.js'
 export {
   currentEnvironment,

@@ -1,7 +1,6 @@
 /** A stored bundle is reused only while a new build would give the same one. */
 import { mkdirSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { bundleProgram } from '../../programs/simulation/sandbox/bundle.js'
@@ -26,7 +25,7 @@ afterEach(() => {
 })
 
 /** A link is written as `-> target`. */
-async function change(root: string, files: Files): Promise<void> {
+function change(root: string, files: Files): void {
   for (const [name, text] of Object.entries(files)) {
     const path = join(root, name)
     mkdirSync(dirname(path), { recursive: true })
@@ -35,13 +34,11 @@ async function change(root: string, files: Files): Promise<void> {
       symlinkSync(text.slice(3), path)
     } else writeFileSync(path, text)
   }
-  // A build that starts in the millisecond of a change is not stored.
-  for (const end = Date.now() + 2; Date.now() < end; ) await setImmediate()
 }
 
-async function project(main: string, files: Files = {}, alias = {}) {
+function project(main: string, files: Files = {}, alias = {}) {
   const root = dirname(write({ 'package.json': '{}' }))
-  await change(root, { 'src/main.ts': PADDING + main, ...files })
+  change(root, { 'src/main.ts': PADDING + main, ...files })
   const builds = vi.spyOn(ProjectBundler.prototype, 'build')
   const bundle = () => {
     builds.mockClear()
@@ -72,33 +69,33 @@ test.each<[string, string, Files, Files]>([
   ['a file below baseUrl', "require('a')", { 'tsconfig.json': '{"compilerOptions":{"baseUrl":"lib"}}', 'node_modules/a/index.js': OLD }, { 'lib/a.js': NEW }],
   ['a file that matches a pattern', "require('../locale/' + process.env.L)", { 'locale/a.js': OLD }, { 'locale/b/c.js': NEW }],
   ['a file in a scanned folder', "require('fs').readdirSync(__dirname + '/models')", { 'src/models/a.js': OLD }, { 'src/models/b.js': NEW }],
-])('%s makes a new bundle', async (_, main, before, after) => {
-  const { root, bundle } = await project(main, before)
-  await change(root, after)
+])('%s makes a new bundle', (_, main, before, after) => {
+  const { root, bundle } = project(main, before)
+  change(root, after)
   expect(bundle().code).toContain('the new text')
 })
 
-test('a file that hides the replacement of an alias makes a new bundle', async () => {
-  const { root, bundle } = await project("require('a')", { 'fake/index.js': OLD }, { a: '../fake' })
-  await change(root, { 'fake.js': NEW })
+test('a file that hides the replacement of an alias makes a new bundle', () => {
+  const { root, bundle } = project("require('a')", { 'fake/index.js': OLD }, { a: '../fake' })
+  change(root, { 'fake.js': NEW })
   expect(bundle().code).toContain('the new text')
 })
 
-test('a type that decorator metadata depends on makes a new bundle', async () => {
-  const { root, bundle } = await project("require('./order')", {
+test('a type that decorator metadata depends on makes a new bundle', () => {
+  const { root, bundle } = project("require('./order')", {
     'tsconfig.json': '{"compilerOptions":{"experimentalDecorators":true,"emitDecoratorMetadata":true}}',
     'node_modules/typescript': `-> ${fileURLToPath(new URL('../../node_modules/typescript', import.meta.url))}`,
     'src/order.ts':
       "import type { Id } from '../id'; const column: any = () => {}; export class Order { @column id!: Id }",
     'id.ts': 'export type Id = string',
   })
-  await change(root, { 'id.ts': 'export type Id = number' })
+  change(root, { 'id.ts': 'export type Id = number' })
   expect(bundle().code).toContain('"design:type", Number')
 })
 
-test('an edit of the check, and its output, keep the bundle', async () => {
-  const { root, bundle } = await project("require('fs').readdirSync(__dirname)", { 'main.check.mjs': '' })
-  await change(root, {
+test('an edit of the check, and its output, keep the bundle', () => {
+  const { root, bundle } = project("require('fs').readdirSync(__dirname)", { 'main.check.mjs': '' })
+  change(root, {
     'main.check.mjs': '// edited',
     'faultline-traces/a.json': '',
     '.faultline/a.json': '',
@@ -107,16 +104,16 @@ test('an edit of the check, and its output, keep the bundle', async () => {
   expect(bundle().isBuilt).toBe(false)
 })
 
-test('a damaged bundle is built again', async () => {
-  const { bundle } = await project('')
+test('a damaged bundle is built again', () => {
+  const { bundle } = project('')
   const file = join(cacheFolder()!, readdirSync(cacheFolder()!).find((name) => name.endsWith('.bundle'))!)
   writeFileSync(file, Buffer.alloc(statSync(file).size))
   expect(bundle().isBuilt).toBe(true)
 })
 
-test('a file that changes during the build leaves no bundle', async () => {
-  const { root, bundle } = await project("require('./a')", { 'src/a.js': OLD })
-  await change(root, { 'src/a.js': `${OLD};` })
+test('a file that changes during the build leaves no bundle', () => {
+  const { root, bundle } = project("require('./a')", { 'src/a.js': OLD })
+  change(root, { 'src/a.js': `${OLD};` })
   vi.mocked(ProjectBundler.prototype.build).mockImplementation(function (this: ProjectBundler, options) {
     const output = build.call(this, options)
     if (options.stdin !== undefined) writeFileSync(join(root, 'src/a.js'), NEW)

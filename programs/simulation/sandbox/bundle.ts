@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild'
 import { type BuildInputs, buildOnce, ProjectBundler, storedBundle } from '../../../runner/loading/compiler/index.js'
 import { recordProgram } from '../../../runner/loading/index.js'
-import { reportActivity } from '../../../runner/platform/index.js'
+import { reportActivity } from '../../../runner/platform/activity/index.js'
 import { type Aliases, isFilePath } from './aliases.js'
 import {
   type ComputedImports,

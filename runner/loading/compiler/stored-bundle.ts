@@ -50,7 +50,7 @@ export function storedBundle<Bundle extends Bundled>(key: unknown, build: (input
   const folders = inputs.watchedFolders()
   const { digest, changedMs } = snapshotFolders(folders)
   // A file that changed during the build may have been read in either state.
-  if (changedMs() < startMs && bundle.files.every(isRegularFile))
+  if (Math.floor(changedMs()) <= startMs && bundle.files.every(isRegularFile))
     writeCacheFile(folder, name, serialize({ folders, digest, bundle } satisfies StoredBundle<Bundle>))
   return bundle
 }

@@ -10,6 +10,7 @@ const QUOTED_ERRORS_MAX = 3
 const CAUSES_MAX = 3
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences of colours
 const COLOUR = /\x1b\[[\d;]*m/g
+const FAILURE_WORD = /\b(error|fatal|fail|missing|required|invalid)/i
 
 /** With its causes, since a wrapper rarely says what is wrong, and with the user's line. */
 function describeWithCauses(value: unknown): string {
@@ -40,7 +41,7 @@ export class PendingStart {
 
   noteLogged(value: unknown, isErrorLevel: boolean): void {
     const [error] = contentsOf(value).errors
-    const isReport = typeof value === 'string' && /\b(error|fatal|fail|missing|required|invalid)/i.test(value)
+    const isReport = typeof value === 'string' && FAILURE_WORD.test(value.replace(COLOUR, ''))
     if (error !== undefined || isErrorLevel || isReport) this.noteError(error ?? value)
   }
 
