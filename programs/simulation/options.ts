@@ -15,6 +15,7 @@ import type {
   Simpler,
   StatesOf,
 } from '../../kernel/index.js'
+import type { BeforeStep } from './http/before.js'
 import type { HttpOperation } from './http/request.js'
 import type { OperationAt, ProgramFile, ProgramNodeState, ProgramPath } from './types.js'
 
@@ -67,6 +68,11 @@ export interface SimulationSettings<Exports, Cluster, Config extends object, Pur
   readonly services?: readonly NoInfer<(keyof Cluster | keyof Pure) & string>[]
   /** Roles that are not in the program: web services, servers, the services of this package, and pure roles. */
   readonly roles?: Pure
+  /**
+   * Requests and SQL that run once, in this order, after the start-up and without faults. Every client can use the values
+   * that they save. If one fails, the result is `unknown`.
+   */
+  readonly before?: PerConfig<NoInfer<Config>, readonly BeforeStep[]>
   /** One list of operations for each client. `f` names a method; `request` makes an HTTP request. Default: no clients. */
   readonly workload?: PerConfig<
     NoInfer<Config>,

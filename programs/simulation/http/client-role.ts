@@ -9,6 +9,7 @@ import { callMessageOf, type ReplyMessage, resultOf } from '../nodes/messages.js
 import type { NodeContext } from '../nodes/program.js'
 import { withBalancedRequests } from '../nodes/replicas.js'
 import { encodeKernelValue } from '../nodes/values.js'
+import { BEFORE } from './before.js'
 import { encodeRequest, httpCompletionOf, responseIn } from './exchange.js'
 import type { RequestDetails } from './request.js'
 import { fillPlaceholders, partOfResponse, placeholdersIn } from './saved-values.js'
@@ -40,12 +41,13 @@ interface RelayedOperation {
 function invoke(state: ClientsState, { id, client, f, value, to }: RelayedOperation, context: NodeContext) {
   const details = toJson(value ?? {}) as RequestDetails
   const { save = {}, ...sent } = details
-  const missing = placeholdersIn([f, sent]).find((name) => !state.saved.has(`${client}.${name}`))
+  const savedAs = (name: string) => state.saved.get(`${client}.${name}`) ?? state.saved.get(`${BEFORE}.${name}`)
+  const missing = placeholdersIn([f, sent]).find((name) => savedAs(name) === undefined)
   if (missing !== undefined) {
     const error = `not sent, since no earlier reply had a value for {{${missing}}}`
     return new Transition(state.deleteIn(['awaited', client]), [{ effect: 'fail', operation: id, error }])
   }
-  const filled = fillPlaceholders(f, details, (name): Json => JSON.parse(state.saved.get(`${client}.${name}`)!))
+  const filled = fillPlaceholders(f, details, (name): Json => JSON.parse(savedAs(name)!))
   const call = callMessageOf({ kind: 'request', to, id, method: 'fetch', args: [encodeRequest(...filled, to)] })
   const next = state
     .setIn(['awaited', client], JSON.stringify({ id, save } satisfies Awaited))
@@ -69,6 +71,12 @@ function reply(state: ClientsState, message: ReplyMessage) {
   const results = failure !== undefined && { results: { returnedFailures: { [id]: failure }, routes: [] } }
   return Object.assign(new Transition(next, [completion]), results)
 }
+
+/** The first state of the node, with the values that `before` has saved for all clients. */
+export const clientsStateWith = (shared: ReadonlyMap<string, Json>): ClientsState =>
+  ClientsState({
+    saved: ImmutableMap(Array.from(shared, ([name, value]) => [`${BEFORE}.${name}`, JSON.stringify(value)] as const)),
+  })
 
 export const clientsRoleOf = (lines: readonly string[]): ErasedRole => ({
   reliable: true,

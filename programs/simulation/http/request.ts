@@ -9,7 +9,7 @@ export interface HttpRequestOptions {
   readonly headers?: Readonly<Record<string, string>>
   /**
    * Names parts of the reply, as in `{ id: 'body.order.id', next: 'headers.location' }`. Later requests of the same client
-   * use them as `{{id}}`, in the path, a header or the body.
+   * use them as `{{id}}`, in the path, a header or the body. What a request of `before` saves, every client can use.
    */
   readonly save?: Readonly<Record<string, string>>
   /** The role or node that receives it. Default: the only role that serves HTTP. */

@@ -28,13 +28,18 @@ export function partOfResponse(response: HttpResponseData, part: string): Json |
   return keys.reduce<Json | undefined>(fieldOf, parsedBodyOf(response)) ?? undefined
 }
 
+const textOf = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value))
+
+/** Quotes are doubled, so that a value stays inside its literal. Other braces remain, since an array literal has them too. */
+export const fillSql = (sql: string, saved: ReadonlyMap<string, Json>): string =>
+  sql.replace(PLACEHOLDER, (whole, name) => (saved.has(name) ? textOf(saved.get(name)!).replaceAll("'", "''") : whole))
+
 /** A string of the body that is one placeholder takes the type of its value. Values are not searched for placeholders. */
 export function fillPlaceholders(
   line: string,
   { body, headers = {} }: RequestDetails,
   lookUp: (name: string) => Json,
 ): [line: string, details: RequestDetails] {
-  const textOf = (value: Json) => (typeof value === 'string' ? value : JSON.stringify(value))
   const fillText = (text: string, encode = (plain: string) => plain) =>
     text.replace(PLACEHOLDER, (_, name) => encode(textOf(lookUp(name))))
   function fill(value: Json): Json {
