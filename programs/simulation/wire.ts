@@ -10,6 +10,10 @@ export type NodeInput = InputEvent & {
    * milliseconds. It has no effect on a step whose output lacks `readsClock`.
    */
   readonly now?: number
+  /** How far the clocks that the program reads are ahead of those of its timers. Like `now`, it matters only with `readsClock`. */
+  readonly aheadMs?: number
+  /** Selects another stream of random values, which begins anew whenever the seed changes. */
+  readonly seed?: number
   /** Whether the first connection that the step opens is refused. */
   readonly refusesConnection?: true
 }
@@ -44,6 +48,8 @@ type InputEvent =
       readonly driverTimers?: true
       /** The roles or nodes that outside names stand for. Absent if there are none. */
       readonly hosts?: Readonly<Record<string, string>>
+      /** Inverts every random bit. */
+      readonly isMirrored?: true
       /** Set if the program exports `connect` for `distributedLock`, in place of the role. */
       readonly isLock?: true
       /** Set if the program is an entry file, which has started once it listens, on `port` if that is given. */

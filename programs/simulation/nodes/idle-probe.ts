@@ -22,7 +22,7 @@ const DELIVERIES_MAX = 200
 /** After this many in one round, the remaining timers fire late, so that a fast poll cannot hide a distant deadline. */
 const PUNCTUAL_FIRINGS_MAX = 20
 const TICKS_MAX = 2 ** 24
-const MS_PER_ADVANCE = 1000
+export const MS_PER_ADVANCE = 1000
 /** The characters of code whose loading counts as one step. */
 const CODE_PER_STEP = 50_000
 

@@ -36,22 +36,22 @@ export class InputTree extends HistoryTree<InputStep> {
   private liveCode = 0
 
   /**
-   * Returns the step for an input after `parent`. `now` distinguishes steps only if they read the clock. For a service,
+   * Returns the step for an input after `parent`. `time` distinguishes steps only if they read the clock. For a service,
    * a step that leaves nothing pending is represented by the first one that left the same memory.
    */
   extend(
     sandbox: Sandbox,
     parent: InputStep | undefined,
     event: NodeInput,
-    now: number | undefined,
+    time: Pick<NodeInput, 'now' | 'aheadMs'> | undefined,
     service?: ServiceTest,
   ): InputStep {
     const timeless = JSON.stringify(event)
-    const timed = now === undefined ? timeless : `${timeless.slice(0, -1)},"now":${now}}`
+    const timed = time === undefined ? timeless : `${timeless.slice(0, -1)},${JSON.stringify(time).slice(1)}`
     const anyTimeKey = historyKeyOf(parent, timeless)
     const anyTime = this.known(anyTimeKey, parent, timeless)
-    if (anyTime !== undefined && (now === undefined || !anyTime.readsClock)) return anyTime
-    const timedKey = now === undefined ? anyTimeKey : historyKeyOf(parent, timed)
+    if (anyTime !== undefined && (time === undefined || !anyTime.readsClock)) return anyTime
+    const timedKey = time === undefined ? anyTimeKey : historyKeyOf(parent, timed)
     const atTime = this.known(timedKey, parent, timed)
     if (atTime !== undefined) return atTime
 

@@ -20,12 +20,17 @@ export type LogicalRequest = readonly RequestAttempt[]
 /** Conflict, Locked and Too Many Requests: the usual answers to a request that has lost a race. */
 const REFUSING_STATUSES: readonly unknown[] = [409, 423, 429]
 
-function statusOf(end: HistoryEvent | undefined): RequestAttempt['status'] {
+const LEAST_ERROR_STATUS = 400
+
+export function statusOf(end: HistoryEvent | undefined): RequestAttempt['status'] {
   if (end === undefined || end.type === 'info') return 'indeterminate'
   const { status } = (end.value ?? {}) as { readonly status?: unknown }
   if (end.type === 'fail' || REFUSING_STATUSES.includes(status)) return 'refused'
   return typeof status === 'number' && status >= 500 && status < 600 ? 'indeterminate' : 'certain'
 }
+
+export const operationName = ({ client, position, f }: WorkloadOperation): string =>
+  `client${client + 1}#${position + 1} (${f})`
 
 export function attemptsOf({ cluster: { clients } }: System, history: readonly HistoryEvent[]): RequestAttempt[] {
   return clients.flatMap((operations, client) => {
@@ -94,6 +99,10 @@ export const comparedAttemptsOf = (request: LogicalRequest): LogicalRequest =>
   request.some(({ status }) => status === 'indeterminate')
     ? request.filter(({ status }) => status === 'certain')
     : request
+
+/** Whether a client may act on the reply. */
+export const isSuccess = ({ status, end }: RequestAttempt): boolean =>
+  status === 'certain' && !(Object(end!.value).status >= LEAST_ERROR_STATUS)
 
 /**
  * Each request runs at most once, and at least once if an attempt is certain. It follows the certain requests that its

@@ -1,7 +1,8 @@
 /** Shows an outcome beside the nearest serial one. */
 import type { Json } from '../../../kernel/index.js'
-import { operationName, type SerialDifference } from './comparison.js'
+import { operationName } from './attempts.js'
 import type { Entry } from './entries.js'
+import type { SerialDifference } from './nearest-run.js'
 
 const LOCATIONS_MAX = 6
 const VALUES_MAX = 4
@@ -32,11 +33,12 @@ function showValues(own: readonly Entry[], other: readonly Entry[]): string {
 }
 
 /** `claim` completes the sentence "No serial run …". */
-export function explainDifference(claim: string, { run, observed, serial, isAfterTimers }: SerialDifference): string[] {
+export function explainDifference(claim: string, difference: SerialDifference): string[] {
+  const { run, observed, serial, isAfterTimers, remark } = difference
   const order = run.done.map(({ operation }) => operationName(operation)).join(', then ') || 'no operation'
-  const locations = [...new Set([...observed, ...serial].map(({ location }) => location))]
+  const locations = [...new Set([...observed, ...serial].map(({ name }) => name))]
   const lines = locations.slice(0, LOCATIONS_MAX).map((location) => {
-    const [own, other] = [observed, serial].map((entries) => entries.filter((entry) => entry.location === location))
+    const [own, other] = [observed, serial].map((entries) => entries.filter(({ name }) => name === location))
     const [here, there] = [showValues(own!, other!), showValues(other!, own!)]
     if (here === '') return `${location}: ${there} is missing here`
     return there === ''
@@ -47,5 +49,6 @@ export function explainDifference(claim: string, { run, observed, serial, isAfte
     `No serial run ${claim}${isAfterTimers ? ', even after the pending timers have fired' : ''}. The nearest runs ${order}.`,
     ...lines,
     ...(locations.length > LOCATIONS_MAX ? [`and ${locations.length - LOCATIONS_MAX} more differences`] : []),
+    ...(remark === undefined ? [] : [remark]),
   ]
 }

@@ -1,62 +1,100 @@
-/** Recognises, in text, the values that may differ between equivalent runs: random ids, times and integers. */
-import { SERVER_EPOCH_MS } from '../servers/driver.js'
+/**
+ * Says what kind of value a part of a text is, from the experiments that changed it. A part that none changed is data.
+ * What changes may still be data that depends on chance or time, such as an amount, and must not be renamed.
+ */
+import { SEQUENCE_OFFSETS } from '../servers/driver.js'
+import { isDate, isNumber, parseTime, type TextChange, widenToWord } from './text-changes.js'
 
-export type Token =
-  | { readonly kind: 'text' | 'integer' | 'random'; readonly text: string }
-  | { readonly kind: 'time'; readonly text: string; readonly ms: number; readonly isNumber: boolean }
+export type Origin = 'randomness' | 'clock' | 'sequences'
 
-const YEAR_MS = 366 * 24 * 3_600_000
-
-const UUID = String.raw`[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}`
-const ISO_TIME = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d(?::\d\d)?)?`
-const HTTP_TIME = String.raw`[a-z]{3}, \d\d [a-z]{3} \d{4} \d\d:\d\d:\d\d GMT`
-/** A salted password hash, as of bcrypt or Argon2. */
-const CRYPT = String.raw`\$[\w-]+\$[\w$=,./+-]{30,}`
-/** From the most specific to the least. Each pattern splits what the earlier ones have left. */
-const PATTERNS: readonly (readonly [RegExp, (text: string) => Token | undefined])[] = [
-  // The hexadecimal form of bytea looks random whatever it holds.
-  [/(^\\x[\da-f]*$)/, (text) => ({ kind: 'text', text })],
-  [new RegExp(`(${UUID}|${CRYPT})`, 'i'), (text) => ({ kind: 'random', text })],
-  [new RegExp(`(${ISO_TIME}|${HTTP_TIME})`, 'i'), (text) => timeToken(text, parseTime(text)) ?? { kind: 'text', text }],
-  [/([\w+/-]{20,}={1,2}|[\w+/-]{40,})/, (text) => (isMixedThroughout(text) ? { kind: 'random', text } : undefined)],
-  [/([\w-]{16,})/, (text) => (isMixedThroughout(text) ? { kind: 'random', text } : undefined)],
-  [
-    /([a-z\d]{8,})/i,
-    (text) => (/\d[a-z].*\d|[a-z].*\d[a-z]|\d{4}[a-z]/i.test(text) ? { kind: 'random', text } : undefined),
-  ],
-  [/(\d+(?:\.\d+)?)/, numberToken],
-]
-
-const parseTime = (text: string): number =>
-  Date.parse(
-    text.endsWith('GMT')
-      ? text
-      : text
-          .replace(' ', 'T')
-          .replace(/:\d\d(\.\d+)?$(?<![+-]\d\d:\d\d)/, '$&Z')
-          .replace(/[+-]\d\d$/, '$&:00'),
-  )
-
-/** Every simulation starts at the same date, so a time that is far from it does not come from a clock. */
-const timeToken = (text: string, ms: number): Token | undefined =>
-  ms > SERVER_EPOCH_MS - YEAR_MS && ms < SERVER_EPOCH_MS + 2 * YEAR_MS
-    ? { kind: 'time', text, ms, isNumber: /^[\d.]+$/.test(text) }
-    : undefined
-
-function numberToken(text: string): Token {
-  const time = timeToken(text, Number(text)) ?? timeToken(text, Number(text) * 1000)
-  return time ?? { kind: text.includes('.') ? 'text' : 'integer', text }
+export interface ObservedChange extends TextChange {
+  readonly origin: Origin
+  /** Set if a client also gets `other` when it runs alone, with the same random values for each of its requests. */
+  readonly isIndependent?: boolean
 }
 
-/** Base 64 changes between digits, capitals and small letters at most characters. Words do so rarely. */
-function isMixedThroughout(text: string): boolean {
-  const runs = text.match(/\d+|[A-Z]+|[a-z]+/g) ?? []
-  return /[A-Z]/.test(text) && /[a-z]/.test(text) && runs.length > text.length * 0.4
+export interface GeneratedValue {
+  /**
+   * - `id`: renamed one to one.
+   * - `code`: renamed like an id, but so short that two may be equal by chance.
+   * - `time`: a reading of the clock, plus an offset.
+   * - `stamp`: text that encodes a reading. It is renamed like an id while the clock stands still.
+   * - `chance`: may only trade places with another such value of the same run.
+   * - `unclear`: must stay as it is.
+   */
+  readonly kind: 'id' | 'code' | 'time' | 'stamp' | 'chance' | 'unclear'
+  readonly start: number
+  readonly end: number
+  readonly text: string
+  /** A value is renamed only to another one of its source. */
+  readonly source: string
+  /** The text in each experiment, and here. */
+  readonly samples: readonly string[]
 }
 
-export function splitTokens(text: string, level = 0): Token[] {
-  if (text === '') return []
-  if (level === PATTERNS.length) return [{ kind: 'text', text }]
-  const [pattern, recognise] = PATTERNS[level]!
-  return text.split(pattern).flatMap((part, i) => (i % 2 === 1 && recognise(part)) || splitTokens(part, level + 1))
+/** What is known about the whole text. */
+export interface TextFacts {
+  /** It was stored before the requests began, so chance can only have selected it. */
+  readonly isSelected: boolean
+  /** It replaces a number, from which it may have been computed. */
+  readonly replacesNumber: boolean
+}
+
+const CODE_LENGTH_MIN = 4
+const ID_LENGTH_MIN = 8
+/** Shorter numbers that follow the clock may be durations or counts. */
+const STAMP_DIGITS_MIN = 12
+const WORDS = /^[A-Z]?[a-z_.-]*$|^[A-Z_.-]*$|\s/
+
+function kindOfRandom(samples: readonly string[], changes: readonly ObservedChange[], facts: TextFacts) {
+  const shortest = Math.min(...samples.map(({ length }) => length))
+  if (facts.isSelected || shortest < CODE_LENGTH_MIN) return 'chance'
+  const isQuantity = samples.every((each) => isNumber(each) || isDate(each))
+  if (!isQuantity && !samples.every((each) => WORDS.test(each))) {
+    const encodesTime = changes.some(({ origin }) => origin === 'clock')
+    return shortest < ID_LENGTH_MIN ? 'code' : encodesTime ? 'stamp' : 'id'
+  }
+  const isFresh = new Set(samples).size === samples.length
+  return isFresh && !facts.replacesNumber && changes.some(({ isIndependent }) => isIndependent) ? 'code' : 'chance'
+}
+
+function classify(
+  samples: readonly string[],
+  changes: readonly ObservedChange[],
+  facts: TextFacts,
+): Pick<GeneratedValue, 'kind' | 'source'> {
+  const text = samples[0]!
+  const comesFrom = (wanted: Origin) => changes.some(({ origin }) => origin === wanted)
+  if (comesFrom('randomness')) return { kind: kindOfRandom(samples, changes, facts), source: 'randomness' }
+  const isOpaque = !facts.isSelected && !samples.some(isNumber) && !samples.every((each) => WORDS.test(each))
+  if (comesFrom('clock')) {
+    const isStamp = text.length >= (isOpaque ? CODE_LENGTH_MIN : STAMP_DIGITS_MIN) && (isOpaque || /^\d+$/.test(text))
+    return { kind: parseTime(text) !== undefined ? 'time' : isStamp ? 'stamp' : 'unclear', source: 'clock' }
+  }
+  // The amount by which an integer has moved identifies its sequence. Any other text encodes such an integer.
+  const { first, step } = SEQUENCE_OFFSETS
+  const rank = Math.round((Math.abs(Number(samples[1]) - Number(text)) - first) / step)
+  if (samples.every((each) => /^-?\d+$/.test(each))) return { kind: rank >= 0 ? 'id' : 'unclear', source: `sequence ${rank}` }
+  const isEncoded = !samples.every(isNumber) && !samples.every((each) => each.length > 2 && WORDS.test(each))
+  return { kind: isEncoded ? 'id' : 'unclear', source: 'sequences' }
+}
+
+/** Returns the generated values of a text, in their order. Changes that overlap belong to one. */
+export function generatedValuesOf(text: string, given: readonly ObservedChange[], facts: TextFacts): GeneratedValue[] {
+  // A later reading may differ in more digits than the one that was tried.
+  const isEncodedTime = ({ origin, start, end }: ObservedChange) =>
+    origin === 'clock' && parseTime(text.slice(start, end)) === undefined
+  const changes = given.map((each) => (isEncodedTime(each) ? { ...each, ...widenToWord(text, each) } : each))
+  const groups: { start: number; end: number; members: ObservedChange[] }[] = []
+  for (const change of changes.sort((a, b) => a.start - b.start)) {
+    const last = groups.at(-1)
+    if (last === undefined || (change.start >= last.end && change.start > last.start))
+      groups.push({ start: change.start, end: change.end, members: [change] })
+    else Object.assign(last, { end: Math.max(last.end, change.end), members: [...last.members, change] })
+  }
+  return groups.map(({ start, end, members }) => {
+    const others = members.map((each) => text.slice(start, each.start) + each.other + text.slice(each.end, end))
+    const samples = [text.slice(start, end), ...others]
+    return { start, end, text: samples[0]!, samples, ...classify(samples, members, facts) }
+  })
 }

@@ -1,12 +1,12 @@
 /** Judges the states of one system by comparison with its serial runs, and records what a pass does not cover. */
 import { makeWarning, mergeReservations, type Reservation } from '../../../kernel/guards/index.js'
-import { type AnyView, BUDGETS, isQuiescent, type System } from '../../../kernel/index.js'
-import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
+import { type AnyView, isQuiescent, type System } from '../../../kernel/index.js'
+import { VIEW_SOURCE, type ViewSource, type WorkloadOperation } from '../../../kernel/internal.js'
 import { isServerState } from '../servers/server-transition.js'
 import { attemptsOf, type LogicalRequest, type RequestAttempt, requestOf } from './attempts.js'
-import { type ComparisonSettings, type ObservedOutcome, SerialComparison } from './comparison.js'
+import { type ComparisonSettings, SerialComparison } from './comparison.js'
 import { explainDifference } from './explanation.js'
-import { splitTokens } from './generated-values.js'
+import { hasFaults, type ObservedOutcome } from './observed-outcome.js'
 import type { SerialRun } from './serial-runs.js'
 import type { SimulatedPrograms } from './simulated-programs.js'
 import { hasDisk, UndecidedComparison } from './stored-data.js'
@@ -29,13 +29,10 @@ const NO_LOCATION = { file: '', line: 0, column: 0 }
 const ERROR_LENGTH_MAX = 160
 
 function outlineOfError(error: string): string {
-  const tokens = splitTokens(error.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' '))
-  const text = tokens.map(({ kind, text }) => (kind === 'random' || kind === 'time' ? '…' : text)).join('')
+  const words = error.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
+  const text = words.replace(/\w[\w:.+-]{6,}\w/g, (word) => (/\d.*\d/.test(word) ? '…' : word))
   return text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text
 }
-
-export const hasFaults = ({ cluster }: System): boolean =>
-  BUDGETS.some((name) => name !== 'timeout' && cluster.budgets[name] > 0)
 
 export class SerialJudge {
   private known: SerialComparison | undefined
@@ -62,21 +59,25 @@ export class SerialJudge {
     if (isBusy || (attempts.some(({ end }) => end === undefined) && !this.isAtRest(view))) return false
     this.noteAssumptions(outcome)
     try {
-      const run =
-        this.comparison().findPlainMatch(outcome) ??
-        (this.isAtRest(view) ? this.comparison().findMatch(outcome) : undefined)
-      if (run === undefined) return false
+      if (!this.isAtRest(view)) return this.comparison().matchesNow(outcome)
+      const match = this.comparison().findMatch(outcome)
+      if (match === undefined) return false
+      for (const note of match.notes) this.note(note)
       this.noteFailures(attempts)
-      for (const location of this.comparison().numericTimesOf(outcome))
-        this.note(`a number in ${location} is near the simulated date, so it counts as a time, and may differ slightly`)
+      this.noteRefusals(outcome, match.run)
       const known = this.system.cluster.guards.reservations.get(property)
-      if ((known === undefined || known.vacuous) && this.isAtRest(view))
-        this.reserve({ property, ...this.vacuityOf(outcome, run) })
+      if (known === undefined || known.vacuous) this.reserve({ property, ...this.vacuityOf(outcome, match.run) })
     } catch (error) {
       if (!(error instanceof UndecidedComparison)) throw error
-      if (this.isAtRest(view)) this.reserve({ property, undecided: error.message })
+      if (this.isAtRest(view) && !this.awaitsMessage(view)) this.reserve({ property, undecided: error.message })
     }
     return true
+  }
+
+  /** Whether a message in flight shows that the state is not quiescent. Some networks keep messages that have no effect. */
+  private awaitsMessage(view: AnyView): boolean {
+    const { cluster, obsolete } = this.system
+    return !cluster.keepsIgnored && !obsolete.isDeclared && view.inFlight.length > 0
   }
 
   explain(view: AnyView): string[] {
@@ -142,6 +143,21 @@ export class SerialJudge {
           `${operation.f} fails only when operations overlap or a timer fires early, which is no violation: ${error}`,
         )
     }
+  }
+
+  /** A refused request needs no effect, so a race in which every client loses is no violation. */
+  private noteRefusals({ requests }: ObservedOutcome, run: SerialRun): void {
+    const writes = ({ f }: WorkloadOperation) => !/^(GET|HEAD) /.test(f)
+    const isLeftOut = (request: LogicalRequest) =>
+      request.every(({ status }) => status === 'refused') &&
+      !run.done.some(({ operation }) => requestOf(requests, operation) === request)
+    const refused = requests.filter(isLeftOut).flatMap((request) => request.map(({ operation }) => operation))
+    const writers = this.system.cluster.clients.filter((operations) => operations.some(writes))
+    const isEveryone = writers.length > 1 && writers.every((own) => own.some((each) => refused.includes(each)))
+    if (isEveryone && !hasFaults(this.system) && this.comparison().acceptsSerially(refused))
+      this.note(
+        `every client may be refused when operations overlap (${[...new Set(refused.map(({ f }) => f))].join(', ')}), although one is accepted when they take turns. That is no violation, since a refused request needs no effect`,
+      )
   }
 
   private noteAssumptions({ nodes }: ObservedOutcome): void {

@@ -7,7 +7,8 @@ import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
 import { finallyHolds, type Property, type PropertyOptions } from '../../../properties/index.js'
 import { checkCallOptions } from '../../shared/index.js'
 import { groupRetries, hasOverlap } from './attempts.js'
-import { hasFaults, SerialJudge, type SerialRule } from './judge.js'
+import { SerialJudge, type SerialRule } from './judge.js'
+import { hasFaults } from './observed-outcome.js'
 import { simulatedPrograms } from './simulated-programs.js'
 
 /** The options of `behavesSerially` and `retriesAreIdempotent`. */
@@ -42,7 +43,8 @@ export function behavesSerially<View>(options: SerialOptions<View> = {}): Proper
 
 /**
  * Equal operations of the workload are attempts of one request. In every quiescent state, all stored data, and the reply
- * to one attempt, equal those of a serial run in which each request is made once.
+ * to one attempt, equal those of a serial run in which each request is made once. No attempt is told another id than the
+ * one that is stored.
  *
  *     workload: [[pay, pay], [pay]],
  */

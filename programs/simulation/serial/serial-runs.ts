@@ -4,7 +4,7 @@
  * operation, and timers, except that a timer from earlier work does not interrupt later work. Runs that deviate less from a default schedule come first.
  */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
-import { EVENT, eventOf, isQuiescent, kindOf, nodeOf, type State, type System } from '../../../kernel/index.js'
+import { EVENT, eventOf, isQuiescent, kindOf, nodeOf, operandOf, type State, type System } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
 import { clientWord } from '../../../kernel/system/index.js'
 
@@ -16,7 +16,8 @@ export interface EndedOperation {
 /** Selects the orders to run. */
 export interface OrderPlan {
   candidates(done: readonly EndedOperation[]): readonly WorkloadOperation[]
-  accepts(ended: EndedOperation): boolean
+  /** Asked between operations, about a run that has ended at least one. */
+  accepts(run: SerialRun): boolean
   isComplete(done: readonly EndedOperation[]): boolean
 }
 
@@ -39,6 +40,26 @@ export interface SerialRun {
   readonly hasBackgroundWork: boolean
   /** Whether a key expired before the last operation ended, although there is no clock. */
   readonly hasUntimedExpiry: boolean
+  /** Whether a timer has fired that the run did not need. */
+  readonly hasEarlyTimer: boolean
+  readonly lastStep: SerialStep | undefined
+}
+
+/** Names a step without the ids of its system, so that an equal system with other values can repeat it. */
+interface SerialStep {
+  readonly label: string
+  readonly alternative: number
+  /** The number of steps up to this one. */
+  readonly count: number
+  readonly previous: SerialStep | undefined
+}
+
+/** How a repetition differs from its original. */
+export interface RunVariation {
+  /** Called before each step, with the number of earlier ones. */
+  beginStep(count: number): void
+  /** Returns the state in which to invoke the operation. */
+  beginOperation(state: State, operation: WorkloadOperation): State
 }
 
 interface PartialRun extends SerialRun {
@@ -70,6 +91,8 @@ const PREFERRED_WAITS = 20
 /** The client words of later incarnations differ by this. Each operation gets its own, and so its own process. */
 const INCARNATION = clientWord.abandon(0) - clientWord.end(0)
 
+const INVOCATION = 'invoke'
+
 const isTimed = (event: number): boolean => kindOf(event) === EVENT.timeout || kindOf(event) === EVENT.tick
 
 export class SerialRuns {
@@ -80,23 +103,17 @@ export class SerialRuns {
   ) {}
 
   /** Yields the quiescent runs that the plan selects, and returns the first gap. The order depends only on the arguments. */
-  *search(
-    plan: OrderPlan,
-    allowance: TimeAllowance,
-    start = this.system.initial,
-  ): Generator<SerialRun, SerialGap | undefined> {
+  *search(plan: OrderPlan, allowance: TimeAllowance): Generator<SerialRun, SerialGap | undefined> {
     const seen = new Set<string>()
-    const flags = { hasBackgroundWork: false, hasUntimedExpiry: false, hasExpired: false }
     let gap: SerialGap | undefined
-    const [state, olderTimers] = [this.normalise(start), this.timers.pendingIn(start)]
-    let level: PartialRun[] = [{ state, done: [], allowance, waits: 0, olderTimers, ...flags }]
+    let level: PartialRun[] = [this.begin(this.system.initial, allowance)]
     // Deviations are kept as functions, so that a search that ends early never takes their steps.
     const deviations: (() => PartialRun | undefined)[] = []
     for (let next = 0; level.length > 0 || next < deviations.length; ) {
       const run = level.pop() ?? deviations[next++]!()
       if (run === undefined) continue
       const key = this.keyOf(run)
-      if (seen.has(key) || (run.pending === undefined && run.done.length > 0 && !plan.accepts(run.done.at(-1)!)))
+      if (seen.has(key) || (run.pending === undefined && run.done.length > 0 && !plan.accepts(run)))
         continue
       if (seen.add(key).size > this.statesMax) return { kind: 'states' }
       const { isQuiescent, isStuck, defaults, others } = this.choicesOf(run, plan)
@@ -109,9 +126,60 @@ export class SerialRuns {
   }
 
   /** The run with the default schedule, or the nearest one that ends. */
-  first(plan: OrderPlan, start?: State): SerialRun | undefined {
-    const [run] = this.search(plan, NO_EARLY_TIMERS, start)
+  first(plan: OrderPlan): SerialRun | undefined {
+    const [run] = this.search(plan, NO_EARLY_TIMERS)
     return run
+  }
+
+  /**
+   * Takes the steps of a run of an equal system for as long as they are possible, and then those of the default schedule,
+   * until the same operations have ended and the nodes rest. It never goes back. Returns `undefined` if it gets stuck.
+   */
+  repeat({ done, lastStep }: SerialRun, start: State, variation: RunVariation): SerialRun | undefined {
+    const order = done.map(({ operation: { client, position } }) => this.system.cluster.clients[client]![position]!)
+    let script: SerialStep[] = []
+    for (let step = lastStep; step !== undefined; step = step.previous) script.push(step)
+    let run: PartialRun | undefined = this.begin(start, NO_EARLY_TIMERS)
+    for (let count = 0; run !== undefined && count < this.statesMax + (lastStep?.count ?? 0); count++) {
+      variation.beginStep(count)
+      const step: SerialStep | undefined = script.pop()
+      const operation: WorkloadOperation | undefined = order[run.done.length]
+      const isIdle: boolean = run.pending === undefined && this.eventsOf(run.state).every(isTimed)
+      if (isIdle && operation === undefined && step === undefined) return run
+      const invokes: boolean = isIdle && operation !== undefined && (step?.label.startsWith(INVOCATION) ?? true)
+      if (invokes) run = { ...run, state: variation.beginOperation(run.state, operation!) }
+      const repeated: PartialRun | undefined = step && this.takeAgain(invokes ? this.ready(run, operation!) : run, step)
+      if (repeated === undefined) script = []
+      if (repeated === undefined && isIdle && operation === undefined) return run
+      run = repeated ?? this.choicesOf(run, planOfOrder(order)).defaults[0]?.()
+    }
+    return undefined
+  }
+
+  private takeAgain(run: PartialRun, { label, alternative }: SerialStep): PartialRun | undefined {
+    const ticks = this.system.cluster.clock === null ? [] : [eventOf(EVENT.tick, 0)]
+    const events = [...this.eventsOf(run.state, label.startsWith(INVOCATION)), ...ticks]
+    const event = events.find((each) => this.labelOf(each) === label)
+    const isPossible = event !== undefined && alternative < this.system.alternativeCount(run.state, event)
+    return isPossible ? this.take(run, event, alternative) : undefined
+  }
+
+  private labelOf(event: number): string {
+    if (kindOf(event) !== EVENT.deliver) return `${kindOf(event) === EVENT.invoke ? INVOCATION : 'event'} ${event}`
+    const { messages } = this.system
+    const envelope = operandOf(event)
+    const { type, $call, $connection, $sequence } = messages.receivedForm(envelope) as Record<string, unknown>
+    return [messages.senderOf(envelope), messages.receiverOf(envelope), type, $call, $connection, $sequence].join()
+  }
+
+  private begin(start: State, allowance: TimeAllowance): PartialRun {
+    const flags = { hasBackgroundWork: false, hasUntimedExpiry: false, hasExpired: false, hasEarlyTimer: false }
+    const [state, olderTimers] = [this.normalise(start), this.timers.pendingIn(start)]
+    return { state, done: [], lastStep: undefined, allowance, waits: 0, olderTimers, ...flags }
+  }
+
+  private ready(run: PartialRun, operation: WorkloadOperation): PartialRun {
+    return { ...run, state: this.withNext(run.state, operation, run.done.length), pending: operation, waits: 0 }
   }
 
   private choicesOf(run: PartialRun, plan: OrderPlan) {
@@ -128,7 +196,7 @@ export class SerialRuns {
     if (steps.length > 0) return { defaults: steps.slice(0, 1), others: [...steps.slice(1), ...early] }
 
     const invocations = (pending === undefined ? plan.candidates(done) : []).map((operation) => {
-      const ready = { ...from, state: this.withNext(state, operation, done.length), pending: operation, waits: 0 }
+      const ready = this.ready(from, operation)
       return this.eventsOf(ready.state, true).flatMap((event) => takes(ready, event))
     })
     const isComplete = pending === undefined && plan.isComplete(done)
@@ -179,12 +247,15 @@ export class SerialRuns {
       const fired = timers.firedAt(node, after.state)
       const countedTimers = allowance.countedTimers - Number(isCounted)
       if (countedTimers < 0 || (isBusy && olderTimers.includes(fired))) return undefined
-      return { ...after, allowance: { ...allowance, countedTimers, timers: allowance.timers - 1 } }
+      return { ...after, hasEarlyTimer: true, allowance: { ...allowance, countedTimers, timers: allowance.timers - 1 } }
     })
   }
 
-  private take(run: PartialRun, event: number, alternative: number): PartialRun {
+  private take(before: PartialRun, event: number, alternative: number): PartialRun {
     const { system } = this
+    const previous = before.lastStep
+    const lastStep = { label: this.labelOf(event), alternative, count: (previous?.count ?? 0) + 1, previous }
+    const run = { ...before, lastStep }
     const { at, cluster } = system
     const { pending, done } = run
     const state = this.normalise(system.successor(run.state, event, alternative))

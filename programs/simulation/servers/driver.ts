@@ -100,21 +100,27 @@ export interface ServerRecords {
   readonly tables: readonly ServerTable[]
   /** The values of keys, without their deadlines. */
   readonly keys: readonly (readonly [key: string, value: Json])[]
-  /** The names of the sequences, in the order of their ranges after `OFFSET_SEQUENCES`. */
-  readonly sequences: readonly string[]
+  readonly sequenceCount: number
+  /** The most by which the server's clock has been ahead of the simulated time. */
+  readonly leadMs: number
 }
 
 export interface ServerTable {
   readonly name: string
   /** Absent while the table is locked exclusively. */
   readonly rows?: readonly Json[]
-  /** The columns that hold the values of a sequence, by default or through a foreign key, with its name. */
-  readonly idColumns: readonly (readonly [column: string, sequence: string])[]
 }
 
-/** The id of an action that gives each sequence a range of its own, in which its values are recognised wherever they go. */
-export const OFFSET_SEQUENCES = 'offset-sequences'
-export const SEQUENCE_RANGES = { start: 700_000_000, size: 100_000 }
+/**
+ * Actions that no search takes. They change what the server generates, which shows where those values go.
+ * - `offset-sequences <n>` advances each sequence by an amount of its own, beginning with that of the rank `n`;
+ * - `mirror-draws` makes each random value differ from the usual one, in every bit if the server allows that;
+ * - `reseed <n>` begins another stream of random values.
+ */
+export type ServerVariation = `offset-sequences ${number}` | 'mirror-draws' | `reseed ${number}`
+
+/** Small enough for a `smallserial`, and for an id that is padded to a few digits. */
+export const SEQUENCE_OFFSETS = { first: 1_000, step: 100 }
 
 export interface ServerDriver {
   /** Such as `PostgreSQL 15.8`. */

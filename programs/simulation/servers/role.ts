@@ -127,7 +127,8 @@ class ServerHandlers {
 
   begin(state: ServerState, context: NodeContext, atMs?: number): ServerTransition {
     const clock = this.program.clockOf?.(context.config)
-    const nowMs = () => (clock === undefined ? (probeTimes.get(context) ?? 0) : context.now * clock.tickMs)
+    const aheadMs = this.program.worldOf(context)?.aheadMs ?? 0
+    const nowMs = () => aheadMs + (clock === undefined ? (probeTimes.get(context) ?? 0) : context.now * clock.tickMs)
     return new ServerTransition(this.graphOf(context), state, nowMs, atMs)
   }
 

@@ -14,6 +14,7 @@ export class NodeClock {
   /** The sum of the backward jumps, which affect only the wall clock. */
   private setBackMs = 0
   private now: number | undefined
+  private aheadMs = 0
 
   constructor(
     private readonly tickMs: number | undefined,
@@ -23,9 +24,10 @@ export class NodeClock {
     else this.monotonicMs = resumeMs
   }
 
-  /** `now` is that of the step's input. */
-  beginStep(now: number | undefined): void {
+  /** The arguments are those of the step's input. */
+  beginStep(now: number | undefined, aheadMs = 0): void {
     this.now = now
+    this.aheadMs = aheadMs
     this.wasRead = false
     this.resumeMs = undefined
   }
@@ -34,10 +36,14 @@ export class NodeClock {
     const elapsedMs = this.monotonic() - this.setBackMs
     // The kernel's clock survives a crash, so the start of a tick needs no record.
     this.resumeMs = this.tickMs !== undefined && elapsedMs % this.tickMs === 0 ? 0 : elapsedMs
-    return EPOCH_MS + elapsedMs
+    return EPOCH_MS + elapsedMs + this.aheadMs
   }
 
-  monotonic(): number {
+  uptime(): number {
+    return this.monotonic() + this.aheadMs
+  }
+
+  private monotonic(): number {
     const { tickMs, now } = this
     this.wasRead = true
     if (now === undefined) return this.monotonicMs

@@ -18,7 +18,9 @@ const FROZEN_XID = 2
 
 /** A sequence, because its value survives a rollback and can be read and reset from outside. */
 const DRAW = `${OWN_SCHEMA}.draw()`
-const DRAW_COUNT = `coalesce(pg_sequence_last_value('${OWN_SCHEMA}.draws'), 0)`
+/** From this count on, the draws are the inverses of those from 0 on. */
+export const MIRRORED_DRAWS = 2 ** 40
+export const DRAW_COUNT = `coalesce(pg_sequence_last_value('${OWN_SCHEMA}.draws'), 0)`
 /** The count keeps those of one millisecond in order. */
 const timedUuid = (time: string): string => `(lpad(to_hex(floor(extract(epoch from ${time}) * 1000)::int8), 12, '0')
   || '7' || lpad(to_hex(${DRAW_COUNT} % 4096), 3, '0') || '8' || left(${DRAW}, 15))::uuid`
@@ -99,12 +101,16 @@ export const BEFORE_SETUP = `
   create sequence ${OWN_SCHEMA}.schema_changes;
   create sequence ${FIRST_XID};
   grant all on all sequences in schema ${OWN_SCHEMA} to public;
-  create function ${DRAW} returns text language plpgsql as $$ begin
+  create function ${DRAW} returns text language plpgsql as $$
+  declare drawn int8;
+  begin
     if current_setting('transaction_read_only')::bool then
       raise 'a random value in a read-only transaction' using errcode = 'FL001';
     end if;
     -- Unlike nextval, setval leaves the program's lastval() as it is.
-    return md5(setval('${OWN_SCHEMA}.draws', ${DRAW_COUNT} + 1)::text);
+    drawn := setval('${OWN_SCHEMA}.draws', ${DRAW_COUNT} + 1);
+    if drawn < ${MIRRORED_DRAWS} then return md5(drawn::text); end if;
+    return translate(md5((drawn - ${MIRRORED_DRAWS})::text), '0123456789abcdef', 'fedcba9876543210');
   end $$;
   ${replaceBuiltIn('gen_random_uuid', 'uuid', RANDOM_UUID)}
   ${replaceBuiltIn('random', 'float8', `('x' || left(${DRAW}, 13))::bit(52)::int8::float8 / 2::float8 ^ 52`)}

@@ -8,7 +8,6 @@ import { OWN_SCHEMA } from './instrumentation.js'
 import { replyUnlessBlocked } from './locks.js'
 import { showSqlValue } from './replies.js'
 import { type DatabaseSchema, STORED_RELATIONS_QUERY, TABLES_QUERY } from './schema.js'
-import { ID_COLUMNS_QUERY } from './sequences.js'
 import { type PostgresStatement, splitQuery } from './statements.js'
 import { columnProblemOf } from './watch-columns.js'
 import { parseExactly, parseWatchedRows } from './watch-values.js'
@@ -138,19 +137,18 @@ export class DatabaseObserver {
     return contents
   }
 
-  async records(): Promise<ServerRecords> {
+  async records(): Promise<Omit<ServerRecords, 'leadMs'>> {
     const { monitor, schema } = this.database
-    const columns = await monitor.run(ID_COLUMNS_QUERY)
     const tables: ServerTable[] = []
-    for (const [oid, name, only] of await monitor.run(STORED_RELATIONS_QUERY)) {
+    for (const [, name, only] of await monitor.run(STORED_RELATIONS_QUERY)) {
       const result = await this.read(`select coalesce(json_agg(t.*), '[]') from ${only} ${name} as t`, true)
       tables.push({
         name: name!.replace(/^public\./, '').replaceAll('"', ''),
         ...(result && { rows: parseExactly(result[0]![0]!) as Json[] }),
-        idColumns: columns.filter(([table]) => table === oid).map(([, column, sequence]) => [column!, sequence!]),
       })
     }
-    return { tables, keys: [], sequences: schema.sequences }
+    // The first sequence is Faultline's own.
+    return { tables, keys: [], sequenceCount: schema.sequences.length - 1 }
   }
 
   private async read(sql: string, mayBlock: boolean): Promise<TextRow[] | undefined> {

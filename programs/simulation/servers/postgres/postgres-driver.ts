@@ -2,15 +2,7 @@
 import { hash } from 'node:crypto'
 import type { Json } from '../../../../kernel/index.js'
 import { missingClock, type ServerClock } from '../clock.js'
-import {
-  OFFSET_SEQUENCES,
-  type ServerContents,
-  type ServerDriver,
-  type ServerEffects,
-  type ServerInput,
-  type ServerRecords,
-  type ServerStep,
-} from '../driver.js'
+import type { ServerContents, ServerDriver, ServerEffects, ServerInput, ServerRecords, ServerStep } from '../driver.js'
 import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady } from './backend.js'
 import { type Exchange, statementsIn } from './conversation.js'
@@ -22,11 +14,11 @@ import { OWN_SCHEMA } from './instrumentation.js'
 import type { DatabaseObserver } from './observer.js'
 import { realTimeout } from './real-timers.js'
 import { isInstrumentedBlock } from './rewrite.js'
-import { offsetSequences } from './sequences.js'
 import { PostgresSession } from './session.js'
 import { statementResultsOf } from './statement-result.js'
 import { beginsTransaction, controlsTransaction } from './statements.js'
 import { type DriverProgress, PostgresStepLog, type StepMemo } from './step-log.js'
+import { variationOf } from './variations.js'
 import { findWaits, WAIT_FAILURES } from './waits.js'
 import {
   decodeFrames,
@@ -124,8 +116,10 @@ export class PostgresDriver implements ServerDriver {
     return this.observer.contents()
   }
 
-  records(): Promise<ServerRecords> {
-    return this.observer.records()
+  async records(): Promise<ServerRecords> {
+    const { isTimed, offsetMs } = this.progress
+    // A transaction that changed nothing has given its millisecond back.
+    return { ...(await this.observer.records()), leadMs: isTimed ? offsetMs + 1 : 0 }
   }
 
   private sorted(): PostgresSession[] {
@@ -140,10 +134,11 @@ export class PostgresDriver implements ServerDriver {
     this.expectNoExpiry()
     if (input.kind === 'close') for (const name of input.connections) await this.close(name, log)
     else if (input.kind === 'request') await this.run(await this.accept(input, log), input.nowMs, log)
-    else if (input.id === OFFSET_SEQUENCES) await offsetSequences(this.database)
     else {
-      const [, kind, name] = /^(\S+) (.*)$/s.exec(input.id)!
-      await this.run(this.sessions.get(name!)!, input.nowMs, log, kind)
+      const [, kind, operand] = /^(\S+) ?(.*)$/s.exec(input.id)!
+      const variation = variationOf(kind!, Number(operand), this.database.schema)
+      if (variation === undefined) await this.run(this.sessions.get(operand!)!, input.nowMs, log, kind)
+      else await this.database.monitor.run(variation)
     }
     this.expectNoExpiry()
     const sessions = this.sorted()

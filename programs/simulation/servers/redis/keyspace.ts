@@ -128,5 +128,5 @@ function jsonOfKey({ type, value, groups, pending }: KeyEntry): Json {
 
 export function recordsOfKeyspace(entries: readonly KeyEntry[]): ServerRecords {
   const nameOf = ({ database, key }: KeyEntry) => `${database === '0' ? '' : `db${database}.`}${decode(key)}`
-  return { tables: [], keys: entries.map((entry) => [nameOf(entry), jsonOfKey(entry)]), sequences: [] }
+  return { tables: [], keys: entries.map((entry) => [nameOf(entry), jsonOfKey(entry)]), sequenceCount: 0, leadMs: 0 }
 }

@@ -35,6 +35,9 @@ interface Wait {
 const WATCHED_KEY_EXPIRES =
   'lets every key with a deadline expire before finally is checked; to see such a key there, set the option clock'
 
+/** The runs of scripts after which one stream of seeds would reach the next. */
+const SEEDS_PER_STREAM = 10_000
+
 const LAST_ID = `redis.call('select', ARGV[1]) local info = redis.pcall('xinfo', 'stream', ARGV[2])
 for i, field in ipairs(info) do if field == 'last-generated-id' then return info[i + 1] end end return ''`
 
@@ -138,6 +141,8 @@ export class RedisDriver implements ServerDriver {
     }
     if (input.kind === 'request') await this.serve(input, record)
     else if (input.kind === 'close') for (const connection of input.connections) await this.close(connection)
+    else if (input.id === 'mirror-draws') this.seedCount += SEEDS_PER_STREAM
+    else if (input.id.startsWith('reseed ')) this.seedCount = (Number(input.id.split(' ')[1]) + 1) * SEEDS_PER_STREAM
     else if (input.id.startsWith('timeout '))
       await this.pool.timeOut(this.pool.sessions.get(input.id.slice('timeout '.length))!)
     await this.collect(record)

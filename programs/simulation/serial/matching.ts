@@ -1,0 +1,231 @@
+/** Searches for a renaming of the generated values under which a template equals an observed outcome. */
+import { Map as ImmutableMap } from 'immutable'
+import { type ClockReadings, latestReadingOf, timesAgree } from './clock-readings.js'
+import { FIELD } from './entries.js'
+import type { GeneratedValue } from './generated-values.js'
+import { UndecidedComparison } from './stored-data.js'
+import type { OutcomeTree, Template } from './template.js'
+import { isNumber, parseTime, TOKEN_CHARACTER } from './text-changes.js'
+import { BAG, type Branch, isLeaf, type Leaf, leavesOf, type Tree, withoutEqual } from './value-tree.js'
+
+/**
+ * - `strict`: a match shows that the outcomes are equivalent.
+ * - `form`: like `strict`, but a value of chance may be any of its form.
+ * - `lenient`: what is ambiguous matches anything, so that no match shows a real difference.
+ * - `loose`: whatever varies matches anything.
+ */
+export type Strictness = 'strict' | 'form' | 'lenient' | 'loose'
+
+export interface Renaming {
+  /** Both directions, by the side, the source and the value. */
+  readonly pairs: ImmutableMap<string, string>
+  /** The names of the ambiguous values that differ. */
+  readonly doubts: readonly string[]
+  /** The names of the codes that were renamed, or that differ. */
+  readonly codes: readonly string[]
+}
+
+/** The replies to the attempts of one request. */
+export interface ObservedReplies {
+  /** One of these must match. If there is none, any reply will do. */
+  readonly compared: readonly Tree[]
+  /** None of these may contradict what is stored. */
+  readonly successes: readonly Tree[]
+}
+
+type Renamings = Generator<Renaming, void>
+
+const NO_RENAMING: Renaming = { pairs: ImmutableMap(), doubts: [], codes: [] }
+const ATTEMPTS_MAX = 2_000_000
+
+const firstOf = (renamings: Renamings): Renaming | undefined => renamings.next().value ?? undefined
+const keyOf = ({ source, text }: GeneratedValue): string => `<${source} ${text}`
+
+/** Whether the generator could have given this text. Many vary a little in length. */
+function hasFormOf({ samples, source }: GeneratedValue, text: string): boolean {
+  const isNumeric = samples.every(isNumber)
+  if (isNumeric && (!isNumber(text) || source.startsWith('sequence'))) return isNumber(text)
+  const lengths = samples.map(({ length }) => length)
+  const slack = Math.floor(lengths[0]! / (isNumeric ? 6 : 4)) + Number(source === 'sequences')
+  if (text.length < Math.min(...lengths) - slack || text.length > Math.max(...lengths) + slack) return false
+  const isOfToken = (character: string) => TOKEN_CHARACTER.test(character)
+  return [...text].every(isOfToken) || samples.some((sample) => ![...sample].every(isOfToken))
+}
+
+/** Whether each list can get a member of its own (Kuhn's algorithm). */
+function hasMatching(lists: readonly (readonly number[])[]): boolean {
+  const owners = new Map<number, number>()
+  const assign = (list: number, seen: Set<number>): boolean => {
+    const free = lists[list]!.find((member) => !owners.has(member))
+    const taken =
+      free ?? lists[list]!.find((member) => !seen.has(member) && assign(owners.get(member)!, seen.add(member)))
+    if (taken !== undefined) owners.set(taken, list)
+    return taken !== undefined
+  }
+  return lists.every((_, list) => assign(list, new Set()))
+}
+
+export class Matcher {
+  private attemptCount = 0
+  private readonly chanceValues: ReadonlySet<string>
+  private readonly isTolerant: boolean
+
+  constructor(
+    private readonly template: Template,
+    private readonly strictness: Strictness,
+    private readonly serialClock: ClockReadings,
+    private readonly observedClock: ClockReadings,
+  ) {
+    this.chanceValues = new Set(template.allValues().flatMap(([, { kind, text }]) => (kind === 'chance' ? text : [])))
+    this.isTolerant = strictness === 'lenient' || strictness === 'loose'
+  }
+
+  get outcome(): OutcomeTree {
+    return this.template.outcome
+  }
+
+  /** @throws UndecidedComparison if there are too many renamings to try */
+  matchOutcome(replies: readonly ObservedReplies[], data: Branch): Renaming | undefined {
+    const { outcome, isIncomplete } = this.template
+    if (this.isTolerant && isIncomplete) return { ...NO_RENAMING, doubts: ['whether the requests end'] }
+    for (const partial of this.matchReplies(replies, 0, NO_RENAMING))
+      for (const renaming of this.match(outcome.data, data, partial))
+        if (this.strictness === 'loose' || this.agreeWithStored(replies, renaming)) return renaming
+    return undefined
+  }
+
+  matchesAlone(own: Tree, other: Tree): boolean {
+    return firstOf(this.match(own, other, NO_RENAMING)) !== undefined
+  }
+
+  /** Whether the reply has another value of the same form where the serial one has a stored id. */
+  private contradicts(own: Tree, other: Tree, stored: Renaming): boolean {
+    if (isLeaf(own)) return this.matchesAlone(own, other) && firstOf(this.match(own, other, stored)) === undefined
+    if (isLeaf(other)) return false
+    const nameOf = (item: Tree) => (!isLeaf(item) && item.tag === FIELD ? item.items[0]!.key : undefined)
+    return own.items.some((item, i) => {
+      const counterpart = own.tag === BAG ? other.items.find((each) => nameOf(each) === nameOf(item)) : other.items[i]
+      return counterpart !== undefined && this.template.varies(item) && this.contradicts(item, counterpart, stored)
+    })
+  }
+
+  private agreeWithStored(replies: readonly ObservedReplies[], { pairs }: Renaming): boolean {
+    if (replies.every(({ successes }) => successes.length < 2)) return true
+    const { template, serialClock, observedClock } = this
+    const keys = new Set(leavesOf(template.outcome.data).flatMap((leaf) => template.valuesOf(leaf).map(keyOf)))
+    const stored = { ...NO_RENAMING, pairs: pairs.filter((_, key) => keys.has(key)) }
+    const matcher = new Matcher(template, 'form', serialClock, observedClock)
+    return replies.every(({ successes }, i) =>
+      successes.every((reply) => !matcher.contradicts(template.outcome.replies[i]!, reply, stored)),
+    )
+  }
+
+  private *matchReplies(replies: readonly ObservedReplies[], i: number, renaming: Renaming): Renamings {
+    if (i === replies.length) return yield renaming
+    const { compared } = replies[i]!
+    if (compared.length === 0) yield* this.matchReplies(replies, i + 1, renaming)
+    for (const reply of compared)
+      for (const next of this.match(this.template.outcome.replies[i]!, reply, renaming))
+        yield* this.matchReplies(replies, i + 1, next)
+  }
+
+  private *match(own: Tree, other: Tree, renaming: Renaming): Renamings {
+    const { template } = this
+    if (++this.attemptCount > ATTEMPTS_MAX)
+      throw new UndecidedComparison(`${own.name} has too many generated values to compare; name it in the option ignore`)
+    const isBag = (tree: Tree): tree is Branch => !isLeaf(tree) && tree.tag === BAG
+    if (!template.varies(own)) {
+      if (own.key === other.key) yield renaming
+    } else if (isBag(own) && isBag(other)) yield* this.matchBags(own, other, renaming)
+    else if (this.isTolerant && (template.isUnclear(own) || (isLeaf(own) && this.strictness === 'loose')))
+      yield own.key === other.key ? renaming : { ...renaming, doubts: [...renaming.doubts, own.name] }
+    else if (isLeaf(own) && isLeaf(other)) yield* this.matchText(own, other.text, 0, 0, renaming)
+    else if (!isLeaf(own) && !isLeaf(other) && own.tag === other.tag && own.items.length === other.items.length)
+      yield* this.matchLists(own.items, other.items, 0, renaming)
+  }
+
+  private *matchLists(own: readonly Tree[], other: readonly Tree[], from: number, renaming: Renaming): Renamings {
+    let i = from
+    for (; i < own.length && !this.template.varies(own[i]!); i++) if (own[i]!.key !== other[i]!.key) return
+    if (i === own.length) return yield renaming
+    for (const next of this.match(own[i]!, other[i]!, renaming)) yield* this.matchLists(own, other, i + 1, next)
+  }
+
+  /** A bag whose size is unclear may lack its unclear items, and have any others. */
+  private *matchBags(own: Branch, other: Branch, renaming: Renaming): Renamings {
+    const { template } = this
+    const isOpen = this.isTolerant && template.isUnclear(own)
+    if (!isOpen && own.items.length !== other.items.length) return
+    const fixed = own.items.filter((item) => !template.varies(item))
+    const rest = withoutEqual(other.items, fixed)
+    if (rest.length !== other.items.length - fixed.length) return
+    const optional = own.items.filter((item) => isOpen && template.isUnclear(item))
+    const required = own.items.filter((item) => template.varies(item) && !optional.includes(item))
+    const differs = optional.length > 0 || rest.length > required.length
+    const doubts = differs ? [...renaming.doubts, optional[0]?.name ?? own.name] : renaming.doubts
+    const choices = required.map((item) => ({ item, partners: [...rest.keys()] }))
+    yield* this.pair(choices, rest, { ...renaming, doubts })
+  }
+
+  /** Backtracks over the item with the fewest possible partners. */
+  private *pair(
+    given: readonly { readonly item: Tree; readonly partners: readonly number[] }[],
+    others: readonly Tree[],
+    renaming: Renaming,
+  ): Renamings {
+    if (given.length === 0) return yield renaming
+    const choices = given.map(({ item, partners }) => ({
+      item,
+      partners: partners.filter((i) => firstOf(this.match(item, others[i]!, renaming)) !== undefined),
+    }))
+    if (!hasMatching(choices.map(({ partners }) => partners))) return
+    const chosen = choices.reduce((a, b) => (b.partners.length < a.partners.length ? b : a))
+    for (const partner of chosen.partners) {
+      const remaining = choices.flatMap((each) =>
+        each === chosen ? [] : { item: each.item, partners: each.partners.filter((i) => i !== partner) },
+      )
+      for (const next of this.match(chosen.item, others[partner]!, renaming)) yield* this.pair(remaining, others, next)
+    }
+  }
+
+  /** Matches the text from `at` on with the leaf from the end of its previous generated value on. */
+  private *matchText(own: Leaf, text: string, index: number, at: number, renaming: Renaming): Renamings {
+    const values = this.template.valuesOf(own)
+    const value = values[index]
+    const literal = own.text.slice(values[index - 1]?.end ?? 0, value?.start)
+    if (!text.startsWith(literal, at)) return
+    const start = at + literal.length
+    if (value === undefined) return start === text.length ? yield renaming : undefined
+    const next = values[index + 1]
+    const following = own.text.slice(value.end, next?.start)
+    for (let end = next === undefined ? Math.max(start, text.length - following.length) : start; end <= text.length; end++) {
+      const bound = text.startsWith(following, end) && this.bind(own, value, text.slice(start, end), renaming)
+      if (bound) yield* this.matchText(own, text, index + 1, end, bound)
+    }
+  }
+
+  private bind({ name }: Leaf, value: GeneratedValue, text: string, renaming: Renaming): Renaming | undefined {
+    const { kind } = value
+    const { serialClock, observedClock, strictness } = this
+    if (kind === 'time') {
+      const timeMs = parseTime(text)
+      const agrees = timeMs !== undefined && timesAgree(timeMs, observedClock, parseTime(value.text)!, serialClock)
+      return agrees ? renaming : undefined
+    }
+    const [isSame, { pairs }] = [text === value.text, renaming]
+    const [forward, backward] = [keyOf(value), `>${value.source} ${text}`]
+    const noted = (list: 'doubts' | 'codes') => (isSame ? renaming : { ...renaming, [list]: [...renaming[list], name] })
+    const isPossible = kind === 'chance' && strictness !== 'form' ? this.chanceValues.has(text) : hasFormOf(value, text)
+    // The pair is kept for the replies to other attempts.
+    if (this.isTolerant && (kind === 'chance' || (kind === 'code' && isPossible)))
+      return { ...noted(kind === 'code' ? 'codes' : 'doubts'), pairs: pairs.set(forward, text) }
+    if (!isSame && !isPossible) return undefined
+    if (kind === 'stamp' && latestReadingOf(serialClock) + latestReadingOf(observedClock) > 0) return renaming
+    // A value that was there from the start has not been generated since.
+    const mustBeFresh = !isSame && kind !== 'chance' && value.source === 'randomness' && strictness !== 'form'
+    if (mustBeFresh && this.template.wasStored(text)) return undefined
+    if ((pairs.get(forward) ?? text) !== text || (pairs.get(backward) ?? value.text) !== value.text) return undefined
+    const base = kind === 'code' && isNumber(text) ? noted('codes') : renaming
+    return { ...base, pairs: pairs.set(forward, text).set(backward, value.text) }
+  }
+}
