@@ -1,7 +1,7 @@
 /** The option `before`: the requests and the SQL that prepare the state in which the clients begin. */
 import { ModelError, unknownNameError } from '../../../kernel/index.js'
 import { describeValue } from '../../../kernel/value/index.js'
-import { receiverOfRequest, type RequestReceivers } from './addressing.js'
+import { type RequestReceivers, receiverOfRequest } from './addressing.js'
 import { type HttpOperation, isRequestLine } from './request.js'
 import { placeholdersIn } from './saved-values.js'
 
@@ -10,9 +10,6 @@ export type BeforeStep = HttpOperation | string | { readonly sql: string; readon
 
 /** `to` is a role or a node. */
 export type AddressedStep = (HttpOperation | { readonly sql: string }) & { readonly to: string }
-
-/** The caller of these steps, and the owner of the values that they save. */
-export const BEFORE = 'before'
 
 const isRequestStep = (step: unknown): step is HttpOperation => isRequestLine(Object(step).f)
 
@@ -51,7 +48,10 @@ export function addressBeforeSteps(
     const { sql, at = databases.length === 1 ? databases[0] : undefined } =
       typeof step === 'string' ? { sql: step } : step
     if (databases.length === 0)
-      throw new ModelError(place, 'expected a role that runs the SQL of before, got none: add roles: { db: postgres() }')
+      throw new ModelError(
+        place,
+        'expected a role that runs the SQL of before, got none: add roles: { db: postgres() }',
+      )
     if (at === undefined)
       throw new ModelError(
         place,

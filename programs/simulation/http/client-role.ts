@@ -9,12 +9,13 @@ import { callMessageOf, type ReplyMessage, resultOf } from '../nodes/messages.js
 import type { NodeContext } from '../nodes/program.js'
 import { withBalancedRequests } from '../nodes/replicas.js'
 import { encodeKernelValue } from '../nodes/values.js'
-import { BEFORE } from './before.js'
 import { encodeRequest, httpCompletionOf, responseIn } from './exchange.js'
 import type { RequestDetails } from './request.js'
 import { fillPlaceholders, partOfResponse, placeholdersIn } from './saved-values.js'
 
 export const CLIENTS_ROLE = 'clients'
+/** The caller of the steps of the option `before`, and the owner of the values that they save. */
+export const BEFORE = 'before'
 
 const ClientsState = Record({
   /** JSON text, by client and name, as in `client1.id`. */

@@ -1,6 +1,7 @@
 /** Performs the steps of the option `before` on a cluster that has started, one at a time and without faults. */
 import type { Json } from '../../../kernel/index.js'
-import { type AddressedStep, BEFORE } from '../http/before.js'
+import type { AddressedStep } from '../http/before.js'
+import { BEFORE } from '../http/client-role.js'
 import { encodeRequest, httpCompletionOf, responseIn } from '../http/exchange.js'
 import type { HttpOperation } from '../http/request.js'
 import { fillPlaceholders, fillSql, partOfResponse } from '../http/saved-values.js'
@@ -10,7 +11,7 @@ import { callMessageOf, type ReplyMessage, resultOf } from './messages.js'
 import type { RequestSegment, ResponseSegment } from './segments.js'
 
 /** Sends a message from `BEFORE`, runs the cluster until it is at rest, and returns the answers. */
-export type Exchange = (to: string, message: { readonly type: string }) => readonly object[]
+type Exchange = (to: string, message: { readonly type: string }) => readonly object[]
 
 type SavedValues = Map<string, Json>
 
@@ -21,7 +22,8 @@ const OPENING = encodeStartup({ user: 'postgres', database: 'faultline' }).toStr
 /** The status in ReadyForQuery while no transaction is open. */
 const IDLE = 'I'
 
-const abridge = (text: string): string => (text.length > QUOTE_LENGTH_MAX ? `${text.slice(0, QUOTE_LENGTH_MAX)}…` : text)
+const abridge = (text: string): string =>
+  text.length > QUOTE_LENGTH_MAX ? `${text.slice(0, QUOTE_LENGTH_MAX)}…` : text
 
 /**
  * Returns the values that the steps save.
@@ -41,7 +43,12 @@ export function runBeforeSteps(steps: readonly AddressedStep[], exchange: Exchan
 type Send = (message: { readonly type: string }) => readonly object[]
 
 /** Returns what went wrong, if anything did. */
-function runRequest(step: HttpOperation & AddressedStep, i: number, saved: SavedValues, send: Send): string | undefined {
+function runRequest(
+  step: HttpOperation & AddressedStep,
+  i: number,
+  saved: SavedValues,
+  send: Send,
+): string | undefined {
   const { f, to, value = {} } = step
   const id = `${BEFORE}#${i + 1}`
   // A body may be a template of the service's own.

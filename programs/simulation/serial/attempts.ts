@@ -101,7 +101,7 @@ export const comparedAttemptsOf = (request: LogicalRequest): LogicalRequest =>
     : request
 
 /** Whether a client may act on the reply. */
-export const isSuccess = ({ status, end }: RequestAttempt): boolean =>
+export const isSuccessfulAttempt = ({ status, end }: RequestAttempt): boolean =>
   status === 'certain' && !(Object(end!.value).status >= LEAST_ERROR_STATUS)
 
 /**

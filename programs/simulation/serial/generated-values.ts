@@ -5,10 +5,10 @@
 import { SEQUENCE_OFFSETS } from '../servers/driver.js'
 import { isDate, isNumber, parseTime, type TextChange, widenToWord } from './text-changes.js'
 
-export type Origin = 'randomness' | 'clock' | 'sequences'
+export type ValueOrigin = 'randomness' | 'clock' | 'sequences'
 
 export interface ObservedChange extends TextChange {
-  readonly origin: Origin
+  readonly origin: ValueOrigin
   /** Set if a client also gets `other` when it runs alone, with the same random values for each of its requests. */
   readonly isIndependent?: boolean
 }
@@ -64,7 +64,7 @@ function classify(
   facts: TextFacts,
 ): Pick<GeneratedValue, 'kind' | 'source'> {
   const text = samples[0]!
-  const comesFrom = (wanted: Origin) => changes.some(({ origin }) => origin === wanted)
+  const comesFrom = (wanted: ValueOrigin) => changes.some(({ origin }) => origin === wanted)
   if (comesFrom('randomness')) return { kind: kindOfRandom(samples, changes, facts), source: 'randomness' }
   const isOpaque = !facts.isSelected && !samples.some(isNumber) && !samples.every((each) => WORDS.test(each))
   if (comesFrom('clock')) {
@@ -74,17 +74,20 @@ function classify(
   // The amount by which an integer has moved identifies its sequence. Any other text encodes such an integer.
   const { first, step } = SEQUENCE_OFFSETS
   const rank = Math.round((Math.abs(Number(samples[1]) - Number(text)) - first) / step)
-  if (samples.every((each) => /^-?\d+$/.test(each))) return { kind: rank >= 0 ? 'id' : 'unclear', source: `sequence ${rank}` }
+  if (samples.every((each) => /^-?\d+$/.test(each)))
+    return { kind: rank >= 0 ? 'id' : 'unclear', source: `sequence ${rank}` }
   const isEncoded = !samples.every(isNumber) && !samples.every((each) => each.length > 2 && WORDS.test(each))
   return { kind: isEncoded ? 'id' : 'unclear', source: 'sequences' }
 }
 
 /** Returns the generated values of a text, in their order. Changes that overlap belong to one. */
 export function generatedValuesOf(text: string, given: readonly ObservedChange[], facts: TextFacts): GeneratedValue[] {
-  // A later reading may differ in more digits than the one that was tried.
-  const isEncodedTime = ({ origin, start, end }: ObservedChange) =>
-    origin === 'clock' && parseTime(text.slice(start, end)) === undefined
-  const changes = given.map((each) => (isEncodedTime(each) ? { ...each, ...widenToWord(text, each) } : each))
+  // Another time or id may differ in more characters of its encoding than the one that was tried.
+  const isEncoded = ({ origin, start, end }: ObservedChange) =>
+    origin === 'clock'
+      ? parseTime(text.slice(start, end)) === undefined
+      : origin === 'sequences' && !isNumber(text.slice(start, end))
+  const changes = given.map((each) => (isEncoded(each) ? { ...each, ...widenToWord(text, each) } : each))
   const groups: { start: number; end: number; members: ObservedChange[] }[] = []
   for (const change of changes.sort((a, b) => a.start - b.start)) {
     const last = groups.at(-1)

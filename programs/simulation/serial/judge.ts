@@ -2,6 +2,7 @@
 import { makeWarning, mergeReservations, type Reservation } from '../../../kernel/guards/index.js'
 import { type AnyView, isQuiescent, type System } from '../../../kernel/index.js'
 import { VIEW_SOURCE, type ViewSource, type WorkloadOperation } from '../../../kernel/internal.js'
+import { CLIENTS_ROLE } from '../http/client-role.js'
 import { isServerState } from '../servers/server-transition.js'
 import { attemptsOf, type LogicalRequest, type RequestAttempt, requestOf } from './attempts.js'
 import { type ComparisonSettings, SerialComparison } from './comparison.js'
@@ -62,7 +63,7 @@ export class SerialJudge {
       if (!this.isAtRest(view)) return this.comparison().matchesNow(outcome)
       const match = this.comparison().findMatch(outcome)
       if (match === undefined) return false
-      for (const note of match.notes) this.note(note)
+      if (match.notes.length > 0 && !this.awaitsMessage(view)) for (const note of match.notes) this.note(note)
       this.noteFailures(attempts)
       this.noteRefusals(outcome, match.run)
       const known = this.system.cluster.guards.reservations.get(property)
@@ -167,7 +168,7 @@ export class SerialJudge {
       `replies, tables, keys and each role's disk are compared with serial runs up to generated ids and times${ignored}; memory and files are not`,
     )
     for (const { role, state } of nodes)
-      if (!isServerState(state) && !hasDisk(state))
+      if (!isServerState(state) && !hasDisk(state) && role !== CLIENTS_ROLE)
         this.note(`the state of the role ${role} is not compared with serial runs`)
   }
 

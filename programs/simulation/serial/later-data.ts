@@ -7,7 +7,7 @@ import { IdleProbe, MS_PER_ADVANCE } from '../nodes/idle-probe.js'
 import type { WireTimer } from '../wire.js'
 import type { Entry } from './entries.js'
 import { type StoredData, type StoredDataReader, storedDataOf, UndecidedComparison } from './stored-data.js'
-import { changesBetween, isNumber, parseTime } from './text-changes.js'
+import { findTextChanges, isNumber, parseTime } from './text-changes.js'
 import { visitDifferences, withoutEqual } from './value-tree.js'
 
 /** The data after the timers of one delay have changed it. */
@@ -84,7 +84,7 @@ function findProgress(before: StoredData, after: StoredData): string | undefined
     parseTime(text) !== undefined || (!isNumber(text) && text.length >= TOKEN_LENGTH_MIN)
   visitDifferences(after.tree, before.tree, {
     leaves(own, { text }) {
-      if (!changesBetween(text, own.text).every(({ other }) => isRenewed(other))) name ??= own.name
+      if (!findTextChanges(text, own.text).every(({ other }) => isRenewed(other))) name ??= own.name
     },
     unpaired(own) {
       name ??= own.name

@@ -3,23 +3,23 @@ import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../kernel/index.js'
 import type { ClockReadings } from './clock-readings.js'
 import { EntryReader } from './entries.js'
-import type { Origin } from './generated-values.js'
+import type { ValueOrigin } from './generated-values.js'
 import { Matcher } from './matching.js'
 import { Template } from './template.js'
-import { changesBetween } from './text-changes.js'
-import { BAG, branchOf } from './value-tree.js'
+import { findTextChanges } from './text-changes.js'
+import { BAG, makeBranch } from './value-tree.js'
 
 type Rows = readonly Json[]
 
 const STILL: ClockReadings = { timesMs: [0], hasGaps: false, leadMs: 0 }
 const tableOf = (rows: Rows) =>
-  branchOf(
+  makeBranch(
     'rows',
     BAG,
     rows.flatMap((row) => new EntryReader([]).row(['db', 't'], row)),
   )
 
-function compare(origin: Origin, serial: Rows, twin: Rows, observed: Rows, clock = STILL): string {
+function compare(origin: ValueOrigin, serial: Rows, twin: Rows, observed: Rows, clock = STILL): string {
   const [own, outcome] = [serial, twin].map((rows) => ({ replies: [], data: tableOf(rows) }))
   const template = new Template(own!, [{ origin, outcome, initialData: tableOf([]) }], tableOf([]), clock === STILL)
   const matches = (strictness: 'strict' | 'lenient') =>
@@ -41,7 +41,7 @@ test.each([
   ['total 12.50', 'total 12.75', ['12.50']],
   ['at 2024-01-01T00:00:00+00:00', 'at 2024-01-01T00:00:00.003+00:00', ['2024-01-01T00:00:00+00:00']],
 ])('%s differs from %s in %j', (own, other, parts) => {
-  expect(changesBetween(own, other).map(({ start, end }) => own.slice(start, end))).toEqual(parts)
+  expect(findTextChanges(own, other).map(({ start, end }) => own.slice(start, end))).toEqual(parts)
 })
 
 describe('values that change with the randomness', () => {
@@ -51,7 +51,13 @@ describe('values that change with the randomness', () => {
     ['different', 'encoded data of two lengths', [HEX], [INVERSE], [HEX + HEX]],
     ['different', 'the data beside an id', [`${UUID}:2`], [`${OTHER_UUID}:2`], [`${UUID}:1`]],
     ['different', 'one id for two', ['a1b2c3d4', 'b2c3d4e5'], ['5e4d3c2b', '4d3c2b1a'], ['a1b2c3d4', 'a1b2c3d4']],
-    ['different', 'two ids for one', [[UUID, `k:${UUID}`]], [[OTHER_UUID, `k:${OTHER_UUID}`]], [[UUID, `k:${OTHER_UUID}`]]],
+    [
+      'different',
+      'two ids for one',
+      [[UUID, `k:${UUID}`]],
+      [[OTHER_UUID, `k:${OTHER_UUID}`]],
+      [[UUID, `k:${OTHER_UUID}`]],
+    ],
     ['equal', 'amounts that trade places', [[3, 5]], [[6, 4]], [[5, 3]]],
     ['ambiguous', 'a sum that lacks an amount', [[3, 5, 8]], [[6, 4, 10]], [[3, 5, 5]]],
     ['ambiguous', 'a word that chance selects', ['paid'], ['void'], ['open']],
@@ -72,6 +78,11 @@ test('the ids of two sequences are renamed apart', () => {
   const serial = [{ order: 1, payment: 1 }]
   expect(compare('sequences', serial, [{ order: 1001, payment: 1101 }], [{ order: 1, payment: 2 }])).toBe('equal')
   expect(compare('sequences', serial, [{ order: 1001, payment: 1001 }], [{ order: 1, payment: 2 }])).toBe('different')
+})
+
+test('an id of a sequence is renamed inside Base64', () => {
+  const [serial, twin, observed] = [1, 1001, 2].map((id) => [btoa(`{"order":${id}}`)])
+  expect(compare('sequences', serial!, twin!, observed!)).toBe('equal')
 })
 
 describe('a time', () => {

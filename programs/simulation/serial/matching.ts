@@ -6,7 +6,7 @@ import type { GeneratedValue } from './generated-values.js'
 import { UndecidedComparison } from './stored-data.js'
 import type { OutcomeTree, Template } from './template.js'
 import { isNumber, parseTime, TOKEN_CHARACTER } from './text-changes.js'
-import { BAG, type Branch, isLeaf, type Leaf, leavesOf, type Tree, withoutEqual } from './value-tree.js'
+import { BAG, isLeaf, leavesOf, type ValueBranch, type ValueLeaf, type ValueTree, withoutEqual } from './value-tree.js'
 
 /**
  * - `strict`: a match shows that the outcomes are equivalent.
@@ -16,7 +16,7 @@ import { BAG, type Branch, isLeaf, type Leaf, leavesOf, type Tree, withoutEqual 
  */
 export type Strictness = 'strict' | 'form' | 'lenient' | 'loose'
 
-export interface Renaming {
+export interface ValueRenaming {
   /** Both directions, by the side, the source and the value. */
   readonly pairs: ImmutableMap<string, string>
   /** The names of the ambiguous values that differ. */
@@ -28,17 +28,17 @@ export interface Renaming {
 /** The replies to the attempts of one request. */
 export interface ObservedReplies {
   /** One of these must match. If there is none, any reply will do. */
-  readonly compared: readonly Tree[]
+  readonly compared: readonly ValueTree[]
   /** None of these may contradict what is stored. */
-  readonly successes: readonly Tree[]
+  readonly successes: readonly ValueTree[]
 }
 
-type Renamings = Generator<Renaming, void>
+type Renamings = Generator<ValueRenaming, void>
 
-const NO_RENAMING: Renaming = { pairs: ImmutableMap(), doubts: [], codes: [] }
+const NO_RENAMING: ValueRenaming = { pairs: ImmutableMap(), doubts: [], codes: [] }
 const ATTEMPTS_MAX = 2_000_000
 
-const firstOf = (renamings: Renamings): Renaming | undefined => renamings.next().value ?? undefined
+const firstOf = (renamings: Renamings): ValueRenaming | undefined => renamings.next().value ?? undefined
 const keyOf = ({ source, text }: GeneratedValue): string => `<${source} ${text}`
 
 /** Whether the generator could have given this text. Many vary a little in length. */
@@ -85,7 +85,7 @@ export class Matcher {
   }
 
   /** @throws UndecidedComparison if there are too many renamings to try */
-  matchOutcome(replies: readonly ObservedReplies[], data: Branch): Renaming | undefined {
+  matchOutcome(replies: readonly ObservedReplies[], data: ValueBranch): ValueRenaming | undefined {
     const { outcome, isIncomplete } = this.template
     if (this.isTolerant && isIncomplete) return { ...NO_RENAMING, doubts: ['whether the requests end'] }
     for (const partial of this.matchReplies(replies, 0, NO_RENAMING))
@@ -94,22 +94,22 @@ export class Matcher {
     return undefined
   }
 
-  matchesAlone(own: Tree, other: Tree): boolean {
+  matchesAlone(own: ValueTree, other: ValueTree): boolean {
     return firstOf(this.match(own, other, NO_RENAMING)) !== undefined
   }
 
   /** Whether the reply has another value of the same form where the serial one has a stored id. */
-  private contradicts(own: Tree, other: Tree, stored: Renaming): boolean {
+  private contradicts(own: ValueTree, other: ValueTree, stored: ValueRenaming): boolean {
     if (isLeaf(own)) return this.matchesAlone(own, other) && firstOf(this.match(own, other, stored)) === undefined
     if (isLeaf(other)) return false
-    const nameOf = (item: Tree) => (!isLeaf(item) && item.tag === FIELD ? item.items[0]!.key : undefined)
+    const nameOf = (item: ValueTree) => (!isLeaf(item) && item.tag === FIELD ? item.items[0]!.key : undefined)
     return own.items.some((item, i) => {
       const counterpart = own.tag === BAG ? other.items.find((each) => nameOf(each) === nameOf(item)) : other.items[i]
       return counterpart !== undefined && this.template.varies(item) && this.contradicts(item, counterpart, stored)
     })
   }
 
-  private agreeWithStored(replies: readonly ObservedReplies[], { pairs }: Renaming): boolean {
+  private agreeWithStored(replies: readonly ObservedReplies[], { pairs }: ValueRenaming): boolean {
     if (replies.every(({ successes }) => successes.length < 2)) return true
     const { template, serialClock, observedClock } = this
     const keys = new Set(leavesOf(template.outcome.data).flatMap((leaf) => template.valuesOf(leaf).map(keyOf)))
@@ -120,7 +120,7 @@ export class Matcher {
     )
   }
 
-  private *matchReplies(replies: readonly ObservedReplies[], i: number, renaming: Renaming): Renamings {
+  private *matchReplies(replies: readonly ObservedReplies[], i: number, renaming: ValueRenaming): Renamings {
     if (i === replies.length) return yield renaming
     const { compared } = replies[i]!
     if (compared.length === 0) yield* this.matchReplies(replies, i + 1, renaming)
@@ -129,11 +129,13 @@ export class Matcher {
         yield* this.matchReplies(replies, i + 1, next)
   }
 
-  private *match(own: Tree, other: Tree, renaming: Renaming): Renamings {
+  private *match(own: ValueTree, other: ValueTree, renaming: ValueRenaming): Renamings {
     const { template } = this
     if (++this.attemptCount > ATTEMPTS_MAX)
-      throw new UndecidedComparison(`${own.name} has too many generated values to compare; name it in the option ignore`)
-    const isBag = (tree: Tree): tree is Branch => !isLeaf(tree) && tree.tag === BAG
+      throw new UndecidedComparison(
+        `${own.name} has too many generated values to compare; name it in the option ignore`,
+      )
+    const isBag = (tree: ValueTree): tree is ValueBranch => !isLeaf(tree) && tree.tag === BAG
     if (!template.varies(own)) {
       if (own.key === other.key) yield renaming
     } else if (isBag(own) && isBag(other)) yield* this.matchBags(own, other, renaming)
@@ -144,7 +146,12 @@ export class Matcher {
       yield* this.matchLists(own.items, other.items, 0, renaming)
   }
 
-  private *matchLists(own: readonly Tree[], other: readonly Tree[], from: number, renaming: Renaming): Renamings {
+  private *matchLists(
+    own: readonly ValueTree[],
+    other: readonly ValueTree[],
+    from: number,
+    renaming: ValueRenaming,
+  ): Renamings {
     let i = from
     for (; i < own.length && !this.template.varies(own[i]!); i++) if (own[i]!.key !== other[i]!.key) return
     if (i === own.length) return yield renaming
@@ -152,7 +159,7 @@ export class Matcher {
   }
 
   /** A bag whose size is unclear may lack its unclear items, and have any others. */
-  private *matchBags(own: Branch, other: Branch, renaming: Renaming): Renamings {
+  private *matchBags(own: ValueBranch, other: ValueBranch, renaming: ValueRenaming): Renamings {
     const { template } = this
     const isOpen = this.isTolerant && template.isUnclear(own)
     if (!isOpen && own.items.length !== other.items.length) return
@@ -169,9 +176,9 @@ export class Matcher {
 
   /** Backtracks over the item with the fewest possible partners. */
   private *pair(
-    given: readonly { readonly item: Tree; readonly partners: readonly number[] }[],
-    others: readonly Tree[],
-    renaming: Renaming,
+    given: readonly { readonly item: ValueTree; readonly partners: readonly number[] }[],
+    others: readonly ValueTree[],
+    renaming: ValueRenaming,
   ): Renamings {
     if (given.length === 0) return yield renaming
     const choices = given.map(({ item, partners }) => ({
@@ -189,7 +196,7 @@ export class Matcher {
   }
 
   /** Matches the text from `at` on with the leaf from the end of its previous generated value on. */
-  private *matchText(own: Leaf, text: string, index: number, at: number, renaming: Renaming): Renamings {
+  private *matchText(own: ValueLeaf, text: string, index: number, at: number, renaming: ValueRenaming): Renamings {
     const values = this.template.valuesOf(own)
     const value = values[index]
     const literal = own.text.slice(values[index - 1]?.end ?? 0, value?.start)
@@ -198,13 +205,22 @@ export class Matcher {
     if (value === undefined) return start === text.length ? yield renaming : undefined
     const next = values[index + 1]
     const following = own.text.slice(value.end, next?.start)
-    for (let end = next === undefined ? Math.max(start, text.length - following.length) : start; end <= text.length; end++) {
+    for (
+      let end = next === undefined ? Math.max(start, text.length - following.length) : start;
+      end <= text.length;
+      end++
+    ) {
       const bound = text.startsWith(following, end) && this.bind(own, value, text.slice(start, end), renaming)
       if (bound) yield* this.matchText(own, text, index + 1, end, bound)
     }
   }
 
-  private bind({ name }: Leaf, value: GeneratedValue, text: string, renaming: Renaming): Renaming | undefined {
+  private bind(
+    { name }: ValueLeaf,
+    value: GeneratedValue,
+    text: string,
+    renaming: ValueRenaming,
+  ): ValueRenaming | undefined {
     const { kind } = value
     const { serialClock, observedClock, strictness } = this
     if (kind === 'time') {

@@ -5,7 +5,7 @@ import { type ObservedOutcome, observedRepliesFor } from './observed-outcome.js'
 import type { SerialOutcomes } from './serial-outcomes.js'
 import { NO_EARLY_TIMERS, type SerialRun } from './serial-runs.js'
 import type { StoredData } from './stored-data.js'
-import { type Tree, withoutEqual } from './value-tree.js'
+import { type ValueTree, withoutEqual } from './value-tree.js'
 
 /** A serial run, and the entries that only one side has. */
 export interface SerialDifference {
@@ -43,10 +43,12 @@ export function findNearestRun(
 ): SerialDifference {
   const { world } = outcomes
   /** Of the attempts of a request, it takes one that `isAlike` to the serial reply, if there is one. */
-  const entriesOf = (run: SerialRun, isAlike: (serial: Tree, observed: Tree, i: number) => boolean) => {
+  const entriesOf = (run: SerialRun, isAlike: (serial: ValueTree, observed: ValueTree, i: number) => boolean) => {
     const own = world.repliesOf(run)
     const pairs = observedRepliesFor(outcome, run, world.entries).flatMap(({ compared }, i) =>
-      compared.length === 0 ? [] : { serial: own[i]!, observed: compared.find((each) => isAlike(own[i]!, each, i)) ?? compared[0]! },
+      compared.length === 0
+        ? []
+        : { serial: own[i]!, observed: compared.find((each) => isAlike(own[i]!, each, i)) ?? compared[0]! },
     )
     const stored = world.dataAt(run.state, moment).entries
     return [
@@ -54,12 +56,18 @@ export function findNearestRun(
       [...pairs.map(({ serial }) => serial), ...stored],
     ] as const
   }
-  const isEqual = (a: Tree, b: Tree) => a.key === b.key
+  const isEqual = (a: ValueTree, b: ValueTree) => a.key === b.key
   const candidates = new Map<string, SerialDifference>()
   let count = 0
-  for (const run of world.runs.search(planOfRequests(outcome.requests, () => true), NO_EARLY_TIMERS)) {
+  for (const run of world.runs.search(
+    planOfRequests(outcome.requests, () => true),
+    NO_EARLY_TIMERS,
+  )) {
     const difference = exactDifference(run, ...entriesOf(run, isEqual))
-    const key = JSON.stringify([run.done.length, ...[difference.observed, difference.serial].map((each) => each.map(({ key }) => key))])
+    const key = JSON.stringify([
+      run.done.length,
+      ...[difference.observed, difference.serial].map((each) => each.map(({ key }) => key)),
+    ])
     if (!candidates.has(key)) candidates.set(key, difference)
     if (++count === CANDIDATES_MAX) break
   }
@@ -92,5 +100,10 @@ export function findNearestRun(
     successes.some(({ key }) => key !== successes[0]!.key) ? { successes, serial: own[i]! } : [],
   )
   if (retried.length === 0) return exactDifference(run, observed, serial)
-  return { run, observed: retried.flatMap(({ successes }) => successes), serial: retried.map((each) => each.serial), remark: OTHER_ID }
+  return {
+    run,
+    observed: retried.flatMap(({ successes }) => successes),
+    serial: retried.map((each) => each.serial),
+    remark: OTHER_ID,
+  }
 }

@@ -4,7 +4,13 @@ import { BUDGETS, type RestingNode, type System } from '../../../kernel/index.js
 import { restingNodesOf } from '../../../kernel/system/index.js'
 import type { InputStep } from '../nodes/input-step.js'
 import { isProgramState } from '../nodes/node-state.js'
-import { comparedAttemptsOf, isSuccess, type LogicalRequest, type RequestAttempt, requestOf } from './attempts.js'
+import {
+  comparedAttemptsOf,
+  isSuccessfulAttempt,
+  type LogicalRequest,
+  type RequestAttempt,
+  requestOf,
+} from './attempts.js'
 import type { Entry, EntryReader } from './entries.js'
 import type { SerialRun, TimeAllowance } from './serial-runs.js'
 import { replyEntryOf } from './serial-world.js'
@@ -48,7 +54,12 @@ export function circumstancesOf({ nodes, requests }: ObservedOutcome, reader: St
     (budgets.callFailure > 0 && nodes.some(({ state }, node) => isProgramState(state) && !counted.includes(node))) ||
     inputs.flat().some(({ input }) => FAULTY_INPUT.test(input))
   return {
-    allowance: { counted: new Set(counted), countedTimers: delays.flat().length, timers: budgets.timeout, time: nodes[0]!.now },
+    allowance: {
+      counted: new Set(counted),
+      countedTimers: delays.flat().length,
+      timers: budgets.timeout,
+      time: nodes[0]!.now,
+    },
     mayHaveFault: hasFaults(system) && showsFault,
     hasRunJob: inputs.some((own, i) => own.at(-1)?.timers.some(({ delayMs }) => delays[i]!.includes(delayMs))),
   }
@@ -63,6 +74,9 @@ export function observedRepliesFor(
   return done.map(({ operation }) => {
     const request = requestOf(requests, operation)
     const replyOf = ({ end }: RequestAttempt) => replyEntryOf(entries, operation, end!)
-    return { compared: comparedAttemptsOf(request).map(replyOf), successes: request.filter(isSuccess).map(replyOf) }
+    return {
+      compared: comparedAttemptsOf(request).map(replyOf),
+      successes: request.filter(isSuccessfulAttempt).map(replyOf),
+    }
   })
 }

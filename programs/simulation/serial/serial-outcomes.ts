@@ -5,12 +5,12 @@ import { restingNodesOf } from '../../../kernel/system/index.js'
 import { type ClockReadings, latestReadingOf } from './clock-readings.js'
 import type { Entry } from './entries.js'
 import { Matcher, type ObservedReplies, type Strictness } from './matching.js'
-import { planOfOrder, type SerialRun } from './serial-runs.js'
+import type { SerialRun } from './serial-runs.js'
 import type { Moment, SerialWorld } from './serial-world.js'
 import { type StoredData, storedDataOf } from './stored-data.js'
 import { type OutcomeTree, Template, type TwinOutcome } from './template.js'
-import { type Experiment, type Twin, twinOf } from './twins.js'
-import { BAG, branchOf, leavesOf } from './value-tree.js'
+import { type Twin, type TwinExperiment, twinOf } from './twins.js'
+import { BAG, leavesOf, makeBranch } from './value-tree.js'
 
 export type RunMatch =
   /** `codes` names the random numbers that were renamed. */
@@ -18,11 +18,11 @@ export type RunMatch =
   | { readonly type: 'ambiguous'; readonly names: readonly string[] }
   | { readonly type: 'different' }
 
-const NO_DATA = branchOf('', BAG, [])
+const NO_DATA = makeBranch('', BAG, [])
 
-const DRIFT: Experiment = { origin: 'clock', shiftMs: 0 }
-const MIRRORED: Experiment = { origin: 'randomness', streams: 'mirrored' }
-const PER_REQUEST: Experiment = { origin: 'randomness', streams: 'per-request' }
+const DRIFT: TwinExperiment = { origin: 'clock', shiftMs: 0 }
+const MIRRORED: TwinExperiment = { origin: 'randomness', streams: 'mirrored' }
+const PER_REQUEST: TwinExperiment = { origin: 'randomness', streams: 'per-request' }
 
 /** From each reading on, a time may differ in one more field. The shift is no larger, since it also lets data expire. */
 const SHIFTS: readonly (readonly [readingMs: number, shiftMs: number])[] = [
@@ -62,7 +62,7 @@ export class SerialOutcomes {
     if (renaming !== undefined) return { type: 'equal', codes: renaming.codes }
     const { doubts, codes } = attempt('lenient', true) ?? {}
     if (doubts === undefined) return { type: 'different' }
-    return { type: 'ambiguous', names: [...new Set(doubts.length > 0 ? doubts : codes)] }
+    return { type: 'ambiguous', names: [doubts, codes!].find(({ length }) => length > 0) ?? ['a random value'] }
   }
 
   /**
@@ -70,7 +70,7 @@ export class SerialOutcomes {
    * overwritten what another stored under the same time.
    */
   withoutCollision(run: SerialRun): readonly Entry[] | undefined {
-    const twin = run.done.length < 2 ? undefined : this.twin(run, DRIFT)
+    const twin = run.done.length === 0 ? undefined : this.twin(run, 'now', DRIFT)
     if (twin === undefined) return undefined
     const { entries } = twin.world.dataAt(twin.run.state)
     const hasMore = entries.length > this.world.dataAt(run.state).entries.length
@@ -81,7 +81,7 @@ export class SerialOutcomes {
   soloRunsOf({ done }: SerialRun): SerialRun[] {
     const operations = done.map(({ operation }) => operation)
     return [...new Set(operations.map(({ client }) => client))].flatMap(
-      (client) => this.world.runs.first(planOfOrder(operations.filter((each) => each.client === client))) ?? [],
+      (client) => this.world.plainRun(operations.filter((each) => each.client === client)) ?? [],
     )
   }
 
@@ -93,12 +93,16 @@ export class SerialOutcomes {
     const moment = own !== undefined && own === world.dataAt(run.state) ? 'now' : given
     const clock = own?.clock ?? world.reader.clockOf(nodes)
     const leadMs = Math.max(clock.leadMs, data.clock.leadMs)
-    const latestMs = Math.max(latestReadingOf(clock), latestReadingOf(data.clock), leadMs < LEAD_IN_SECOND_MS ? 0 : leadMs)
+    const latestMs = Math.max(
+      latestReadingOf(clock),
+      latestReadingOf(data.clock),
+      leadMs < LEAD_IN_SECOND_MS ? 0 : leadMs,
+    )
     const [, shiftMs] = SHIFTS.find(([readingMs]) => latestMs >= readingMs) ?? []
     const isClockFixed = latestMs + leadMs === 0
-    const key = JSON.stringify([this.keyOf(run), moment, shiftMs, isClockFixed, isThorough])
+    const key = JSON.stringify([this.keyOf(run, moment), shiftMs, isClockFixed, isThorough])
     const template = getOrInsert(this.templates, key, () => {
-      const experiments: Experiment[] = [
+      const experiments: TwinExperiment[] = [
         DRIFT,
         ...(shiftMs === undefined ? [] : [{ origin: 'clock', shiftMs } as const]),
         { origin: 'sequences' },
@@ -111,11 +115,11 @@ export class SerialOutcomes {
     return new Matcher(template, strictness, clock, data.clock)
   }
 
-  private outcomeOfTwin(run: SerialRun, moment: Moment, experiment: Experiment): TwinOutcome {
-    const twin = this.twin(run, experiment)
+  private outcomeOfTwin(run: SerialRun, moment: Moment, experiment: TwinExperiment): TwinOutcome {
+    const twin = this.twin(run, moment, experiment)
     const { world } = twin ?? this
     const outcomes = (experiment === PER_REQUEST ? this.soloRunsOf(run) : []).flatMap((solo) => {
-      const alone = this.twin(solo, experiment)
+      const alone = this.twin(solo, moment, experiment)
       return alone === undefined ? [] : this.treeOf(alone.world, alone.run, moment)
     })
     return {
@@ -131,14 +135,15 @@ export class SerialOutcomes {
     return { replies: world.repliesOf(run), data }
   }
 
-  private twin(run: SerialRun, experiment: Experiment): Twin | undefined {
-    const key = JSON.stringify([this.keyOf(run), experiment])
+  private twin(run: SerialRun, moment: Moment, experiment: TwinExperiment): Twin | undefined {
+    const key = JSON.stringify([this.keyOf(run, moment), experiment])
     if (!this.twins.has(key)) this.twins.set(key, twinOf(this.world, run, experiment))
     return this.twins.get(key)
   }
 
-  /** The inputs of the programs and the states of the servers stand for the whole run. */
-  private keyOf({ state, done }: SerialRun): number {
-    return this.texts.of(`${state} ${done.map(({ operation }) => operation.id)}`)
+  /** Many schedules have one outcome, and share the twins of the first. */
+  private keyOf(run: SerialRun, moment: Moment): string {
+    const { replies, data } = this.treeOf(this.world, run, moment)
+    return `${moment} ${[...replies, data].map(({ key }) => this.texts.of(key))}`
   }
 }

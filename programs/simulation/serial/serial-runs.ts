@@ -4,7 +4,16 @@
  * operation, and timers, except that a timer from earlier work does not interrupt later work. Runs that deviate less from a default schedule come first.
  */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
-import { EVENT, eventOf, isQuiescent, kindOf, nodeOf, operandOf, type State, type System } from '../../../kernel/index.js'
+import {
+  EVENT,
+  eventOf,
+  isQuiescent,
+  kindOf,
+  nodeOf,
+  operandOf,
+  type State,
+  type System,
+} from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
 import { clientWord } from '../../../kernel/system/index.js'
 
@@ -113,8 +122,7 @@ export class SerialRuns {
       const run = level.pop() ?? deviations[next++]!()
       if (run === undefined) continue
       const key = this.keyOf(run)
-      if (seen.has(key) || (run.pending === undefined && run.done.length > 0 && !plan.accepts(run)))
-        continue
+      if (seen.has(key) || (run.pending === undefined && run.done.length > 0 && !plan.accepts(run))) continue
       if (seen.add(key).size > this.statesMax) return { kind: 'states' }
       const { isQuiescent, isStuck, defaults, others } = this.choicesOf(run, plan)
       if (isQuiescent) yield run

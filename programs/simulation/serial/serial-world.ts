@@ -8,7 +8,7 @@ import { isProgramState } from '../nodes/node-state.js'
 import { operationName } from './attempts.js'
 import type { Entry, EntryReader } from './entries.js'
 import { type DataCourse, readCourse } from './later-data.js'
-import { type SerialRun, SerialRuns } from './serial-runs.js'
+import { planOfOrder, type SerialRun, SerialRuns } from './serial-runs.js'
 import type { SimulatedPrograms } from './simulated-programs.js'
 import { type StoredData, StoredDataReader } from './stored-data.js'
 
@@ -22,6 +22,7 @@ export class SerialWorld {
   readonly runs: SerialRuns
   readonly reader: StoredDataReader
   private readonly data = new Map<string, StoredData>()
+  private readonly plainRuns = new Map<string, SerialRun | undefined>()
   private readonly courses = new Map<StoredData, DataCourse>()
 
   constructor(
@@ -43,13 +44,22 @@ export class SerialWorld {
     })
   }
 
+  /** The run of exactly these operations with the default schedule, if it ends. */
+  plainRun(order: readonly WorkloadOperation[]): SerialRun | undefined {
+    const key = order.map(({ id }) => id).join()
+    if (!this.plainRuns.has(key)) this.plainRuns.set(key, this.runs.first(planOfOrder(order)))
+    return this.plainRuns.get(key)
+  }
+
   repliesOf({ done }: SerialRun): Entry[] {
     return done.map(({ operation, end }) => replyEntryOf(this.entries, operation, end))
   }
 
   dataAt(state: State, moment: Exclude<Moment, 'replies'> = 'now'): StoredData {
     const nodes = restingNodesOf(this.system, state)
-    const now = getOrInsert(this.data, `${state.slice(0, nodes.length)} ${nodes[0]!.now}`, () => this.reader.read(nodes))
+    const now = getOrInsert(this.data, `${state.slice(0, nodes.length)} ${nodes[0]!.now}`, () =>
+      this.reader.read(nodes),
+    )
     return moment === 'now' ? now : getOrInsert(this.courses, now, () => readCourse(this.reader, nodes, now))[moment]
   }
 }

@@ -1,22 +1,31 @@
 /** Marks what is generated in the outcome of a serial run, by comparing it with its twins: the same run with other values. */
 import { getOrInsert } from '../../../kernel/base/index.js'
-import { type GeneratedValue, generatedValuesOf, type ObservedChange, type Origin } from './generated-values.js'
-import { changesBetween, isNumber } from './text-changes.js'
-import { type Branch, branchOf, isLeaf, type Leaf, leavesOf, type Tree, visitDifferences, withoutEqual } from './value-tree.js'
+import { type GeneratedValue, generatedValuesOf, type ObservedChange, type ValueOrigin } from './generated-values.js'
+import { findTextChanges, isNumber } from './text-changes.js'
+import {
+  isLeaf,
+  leavesOf,
+  makeBranch,
+  type ValueBranch,
+  type ValueLeaf,
+  type ValueTree,
+  visitDifferences,
+  withoutEqual,
+} from './value-tree.js'
 
 export interface OutcomeTree {
   /** In the order of the run. */
-  readonly replies: readonly Tree[]
+  readonly replies: readonly ValueTree[]
   /** A bag of entries. */
-  readonly data: Branch
+  readonly data: ValueBranch
 }
 
 export interface TwinOutcome {
-  readonly origin: Origin
+  readonly origin: ValueOrigin
   /** Absent if the twin did not end. */
   readonly outcome: OutcomeTree | undefined
   /** What the start-up has left in its world. */
-  readonly initialData: Branch
+  readonly initialData: ValueBranch
   /** All texts of the runs in which one client is alone in its world, if they were made. */
   readonly soloTexts?: readonly string[]
 }
@@ -27,11 +36,11 @@ const hasWord = (text: string, word: string): boolean =>
   new RegExp(`(?<!\\d\\.?)${word.replace(/\W/g, '\\$&')}(?!\\.?\\d)`).test(text)
 
 /** For each value that the start-up has generated, the one that it has generated in the other world. */
-function counterpartsOf(own: Branch, other: Branch): Map<string, string[]> {
+function counterpartsOf(own: ValueBranch, other: ValueBranch): Map<string, string[]> {
   const counterparts = new Map<string, string[]>()
   visitDifferences(own, other, {
     leaves({ text }, counterpart) {
-      for (const change of changesBetween(text, counterpart.text))
+      for (const change of findTextChanges(text, counterpart.text))
         getOrInsert(counterparts, text.slice(change.start, change.end), () => []).push(change.other)
     },
     unpaired() {},
@@ -42,24 +51,24 @@ function counterpartsOf(own: Branch, other: Branch): Map<string, string[]> {
 export class Template {
   /** Set if a twin did not end, so that anything may depend on what it varied. */
   readonly isIncomplete: boolean
-  private readonly values = new Map<Tree, readonly GeneratedValue[]>()
+  private readonly values = new Map<ValueTree, readonly GeneratedValue[]>()
   /** The parts that differ in a twin, or may, in a way that no renaming describes. */
-  private readonly unclear = new Set<Tree>()
-  private readonly variable = new Map<Tree, boolean>()
+  private readonly unclear = new Set<ValueTree>()
+  private readonly variable = new Map<ValueTree, boolean>()
   private readonly initialTexts: ReadonlySet<string>
 
   /** `isClockFixed` says that the runs to be compared read the same time throughout, so that it explains no difference. */
   constructor(
     readonly outcome: OutcomeTree,
     twins: readonly TwinOutcome[],
-    private readonly initialData: Branch,
+    private readonly initialData: ValueBranch,
     private readonly isClockFixed: boolean,
   ) {
     this.initialTexts = new Set(leavesOf(initialData).map(({ text }) => text))
     this.isIncomplete = twins.some((twin) => twin.outcome === undefined && this.counts(twin.origin))
-    const changes = new Map<Leaf, ObservedChange[]>()
+    const changes = new Map<ValueLeaf, ObservedChange[]>()
     for (const twin of twins) this.addChanges(twin, changes)
-    const replacing = new Set<Tree>()
+    const replacing = new Set<ValueTree>()
     visitDifferences(outcome.data, initialData, {
       leaves: (own, former) => void (isNumber(former.text) && replacing.add(own)),
       unpaired() {},
@@ -78,12 +87,12 @@ export class Template {
     this.spreadDoubt()
   }
 
-  valuesOf(tree: Tree): readonly GeneratedValue[] {
+  valuesOf(tree: ValueTree): readonly GeneratedValue[] {
     return this.values.get(tree) ?? NO_VALUES
   }
 
   /** Each leaf that holds a generated value, with that value. */
-  allValues(): (readonly [Tree, GeneratedValue])[] {
+  allValues(): (readonly [ValueTree, GeneratedValue])[] {
     return [...this.values].flatMap(([leaf, values]) => values.map((value) => [leaf, value] as const))
   }
 
@@ -92,12 +101,12 @@ export class Template {
     return this.initialTexts.has(text)
   }
 
-  isUnclear(tree: Tree): boolean {
+  isUnclear(tree: ValueTree): boolean {
     return this.unclear.has(tree)
   }
 
   /** Whether anything in the tree may differ in an equivalent run. */
-  varies(tree: Tree): boolean {
+  varies(tree: ValueTree): boolean {
     if (this.unclear.has(tree)) return true
     if (isLeaf(tree)) return this.valuesOf(tree).length > 0
     return getOrInsert(this.variable, tree, () => tree.items.some((item) => this.varies(item)))
@@ -108,14 +117,16 @@ export class Template {
   }
 
   /** What the start-up has generated is the same in all runs that are compared, so it is data. */
-  private addChanges(twin: TwinOutcome, changes: Map<Leaf, ObservedChange[]>): void {
+  private addChanges(twin: TwinOutcome, changes: Map<ValueLeaf, ObservedChange[]>): void {
     const { origin, outcome, soloTexts = [] } = twin
     if (outcome === undefined) return
     const counterparts = counterpartsOf(this.initialData, twin.initialData)
-    const [own, other] = [this.outcome, outcome].map(({ replies, data }) => branchOf('', 'outcome', [...replies, data]))
+    const [own, other] = [this.outcome, outcome].map(({ replies, data }) =>
+      makeBranch('', 'outcome', [...replies, data]),
+    )
     visitDifferences(own!, other!, {
       leaves: (leaf, { text }) => {
-        for (const change of changesBetween(leaf.text, text)) {
+        for (const change of findTextChanges(leaf.text, text)) {
           const known = counterparts.get(leaf.text.slice(change.start, change.end))
           if (known?.includes(change.other)) continue
           if (known !== undefined) this.unclear.add(leaf)
@@ -131,7 +142,7 @@ export class Template {
   private spreadDoubt(): void {
     const chosen = this.allValues().flatMap(([leaf, { kind }]) => (kind === 'chance' ? leaf : []))
     const names = new Set([...this.unclear, ...chosen].map(({ name }) => name))
-    const visit = (tree: Tree): void => {
+    const visit = (tree: ValueTree): void => {
       const isScalar = isLeaf(tree) || tree.items.length === 0
       if (isScalar && names.has(tree.name) && this.valuesOf(tree).length === 0) this.unclear.add(tree)
       if (!isLeaf(tree)) tree.items.forEach(visit)

@@ -24,7 +24,7 @@ export const TOKEN_CHARACTER = /[\w+/.=$%-]/
 /** No token spans one of these. */
 const BOUNDARY = new RegExp(String.raw`(${UUID}|${ISO_TIME}|${HTTP_TIME}|[^\w+/.=$%-]+)`, 'i')
 const PUNCTUATION = /([^a-z\d]+)/i
-/** Two random tokens may begin or end with this many equal characters. */
+/** Two tokens may begin or end with this many equal characters by chance, or since Base64 spreads a byte over two. */
 const COINCIDENCE_MAX = 2
 
 export const isNumber = (text: string): boolean => NUMBER.test(text)
@@ -63,7 +63,7 @@ function spanOf(own: string, other: string): TextChange {
   const digitsBefore = /(\d+\.)?\d*$/.exec(own.slice(0, head))![0]
   const number = widened(digitsBefore.length, /^\d*(\.\d+)?/.exec(rest)![0].length)
   if (isNumber(number.other) && isNumber(own.slice(number.start, number.end))) return number
-  const coinciding = ({ length }: string) => (length <= COINCIDENCE_MAX ? length : 0)
+  const coinciding = ({ length }: string) => Math.min(length, COINCIDENCE_MAX)
   const isPadding = /^[^a-z\d]+$/i.test(rest)
   return widened(coinciding(wordBefore(own, head)), isPadding ? tail : coinciding(wordAfter(rest, 0)))
 }
@@ -79,7 +79,8 @@ function changesOfWords(own: string, other: string): TextChange[] {
   const [words, others] = [own.split(PUNCTUATION), other.split(PUNCTUATION)]
   if (words.length !== others.length || words.some((word, i) => i % 2 === 1 && word !== others[i]))
     return [spanOf(own, other)]
-  const isAnchor = (i: number) => words[i] === others[i] && words[i] !== '' && !isNumber(words.slice(i - 2, i + 1).join(''))
+  const isAnchor = (i: number) =>
+    words[i] === others[i] && words[i] !== '' && !isNumber(words.slice(i - 2, i + 1).join(''))
   const changes: TextChange[] = []
   for (let from = 0, to = 0; to <= words.length + 1; to += 2) {
     if (to < words.length && !isAnchor(to)) continue
@@ -91,11 +92,12 @@ function changesOfWords(own: string, other: string): TextChange[] {
 }
 
 /** Returns changes that do not overlap, in their order. */
-export function changesBetween(own: string, other: string): TextChange[] {
+export function findTextChanges(own: string, other: string): TextChange[] {
   if (isNumber(own) && isNumber(other)) return own === other ? [] : [{ start: 0, end: own.length, other }]
   const [parts, others] = [own.split(BOUNDARY), other.split(BOUNDARY)]
   const isToken = (part: string) => /^[a-z\d]/i.test(part)
-  const isAligned = (part: string, i: number) => i % 2 === 0 || part === others[i] || (isToken(part) && isToken(others[i]!))
+  const isAligned = (part: string, i: number) =>
+    i % 2 === 0 || part === others[i] || (isToken(part) && isToken(others[i]!))
   if (parts.length !== others.length || !parts.every(isAligned)) return [spanOf(own, other)]
   let start = 0
   return parts.flatMap((part, i) => {

@@ -6,19 +6,19 @@ import type { NodeContext, World } from '../nodes/program.js'
 import type { ServerVariation } from '../servers/driver.js'
 import { serverGraphAt } from '../servers/role.js'
 import { type ServerState, ServerTransition } from '../servers/server-transition.js'
-import type { Origin } from './generated-values.js'
+import type { ValueOrigin } from './generated-values.js'
 import type { SerialRun } from './serial-runs.js'
 import { SerialWorld } from './serial-world.js'
 
-export type Experiment =
+export type TwinExperiment =
   /** The clocks jump ahead after the start-up, and then gain a millisecond with each step. */
-  | { readonly origin: Extract<Origin, 'clock'>; readonly shiftMs: number }
-  | { readonly origin: Extract<Origin, 'sequences'> }
+  | { readonly origin: Extract<ValueOrigin, 'clock'>; readonly shiftMs: number }
+  | { readonly origin: Extract<ValueOrigin, 'sequences'> }
   /**
    * `mirrored` inverts each random bit, so that no digit and no toss of a coin stays the same by luck. `per-request` gives
    * each request a stream of its own, whatever ran before it.
    */
-  | { readonly origin: Extract<Origin, 'randomness'>; readonly streams: 'mirrored' | 'per-request' }
+  | { readonly origin: Extract<ValueOrigin, 'randomness'>; readonly streams: 'mirrored' | 'per-request' }
 
 export interface Twin {
   readonly world: SerialWorld
@@ -39,12 +39,14 @@ function varyServers(
     if (variation === undefined) return state
     const local = state[node]!
     const timeMs = nodes[node]!.now * (reader.programs.program.clockOf?.(cluster.config).tickMs ?? 0)
-    const after = new ServerTransition(graph!, locals.stateOf(local) as ServerState, () => timeMs).act(variation).finish()
+    const after = new ServerTransition(graph!, locals.stateOf(local) as ServerState, () => timeMs)
+      .act(variation)
+      .finish()
     return state.with(node, locals.idOf(node, after.state, locals.timersOf(local), locals.flagsOf(local), variation))
   }, given)
 }
 
-function startOf(twin: SerialWorld, experiment: Experiment): State {
+function startOf(twin: SerialWorld, experiment: TwinExperiment): State {
   let rank = 0
   return varyServers(twin, twin.system.initial, (sequenceCount) => {
     if (experiment.origin === 'randomness') return experiment.streams === 'mirrored' ? 'mirror-draws' : undefined
@@ -55,11 +57,11 @@ function startOf(twin: SerialWorld, experiment: Experiment): State {
 }
 
 /** Returns `undefined` if the run does not end in the other world. */
-export function twinOf(base: SerialWorld, original: SerialRun, experiment: Experiment): Twin | undefined {
+export function twinOf(base: SerialWorld, original: SerialRun, experiment: TwinExperiment): Twin | undefined {
   const { system, reader, entries, statesMax } = base
   // Programs that draw nothing keep their inputs, so that their steps need not be taken again.
-  const draws = restingNodesOf(system, original.state).some(
-    (node) => reader.inputsOf(node).some(({ drawsRandom }) => drawsRandom),
+  const draws = restingNodesOf(system, original.state).some((node) =>
+    reader.inputsOf(node).some(({ drawsRandom }) => drawsRandom),
   )
   const streams = experiment.origin === 'randomness' ? experiment.streams : undefined
   const isSeeded = draws && streams === 'per-request'

@@ -7,17 +7,17 @@ interface Named {
   readonly name: string
 }
 
-export interface Leaf extends Named {
+export interface ValueLeaf extends Named {
   readonly text: string
 }
 
-export interface Branch extends Named {
+export interface ValueBranch extends Named {
   /** Only branches with the same tag can be equal. */
   readonly tag: string
-  readonly items: readonly Tree[]
+  readonly items: readonly ValueTree[]
 }
 
-export type Tree = Leaf | Branch
+export type ValueTree = ValueLeaf | ValueBranch
 
 /** The tag of a multiset. */
 export const BAG = 'bag'
@@ -25,19 +25,19 @@ export const BAG = 'bag'
 /** An item is compared with this many others to find its counterpart. Rows are in the same order on both sides. */
 const CANDIDATES_MAX = 100
 
-export const isLeaf = (tree: Tree): tree is Leaf => 'text' in tree
+export const isLeaf = (tree: ValueTree): tree is ValueLeaf => 'text' in tree
 
-export const leafOf = (name: string, text: string): Leaf => ({ name, text, key: JSON.stringify(text) })
+export const makeLeaf = (name: string, text: string): ValueLeaf => ({ name, text, key: JSON.stringify(text) })
 
-export function branchOf(name: string, tag: string, items: readonly Tree[]): Branch {
+export function makeBranch(name: string, tag: string, items: readonly ValueTree[]): ValueBranch {
   const keys = items.map(({ key }) => key)
   return { name, tag, items, key: `${JSON.stringify(tag)}(${tag === BAG ? keys.sort() : keys})` }
 }
 
-export const leavesOf = (tree: Tree): Leaf[] => (isLeaf(tree) ? [tree] : tree.items.flatMap(leavesOf))
+export const leavesOf = (tree: ValueTree): ValueLeaf[] => (isLeaf(tree) ? [tree] : tree.items.flatMap(leavesOf))
 
 /** The items of `own` that remain when each of `other` has cancelled an equal one. */
-export function withoutEqual<T extends Tree>(own: readonly T[], other: readonly Tree[]): T[] {
+export function withoutEqual<T extends ValueTree>(own: readonly T[], other: readonly ValueTree[]): T[] {
   const counts = new Map<string, number>()
   for (const { key } of other) counts.set(key, (counts.get(key) ?? 0) + 1)
   return own.filter(({ key }) => {
@@ -57,7 +57,7 @@ export function commonEndsOf(a: string, b: string): [head: number, tail: number]
 }
 
 /** About the number of equal parts, or -1 if the two cannot correspond. */
-function similarityOf(a: Tree, b: Tree): number {
+function similarityOf(a: ValueTree, b: ValueTree): number {
   if (isLeaf(a) && isLeaf(b)) {
     const [head, tail] = commonEndsOf(a.text, b.text)
     return a.text === b.text ? 1 : (head + tail) / (2 * Math.max(a.text.length, b.text.length))
@@ -68,13 +68,13 @@ function similarityOf(a: Tree, b: Tree): number {
 }
 
 export interface DifferenceVisitor {
-  leaves(own: Leaf, other: Leaf): void
+  leaves(own: ValueLeaf, other: ValueLeaf): void
   /** Nothing of the same form corresponds to `own`. For a bag: its items and those of the other do not pair up. */
-  unpaired(own: Tree): void
+  unpaired(own: ValueTree): void
 }
 
 /** Reports the corresponding parts of two similar trees that differ. */
-export function visitDifferences(own: Tree, other: Tree, visitor: DifferenceVisitor): void {
+export function visitDifferences(own: ValueTree, other: ValueTree, visitor: DifferenceVisitor): void {
   if (own.key === other.key) return
   if (isLeaf(own) && isLeaf(other)) visitor.leaves(own, other)
   else if (isLeaf(own) || isLeaf(other) || own.tag !== other.tag) visitor.unpaired(own)
@@ -83,7 +83,7 @@ export function visitDifferences(own: Tree, other: Tree, visitor: DifferenceVisi
   else for (const [i, item] of own.items.entries()) visitDifferences(item, other.items[i]!, visitor)
 }
 
-function visitBags(own: Branch, other: Branch, visitor: DifferenceVisitor): void {
+function visitBags(own: ValueBranch, other: ValueBranch, visitor: DifferenceVisitor): void {
   const [items, candidates] = [withoutEqual(own.items, other.items), withoutEqual(other.items, own.items)]
   let isPaired = items.length === candidates.length
   for (const item of items) {

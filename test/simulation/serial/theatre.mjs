@@ -33,7 +33,12 @@ const routes = {
   async defaults(who) {
     const [ticket] = await sql('insert into ticket (who) values ($1) returning *', who)
     const [{ free }] = await sql(`${TAKE_SEAT} table taken`)
-    return { ...ticket, free, number: `T-${String(ticket.id).padStart(5, '0')}`, token: randomBytes(9).toString('base64') }
+    return {
+      ...ticket,
+      free,
+      number: `T-${String(ticket.id).padStart(5, '0')}`,
+      token: randomBytes(9).toString('base64'),
+    }
   },
   seats: (seat) => loseUpdate('taken', (taken) => taken + seat),
   prize: () => loseUpdate('free', (free) => free + randomInt(1_000, 9_000)),
