@@ -1,10 +1,12 @@
 /** Finds the serial run that is nearest to an outcome that none has, for the explanation of a violation. */
+import { getOrInsert } from '../../../kernel/base/index.js'
 import { planOfRequests } from './attempts.js'
 import type { Entry } from './entries.js'
 import { type ObservedOutcome, observedRepliesFor } from './observed-outcome.js'
 import type { SerialOutcomes } from './serial-outcomes.js'
 import { NO_EARLY_TIMERS, type SerialRun } from './serial-runs.js'
 import type { StoredData } from './stored-data.js'
+import type { OutcomeTree } from './template.js'
 import { type ValueTree, withoutEqual } from './value-tree.js'
 
 /** A serial run, and the entries that only one side has. */
@@ -28,7 +30,59 @@ const sizeOf = ({ observed, serial }: SerialDifference): number => observed.leng
 const nearestFirst = (a: SerialDifference, b: SerialDifference): number =>
   sizeOf(a) - sizeOf(b) || b.run.done.length - a.run.done.length
 
-const exactDifference = (run: SerialRun, observed: readonly Entry[], serial: readonly Entry[]): SerialDifference => ({
+/** Compares the entries of an outcome with those of serial runs. */
+class EntryComparison {
+  constructor(
+    private readonly outcomes: SerialOutcomes,
+    private readonly outcome: ObservedOutcome,
+    private readonly data: StoredData,
+    private readonly moment: 'now' | 'settled',
+  ) {}
+
+  /** Of the attempts of a request, takes one whose reply `isAlike` to the serial one, if there is one. */
+  exactDifference(
+    run: SerialRun,
+    { replies, data }: OutcomeTree = this.outcomes.treeOf(this.outcomes.world, run, this.moment),
+    isAlike = (own: ValueTree, other: ValueTree): boolean => own.key === other.key,
+  ): SerialDifference {
+    const [observed, serial]: [Entry[], Entry[]] = [[], []]
+    for (const [i, { compared }] of observedRepliesFor(this.outcome, run, this.outcomes.world.entries).entries()) {
+      if (compared.length === 0) continue
+      observed.push(compared.find((each) => isAlike(replies[i]!, each)) ?? compared[0]!)
+      serial.push(replies[i] as Entry)
+    }
+    return differenceOf(run, [...observed, ...this.data.entries], [...serial, ...(data.items as Entry[])])
+  }
+
+  /** Also leaves out the entries that differ only in generated values. */
+  difference(run: SerialRun): SerialDifference {
+    const matcher = this.outcomes.matcherOf(run, this.moment, this.data, 'form')
+    const exact = this.exactDifference(run, matcher.outcome, (own, other) => matcher.matchesAlone(own, other))
+    const observed = [...exact.observed]
+    const serial = exact.serial.filter((entry) => {
+      const partner = observed.findIndex((each) => matcher.matchesAlone(entry, each))
+      if (partner >= 0) observed.splice(partner, 1)
+      return partner < 0
+    })
+    return { run, observed, serial }
+  }
+
+  /** For a run in which each entry has a counterpart, so that the difference lies in how generated values relate. */
+  relationDifference(run: SerialRun): SerialDifference {
+    const { world } = this.outcomes
+    const timed = this.outcomes.withoutCollision(run)
+    if (timed !== undefined) return { ...differenceOf(run, this.data.entries, timed), remark: COLLISION }
+    const own = world.repliesOf(run)
+    const retried = observedRepliesFor(this.outcome, run, world.entries).flatMap(({ successes }, i) =>
+      successes.some(({ key }) => key !== successes[0]!.key) ? { successes, reply: own[i]! } : [],
+    )
+    if (retried.length === 0) return this.exactDifference(run)
+    const observed = retried.flatMap(({ successes }) => successes)
+    return { run, observed, serial: retried.map(({ reply }) => reply), remark: OTHER_ID }
+  }
+}
+
+const differenceOf = (run: SerialRun, observed: readonly Entry[], serial: readonly Entry[]): SerialDifference => ({
   run,
   observed: withoutEqual(observed, serial),
   serial: withoutEqual(serial, observed),
@@ -41,69 +95,15 @@ export function findNearestRun(
   data: StoredData,
   moment: 'now' | 'settled',
 ): SerialDifference {
-  const { world } = outcomes
-  /** Of the attempts of a request, it takes one that `isAlike` to the serial reply, if there is one. */
-  const entriesOf = (run: SerialRun, isAlike: (serial: ValueTree, observed: ValueTree, i: number) => boolean) => {
-    const own = world.repliesOf(run)
-    const pairs = observedRepliesFor(outcome, run, world.entries).flatMap(({ compared }, i) =>
-      compared.length === 0
-        ? []
-        : { serial: own[i]!, observed: compared.find((each) => isAlike(own[i]!, each, i)) ?? compared[0]! },
-    )
-    const stored = world.dataAt(run.state, moment).entries
-    return [
-      [...pairs.map(({ observed }) => observed), ...data.entries],
-      [...pairs.map(({ serial }) => serial), ...stored],
-    ] as const
-  }
-  const isEqual = (a: ValueTree, b: ValueTree) => a.key === b.key
+  const comparison = new EntryComparison(outcomes, outcome, data, moment)
+  const plan = planOfRequests(outcome.requests, () => true)
   const candidates = new Map<string, SerialDifference>()
   let count = 0
-  for (const run of world.runs.search(
-    planOfRequests(outcome.requests, () => true),
-    NO_EARLY_TIMERS,
-  )) {
-    const difference = exactDifference(run, ...entriesOf(run, isEqual))
-    const key = JSON.stringify([
-      run.done.length,
-      ...[difference.observed, difference.serial].map((each) => each.map(({ key }) => key)),
-    ])
-    if (!candidates.has(key)) candidates.set(key, difference)
+  for (const run of outcomes.world.runs.search(plan, NO_EARLY_TIMERS)) {
+    getOrInsert(candidates, outcomes.keyOf(run, moment), () => comparison.exactDifference(run))
     if (++count === CANDIDATES_MAX) break
   }
   const finalists = [...candidates.values()].sort(nearestFirst).slice(0, FINALISTS_MAX)
-  const [nearest] = finalists
-    .map(({ run }): SerialDifference => {
-      const matcher = outcomes.matcherOf(run, moment, data, 'form')
-      const observed = [...entriesOf(run, (_, reply, i) => matcher.matchesAlone(matcher.outcome.replies[i]!, reply))[0]]
-      const { replies, data: stored } = matcher.outcome
-      const isCompared = observedRepliesFor(outcome, run, world.entries).map(({ compared }) => compared.length > 0)
-      const own = [...replies.filter((_, i) => isCompared[i]), ...stored.items] as Entry[]
-      const exact = exactDifference(run, observed, own)
-      const unpaired = [...exact.observed]
-      const serial = exact.serial.filter((entry) => {
-        const partner = unpaired.findIndex((each) => matcher.matchesAlone(entry, each))
-        return partner < 0 || unpaired.splice(partner, 1).length === 0
-      })
-      return { run, observed: unpaired, serial }
-    })
-    .sort(nearestFirst)
-  if (sizeOf(nearest!) > 0) return nearest!
-
-  // Each entry has a counterpart, so the difference lies in how generated values relate.
-  const { run } = nearest!
-  const [observed, serial] = entriesOf(run, isEqual)
-  const timed = outcomes.withoutCollision(run)
-  if (timed !== undefined) return { ...exactDifference(run, observed, timed), remark: COLLISION }
-  const own = world.repliesOf(run)
-  const retried = observedRepliesFor(outcome, run, world.entries).flatMap(({ successes }, i) =>
-    successes.some(({ key }) => key !== successes[0]!.key) ? { successes, serial: own[i]! } : [],
-  )
-  if (retried.length === 0) return exactDifference(run, observed, serial)
-  return {
-    run,
-    observed: retried.flatMap(({ successes }) => successes),
-    serial: retried.map((each) => each.serial),
-    remark: OTHER_ID,
-  }
+  const nearest = finalists.map(({ run }) => comparison.difference(run)).sort(nearestFirst)[0]!
+  return sizeOf(nearest) > 0 ? nearest : comparison.relationDifference(nearest.run)
 }

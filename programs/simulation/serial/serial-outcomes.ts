@@ -66,7 +66,7 @@ export class SerialOutcomes {
   }
 
   /**
-   * If the run stores more when time passes between its requests, returns what it then stores and replies. One of them has
+   * If the run stores more when time passes between its requests, returns what it then stores. One of them has
    * overwritten what another stored under the same time.
    */
   withoutCollision(run: SerialRun): readonly Entry[] | undefined {
@@ -74,7 +74,7 @@ export class SerialOutcomes {
     if (twin === undefined) return undefined
     const { entries } = twin.world.dataAt(twin.run.state)
     const hasMore = entries.length > this.world.dataAt(run.state).entries.length
-    return hasMore ? [...twin.world.repliesOf(twin.run), ...entries] : undefined
+    return hasMore ? entries : undefined
   }
 
   /** The default run of each client's part of this one. */
@@ -130,7 +130,7 @@ export class SerialOutcomes {
     }
   }
 
-  private treeOf(world: SerialWorld, run: SerialRun, moment: Moment): OutcomeTree {
+  treeOf(world: SerialWorld, run: SerialRun, moment: Moment): OutcomeTree {
     const data = moment === 'replies' ? NO_DATA : world.dataAt(run.state, moment).tree
     return { replies: world.repliesOf(run), data }
   }
@@ -142,7 +142,7 @@ export class SerialOutcomes {
   }
 
   /** Many schedules have one outcome, and share the twins of the first. */
-  private keyOf(run: SerialRun, moment: Moment): string {
+  keyOf(run: SerialRun, moment: Moment): string {
     const { replies, data } = this.treeOf(this.world, run, moment)
     return `${moment} ${[...replies, data].map(({ key }) => this.texts.of(key))}`
   }

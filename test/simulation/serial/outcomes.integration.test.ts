@@ -1,7 +1,7 @@
 /** Which differences from a serial run count: generated values, later timers, retries and refusals. */
 import { createRequire } from 'node:module'
 import { describe, expect, test } from 'vitest'
-import { exhaust } from '../../../api/index.js'
+import { check, exhaust } from '../../../api/index.js'
 import { suite } from '../../../index.js'
 import {
   behavesSerially,
@@ -24,13 +24,22 @@ const SETUP = `create table show (free int, taken text, closes timestamptz); ins
 const post = (path: string) => request(`POST /${path}`)
 const race = (route: string, [one, other] = ['ann', 'bob']) => [[post(`${route}/${one}`)], [post(`${route}/${other}`)]]
 
-/** Returns the verdict, and all that the report says. */
-async function search(options: object, env = {}, property = behavesSerially()): Promise<[string, string]> {
+function checksOf(options: object, env = {}, property = behavesSerially()) {
   const api = httpService({ entry: new URL('theatre.mjs', import.meta.url), env })
   const roles = { api, db: postgres({ setup: SETUP }) }
-  const theatre = simulation({ name: 'theatre', roles, bounds: { timeout: 0 }, ...options } as never)
-  const result = await exhaust(suite(theatre, [property]), { workers: 1 })
-  return [result.properties[0]!.verdict, JSON.stringify(result)]
+  return suite(simulation({ name: 'theatre', roles, bounds: { timeout: 0 }, ...options } as never), [property])
+}
+
+/** Returns the verdict, and all that the report says. */
+async function search(...args: Parameters<typeof checksOf>): Promise<[string, string]> {
+  const result = await exhaust(checksOf(...args), { workers: 1 })
+  return [result.properties[0]!.verdict, JSON.stringify([result, result.traces])]
+}
+
+/** For services with a periodic job, which must be followed from every final state. */
+async function sample(...args: Parameters<typeof checksOf>): Promise<[string, string]> {
+  const result = await check(checksOf(...args), { workers: 1, runs: 6, states: 0, guided: 0 })
+  return [result.targets[0]!.properties[0]!.verdict, JSON.stringify(result)]
 }
 
 const outcome = (verdict: string, words: string) => [verdict, expect.stringMatching(words)]
@@ -49,13 +58,12 @@ describe('a generated value', () => {
       'main.cjs': `
         const cache = new (require(${JSON.stringify(createRequire(import.meta.url).resolve('ioredis'))}))('redis://cache')
         const pool = require('crypto').randomBytes(64).toString('base64url').match(/.{7}/g)
-        require('http').createServer(async (req, res) => {
-          await cache.ping()
+        const server = require('http').createServer(async (req, res) => {
           const id = pool.pop()
-          await cache.ping()
           await cache.hset('order:' + id, 'who', req.url, 'place', await cache.incr('count'))
           res.end(id)
-        }).listen(3000)`,
+        })
+        cache.ping().then(() => server.listen(3000))`,
     })
     const roles = { api: httpService({ entry }), cache: redis() }
     expect((await search({ roles, workload: race('order') }))[0]).toBe('valid')
@@ -91,14 +99,14 @@ describe('a later timer', () => {
   })
 
   test('that deletes all data does not make a pass vacuous, whenever it fires', async () => {
-    expect((await search({ workload: race('holdEach'), bounds: { timeout: 1 } }, { JOB: 'cleanup' }))[0]).toBe('valid')
+    expect((await sample({ workload: race('holdEach'), bounds: { timeout: 1 } }, { JOB: 'cleanup' }))[0]).toBe('valid')
   })
 
   test.each([
     ['valid', '1000', 'counts as deferred work'],
     ['unknown', '3600000', 'may leave db.show as no serial run does'],
   ])('gives %s if it makes the data serial after %s ms', async (verdict, PERIOD_MS, words) => {
-    expect(await search({ workload: race('count') }, { JOB: 'recount', PERIOD_MS })).toEqual(outcome(verdict, words))
+    expect(await sample({ workload: race('count') }, { JOB: 'recount', PERIOD_MS })).toEqual(outcome(verdict, words))
   })
 })
 

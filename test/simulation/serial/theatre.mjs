@@ -48,7 +48,10 @@ const routes = {
 
   hold: holdAfterCheck,
   holdEach: (who) => sql('insert into hold values ($1, $2)', who, new Date(Date.now() + 600_000)),
-  count: (who) => insertPayment(who, '').then(() => loseUpdate('free', (free) => free - 1)),
+  async count(who) {
+    const [{ free }] = await sql('with paid as (insert into payment values ($1)) select free from show', who)
+    await sql('update show set free = $1', free - 1)
+  },
 
   async payWithOwnId(key) {
     const id = randomUUID()
