@@ -14,6 +14,8 @@ import type { RequestDetails } from './request.js'
 import { fillPlaceholders, partOfResponse, placeholdersIn } from './saved-values.js'
 
 export const CLIENTS_ROLE = 'clients'
+/** The caller of the steps of the option `before`, and the owner of the values that they save. */
+export const BEFORE = 'before'
 
 const ClientsState = Record({
   /** JSON text, by client and name, as in `client1.id`. */
@@ -40,12 +42,13 @@ interface RelayedOperation {
 function invoke(state: ClientsState, { id, client, f, value, to }: RelayedOperation, context: NodeContext) {
   const details = toJson(value ?? {}) as RequestDetails
   const { save = {}, ...sent } = details
-  const missing = placeholdersIn([f, sent]).find((name) => !state.saved.has(`${client}.${name}`))
+  const savedAs = (name: string) => state.saved.get(`${client}.${name}`) ?? state.saved.get(`${BEFORE}.${name}`)
+  const missing = placeholdersIn([f, sent]).find((name) => savedAs(name) === undefined)
   if (missing !== undefined) {
     const error = `not sent, since no earlier reply had a value for {{${missing}}}`
     return new Transition(state.deleteIn(['awaited', client]), [{ effect: 'fail', operation: id, error }])
   }
-  const filled = fillPlaceholders(f, details, (name): Json => JSON.parse(state.saved.get(`${client}.${name}`)!))
+  const filled = fillPlaceholders(f, details, (name): Json => JSON.parse(savedAs(name)!))
   const call = callMessageOf({ kind: 'request', to, id, method: 'fetch', args: [encodeRequest(...filled, to)] })
   const next = state
     .setIn(['awaited', client], JSON.stringify({ id, save } satisfies Awaited))
@@ -69,6 +72,12 @@ function reply(state: ClientsState, message: ReplyMessage) {
   const results = failure !== undefined && { results: { returnedFailures: { [id]: failure }, routes: [] } }
   return Object.assign(new Transition(next, [completion]), results)
 }
+
+/** The first state of the node, with the values that `before` has saved for all clients. */
+export const clientsStateWith = (shared: ReadonlyMap<string, Json>): ClientsState =>
+  ClientsState({
+    saved: ImmutableMap(Array.from(shared, ([name, value]) => [`${BEFORE}.${name}`, JSON.stringify(value)] as const)),
+  })
 
 export const clientsRoleOf = (lines: readonly string[]): ErasedRole => ({
   reliable: true,
