@@ -68,13 +68,12 @@ export function uniqueWarnings(warnings: readonly ModelWarning[]): ModelWarning[
   const sorted = [...new Map(warnings.map((warning) => [formatWarning(warning), warning])).values()].sort(
     (a, b) => compare(a.file, b.file) || a.line - b.line || compare(a.message, b.message),
   )
-  // A discarded update may be found both in the source and at run time.
-  const isSameUpdate = (a: ModelWarning, b: ModelWarning): boolean => a.code === 'dropped-update' && a.line === b.line
-  // A string that is computed has many near misses, and one suggestion is enough.
-  const isSameText = (a: ModelWarning, b: ModelWarning): boolean =>
-    a.code === 'misspelt-text' && a.line === b.line && a.column === b.column
+  // A discarded update may be found both in the source and at run time, and a computed string has many near misses.
   const repeats = (a: ModelWarning, b: ModelWarning): boolean =>
-    b.code === a.code && a.file === b.file && (isSameUpdate(a, b) || isSameText(a, b))
+    (a.code === 'dropped-update' || a.code === 'misspelt-text') &&
+    b.code === a.code &&
+    a.file === b.file &&
+    a.line === b.line
   return sorted.filter((warning, i) => !sorted.slice(0, i).some((earlier) => repeats(earlier, warning)))
 }
 

@@ -165,11 +165,14 @@ function partOf(recorded: RecordedTransactions, evidence: IsolationEvidence, cre
   const cited = new Set<number>()
   const explanation = explainWithCitations((cite) => {
     const namer = createNamer(cite)
-    const transaction: typeof namer.transaction = (index) => {
-      cited.add(index)
-      return namer.transaction(index)
+    const recording: typeof namer = {
+      ...namer,
+      transaction(index) {
+        cited.add(index)
+        return namer.transaction!(index)
+      },
     }
-    return explainIsolation(evidence, { ...namer, transaction })
+    return explainIsolation(evidence, recording)
   })
   const rows = transactions.map((each) => rowOf(recorded, each))
   const hasProof = (evidence.flaw ?? evidence.contradiction) !== undefined
