@@ -47,7 +47,12 @@ function rowsText(rows: ReturnType<typeof liveLeaders>[number]['rows']): string 
   return each.length === 0 ? 'nothing' : each.join(', ')
 }
 
-const explainRows = (view: View) => liveLeaders(view).map(({ id, rows }) => `${id} holds ${rowsText(rows)}.`)
+function explainRows(view: View): string[] {
+  const leaders = liveLeaders(view)
+  const texts = leaders.map(({ rows }) => rowsText(rows))
+  if (texts.length > 1 && new Set(texts).size === 1) return [`Every live leader holds ${texts[0]}.`]
+  return leaders.map(({ id }, i) => `${id} holds ${texts[i]}.`)
+}
 
 const operations = (view: View) => operationSpans(view).map((span) => ({ ...span, key: String(span.key ?? 'cart') }))
 

@@ -5,13 +5,19 @@ import { project } from './project.js'
 
 const SHARED = 'at most one process holds the lock'
 const LEAK = 'a lock that nobody holds is free'
+const UNAWARE = 'a late holder learns that the lock is lost'
 const DISTURBED = "a late process leaves its successor's lock alone"
+
+const OWN_FILES: Record<string, string> = {
+  'pooled-advisory-lock': 'server: postgres()',
+  'majority-lock': 'servers: 3, leaseMs: 3000',
+}
 
 function check(target: string) {
   const [name, ...flags] = target.split(' ') as [string, ...string[]]
   const options =
-    name === 'pooled-advisory-lock'
-      ? `file: '${name}.ts', server: postgres()`
+    name in OWN_FILES
+      ? `file: '${name}.ts', ${OWN_FILES[name]}`
       : `file: 'planted-locks.ts', env: { PLANTED: '${name}' }, leaseMs: 3000,
          renews: ${name.startsWith('renewal')}, limit: ${name.startsWith('semaphore') ? 2 : 1}`
   const text = `import { distributedLock, postgres } from 'faultline/simulation'
@@ -34,7 +40,7 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['counts-retries', LEAK, /released.*a new process is refused.*breaks/],
   ['renewal-extends', DISTURBED, /extends or retakes the lock/],
   ['renewal-retakes', DISTURBED, /Once it resumes/],
-  ['renewal-is-silent', 'a late holder learns that the lock is lost', /still not called lost/],
+  ['renewal-is-silent', UNAWARE, /still not called lost/],
   ['renewal-goes-on', LEAK, /released.*a new process is refused/],
   ['semaphore-counts-first', 'at most 2 processes hold the lock', /hold the lock at once/],
   ['refusal-prolongs --config pause', LEAK, /each attempt of theirs prolongs it/],
@@ -42,6 +48,10 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['semaphore-first-lease --config pause', 'at most 2 processes hold the lock', /so 3 hold it within their leases/],
   ['takes-over-blindly --config takeover', SHARED, /app2 and app3 hold the lock at once/],
   ['renewal-first-term-only --config second-term', SHARED, /runs out unnoticed/],
+  ['renewal-takes-free-lock --config pause', UNAWARE, /The lock is released again/],
+  ['renewal-remembers-holding --config pause', SHARED, /acquires the lock again at once/],
+  ['renewal-ends-with-demotion --config pause', SHARED, /that lease runs out unnoticed/],
+  ['majority-lock --config pause', 'tokens follow the order of acquisition', /its release is slow to reach/],
   ['pooled-advisory-lock', LEAK, /released.*a new process is refused/],
 ]
 

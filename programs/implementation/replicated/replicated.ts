@@ -122,6 +122,7 @@ function gapsOf(type: AnyReplicatedType): string[] {
     [!diff, 'sync by version (needs version and diff)'],
     [true, `more than ${replicas} replicas with ${updatesEach} updates each`],
     [apply && delivery === 'any', 'the value of a replica while it lacks an earlier update'],
+    [true, 'overlapping calls to one replica'],
     [true, 'callbacks of setInterval'],
   ]
   return gaps.flatMap(([isLeftOut, what]) => (isLeftOut ? what : []))

@@ -2,7 +2,7 @@
 import { guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, type RestingNode } from '../../../kernel/index.js'
 import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
-import { IdleProbe } from '../nodes/idle-probe.js'
+import { IdleProbe, type Send } from '../nodes/idle-probe.js'
 import { ProgramState } from '../nodes/node-state.js'
 import type { NodeContext } from '../nodes/program.js'
 import { ProgramHandlers } from '../nodes/program-role.js'
@@ -20,6 +20,7 @@ export const showOf = (state: unknown): LockShow => (state as ProgramState).show
 export class LockProbe extends IdleProbe {
   private readonly handlers: ProgramHandlers
   private newcomerCount = 0
+  private delayedLink: { readonly from: string; readonly to: string } | undefined
 
   constructor(
     { program, roles }: SimulatedPrograms,
@@ -53,6 +54,15 @@ export class LockProbe extends IdleProbe {
   deliverAll(messages: AnyView['inFlight']): void {
     for (const { from, to, message } of messages) this.network.push({ effect: 'send', from, to, message })
     this.settle()
+  }
+
+  /** Later messages on this link do not arrive before the probe ends. */
+  delayMessages(from: string, to: string): void {
+    this.delayedLink = { from, to }
+  }
+
+  protected override deliver(send: Send): void {
+    if (send.from !== this.delayedLink?.from || send.to !== this.delayedLink.to) super.deliver(send)
   }
 
   /** Fires the timers of one process that are due by `tick`, while the time of the servers stands still. */

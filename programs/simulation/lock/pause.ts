@@ -11,6 +11,8 @@ import { type LockSettings, ticksPastLease } from './types.js'
 const PAUSED = 'app'
 /** Within the first lease. A tick later that has ended, and the leases that begin here have not. */
 const LATER_HOLDERS_TICK = 1.5
+/** Servers see only the start of a tick, so a whole further tick could end a lease that was renewed in time. */
+const TICKS_JUST_PAST_LEASE = 2.25
 
 export class PauseRules {
   constructor(private readonly settings: LockSettings) {}
@@ -45,10 +47,44 @@ export class PauseRules {
     return `If ${PAUSED} crashes here, and any requests in flight are lost, others cannot acquire the lock, even after the lease${cause}.`
   }
 
-  /** The holders of a semaphore need not begin together, so the end of one lease must free only one slot. */
   excess(view: AnyView): string | undefined {
+    if (!this.holds(view)) return undefined
+    return this.staggeredExcess(view) ?? this.reacquisition(view) ?? this.lapseAfterLoss(view)
+  }
+
+  /** A client that remembers its holding must not answer a later `acquire` from that memory. */
+  private reacquisition(view: AnyView): string | undefined {
+    const { inFlight } = view
+    for (const releases of [true, false]) {
+      const isShared = this.afterPause(view, (probe) => {
+        this.resume(probe, inFlight)
+        if (releases) probe.release(PAUSED)
+        return !['holds', 'releasing'].includes(probe.showOf(PAUSED).status!) && probe.admitsNewcomer(PAUSED)
+      })
+      if (isShared)
+        return this.story(`It resumes, ${releases ? 'releases' : 'calls lost'}, and acquires the lock again at once.`)
+    }
+    return undefined
+  }
+
+  private lapseAfterLoss(view: AnyView): string | undefined {
+    if (!this.settings.renews) return undefined
+    const { inFlight } = view
+    const isShared = this.afterPause(view, (probe, successors) => {
+      this.resume(probe, inFlight)
+      for (const id of [PAUSED, ...successors]) probe.release(id)
+      if (probe.acquire(PAUSED).status !== 'holds') return false
+      probe.pass(probe.advance + TICKS_JUST_PAST_LEASE)
+      return successors.every(() => probe.admitsNewcomer()) && probe.showOf(PAUSED).status === 'holds'
+    })
+    if (!isShared) return undefined
+    return this.story('All release, and it acquires the lock again, but that lease runs out unnoticed.')
+  }
+
+  /** The holders of a semaphore need not begin together, so the end of one lease must free only one slot. */
+  private staggeredExcess(view: AnyView): string | undefined {
     const { limit } = this.settings
-    if (limit === 1 || !this.holds(view)) return undefined
+    if (limit === 1) return undefined
     const isExceeded = this.afterLease(view, (probe) => {
       probe.advance = LATER_HOLDERS_TICK
       const later = Array.from({ length: limit - 1 }, () => probe.startNewcomer())
@@ -90,13 +126,41 @@ export class PauseRules {
       probe.runTimers(PAUSED, probe.advance + leaseTicks, holds)
       return holds()
     }
-    if (!this.holds(view) || !this.afterPause(view, isUnaware)) return undefined
-    return this.story('It resumes, but a whole lease later it has still not called lost.')
+    if (!this.holds(view)) return undefined
+    const ending = 'resumes, but a whole lease later it has still not called lost.'
+    if (this.afterPause(view, isUnaware)) return this.story(`It ${ending}`)
+    const isUnawareOfFreeLock = this.afterPause(view, (probe, successors) => {
+      for (const id of successors) probe.release(id)
+      return isUnaware(probe)
+    })
+    return isUnawareOfFreeLock ? this.story(`The lock is released again. Then ${PAUSED} ${ending}`) : undefined
   }
 
   /** With several holders, a late one may rightly draw its token after another's. */
   misorderedToken(view: AnyView): string | undefined {
     if (this.settings.limit > 1) return undefined
+    return this.lateToken(view) ?? this.tokenAfterPartialRelease(view)
+  }
+
+  /** With several servers, two holders may get their tokens from different majorities. */
+  private tokenAfterPartialRelease(view: AnyView): string | undefined {
+    const servers = view.ids.server!
+    for (const server of servers.length > 1 ? servers : []) {
+      const flaw = this.afterLease(view, (probe) => {
+        const [first, second] = [probe.startNewcomer(), probe.startNewcomer()]
+        const { token } = probe.acquire(first)
+        probe.delayMessages(first, server)
+        probe.release(first)
+        const next = probe.admitsNewcomer(second) ? probe.showOf(second).token : undefined
+        if (token === undefined || next === undefined || BigInt(next) > BigInt(token)) return undefined
+        return `That one has the token ${token}, and its release is slow to reach ${server}. The next holder gets ${next}.`
+      })
+      if (flaw !== undefined) return this.story(flaw)
+    }
+    return undefined
+  }
+
+  private lateToken(view: AnyView): string | undefined {
     const { inFlight } = view
     return this.afterPause(view, (probe, [successor]) => {
       this.resume(probe, inFlight)

@@ -16,7 +16,7 @@ function noteGaps({ limit, leaseMs, renews, hasToken }: LockSettings): void {
     ...(leaseMs === undefined ? ['expiry (needs leaseMs)'] : []),
     ...(renews ? [] : ['renewal (needs renews)']),
     `more than ${limit + (leaseMs === undefined ? 1 : 2)} processes, or concurrent calls in one`,
-    ...(leaseMs === undefined ? [] : ['anything that takes more than two leases']),
+    ...(leaseMs === undefined ? [] : ['most runs that take more than two leases']),
     'servers that fail',
     'clocks that drift',
   ]

@@ -26,7 +26,7 @@ export const MS_PER_ADVANCE = 1000
 /** The characters of code whose loading counts as one step. */
 const CODE_PER_STEP = 50_000
 
-type Send = Extract<ErasedEffect, { effect: 'send' }> & { readonly from: string }
+export type Send = Extract<ErasedEffect, { effect: 'send' }> & { readonly from: string }
 type Handler = (...args: unknown[]) => Transition<unknown> | Choice<unknown>
 
 export function areTimersIdle(
@@ -233,7 +233,7 @@ export class IdleProbe {
     return isUp && isProgramState(state) ? this.program.stepOf(state.step, context as NodeContext).timers : []
   }
 
-  private deliver({ from, to, message }: Send): void {
+  protected deliver({ from, to, message }: Send): void {
     const node = this.nodes.find(({ id, role, isUp }) => id === to || (role === to && isUp))
     // A node that is down in a resting state never restarts.
     if (!node?.isUp) return

@@ -23,7 +23,7 @@ interface Commands {
 export function connect({ hosts: [host], self, lost }: LockContext): LockClient {
   const planted = process.env.PLANTED!
   const redis = new Redis({ host })
-  let [owner, attempts] = ['', 0]
+  let [owner, attempts, isDemoted] = ['', 0, false]
   const ifOwner = (command: string, key = 'lock') =>
     redis.eval(`return redis.call('get', KEYS[1]) == ARGV[1] and redis.call(${command})`, 1, key, owner)
   const isOwner = async () => (await redis.get('lock')) === owner
@@ -53,6 +53,9 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
     'renewal-extends': { renew: async () => (await isOwner()) && redis.pexpire('lock', LEASE_MS) },
     'renewal-retakes': { renew: () => redis.set('lock', owner, 'PX', LEASE_MS) },
     'renewal-first-term-only': { renew: async () => attempts > 1 || renew() },
+    'renewal-takes-free-lock': { renew: async () => (await renew()) || take() },
+    'renewal-remembers-holding': { renew, take: async () => (isDemoted && results.at(-1)) || take() },
+    'renewal-ends-with-demotion': { renew: async () => isDemoted || renew() },
     'renewal-is-silent': { renew: () => renew().then(() => true) },
     'renewal-goes-on': { renew: async () => (await renew()) || take() },
     'semaphore-correct': { take: () => redis.eval(TAKE_SLOT, 0, owner), free: freeSlot },
@@ -65,12 +68,17 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
   }
   const commands: Commands = { take, free, ...changes[planted] }
   let renewal: NodeJS.Timeout | undefined
+  async function renewOrDemote(): Promise<void> {
+    if (await commands.renew!()) return
+    isDemoted = true
+    lost()
+  }
   return {
     async acquire() {
       owner = planted === 'constant-token' ? 'locked' : `${self} ${++attempts}`
       const handle = await commands.take()
       results.push(handle)
-      if (handle && commands.renew) renewal = setInterval(async () => (await commands.renew!()) || lost(), LEASE_MS / 3)
+      if (handle && commands.renew) renewal = setInterval(renewOrDemote, LEASE_MS / 3)
       return handle
     },
     async release(handle) {
