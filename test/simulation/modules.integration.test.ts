@@ -21,6 +21,12 @@ test.each(['__dirname', '__filename', "require('node:path').sep"])('only CommonJ
   expect(outcomeOf('', expression, { 'package.json': {} })).toMatch(/^ok "\//)
 })
 
+test('a CommonJS module knows its location, and stays strict', () => {
+  const text = `'use strict'
+    module.exports = [module.filename === __filename, module.path === __dirname, (function () { return !this })()]`
+  expect(outcomeOf("import facts from './facts.cjs'", 'facts', { 'facts.cjs': text })).toBe('ok [true,true,true]')
+})
+
 test('an ES module may test for these variables, or declare them', () => {
   const head = `import { createRequire } from 'node:module'
     const require = createRequire(import.meta.url)

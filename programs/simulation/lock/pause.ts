@@ -56,12 +56,14 @@ export class PauseRules {
   private reacquisition(view: AnyView): string | undefined {
     const { inFlight } = view
     for (const releases of [true, false]) {
-      const isShared = this.afterPause(view, (probe) => {
-        this.resume(probe, inFlight)
-        if (releases) probe.release(PAUSED)
-        return !['holds', 'releasing'].includes(probe.showOf(PAUSED).status!) && probe.admitsNewcomer(PAUSED)
-      })
-      if (isShared)
+      const admits = (id?: string) =>
+        this.afterPause(view, (probe) => {
+          this.resume(probe, inFlight)
+          if (releases) probe.release(PAUSED)
+          return !['holds', 'releasing'].includes(probe.showOf(PAUSED).status!) && probe.admitsNewcomer(id)
+        })
+      // If anyone is admitted, the process has freed its successor's lock, which another property reports.
+      if (admits(PAUSED) && !admits())
         return this.story(`It resumes, ${releases ? 'releases' : 'calls lost'}, and acquires the lock again at once.`)
     }
     return undefined

@@ -77,13 +77,26 @@ export class ModulePaths {
   locateModules(code: string): string {
     const known = new Set(this.files)
     let path = FLAT_PATH
-    return code.replace(/^\/\/ (.+)$|__faultline_(url|filename|dirname)__/gm, (text, file?: string, kind?: string) => {
-      if (kind === 'url') return escapeInLiteral(`file://${encodeURI(path).replace(/[#?]/g, encodeURIComponent)}`)
-      if (kind !== undefined) return escapeInLiteral(kind === 'dirname' ? posix.dirname(path) : path)
-      if (known.has(file!)) path = this.pathOf(file!)
-      return text
-    })
+    const marked = code.replace(COMMONJS_MODULE, withModuleLocation)
+    return marked.replace(
+      /^\/\/ (.+)$|__faultline_(url|filename|dirname)__/gm,
+      (text, file?: string, kind?: string) => {
+        if (kind === 'url') return escapeInLiteral(`file://${encodeURI(path).replace(/[#?]/g, encodeURIComponent)}`)
+        if (kind !== undefined) return escapeInLiteral(kind === 'dirname' ? posix.dirname(path) : path)
+        if (known.has(file!)) path = this.pathOf(file!)
+        return text
+      },
+    )
   }
+}
+
+/** The head of the function in which the bundler wraps a CommonJS module, its name for `module`, and its body. */
+const COMMONJS_MODULE = /^( {2}".+"\(\w+, (\w+)\) \{(?:\n +"use strict";)?)$([\s\S]*?^\}\);$)/gm
+
+/** The bundler's `module` has only `exports`. */
+function withModuleLocation(text: string, head: string, name: string, body: string): string {
+  if (!new RegExp(`\\b${name}\\.(filename|path)\\b`).test(body)) return text
+  return `${head} ${name}.filename = ${LOCATION_MARKERS.__filename}; ${name}.path = ${LOCATION_MARKERS.__dirname};${body}`
 }
 
 const escapeInLiteral = (text: string): string => text.replace(/[\\'"`$]/g, '\\$&')

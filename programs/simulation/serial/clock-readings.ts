@@ -10,7 +10,7 @@ export interface ClockReadings {
   readonly leadMs: number
 }
 
-const SECOND_MS = 1_000
+export const SECOND_MS = 1_000
 /** The units to which programs round a time. */
 const UNITS_MS = [SECOND_MS, 60_000, 3_600_000, 86_400_000]
 

@@ -1,12 +1,21 @@
 /** Searches for a renaming of the generated values under which a template equals an observed outcome. */
 import { Map as ImmutableMap } from 'immutable'
-import { type ClockReadings, latestReadingOf, timesAgree } from './clock-readings.js'
+import { type ClockReadings, latestReadingOf, SECOND_MS, timesAgree } from './clock-readings.js'
 import { FIELD } from './entries.js'
 import type { GeneratedValue } from './generated-values.js'
 import { UndecidedComparison } from './stored-data.js'
 import type { OutcomeTree, Template } from './template.js'
 import { isNumber, parseTime, TOKEN_CHARACTER } from './text-changes.js'
-import { BAG, isLeaf, leavesOf, type ValueBranch, type ValueLeaf, type ValueTree, withoutEqual } from './value-tree.js'
+import {
+  BAG,
+  commonEndsOf,
+  isLeaf,
+  leavesOf,
+  type ValueBranch,
+  type ValueLeaf,
+  type ValueTree,
+  withoutEqual,
+} from './value-tree.js'
 
 /**
  * - `strict`: a match shows that the outcomes are equivalent.
@@ -50,6 +59,30 @@ function hasFormOf({ samples, source }: GeneratedValue, text: string): boolean {
   if (text.length < Math.min(...lengths) - slack || text.length > Math.max(...lengths) + slack) return false
   const isOfToken = (character: string) => TOKEN_CHARACTER.test(character)
   return [...text].every(isOfToken) || samples.some((sample) => ![...sample].every(isOfToken))
+}
+
+/**
+ * Times that are also equal while the clock drifts are copies of one reading, so their counterparts must be equal too.
+ * `undefined` for a rounded time, which may be equal by coincidence.
+ */
+function readingKeyOf({ samples, text }: GeneratedValue): string | undefined {
+  const isExact = samples.some((sample) => (parseTime(sample)! - parseTime(text)!) % SECOND_MS)
+  return isExact ? `reading ${samples}` : undefined
+}
+
+/**
+ * The ends of a random token that no experiment has changed may be data, such as a counter before a random suffix.
+ * A single character at the edge of a word is too often equal by chance.
+ */
+function keepsConstantEnds(leaf: ValueLeaf, value: GeneratedValue, text: string): boolean {
+  const { samples, source, kind, start, end } = value
+  if (source !== 'randomness' || kind === 'stamp' || kind === 'chance') return true
+  const ends = samples.slice(1).map((sample) => commonEndsOf(value.text, sample))
+  const [head, tail] = [leaf.text[start - 1], leaf.text[end]].map((neighbour = '', side) => {
+    const length = Math.min(...ends.map((each) => each[side]!))
+    return length > 1 || /[a-z\d]/i.test(neighbour) ? length : 0
+  })
+  return text.startsWith(value.text.slice(0, head)) && text.endsWith(value.text.slice(value.text.length - tail!))
 }
 
 /** Whether each list can get a member of its own (Kuhn's algorithm). */
@@ -216,17 +249,20 @@ export class Matcher {
   }
 
   private bind(
-    { name }: ValueLeaf,
+    own: ValueLeaf,
     value: GeneratedValue,
     text: string,
     renaming: ValueRenaming,
   ): ValueRenaming | undefined {
-    const { kind } = value
+    const [{ name }, { kind }] = [own, value]
     const { serialClock, observedClock, strictness } = this
     if (kind === 'time') {
       const timeMs = parseTime(text)
       const agrees = timeMs !== undefined && timesAgree(timeMs, observedClock, parseTime(value.text)!, serialClock)
-      return agrees ? renaming : undefined
+      const reading = readingKeyOf(value)
+      if (!agrees || reading === undefined) return agrees ? renaming : undefined
+      const { pairs } = renaming
+      return (pairs.get(reading) ?? text) === text ? { ...renaming, pairs: pairs.set(reading, text) } : undefined
     }
     const [isSame, { pairs }] = [text === value.text, renaming]
     const [forward, backward] = [keyOf(value), `>${value.source} ${text}`]
@@ -236,6 +272,8 @@ export class Matcher {
     if (this.isTolerant && (kind === 'chance' || (kind === 'code' && isPossible)))
       return { ...noted(kind === 'code' ? 'codes' : 'doubts'), pairs: pairs.set(forward, text) }
     if (!isSame && !isPossible) return undefined
+    if (strictness !== 'form' && !keepsConstantEnds(own, value, text))
+      return this.isTolerant ? noted('doubts') : undefined
     if (kind === 'stamp' && latestReadingOf(serialClock) + latestReadingOf(observedClock) > 0) return renaming
     // A value that was there from the start has not been generated since.
     const mustBeFresh = !isSame && kind !== 'chance' && value.source === 'randomness' && strictness !== 'form'

@@ -73,6 +73,10 @@ describe('a generated value', () => {
     expect(await search({ workload: race('seats', ['14D', '15E']) })).toEqual(outcome('invalid', 'db.show: '))
   })
 
+  test('does not hide a counter that is joined to it', async () => {
+    expect(await search({ workload: race('numbered') })).toEqual(outcome('unknown', 'db.payment.key'))
+  })
+
   test('is named, and not renamed, if it is an amount', async () => {
     expect(await search({ workload: race('prize') })).toEqual(outcome('unknown', 'chance or time.*db.show.free'))
   })
@@ -81,6 +85,10 @@ describe('a generated value', () => {
 describe('the clock', () => {
   test('does not excuse a lost update of 100 ms', async () => {
     expect((await search({ workload: race('extend') }))[0]).toBe('invalid')
+  })
+
+  test('gives one reading to all who copy it', async () => {
+    expect((await search({ workload: race('closeOnce') }))[0]).toBe('invalid')
   })
 
   test('advances between serial requests', async () => {

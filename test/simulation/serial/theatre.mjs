@@ -40,6 +40,14 @@ const routes = {
       token: randomBytes(9).toString('base64'),
     }
   },
+  async numbered(who) {
+    const [{ count }] = await sql('select count(*) from payment')
+    await insertPayment(`T000${count}${randomBytes(4).toString('hex')}`, who)
+  },
+  async closeOnce() {
+    const [show] = await sql('select closes from show')
+    return show.closes ? show : (await sql('update show set closes = clock_timestamp() returning closes'))[0]
+  },
   seats: (seat) => loseUpdate('taken', (taken) => taken + seat),
   prize: () => loseUpdate('free', (free) => free + randomInt(1_000, 9_000)),
   extend: () => loseUpdate('closes', (closes) => new Date(Number(closes ?? Date.now()) + 100)),

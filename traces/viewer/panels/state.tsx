@@ -11,7 +11,7 @@ import type { TraceView } from '../view.js'
 import { FieldGrid } from './field-grid.js'
 import { InFlight } from './in-flight.js'
 import { modelDisplay } from './model-display.js'
-import { ChangeList, ValueTree } from './value.js'
+import { ChangeList, ValueOutline } from './value.js'
 
 export function StatePanel({ view }: { view: TraceView }) {
   const { report } = view
@@ -193,7 +193,7 @@ function Fields({ before, now, mentioned, declared }: FieldsProps & { declared?:
   const hidden = declared === undefined ? undefined : 'role'
   if (now.kind !== 'record' || before.kind === 'leaf') {
     const found = differences(before, now)
-    return <div class="fields">{found.length === 0 ? <ValueTree tree={now} /> : <ChangeList found={found} />}</div>
+    return <div class="fields">{found.length === 0 ? <ValueOutline tree={now} /> : <ChangeList found={found} />}</div>
   }
   const names = [...new Set([...now.entries.keys(), ...before.entries.keys()])]
   names.sort((a, b) => Number(mentioned.has(b)) - Number(mentioned.has(a)))
@@ -239,7 +239,7 @@ function Field({ name, before, now }: { name: string; before: Tree | undefined; 
     <div class={found.length > 0 ? 'field differs' : 'field'}>
       <dt>{escapeControls(name)}</dt>
       <dd>
-        {found.length === 0 || (found[0]!.path.length > 0 && now !== undefined) ? <ValueTree tree={now!} /> : null}
+        {found.length === 0 || (found[0]!.path.length > 0 && now !== undefined) ? <ValueOutline tree={now!} /> : null}
         {found.length > 0 && <ChangeList found={found} />}
       </dd>
     </div>

@@ -8,7 +8,7 @@ const SHORT_MAX = 140
 const LONG_MAX = 20_000
 const DIFFERENCES_MAX = 40
 
-export function ValueTree({ tree }: { tree: Tree }) {
+export function ValueOutline({ tree }: { tree: Tree }) {
   const [isOpen, setOpen] = useState(false)
   const { text, isCut } = treeText(tree, isOpen ? LONG_MAX : SHORT_MAX)
   return (
@@ -31,13 +31,13 @@ export function ChangeList({ found }: { found: readonly Difference[] }) {
           <span class="path">{pathOf(each)}</span>
           {each.type !== 'added' && (
             <del>
-              <ValueTree tree={each.before} />
+              <ValueOutline tree={each.before} />
             </del>
           )}
           {each.type === 'changed' && <span class="arrow"> → </span>}
           {each.type !== 'removed' && (
             <ins>
-              <ValueTree tree={each.after} />
+              <ValueOutline tree={each.after} />
             </ins>
           )}
         </li>

@@ -6,7 +6,7 @@ import { actionWords } from '../../../machine/action-words.js'
 import type { MachinePage } from '../../../report/space.js'
 import type { Sign } from '../../help-dialog.js'
 import { Code, Heading, useSources } from '../../panels/code.js'
-import { ChangeList, ValueTree } from '../../panels/value.js'
+import { ChangeList, ValueOutline } from '../../panels/value.js'
 import { differences } from '../../state/diff.js'
 import { sourcesAt } from '../../state/sources.js'
 import { type Tree, treeOf } from '../../state/tree.js'
@@ -76,7 +76,7 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
                   <td class="value">{isolatedText(actionWords(page.steps[i]!.action ?? 'start'))}</td>
                   <td>
                     {frame.isTable.value || i === 0 ? (
-                      <ValueTree tree={trees[i]!} />
+                      <ValueOutline tree={trees[i]!} />
                     ) : (
                       <ChangeList found={differences(trees[i - 1]!, trees[i]!)} />
                     )}
@@ -130,7 +130,7 @@ export function VariableList({ before, state }: { before: Tree | undefined; stat
           <div key={name} class={`field ${found.length > 0 ? 'differs' : ''}`}>
             <dt>{isolatedText(name)}</dt>
             <dd>
-              {(found.length === 0 || tree.kind !== 'leaf') && <ValueTree tree={tree} />}
+              {(found.length === 0 || tree.kind !== 'leaf') && <ValueOutline tree={tree} />}
               {found.length > 0 && <ChangeList found={found} />}
             </dd>
           </div>

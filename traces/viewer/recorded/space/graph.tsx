@@ -1,7 +1,7 @@
 /** Draws a small state space as a layered graph, with the initial state at the top. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { ValueTree } from '../../panels/value.js'
+import { ValueOutline } from '../../panels/value.js'
 import { differences } from '../../state/diff.js'
 import { type Tree, treeOf } from '../../state/tree.js'
 import { escapeControls, treeText } from '../../state/words.js'
@@ -163,7 +163,7 @@ function Details({ view }: { view: GraphView }) {
               <div key={name} class={`field ${isOther ? 'differs' : ''}`}>
                 <dt>{isolatedText(name)}</dt>
                 <dd>
-                  <ValueTree tree={tree} />
+                  <ValueOutline tree={tree} />
                 </dd>
               </div>
             )
