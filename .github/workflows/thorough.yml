@@ -18,12 +18,12 @@ jobs:
       matrix:
         area: [package, pages, real-code, real-systems, catalogue, searches, commands]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
           cache: npm
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version-file: examples/implementation/etcd/go.mod
           cache-dependency-path: examples/implementation/etcd/go.sum
