@@ -1,4 +1,7 @@
-/** Writes JUnit XML, in the dialect of Maven Surefire that CI servers read. */
+/**
+ * Writes JUnit XML, in the dialect of Maven Surefire that CI servers read. Jenkins' xUnit plug-in rejects a file with any
+ * attribute that its `junit-10.xsd` lacks, such as `skipped` of `testsuites` or `file` of `testcase`.
+ */
 
 export interface JunitProblem {
   readonly element: 'failure' | 'error' | 'skipped'
@@ -23,7 +26,7 @@ export interface JunitSuite {
 }
 
 export function junitXml(suites: readonly JunitSuite[]): string {
-  const totals = totalsOf(
+  const { skipped: _, ...totals } = totalsOf(
     suites.flatMap(({ cases }) => cases),
     suites.reduce((sum, { seconds }) => sum + seconds, 0),
   )
@@ -35,7 +38,7 @@ function suiteLines({ name, file, seconds, properties = {}, cases }: JunitSuite)
   const listed = Object.entries(properties).flatMap(([key, value]) => element('property', { name: key, value }, []))
   const caseLines = ({ name: caseName, problem, output }: JunitCase): string[] =>
     // The properties of a suite share their runs, and so its time.
-    element('testcase', { classname: name, name: caseName, file, time: (seconds / cases.length).toFixed(3) }, [
+    element('testcase', { classname: name, name: caseName, time: (seconds / cases.length).toFixed(3) }, [
       ...(problem === undefined ? [] : [problemLine(problem)]),
       ...(output ? [textElement('system-out', {}, output)] : []),
     ])
