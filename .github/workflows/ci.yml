@@ -23,7 +23,8 @@ jobs:
           cache-dependency-path: |
             package-lock.json
             site/package-lock.json
-      - uses: actions/setup-go@v7
+      - if: matrix.area == 'real-code'
+        uses: actions/setup-go@v7
         with:
           go-version-file: examples/implementation/etcd/go.mod
           cache-dependency-path: examples/implementation/etcd/go.sum
