@@ -7,8 +7,6 @@ import { type AnyProperty, catalogue, isLiveness, propertiesFor } from './index.
 const FAMILIES = /^(raft|multi-paxos|quorum-store|multi-leader|crdt-.*|.*-saga|two-phase-commit|idempotent-sink)$/
 const RUNS_MAX = 10_000
 const BATCH_RUNS = 20
-/** Seeds that reach a protocol's rare bugs early. */
-const SEEDS: Readonly<Record<string, number>> = { raft: 187 }
 
 const bugs = catalogue
   .filter(({ protocol }) => FAMILIES.test(protocol.name))
@@ -20,7 +18,7 @@ test.each(bugs)('%s gets the same verdicts from each property alone as from its 
   const samplerOf = (selected: readonly AnyProperty[]) => new Sampler(protocol, selected, { config })
   const findingsOf = (sampler: Sampler, start: number, count: number) => {
     const open = sampler.properties.map(({ name }) => name)
-    return sampler.batch({ seed: SEEDS[protocol.name] ?? 1, start, count, depth: 200, open }).findings
+    return sampler.batch({ seed: 1, start, count, depth: 200, open }).findings
   }
 
   const catcher = samplerOf(properties.filter(({ name }) => name === caughtBy))

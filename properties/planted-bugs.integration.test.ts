@@ -11,7 +11,7 @@ import { catalogue } from './index.js'
 const RUNS_MAX = 10_000
 const BATCH_RUNS = 20
 /** Seeds that reach a protocol's rare bugs early. */
-const SEEDS: Readonly<Record<string, number>> = { raft: 187, 'raft-lease': 3, 'kafka-replication': 3 }
+const SEEDS: Readonly<Record<string, number>> = { 'raft-lease': 3, 'kafka-replication': 3 }
 
 const bugs = catalogue.flatMap((suite) =>
   suite.variants
