@@ -25,6 +25,8 @@ export const LONG_FILES = [
   'test/soundness/progress',
   'test/soundness/check-laws',
   'test/cli/copied-models',
+  'test/cli/raft-guide',
+  'test/cli/rounds',
   'test/cli/systems-sensitivity',
   'test/cli/claims-safeguards',
   'test/cli/sizes',
@@ -40,6 +42,8 @@ export const LONG_FILES = [
   'explore/exhaust/agreement',
   'explore/engine/cluster/model',
   'systems/audit/command/decide',
+  'test/steps/protocols',
+  'explore/exhaust/long-proofs',
   // These mostly wait for other processes.
   'test/simulation/postgres/published-bugs',
   'test/simulation/frameworks',
@@ -54,6 +58,10 @@ export const LONG_FILES = [
   'test/cli/whole-catalogue',
   'test/cli/mutate',
   'test/cli/shards',
+  'test/implementation/supported-properties',
+  'test/cli/init-service',
+  'test/cli/long-checks',
+  'test/loader/projects',
 ].map((name) => name + SUFFIX)
 
 const SHARED_GROUPS = [
