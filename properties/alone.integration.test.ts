@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { Sampler } from '../explore/sample/sampler.js'
 import { protocolName } from '../kernel/index.js'
+import { some } from '../test/thorough.js'
 import { type AnyProperty, catalogue, isLiveness, propertiesFor } from './index.js'
 
 const FAMILIES = /^(raft|multi-paxos|quorum-store|multi-leader|crdt-.*|.*-saga|two-phase-commit|idempotent-sink)$/
@@ -12,7 +13,7 @@ const bugs = catalogue
   .filter(({ protocol }) => FAMILIES.test(protocol.name))
   .flatMap((suite) => suite.variants.map((bug) => [protocolName(bug.protocol), suite, bug] as const))
 
-test.each(bugs)('%s gets the same verdicts from each property alone as from its suite', (_, suite, bug) => {
+test.each(some(bugs, 3))('%s gets the same verdicts from each property alone as from its suite', (_, suite, bug) => {
   const { protocol, config, caughtBy } = bug
   const properties = propertiesFor(suite, config).filter((property) => !isLiveness(property))
   const samplerOf = (selected: readonly AnyProperty[]) => new Sampler(protocol, selected, { config })

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { Sampler } from '../explore/index.js'
 import { hasFailed, isUnexpected, ScenarioChecker, ScenarioSpace, summariseScenarios } from '../explore/vary/index.js'
-import { isThorough } from '../test/thorough.js'
+import { isThorough, some } from '../test/thorough.js'
 import { catalogue } from './catalogue.js'
 import { expectationIn } from './suite.js'
 
@@ -11,7 +11,7 @@ const SEED = 1
 const SCENARIOS = isThorough ? 100 : 15
 const RUNS = isThorough ? 50 : 20
 
-test.each(catalogue.map((suite) => [suite.protocol.name, suite] as const))('%s', (_, suite) => {
+test.each(some(catalogue, 3).map((suite) => [suite.protocol.name, suite] as const))('%s', (_, suite) => {
   const checker = new ScenarioChecker(new ScenarioSpace(suite, suite.protocol, suite.properties))
   const results = Array.from({ length: SCENARIOS }, (_, index) =>
     checker.check({ seed: SEED, index, runs: RUNS, depth: 200 }),

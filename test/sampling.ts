@@ -5,6 +5,7 @@ import { Judge, Schedules } from '../explore/index.js'
 import { type AnyProtocol, type Run, System } from '../kernel/index.js'
 import { type AnyProperty, expectationOf, isLiveness, propertiesFor, type Suite } from '../properties/index.js'
 import { shrinkRun } from '../traces/shrink/index.js'
+import { some } from './thorough.js'
 
 export interface SamplingOptions {
   readonly config: string
@@ -97,11 +98,11 @@ export function shrunk(suite: Suite, property: string, judge: Judge, run: Run) {
 /**
  * Declares the standard tests of a suite. In each configuration, `runs` runs violate exactly the expected properties
  * and reach every `sometimes`. Each planted bug is caught by its property, in a run that shrinks to at most `shortest`
- * + 2 steps, or to its entry in `bounds`.
+ * + 2 steps, or to its entry in `bounds`. Outside thorough mode, only every second configuration is tested.
  */
 export function describeSuite(suite: Suite, runs: number, bounds: Readonly<Record<string, number>> = {}): void {
   const { name, definition } = suite.protocol
-  describe.each(Object.keys(definition.configs))(`${name}, %s`, (config) => {
+  describe.each(some(Object.keys(definition.configs), 2))(`${name}, %s`, (config) => {
     let seen: Sample
     beforeAll(() => {
       seen = sample(suite, { config, runs })

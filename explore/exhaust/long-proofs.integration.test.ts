@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { catalogue } from '../../properties/index.js'
-import { isThorough } from '../../test/thorough.js'
+import { isThorough, some } from '../../test/thorough.js'
 import { exhaustVerdictOf } from './conclude.js'
 import { declaredSearch, recordedCountsOf } from './declared.js'
 
@@ -27,6 +27,7 @@ const proofs = catalogue.flatMap((suite) =>
     .filter(({ large }) => large)
     .map((exhaustive) => [`${suite.protocol.name} ${exhaustive.name}`, suite, exhaustive] as const),
 )
+const sampled = some(proofs, 3).map(([name]) => name)
 
 describe.each(proofs)('%s', (name, suite, exhaustive) => {
   test('is in the manual, with its recorded number of states', () => {
@@ -34,7 +35,7 @@ describe.each(proofs)('%s', (name, suite, exhaustive) => {
     expect(row).toContain(`| ${exhaustive.found!.distinct.toLocaleString('en-US')} | \`${PLANTED_BUGS[name]}\` |`)
   })
 
-  test('fails on a planted bug', { timeout: 600_000 }, () => {
+  test.runIf(sampled.includes(name))('fails on a planted bug', { timeout: 600_000 }, () => {
     const bug = suite.variants.find(({ protocol }) => protocol.variant === PLANTED_BUGS[name])!
     const search = declaredSearch(suite, bug, exhaustive, { limits: { states: 10_000_000 } })
     expect(search.run().findings.find(({ property }) => property === bug.caughtBy)!.length).toBeDefined()

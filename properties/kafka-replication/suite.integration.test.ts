@@ -3,7 +3,10 @@
  */
 
 import { testSuite } from '../../api/vitest.js'
-import { tries } from '../../test/thorough.js'
+import { some, tries } from '../../test/thorough.js'
 import { kafkaReplicationSuite } from './suite.js'
 
-testSuite(kafkaReplicationSuite, { seed: 3, runs: tries(400, 5_000) })
+testSuite(
+  { ...kafkaReplicationSuite, variants: some(kafkaReplicationSuite.variants, 3) },
+  { seed: 3, runs: tries(400, 5_000) },
+)

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { CheckOutput } from '../../runner/check/result.js'
-import { tries } from '../thorough.js'
+import { some, tries } from '../thorough.js'
 import { quickly } from './run.js'
 
 const size = (min: number, max: number) => fc.integer({ min, max })
@@ -47,7 +47,9 @@ const CONFIGS: Record<string, fc.Arbitrary<object>> = {
   'idempotent-sink': size(1, 4).map((count) => ({ orders: names('order', count) })),
 }
 
-test.each(Object.entries(CONFIGS))('%s has no usage error and no unexpected violation', async (protocol, configs) => {
+const sampled = some(Object.entries(CONFIGS), 3)
+
+test.each(sampled)('%s has no usage error and no unexpected violation', async (protocol, configs) => {
   for (const config of fc.sample(configs, { seed: 1, numRuns: tries(5, 40) })) {
     const given = JSON.stringify(config)
     const flags = ['--config', given, '--runs', '200', '--json', '--no-database']
