@@ -38,7 +38,7 @@ const failing = catalogue.flatMap((suite) =>
     .map((config) => [suite.protocol.name, config, suite] as const),
 )
 
-test.each(some(failing, 3))('%s %s: each violation has a verified fix or a stated limitation', (_, config, suite) => {
+test.each(some(failing, 6))('%s %s: each violation has a verified fix or a stated limitation', (_, config, suite) => {
   for (const [name, { text }] of adviseOn(suite, config))
     expect.soft(text, name).toMatch(/^Set .* Rechecked |^No known setting fixes this: /)
 })

@@ -58,7 +58,7 @@ const unrefuted = claims.filter(
   (claim) => supportOf(claim).length > 0 && !claim.evidence.some(({ bearing }) => bearing === 'refutes'),
 )
 
-test.each(some(unrefuted, 3))(
+test.each(some(unrefuted, 6))(
   '$id accounts for every safeguard of its models',
   { timeout: CLAIM_MS },
   async (claim) => {

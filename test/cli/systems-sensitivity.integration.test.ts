@@ -26,7 +26,7 @@ for (const system of matrixSystems) {
   const cells = await passingCells(system)
   if (cells.length === 0) continue
   describe(system.name, () => {
-    test.each(some(cells, 3))('%s', { timeout: CELL_MS }, async (_, { cell, checks }) => {
+    test.each(some(cells, 6))('%s', { timeout: CELL_MS }, async (_, { cell, checks }) => {
       const { target, property, unaffectedBy = {}, brokenBy, assumes } = cell
       const { protocol, variants } = catalogue.find((suite) => suite.protocol.name === target)!
       const catches = (bug: string) => fails(checks, () => ({ target: `${target}/${bug}` }))

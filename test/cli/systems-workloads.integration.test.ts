@@ -57,7 +57,7 @@ for (const system of matrixSystems) {
   })
   if (cases.length === 0) continue
   describe(system.name, () => {
-    test.each(some(cases, 3))(
+    test.each(some(cases, 6))(
       '$title',
       { timeout: CELL_MS },
       async ({ cell, protocol, settings, faults, operations }) => {
