@@ -3,7 +3,8 @@ import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { InapplicableReduction, ReductionError } from '../../kernel/system/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
-import { ModelMismatch } from '../engine/query-log.js'
+import { CannotRejudge, ModelMismatch } from '../engine/query-log.js'
+import { TRANSITIONS_NOT_STORED } from '../engine/stored-watches.js'
 import { type Model, toModel } from '../model/index.js'
 import type { ProtocolSearchOptions } from '../model/protocol-instance.js'
 import type { SymbolicOptions } from '../symbolic/index.js'
@@ -12,7 +13,6 @@ import type { ShortestOptions, TraceBuilder } from './counterexample.js'
 import { ModelChecker, type SearchReport } from './model-checker.js'
 import type { OutlineSource } from './outline/index.js'
 import type { ReductionDeclaration } from './reduction/index.js'
-import { attributeMismatch, findRejudgingObstacle } from './rejudging.js'
 
 type Options = Omit<ProtocolSearchOptions, 'mayHappen'>
 type Finding = SearchReport['findings'][number]
@@ -185,4 +185,22 @@ class ExplicitSearch extends SoundSearch<ModelChecker> {
   get search(): ModelChecker['search'] {
     return this.attempt.search
   }
+}
+
+/** The states of a checkpoint cannot be judged by other properties if the former ones have shaped the search itself. */
+function findRejudgingObstacle({ progress: { level, dropped = [] } }: Checkpoint): CannotRejudge | undefined {
+  if (level.enough < level.to) return new CannotRejudge('the search was ending at a state that had decided it')
+  if (dropped.length > 0)
+    return new CannotRejudge(`the search had dropped ${dropped[0]!.name}, which may be valid by now`)
+  return undefined
+}
+
+/** Attributes a mismatch that remains when the results of state properties are ignored. By default, the model has changed. */
+function attributeMismatch(mismatch: ModelMismatch, hasStepProperties: boolean): ModelMismatch {
+  if (mismatch instanceof CannotRejudge) return mismatch
+  // A new search either drops the reduction that a property breaks, or reports the error with its schedule.
+  if (mismatch.cause instanceof ReductionError)
+    return new CannotRejudge(`a reduction is not valid (${mismatch.message})`)
+  // One digest covers the results of handlers and of step properties.
+  return hasStepProperties ? new CannotRejudge(TRANSITIONS_NOT_STORED) : mismatch
 }

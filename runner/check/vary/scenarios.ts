@@ -8,15 +8,18 @@ import {
   type ShrunkScenario,
   summariseScenarios,
 } from '../../../explore/vary/index.js'
+import { isShipped } from '../../../kernel/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { loadWarnings } from '../../loading/load-model.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
+import { checkBeyondBounds } from '../beyond-bounds.js'
 import { checkTargets } from '../check-targets.js'
+import { safetyPhases } from '../phases/index.js'
+import { TargetCheck } from '../target-check.js'
 import type { BeyondBounds, TargetOutcome } from '../target-outcome.js'
-import { checkNeighbours } from './neighbours.js'
 import type { VaryPlan, VaryTarget } from './plan.js'
 
 export interface ScenarioFailure extends ShrunkScenario {
@@ -97,4 +100,26 @@ async function reproduce(
   const isShown = (): boolean => true
   const [outcome] = await checkTargets(pool, plan, stop, () => {}, isShown, undefined, isShown)
   return outcome!.counterexamples.size > 0 ? outcome : undefined
+}
+
+/**
+ * Scenarios stay within the declared bounds. This gives each named configuration of a user's protocol its first round, and
+ * looks beyond the bounds of those that it proves.
+ */
+async function checkNeighbours(
+  pool: WorkerPool,
+  varied: VaryTarget,
+  { named }: VaryPlan,
+  stop: Stop,
+): Promise<BeyondBounds[]> {
+  if (varied.caughtBy !== null || isShipped(varied.protocol)) return []
+  const found = named.map(async ({ target: whole, plan }): Promise<BeyondBounds[]> => {
+    const properties = whole.properties.filter((property) => varied.properties.includes(property))
+    if (whole.protocol !== varied.protocol || properties.length === 0) return []
+    const target = { ...whole, properties, notSampled: [] }
+    const { outcome } = await new TargetCheck({ pool, target, plan, stop }, safetyPhases()).nextRound()
+    const { beyondBounds } = await checkBeyondBounds(pool, outcome, plan, stop)
+    return beyondBounds === undefined ? [] : [beyondBounds]
+  })
+  return (await Promise.all(found)).flat()
 }

@@ -1,17 +1,20 @@
 /** Collects the warnings about likely mistakes in the checked models. */
 import {
   type DiagnosticReport,
+  declarationOf,
   formatWarning,
   type ModelWarning,
+  makeWarning,
   resolveWarnings,
   uniqueWarnings,
 } from '../../../kernel/guards/index.js'
 import { suiteWarnings } from '../../../properties/internal.js'
+import { propertyTitle } from '../../../traces/index.js'
 import { loadWarnings } from '../../loading/load-model.js'
+import { configName } from '../../loading/targets.js'
 import { isSkippedByBail } from '../bail.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { listText } from './faults-text.js'
-import { unconfirmedNotes } from './unconfirmed-notes.js'
 import { unexercisedLines } from './unexercised.js'
 
 interface OutcomeWithDiagnostics
@@ -107,4 +110,21 @@ export function warningsJson(outcomes: readonly OutcomeWithDiagnostics[]): {
 } {
   const warnings = collectWarnings(outcomes)
   return warnings.length === 0 ? {} : { warnings }
+}
+
+/** Notes on liveness violations that were found only in a smaller configuration, and so do not count. */
+function unconfirmedNotes({
+  target,
+  properties,
+  unconfirmedLiveness = [],
+}: Pick<TargetOutcome, 'target' | 'properties' | 'unconfirmedLiveness'>): ModelWarning[] {
+  const location = declarationOf(target.suite)?.location
+  return unconfirmedLiveness.flatMap((found) => {
+    const property = properties.find(({ name }) => name === found.property)
+    // Another search may have found the violation in the requested configuration.
+    if (property === undefined || property.verdict === 'invalid') return []
+    const message = `${target.name}: '${propertyTitle(property)}' is violated in ${found.config}; that run does not carry over to ${configName(target)}, so it does not count`
+    const code = 'smaller-configuration'
+    return [location === undefined ? { code, message, file: '', line: 0 } : makeWarning(code, message, location)]
+  })
 }
