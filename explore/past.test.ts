@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { AnyView } from '../kernel/index.js'
 import { catalogue } from '../properties/catalogue.js'
-import type { Past } from '../properties/past.js'
+import type { Past } from '../properties/kinds/past.js'
 import { Judge } from './judge.js'
 import { pastOf } from './past.js'
 import { explain } from './recorded.js'

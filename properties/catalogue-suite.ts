@@ -12,13 +12,13 @@ import {
   type ViewOf,
   type VocabularyShape,
 } from '../kernel/index.js'
-import { fileCalling } from './caller.js'
-import type { Exhaustive, SearchCounts } from './exhaustive.js'
-import { isLiveness } from './liveness.js'
-import type { Property } from './property.js'
+import { fileCalling } from './kinds/caller.js'
+import type { Exhaustive, SearchCounts } from './kinds/exhaustive.js'
+import { isLiveness } from './kinds/liveness.js'
+import type { Property } from './kinds/property.js'
+import { type Suite, type SuiteOptions, suite } from './kinds/suite.js'
 // biome-ignore lint/correctness/useImportExtensions: the rule would rewrite .json to .js
 import recorded from './records.json' with { type: 'json' }
-import { type Suite, type SuiteOptions, suite } from './suite.js'
 
 interface TargetRecord {
   /** Steps of the shortest counterexample of a planted bug. */

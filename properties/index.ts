@@ -4,12 +4,11 @@
  */
 
 export { catalogue } from './catalogue.js'
-export type { ExhaustiveOptions } from './exhaustive.js'
-export { consistencyLattice, isolationLattice, type Pinned } from './lattices/index.js'
-export { eventually, eventuallyAlways, isLiveness, leadsTo, type RelativeView } from './liveness.js'
-export { type MachineProperty, type MachineSuite, machineSuite } from './machine-suite.js'
-export { forEachNodeStep, neverDecreases, writtenOnce } from './node-steps.js'
-export type { Past } from './past.js'
+export type { ExhaustiveOptions } from './kinds/exhaustive.js'
+export { eventually, eventuallyAlways, isLiveness, leadsTo, type RelativeView } from './kinds/liveness.js'
+export { type MachineProperty, type MachineSuite, machineSuite } from './kinds/machine-suite.js'
+export { forEachNodeStep, neverDecreases, writtenOnce } from './kinds/node-steps.js'
+export type { Past } from './kinds/past.js'
 export {
   type AnyProperty,
   always,
@@ -21,9 +20,10 @@ export {
   type Property,
   type PropertyOptions,
   sometimes,
-} from './property.js'
-export { refines } from './refinement.js'
+} from './kinds/property.js'
+export { refines } from './kinds/refinement.js'
+export { everyStep } from './kinds/step.js'
+export { expectationOf, type PlantedBug, propertiesFor, type Suite, suite } from './kinds/suite.js'
+export { consistencyLattice, isolationLattice, type Pinned } from './oracles/lattices/index.js'
 export { propertiesOf } from './shipped.js'
 export { actorSpecs, machineSpecs } from './specs/index.js'
-export { everyStep } from './step.js'
-export { expectationOf, type PlantedBug, propertiesFor, type Suite, suite } from './suite.js'

@@ -19,6 +19,7 @@ const REFUSED = {
   'systems/recording/b.ts': "import '../servers/proxy.js'",
   'programs/a.ts': "import '../api/index.js'",
   'cli/b.ts': "import '../runner/check/plan.js'",
+  'cli/d.ts': "import '../properties/kinds/suite.js'",
   'cli/c.ts': "await import('../systems/audit/command/plan.js')",
   'explore/c.ts': "import '../kernel/system/events.js'",
   'cli/a.ts': "import '../test/protocols.js'",

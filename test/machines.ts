@@ -4,7 +4,7 @@ import { type ExhaustVerdict, exhaustVerdictOf } from '../explore/exhaust/conclu
 import { type MachineCheckerOptions, machineChecker } from '../explore/model/machine-instance.js'
 import { markShipped } from '../kernel/provenance.js'
 import type { AnyProperty, MachineProperty, MachineSuite } from '../properties/index.js'
-import { machinePropertiesFor } from '../properties/machine-suite.js'
+import { machinePropertiesFor } from '../properties/kinds/machine-suite.js'
 import { type MachineTraceFile, machineTraceOf } from '../traces/machine/index.js'
 
 /** A property that is never decided, so that the search runs to completion. */

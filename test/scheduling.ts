@@ -21,7 +21,7 @@ export const LONG_FILES = [
   'test/package/package',
   // These use one thread and have no short timeouts, which suits the many processes of the package's tests.
   'test/cli/claims',
-  'properties/remedies',
+  'properties/catalogue-tests/remedies',
   'test/soundness/progress',
   'test/soundness/check-laws',
   'test/cli/copied-models',
@@ -31,7 +31,7 @@ export const LONG_FILES = [
   'test/cli/claims-safeguards',
   'test/cli/sizes',
   'test/cli/systems-workloads',
-  'properties/scenarios',
+  'properties/catalogue-tests/scenarios',
   'test/progress/progress',
   'properties/raft/suite',
   'test/cli/verdicts',

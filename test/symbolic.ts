@@ -5,8 +5,8 @@ import { Judge } from '../explore/judge.js'
 import { NodeStepJudge } from '../explore/steps/index.js'
 import type { SymbolicOptions } from '../explore/symbolic/index.js'
 import { type AnyProtocol, System } from '../kernel/index.js'
-import { isLiveness } from '../properties/liveness.js'
-import type { AnyProperty } from '../properties/property.js'
+import { isLiveness } from '../properties/kinds/liveness.js'
+import type { AnyProperty } from '../properties/kinds/property.js'
 
 /** A deterministic limit for `run`: it stops the search at the given poll. */
 export function stopAfter(polls: number): () => string | undefined {

@@ -79,15 +79,13 @@ function facadeOf(outdir, path) {
 /** The modules behind `faultline/properties` that load no model, each with the names that it contributes. */
 function propertyKindModules(root) {
   const statements = readFileSync(join(root, 'properties/index.ts'), 'utf8').matchAll(
-    /^export \{([^}]*)\} from '\.\/([\w-]+)\.js'/gm,
+    /^export \{([^}]*)\} from '\.\/(kinds\/[\w-]+)\.js'/gm,
   )
-  return [...statements]
-    .filter(([, , file]) => file !== 'catalogue' && file !== 'shipped')
-    .map(([, list, file]) => ({
-      in: `properties/${file}.ts`,
-      out: `properties/${file}`,
-      names: list.replace(/type \w+/g, '').match(/\w+/g),
-    }))
+  return [...statements].map(([, list, file]) => ({
+    in: `properties/${file}.ts`,
+    out: `properties/${file}`,
+    names: list.replace(/type \w+/g, '').match(/\w+/g),
+  }))
 }
 
 function reExport(path, names) {

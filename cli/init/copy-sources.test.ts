@@ -25,6 +25,6 @@ test.each(catalogue.map(({ protocol }) => protocol.name))('the copy of %s import
   )
   expect(unresolved).toEqual([])
   expect(
-    [...files.keys()].filter((path) => /^properties\/(options|conditions|caller|catalogue)\.ts/.test(path)),
+    [...files.keys()].filter((path) => /^properties\/(kinds\/(options|conditions|caller)|catalogue)\.ts/.test(path)),
   ).toEqual([])
 })

@@ -11,9 +11,10 @@ const ENTRY_POINTS: readonly (readonly [RegExp, string])[] = [
   [/^checkers\//, 'faultline/checkers'],
   [/^models\/specs\//, 'faultline/models/specs'],
   [
-    /^properties\/(lattices\/.*|catalogue-suite|exhaustive|liveness|node-steps|past|property|refinement|step|suite)\.ts$/,
+    /^properties\/kinds\/(exhaustive|liveness|node-steps|past|property|refinement|step|suite)\.ts$/,
     'faultline/properties',
   ],
+  [/^properties\/(oracles\/lattices\/|catalogue-suite\.ts$)/, 'faultline/properties'],
 ]
 
 /** A copy imports the names of these façades from their own files, so that it gets only the files that it uses. */

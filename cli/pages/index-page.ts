@@ -5,7 +5,7 @@
 
 import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
-import { strongestHolding } from '../../properties/lattices/index.js'
+import { strongestHolding } from '../../properties/oracles/lattices/index.js'
 import { type CheckContext, type CheckRun, isCutByBail, type TargetOutcome } from '../../runner/check/index.js'
 import {
   budgetsText,

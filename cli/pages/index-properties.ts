@@ -3,7 +3,7 @@
  */
 
 import { isLiveness } from '../../properties/index.js'
-import { levelsAmong, strongestHolding } from '../../properties/lattices/index.js'
+import { levelsAmong, strongestHolding } from '../../properties/oracles/lattices/index.js'
 import { holdsInAllStates, type TargetOutcome, violatingProperty } from '../../runner/check/index.js'
 import { constraintQualifier } from '../../runner/check/wording/index.js'
 import { configName, expectedViolationReason } from '../../runner/loading/index.js'

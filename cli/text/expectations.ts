@@ -2,7 +2,7 @@
 
 import type { PropertyVerdict } from '../../explore/index.js'
 import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
-import { levelsAmong, type Strongest, strongestOf } from '../../properties/lattices/index.js'
+import { levelsAmong, type Strongest, strongestOf } from '../../properties/oracles/lattices/index.js'
 import { inheritedText } from '../../runner/counterexamples/index.js'
 import { expectedViolationReason, type Target } from '../../runner/loading/index.js'
 

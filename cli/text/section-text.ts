@@ -2,7 +2,7 @@
 
 import { protocolName } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
-import { levelsAmong, strongestHolding } from '../../properties/lattices/index.js'
+import { levelsAmong, strongestHolding } from '../../properties/oracles/lattices/index.js'
 import {
   type CheckContext,
   type CheckedProperty,

@@ -3,9 +3,9 @@
  * found at the length that shrinking reaches, and every expectation holds in every state.
  */
 import { expect, test } from 'vitest'
-import type { Exhaustive } from '../../properties/exhaustive.js'
 import { catalogue, type PlantedBug, type Suite } from '../../properties/index.js'
-import { exhaustiveExpectation, exhaustiveProperties } from '../../properties/suite.js'
+import type { Exhaustive } from '../../properties/kinds/exhaustive.js'
+import { exhaustiveExpectation, exhaustiveProperties } from '../../properties/kinds/suite.js'
 import { SMALL_SEARCH_STATES } from '../../test/declared-searches.js'
 import { isThorough, tries } from '../../test/thorough.js'
 import { replayTrace } from '../../traces/index.js'

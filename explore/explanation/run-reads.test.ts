@@ -2,7 +2,7 @@
 import { Map as ImmutableMap, List, Range, Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { type AnyView, vocabulary } from '../../kernel/index.js'
-import { always, finallyHolds } from '../../properties/property.js'
+import { always, finallyHolds } from '../../properties/kinds/property.js'
 import { runOf } from '../assert-holds.js'
 import { Judge } from '../judge.js'
 import { explain } from '../recorded.js'

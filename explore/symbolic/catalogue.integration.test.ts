@@ -1,8 +1,8 @@
 /** Compares symbolic with explicit search on a share of the catalogue's recorded searches, without symmetry. */
 import { expect, test } from 'vitest'
-import { exhaustiveSystem } from '../../properties/exhaustive.js'
 import { catalogue } from '../../properties/index.js'
-import { exhaustiveProperties } from '../../properties/suite.js'
+import { exhaustiveSystem } from '../../properties/kinds/exhaustive.js'
+import { exhaustiveProperties } from '../../properties/kinds/suite.js'
 import { expectSameAsExplicit, runSymbolic } from '../../test/symbolic.js'
 import { some } from '../../test/thorough.js'
 import { reductionsFor } from '../exhaust/index.js'

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { searchOf } from '../../explore/exhaust/index.js'
 import type { AnyView } from '../../kernel/index.js'
-import { always } from '../../properties/property.js'
+import { always } from '../../properties/kinds/property.js'
 import { fieldIn, observedValues, simulateSource } from '../../test/simulation/inline-program.js'
 
 /** A timer, and the timers that its callback sets. */

@@ -1,7 +1,7 @@
 /** Calls, failures, crashes, clocks, idle timers and state merging, each on a program of a few lines. */
 import { describe, expect, test } from 'vitest'
 import type { AnyView } from '../../kernel/index.js'
-import { always, finallyHolds } from '../../properties/property.js'
+import { always, finallyHolds } from '../../properties/kinds/property.js'
 import {
   fieldIn,
   observedValues,

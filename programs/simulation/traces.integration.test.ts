@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { drawTrace } from '../../api/traces.js'
 import type { AnyView } from '../../kernel/index.js'
-import { always, finallyHolds } from '../../properties/property.js'
+import { always, finallyHolds } from '../../properties/kinds/property.js'
 import { fieldIn, searchSimulation, simulateSource } from '../../test/simulation/inline-program.js'
 import { parseTrace } from '../../traces/file/index.js'
 import { captionOf, computeFolding, fitEventText, Geometry, indexOf } from '../../traces/picture/index.js'

@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { adlsGeo, type Config, configs, syncedWhenSent } from '../../models/adls-geo/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { always, none, sometimes } from '../property.js'
+import { always, none, sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import { expectationsFor, hasWrite, readsWrittenValue, retainsAcknowledgedWrites, valuesOf } from '../stores/index.js'
 
 type View = ViewOf<typeof adlsGeo>

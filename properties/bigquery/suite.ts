@@ -4,8 +4,8 @@ import type { ViewOf } from '../../kernel/index.js'
 import { bigQuery, type Config, commitsConflicts, configs, snapshotPerStatement } from '../../models/bigquery/index.js'
 import { CANCELLED } from '../../models/stores/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { isolationLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   hasFailedWith,

@@ -4,8 +4,8 @@
  */
 import type { ViewOf } from '../../kernel/index.js'
 import type { cassandraStore } from '../../models/cassandra-store/index.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { canReadWritten, untestedBy } from '../workload.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import { canReadWritten, untestedBy } from '../oracles/workload.js'
 
 type View = ViewOf<typeof cassandraStore>
 export type CassandraStoreConfig = View['config']

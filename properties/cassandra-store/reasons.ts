@@ -4,7 +4,7 @@
  * repair", "Tombstones", "Hints"; `conf/cassandra.yaml`; Java driver, "Query timestamps".
  */
 import { mayStaySplit, permanentCrashes } from '../../models/index.js'
-import { canReadWritten, onSomeKey, twoClientsMatch } from '../workload.js'
+import { canReadWritten, onSomeKey, twoClientsMatch } from '../oracles/workload.js'
 import {
   type CassandraStoreConfig,
   hasEnoughReplicas,

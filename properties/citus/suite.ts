@@ -4,8 +4,8 @@ import type { ViewOf } from '../../kernel/index.js'
 import { type Config, citus, configs, recoversActiveTransactions } from '../../models/citus/index.js'
 import { ownerOf } from '../../models/stores/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { isolationLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   NO_LOSS,

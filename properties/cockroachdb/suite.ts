@@ -4,8 +4,8 @@ import type { ViewOf } from '../../kernel/index.js'
 import * as model from '../../models/cockroachdb/index.js'
 import { type Config, cockroachDb, configs } from '../../models/cockroachdb/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { isolationLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   NO_STALE_READS,

@@ -7,8 +7,8 @@ import { type IsolationLevel, isolationLevels } from '../../checkers/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { commitVisibility, replaysOutOfOrder, standbysAwaited } from '../../models/commit-visibility/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice, type Pinned } from '../lattices/index.js'
-import { finallyHolds, sometimes } from '../property.js'
+import { finallyHolds, sometimes } from '../kinds/property.js'
+import { isolationLattice, type Pinned } from '../oracles/lattices/index.js'
 
 type View = ViewOf<typeof commitVisibility>
 type Config = View['config']

@@ -1,6 +1,6 @@
 /** Planted bugs of the consumer group, and configurations that exhaustive search completes in seconds. */
 import * as model from '../../models/consumer-group/index.js'
-import type { ExhaustiveOptions } from '../exhaustive.js'
+import type { ExhaustiveOptions } from '../kinds/exhaustive.js'
 import type { ConsumerGroupConfig } from './conditions.js'
 import { noRecordLost, noRecordTwice, offsetsAdvance, zombiesFenced } from './promises.js'
 

@@ -1,7 +1,7 @@
 /** The consumer group's suite: guarantees, reachability checks and planted bugs. */
 import { commitsFirst, consumerGroup, isFilling, isWrittenMeanwhile } from '../../models/consumer-group/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
 import {
   beginsAtEnd,
   hasTable,

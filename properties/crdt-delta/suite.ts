@@ -19,11 +19,11 @@ import { catalogueSuite } from '../catalogue-suite.js'
 import { crashStopBecause, hasAdditions, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, monotonicState, twoReplicas } from '../crdts/shared.js'
-import { neverDecreases } from '../node-steps.js'
-import { always, finallyHolds, forEachNode, none, sometimes } from '../property.js'
-import { answersLocally } from '../responses.js'
-import { everyStep } from '../step.js'
-import { unlessWiped } from '../wipes.js'
+import { neverDecreases } from '../kinds/node-steps.js'
+import { always, finallyHolds, forEachNode, none, sometimes } from '../kinds/property.js'
+import { everyStep } from '../kinds/step.js'
+import { answersLocally } from '../oracles/responses.js'
+import { unlessWiped } from '../oracles/wipes.js'
 
 const { sendsNewestDelta, countInMemory } = deltaVariants
 

@@ -32,10 +32,10 @@ import {
 import { NEEDS_COORDINATION } from '../crdts/limitations.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, counterLevels, monotonicState, twoReplicas } from '../crdts/shared.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { history, sometimes } from '../property.js'
-import { answersLocally } from '../responses.js'
-import { canReadWritten, untestedBy } from '../workload.js'
+import { history, sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import { answersLocally } from '../oracles/responses.js'
+import { canReadWritten, untestedBy } from '../oracles/workload.js'
 
 const { sharedName, mergesByMaximum, noTieBreak, lastStateWins, contentInMemory } = stateVariants
 

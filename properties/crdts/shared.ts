@@ -2,7 +2,7 @@
 import { linearizable, sequential, specifications } from '../../checkers/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { type Clients, type crdtState, hasArrived, isStateWithin, stateBased } from '../../models/crdts/index.js'
-import { always, history, type Property } from '../property.js'
+import { always, history, type Property } from '../kinds/property.js'
 import { type CrdtConfig, hasReadRequests, isCounter, staleForAll, staleInAnyOrder } from './conditions.js'
 import { NEEDS_COORDINATION } from './limitations.js'
 import type { Replication } from './promises.js'

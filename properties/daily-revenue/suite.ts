@@ -5,7 +5,7 @@ import * as model from '../../models/daily-revenue/index.js'
 import { AMOUNT, dailyRevenue, revenueOf } from '../../models/daily-revenue/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, finallyHolds, history, none, sometimes } from '../property.js'
+import { always, finallyHolds, history, none, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof dailyRevenue>
 

@@ -2,7 +2,7 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { dnsCache, hitRenewsTtl, ttlNotCountedDown } from '../../models/dns-cache/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, sometimes } from '../property.js'
+import { always, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof dnsCache>
 type Config = View['config']

@@ -5,8 +5,8 @@
 import type { ConsistencyLevel } from '../../checkers/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import type { dynamoStore } from '../../models/dynamo-store/index.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { canReadWritten, isReadByTwo, onSomeKey, readsTwice, twoClientsMatch, untestedBy } from '../workload.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import { canReadWritten, isReadByTwo, onSomeKey, readsTwice, twoClientsMatch, untestedBy } from '../oracles/workload.js'
 
 type View = ViewOf<typeof dynamoStore>
 export type DynamoStoreConfig = View['config']

@@ -8,9 +8,9 @@ import * as model from '../../models/dynamo-store/index.js'
 import { dynamoStore, unionOf, type Versions } from '../../models/dynamo-store/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { hiddenDifference } from '../differences.js'
-import { always, finallyHolds, history, none, sometimes } from '../property.js'
-import { canReadWritten } from '../workload.js'
+import { always, finallyHolds, history, none, sometimes } from '../kinds/property.js'
+import { hiddenDifference } from '../oracles/differences.js'
+import { canReadWritten } from '../oracles/workload.js'
 import {
   type DynamoStoreConfig,
   dynamoLevels,

@@ -4,8 +4,8 @@ import * as model from '../../models/dynamodb/index.js'
 import { type Config, configs, dynamoDb, NO_LEASE } from '../../models/dynamodb/index.js'
 import { latestValue } from '../../models/stores/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { finallyHolds, sometimes } from '../property.js'
+import { finallyHolds, sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   hasFailedWith,

@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { acknowledgesBeforeRemoval, type Config, configs, elasticsearch } from '../../models/elasticsearch/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { always, none, sometimes } from '../property.js'
+import { always, none, sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import {
   acknowledgedValues,
   expectationsFor,

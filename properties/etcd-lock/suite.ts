@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { etcdLock, skipsLeaseCheck } from '../../models/etcd-lock/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { expiringLockProperties, lockHolders } from '../fenced-counter.js'
-import { always, none, sometimes } from '../property.js'
+import { always, none, sometimes } from '../kinds/property.js'
+import { expiringLockProperties, lockHolders } from '../oracles/fenced-counter.js'
 
 type View = ViewOf<typeof etcdLock>
 

@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { earlyReadIndex, etcd, readsBeforeApply } from '../../models/etcd/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { hasReads, localReadLevels, raftReplica, replicatedLogProperties } from '../replicated-log.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import { hasReads, localReadLevels, raftReplica, replicatedLogProperties } from '../oracles/replicated-log.js'
 
 type View = ViewOf<typeof etcd>
 

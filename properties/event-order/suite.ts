@@ -3,7 +3,7 @@ import type { ViewOf } from '../../kernel/index.js'
 import * as model from '../../models/event-order/index.js'
 import { EVENTS, eventOrder, MAX_SKEW, precedes } from '../../models/event-order/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, sometimes } from '../property.js'
+import { always, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof eventOrder>
 type Config = View['config']

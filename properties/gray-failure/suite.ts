@@ -2,7 +2,7 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { grayFailure, staysHalfOpen } from '../../models/gray-failure/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, sometimes } from '../property.js'
+import { always, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof grayFailure>
 type Config = View['config']

@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { type Config, configs, FENCED, hbase, NOT_SERVING, rollsAfterSplit } from '../../models/hbase/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   hasFailedWith,

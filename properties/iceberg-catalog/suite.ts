@@ -4,8 +4,8 @@ import type { ViewOf } from '../../kernel/index.js'
 import * as model from '../../models/iceberg-catalog/index.js'
 import { CONFLICT, type Config, configs, icebergCatalog } from '../../models/iceberg-catalog/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice } from '../lattices/index.js'
-import { always, none, sometimes } from '../property.js'
+import { always, none, sometimes } from '../kinds/property.js'
+import { isolationLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   hasFailedWith,

@@ -1,8 +1,8 @@
 /** What the sink's tables must hold, and that the writers finish. Expected values come from the input alone. */
 import type { ViewOf } from '../../kernel/index.js'
 import type { idempotentSink } from '../../models/idempotent-sink/index.js'
-import { isAnyDown } from '../client-responses.js'
-import { always, finallyHolds, none } from '../property.js'
+import { always, finallyHolds, none } from '../kinds/property.js'
+import { isAnyDown } from '../oracles/client-responses.js'
 
 type View = ViewOf<typeof idempotentSink>
 

@@ -1,6 +1,6 @@
 /** Write availability of a partition while one broker is down, which trades off against durability. */
 import type { NodeId } from '../../kernel/index.js'
-import { always } from '../property.js'
+import { always } from '../kinds/property.js'
 import type { KafkaReplicationView } from './safety.js'
 import { hasLibrary, hasProducers, type KafkaReplicationConfig } from './settings.js'
 

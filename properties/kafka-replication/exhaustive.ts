@@ -1,7 +1,7 @@
 /** Planted bugs of Kafka's replication, and configurations that exhaustive search completes in seconds. */
 import * as model from '../../models/kafka-replication/index.js'
 import { append, at, type Config, produce, read, receive } from '../../models/kafka-replication/index.js'
-import type { ExhaustiveOptions } from '../exhaustive.js'
+import type { ExhaustiveOptions } from '../kinds/exhaustive.js'
 import {
   agreeBelowWatermarks,
   inSyncHasAll,

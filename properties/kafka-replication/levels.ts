@@ -1,7 +1,7 @@
 /** Expected consistency levels of consumer reads, by Kafka replication settings. */
 import type { ConsistencyLevel } from '../../checkers/index.js'
-import type { Pinned } from '../lattices/pinned.js'
-import { sessionsTested, violatedByLag } from '../sessions-tested.js'
+import type { Pinned } from '../oracles/lattices/pinned.js'
+import { sessionsTested, violatedByLag } from '../oracles/sessions-tested.js'
 import {
   committedLostBecause,
   hasLibrary,

@@ -1,5 +1,5 @@
 /** Remedies shared by the properties of Kafka's replication. */
-import type { Remedy } from '../remedy.js'
+import type { Remedy } from '../kinds/remedy.js'
 import type { KafkaReplicationConfig } from './settings.js'
 
 const ACKNOWLEDGED = { acks: 'all', uncleanLeaderElection: false } as const

@@ -14,9 +14,9 @@ import type {
   LogRecord,
 } from '../../models/kafka-replication/index.js'
 import { hasRecord, valuesOf } from '../../models/kafka-replication/index.js'
-import type { Past } from '../past.js'
-import { causePhrase } from '../phrases.js'
-import { always, forEachPair, none } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, forEachPair, none } from '../kinds/property.js'
+import { causePhrase } from '../oracles/phrases.js'
 import { listDurabilityRemedies } from './remedies.js'
 import { committedLostBecause, hasLibrary, reads, recordLostBecause, reorderedBecause, resends } from './settings.js'
 

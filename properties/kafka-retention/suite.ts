@@ -4,9 +4,9 @@ import type { ViewOf } from '../../kernel/index.js'
 import * as model from '../../models/kafka-retention/index.js'
 import { type Config, deletedBy, kafkaRetention, offsetExpires } from '../../models/kafka-retention/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import type { Past } from '../past.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
-import type { Remedy } from '../remedy.js'
+import type { Past } from '../kinds/past.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
+import type { Remedy } from '../kinds/remedy.js'
 
 type View = ViewOf<typeof kafkaRetention>
 type Reason = string | undefined

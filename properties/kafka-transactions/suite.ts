@@ -11,8 +11,8 @@ import {
   recordName,
 } from '../../models/kafka-transactions/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import type { Past } from '../past.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
 import { abortedReadBecause, aborts, commitUndoneBecause, hangsBecause, notAtomicBecause } from './conditions.js'
 
 type View = ViewOf<typeof kafkaTransactions>

@@ -2,8 +2,14 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { ignoresLastEpoch, kraft, resumesEpoch } from '../../models/kraft/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { hasReads, LOGS_AGREE, localReadLevels, raftReplica, replicatedLogProperties } from '../replicated-log.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import {
+  hasReads,
+  LOGS_AGREE,
+  localReadLevels,
+  raftReplica,
+  replicatedLogProperties,
+} from '../oracles/replicated-log.js'
 
 type View = ViewOf<typeof kraft>
 

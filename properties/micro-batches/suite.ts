@@ -3,8 +3,8 @@ import { Range } from 'immutable'
 import type { ViewOf } from '../../kernel/index.js'
 import { microBatches, offsetLogAsProgress, progressOf, replansBatch } from '../../models/micro-batches/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import type { Past } from '../past.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof microBatches>
 type Config = View['config']

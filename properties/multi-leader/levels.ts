@@ -6,8 +6,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import type { multiLeader } from '../../models/multi-leader/index.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { canReadWritten, onSomeKey, untestedBy } from '../workload.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import { canReadWritten, onSomeKey, untestedBy } from '../oracles/workload.js'
 
 type View = ViewOf<typeof multiLeader>
 export type MultiLeaderConfig = View['config']

@@ -2,12 +2,12 @@
 import type { NodeId, ViewOf } from '../../kernel/index.js'
 import { permanentCrashes } from '../../models/index.js'
 import type { Known, multiLeader, Revision } from '../../models/multi-leader/index.js'
-import { neverDecreases } from '../node-steps.js'
-import { operationSpans } from '../operations.js'
-import { always, finallyHolds, forEachNode, forEachPair, none } from '../property.js'
-import { everyStep } from '../step.js'
-import { unlessWiped } from '../wipes.js'
-import { onSomeKey } from '../workload.js'
+import { neverDecreases } from '../kinds/node-steps.js'
+import { always, finallyHolds, forEachNode, forEachPair, none } from '../kinds/property.js'
+import { everyStep } from '../kinds/step.js'
+import { operationSpans } from '../oracles/operations.js'
+import { unlessWiped } from '../oracles/wipes.js'
+import { onSomeKey } from '../oracles/workload.js'
 import { isSticky, isWrite, type MultiLeaderConfig } from './levels.js'
 
 type View = ViewOf<typeof multiLeader>

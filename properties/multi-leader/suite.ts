@@ -8,11 +8,11 @@ import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/multi-leader/index.js'
 import { multiLeader, type Revision } from '../../models/multi-leader/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { hiddenDifference } from '../differences.js'
-import { operationSpans } from '../operations.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
-import { answersLocally } from '../responses.js'
-import { canReadWritten, onSomeKey } from '../workload.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
+import { hiddenDifference } from '../oracles/differences.js'
+import { operationSpans } from '../oracles/operations.js'
+import { answersLocally } from '../oracles/responses.js'
+import { canReadWritten, onSomeKey } from '../oracles/workload.js'
 import {
   clientWritesByKey,
   clockGoesBack,

@@ -6,9 +6,9 @@
  */
 import type { NodeId, ViewOf } from '../../kernel/index.js'
 import type { multiPaxos } from '../../models/multi-paxos/index.js'
-import { neverDecreases } from '../node-steps.js'
-import { always, forEachNode, forEachPair, none } from '../property.js'
-import { everyStep } from '../step.js'
+import { neverDecreases } from '../kinds/node-steps.js'
+import { always, forEachNode, forEachPair, none } from '../kinds/property.js'
+import { everyStep } from '../kinds/step.js'
 
 export type PaxosView = ViewOf<typeof multiPaxos>
 type Server = PaxosView['nodes']['server'][number]

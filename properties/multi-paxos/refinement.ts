@@ -2,7 +2,7 @@
 import { List, Set } from 'immutable'
 import { FIRST_LEADER, type RegisterConfig } from '../../models/index.js'
 import { AgreedEntry } from '../../models/specs/index.js'
-import { type AgreedLog, refinesAgreedLog } from '../agreed-log.js'
+import { type AgreedLog, refinesAgreedLog } from '../oracles/agreed-log.js'
 import { commandText, type PaxosCommand, type PaxosView } from './invariants.js'
 
 /** A scenario may replace the clients of the configuration. A value that only it writes is left out, as `write`. */

@@ -2,8 +2,8 @@
 import { FIRST_LEADER, type RegisterConfig, readAt, writeAt } from '../../models/index.js'
 import { ignoresReportedVotes, multiPaxos, promiseInMemory } from '../../models/multi-paxos/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { hasReads, NO_LOST_WRITE, replicatedLogProperties } from '../replicated-log.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import { hasReads, NO_LOST_WRITE, replicatedLogProperties } from '../oracles/replicated-log.js'
 import { type PaxosView, paxosInvariants } from './invariants.js'
 import { paxosImplementsAgreedLog } from './refinement.js'
 

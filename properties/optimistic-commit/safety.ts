@@ -6,7 +6,7 @@ import type { List } from 'immutable'
 import { type Operation, pairOperations } from '../../checkers/history/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import type { Access, Commit, optimisticCommit } from '../../models/optimistic-commit/index.js'
-import { always, none } from '../property.js'
+import { always, none } from '../kinds/property.js'
 import {
   appendFailsBecause,
   commitLostBecause,

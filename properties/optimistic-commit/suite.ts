@@ -8,9 +8,9 @@ import { type HistoryChecker, type IsolationLevel, isolation, isolationLevels } 
 import * as model from '../../models/optimistic-commit/index.js'
 import { type Access, optimisticCommit } from '../../models/optimistic-commit/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice, type Pinned } from '../lattices/index.js'
-import { countPending } from '../operations.js'
-import { finallyHolds, history, sometimes } from '../property.js'
+import { finallyHolds, history, sometimes } from '../kinds/property.js'
+import { isolationLattice, type Pinned } from '../oracles/lattices/index.js'
+import { countPending } from '../oracles/operations.js'
 import {
   appendsCommit,
   changesTable,

@@ -4,9 +4,9 @@
  */
 import { pairOperations } from '../../checkers/history/index.js'
 import { mayStayCutOff, permanentCrashes } from '../../models/index.js'
-import { isAnyDown } from '../client-responses.js'
-import { leadsTo } from '../liveness.js'
-import { always, finallyHolds, none } from '../property.js'
+import { leadsTo } from '../kinds/liveness.js'
+import { always, finallyHolds, none } from '../kinds/property.js'
+import { isAnyDown } from '../oracles/client-responses.js'
 import {
   assignments,
   canPay,

@@ -1,6 +1,6 @@
 /** Money and stock are conserved among all sagas, and a saga fails only for a cause. */
 import type { Entry } from '../../models/orchestrated-saga/index.js'
-import { always, none } from '../property.js'
+import { always, none } from '../kinds/property.js'
 import { assignments, canPay, charges, ledgerOf, ledgerOrders, ordersWith, type SagaView, tickets } from './orders.js'
 
 const amounts = (view: SagaView, order: string, what: Entry['what']): number[] =>

@@ -1,7 +1,7 @@
 /** What the services may never take back, and what a deadline must do. */
-import { neverDecreases, writtenOnce } from '../node-steps.js'
-import { everyStep } from '../step.js'
-import { unlessWiped } from '../wipes.js'
+import { neverDecreases, writtenOnce } from '../kinds/node-steps.js'
+import { everyStep } from '../kinds/step.js'
+import { unlessWiped } from '../oracles/wipes.js'
 import { canReserve, isOpen, type SagaLog, type SagaView } from './orders.js'
 
 export const logOnlyGrows = everyStep<SagaView>(

@@ -2,8 +2,8 @@
 import * as model from '../../models/orchestrated-saga/index.js'
 import { orchestratedSaga } from '../../models/orchestrated-saga/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { everyClientGetsResponse } from '../client-responses.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { everyClientGetsResponse } from '../oracles/client-responses.js'
 import {
   canPay,
   canReserve,

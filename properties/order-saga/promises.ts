@@ -5,10 +5,10 @@
 
 import type { ViewOf } from '../../kernel/index.js'
 import { type Entry, type orderSaga, repairedListeners } from '../../models/order-saga/index.js'
-import { leadsTo } from '../liveness.js'
-import type { Past } from '../past.js'
-import { stepReferences } from '../phrases.js'
-import { always, finallyHolds, none } from '../property.js'
+import { leadsTo } from '../kinds/liveness.js'
+import type { Past } from '../kinds/past.js'
+import { always, finallyHolds, none } from '../kinds/property.js'
+import { stepReferences } from '../oracles/phrases.js'
 import { holdsInAllDesigns, refutedIn } from './conditions.js'
 
 export type OrderSagaView = ViewOf<typeof orderSaga>

@@ -1,8 +1,8 @@
 /** What the services record and tell the customer is true, and nothing that they record is left unpublished. */
-import { writtenOnce } from '../node-steps.js'
-import { always, finallyHolds, none } from '../property.js'
-import { everyStep } from '../step.js'
-import { unlessWiped } from '../wipes.js'
+import { writtenOnce } from '../kinds/node-steps.js'
+import { always, finallyHolds, none } from '../kinds/property.js'
+import { everyStep } from '../kinds/step.js'
+import { unlessWiped } from '../oracles/wipes.js'
 import { holdsInAllDesigns, mayCancel, mayFail, reaches } from './conditions.js'
 import { notificationsOf, type OrderSagaView, outcome, placedOrders } from './promises.js'
 

@@ -1,5 +1,5 @@
 /** Money and stock are conserved, and an order is refused only if they may run short. */
-import { always, none } from '../property.js'
+import { always, none } from '../kinds/property.js'
 import { holdsInAllDesigns, reaches } from './conditions.js'
 import { type OrderSagaView, placedOrders } from './promises.js'
 

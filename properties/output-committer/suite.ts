@@ -7,7 +7,7 @@ import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/output-committer/index.js'
 import { outputCommitter } from '../../models/output-committer/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof outputCommitter>
 

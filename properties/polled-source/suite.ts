@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { cursorFromMaxId, polledSource, rowsAfter, waitsForGaps } from '../../models/polled-source/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import type { Past } from '../past.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof polledSource>
 

@@ -5,11 +5,11 @@
  */
 import type { ViewOf } from '../../kernel/index.js'
 import type { Copy, quorumStore } from '../../models/quorum-store/index.js'
-import { forEachNodeStep } from '../node-steps.js'
-import { operationSpans } from '../operations.js'
-import { always, none } from '../property.js'
-import { everyStep } from '../step.js'
-import { canReadWritten, onSomeKey } from '../workload.js'
+import { forEachNodeStep } from '../kinds/node-steps.js'
+import { always, none } from '../kinds/property.js'
+import { everyStep } from '../kinds/step.js'
+import { operationSpans } from '../oracles/operations.js'
+import { canReadWritten, onSomeKey } from '../oracles/workload.js'
 import { hasQuorums, isWritten, type QuorumStoreConfig, versionsFollowRealTime } from './levels.js'
 
 type View = ViewOf<typeof quorumStore>

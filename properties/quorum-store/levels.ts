@@ -6,8 +6,8 @@
 import type { ConsistencyLevel } from '../../checkers/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import type { quorumStore } from '../../models/quorum-store/index.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { canReadWritten, isReadByTwo, onSomeKey, readsTwice, twoClientsMatch, untestedBy } from '../workload.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import { canReadWritten, isReadByTwo, onSomeKey, readsTwice, twoClientsMatch, untestedBy } from '../oracles/workload.js'
 
 type View = ViewOf<typeof quorumStore>
 export type QuorumStoreConfig = View['config']

@@ -8,10 +8,10 @@ import { permanentCrashes } from '../../models/index.js'
 import * as model from '../../models/quorum-store/index.js'
 import { quorumStore } from '../../models/quorum-store/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { hiddenDifference } from '../differences.js'
-import { countPending, explainBlocked } from '../operations.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
-import { canReadWritten } from '../workload.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
+import { hiddenDifference } from '../oracles/differences.js'
+import { countPending, explainBlocked } from '../oracles/operations.js'
+import { canReadWritten } from '../oracles/workload.js'
 import {
   laterWritesAreNewer,
   oneValuePerVersion,

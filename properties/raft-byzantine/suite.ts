@@ -3,8 +3,8 @@ import { List } from 'immutable'
 import type { ViewOf } from '../../kernel/index.js'
 import { LIAR, raftByzantine, skipsLogComparison } from '../../models/raft-byzantine/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { sometimes } from '../property.js'
-import { acknowledgedWritesSurvive, committedLogsAgree, NO_LOST_WRITE, raftReplica } from '../replicated-log.js'
+import { sometimes } from '../kinds/property.js'
+import { acknowledgedWritesSurvive, committedLogsAgree, NO_LOST_WRITE, raftReplica } from '../oracles/replicated-log.js'
 
 type View = ViewOf<typeof raftByzantine>
 type Config = View['config']

@@ -5,7 +5,7 @@ import { exhaustVerdictOf, searchOf } from '../../explore/exhaust/index.js'
 import { applyMutant } from '../../explore/mutation/index.js'
 import { vocabularyOf } from '../../kernel/index.js'
 import { type Roster, raftCombined } from '../../models/raft-combined/index.js'
-import { propertiesFor } from '../suite.js'
+import { propertiesFor } from '../kinds/suite.js'
 import { raftCombinedSuite } from './suite.js'
 
 const { next, fail, variant } = vocabularyOf(raftCombined)

@@ -1,9 +1,9 @@
 /** What must have happened once a run is quiescent. Terms are bounded, so a run may end without a leader. */
 import type { NodeId } from '../../kernel/index.js'
 import type { Peer, Roster } from '../../models/raft-combined/index.js'
-import { always, finallyHolds, none, type Property } from '../property.js'
+import { always, finallyHolds, none, type Property } from '../kinds/property.js'
+import { everyStep } from '../kinds/step.js'
 import { isAppliedWrite, isAtLeastAsRecent, pendingOperations } from '../raft/safety.js'
-import { everyStep } from '../step.js'
 import {
   asks,
   type CombinedView,

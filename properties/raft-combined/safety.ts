@@ -7,9 +7,9 @@ import { linearizable, register } from '../../checkers/index.js'
 import type { NodeId, ViewOf } from '../../kernel/index.js'
 import type { Entry, Log } from '../../models/raft/index.js'
 import { type Peer, Roster, type raftCombined } from '../../models/raft-combined/index.js'
-import { derived } from '../derived.js'
-import type { Past } from '../past.js'
-import { always, forEachNode, history, type Property, type PropertyOptions } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, forEachNode, history, type Property, type PropertyOptions } from '../kinds/property.js'
+import { derived } from '../oracles/derived.js'
 import * as raft from '../raft/safety.js'
 
 export type CombinedView = ViewOf<typeof raftCombined>

@@ -7,7 +7,7 @@ import {
   trustsTrailingEntries,
 } from '../../models/raft-combined/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { type Property, sometimes } from '../property.js'
+import { type Property, sometimes } from '../kinds/property.js'
 import { finalProperties, immediateProgress } from './progress.js'
 import {
   type CombinedView,

@@ -1,6 +1,6 @@
 /** A leadership transfer succeeds unless something interferes. Aborting it would otherwise hide that it never can. Source: thesis, section 3.10. */
 import type { NodeId } from '../../kernel/index.js'
-import { everyStep } from '../step.js'
+import { everyStep } from '../kinds/step.js'
 import { isStableLeader, leaderTimers, membershipOf, ofEachRunningServer } from './progress.js'
 import { asks, type CombinedView, type Config, isSameIncarnation, votersOf } from './safety.js'
 

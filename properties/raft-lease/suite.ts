@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { at, type Lease, leaseIgnoresSkew, raftWithLeases, read, write } from '../../models/raft/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import { safety } from '../raft/invariants.js'
 
 type View = ViewOf<typeof raftWithLeases>

@@ -9,7 +9,7 @@ import {
   votesWithoutSnapshot,
 } from '../../models/raft-snapshots/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, forEachNode, history, sometimes } from '../property.js'
+import { always, forEachNode, history, sometimes } from '../kinds/property.js'
 import * as raft from '../raft/safety.js'
 
 type View = ViewOf<typeof raftSnapshots>

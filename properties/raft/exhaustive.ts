@@ -1,7 +1,7 @@
 /** Raft configurations that exhaustive search completes in seconds. */
 import { at, type Config, read, write } from '../../models/raft/index.js'
-import type { ExhaustiveOptions } from '../exhaustive.js'
-import { isLiveness } from '../liveness.js'
+import type { ExhaustiveOptions } from '../kinds/exhaustive.js'
+import { isLiveness } from '../kinds/liveness.js'
 import { resultsAreCommitted } from './invariants.js'
 import { progressProperties } from './progress.js'
 

@@ -8,7 +8,7 @@
 
 import type { ViewOf } from '../../kernel/index.js'
 import type { raft } from '../../models/raft/index.js'
-import { eventually, type RelativeView } from '../liveness.js'
+import { eventually, type RelativeView } from '../kinds/liveness.js'
 
 type View = ViewOf<typeof raft>
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { exhaustVerdictOf, searchOf } from '../../explore/exhaust/index.js'
 import { vocabularyOf } from '../../kernel/index.js'
 import * as model from '../../models/raft/index.js'
-import { propertiesFor } from '../suite.js'
+import { propertiesFor } from '../kinds/suite.js'
 import { raftSuite } from './suite.js'
 
 const { next, complete, variant } = vocabularyOf(model.raft)

@@ -6,8 +6,8 @@
  */
 import { mayStayCutOff } from '../../models/index.js'
 import type { Server } from '../../models/raft/index.js'
-import { leadsTo } from '../liveness.js'
-import { always, none, type Property } from '../property.js'
+import { leadsTo } from '../kinds/liveness.js'
+import { always, none, type Property } from '../kinds/property.js'
 import type { RaftView } from './invariants.js'
 import { isAppliedWrite, isAtLeastAsRecent, pendingOperations } from './safety.js'
 

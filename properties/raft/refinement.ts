@@ -1,7 +1,7 @@
 /** Raft implements one append-only log. The mapping reads only observers, so symbolic search can prove it. */
 import type { Entry } from '../../models/raft/index.js'
 import { AgreedEntry } from '../../models/specs/index.js'
-import { type AgreedLog, refinesAgreedLog } from '../agreed-log.js'
+import { type AgreedLog, refinesAgreedLog } from '../oracles/agreed-log.js'
 import type { RaftView } from './invariants.js'
 
 /** Leaves out the value and the operation, because the machine must be able to list its commands for any workload. */

@@ -9,9 +9,9 @@ import { List, type Map, type Set } from 'immutable'
 import type { History } from '../../checkers/history/index.js'
 import type { NodeId } from '../../kernel/index.js'
 import type { Committed, Elections, Entry, IllegalTransition, Ledger, Log } from '../../models/raft/index.js'
-import { derived } from '../derived.js'
-import type { Past } from '../past.js'
-import { always, forEachNode, forEachPair, none, type Property, type PropertyOptions } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, forEachNode, forEachPair, none, type Property, type PropertyOptions } from '../kinds/property.js'
+import { derived } from '../oracles/derived.js'
 
 /** A server as the paper describes it: `log` is its whole log. */
 export interface PaperServer {

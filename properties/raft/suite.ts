@@ -16,8 +16,8 @@ import {
   votesForOldLogs,
 } from '../../models/raft/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import { acceptedSurvivors } from './accepted.js'
 import { raftBugSearches, raftExhaustive } from './exhaustive.js'
 import {

@@ -2,7 +2,7 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { deliversOnEchoes, reliableBroadcast, SENT, trustsOneReady } from '../../models/reliable-broadcast/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, finallyHolds, sometimes } from '../property.js'
+import { always, finallyHolds, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof reliableBroadcast>
 type Config = View['config']

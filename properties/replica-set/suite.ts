@@ -7,11 +7,11 @@ import type { ConsistencyLevel } from '../../checkers/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { halfIsEnough, type Member, replicaSet, votesForAnyOplog, write } from '../../models/replica-set/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import type { Pinned } from '../lattices/pinned.js'
-import { always, forEachPair, none, sometimes } from '../property.js'
-import type { Remedy } from '../remedy.js'
-import { hasOperation, readers, sessionsTested, sessionsUntested, violatedByLag } from '../sessions-tested.js'
+import { always, forEachPair, none, sometimes } from '../kinds/property.js'
+import type { Remedy } from '../kinds/remedy.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import type { Pinned } from '../oracles/lattices/pinned.js'
+import { hasOperation, readers, sessionsTested, sessionsUntested, violatedByLag } from '../oracles/sessions-tested.js'
 
 type View = ViewOf<typeof replicaSet>
 type Config = View['config']

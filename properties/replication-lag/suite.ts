@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { comparesReceived, replicationLag } from '../../models/replication-lag/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import type { Past } from '../past.js'
-import { always, sometimes } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof replicationLag>
 

@@ -2,7 +2,7 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { noCatchUp, owns, resharding, servesDuringImport } from '../../models/resharding/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof resharding>
 type Config = View['config']

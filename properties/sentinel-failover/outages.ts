@@ -5,8 +5,8 @@
 
 import type { NodeId, ViewOf } from '../../kernel/index.js'
 import { OLD_DATA, persistenceOf, replicasNeeded, type sentinelFailover } from '../../models/sentinel-failover/index.js'
-import { causePhrase } from '../phrases.js'
-import { always, sometimes } from '../property.js'
+import { always, sometimes } from '../kinds/property.js'
+import { causePhrase } from '../oracles/phrases.js'
 
 export type SentinelView = ViewOf<typeof sentinelFailover>
 export type SentinelConfig = SentinelView['config']

@@ -8,10 +8,10 @@ import type { NodeId } from '../../kernel/index.js'
 import * as model from '../../models/sentinel-failover/index.js'
 import { type Redis, replicasNeeded, sentinelFailover, write } from '../../models/sentinel-failover/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import type { Pinned } from '../lattices/pinned.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
-import { sessionsUntested, violatedByLag } from '../sessions-tested.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
+import type { Pinned } from '../oracles/lattices/pinned.js'
+import { sessionsUntested, violatedByLag } from '../oracles/sessions-tested.js'
 import {
   canElect,
   lostInRestart,

@@ -13,7 +13,7 @@ import {
   type Transaction,
   valueAt,
 } from '../../models/snapshot-isolation/index.js'
-import { always, none } from '../property.js'
+import { always, none } from '../kinds/property.js'
 import { isWriteStep, keysOf } from './workloads.js'
 
 export type SnapshotIsolationView = ViewOf<typeof snapshotIsolation>

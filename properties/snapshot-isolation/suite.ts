@@ -7,9 +7,9 @@ import { isolationLevels } from '../../checkers/index.js'
 import * as model from '../../models/snapshot-isolation/index.js'
 import { type Config, snapshotIsolation, valueAt } from '../../models/snapshot-isolation/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice } from '../lattices/index.js'
-import { countPending } from '../operations.js'
-import { finallyHolds, sometimes } from '../property.js'
+import { finallyHolds, sometimes } from '../kinds/property.js'
+import { isolationLattice } from '../oracles/lattices/index.js'
+import { countPending } from '../oracles/operations.js'
 import {
   atomicVisibility,
   firstCommitterWins,

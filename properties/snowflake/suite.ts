@@ -3,7 +3,7 @@ import { isolationLevels } from '../../checkers/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { type Config, configs, snapshotPerScan, snowflake } from '../../models/snowflake/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice } from '../lattices/index.js'
+import { isolationLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   noStaleReads,

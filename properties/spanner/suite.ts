@@ -5,8 +5,8 @@ import * as model from '../../models/spanner/index.js'
 import { type Config, configs, minimumHorizon, spanner } from '../../models/spanner/index.js'
 import { appendsOf } from '../../models/stores/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { isolationLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { isolationLattice } from '../oracles/lattices/index.js'
 import {
   expectationsFor,
   noStaleReads,

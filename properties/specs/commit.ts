@@ -4,8 +4,8 @@
  */
 import type { Func } from '../../kernel/machine/index.js'
 import { transactionCommitSpec, twoPhaseCommitSpec } from '../../models/specs/index.js'
-import { machineSuite } from '../machine-suite.js'
-import { always, type Property, sometimes } from '../property.js'
+import { machineSuite } from '../kinds/machine-suite.js'
+import { always, type Property, sometimes } from '../kinds/property.js'
 
 type State = 'working' | 'prepared' | 'committed' | 'aborted'
 interface View {

@@ -5,8 +5,8 @@ import { BreadthFirst } from '../../explore/exhaust/breadth-first.js'
 import { Memoised, System } from '../../kernel/index.js'
 import { exhaustMachine } from '../../test/machines.js'
 import { catalogue } from '../catalogue.js'
-import type { StateProperty } from '../property.js'
-import { expectationOf, propertiesFor } from '../suite.js'
+import type { StateProperty } from '../kinds/property.js'
+import { expectationOf, propertiesFor } from '../kinds/suite.js'
 import { actorSpecs, machineSpecs } from './index.js'
 
 /** `FAULTLINE_LARGE=1` adds those that take seconds or a minute each, `FAULTLINE_LARGE=2` those that take longer. */

@@ -1,7 +1,7 @@
 /** Properties of the specifications that replicated logs and sinks refine. */
 import { agreedLogSpec, effectOnceSpec } from '../../models/specs/index.js'
-import { machineSuite } from '../machine-suite.js'
-import { always, sometimes } from '../property.js'
+import { machineSuite } from '../kinds/machine-suite.js'
+import { always, sometimes } from '../kinds/property.js'
 
 export const agreedLogSpecSuite = machineSuite(agreedLogSpec, [
   always('terms never decrease along the log', ({ log }) =>

@@ -1,7 +1,7 @@
 /** Properties of Paxos. Source: Lamport, "Paxos Made Simple" (2001), section 2; the TLA+ module Paxos. */
 import { majorities, type PaxosSpecView, paxosConstants, paxosSpec } from '../../models/specs/index.js'
-import { machineSuite } from '../machine-suite.js'
-import { always, sometimes } from '../property.js'
+import { machineSuite } from '../kinds/machine-suite.js'
+import { always, sometimes } from '../kinds/property.js'
 
 /** The values for which some ballot has the votes of a majority. */
 function chosen({ msgs, config }: PaxosSpecView): string[] {

@@ -1,7 +1,7 @@
 /** Puzzles: a property says that there is no solution, and its counterexample is the solution. */
 import { dieHardSpec, riverCrossingSpec } from '../../models/specs/index.js'
-import { machineSuite } from '../machine-suite.js'
-import { always } from '../property.js'
+import { machineSuite } from '../kinds/machine-suite.js'
+import { always } from '../kinds/property.js'
 
 export const dieHardSpecSuite = machineSuite(dieHardSpec, [
   always('the big jug never holds 4 gallons', ({ big }) => big !== 4, {

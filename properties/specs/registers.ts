@@ -11,8 +11,8 @@ import {
   type TesterState,
   UNWRITTEN,
 } from '../../models/specs/index.js'
-import { always, type Property, sometimes } from '../property.js'
-import { suite } from '../suite.js'
+import { always, type Property, sometimes } from '../kinds/property.js'
+import { suite } from '../kinds/suite.js'
 import { historyOfThreads, isAtomic } from './tester-history.js'
 
 interface TesterView {

@@ -1,8 +1,8 @@
 /** Properties of token-ring termination detection. Source: Dijkstra, EWD840, and the invariant that it derives. */
 import { type TerminationDetectionView, terminationDetectionSpec } from '../../models/specs/index.js'
-import { leadsTo } from '../liveness.js'
-import { machineSuite } from '../machine-suite.js'
-import { always, sometimes } from '../property.js'
+import { leadsTo } from '../kinds/liveness.js'
+import { machineSuite } from '../kinds/machine-suite.js'
+import { always, sometimes } from '../kinds/property.js'
 
 const isDetected = ({ tokenAt, token, colour, active }: TerminationDetectionView) =>
   tokenAt === 0 && token === 'white' && colour.get(0) === 'white' && !active.get(0)

@@ -3,8 +3,8 @@ import type { ViewOf } from '../../kernel/index.js'
 import * as model from '../../models/standby-conflicts/index.js'
 import { standbyConflicts } from '../../models/standby-conflicts/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import type { Past } from '../past.js'
-import { always, finallyHolds, sometimes } from '../property.js'
+import type { Past } from '../kinds/past.js'
+import { always, finallyHolds, sometimes } from '../kinds/property.js'
 
 type View = ViewOf<typeof standbyConflicts>
 type Config = View['config']

@@ -5,8 +5,8 @@
 
 import { answersAtOnce, forgetsReads, standbyReads } from '../../models/streaming-replication/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import { streamingLevelsOf } from '../streaming-replication/levels.js'
 import { streamingLevelAdvice } from '../streaming-replication/remedies.js'
 import {

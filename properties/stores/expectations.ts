@@ -13,7 +13,7 @@ import {
   isolationLevels,
 } from '../../checkers/index.js'
 import type { Faults } from '../../kernel/index.js'
-import type { Pinned } from '../lattices/index.js'
+import type { Pinned } from '../oracles/lattices/index.js'
 
 interface StoreConfig {
   readonly faults: Faults

@@ -10,9 +10,9 @@ import { dynamoDbSuite } from '../dynamodb/suite.js'
 import { elasticsearchSuite } from '../elasticsearch/suite.js'
 import { hbaseSuite } from '../hbase/suite.js'
 import { icebergCatalogSuite } from '../iceberg-catalog/suite.js'
+import { expectationIn, propertiesFor } from '../kinds/suite.js'
 import { snowflakeSuite } from '../snowflake/suite.js'
 import { spannerSuite } from '../spanner/suite.js'
-import { expectationIn, propertiesFor } from '../suite.js'
 import { NO_LOSS, NO_STALE_READS } from './index.js'
 
 const suites = [

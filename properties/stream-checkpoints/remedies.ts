@@ -1,5 +1,5 @@
 /** Remedies shared by the properties of the streaming job. */
-import type { Remedy, RemedyOptions } from '../remedy.js'
+import type { Remedy, RemedyOptions } from '../kinds/remedy.js'
 import type { CheckpointsView } from './conditions.js'
 
 type Config = CheckpointsView['config']

@@ -1,7 +1,7 @@
 /** Compares the job's state and the table with the input orders. */
 
 import { cityOf } from '../../models/stream-checkpoints/index.js'
-import { always, finallyHolds } from '../property.js'
+import { always, finallyHolds } from '../kinds/property.js'
 import {
   type CheckpointsView,
   givenEnoughTimeouts,

@@ -6,7 +6,7 @@
 import * as model from '../../models/stream-checkpoints/index.js'
 import { streamCheckpoints } from '../../models/stream-checkpoints/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { always, none, sometimes } from '../property.js'
+import { always, none, sometimes } from '../kinds/property.js'
 import {
   type CheckpointsView,
   givenEnoughTimeouts,

@@ -1,7 +1,7 @@
 /** Expected consistency levels for clients of primaries, standbys and sessions, by streaming replication settings. */
 import type { ConsistencyLevel } from '../../checkers/index.js'
-import type { Pinned } from '../lattices/pinned.js'
-import { hasOperation, sessionsTested, sessionsUntested, violatedByLag } from '../sessions-tested.js'
+import type { Pinned } from '../oracles/lattices/pinned.js'
+import { hasOperation, sessionsTested, sessionsUntested, violatedByLag } from '../oracles/sessions-tested.js'
 import {
   failsOver,
   losesFlushed,

@@ -1,5 +1,5 @@
 /** Remedies shared by the properties of streaming replication and of standby reads. */
-import type { Remedy, RemedyOptions } from '../remedy.js'
+import type { Remedy, RemedyOptions } from '../kinds/remedy.js'
 import type { StreamingConfig } from './settings.js'
 
 type Patch = Remedy<StreamingConfig>

@@ -5,7 +5,7 @@
 
 import type { NodeId, OpId, ViewOf } from '../../kernel/index.js'
 import { allWal, type Server, type streamingReplication } from '../../models/streaming-replication/index.js'
-import { always, finallyHolds, none } from '../property.js'
+import { always, finallyHolds, none } from '../kinds/property.js'
 import { explainCancelledCommit, fenceOldPrimary, makeCommitsDurable } from './remedies.js'
 import { losesFlushed, type StreamingConfig, waitsForStandbys, writeLostBecause, writesFirst } from './settings.js'
 

@@ -4,7 +4,7 @@
  */
 import type { ViewOf } from '../../kernel/index.js'
 import type { streamingReplication } from '../../models/streaming-replication/index.js'
-import { hasOperation } from '../sessions-tested.js'
+import { hasOperation } from '../oracles/sessions-tested.js'
 
 export type StreamingConfig = ViewOf<typeof streamingReplication>['config']
 

@@ -6,8 +6,8 @@
 import * as model from '../../models/streaming-replication/index.js'
 import { read, streamingReplication, write } from '../../models/streaming-replication/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { sometimes } from '../property.js'
+import { sometimes } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import { streamingLevelsOf } from './levels.js'
 import { streamingLevelAdvice } from './remedies.js'
 import {

@@ -5,12 +5,12 @@ import { transactionCommitSpec } from '../../models/specs/index.js'
 import * as model from '../../models/two-phase-commit/index.js'
 import { type Decision, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { everyClientGetsResponse } from '../client-responses.js'
-import { leadsTo } from '../liveness.js'
-import { writtenOnce } from '../node-steps.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
-import { refines } from '../refinement.js'
-import { everyStep } from '../step.js'
+import { leadsTo } from '../kinds/liveness.js'
+import { writtenOnce } from '../kinds/node-steps.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
+import { refines } from '../kinds/refinement.js'
+import { everyStep } from '../kinds/step.js'
+import { everyClientGetsResponse } from '../oracles/client-responses.js'
 
 type View = ViewOf<typeof twoPhaseCommit>
 type Config = View['config']

@@ -3,9 +3,9 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { lateEventReopensWindow, unreadPartitionIgnored, watermarks, windowEnd } from '../../models/watermarks/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import type { Past } from '../past.js'
-import { always, finallyHolds, none, sometimes } from '../property.js'
-import type { Remedy } from '../remedy.js'
+import type { Past } from '../kinds/past.js'
+import { always, finallyHolds, none, sometimes } from '../kinds/property.js'
+import type { Remedy } from '../kinds/remedy.js'
 import { canBePassed, droppedInTimeBecause, dueWindows, eventDroppedBecause, stalledBecause } from './reasons.js'
 
 type View = ViewOf<typeof watermarks>

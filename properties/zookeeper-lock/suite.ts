@@ -2,8 +2,8 @@
 import type { ViewOf } from '../../kernel/index.js'
 import { createsAgain, entersWhenNotified, zookeeperLock } from '../../models/zookeeper-lock/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { EVERY_WORKER_FINISHES, expiringLockProperties, lockHolders } from '../fenced-counter.js'
-import { always, sometimes } from '../property.js'
+import { always, sometimes } from '../kinds/property.js'
+import { EVERY_WORKER_FINISHES, expiringLockProperties, lockHolders } from '../oracles/fenced-counter.js'
 
 type View = ViewOf<typeof zookeeperLock>
 

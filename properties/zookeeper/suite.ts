@@ -3,15 +3,15 @@ import type { ViewOf } from '../../kernel/index.js'
 import { FIRST_LEADER } from '../../models/index.js'
 import { epochBeforeHistory, keepsOwnHistory, type Server, zookeeper } from '../../models/zookeeper/index.js'
 import { catalogueSuite } from '../catalogue-suite.js'
-import { consistencyLattice } from '../lattices/index.js'
-import { always, forEachPair } from '../property.js'
+import { always, forEachPair } from '../kinds/property.js'
+import { consistencyLattice } from '../oracles/lattices/index.js'
 import {
   hasReads,
   localReadLevels,
   NO_LOST_WRITE,
   readsAfterWrite,
   replicatedLogProperties,
-} from '../replicated-log.js'
+} from '../oracles/replicated-log.js'
 
 type View = ViewOf<typeof zookeeper>
 

@@ -2,7 +2,7 @@
 
 import { toModel } from '../../explore/model/index.js'
 import { budgetsJson } from '../../kernel/system/index.js'
-import { strongestHolding } from '../../properties/lattices/index.js'
+import { strongestHolding } from '../../properties/oracles/lattices/index.js'
 import { adviceJson } from '../counterexamples/advice.js'
 import { configName, expectedViolationReason } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'

@@ -5,7 +5,7 @@
 
 import { consistencyLevels, impliesConsistency } from '../../checkers/consistency/index.js'
 import { implies, isolationLevels } from '../../checkers/isolation/levels/index.js'
-import { levelsAmong } from '../../properties/lattices/index.js'
+import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
 import { wireTarget } from '../loading/wire-target.js'
 import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'

@@ -10,7 +10,7 @@ import { type AnyProtocol, type AnyView, type State, System, viewOf } from '../.
 import { simulation } from '../../programs/simulation/index.js'
 import type { ErasedOptions } from '../../programs/simulation/scenario.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { suite } from '../../properties/suite.js'
+import { suite } from '../../properties/kinds/suite.js'
 
 /** The program is `program.js` in a folder that is removed after the test. */
 export function simulateSource(source: string, options: Omit<ErasedOptions, 'name' | 'file'>): AnyProtocol {

@@ -5,7 +5,7 @@ import type { AnyProtocol, AnyView } from '../../kernel/index.js'
 import { simulation } from '../../programs/simulation/index.js'
 import type { ErasedOptions } from '../../programs/simulation/scenario.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { always, finallyHolds } from '../../properties/property.js'
+import { always, finallyHolds } from '../../properties/kinds/property.js'
 import { fieldIn, searchSimulation } from './inline-program.js'
 import { listenOnLoopback, programPath } from './sandbox-driver.js'
 

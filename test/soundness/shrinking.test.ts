@@ -6,8 +6,8 @@ import { add, crdtState, remove, stateBased } from '../../models/crdts/index.js'
 import type { Dotted } from '../../models/crdts/types/dotted.js'
 import { crdtStateSuite } from '../../properties/crdt-state/suite.js'
 import { reappearsBecause } from '../../properties/crdts/conditions.js'
-import { finallyHolds } from '../../properties/property.js'
-import { suite } from '../../properties/suite.js'
+import { finallyHolds } from '../../properties/kinds/property.js'
+import { suite } from '../../properties/kinds/suite.js'
 
 const { protocol, variant } = vocabularyOf(crdtState)
 const addAndRemove = [add('tea'), remove('tea')]

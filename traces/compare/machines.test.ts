@@ -4,7 +4,7 @@ import { DivergenceSampler } from '../../explore/sample/diverge.js'
 import { schedulerDefault } from '../../explore/sample/schedulers/index.js'
 import { ANY, oneOf, range, subsetOf, variables } from '../../kernel/machine/index.js'
 import { always, machineSuite } from '../../properties/index.js'
-import { suiteOf } from '../../properties/machine-protocol.js'
+import { suiteOf } from '../../properties/kinds/machine-protocol.js'
 import { renderDivergence } from '../render/compare/comparison.js'
 import { type Divergence, lastStep } from './index.js'
 

@@ -7,7 +7,7 @@ import { PROOF_STATES } from '../../explore/prove.js'
 import { buildCounterexample } from '../../explore/sample/counterexample.js'
 import { Sampler } from '../../explore/sample/sampler.js'
 import { catalogue } from '../../properties/catalogue.js'
-import { propertiesFor } from '../../properties/suite.js'
+import { propertiesFor } from '../../properties/kinds/suite.js'
 import type { Trace } from '../trace.js'
 import { renderProtocolTrace } from './index.js'
 

@@ -5,8 +5,8 @@ import { linearizable, register } from '../../../checkers/index.js'
 import type { AnyView } from '../../../kernel/index.js'
 import { quorumStore } from '../../../models/quorum-store/index.js'
 import { raft } from '../../../models/raft/index.js'
-import { history } from '../../../properties/property.js'
-import { suite } from '../../../properties/suite.js'
+import { history } from '../../../properties/kinds/property.js'
+import { suite } from '../../../properties/kinds/suite.js'
 import {
   fieldIn,
   observedValues,

@@ -1,7 +1,7 @@
 /** Shrinks the runs that the other phases found, unless the report will not show them. */
 import { errorFact, type StallFact, type WitnessFact } from '../../../explore/ledger/index.js'
 import { isLiveness } from '../../../properties/index.js'
-import { levelsAmong } from '../../../properties/lattices/index.js'
+import { levelsAmong } from '../../../properties/oracles/lattices/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { configName } from '../../loading/targets.js'

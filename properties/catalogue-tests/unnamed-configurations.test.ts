@@ -1,0 +1,28 @@
+/** Expectations must also be right in configurations that have no name. Each one here is searched completely. */
+import { expect, test } from 'vitest'
+import { exhaustVerdictOf, searchOf } from '../../explore/exhaust/index.js'
+import { consumerGroupSuite } from '../consumer-group/suite.js'
+import { expectationIn, propertiesFor, type Suite } from '../kinds/suite.js'
+import { streamCheckpointsSuite } from '../stream-checkpoints/suite.js'
+
+test.each<[string, Suite, object]>([
+  ['a late upsert of a restarted consumer', consumerGroupSuite, { sink: 'upsert', timeouts: 0 }],
+  ['a late increment of a restarted consumer', consumerGroupSuite, { sink: 'increment', timeouts: 0 }],
+  [
+    'a group that never receives a record',
+    consumerGroupSuite,
+    { sink: 'transaction', autoOffsetReset: 'latest', isolationLevel: 'read_uncommitted', faults: {} },
+  ],
+  ['a job that never reads', streamCheckpointsSuite, { sink: 'upsert', timeouts: 0 }],
+  ['a job with one timeout', streamCheckpointsSuite, { sink: 'increment', timeouts: 1 }],
+])('%s contradicts no expectation', (_, suite, config) => {
+  const properties = propertiesFor(suite, config)
+  const report = searchOf(suite.protocol, properties, { system: { config }, untilDecided: true }).run()
+  expect(report.end).toBe('complete')
+  for (const property of properties) {
+    const expected = expectationIn(suite, property, config)?.expected
+    if (expected === undefined) continue
+    const { verdict } = exhaustVerdictOf(property, report, expected, undefined)
+    expect.soft(verdict, property.name).not.toBe(expected === 'holds' ? 'invalid' : 'valid')
+  }
+})

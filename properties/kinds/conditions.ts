@@ -1,0 +1,111 @@
+/**
+ * The configurations in which a property applies, and in which it is expected to be refuted. Each set is either a list of
+ * names or a predicate on the fields. Only a predicate also covers custom configurations.
+ */
+
+import { type AnyProtocol, canonicalText, configWith, toJson } from '../../kernel/index.js'
+import type { DeclaredRemedies, RemedyOptions } from './remedy.js'
+
+export type ConfigIn<View> = View extends { readonly config: infer Config } ? Config : never
+
+export interface ConditionOptions<View> extends RemedyOptions<ConfigIn<View>> {
+  /** Display name. It can be reworded freely, while programs keep identifying the property by `name`. */
+  readonly title?: string
+  /** Configurations in which the property applies. Default: all. */
+  readonly only?: readonly string[] | ((config: ConfigIn<View>) => boolean)
+  /**
+   * Configurations in which `exhaust` includes the property without `--property`. Default: all. Elsewhere it names the
+   * property and leaves it to `check`, so that the others keep their reductions.
+   */
+  readonly searchedIn?: (config: ConfigIn<View>) => boolean
+  /**
+   * Configurations in which the property is expected to be refuted, each with the reason. A function returns the reason,
+   * `undefined` if the property is expected to hold, or `null` if the outcome is not known.
+   */
+  readonly refuted?: Readonly<Record<string, string>> | ((config: ConfigIn<View>) => string | null | undefined)
+}
+
+/** `ConditionOptions` as stored on a property: names for named configurations, and predicates for all others. */
+export interface Conditions extends DeclaredRemedies {
+  readonly title?: string
+  readonly only?: readonly string[]
+  readonly refuted?: Readonly<Record<string, string>>
+  readonly appliesTo?: (config: object) => boolean
+  readonly searchedIn?: (config: never) => boolean
+  /** @internal It was not selected by name, so the check of an implementation may leave it out, and says so. */
+  readonly isOptional?: true
+  /** @internal The message that an observer looks for on its behalf. Without such messages it cannot be violated. */
+  readonly messageType?: string
+  readonly refutedBecause?: (config: object) => string | null | undefined
+}
+
+export function conditionsOf<View, Rest extends Omit<ConditionOptions<View>, keyof DeclaredRemedies>>(
+  options: Rest,
+): Omit<Rest, keyof ConditionOptions<View>> & Conditions {
+  const { only, refuted, ...rest } = options
+  return {
+    ...rest,
+    ...(typeof only === 'function' ? { appliesTo: only as Conditions['appliesTo'] } : only && { only }),
+    ...(typeof refuted === 'function'
+      ? { refutedBecause: refuted as Conditions['refutedBecause'] }
+      : refuted && { refuted }),
+  } as Omit<Rest, keyof ConditionOptions<View>> & Conditions
+}
+
+type Configs = Readonly<Record<string, object>>
+
+/**
+ * Adds the names of the configurations that satisfy the property's predicates. They are computed lazily, because most
+ * commands use only one protocol of the catalogue.
+ */
+export function withConfigNames<P extends Conditions>(property: P, configs: Configs): P {
+  const { appliesTo, refutedBecause } = property
+  if (appliesTo === undefined && refutedBecause === undefined) return property
+  const names = Object.keys(configs)
+  const made: Mutable<Conditions> = { ...property }
+  if (appliesTo !== undefined)
+    computedOnce(made, 'only', () => {
+      const only = names.filter((name) => appliesTo(configs[name]!))
+      return only.length === names.length ? undefined : only
+    })
+  if (refutedBecause !== undefined)
+    computedOnce(made, 'refuted', () => {
+      const reasons = (made.only ?? names).map((name) => [name, refutedBecause(configs[name]!)])
+      return Object.fromEntries(reasons.filter(([, reason]) => typeof reason === 'string')) as Record<string, string>
+    })
+  return made as P
+}
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] | undefined }
+
+function computedOnce<Owner extends object, Name extends keyof Owner>(
+  owner: Owner,
+  name: Name,
+  compute: () => Owner[Name],
+): void {
+  // The value is cached in the closure, because a suite copies the getter to another object.
+  let cached: { readonly value: Owner[Name] } | undefined
+  const get = (): Owner[Name] => {
+    cached ??= { value: compute() }
+    return cached.value
+  }
+  Object.defineProperty(owner, name, { enumerable: true, configurable: true, get })
+}
+
+/** Returns the name of a configuration that is given by name or by fields, or `undefined` if it equals no named one. */
+export function nameOfConfig(
+  { definition, name: protocolName }: AnyProtocol,
+  config: string | object,
+): string | undefined {
+  const { configs } = definition
+  if (typeof config === 'string') return Object.hasOwn(configs, config) ? config : undefined
+  const wanted = canonicalText(toJson(configWith(protocolName, definition, config)))
+  return Object.keys(configs).find((each) => canonicalText(toJson(configs[each])) === wanted)
+}
+
+/** A protocol that is derived from another may give the name to a configuration of its own, so the objects are compared. */
+export const isAddedConfig = (
+  { definition: { configs, addedConfigs } }: AnyProtocol,
+  config: string | object,
+): boolean =>
+  typeof config === 'string' && addedConfigs?.[config] !== undefined && addedConfigs[config] === configs[config]

@@ -1,0 +1,70 @@
+/** Adapts a machine suite to a protocol suite, whose properties read the single node that runs the machine. */
+import type { AnyView } from '../../kernel/index.js'
+import type { AnyMachine } from '../../kernel/machine/index.js'
+import { MACHINE_NODE, protocolOf, runningMachineFor } from '../../kernel/machine/internal.js'
+import type { MachineProperty, MachineSuite } from './machine-suite.js'
+import type { Past } from './past.js'
+import type { AnyProperty, Predicate } from './property.js'
+import type { Suite } from './suite.js'
+
+const suites = new WeakMap<MachineSuite, Suite>()
+const originals = new WeakMap<AnyProperty, MachineProperty<never>>()
+
+/** Returns the machine property from which an adapted property was derived. */
+export const ofMachine = (property: AnyProperty): MachineProperty<never> => originals.get(property)!
+
+/** Rebinds an adapted property to another machine with the same variables. */
+export const propertyFor = (machine: AnyMachine, property: AnyProperty): AnyProperty =>
+  propertyOf(machine, ofMachine(property))
+
+/** Memoised per machine suite. */
+export function suiteOf(given: MachineSuite): Suite {
+  const known = suites.get(given)
+  if (known !== undefined) return known
+  const { machine, properties, file } = given
+  const made: Suite = {
+    protocol: protocolOf(machine),
+    properties: properties.map((property) => propertyOf(machine, property)),
+    variants: [],
+    exhaustive: [],
+    file,
+  }
+  suites.set(given, made)
+  return made
+}
+
+function propertyOf(machine: AnyMachine, property: MachineProperty<never>): AnyProperty {
+  const { holds, explain, kind } = property
+  // Before the initial state is chosen, invariants hold and nothing has been reached.
+  const asked = (predicate: Predicate<never>) => (view: AnyView) => {
+    // The answer is boxed so that a predicate without a return value is not mistaken for a missing state.
+    const boxed = runningMachineFor(machine, view.config).evaluate(view.stateOf(MACHINE_NODE) as never, (variables) => [
+      predicate(variables),
+    ])
+    return boxed === undefined ? kind !== 'sometimes' : boxed[0]
+  }
+  const seen = (view: AnyView) =>
+    runningMachineFor(machine, view.config).variablesOf(view.stateOf(MACHINE_NODE) as never) as never
+  const made = {
+    ...property,
+    // A step property is judged on the machine's own states, and `holds` only identifies it.
+    holds: kind === 'step' ? holds : asked(holds),
+    ...('from' in property ? { from: property.from === null ? null : asked(property.from) } : {}),
+    ...(explain === undefined
+      ? {}
+      : { explain: (view: AnyView, past: Past<AnyView>) => explain(seen(view), pastOf(past, seen)) }),
+  } as AnyProperty
+  originals.set(made, property)
+  return made
+}
+
+/** Numbers steps as the machine does: the step that chooses the initial state, if there is one, does not count. */
+function pastOf(past: Past<AnyView>, seen: (view: AnyView) => never): Past<never> {
+  const start = seen(past.view(0)) === undefined ? 1 : 0
+  return {
+    since: (holds) => Math.max(0, past.since((view) => holds(seen(view))) - start),
+    view: (step) => seen(past.view(step + start)),
+    at: (step) => past.at(step === 0 ? 0 : step + start),
+    naming: past.naming,
+  }
+}

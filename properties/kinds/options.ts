@@ -1,0 +1,148 @@
+/** Checks the options of properties and suites, which may come from code that was never type-checked. */
+import { announce } from '../../kernel/base/index.js'
+import {
+  type Callee,
+  Declaration,
+  declarationOf,
+  findKeyInCall,
+  findUserCaller,
+  locationSuffix,
+  type ModelWarning,
+  makeWarning,
+  optionNames,
+} from '../../kernel/guards/index.js'
+import { ModelError } from '../../kernel/index.js'
+import { describeValue } from '../../kernel/value/index.js'
+import type { Conditions } from './conditions.js'
+import type { ExhaustiveOptions } from './exhaustive.js'
+import type { PropertyOptions } from './property.js'
+import type { ScenarioOptions } from './scenarios.js'
+import type { AnyStepProperty } from './step.js'
+import type { Suite, SuiteOptions } from './suite.js'
+
+const PROPERTY_OPTIONS = optionNames<PropertyOptions<never>>({
+  title: 0,
+  only: 0,
+  searchedIn: 0,
+  refuted: 0,
+  explain: 0,
+  remedies: 0,
+  limitation: 0,
+})
+const LIVENESS_OPTIONS = [...PROPERTY_OPTIONS, 'fairness', 'view']
+const REFINEMENT_OPTIONS = [...PROPERTY_OPTIONS.filter((name) => name !== 'explain'), 'name', 'config', 'via']
+const SUITE_OPTIONS = optionNames<SuiteOptions<unknown>>({
+  summary: 0,
+  variants: 0,
+  exhaustive: 0,
+  scenarios: 0,
+  accepted: 0,
+})
+const SCENARIO_OPTIONS = optionNames<ScenarioOptions>({ config: 0, faults: 0, workload: 0 })
+const BUG_OPTIONS = optionNames<NonNullable<SuiteOptions<unknown>['variants']>[number]>({
+  variant: 0,
+  caughtBy: 0,
+  config: 0,
+  shortest: 0,
+  about: 0,
+  fix: 0,
+  exhaustive: 0,
+})
+const EXHAUSTIVE_OPTIONS = optionNames<ExhaustiveOptions>({
+  config: 0,
+  fields: 0,
+  faults: 0,
+  symmetry: 0,
+  without: 0,
+  large: 0,
+  found: 0,
+})
+
+/** Records where `callee` was called to make the property. Throws `ModelError` for a misspelt option. */
+export function declareProperty<const P extends { readonly name: string }>(
+  callee: Callee,
+  options: object,
+  property: P,
+): P {
+  const location = `property '${property.name}'`
+  if ((property as { holds?: { form?: string } }).holds?.form === 'node')
+    throw new ModelError(location, 'expected a predicate on states, got a rule about steps: pass it to everyStep')
+  const declared = new Declaration(callee)
+    .checkOptions(location, options, optionsOf(property))
+    .checkOptions(`${location}: fairness`, 'fairness' in options && options.fairness, ['weak', 'strong'])
+    .attachTo(withGuardedConditions(location, property))
+  return announce('property', callee, declared)
+}
+
+function optionsOf(property: object): readonly string[] {
+  if ('from' in property) return LIVENESS_OPTIONS
+  if ('kind' in property && property.kind === 'finally') return [...PROPERTY_OPTIONS, 'ignoredTimers']
+  return (property as Partial<AnyStepProperty>).step?.form === 'refinement' ? REFINEMENT_OPTIONS : PROPERTY_OPTIONS
+}
+
+/** Turns an exception in the function `only` or `refuted` into a `ModelError` that names it. */
+function withGuardedConditions<P extends object>(location: string, property: P): P {
+  const guarded =
+    <T>(option: string, condition: (config: object) => T) =>
+    (config: object): T => {
+      try {
+        const result = condition(config)
+        if (result instanceof Promise)
+          throw new ModelError(location, `expected its function \`${option}\` to return a value, got a promise`)
+        return result
+      } catch (error) {
+        if (error instanceof ModelError) throw error
+        const problem = error instanceof Error ? error.message + locationSuffix(findUserCaller(error)) : String(error)
+        throw new ModelError(location, `its function \`${option}\` threw: ${problem}`, { cause: error })
+      }
+    }
+  const { appliesTo, refutedBecause } = property as Conditions
+  return {
+    ...property,
+    ...(appliesTo && { appliesTo: guarded('only', appliesTo) }),
+    ...(refutedBecause && { refutedBecause: guarded('refuted', refutedBecause) }),
+  }
+}
+
+/** Records where `callee` was called to make a suite. Throws `ModelError` for a misspelt option. */
+export function declareSuite(callee: Callee, model: string, options: SuiteOptions<unknown>): Declaration {
+  const declaration = new Declaration(callee).checkOptions(`${model}: suite`, options, SUITE_OPTIONS)
+  const { variants = [], scenarios = {} } = options
+  declaration.checkOptions(`${model}: scenarios`, scenarios, SCENARIO_OPTIONS)
+  for (const [part, arbitrary] of Object.entries(scenarios))
+    if (arbitrary !== undefined && typeof arbitrary?.generate !== 'function')
+      throw new ModelError(model, `expected scenarios.${part} to be a fast-check arbitrary, such as fc.record({ … })`)
+  for (const bug of variants) declaration.checkOptions(`${model}: variants`, bug, BUG_OPTIONS)
+  for (const { exhaustive = {} } of [options, ...variants])
+    for (const [name, search] of Object.entries(exhaustive))
+      declaration.checkOptions(`${model}: exhaustive ${name}`, search, EXHAUSTIVE_OPTIONS)
+  return declaration
+}
+
+/** Throws `ModelError` for an entry of a suite's list that is not a property, and so would never be checked. */
+export function expectProperties(model: string, properties: readonly unknown[], declaration?: Declaration): void {
+  const index = properties.findIndex((each) => typeof (each as { kind?: unknown } | null)?.kind !== 'string')
+  if (index < 0) return
+  const given = properties[index]
+  const hint = Array.isArray(given) ? 'spread it with ...' : 'make one with always(name, predicate)'
+  throw new ModelError(
+    model,
+    `expected a property as entry ${index + 1} of the suite, got ${describeValue(given)}; ${hint}${locationSuffix(declaration?.location)}`,
+  )
+}
+
+/**
+ * Returns the warnings that need no run. An `only` that matches no named configuration is legal, because it may match a
+ * custom one; `checked` lists the properties that do apply in the current check.
+ */
+export function suiteWarnings(suite: Suite, checked: readonly { readonly name: string }[] = []): ModelWarning[] {
+  const configs = Object.keys(suite.protocol.definition.configs).join(', ')
+  const unused = suite.properties.flatMap((property) => {
+    const call = declarationOf(property)?.location
+    if (call === undefined || property.only?.length !== 0 || checked.some(({ name }) => name === property.name))
+      return []
+    const message = `property '${property.name}' is never checked: its \`only\` matches no configuration (${configs})`
+    return [makeWarning('never-applies', message, findKeyInCall(call, 'only') ?? call)]
+  })
+  return [...unused, ...[suite, ...suite.properties].flatMap((each) => declarationOf(each)?.warnings ?? [])]
+}

@@ -1,0 +1,77 @@
+/**
+ * Records the protocol for which a property's expectations were written. A property that is taken from one suite into the
+ * suite of another protocol keeps that origin, and its expectations are then inherited.
+ */
+import type { AnyProtocol, ErasedRole } from '../../kernel/index.js'
+import type { AnyProperty } from './property.js'
+import type { Suite } from './suite.js'
+
+/** An enumerable key, so that `{ ...property }` keeps the origin. */
+const ORIGIN = Symbol.for('faultline.origin')
+
+interface Origin {
+  readonly protocol: AnyProtocol
+  /** The property as its latest suite holds it. A copy with another `refuted` has expectations of its own. */
+  readonly bound: AnyProperty
+}
+
+const originOf = (property: AnyProperty): Origin | undefined => (property as { [ORIGIN]?: Origin })[ORIGIN]
+
+function withOrigin(property: AnyProperty, protocol: AnyProtocol): AnyProperty {
+  // A spread would evaluate the lazy `only` and `refuted`.
+  const bound = Object.defineProperties({}, Object.getOwnPropertyDescriptors(property)) as AnyProperty
+  return Object.assign(bound, { [ORIGIN]: { protocol, bound } })
+}
+
+/** Binds a property to the suite of `protocol`. `withNames` resolves its conditions to that protocol's configurations. */
+export function bindProperty(
+  property: AnyProperty,
+  protocol: AnyProtocol,
+  withNames: (property: AnyProperty) => AnyProperty,
+): AnyProperty {
+  const origin = originOf(property)
+  const { refuted, refutedBecause, ...rest } = property
+  if (origin !== undefined && refuted !== undefined && refuted !== origin.bound.refuted) {
+    const own = typeof refuted === 'function' ? { refutedBecause: refuted } : { refuted }
+    return withOrigin(withNames({ ...rest, ...own }), protocol)
+  }
+  const hasConditions = [refuted, refutedBecause, property.only, property.appliesTo].some((each) => each !== undefined)
+  const named = withNames(property)
+  return hasConditions ? withOrigin(named, origin?.protocol ?? protocol) : named
+}
+
+/** Returns the protocol from which the suite inherits the property's expectations, or `undefined` if they are its own. */
+export function inheritedFrom({ protocol }: Pick<Suite, 'protocol'>, property: AnyProperty): AnyProtocol | undefined {
+  const origin = originOf(property)?.protocol
+  return origin?.definition === protocol.definition ? undefined : origin
+}
+
+/** Puts an instrumented or mutated protocol in place of the suite's. The suite's own expectations stay its own. */
+export function withProtocol(suite: Suite, protocol: AnyProtocol): Suite {
+  const isOwn = (property: AnyProperty) => originOf(property)?.protocol.definition === suite.protocol.definition
+  const properties = suite.properties.map((property) => (isOwn(property) ? withOrigin(property, protocol) : property))
+  return { ...suite, protocol, properties }
+}
+
+/** Returns the names of the rules of `origin` that `protocol` replaces or lacks. */
+export function replacedRules(origin: AnyProtocol, protocol: AnyProtocol): string[] {
+  const rules: Readonly<Record<string, unknown>> = { ...protocol.definition.rules }
+  return Object.entries(origin.definition.rules ?? {}).flatMap(([name, rule]) => (rules[name] === rule ? [] : [name]))
+}
+
+/** Whether `protocol` has the roles and rules of `origin` and no other roles, so that only its scenarios can differ. */
+export function hasSameCode(origin: AnyProtocol, protocol: AnyProtocol): boolean {
+  const roleOf = ({ definition }: AnyProtocol, name: string): ErasedRole | undefined =>
+    definition.roles[name]?.definition
+  const names = Object.keys({ ...origin.definition.roles, ...protocol.definition.roles })
+  return (
+    replacedRules(origin, protocol).length === 0 &&
+    names.every((name) => roleOf(origin, name) === roleOf(protocol, name))
+  )
+}
+
+/** Whether the property's expectations were written for other code, so that each violation must be compared with it. */
+export function isInheritedByChangedCode(suite: Pick<Suite, 'protocol'>, property: AnyProperty): boolean {
+  const origin = inheritedFrom(suite, property)
+  return origin !== undefined && !hasSameCode(origin, suite.protocol)
+}

@@ -1,0 +1,242 @@
+/** A suite: a protocol, its properties, and its planted bugs with the property that catches each. */
+
+import { announce, suggestName } from '../../kernel/base/index.js'
+import type { Callee } from '../../kernel/guards/index.js'
+import {
+  type AnyProtocol,
+  type ConfigOf,
+  configWith,
+  ModelError,
+  type Protocol,
+  type Request,
+  type Roles,
+  unknownNameError,
+  type ViewOf,
+  type VocabularyShape,
+} from '../../kernel/index.js'
+import { ASSERTIONS_HOLD, assertionsPlaceholder } from './assertions.js'
+import { fileCalling } from './caller.js'
+import { isAddedConfig, nameOfConfig, withConfigNames } from './conditions.js'
+import { type Exhaustive, type ExhaustiveOptions, exhaustiveOf, exhaustiveSystem } from './exhaustive.js'
+import { declareSuite, expectProperties } from './options.js'
+import { bindProperty } from './origin.js'
+import type { AnyProperty, Expectation, Property } from './property.js'
+import type { ScenarioOptions } from './scenarios.js'
+
+/** A variant with the property that must catch it. */
+export interface PlantedBug {
+  readonly protocol: AnyProtocol
+  readonly caughtBy: string
+  /** The configuration in which it is caught. Default: the first. */
+  readonly config: string
+  /** Steps of the shortest counterexample that any search has found. */
+  readonly shortest?: number
+  /** One-sentence description of the bug. */
+  readonly about?: string
+  /** One-sentence description of the fix. */
+  readonly fix?: string
+  /** Configurations in which exhaustive search finds it in seconds; `faultline exhaust` takes the first. */
+  readonly exhaustive: readonly Exhaustive[]
+}
+
+/** Mutants that no property needs to catch, and why. See `faultline mutate`, which prints entries to copy. */
+export interface AcceptedSurvivors {
+  /** Ids, such as `consumer.receive.ack: drop cancelTimer retry`, or `consumer.recover: never called`. */
+  readonly mutants: readonly string[]
+  /** The parts of the outcome that they may change, such as `sink.attempts`. Default: none. */
+  readonly differs?: readonly string[]
+  readonly because: string
+}
+
+export interface Suite {
+  readonly protocol: AnyProtocol
+  readonly properties: readonly AnyProperty[]
+  readonly variants: readonly PlantedBug[]
+  /** Configurations that exhaustive search completes in seconds; `faultline exhaust` takes the first. */
+  readonly exhaustive: readonly Exhaustive[]
+  /** Path or URL of the file that defines the suite, if known. The command line loads the suite from it. */
+  readonly file: string | null
+  /** One-line description of the protocol. */
+  readonly summary?: string
+  /** The suite's own arbitraries for `check --vary`. */
+  readonly scenarios?: ScenarioOptions
+  /** The reasons hold for `protocol` only, so a copy of the suite with another protocol does not inherit them. */
+  readonly accepted?: { readonly protocol: AnyProtocol; readonly entries: readonly AcceptedSurvivors[] }
+}
+
+export interface SuiteOptions<P, Config extends object = object, Operation = object> {
+  /** One-line description of the protocol. */
+  readonly summary?: string
+  /** Planted bugs: each a variant, and the name of the property that must catch it (see `PlantedBug`). */
+  readonly variants?: readonly {
+    readonly variant: P
+    readonly caughtBy: string
+    readonly config?: string
+    readonly shortest?: number
+    readonly about?: string
+    readonly fix?: string
+    // TypeScript gives each element of an inferred array the keys of all others, as `undefined`.
+    readonly exhaustive?: Readonly<Record<string, ExhaustiveOptions<Config> | undefined>>
+  }[]
+  /** Configurations that are small enough for exhaustive search, by name; `faultline exhaust` takes the first. */
+  readonly exhaustive?: Readonly<Record<string, ExhaustiveOptions<Config>>>
+  /** fast-check arbitraries for `check --vary`, in place of those derived from the protocol. */
+  readonly scenarios?: ScenarioOptions<Config, Operation>
+  /** Survivors of `faultline mutate` that are harmless, each with the reason. */
+  readonly accepted?: readonly AcceptedSurvivors[]
+}
+
+/**
+ * Binds a protocol to its properties and planted bugs. `faultline check <file>` checks every suite that a file exports.
+ *
+ *     export const storeSuite = suite(store, [atomic, answered], { variants: [{ variant: inMemory, caughtBy: 'atomic' }] })
+ * @throws ModelError if two properties have one name, or a name refers to nothing
+ */
+export function suite<V extends VocabularyShape, R extends Roles<V>, O>(
+  protocol: Protocol<V, R, O>,
+  properties: readonly Property<ViewOf<Protocol<V, R, O>>>[],
+  options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> = {},
+): Suite {
+  return suiteMadeBy(suite, protocol, properties, options)
+}
+
+/** `callee` is the function that the user called, which locates the suite. */
+export function suiteMadeBy<V extends VocabularyShape, R extends Roles<V>, O>(
+  callee: Callee,
+  protocol: Protocol<V, R, O>,
+  properties: readonly Property<ViewOf<Protocol<V, R, O>>>[],
+  options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> = {},
+): Suite {
+  const declaration = declareSuite(callee, protocol.name, options)
+  expectProperties(protocol.name, properties, declaration)
+  const { variants = [], exhaustive, scenarios, summary, accepted } = options
+  const erased = protocol as unknown as AnyProtocol
+  const configs = Object.keys(erased.definition.configs)
+  const given = properties as unknown as readonly AnyProperty[]
+  const builtIn = [...(erased.definition.runtime?.properties ?? [])] as AnyProperty[]
+  if (variants.some(({ caughtBy }) => caughtBy === ASSERTIONS_HOLD)) builtIn.push(assertionsPlaceholder)
+  const known = [...given, ...builtIn.filter(({ name }) => !given.some((each) => each.name === name))].map((each) =>
+    bindProperty(each, erased, (property) => withConfigNames(property, erased.definition.configs)),
+  )
+  const made: Suite = {
+    protocol: erased,
+    properties: known,
+    variants: variants.map(({ variant, config = configs[0]!, exhaustive: own, ...rest }) => ({
+      ...rest,
+      config,
+      protocol: variant as unknown as AnyProtocol,
+      exhaustive: exhaustiveOf(erased, own, config, known),
+    })),
+    exhaustive: exhaustiveOf(erased, exhaustive, configs[0]!, known),
+    file: fileCalling(callee),
+    ...(scenarios && { scenarios }),
+    ...(accepted && { accepted: { protocol: erased, entries: accepted } }),
+    ...(summary !== undefined && { summary }),
+  }
+  checkNames(made, configs)
+  return announce('suite', callee, declaration.attachTo(made))
+}
+
+function checkNames({ protocol, properties, variants }: Suite, configs: readonly string[]): void {
+  const names = properties.map(({ name }) => name)
+  const twice = names.find((name, i) => names.indexOf(name) < i)
+  if (twice !== undefined) throw new ModelError(protocol.name, `expected each property once, got '${twice}' twice`)
+  const known = (config: string, where: string) => {
+    if (!configs.includes(config)) throw unknownNameError(protocol.name, 'a config', config, configs, ` in ${where}`)
+  }
+  for (const property of properties) {
+    const { name, appliesTo, refutedBecause } = property
+    if (appliesTo === undefined) for (const config of property.only ?? []) known(config, `property '${name}'`)
+    if (refutedBecause === undefined)
+      for (const config of Object.keys(property.refuted ?? {})) known(config, `property '${name}'`)
+  }
+  for (const { protocol: variant, caughtBy, config } of variants) {
+    known(config, `variant ${variant.variant}`)
+    if (!names.includes(caughtBy))
+      throw new ModelError(
+        `${protocol.name}/${variant.variant}`,
+        `expected caughtBy to name a property, got '${caughtBy}'; ${suggestName(String(caughtBy), names)}`,
+      )
+  }
+}
+
+/** A resolved configuration, with its name if it has one. */
+interface ResolvedConfig {
+  readonly name: string | undefined
+  readonly config: object
+}
+
+function resolveConfig(protocol: AnyProtocol, config: string | object): ResolvedConfig {
+  const name = nameOfConfig(protocol, config)
+  if (name !== undefined) return { name, config: protocol.definition.configs[name]! }
+  if (typeof config !== 'string') return { name, config: configWith(protocol.name, protocol.definition, config) }
+  throw unknownNameError(protocol.name, 'a config', config, Object.keys(protocol.definition.configs))
+}
+
+/** A reduced configuration keeps the name of its base, so expectations by name still apply. */
+const resolveExhaustive = ({ protocol }: Suite, exhaustive: Exhaustive): ResolvedConfig => {
+  const { config } = exhaustiveSystem(protocol, exhaustive)
+  return { name: exhaustive.config, config: typeof config === 'string' ? protocol.definition.configs[config]! : config }
+}
+
+const appliesIn = ({ only, appliesTo }: AnyProperty, { name, config }: ResolvedConfig): boolean =>
+  appliesTo?.(config) ?? (name === undefined || (only?.includes(name) ?? true))
+
+/** The expected outcome for the unmodified protocol, with the reason; `null` if no expectation is declared. */
+export type Expected = { readonly expected: Expectation; readonly because?: string } | null
+
+function expectedIn(
+  protocol: AnyProtocol,
+  { refuted, refutedBecause, appliesTo, only }: AnyProperty,
+  { name, config }: ResolvedConfig,
+): Expected {
+  const isByName =
+    refutedBecause === undefined && (refuted !== undefined || (only !== undefined && appliesTo === undefined))
+  if (isByName && name === undefined) return null
+  const listed = isByName ? Object.keys(refuted ?? {}) : []
+  if (listed.length > 0 && !listed.includes(name!) && isAddedConfig(protocol, name!)) return null
+  const because = refutedBecause === undefined ? refuted?.[name!] : refutedBecause(config)
+  // In named configurations every refutation is declared, so an unknown outcome means that the property holds.
+  if (because === null && name === undefined) return null
+  // Untyped code often writes `isUnsafe && 'the reason'`.
+  return because == null || (because as unknown) === false ? { expected: 'holds' } : { expected: 'refuted', because }
+}
+
+/**
+ * Returns the properties that apply to a configuration, given by name or by overrides of the first one. A property that
+ * lists configurations by name applies to every unnamed one. For `null`, all properties apply.
+ */
+export function propertiesFor({ properties, protocol }: Suite, config: string | object | null): AnyProperty[] {
+  if (config === null) return [...properties]
+  const resolved = resolveConfig(protocol, config)
+  return properties.filter((property) => appliesIn(property, resolved))
+}
+
+/** Returns the expectation in a configuration, given by name or by fields. */
+export const expectationIn = ({ protocol }: Suite, property: AnyProperty, config: string | object): Expected =>
+  expectedIn(protocol, property, resolveConfig(protocol, config))
+
+/** Whether `exhaust` includes an applicable property that was not selected. A declared search has `without` for this. */
+export const isSearchedIn = ({ protocol }: Suite, { searchedIn }: AnyProperty, config: string | object): boolean =>
+  searchedIn?.(resolveConfig(protocol, config).config as never) !== false
+
+/** Returns the properties to check in an exhaustive configuration. */
+export function exhaustiveProperties(suite: Suite, exhaustive: Exhaustive): AnyProperty[] {
+  const resolved = resolveExhaustive(suite, exhaustive)
+  return suite.properties.filter(
+    (property) => !exhaustive.without?.includes(property.name) && appliesIn(property, resolved),
+  )
+}
+
+/** An expectation that reads the configuration's `faults` sees the budgets that the search overrides. */
+export function exhaustiveExpectation(suite: Suite, property: AnyProperty, exhaustive: Exhaustive): Expected {
+  const { name, config } = resolveExhaustive(suite, exhaustive)
+  const { faults } = config as { readonly faults?: object }
+  const searched = typeof faults === 'object' ? { ...config, faults: { ...faults, ...exhaustive.faults } } : config
+  return expectedIn(suite.protocol, property, { name, config: searched })
+}
+
+/** Returns the expectation for the unmodified protocol in a named configuration. */
+export function expectationOf({ refuted }: AnyProperty, config: string | null): Expectation {
+  return config !== null && refuted && config in refuted ? 'refuted' : 'holds'
+}

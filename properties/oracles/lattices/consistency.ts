@@ -1,0 +1,42 @@
+/** The lattice of consistency levels as properties of a protocol whose clients read and write single values. */
+
+import {
+  type ConsistencyLevel,
+  consistency,
+  consistencyLevels,
+  impliesConsistency,
+  type SequentialSpecification,
+} from '../../../checkers/index.js'
+import { knownConsistencyLevel } from '../../../checkers/internal.js'
+import type { ConfigIn } from '../../kinds/conditions.js'
+import { historyDeclaredBy, type Property } from '../../kinds/property.js'
+import type { RemedyOptions } from '../../kinds/remedy.js'
+import { expectations, type Pins } from './pinned.js'
+import { strongestFirst } from './strongest-first.js'
+
+/** `remedies` and `limitation` apply to every level. */
+export interface ConsistencyOptions<Config = unknown> extends RemedyOptions<Config> {
+  /** The sequential specification for `linearizable` and `sequential`. Default: registers, initially nil. */
+  readonly specification?: SequentialSpecification
+}
+
+/**
+ * Returns one history property per level, named after it, for the configurations in `pinned`. Operations are `read` and
+ * `write` (or `get` and `put`, or `read` and `append` for lists), with or without keys.
+ */
+export function consistencyLattice<View>(
+  pinned: Pins<ConsistencyLevel, ConfigIn<View>>,
+  { specification, ...advice }: ConsistencyOptions<ConfigIn<View>> = {},
+): Property<View>[] {
+  const own = consistencyLevels.map((level) => consistency(level, specification))
+  const checkers = strongestFirst(own.at(-1)!, own)
+  const expected = expectations<ConsistencyLevel, View>(
+    consistencyLevels,
+    pinned,
+    impliesConsistency,
+    knownConsistencyLevel,
+  )
+  return consistencyLevels.map((level, i) =>
+    historyDeclaredBy<View>(consistencyLattice, level, checkers[i]!, { ...expected[i], ...advice }),
+  )
+}
