@@ -11,7 +11,7 @@
  */
 import { List, Record } from 'immutable'
 import { type Context, vocabulary } from '../../kernel/index.js'
-import { findUnknownNode } from '../requests.js'
+import { findUnknownNode } from '../shared/requests.js'
 import { latestValue, type RegisterRequest, type Write, writeOf } from '../stores/index.js'
 import { type Config, configs, fields } from './configs.js'
 

@@ -9,7 +9,7 @@
  *   commits second is the one that is cancelled.
  */
 import { vocabulary } from '../../kernel/index.js'
-import { findUnknownNode } from '../requests.js'
+import { findUnknownNode } from '../shared/requests.js'
 import { SESSIONS, type Warehouse, warehouseRoles } from '../stores/index.js'
 import { type Config, configs, fields } from './configs.js'
 

@@ -1,8 +1,8 @@
 /** Configuration type and named configurations for the Cassandra store. */
 import type { Faults, Fields, NodeId } from '../../kernel/index.js'
-import { clientsValidator } from '../clients.js'
-import { networkFaults } from '../faults.js'
-import { findUnknownNode, idsOf } from '../requests.js'
+import { clientsValidator } from '../shared/clients.js'
+import { networkFaults } from '../shared/faults.js'
+import { findUnknownNode, idsOf } from '../shared/requests.js'
 
 /**
  * `at` is the coordinating replica. `timestamp` is the client's clock reading, which drivers send by default. If it is

@@ -15,7 +15,7 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, type Transition, vocabulary } from '../../kernel/index.js'
-import { findUnknownNode } from '../requests.js'
+import { findUnknownNode } from '../shared/requests.js'
 import {
   type Append,
   appendsOf,

@@ -13,7 +13,7 @@
  *   lasts less than one tick, and clocks do not order events within a tick: even without a clock fault they are not exact.
  */
 import type { OpId, Transition } from '../../kernel/index.js'
-import { findUnknownNode } from '../requests.js'
+import { findUnknownNode } from '../shared/requests.js'
 import { appendsOf, deliverLocally, keysRead, ownerOf, ownersOf, responseOf, stepsOf } from '../stores/index.js'
 import { configs, fields } from './configs.js'
 import { execute, resolve } from './leaseholder.js'

@@ -1,7 +1,7 @@
 /** Configuration type and named configurations for concurrent commits on a PostgreSQL primary. */
 import type { Fields, NodeId } from '../../kernel/index.js'
-import { type TransactionRequest, validateTransactions } from '../list-append.js'
-import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
+import { type TransactionRequest, validateTransactions } from '../shared/list-append.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../shared/requests.js'
 import type { SynchronousCommit } from '../streaming-replication/configs.js'
 import { fields as replication } from '../streaming-replication/fields.js'
 

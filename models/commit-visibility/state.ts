@@ -1,7 +1,7 @@
 /** Server state and messages, and transaction execution on a snapshot. */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import type { Access, TransactionRequest } from '../list-append.js'
+import type { Access, TransactionRequest } from '../shared/list-append.js'
 import type { Config } from './configs.js'
 
 /** A row is a list, and a write appends to it, so that a read shows which writes it has seen. */

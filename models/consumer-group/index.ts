@@ -1,6 +1,6 @@
 /** A consumer group with its sinks, and its variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { type Change, type Config, commitsFirst, configs, fields, isWrittenMeanwhile, orderOf, type Sink,
   withOneLess } from './configs.js'
 export { join, receive } from './consumer.js'

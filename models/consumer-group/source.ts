@@ -3,7 +3,7 @@
  * Source: the documentation of `auto.offset.reset`; KIP-447 (offsets with a pending transaction).
  */
 import type { NodeId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { isWrittenMeanwhile } from './configs.js'
 import { Broker, type Context, FillingBroker, isFilling, next, Poll, type Received, send, Waiting } from './state.js'
 

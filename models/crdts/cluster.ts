@@ -1,6 +1,6 @@
 /** Definitions shared by the three replication styles: replicas, clients, faults and the network. */
 import type { Faults } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { findUnsupportedOperation, workloadOf } from './requests.js'
 
 export const crdtCluster = {

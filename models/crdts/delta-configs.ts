@@ -1,6 +1,6 @@
 /** Configurations of delta-state replication: data types and the two anti-entropy algorithms. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { networkFaults } from '../faults.js'
+import { networkFaults } from '../shared/faults.js'
 import { add, type Clients, clientsField, drop, insert, put, read, readKey, remove, write } from './requests.js'
 import { dataTypeField, STATE_BASED_TYPES } from './state-configs.js'
 import type { StateBasedName } from './types/index.js'

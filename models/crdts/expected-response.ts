@@ -1,6 +1,6 @@
 /** The response that a replica owes a client, given only the value that it shows. */
 import type { Json } from '../../kernel/index.js'
-import type { LocalResponse } from '../responses.js'
+import type { LocalResponse } from '../shared/responses.js'
 import type { Operation } from './requests.js'
 import type { OperationBasedName, StateBasedName } from './types/index.js'
 

@@ -1,7 +1,7 @@
 /** Client operations and workloads for the replicated data types. */
 import type { Field, NodeId } from '../../kernel/index.js'
-import { clientsValidator, type Operations } from '../clients.js'
-import { idsOf } from '../requests.js'
+import { clientsValidator, type Operations } from '../shared/clients.js'
+import { idsOf } from '../shared/requests.js'
 import type { OperationBasedName, StateBasedName } from './types/index.js'
 
 type Value = string | number

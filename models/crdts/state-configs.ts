@@ -1,6 +1,6 @@
 /** Configurations of state-based replication: each data type with faults, and with a wide workload. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { networkFaults } from '../faults.js'
+import { networkFaults } from '../shared/faults.js'
 import { add, type Clients, clientsField, drop, insert, put, read, readKey, remove, write } from './requests.js'
 import type { StateBasedName } from './types/index.js'
 import { generalConfigsOf, wideConfig } from './workloads.js'

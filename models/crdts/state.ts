@@ -11,7 +11,7 @@
  */
 import { is, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { checkResponse, responseCheck } from '../responses.js'
+import { checkResponse, responseCheck } from '../shared/responses.js'
 import { readOf, Seen, watch } from './accepted.js'
 import { crdtCluster } from './cluster.js'
 import { expectedCrdtResponse } from './expected-response.js'

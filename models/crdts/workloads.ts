@@ -1,6 +1,6 @@
 /** The workloads that the three replication styles share. */
 import type { Faults } from '../../kernel/index.js'
-import { everyFault } from '../faults.js'
+import { everyFault } from '../shared/faults.js'
 import { add, type Clients, drop, insert, put, read, readKey, remove, write } from './requests.js'
 
 /** An element returns after its removal, beside another one that must stay. */

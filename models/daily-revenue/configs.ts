@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for the daily revenue pipeline. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { clientsValidator } from '../clients.js'
+import { clientsValidator } from '../shared/clients.js'
 
 /** Customers place (`publish`) and reduce (`amend`) orders; billing polls for new rows (`receive`). */
 export type Request = { f: 'publish' | 'amend'; value: string } | { f: 'receive' }

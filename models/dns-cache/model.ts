@@ -9,7 +9,7 @@
  */
 import { Record } from 'immutable'
 import { type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 type Address = 'old' | 'new'

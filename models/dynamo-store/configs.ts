@@ -1,7 +1,7 @@
 /** Configuration type and named configurations for the Dynamo store. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { clientsValidator } from '../clients.js'
-import { networkFaults } from '../faults.js'
+import { clientsValidator } from '../shared/clients.js'
+import { networkFaults } from '../shared/faults.js'
 
 export type Item = string | number
 export type Request =

@@ -14,7 +14,7 @@
  */
 import { Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { nodeAt } from '../requests.js'
+import { nodeAt } from '../shared/requests.js'
 import { app } from './app.js'
 import { configs, conflict, fields } from './configs.js'
 import { node } from './node.js'

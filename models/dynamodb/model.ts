@@ -13,7 +13,7 @@
  *   and the lease of ballot n is tick n, the last one without end; last-writer-wins compares version numbers, where the
  *   service makes a best effort to find the last writer; connections are FIFO and lossless.
  */
-import { findUnknownNode, idsOf } from '../requests.js'
+import { findUnknownNode, idsOf } from '../shared/requests.js'
 import { writeOf } from '../stores/index.js'
 import { type Config, configs, fields } from './configs.js'
 import { putInRegion, replicate } from './global-table.js'

@@ -1,6 +1,6 @@
 /** Configurations of Elasticsearch. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { findUnknownNode, idsOf } from '../requests.js'
+import { findUnknownNode, idsOf } from '../shared/requests.js'
 import { connectionFaults, type RegisterClients, readAt, registerClientsField, writeAt } from '../stores/index.js'
 
 export interface Config {

@@ -1,5 +1,5 @@
 /** Configurations of etcd's mutex. */
-import type { LockConfig } from '../fenced-counter.js'
+import type { LockConfig } from '../shared/fenced-counter.js'
 
 const stable: LockConfig = { workers: 3, expiries: 0, fencing: false }
 

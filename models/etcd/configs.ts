@@ -1,6 +1,6 @@
 /** Configurations of an etcd cluster. */
 import type { Fields } from '../../kernel/index.js'
-import { type RegisterConfig, readAt, registerFields, writeAt } from '../replicated-register.js'
+import { type RegisterConfig, readAt, registerFields, writeAt } from '../shared/replicated-register.js'
 
 export interface Config extends RegisterConfig {
   reads: 'linearizable' | 'serializable'

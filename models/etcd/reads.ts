@@ -3,8 +3,8 @@ import { Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
 import { termAt } from '../raft/core/log.js'
 import { registerAt } from '../raft/register.js'
-import { isQuorum } from '../replicated-register.js'
-import { sequence } from '../sequence.js'
+import { isQuorum } from '../shared/replicated-register.js'
+import { sequence } from '../shared/sequence.js'
 import { type Context, complete, fail, type Incoming, type Member, next, Round, type Step, send } from './state.js'
 
 const localValue = ({ log, commitIndex }: Member): number | null => registerAt(log, commitIndex, () => false)

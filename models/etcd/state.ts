@@ -10,7 +10,7 @@ import {
 } from '../../kernel/index.js'
 import type { AppendEntries, Appended, RequestVote, Vote } from '../raft/core/messages.js'
 import { serverFields } from '../raft/core/state.js'
-import type { RegisterOperation } from '../replicated-register.js'
+import type { RegisterOperation } from '../shared/replicated-register.js'
 import type { Config } from './configs.js'
 
 type Message =

@@ -10,7 +10,7 @@
  */
 import { List, Map, Record } from 'immutable'
 import { type Context as ContextOf, vocabulary } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Stamp, stampAfter } from './clocks.js'
 import { type Config, configs, EVENTS, fields } from './configs.js'
 

@@ -13,7 +13,7 @@
  */
 import { List, Record } from 'immutable'
 import { type Context, type NodeId, vocabulary } from '../../kernel/index.js'
-import { findUnknownNode } from '../requests.js'
+import { findUnknownNode } from '../shared/requests.js'
 import { latestValue, type RegisterRequest, type Write, writeOf } from '../stores/index.js'
 import { type Config, configs, fields } from './configs.js'
 

@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for the idempotent sink. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { everyFault, networkFaults } from '../faults.js'
+import { everyFault, networkFaults } from '../shared/faults.js'
 
 export interface Config {
   /** The partition's records, from offset 0. If empty, the cluster has no broker or consumer. */

@@ -15,7 +15,7 @@
  */
 import { Map, Record } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
-import { nodeAt } from '../requests.js'
+import { nodeAt } from '../shared/requests.js'
 import { configs, fields, generalConfigs, withOneLess } from './configs.js'
 import type { IdempotentSink } from './messages.js'
 import { sink } from './sink.js'

@@ -7,7 +7,7 @@
  * library access a separate node discovers the leader and retries unanswered requests.
  */
 import type { Invocation, NodeId, OpId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { serveWaiting, watch } from './leader.js'
 import { endOffset, LogRecord, valuesOf } from './log.js'
 import type { Consume, Consumed, From, NotEnoughReplicas, NotLeader, Produce, Produced } from './messages.js'

@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for Kafka replication. */
 import type { Faults, Fields, NodeId } from '../../kernel/index.js'
-import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../shared/requests.js'
 
 export type Request =
   | { f: 'append'; value: number; at?: NodeId }

@@ -4,7 +4,7 @@
  */
 import { Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { giveUpProduces } from './clients.js'
 import { isrChanged, lead } from './leader.js'
 import { endOffset, type Log, lastEpoch, truncated } from './log.js'

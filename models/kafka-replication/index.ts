@@ -1,6 +1,6 @@
 /** Kafka's partition replication and its variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export * as clientsModule from './clients.js'
 export { append, at, type Config, configs, conflict, fields, produce, type Request, read, receive, withBrokerDown,
   withFewerBrokers } from './configs.js'

@@ -5,7 +5,7 @@
  */
 import { Map, type Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { divergence, endOffset, lastEpoch } from './log.js'
 import type { Fetch, From, NotAltered } from './messages.js'
 import {

@@ -21,7 +21,7 @@
  */
 
 import type { NodeId } from '../../kernel/index.js'
-import { idsOf } from '../requests.js'
+import { idsOf } from '../shared/requests.js'
 import { append, begin, consume, consumed, produce, produced, read, redirected, refused, retry } from './clients.js'
 import { type Config, configs, conflict, fields, type Request, withFewerBrokers } from './configs.js'
 import { alterPartition, beginControlling, heartbeat, register, sessionTimeout } from './controller.js'

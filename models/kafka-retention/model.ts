@@ -12,7 +12,7 @@
  * more than `retention.bytes` during an outage; connections keep order and lose nothing.
  */
 
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { broker } from './broker.js'
 import { configs, fields } from './configs.js'
 import { consumer } from './consumer.js'

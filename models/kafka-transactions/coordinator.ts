@@ -1,6 +1,6 @@
 /** The transaction coordinator. It identifies a transaction only by producer epoch. Source: KIP-98, KIP-890. */
 import type { Transition } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { bumpsEpoch, mayBeLate, type Outcome } from './configs.js'
 import {
   Call,

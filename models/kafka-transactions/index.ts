@@ -1,6 +1,6 @@
 /** Kafka's transaction protocol with late requests, and its variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { abort, bumpsEpoch, type Config, commit, configs, fields, mayBeLate, type Outcome, type Plan, type Request,
   recordName, withOneLess } from './configs.js'
 export { coordinator } from './coordinator.js'

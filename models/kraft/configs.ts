@@ -1,5 +1,5 @@
 /** Configurations of a KRaft controller quorum. */
-import { type RegisterConfig, readAt, writeAt } from '../replicated-register.js'
+import { type RegisterConfig, readAt, writeAt } from '../shared/replicated-register.js'
 
 const steady: RegisterConfig = {
   servers: 3,

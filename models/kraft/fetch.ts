@@ -1,7 +1,7 @@
 /** Pull-based replication: a follower's fetch both asks for records and acknowledges those before its offset. */
 import { entriesFrom, type Log, lastTerm, termAt } from '../raft/core/log.js'
 import { advanceCommitIndex } from '../raft/core/replication.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import {
   type Context,
   coreOf,

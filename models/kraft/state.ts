@@ -11,7 +11,7 @@ import type { Entry } from '../raft/core/log.js'
 import type { RequestVote, Vote } from '../raft/core/messages.js'
 import { serverFields } from '../raft/core/state.js'
 import { registerCluster } from '../raft/register.js'
-import type { RegisterConfig, RegisterOperation } from '../replicated-register.js'
+import type { RegisterConfig, RegisterOperation } from '../shared/replicated-register.js'
 
 /** The end of a follower's log. A response repeats it, in place of a correlation id. */
 export type Position = { epoch: number; offset: number; lastEpoch: number }

@@ -12,7 +12,7 @@
  */
 import { List, Map, Range, Record } from 'immutable'
 import { vocabulary } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 /** `run` identifies the connection, so a restarted driver ignores responses meant for its predecessor. */

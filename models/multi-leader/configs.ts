@@ -1,7 +1,7 @@
 /** Configuration type and named configurations for multi-leader replication. */
 import type { Faults, Fields, NodeId } from '../../kernel/index.js'
-import { clientsValidator } from '../clients.js'
-import { findUnknownNode, idsOf } from '../requests.js'
+import { clientsValidator } from '../shared/clients.js'
+import { findUnknownNode, idsOf } from '../shared/requests.js'
 
 /** `at` is the leader of the region that the client is currently in. */
 export type Request = { at: NodeId } & (

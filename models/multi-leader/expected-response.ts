@@ -1,6 +1,6 @@
 /** The response that a leader owes a client, given the values that it holds. */
 import type { Map, Set } from 'immutable'
-import type { LocalResponse } from '../responses.js'
+import type { LocalResponse } from '../shared/responses.js'
 import type { Config, Request } from './configs.js'
 import type { Revision } from './conflicts.js'
 

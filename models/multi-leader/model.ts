@@ -14,7 +14,7 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type Json, type NodeId, vocabulary } from '../../kernel/index.js'
-import { checkResponse, responseCheck } from '../responses.js'
+import { checkResponse, responseCheck } from '../shared/responses.js'
 import { type Config, configs, conflict, fields, generalConfigs, type Request } from './configs.js'
 import { isLater, type Known, Revision, resolve } from './conflicts.js'
 import { expectedLeaderResponse } from './expected-response.js'

@@ -1,6 +1,6 @@
 /** Configurations of Multi-Paxos. */
-import { everyFault } from '../faults.js'
-import { type RegisterConfig, readAt, writeAt } from '../replicated-register.js'
+import { everyFault } from '../shared/faults.js'
+import { type RegisterConfig, readAt, writeAt } from '../shared/replicated-register.js'
 
 const failover: RegisterConfig = {
   servers: 3,

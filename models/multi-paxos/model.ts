@@ -17,8 +17,8 @@ import {
   type RegisterOperation,
   registerFields,
   registerScenario,
-} from '../replicated-register.js'
-import { sequence } from '../sequence.js'
+} from '../shared/replicated-register.js'
+import { sequence } from '../shared/sequence.js'
 import { configs, generalConfigs } from './configs.js'
 
 /** A read has no `value`, and a no-op has no `op` either. */

@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for a table on an object store. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { appendTo, readList, type TransactionClients, validateTransactions } from '../list-append.js'
+import { appendTo, readList, type TransactionClients, validateTransactions } from '../shared/list-append.js'
 
 export interface Config {
   /**

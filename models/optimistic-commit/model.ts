@@ -19,8 +19,8 @@
  */
 import { List, Record, Set } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
-import { type Access, type TransactionRequest, transactionsAt } from '../list-append.js'
-import { withOneLess } from '../simpler.js'
+import { type Access, type TransactionRequest, transactionsAt } from '../shared/list-append.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 /** A transaction step; `value` is `null` for a read that has not executed yet. */

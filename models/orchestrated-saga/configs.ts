@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for the orchestrated saga. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { everyFault, networkFaults } from '../faults.js'
+import { everyFault, networkFaults } from '../shared/faults.js'
 import type { Step } from './messages.js'
 
 export interface Config {

@@ -16,7 +16,7 @@
  * orchestrator crash and restart from their databases. Each service decides whether its step fails.
  */
 import { List, type Map, Record } from 'immutable'
-import { nodeAt } from '../requests.js'
+import { nodeAt } from '../shared/requests.js'
 import { configs, fields, generalConfigs, withOneLess } from './configs.js'
 import { words } from './messages.js'
 import { orchestrator } from './orchestrator.js'

@@ -1,6 +1,6 @@
 /** A batch stage with speculative tasks and an output committer, and its variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { type Config, configs, fields } from './configs.js'
 export { fileOf, type OutputCommitter, outputCommitter } from './model.js'
 export { authorisesEverybody, leavesAttempts, neverAuthorisesAgain, writesDirectly } from './variants.js'

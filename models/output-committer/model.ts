@@ -14,8 +14,8 @@
  */
 import { Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, vocabulary } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
-import { withOneLess } from '../simpler.js'
+import { sequence } from '../shared/sequence.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 /** Identifies an attempt by task and attempt number. */

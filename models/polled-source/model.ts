@@ -11,7 +11,7 @@
  */
 import { List, Record, Set } from 'immutable'
 import { vocabulary } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 export interface PolledSource {

@@ -1,8 +1,8 @@
 /** Configuration type and named configurations for the quorum store. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { clientsValidator } from '../clients.js'
-import { everyFault, networkFaults } from '../faults.js'
-import { findUnknownNode, idsOf } from '../requests.js'
+import { clientsValidator } from '../shared/clients.js'
+import { everyFault, networkFaults } from '../shared/faults.js'
+import { findUnknownNode, idsOf } from '../shared/requests.js'
 
 export type Request = { f: 'read'; key: string } | { f: 'write'; key: string; value: number }
 

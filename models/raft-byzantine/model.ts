@@ -18,7 +18,7 @@ import { appendEntries, appended } from '../raft/core/replication.js'
 import { type Core, FIRST_LEADER, initialFields } from '../raft/core/state.js'
 import { acceptWrite, registerCluster } from '../raft/register.js'
 import { type Rules, rules, Server, type Step } from '../raft/state.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 export interface RaftByzantine {

@@ -1,7 +1,7 @@
 /** The fields of a configuration, and the combinations of them that are refused. */
 import type { Fields, NodeId } from '../../kernel/index.js'
 import { electedField } from '../raft/core/state.js'
-import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../shared/requests.js'
 import type { Config } from './configs.js'
 import type { Request } from './operations.js'
 

@@ -9,7 +9,7 @@ import type { Appended, From, Vote } from '../raft/core/messages.js'
 import { isForThisLeader, replicate, replicateTo, trackProgress } from '../raft/core/replication.js'
 import { needsSnapshot } from '../raft/core/snapshots.js'
 import { becomeFollower } from '../raft/core/state.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import {
   type Context,
   coreOf,

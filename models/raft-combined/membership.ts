@@ -8,7 +8,7 @@ import { lastIndex, termAt } from '../raft/core/log.js'
 import type { AppendEntries, From } from '../raft/core/messages.js'
 import { appendEntries } from '../raft/core/replication.js'
 import { installSnapshot, save } from '../raft/core/snapshots.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { propose, stepDown } from './leadership.js'
 import {
   type Command,

@@ -1,7 +1,7 @@
 /** Leadership transfer. Source: thesis, section 3.10; `MsgTransferLeader` in etcd-io/raft. */
 import type { NodeId } from '../../kernel/index.js'
 import { lastIndex } from '../raft/core/log.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { campaign, isEligible } from './leadership.js'
 import {
   type Command,

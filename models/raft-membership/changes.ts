@@ -4,7 +4,7 @@ import type { NodeId } from '../../kernel/index.js'
 import { Membership, termAt } from '../raft/core/log.js'
 import { becomeFollower } from '../raft/core/state.js'
 import { submit } from '../raft/register.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { type Context, coreOf, fail, isMembershipCommitted, type Member, membersOf, next, type Step } from './state.js'
 
 /** Steps down once the leader's own removal is committed. Otherwise starts the next change, if allowed. */

@@ -2,7 +2,7 @@
 import type { Faults, Fields, NodeId } from '../../kernel/index.js'
 import { faultsField } from '../raft/cluster.js'
 import { electedField, type Start } from '../raft/core/state.js'
-import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../shared/requests.js'
 
 export type Request =
   | { f: 'add'; value: NodeId; at?: NodeId }

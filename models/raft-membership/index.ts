@@ -1,6 +1,6 @@
 /** Raft with membership changes, and a variant with a planted bug. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { reconfigure } from './changes.js'
 export { type Config, changesIn, configs, conflict, fields, type Request } from './configs.js'
 export { raftMembership } from './model.js'

@@ -18,7 +18,7 @@ import { electedSince, illegalTransitions, ledgerSince } from '../raft/core/obse
 import { appendEntries, appended } from '../raft/core/replication.js'
 import { type Core, DURABLE, initialFields } from '../raft/core/state.js'
 import { acceptWrite } from '../raft/register.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { reconfigure } from './changes.js'
 import { configs, conflict, fields } from './configs.js'
 import {

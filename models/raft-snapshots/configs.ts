@@ -3,7 +3,7 @@ import type { Faults, Fields } from '../../kernel/index.js'
 import { faultsField } from '../raft/cluster.js'
 import { at, type Request, read, write } from '../raft/configs.js'
 import { electedField, type Start } from '../raft/core/state.js'
-import { requestsValidator } from '../requests.js'
+import { requestsValidator } from '../shared/requests.js'
 
 export interface Config extends Start {
   servers: number

@@ -2,7 +2,7 @@
 
 export { Position } from '../raft/core/log.js'
 export { Database, type InstallSnapshot } from '../raft/core/snapshots.js'
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { type Config, configs, fields } from './configs.js'
 export { raftSnapshots, schedule } from './model.js'
 export { append, apply, hasAllOf, installSnapshot, load, onWholeLog, saveDatabase } from './released.js'

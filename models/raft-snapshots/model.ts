@@ -24,8 +24,8 @@ import { Committed, electedSince, ledgerSince } from '../raft/core/observers.js'
 import { appendEntries, appended, replicate } from '../raft/core/replication.js'
 import { apply, hasAllOf, installSnapshot, load, needsSnapshot, save, snapshotOf } from '../raft/core/snapshots.js'
 import { type Core, DURABLE, initialFields, type Start } from '../raft/core/state.js'
-import { findUnknownNode, idsOf } from '../requests.js'
-import { sequence } from '../sequence.js'
+import { findUnknownNode, idsOf } from '../shared/requests.js'
+import { sequence } from '../shared/sequence.js'
 import { configs, fields } from './configs.js'
 import {
   type Context,

@@ -1,7 +1,7 @@
 /** Configuration type and named configurations for Raft. */
 import type { Faults, Fields, NodeId } from '../../kernel/index.js'
-import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
-import { withOneClientLess } from '../simpler.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../shared/requests.js'
+import { withOneClientLess } from '../shared/simpler.js'
 
 export type Request = { f: 'read'; at?: NodeId } | { f: 'write'; value: number; at?: NodeId }
 

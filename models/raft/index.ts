@@ -1,6 +1,6 @@
 /** Raft and its variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { answered, ask, begin, Clerk, invoked, requested } from './clients.js'
 export { faultsField } from './cluster.js'
 export { at, type Config, configs, conflict, fields, type Lease, type Request, read, simplerConfigs, threeNodes,

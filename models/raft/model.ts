@@ -13,7 +13,7 @@
  * fire at any time, within the timeout budget; faults are those of the configuration.
  */
 import { List } from 'immutable'
-import { nodeAt } from '../requests.js'
+import { nodeAt } from '../shared/requests.js'
 import { answered, ask, begin, Clerk, invoked, requested } from './clients.js'
 import { addedConfigs, configs, conflict, fields, simplerConfigs } from './configs.js'
 import { preVote, vote } from './core/election.js'

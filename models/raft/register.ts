@@ -1,6 +1,6 @@
 /** The core with a register as its state machine, which applies entries as they commit. Source: Raft, section 8. */
 import type { NodeId, OpId, Transition } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { type ClusterRules, clusterRules, fixedCluster } from './cluster.js'
 import { type Entry, entryAt, type Log, Write } from './core/log.js'
 import { advanceCommitIndex, replicate } from './core/replication.js'

@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for the replica set. */
 import type { Faults, Fields, NodeId } from '../../kernel/index.js'
-import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../shared/requests.js'
 
 export type Request = { f: 'read'; at?: NodeId } | { f: 'write'; value: number; at?: NodeId }
 

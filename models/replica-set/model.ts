@@ -16,7 +16,7 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, type Transition, vocabulary } from '../../kernel/index.js'
-import { withOneClientLess } from '../simpler.js'
+import { withOneClientLess } from '../shared/simpler.js'
 import { type Config, configs, conflict, fields, type Request } from './configs.js'
 import { acknowledged, primaries, rolledBack } from './observers.js'
 

@@ -1,7 +1,7 @@
 /** Global history for the properties: acknowledged writes, primaries by term, and rollbacks. */
 import { type List, Map, Record, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
-import { type ObservedStep, succeeded } from '../observed.js'
+import { type ObservedStep, succeeded } from '../shared/observed.js'
 
 type Oplog = List<{ readonly op: OpId | null; readonly value: number }>
 type Member = { readonly role: string; readonly term: number; readonly oplog: Oplog }

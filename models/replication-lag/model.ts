@@ -12,7 +12,7 @@
  */
 import { List, Record } from 'immutable'
 import { type Context as ContextOf, vocabulary } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 type Message =

@@ -15,7 +15,7 @@
  */
 import { List, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, type Transition, vocabulary } from '../../kernel/index.js'
-import { withOneClientLess } from '../simpler.js'
+import { withOneClientLess } from '../shared/simpler.js'
 import { type Config, configs, conflict, fields, type Request } from './configs.js'
 import { acknowledged } from './observers.js'
 

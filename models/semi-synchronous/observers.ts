@@ -1,7 +1,7 @@
 /** Global history for the properties: acknowledged writes and the servers that acknowledged them. */
 import { type List, Map, Record } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
-import { type ObservedStep, succeeded } from '../observed.js'
+import { type ObservedStep, succeeded } from '../shared/observed.js'
 
 type HasLog = { readonly log: List<{ readonly op: OpId; readonly value: number }> }
 

@@ -1,6 +1,6 @@
 /** Redis Sentinel failover and its variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { library, Row, storage } from './clients.js'
 export { type Config, configs, conflict, fields, quickRestart, type Request, replicasNeeded, simplerConfigs,
   write } from './configs.js'

@@ -15,7 +15,7 @@
  * first; faults and the number of timeouts are those of the configuration.
  */
 
-import { nodeAt } from '../requests.js'
+import { nodeAt } from '../shared/requests.js'
 import { library, storage } from './clients.js'
 import { configs, conflict, fields, type Request, simplerConfigs } from './configs.js'
 import { acknowledged, illegalTransitions, leaders, wroteAlone } from './observers.js'

@@ -1,7 +1,7 @@
 /** Global history for the properties: failover leaders, acknowledged writes and promotion choices. */
 import { Map, Record, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
-import { type ObservedStep, succeeded } from '../observed.js'
+import { type ObservedStep, succeeded } from '../shared/observed.js'
 import type { Config } from './configs.js'
 import type { Message, Redis, Sentinel } from './state.js'
 

@@ -4,7 +4,7 @@
  */
 import { Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { Configuration, type Context, next, role, Sentinel, type Step, send, setTimer } from './state.js'
 
 const others = ({ self, nodes }: Context) => nodes.sentinel.filter((id) => id !== self)

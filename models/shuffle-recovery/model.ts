@@ -13,7 +13,7 @@
  */
 import { List, Map, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, vocabulary } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 
 type Rows = List<string>

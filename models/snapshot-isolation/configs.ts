@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for snapshot isolation. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { appendTo, readList } from '../list-append.js'
+import { appendTo, readList } from '../shared/list-append.js'
 import { insertRow, readRange, type Steps, validateSteps } from './rows.js'
 
 export interface Config {

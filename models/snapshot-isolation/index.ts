@@ -1,6 +1,6 @@
 /** Snapshot isolation, serializable snapshot isolation, and their variants with planted bugs. */
 
-export type { Access } from '../list-append.js'
+export type { Access } from '../shared/list-append.js'
 export { type Config, configs, fields } from './configs.js'
 export { type Database, type Running, type SnapshotIsolation, snapshotIsolation, Version,
   valueAt } from './model.js'

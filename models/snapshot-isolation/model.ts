@@ -17,8 +17,8 @@
  */
 import { List, Map, Record, type Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { transactionsAt } from '../list-append.js'
-import { withOneLess } from '../simpler.js'
+import { transactionsAt } from '../shared/list-append.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields } from './configs.js'
 import { keysOfRange, type Rows, type Steps } from './rows.js'
 import { type AnyStep, appendsTo, isPendingRead, readsOf, stepOf, stepToJson, withOwnRows, writesOf } from './steps.js'

@@ -3,7 +3,7 @@
  * element, under its key as a string, so versions and conflicts work as they do for lists.
  */
 import { type List, type Map, Range, Record, Set } from 'immutable'
-import { type Access, validateTransactions } from '../list-append.js'
+import { type Access, validateTransactions } from '../shared/list-append.js'
 
 /** `rp` reads the rows with keys from `low` to `high`, inclusive, and completes with their `[key, value]` pairs. */
 export type RowAccess =

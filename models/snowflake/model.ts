@@ -10,7 +10,7 @@
  * Assumes: the service never crashes, commits atomically, and shows each statement a prefix of one order of commits.
  */
 import { vocabulary } from '../../kernel/index.js'
-import { findUnknownNode } from '../requests.js'
+import { findUnknownNode } from '../shared/requests.js'
 import { SESSIONS, type Warehouse, warehouseRoles } from '../stores/index.js'
 import { type Config, configs, fields } from './configs.js'
 

@@ -1,6 +1,6 @@
 /** Configurations of Spanner. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { findUnknownNode } from '../requests.js'
+import { findUnknownNode } from '../shared/requests.js'
 import {
   appendTo,
   connectionFaults,

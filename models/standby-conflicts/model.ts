@@ -12,7 +12,7 @@
  */
 import { List, Record } from 'immutable'
 import { type Context as ContextOf, vocabulary } from '../../kernel/index.js'
-import { withOneLess } from '../simpler.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields, type Statement } from './configs.js'
 
 /** Commit number `commit`, or a vacuum of the row versions that commits up to it have replaced. */

@@ -1,7 +1,7 @@
 /** Clients that read and write single values. */
 import { type List, Record } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
-import { clientsValidator } from '../clients.js'
+import { clientsValidator } from '../shared/clients.js'
 
 export type RegisterRequest =
   | { f: 'read'; key?: string; at?: NodeId }

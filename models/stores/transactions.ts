@@ -1,7 +1,13 @@
 /** Clients that run list-append transactions, and the placement of keys on nodes. */
 import { List, type Map, Record, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { type Access, appendTo, readList, type TransactionRequest, validateTransactions } from '../list-append.js'
+import {
+  type Access,
+  appendTo,
+  readList,
+  type TransactionRequest,
+  validateTransactions,
+} from '../shared/list-append.js'
 
 export { appendTo, readList, type TransactionRequest }
 export type PinnedTransactions = readonly (readonly TransactionRequest[])[]

@@ -1,6 +1,6 @@
 /** A streaming job with aligned checkpoints, and its variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { type Config, cityOf, configs, fields, type Order, type Sink, withOneLess } from './configs.js'
 export { begin, beginCheckpoint, receive } from './coordinator.js'
 export { streamCheckpoints } from './model.js'

@@ -4,7 +4,7 @@
  */
 import { List, Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import { cityOf, type Order } from './configs.js'
 import {
   type Context,

@@ -1,6 +1,6 @@
 /** Field descriptions and validation for streaming replication's configuration. */
 import type { Fields, NodeId } from '../../kernel/index.js'
-import { findUnknownNode, idsOf, requestsValidator } from '../requests.js'
+import { findUnknownNode, idsOf, requestsValidator } from '../shared/requests.js'
 import { type Config, read, type Sessions, type SynchronousStandbys, write } from './configs.js'
 
 const yesOrNo = [false, true] as const

@@ -1,6 +1,6 @@
 /** PostgreSQL streaming replication, standby reads, and their variants with planted bugs. */
 
-export { sequence } from '../sequence.js'
+export { sequence } from '../shared/sequence.js'
 export { type Config, configs, type Request, read, readConfigs, type Sessions, type SynchronousCommit,
   type SynchronousStandbys, write } from './configs.js'
 export { conflict, fields } from './fields.js'

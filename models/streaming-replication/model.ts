@@ -17,9 +17,9 @@
  * crash, without the final WAL exchange; a standby flushes no data page during a run, so its minimum recovery point is 0.
  */
 import { List, Map } from 'immutable'
-import { nodeAt } from '../requests.js'
-import { sequence } from '../sequence.js'
-import { withOneClientLess } from '../simpler.js'
+import { nodeAt } from '../shared/requests.js'
+import { sequence } from '../shared/sequence.js'
+import { withOneClientLess } from '../shared/simpler.js'
 import { configs, type Request } from './configs.js'
 import { conflict, fields } from './fields.js'
 import { manager } from './manager.js'

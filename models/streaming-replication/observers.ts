@@ -1,7 +1,7 @@
 /** Global history for the properties: acknowledged and discarded writes. */
 import { Map, Record, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
-import { type ObservedStep, succeeded } from '../observed.js'
+import { type ObservedStep, succeeded } from '../shared/observed.js'
 import type { Message, Server, Wal } from './state.js'
 
 type Observation = ObservedStep<Message>

@@ -4,7 +4,7 @@
  */
 import type { Map } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import type { SynchronousStandbys } from './configs.js'
 import {
   Commit,

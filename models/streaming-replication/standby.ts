@@ -3,7 +3,7 @@
  * Source: PostgreSQL manual, "Log-Shipping Standby Servers", "Hot Standby" and `pg_rewind`.
  */
 import type { NodeId, OpId } from '../../kernel/index.js'
-import { sequence } from '../sequence.js'
+import { sequence } from '../shared/sequence.js'
 import type { Config } from './configs.js'
 import {
   type Context,

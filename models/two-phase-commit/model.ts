@@ -11,8 +11,8 @@
  */
 import { Record, Set } from 'immutable'
 import { type Faults, type Fields, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { everyFault, networkFaults, permanentCrashes } from '../faults.js'
-import { idsOf } from '../requests.js'
+import { everyFault, networkFaults, permanentCrashes } from '../shared/faults.js'
+import { idsOf } from '../shared/requests.js'
 
 export type Decision = 'commit' | 'abort'
 type Message =

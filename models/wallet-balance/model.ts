@@ -10,8 +10,8 @@
  */
 import { Record } from 'immutable'
 import { type Context as ContextOf, type OpId, vocabulary } from '../../kernel/index.js'
-import { idsOf } from '../requests.js'
-import { withOneLess } from '../simpler.js'
+import { idsOf } from '../shared/requests.js'
+import { withOneLess } from '../shared/simpler.js'
 import { AMOUNT, type Config, configs, fields, OPENING_BALANCE } from './configs.js'
 
 type Message =

@@ -1,6 +1,6 @@
 /** Configuration type and named configurations for the wallet. */
 import type { Fields } from '../../kernel/index.js'
-import { clientsValidator } from '../clients.js'
+import { clientsValidator } from '../shared/clients.js'
 
 export type Request = { f: 'add'; value: number } | { f: 'read' }
 

@@ -12,8 +12,8 @@
  */
 import { Map, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { idsOf } from '../requests.js'
-import { withOneLess } from '../simpler.js'
+import { idsOf } from '../shared/requests.js'
+import { withOneLess } from '../shared/simpler.js'
 import { type Config, configs, fields, type Request } from './configs.js'
 
 type Message =

@@ -1,6 +1,6 @@
 /** Configurations of ZooKeeper's lock recipe. */
 import type { Fields } from '../../kernel/index.js'
-import { type LockConfig, lockFields } from '../fenced-counter.js'
+import { type LockConfig, lockFields } from '../shared/fenced-counter.js'
 
 export interface Config extends LockConfig {
   connectionLosses: number

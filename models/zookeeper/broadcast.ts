@@ -1,6 +1,6 @@
 /** Zab's broadcast phase, and the client operations that use it. */
 import type { OpId } from '../../kernel/index.js'
-import { isQuorum } from '../replicated-register.js'
+import { isQuorum } from '../shared/replicated-register.js'
 import {
   type Context,
   complete,

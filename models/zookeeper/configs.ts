@@ -7,7 +7,7 @@ import {
   registerFields,
   registerScenario,
   writeAt,
-} from '../replicated-register.js'
+} from '../shared/replicated-register.js'
 
 export interface Config extends RegisterConfig {
   /** The operation before each read: none, a `sync`, or a write that changes no value. */

@@ -13,7 +13,7 @@
  * Timeouts are arbitrary, so a deposed leader may outlive the next election, which the manual calls unlikely.
  */
 import { Map } from 'immutable'
-import { FIRST_LEADER, registerScenario } from '../replicated-register.js'
+import { FIRST_LEADER, registerScenario } from '../shared/replicated-register.js'
 import { ack, commit, propose, read, request, submit, sync, synced } from './broadcast.js'
 import { configs, conflict, fields } from './configs.js'
 import { ackEpoch, election, isMoreRecent, leaveEpoch, newEpoch, newLeader } from './recovery.js'

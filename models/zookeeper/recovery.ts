@@ -1,7 +1,7 @@
 /** Zab's discovery and synchronization phases, which establish a new epoch. */
 import { Map } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
-import { isQuorum } from '../replicated-register.js'
+import { isQuorum } from '../shared/replicated-register.js'
 import { type Context, type Incoming, next, Report, type Server, type Step, send, setTimer } from './state.js'
 
 const reportOf = ({ currentEpoch, history }: Server): Report => Report({ currentEpoch, history })

@@ -8,7 +8,7 @@ import {
   type Transition,
   vocabulary,
 } from '../../kernel/index.js'
-import type { RegisterOperation } from '../replicated-register.js'
+import type { RegisterOperation } from '../shared/replicated-register.js'
 import type { Config } from './configs.js'
 
 /** Its zxid is the epoch and its position in the history. `value` is `null` for the write that precedes a read. */

@@ -1,4 +1,4 @@
-/** Properties shared by locks that can expire, and that protect the counter of `models/fenced-counter.ts`. */
+/** Properties shared by locks that can expire, and that protect the counter of `models/shared/fenced-counter.ts`. */
 import type { NodeId } from '../../kernel/index.js'
 import type { LockConfig } from '../../models/index.js'
 import { always, finallyHolds, none, type Property, sometimes } from '../kinds/property.js'

@@ -1,4 +1,4 @@
-/** The property of the observer in `models/responses.ts`. */
+/** The property of the observer in `models/shared/responses.ts`. */
 import type { ResponseCheck } from '../../models/index.js'
 import { always, type Property } from '../kinds/property.js'
 

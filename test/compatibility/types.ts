@@ -2,7 +2,7 @@
  * Describes the declarations of a package as a graph of exports, members, parameters and results, and finds what a later
  * package lacks. Names of unexported types and files are not in the graph, so they may change.
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 // biome-ignore lint/suspicious/noExplicitAny: objects of TypeScript 5's compiler API, which is installed only for the test
@@ -19,10 +19,10 @@ const isInternal = (type: Api): boolean => ['System', 'RoleRuntime'].includes(ty
 /** Returns the declaration file of each entry point, as the compiler resolves it. */
 function entryPointsOf(ts: Api, home: string, options: object): [specifier: string, file: string][] {
   const { exports } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'))
-  const models = readdirSync(join(home, 'models'), { withFileTypes: true }).filter((entry) => entry.isDirectory())
+  const models = readdirSync(join(home, 'models')).filter((name) => existsSync(join(home, 'models', name, 'index.ts')))
   return Object.keys(exports)
     .filter((entry) => !entry.endsWith('.json'))
-    .flatMap((entry) => (entry.includes('*') ? models.map(({ name }) => entry.replace('*', name)) : [entry]))
+    .flatMap((entry) => (entry.includes('*') ? models.map((name) => entry.replace('*', name)) : [entry]))
     .map((entry) => {
       const specifier = entry.replace('.', 'faultline')
       const args = [join(home, 'user.mts'), options, ts.sys, undefined, undefined, ts.ModuleKind.ESNext]

@@ -55,6 +55,9 @@ export function saysNothing({ path, text }: Source): string[] {
     : [`${path}: expected a first comment /** … */ that says what the module is for, got none`]
 }
 
+/** An index.ts in `models/shared` would be a public entry point. `models/index.ts` is its façade. */
+const NO_FACADE = ['runner/sharding', 'models/shared']
+
 /** Flags the folders that have no index.ts: top-level ones, or the parts of those that only group features. */
 export function withoutFacade(sources: readonly Source[]): string[] {
   const folders = new Set(
@@ -62,7 +65,7 @@ export function withoutFacade(sources: readonly Source[]): string[] {
       const [first, second, third] = path.split('/')
       if (second === undefined || isTest(path) || ['cli', 'examples', 'site', 'tools'].includes(first!)) return []
       if (!['models', 'programs', 'runner', 'systems'].includes(first!)) return [first!]
-      return third === undefined || second === 'sharding' ? [] : [`${first}/${second}`]
+      return third === undefined || NO_FACADE.includes(`${first}/${second}`) ? [] : [`${first}/${second}`]
     }),
   )
   const paths = new Set(sources.map(({ path }) => path))

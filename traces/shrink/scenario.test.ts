@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { type AnyProtocol, System } from '../../kernel/index.js'
 import { quorumStore } from '../../models/quorum-store/index.js'
 import { replicaSet } from '../../models/replica-set/index.js'
-import { withOneClientLess } from '../../models/simpler.js'
+import { withOneClientLess } from '../../models/shared/simpler.js'
 import { type OperationFields, withSmallerConfigs, withSmallerValue } from './scenario.js'
 
 test('values and keys get smaller, and no two writes become the same', () => {

@@ -1,7 +1,7 @@
 /** Leader election. Source: Raft, sections 5.2 and 5.4.1; thesis, section 9.6, for the pre-vote. */
 import { Map, Set } from 'immutable'
 import type { Transition } from '../../../kernel/index.js'
-import { sequence } from '../../sequence.js'
+import { sequence } from '../../shared/sequence.js'
 import { compactedOf, lastIndex, lastTerm, NoOp } from './log.js'
 import type { From, PreVote, PreVoted, RequestVote, Vote } from './messages.js'
 import { advanceCommitIndex, replicate } from './replication.js'

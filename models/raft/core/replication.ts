@@ -1,7 +1,7 @@
 /** Replicating and committing the log. Source: Raft, sections 5.3 (with fast backtracking) and 5.4.2. */
 import { Set } from 'immutable'
 import type { NodeId, Transition } from '../../../kernel/index.js'
-import { sequence } from '../../sequence.js'
+import { sequence } from '../../shared/sequence.js'
 import { entriesFrom, firstOfTerm, lastIndex, lastOfTerm, offsetOf, termAt } from './log.js'
 import type { AppendEntries, Appended, Failure, From } from './messages.js'
 import {

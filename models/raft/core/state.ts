@@ -4,7 +4,7 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type Field, type NodeId, type OpId, type Transition, vocabulary } from '../../../kernel/index.js'
-import { sequence } from '../../sequence.js'
+import { sequence } from '../../shared/sequence.js'
 import { type Entry, emptyLog, type Log, NoOp, type OffsetLog, type Position } from './log.js'
 import type { Message } from './messages.js'
 

@@ -1,5 +1,5 @@
 /** Fault budgets for a protocol on an ordinary network: the largest value that generated configurations use. */
-import type { Faults } from '../kernel/index.js'
+import type { Faults } from '../../kernel/index.js'
 
 export const networkFaults = {
   crash: 1,

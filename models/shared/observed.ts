@@ -1,5 +1,5 @@
 /** Types for observers defined in their own file, where the role types cannot be inferred. */
-import type { NodeId, OpId } from '../kernel/index.js'
+import type { NodeId, OpId } from '../../kernel/index.js'
 
 /** One event at one node. */
 export interface ObservedStep<Message = unknown> {

@@ -1,5 +1,5 @@
 /** Workloads of transactions that read lists and append to them. */
-import type { NodeId } from '../kernel/index.js'
+import type { NodeId } from '../../kernel/index.js'
 import { nodeAt } from './requests.js'
 
 /** One step of a transaction, as list-append histories write it. A read is invoked with `null`. */

@@ -1,5 +1,5 @@
 /** Validates the client requests of a user-supplied configuration. */
-import type { NodeId } from '../kernel/index.js'
+import type { NodeId } from '../../kernel/index.js'
 
 /** The supported operations, each with an example value for every required field: `{ write: { value: 1 } }`. */
 type KnownRequests = Readonly<Record<string, Readonly<Record<string, unknown>>>>

@@ -1,6 +1,6 @@
 /** The resource that lock models protect: a counter that workers increment by a read and a write, with fencing tokens. */
 import { Record } from 'immutable'
-import { type Fields, vocabulary } from '../kernel/index.js'
+import { type Fields, vocabulary } from '../../kernel/index.js'
 import { idsOf } from './requests.js'
 
 export interface LockConfig {

@@ -1,5 +1,5 @@
 /** The configuration fields shared by stores that replicate one register through a leader's log. */
-import type { Faults, Fields, NodeId } from '../kernel/index.js'
+import type { Faults, Fields, NodeId } from '../../kernel/index.js'
 import { findUnknownNode, idsOf, requestsValidator } from './requests.js'
 
 export type RegisterOperation = { f: 'read' } | { f: 'write'; value: number }

@@ -1,5 +1,5 @@
 /** Composes several transitions into one handler. */
-import { type Transition, vocabulary } from '../kernel/index.js'
+import { type Transition, vocabulary } from '../../kernel/index.js'
 
 const { next } = vocabulary<{ role: string }>()
 

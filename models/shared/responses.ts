@@ -1,6 +1,6 @@
 /** An observer for nodes that answer each operation at once, from their local state. */
 import { Record, type RecordOf } from 'immutable'
-import type { Json, NodeId, OpId } from '../kernel/index.js'
+import type { Json, NodeId, OpId } from '../../kernel/index.js'
 
 export type LocalResponse = { readonly type: 'ok'; readonly value: Json } | { readonly type: 'fail' }
 
