@@ -21,15 +21,17 @@ export const LONG_FILES = [
   'test/package/package',
   // These use one thread and have no short timeouts, which suits the many processes of the package's tests.
   'test/cli/claims',
-  'properties/remedies',
+  'properties/catalogue-tests/remedies',
   'test/soundness/progress',
   'test/soundness/check-laws',
   'test/cli/copied-models',
+  'test/cli/raft-guide',
+  'test/cli/rounds',
   'test/cli/systems-sensitivity',
   'test/cli/claims-safeguards',
   'test/cli/sizes',
   'test/cli/systems-workloads',
-  'properties/scenarios',
+  'properties/catalogue-tests/scenarios',
   'test/progress/progress',
   'properties/raft/suite',
   'test/cli/verdicts',
@@ -40,6 +42,8 @@ export const LONG_FILES = [
   'explore/exhaust/agreement',
   'explore/engine/cluster/model',
   'systems/audit/command/decide',
+  'test/steps/protocols',
+  'explore/exhaust/long-proofs',
   // These mostly wait for other processes.
   'test/simulation/postgres/published-bugs',
   'test/simulation/frameworks',
@@ -54,6 +58,10 @@ export const LONG_FILES = [
   'test/cli/whole-catalogue',
   'test/cli/mutate',
   'test/cli/shards',
+  'test/implementation/supported-properties',
+  'test/cli/init-service',
+  'test/cli/long-checks',
+  'test/loader/projects',
 ].map((name) => name + SUFFIX)
 
 const SHARED_GROUPS = [
