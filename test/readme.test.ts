@@ -33,10 +33,21 @@ test('the protocols, variants and configurations that the README names exist', (
   }
 })
 
-test('each bug in the README links to a test of that software', () => {
-  const rows = [...readme.matchAll(/^\| \[([\w-]+)[^\]]* [\d.]+\]\((test\/[^)]+)\) \|/gm)]
-  expect(rows.length).toBeGreaterThan(5)
-  for (const [, name, file] of rows) expect(read(file!).toLowerCase(), file).toContain(name!.toLowerCase())
+/** The rows of a table of bugs, with links relative to the repository. */
+const bugsIn = (page: string): string[] => page.replaceAll('](../../', '](').match(/^\| \[.*?\]\(test\/.*/gm) ?? []
+const bugs = bugsIn(read('docs/start/bugs-found.md'))
+
+test('each bug found links to a test of that software', () => {
+  expect(bugs.length).toBeGreaterThan(5)
+  for (const row of bugs) {
+    const [, name, file] = /^\| \[(?:@[\w-]+\/)?([\w-]+).*? [\d.]+\]\((.*?)\)/.exec(row)!
+    expect(read(file!).toLowerCase(), file).toContain(name!.toLowerCase())
+  }
+})
+
+test("the README's bugs are rows of the full list", () => {
+  expect(bugsIn(readme)).not.toEqual([])
+  expect(bugs).toEqual(expect.arrayContaining(bugsIn(readme)))
 })
 
 test('the scripts that the README runs are tested', () => {
