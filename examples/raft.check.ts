@@ -6,8 +6,8 @@
  * terms, the state machine, reads, snapshots and membership changes. The shipped model `raft-combined` has them.
  */
 import type { Context, Faults, NodeId, OpId, ViewOf } from 'faultline'
-import { always, everyStep, sometimes, suite, vocabulary } from 'faultline'
-import { forEachNodeStep, forEachPair, neverDecreases, type Past } from 'faultline/properties'
+import { always, everyStep, forEachNodeStep, neverDecreases, sometimes, suite, vocabulary } from 'faultline'
+import { forEachPair, type Past } from 'faultline/properties'
 import { List, Map, Record, Set } from 'immutable'
 
 const Entry = Record({ term: 0, value: 0, request: '' as OpId })

@@ -13,18 +13,26 @@ const files = filesBelow(ROOT, /\.(md|tsx?|mjs|jsonc?|sh|py|xml|ya?ml)$/).map(({
 /** The links of a project template are relative to the project that `init` writes. */
 const pages = files.filter((path) => path.endsWith('.md') && !path.includes('/template/'))
 
-/** Returns the anchors that GitHub gives to the headings of a page. */
+/** Returns the anchors that GitHub gives to the headings of a page. It numbers those that repeat. */
 function anchorsOf(page: string): string[] {
-  return [...withoutCodeBlocks(read(page)).matchAll(/^#+ (.*)$/gm)].map(([, title]) =>
+  const slugs = [...withoutCodeBlocks(read(page)).matchAll(/^#+ (.*)$/gm)].map(([, title]) =>
     title!
       .toLowerCase()
       .replaceAll(/[^\w -]/g, '')
       .replaceAll(' ', '-'),
   )
+  const counts = new Map<string, number>()
+  return slugs.map((slug) => {
+    const count = counts.get(slug) ?? 0
+    counts.set(slug, count + 1)
+    return count === 0 ? slug : `${slug}-${count}`
+  })
 }
 
+const anchors = new Map(pages.map((page) => [page, anchorsOf(page)]))
+
 const leadsSomewhere = (path: string, anchor: string | undefined) =>
-  exists(path) && (anchor === undefined || anchorsOf(path).includes(anchor))
+  exists(path) && (anchor === undefined || anchors.get(path)?.includes(anchor))
 
 const isBelowSomeFolder = (path: string) => files.some((file) => `/${file}`.includes(`/${path}`))
 

@@ -1,4 +1,4 @@
-// Prints docs/reference/api-reference.md, generated from the declarations in dist/. `npm run docs` saves it.
+// Generates the pages of docs/reference/api/ from the declarations in dist/. `npm run docs` saves them.
 import { readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -7,6 +7,8 @@ import { listEntryPoints } from './entry-points.mjs'
 
 /** Inferred types of constants can run to hundreds of lines. Longer ones than this, in characters, are abbreviated. */
 const CONSTANT_LENGTH_MAX = 500
+const NOTE =
+  'Part of the [API reference](../api-reference.md), which starts with the core names. `npm run docs` generates this page.'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const dist = join(root, 'dist')
@@ -16,12 +18,25 @@ const entries = listEntryPoints(root).map(({ specifier, path }) => {
   const exports = [...resolveExports(join(dist, `${path}.d.ts`))].sort(([a], [b]) => a.localeCompare(b, 'en'))
   for (const [name, declaration] of exports) if (!declaration) throw new Error(`${specifier}: cannot resolve ${name}`)
   const header = /^\/\*\*[\s\S]*?\*\//.exec(readFileSync(join(root, `${path}.ts`), 'utf8'))?.[0]
-  return { specifier, exports, summary: renderDoc(stripComment(header)), isModel: path.startsWith('models/') }
+  const summary = renderDoc(stripComment(header))
+  return { title: specifier, file: `${basename(specifier)}.md`, exports, summary, isModel: path.startsWith('models/') }
 })
 const libraries = entries.filter(({ isModel }) => !isModel)
 
-/** The first export of each declaration. Later exports refer to it. */
-const documented = new Map()
+/** The section that describes each declaration, which is that of its first export. */
+const sections = new Map()
+
+function addSections({ title, file, exports }) {
+  // As on GitHub, headings that differ only in case get numbered anchors.
+  const counts = new Map([[title.toLowerCase().replace('/', ''), 1]])
+  for (const [name, declaration] of exports) {
+    const slug = name.toLowerCase()
+    const count = counts.get(slug) ?? 0
+    counts.set(slug, count + 1)
+    const link = `[\`${name}\`](${file}#${slug}${count === 0 ? '' : `-${count}`})`
+    if (!sections.has(declaration)) sections.set(declaration, { title, name, link })
+  }
+}
 
 function renderDoc(doc) {
   return doc
@@ -38,74 +53,90 @@ function renderCode({ node, code }) {
   return isLong ? plain.replace(/^(const \w+: \w+)<[\s\S]*>$/, '$1<…>') : plain
 }
 
+const codeOf = ({ parts }) =>
+  parts
+    .map(renderCode)
+    .join('\n')
+    .replace(/\/\*\*[\s\S]*?\*\//g, '')
+
+const typesIn = (code, file) => (code.match(/\b[A-Z]\w+/g) ?? []).flatMap((name) => resolveName(file, name) ?? [])
+
 function renderDeclaration(name, declaration) {
   const parts = declaration.parts.flatMap((part) => [
     renderDoc(part.doc),
     `\`\`\`typescript\n${renderCode(part).replace(new RegExp(`\\b${declaration.name}\\b`), name)}\n\`\`\``,
   ])
-  const alias = name === declaration.name ? '' : `Other signatures refer to it as \`${declaration.name}\`.`
-  return [`### \`${name}\``, ...parts, /^[A-Z]/.test(name) ? alias : '']
+  const isAlias = name !== declaration.name && /^[A-Z]/.test(name)
+  const links = [...new Set(typesIn(codeOf(declaration), declaration.file))]
+    .filter((type) => type !== declaration && sections.has(type))
+    .map((type) => sections.get(type).link)
+  return [
+    ...parts,
+    isAlias ? `Other signatures refer to it as \`${declaration.name}\`.` : '',
+    links.length === 0 ? '' : `Types: ${links.join(', ')}.`,
+  ]
 }
 
-function renderLibrary({ specifier, summary, exports }) {
-  const sections = exports.flatMap(([name, declaration]) => {
-    if (documented.has(declaration)) return [`### \`${name}\``, `The same as ${documented.get(declaration)}.`]
-    documented.set(declaration, `\`${name}\` of ${linkTo(specifier)}`)
-    return renderDeclaration(name, declaration)
+function renderExports({ title, exports }) {
+  return exports.flatMap(([name, declaration]) => {
+    const first = sections.get(declaration)
+    const isFirst = first.title === title && first.name === name
+    const body = isFirst ? renderDeclaration(name, declaration) : [`The same as ${first.link} of \`${first.title}\`.`]
+    return [`## \`${name}\``, ...body]
   })
-  return [`## ${specifier}`, summary, ...sections]
 }
 
 /** Lists the types that exports mention. Base interfaces, and the options and results of commands, are followed transitively. */
 function listSupportingTypes() {
-  const found = new Set(documented.keys())
+  const found = new Set(sections.keys())
   for (const declaration of found) {
-    const { file, parts } = declaration
+    const { file } = declaration
     const followsAll =
-      documented.has(declaration) ||
+      sections.has(declaration) ||
       ['api', 'runner', 'systems', 'programs'].some((folder) => file.startsWith(join(dist, folder)))
-    const code = parts
-      .map(renderCode)
-      .join('\n')
-      .replace(/\/\*\*[\s\S]*?\*\//g, '')
-    const mentions = followsAll ? code : (/^interface .* extends (.*)/.exec(code)?.[1] ?? '')
-    for (const name of mentions.match(/\b[A-Z]\w+/g) ?? []) {
-      const type = resolveName(file, name)
-      if (type?.parts.every(({ node }) => /^TS(Interface|TypeAlias)/.test(node.type))) found.add(type)
-    }
+    const code = codeOf(declaration)
+    for (const type of typesIn(followsAll ? code : (/^interface .* extends (.*)/.exec(code)?.[1] ?? ''), file))
+      if (type.parts.every(({ node }) => /^TS(Interface|TypeAlias)/.test(node.type))) found.add(type)
   }
-  return [...found].filter((type) => !documented.has(type)).sort((a, b) => a.name.localeCompare(b.name, 'en'))
+  return [...found].filter((type) => !sections.has(type)).sort((a, b) => a.name.localeCompare(b.name, 'en'))
 }
 
-function renderModel({ specifier, summary, exports: all }) {
-  const exports = all.filter(([name]) => pinned[specifier].documented.includes(name))
+function renderModel({ title, summary, exports: all }) {
+  const exports = all.filter(([name]) => pinned[title].documented.includes(name))
   const files = [...new Set(exports.map(([, { file }]) => file))].sort()
   const rows = files.map((file) => {
     const source = relative(dist, file)
       .replaceAll('\\', '/')
       .replace(/\.d\.ts$/, '.ts')
     const names = exports.filter(([, declaration]) => declaration.file === file).map(([name]) => `\`${name}\``)
-    return `- ${source.startsWith('models/') ? `[${basename(source)}](../../${source})` : source}: ${names.join(', ')}`
+    return `- ${source.startsWith('models/') ? `[${basename(source)}](../../../${source})` : source}: ${names.join(', ')}`
   })
-  return [`### ${specifier}`, summary, rows.join('\n')]
+  return [`## ${title}`, summary, rows.join('\n')]
 }
 
-function linkTo(heading) {
-  return `[${heading}](#${heading.toLowerCase().replaceAll('/', '').replaceAll(' ', '-')})`
+function renderPage({ title, file, summary }, body) {
+  const blocks = [`# ${title}`, summary, NOTE, ...body].filter((block) => block !== '')
+  return [`docs/reference/api/${file}`, `${blocks.join('\n\n')}\n`]
 }
 
-const headings = [...libraries.map(({ specifier }) => specifier), 'Supporting types', 'Models']
-const blocks = [
-  '# API reference',
-  'Generated by `npm run docs` from the declarations and their doc comments. `<…>` abbreviates long type arguments.',
-  headings.map((heading) => `- ${linkTo(heading)}`).join('\n'),
-  ...libraries.flatMap(renderLibrary),
-  '## Supporting types',
-  'These types appear in the signatures above, but those entry points do not export them by name.',
-  ...listSupportingTypes().flatMap((type) => renderDeclaration(type.name, type)),
-  '## Models',
-  'The protocols, variants, configurations, types and handlers of each model, by source file. The package includes these\n' +
+for (const library of libraries) addSections(library)
+const supporting = {
+  title: 'Supporting types',
+  file: 'supporting-types.md',
+  summary: 'These types appear in the signatures of the entry points, which do not export them by name.',
+  exports: listSupportingTypes().map((type) => [type.name, type]),
+}
+addSections(supporting)
+const models = {
+  title: 'faultline/models/*',
+  file: 'models.md',
+  summary:
+    'The protocols, variants, configurations, types and handlers of each model, by source file. The package includes these\n' +
     'sources, with their doc comments. Other exports are internal helpers, which remain only for compatibility.',
-  ...entries.filter(({ isModel }) => isModel).flatMap(renderModel),
-]
-console.log(blocks.filter((block) => block !== '').join('\n\n'))
+}
+
+/** The text of each page, by its path in the repository. */
+export const apiPages = new Map([
+  ...[...libraries, supporting].map((page) => renderPage(page, renderExports(page))),
+  renderPage(models, entries.filter(({ isModel }) => isModel).flatMap(renderModel)),
+])

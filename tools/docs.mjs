@@ -2,6 +2,7 @@
 // Arguments name the only pages to write: `npm run docs -- models mysql`.
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
@@ -13,14 +14,21 @@ const names =
 
 /** Returns the page's path, followed by the script that prints the page and its arguments. */
 function generatorOf(name) {
-  if (['api-reference', 'command-line'].includes(name)) return [`docs/reference/${name}.md`, `tools/${name}.mjs`]
+  if (name === 'command-line') return ['docs/reference/command-line.md', 'tools/command-line.mjs']
   if (name === 'models') return ['models/README.md', 'dist/cli/main.js', 'list', '--markdown']
   return [`docs/real-systems/systems/${name}.md`, 'dist/cli/main.js', 'audit', name, '--markdown']
 }
 
-mkdirSync(at('docs/real-systems/systems'), { recursive: true })
-for (const name of new Set(names)) {
+/** Returns the path and the content of each page of that name. */
+async function pagesOf(name) {
+  if (name === 'api-reference') return (await import('./api-reference.mjs')).apiPages
   const [file, script, ...args] = generatorOf(name)
-  writeFileSync(at(file), execFileSync(process.execPath, [at(script), ...args]))
-  console.log(file)
+  return [[file, execFileSync(process.execPath, [at(script), ...args])]]
 }
+
+for (const name of new Set(names))
+  for (const [file, content] of await pagesOf(name)) {
+    mkdirSync(dirname(at(file)), { recursive: true })
+    writeFileSync(at(file), content)
+    console.log(file)
+  }

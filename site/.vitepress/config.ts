@@ -52,11 +52,11 @@ export default defineConfig({
       options: {
         _render: renderForSearch,
         // The API reference's hundreds of short sections would otherwise outrank the guides.
-        miniSearch: { searchOptions: { boostDocument: (id: string) => (id.includes('/api-reference') ? 0.4 : 1) } },
+        miniSearch: { searchOptions: { boostDocument: (id: string) => (id.includes('/reference/api/') ? 0.4 : 1) } },
       },
     },
   },
-  // The API reference is one large page.
+  // The search index is one large script.
   vite: { plugins: [accessibleTheme()], build: { chunkSizeWarningLimit: 4000 } },
   buildEnd({ outDir }) {
     makeRelocatable(outDir)

@@ -62,6 +62,19 @@ const propertyProbes = (name: string, ...args: unknown[]): Probe[] => [
 
 const COMMON: Probes = {
   ...each(['always', 'sometimes', 'everyStep'], (name) => propertyProbes(name, yes)),
+  ...each(['eventually', 'eventuallyAlways'], (name) => [
+    ...propertyProbes(name, yes),
+    throws('deliver', () => checked(properties(name, 'p', yes, { fairness: { weak: ['delivr'] } }))),
+  ]),
+  leadsTo: propertyProbes('leadsTo', yes, yes),
+  forEachNodeStep: [
+    throws('(shop, bank)', () => checked(root('everyStep', 'p', properties('forEachNodeStep', 'bnak', yes)))),
+  ],
+  ...each(['writtenOnce', 'neverDecreases'], (name) => [
+    throws('(shop, bank)', () => checked(root('everyStep', 'p', properties(name, 'bnak', 'charges')))),
+    throws('(charges)', () => checked(root('everyStep', 'p', properties(name, 'bank', 'chargs')))),
+    warns((options) => properties(name, 'bank', 'charges', options)),
+  ]),
   finallyHolds: [
     ...propertyProbes('finallyHolds', yes),
     throws('did you mean retry?', () => checked(root('finallyHolds', 'p', yes, { ignoredTimers: ['retyr'] }))),
@@ -195,21 +208,8 @@ export const PROBES: Readonly<Record<string, Probes>> = {
   },
   properties: {
     ...COMMON,
-    ...each(['eventually', 'eventuallyAlways'], (name) => [
-      ...propertyProbes(name, yes),
-      throws('deliver', () => checked(properties(name, 'p', yes, { fairness: { weak: ['delivr'] } }))),
-    ]),
-    leadsTo: propertyProbes('leadsTo', yes, yes),
     ...each(['forEachNode', 'forEachPair'], (name) => [
       throws('(shop, bank)', () => checked(root('always', 'p', properties(name, 'bnak', yes)))),
-    ]),
-    forEachNodeStep: [
-      throws('(shop, bank)', () => checked(root('everyStep', 'p', properties('forEachNodeStep', 'bnak', yes)))),
-    ],
-    ...each(['writtenOnce', 'neverDecreases'], (name) => [
-      throws('(shop, bank)', () => checked(root('everyStep', 'p', properties(name, 'bnak', 'charges')))),
-      throws('(charges)', () => checked(root('everyStep', 'p', properties(name, 'bank', 'chargs')))),
-      warns((options) => properties(name, 'bank', 'charges', options)),
     ]),
     isolationLattice: [
       throws('did you mean causal?', () => properties('isolationLattice', { small: ['casual'] })),

@@ -1,5 +1,5 @@
 /** Turns the code blocks of a documentation page into a project, and runs tools in it. */
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
@@ -23,10 +23,13 @@ export function createProject(page: string, cwd = folder()): string {
     symlinkSync(join(REPOSITORY, 'node_modules', name), join(cwd, 'node_modules', name))
   writeFileSync(join(cwd, 'package.json'), '{"type":"module"}')
   writeFileSync(join(cwd, 'tsconfig.json'), read('cli/init/template/tsconfig.json'))
+  let name: string | undefined
   for (const block of blocks(page, 'ts')) {
-    const name = /^\/\/ (\S+\.ts)\n/.exec(block)?.[1]
-    expect(name, `the first line of a block of ${page}`).toBeDefined()
-    writeFileSync(join(cwd, name!), block)
+    const ownName = /^\/\/ (\S+\.ts)\n/.exec(block)?.[1]
+    name = ownName ?? name
+    expect(name, `the first line of the first block of ${page}`).toBeDefined()
+    if (ownName === undefined) appendFileSync(join(cwd, name!), `\n${block}`)
+    else writeFileSync(join(cwd, ownName), block)
   }
   return cwd
 }

@@ -1,6 +1,6 @@
 /**
- * Runs the examples in docs/. Each TypeScript block is a file, named in its first line; each text block is expected
- * output.
+ * Runs the examples in docs/. Each TypeScript block is a file, named in its first line, or else continues the block
+ * before it. Each text block is expected output.
  */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -112,6 +112,7 @@ test.each([
   'docs/searching/symbolic.md',
   'docs/modelling/variants.md',
   'docs/modelling/steps.md',
+  'docs/reference/api-reference.md',
 ])(
   '%s: each command runs, and together they print what the page shows',
   async (page) => {
@@ -250,7 +251,7 @@ test("each command's section lists the options of its help, and examples use no 
 const SEARCH_FIELDS = ['end', 'reductions', 'declarations', 'statesPerDepth']
 
 test('the JSON output has the fields that the API reference names', async () => {
-  const reference = read('docs/reference/api-reference.md')
+  const reference = read('docs/reference/api/api.md') + read('docs/reference/api/supporting-types.md')
   /** Returns the required fields of an interface. */
   const named = (type: string): string[] => {
     const declaration = reference.split(`\ninterface ${type} `)[1]!.split('\n}')[0]!
