@@ -4,19 +4,22 @@ import { join } from 'node:path'
 import { defineConfig } from 'vitepress'
 import { accessibleTheme } from './accessibility.js'
 import { BASE_PLACEHOLDER, makeRelocatable } from './base-path.js'
+import { addNarrowFigures, narrowFigure } from './figures.js'
+import { allowHomeLayout, HOME, HOME_FIGURE, homePage } from './home.js'
 import { GITHUB_MARKDOWN, renderForSearch, renderLikeGitHub } from './markdown.js'
-import { addEntryLinks, entriesOf, sidebarOf } from './navigation.js'
+import { entriesOf, sidebarOf } from './navigation.js'
 import { addPlaygroundButtons } from './playground-blocks.js'
 import { findPublished, ROOT, stage } from './published.js'
 
 const staging = join(ROOT, 'site/dist-staging')
-const published = findPublished(['README.md', 'docs/README.md'])
+const published = findPublished(['README.md', 'docs/README.md', HOME_FIGURE, narrowFigure(HOME_FIGURE)])
 mkdirSync(staging, { recursive: true })
 writeFileSync(join(staging, 'published.json'), JSON.stringify(published))
 stage(published, join(staging, 'pages'))
 
 const sidebar = sidebarOf(readFileSync(join(ROOT, 'docs/README.md'), 'utf8'))
 const entries = entriesOf(sidebar)
+writeFileSync(join(staging, 'pages', HOME), homePage(readFileSync(join(ROOT, 'README.md'), 'utf8'), entries))
 const icon = readFileSync(new URL('theme/icon.svg', import.meta.url), 'base64')
 
 export default defineConfig({
@@ -37,12 +40,13 @@ export default defineConfig({
     config(md) {
       renderLikeGitHub(md)
       addPlaygroundButtons(md)
-      addEntryLinks(md, entries)
+      addNarrowFigures(md)
+      allowHomeLayout(md)
     },
   },
   transformPageData({ relativePath, frontmatter }) {
-    if (relativePath === 'index.md')
-      Object.assign(frontmatter, { sidebar: false, next: false, pageClass: 'front-page' })
+    if (relativePath === HOME)
+      Object.assign(frontmatter, { sidebar: false, aside: false, next: false, pageClass: 'front-page' })
   },
   themeConfig: {
     nav: entries,

@@ -1,6 +1,5 @@
-/** Derives the sidebar from the manual's index, and the links of the top bar and the home page from the sidebar. */
-import type { DefaultTheme, MarkdownRenderer } from 'vitepress'
-import { BASE_PLACEHOLDER } from './base-path.js'
+/** Derives the sidebar from the manual's index, and the links of the top bar from the sidebar. */
+import type { DefaultTheme } from 'vitepress'
 import { linkedPath, publishedName } from './published.js'
 
 /** VitePress's router leaves a link with a `target` to the browser, which suits the playground, a separate application. */
@@ -45,18 +44,4 @@ export function entriesOf(sidebar: readonly DefaultTheme.SidebarItem[]): Entry[]
     { text: 'Playground', link: '/playground/index.html', target: '_self' },
     { text: 'Manual', link: '/docs/', activeMatch: '^/docs/(?!tour/)' },
   ]
-}
-
-/** Shows the entries as buttons below the first paragraph of the home page, which is the README. */
-export function addEntryLinks(md: MarkdownRenderer, entries: readonly Entry[]): void {
-  const links = entries.map(
-    ({ text, link, target }) =>
-      `<a href="${BASE_PLACEHOLDER}${link.slice(1)}"${target ? ` target="${target}"` : ''}>${text}</a>`,
-  )
-  md.core.ruler.push('entry-links', ({ tokens, env, Token }) => {
-    if (env.relativePath !== 'index.md') return
-    const block = new Token('html_block', '', 0)
-    block.content = `<nav class="entries" aria-label="Where to start">${links.join('')}</nav>`
-    tokens.splice(tokens.findIndex(({ type }) => type === 'paragraph_close') + 1, 0, block)
-  })
 }

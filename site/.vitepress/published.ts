@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { marked } from 'marked'
+import { isFigure, narrowFigure } from './figures.js'
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -14,9 +15,11 @@ const isFolder = (path: string): boolean => statSync(join(ROOT, path)).isDirecto
 /** Returns the name under which VitePress finds a file or folder of the repository. */
 export function publishedName(path: string): string {
   if (isFolder(path)) return posix.join(path, 'index.md')
+  // The site has a home page of its own.
+  if (path === 'README.md') return 'overview.md'
   // Static servers choose a content type by extension, and would send a `.ts` file as a video.
   if (!/\.(md|json|png|jpe?g|gif|svg|webp)$/.test(path)) return `${path}.txt`
-  return path.replace(/(^|\/)README\.md$/, '$1index.md')
+  return path.replace(/\/README\.md$/, '/index.md')
 }
 
 /** Resolves a link on `page` to a path of the repository. Returns undefined for a link within the page or to a website. */
@@ -44,7 +47,9 @@ export function findPublished(starts: readonly string[]): string[] {
     if (!page.endsWith('.md')) continue
     marked.walkTokens(marked.lexer(contentOf(path).toString()), (token) => {
       const target = token.type === 'link' || token.type === 'image' ? linkedPath(page, token.href) : undefined
-      if (target !== undefined) paths.add(target)
+      if (target === undefined) return
+      paths.add(target)
+      if (isFigure(target)) paths.add(narrowFigure(target))
     })
   }
   return [...paths].sort()

@@ -9,7 +9,7 @@ import { BROWSER, build, bundleWorker, ROOT } from './bundle-worker.mjs'
 const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 const read = (path) => readFileSync(at(path), 'utf8')
 
-/** The models that the manual marks for the playground, in the order of its index. */
+/** The models marked for the playground: that of the README, then those of the manual in the order of its index. */
 function examples() {
   const pages = new Map(
     [...read('../../docs/README.md').matchAll(/^- \[(.+?)\]\(([\w/-]+\.md)\)/gm)].map(([, title, page]) => [
@@ -17,7 +17,7 @@ function examples() {
       title,
     ]),
   )
-  return [...pages].flatMap(([page, title]) => {
+  return [['../README.md', 'Payments'], ...pages].flatMap(([page, title]) => {
     const source = /^```ts playground\n([\s\S]*?)^```$/m.exec(read(`../../docs/${page}`))?.[1]
     return source === undefined ? [] : [{ title, source }]
   })
@@ -58,8 +58,7 @@ ${body}
 
 function viewerFrame(loader, name) {
   const script = read(`../../dist/viewer/${name}.js`)
-  // A link to the frame would lack the counterexample.
-  const style = `${read(`../../dist/viewer/${name}.css`)}.copy-link{display:none}`
+  const style = read(`../../dist/viewer/${name}.css`) + read('frames/viewer.css')
   const rules = [`script-src ${digest(loader)} ${digest(script)}`, `style-src ${digest(style)}`, 'img-src data:']
   const scripts = `<script type="text/plain" id="viewer">${script}</script>\n<script>${loader}</script>`
   return frame('Counterexample', rules, `<style>${style}</style>\n<div id="app"></div>\n${scripts}`)

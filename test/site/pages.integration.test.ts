@@ -64,6 +64,29 @@ test.each(['/', '/a/b/', '/é x/'])('navigation, search and reloading work under
   expect(problems()).toEqual([])
 })
 
+test.each([DESKTOP, PHONE])('at $width pixels, the home page fits three screens, with its figure', async (viewport) => {
+  const { page } = await visit('', { viewport })
+  await page.waitForLoadState('networkidle')
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(3 * viewport.height)
+  const [figure, code] = [
+    (await page.locator('main img').boundingBox())!,
+    (await page.locator('.editable').boundingBox())!,
+  ]
+  expect(figure.y).toBeLessThan(viewport.height / 2)
+  expect(figure.x >= code.x + code.width).toBe(viewport === DESKTOP)
+})
+
+test.each([
+  [DESKTOP, 'raft.svg'],
+  [PHONE, 'raft.narrow.svg'],
+])('a page of the tour shows the figure for its width before the code (%#)', async (viewport, file) => {
+  const { page } = await visit('docs/tour/raft.html', { viewport })
+  const figure = page.locator('main img')
+  await figure.evaluate((image: HTMLImageElement) => image.decode())
+  expect(await figure.evaluate((image: HTMLImageElement) => image.currentSrc)).toContain(`/runs/${file}`)
+  expect((await figure.boundingBox())!.y).toBeLessThan((await page.locator('.editable').boundingBox())!.y)
+})
+
 test('the theme follows the system until the reader switches it', async () => {
   const { page } = await visit('', { colorScheme: 'dark' })
   const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor)

@@ -76,6 +76,28 @@ const forgotten = suite(booking, checks.properties)
   expect(report).toContain(`desk.ts:${lineOf(source, 'forgotten')}: the suite of booking is not exported`)
 })
 
+test.each([
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+])('at $width pixels, it opens with a result, and shows the violating step of a longer run', async (viewport) => {
+  const site = await serveSite('/a/')
+  onTestFinished(site.close)
+  const { page } = await opened(`${site.url}playground/index.html`, { viewport })
+  const expectLastStepShown = async (steps: number) => {
+    const viewer = page.frameLocator('#diagram iframe')
+    await viewer.getByText(`step ${steps} of ${steps}`).waitFor({ timeout: 120_000 })
+    const row = viewer.locator('.row', { hasText: 'violated here' })
+    const [box, scroller] = [(await row.boundingBox())!, (await viewer.locator('.run .scroller').boundingBox())!]
+    expect(box.y).toBeGreaterThan(scroller.y)
+    expect(box.y + box.height).toBeLessThanOrEqual(Math.min(viewport.height, scroller.y + scroller.height))
+  }
+  expect(await resultOf(page)).toMatchObject({ status: 'failed', headline: expect.stringContaining('charged at most') })
+  await expectLastStepShown(3)
+  await page.getByRole('button', { name: /report/i }).click()
+  await page.getByLabel('Open an example').selectOption('Quorums')
+  await expectLastStepShown(8)
+})
+
 describe('a mistake', () => {
   test.each([
     ['= =', 'Unexpected token', modelWith({ step: 'const seats: number = = 1' })],

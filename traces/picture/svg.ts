@@ -85,8 +85,8 @@ export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPictur
   for (const label of ['CHANGE', 'SETTINGS'] as const)
     sheet.section(label, notesLabelled(report, label).map(partsToText))
   sheet.y += 12
-  diagram(sheet, geometry, index, emphasis, rows, violatedAt)
-  legend(sheet, report, index, cited.size > 0)
+  drawDiagram(sheet, geometry, index, emphasis, rows, violatedAt)
+  drawLegend(sheet, report, index, cited.size > 0)
   sheet.section('NEEDS', joinPhrases(report.needs))
   sheet.section('IN FLIGHT', joinPhrases(inFlightTexts(report, IN_FLIGHT_MAX)))
   sheet.section('FOUND', joinPhrases([...report.about, ...report.budgets, ...withStartLabel(report.start)]))
@@ -105,7 +105,8 @@ const VERDICT_WORDS = {
 const verdictOf = ({ property, verdict = 'violated' }: Report): string =>
   `${propertyTitle(property)} (${property.kind}) ${VERDICT_WORDS[verdict]}`
 
-function diagram(
+/** Draws the lanes under their names. `rows` has the caption of each row. */
+export function drawDiagram(
   sheet: Sheet,
   geometry: Geometry,
   index: DiagramIndex,
@@ -163,7 +164,7 @@ function heads(sheet: Sheet, geometry: Geometry, index: DiagramIndex): void {
   }
 }
 
-function legend(sheet: Sheet, report: Report, index: DiagramIndex, hasCited: boolean): void {
+export function drawLegend(sheet: Sheet, report: Report, index: DiagramIndex, hasCited: boolean): void {
   let x = MARGIN
   const entries = [...legendOf(report, index), ...(hasCited ? [{ text: '▸ see WHY', width: 0, marks: [] }] : [])]
   for (const { text, width, marks } of entries) {

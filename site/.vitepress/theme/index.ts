@@ -3,6 +3,7 @@ import { inBrowser, type Theme } from 'vitepress'
 import DefaultTheme from 'vitepress/theme-without-fonts'
 import '@fontsource/dejavu-mono/400.css'
 import './style.css'
+import './home.css'
 
 /** Vue keeps the relative links of the first page, which would lead elsewhere after navigation within the site. */
 function makeLinksAbsolute(): void {

@@ -1,11 +1,11 @@
-/** The playground's page. It runs a model only when the reader asks for that, and never in its own origin. */
+/** The playground's page. It runs a stranger's model only when the reader asks, and no model in its own origin. */
 import { Editor } from './editor.js'
 import { elements } from './elements.js'
 import { type LinkedModel, readLink, SOURCE_LENGTH_MAX, themeOf, writeLink } from './link.js'
 import { Runs } from './runs.js'
 import { showStatus } from './status.js'
 
-/** The models of the manual. Defined by the build. */
+/** The models of the manual, of which the first is the smallest. Defined by the build. */
 declare const EXAMPLES: readonly { readonly title: string; readonly source: string }[]
 
 const SAVE_DELAY_MS = 300
@@ -38,9 +38,18 @@ function open({ source, options }: LinkedModel): void {
   editor.source = source
 }
 
+function openExample(index: number): void {
+  runs.stop()
+  open({ source: EXAMPLES[index]!.source, options: '' })
+  runs.start('check')
+}
+
 async function openAddress(): Promise<void> {
   try {
-    open((await readLink(location.hash)) ?? { source: EXAMPLES[0]!.source, options: '' })
+    const linked = await readLink(location.hash)
+    // The address holds the first example too, after a reload.
+    if (linked === undefined || (linked.source === EXAMPLES[0]!.source && linked.options === '')) openExample(0)
+    else open(linked)
   } catch (error) {
     const cause = error instanceof RangeError ? error.message : 'it is damaged or incomplete; copy the whole link'
     showStatus('error', `The model of this link cannot be opened: ${cause}.`)
@@ -61,7 +70,7 @@ async function copyLink(): Promise<string> {
 }
 
 elements.examples.append(...EXAMPLES.map(({ title }) => new Option(title)))
-elements.examples.onchange = () => open({ source: EXAMPLES[elements.examples.selectedIndex - 1]!.source, options: '' })
+elements.examples.onchange = () => openExample(elements.examples.selectedIndex - 1)
 elements.options.oninput = onChange
 elements.check.onclick = () => runs.start('check')
 elements.prove.onclick = () => runs.start('exhaust')
