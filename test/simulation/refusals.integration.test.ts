@@ -43,7 +43,10 @@ describe('a refusal cannot be caught', () => {
     ["require('./addon.node')", 'the native module ./addon.node is not simulated'],
     ["await import(['some', 'plugin'].join('-'))", 'some-plugin is not in the bundle: import it by a literal name'],
     ["require('module').createRequire(import.meta.url)('plugin')", 'plugin is not in the bundle'],
-    ["await new Function('name', 'return import(name)')('plugin')", 'import() inside eval or new Function'],
+    [
+      "await new Function('name', ['return import', '(name)'].join(''))('plugin')",
+      'import() inside eval or new Function',
+    ],
     ['new WebSocket()', 'WebSocket is not simulated'],
     ["process.chdir('/')", 'process.chdir is not simulated'],
     ["call('main', 'put', { items: [new (class Item {})()] })", 'items[0] is an instance of Item'],

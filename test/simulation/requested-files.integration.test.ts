@@ -37,6 +37,8 @@ test.each([
   ["require(['/jobs', name].join('/'))"],
   ["require(['..', 'jobs', name].join('/'))"],
   ["(await import(['file:///jobs', name + '.js'].join('/'))).default"],
+  ["(await Function('return (path) => import(path)')()(['file:///jobs', name + '.js'].join('/'))).default"],
+  ["(await new Function('path', 'return import(path)')(['/jobs', name + '.js'].join('/'))).default"],
 ])('%s in a later request shares the modules and the memory of the node', (handler) => {
   const job = (name: string) => `module.exports = '${name}' + require('../src/state.js').count`
   expect(repliesOf(handler, { 'jobs/a.js': job('a'), 'jobs/b.js': job('b') }, ['a', 'b', 'a'])).toEqual([

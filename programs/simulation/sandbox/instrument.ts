@@ -59,6 +59,25 @@ function restoreName(node: Class, parent: AnyNode, sourceNameAt: (offset: number
   return value === `"${current.name}"` ? [] : [{ offset: node.body.start + 1, text }]
 }
 
+const IMPORT_CALL = /\bimport\s*\(/
+const BUNDLED_IMPORT = 'async(id)=>{await 0;const m=require(String(id));return m?.__esModule?m:{...m,default:m}}'
+
+/**
+ * Packages such as TypeORM write `Function('return import(name)')`, to hide the import from their compiler. This replaces
+ * that `Function` with one whose imports go to the bundle.
+ */
+function redirectHiddenImport(node: AnyNode): Insertion[] {
+  if (node.type !== 'CallExpression' && node.type !== 'NewExpression') return []
+  const [{ callee }, body] = [node, node.arguments.at(-1)]
+  if (callee.type !== 'Identifier' || callee.name !== 'Function') return []
+  if (body?.type !== 'Literal' || !IMPORT_CALL.test(String(body.value))) return []
+  const source = `String(Function(...parts)).replace(${IMPORT_CALL}g,"__import(")`
+  return [
+    { offset: callee.start, text: '(function(...parts){return ', isOutsideDigest: true },
+    { offset: callee.end, text: `("__import","return "+${source})(${BUNDLED_IMPORT})})`, isOutsideDigest: true },
+  ]
+}
+
 /** Smaller bundles are instrumented too quickly to be worth a file in the cache. */
 const CACHED_LENGTH_MIN = 100_000
 
@@ -96,6 +115,7 @@ function addInstrumentation(original: string, sourceMap: string): InstrumentedCo
     const isDelegate = isInAsync && parent.type === 'YieldExpression' && parent.delegate
     if (isDelegate) insertions.push({ offset: node.start, text: `${DELEGATE_GLOBAL}(` })
     if (node.type === 'CatchClause') insertions.push({ offset: node.start, text: OUTER_CATCH, isOutsideDigest: true })
+    insertions.push(...redirectHiddenImport(node))
     const isAsync = 'async' in node ? node.async : isInAsync
     for (const value of Object.values(node))
       if (Array.isArray(value)) {
