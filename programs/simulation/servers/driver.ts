@@ -122,6 +122,13 @@ export type ServerVariation = `offset-sequences ${number}` | 'mirror-draws' | `r
 /** Small enough for a `smallserial`, and for an id that is padded to a few digits. */
 export const SEQUENCE_OFFSETS = { first: 1_000, step: 100 }
 
+export interface RecordedStep {
+  readonly input: ServerInput
+  readonly step: ServerStep
+  /** Identifies the state after the step. Absent if the step is replayed in order to verify it. */
+  readonly key?: string
+}
+
 export interface ServerDriver {
   /** Such as `PostgreSQL 15.8`. */
   readonly version: string
@@ -136,6 +143,8 @@ export interface ServerDriver {
   replay(input: ServerInput, recorded: ServerStep): Promise<ServerEffects>
   /** Closes all connections, and returns to the state after `setup`. It is also called after an error. */
   reset(): Promise<void>
+  /** Like `reset`, but may return to the state after the first of the steps to replay. Resolves with their number. */
+  rewind?(replays: readonly RecordedStep[]): Promise<number>
   /** For the changed rows in traces. */
   contents(): Promise<ServerContents>
   records(): Promise<ServerRecords>

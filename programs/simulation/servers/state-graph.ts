@@ -5,9 +5,17 @@
 import { hash } from 'node:crypto'
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { KernelBug } from '../../../kernel/index.js'
-import type { ServerContents, ServerEvent, ServerInput, ServerRecords, ServerSpec, ServerStep } from './driver.js'
+import type {
+  RecordedStep,
+  ServerContents,
+  ServerEvent,
+  ServerInput,
+  ServerRecords,
+  ServerSpec,
+  ServerStep,
+} from './driver.js'
 import { ServerThread, TransientServerError } from './server-thread.js'
-import type { RecordedStep, ServerJob, ServerStart } from './thread-protocol.js'
+import type { ServerJob, ServerStart } from './thread-protocol.js'
 
 /**
  * A step that ends a run, or leads to a known state, is never part of a replay. So a step with a reply that is new is
@@ -158,7 +166,7 @@ export class ServerGraph {
     const replays: RecordedStep[] = last === undefined ? [] : [last]
     let start = vertex
     for (; start.key !== thread.position && start.via !== undefined; start = start.via.from)
-      replays.push({ input: start.via.input, step: start.via.step })
+      replays.push({ input: start.via.input, step: start.via.step, key: start.key })
     const resets = start.key !== thread.position
     thread.position = undefined
     try {

@@ -36,8 +36,10 @@ async function perform({ resets, replays, task }: ServerJob): Promise<ServerAnsw
   starting ??= start()
   const driver = await starting
   if (task === 'start') return { result: { version: driver.version, initial: driver.initial } }
-  if (resets) await driver.reset()
-  for (const { input, step } of replays) {
+  let skipped = 0
+  if (resets && driver.rewind) skipped = await driver.rewind(replays)
+  else if (resets) await driver.reset()
+  for (const { input, step } of replays.slice(skipped)) {
     const effects = await driver.replay(input, step)
     if (comparedPartOf(effects) !== comparedPartOf(step)) throw new ServerRefusal(describeDifference(step, effects))
   }

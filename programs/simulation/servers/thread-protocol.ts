@@ -1,10 +1,5 @@
 /** Messages between a simulation and the thread that owns its server. */
-import type { ServerContents, ServerInput, ServerRecords, ServerStep } from './driver.js'
-
-export interface RecordedStep {
-  readonly input: ServerInput
-  readonly step: ServerStep
-}
+import type { RecordedStep, ServerContents, ServerInput, ServerRecords, ServerStep } from './driver.js'
 
 /** Brings the server to a state, and then applies an input or reads the rows. */
 export interface ServerJob {

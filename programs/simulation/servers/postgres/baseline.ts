@@ -1,5 +1,5 @@
 /**
- * Restores the rows and sequences that `setup` left. Tables are truncated and filled again, since `DELETE` would leave
+ * Restores the rows and sequences that `setup` left, or those of a checkpoint. Tables are truncated and filled again, since `DELETE` would leave
  * dead rows, which affect the order of later rows and the planner.
  */
 import type { Backend } from './backend.js'
@@ -8,14 +8,14 @@ import { type DatabaseSchema, quoteLiteral, type SchemaTable } from './schema.js
 
 interface SavedTable extends SchemaTable {
   readonly rowCount: number
+  /** The table in Faultline's schema that holds its rows, unless it has none. */
+  readonly copy: string
 }
 
 const COMPLETED_TRANSACTIONS = 'pg_snapshot_xmax(original_pg_current_snapshot())'
 /** Pairs of a table and one that must be truncated with it. */
 const DEPENDENTS_QUERY = `select confrelid, conrelid from pg_constraint where contype = 'f'
   union select inhparent, inhrelid from pg_inherits`
-
-const copyOf = ({ oid }: SchemaTable): string => `${OWN_SCHEMA}.rows_${oid}`
 
 export class Baseline {
   /** The non-empty tables that were ever restored. They are restored at every reset, since a failed write is not detectable. */
@@ -26,17 +26,18 @@ export class Baseline {
   private tables: SavedTable[] = []
   private dependents: (readonly [number, number, string])[] = []
   private sequenceValues = ''
-  /** The value of the counter of schema changes after `setup`. */
+  /** The value of the counter of schema changes at the capture. */
   schemaChanges = ''
 
   /** Copies the current rows into Faultline's schema, and restores them once, so that the first run is like the others. */
-  static async capture(backend: Backend, { tables, sequences }: DatabaseSchema): Promise<Baseline> {
+  static async capture(backend: Backend, { tables, sequences }: DatabaseSchema, prefix = 'rows'): Promise<Baseline> {
     const baseline = new Baseline()
+    baseline.schemaChanges = (await backend.run(`select last_value from ${SCHEMA_CHANGES}`))[0]![0]!
     for (const table of tables) {
       const rowCount = Number((await backend.run(`select count(*) from only ${table.name}`))[0]![0])
-      if (rowCount > 0)
-        await backend.run(`create table ${copyOf(table)} as select ${table.columns} from only ${table.name}`)
-      baseline.tables.push({ ...table, rowCount })
+      const copy = `${OWN_SCHEMA}.${prefix}_${table.oid}`
+      if (rowCount > 0) await backend.run(`create table ${copy} as select ${table.columns} from only ${table.name}`)
+      baseline.tables.push({ ...table, rowCount, copy })
     }
     const pairs = await backend.run(`select a, b, b::regclass from (${DEPENDENTS_QUERY}) as pairs (a, b)
       join pg_class on oid = b where relkind in ('r', 'p')`)
@@ -56,7 +57,8 @@ export class Baseline {
         : `(select count(*) <> ${rowCount} or bool_or(not xmin = '${writer}') from only ${name})`,
     )
     baseline.statusQuery = `select array_to_string(array[${checks}]::bool[], '')`
-    baseline.schemaChanges = (await backend.run(`select last_value from ${SCHEMA_CHANGES}`))[0]![0]!
+    // The copies are no change of the program's schema.
+    await backend.run(`select setval('${SCHEMA_CHANGES}', ${baseline.schemaChanges})`)
     return baseline
   }
 
@@ -81,7 +83,7 @@ export class Baseline {
     const filled = this.tables.filter(({ oid, rowCount }) => names.has(oid) && rowCount > 0)
     for (const { oid } of filled) this.written.add(oid)
     const inserts = filled.map(
-      (table) => `insert into ${table.name} (${table.columns}) overriding system value table ${copyOf(table)};`,
+      (table) => `insert into ${table.name} (${table.columns}) overriding system value table ${table.copy};`,
     )
     return `truncate ${[...names.values()]}; ${inserts.join('')}`
   }

@@ -147,6 +147,11 @@ export class Database {
     return count
   }
 
+  /** Whether the schema is that of `baseline`, and the database may be kept for another run. */
+  async mayRestore(baseline: Baseline): Promise<boolean> {
+    return ++this.restoreCount < RESTORES_PER_COPY && (await this.refreshSchema()) === baseline.schemaChanges
+  }
+
   /** No session may be left. `isDamaged` if a connection may be in an unknown state. */
   async reset(isDamaged: boolean): Promise<void> {
     if (!isDamaged && ++this.restoreCount < RESTORES_PER_COPY && (await this.baseline.restore(this.monitor))) {

@@ -13,6 +13,17 @@ async function sequenceValuesOf(backend: Backend, sequences: readonly string[]):
   return resultRowsOf(await backend.receive(afterReady()))
 }
 
+/** SQL that gives another session the same results of `currval` and `lastval`. It changes the sequences themselves too. */
+export async function sequenceRestorationOf(backend: Backend, sequences: readonly string[]): Promise<string> {
+  const [[text]] = (await sequenceValuesOf(backend, sequences)) as [[string]]
+  const values = text.split(',')
+  const last = values[sequences.length]!
+  const calls = sequences.flatMap((name, i) => (values[i] ? `select setval(${quoteLiteral(name)}, ${values[i]})` : []))
+  const name = last && sequences[values.indexOf(last)]
+  if (name) calls.push(`select setval(${quoteLiteral(name)}, ${last}, false)`, `select nextval(${quoteLiteral(name)})`)
+  return calls.join(';')
+}
+
 /** The settings among `names` that exist in the session, with their values. */
 export async function settingValuesOf(backend: Backend, names: readonly string[]): Promise<unknown[]> {
   if (names.length === 0) return []

@@ -2,9 +2,18 @@
 import { hash } from 'node:crypto'
 import type { Json } from '../../../../kernel/index.js'
 import { missingClock, type ServerClock } from '../clock.js'
-import type { ServerContents, ServerDriver, ServerEffects, ServerInput, ServerRecords, ServerStep } from '../driver.js'
+import type {
+  RecordedStep,
+  ServerContents,
+  ServerDriver,
+  ServerEffects,
+  ServerInput,
+  ServerRecords,
+  ServerStep,
+} from '../driver.js'
 import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady } from './backend.js'
+import { Checkpoints } from './checkpoint.js'
 import { type Exchange, statementsIn } from './conversation.js'
 import type { Database } from './database.js'
 import { absentDatabaseIn } from './database-name.js'
@@ -35,6 +44,7 @@ import {
 export class PostgresDriver implements ServerDriver {
   initial!: ServerStep
   private readonly sessions = new Map<string, PostgresSession>()
+  private readonly checkpoints: Checkpoints
   private start!: DriverProgress
   private progress: DriverProgress
   /** Whether a connection may be in an unknown state. It is set during each step, and so stays set after an error. */
@@ -59,6 +69,13 @@ export class PostgresDriver implements ServerDriver {
       contents: '',
       isWatchStale: false,
     }
+    this.checkpoints = new Checkpoints({
+      database,
+      observer,
+      sessions: () => this.sorted(),
+      open: (connection, opening) => this.open(connection, opening),
+      replay: ({ input, step }) => this.replay(input, step),
+    })
   }
 
   static async create(
@@ -91,13 +108,34 @@ export class PostgresDriver implements ServerDriver {
     if (memo.progress.schemaChanges !== this.progress.schemaChanges) await this.database.refreshSchema()
     this.progress = { ...memo.progress }
     for (const name of memo.unlocked) this.sessions.get(name)?.state.forgetLockCalls()
+    await this.checkpoints.noteStep(recorded)
     this.isDamaged = false
     return effects
   }
 
   async reset(): Promise<void> {
+    await this.rewind([])
+  }
+
+  async rewind(replays: readonly RecordedStep[]): Promise<number> {
+    let isDamaged = await this.endSessions()
+    const skipped = isDamaged ? 0 : await this.checkpoints.restore(replays)
+    if (skipped === 0) {
+      isDamaged = await this.endSessions(isDamaged)
+      await this.database.reset(isDamaged)
+      this.checkpoints.plan(replays)
+    }
+    this.progress = {
+      ...(skipped === 0 ? this.start : (replays[skipped - 1]!.step.memo as unknown as StepMemo).progress),
+    }
+    this.isDamaged = false
+    return skipped
+  }
+
+  /** Resolves with whether a connection may have been in an unknown state. */
+  private async endSessions(wasDamaged = this.isDamaged): Promise<boolean> {
     const sessions = [...this.sessions.values()]
-    const isDamaged = this.isDamaged || sessions.some(({ mayExpire }) => mayExpire)
+    const isDamaged = wasDamaged || sessions.some(({ mayExpire }) => mayExpire)
     this.sessions.clear()
     this.isDamaged = true
     if (!isDamaged) await Promise.all(sessions.map((session) => session.end()))
@@ -107,9 +145,7 @@ export class PostgresDriver implements ServerDriver {
         backend.close()
       }
     this.clock?.set(0)
-    await this.database.reset(isDamaged)
-    this.progress = { ...this.start }
-    this.isDamaged = false
+    return isDamaged
   }
 
   contents(): Promise<ServerContents> {
@@ -174,12 +210,10 @@ export class PostgresDriver implements ServerDriver {
     if (startsXids) await database.startXids()
     this.progress.usesXids ||= usesXids
     if (!this.sessions.has(connection)) {
-      const startup = decodeStartup(Buffer.from(opening, 'latin1'))
-      const { user = '' } = startup
+      const { user = '' } = decodeStartup(Buffer.from(opening, 'latin1'))
       if (database.schema.hasRowSecurity && !database.hasRole(user))
         log.assumptions.add(ASSUMPTIONS.bypassedPolicies(user))
-      const pooled = await database.acquire(startup)
-      this.sessions.set(connection, new PostgresSession(connection, opening, pooled, database))
+      await this.open(connection, opening)
     }
     const session = this.sessions.get(connection)!
     const absent = log.recorded === undefined ? absentDatabaseIn(frames, session.opening) : undefined
@@ -193,6 +227,13 @@ export class PostgresDriver implements ServerDriver {
     log.isLocal = isBegin && !session.isOpen && !this.progress.isTimed && !startsXids && !this.mayListen(session)
     log.begins = !session.isOpen
     session.accept(frames, log.isDivisible)
+    return session
+  }
+
+  private async open(connection: string, opening: string): Promise<PostgresSession> {
+    const pooled = await this.database.acquire(decodeStartup(Buffer.from(opening, 'latin1')))
+    const session = new PostgresSession(connection, opening, pooled, this.database)
+    this.sessions.set(connection, session)
     return session
   }
 
@@ -314,6 +355,7 @@ export class PostgresDriver implements ServerDriver {
       pause: session?.pause,
       blocks: session?.blocked !== undefined,
       unlocked: settled?.unlocked ?? [],
+      isRestorable: settled?.isRestorable ?? false,
     }
     return {
       ...effects,
@@ -347,6 +389,7 @@ export class PostgresDriver implements ServerDriver {
     const xids = progress.usesXids ? await this.observer.xids() : ''
     return {
       fingerprint: own === undefined ? undefined : `${contents} ${time} ${xids} ${own}`,
+      isRestorable: own !== undefined && dump.locks.size === 0 && !progress.usesXids,
       hasChanged: dump.rows !== '[]' || progress.schemaOrigin !== '',
       unlocked: sessions.filter(({ backend }) => !dump.locks.has(backend.pid)).map(({ name }) => name),
     }

@@ -32,6 +32,8 @@ export interface StepMemo {
   readonly blocks: boolean
   /** The sessions that were found to hold no advisory lock. */
   readonly unlocked: readonly string[]
+  /** Whether a checkpoint may stand for the state after the step. */
+  readonly isRestorable: boolean
 }
 
 /** Collects what one step does. `recorded` is present in a replay. */
