@@ -64,3 +64,8 @@ test('a session that cannot be restored is replayed from the start', () => {
   const branch = branchesAfter(['prepare answer as select 42 as n', ...MIGRATION])
   expect(branch('execute answer')).toBe('(n: 42)')
 })
+
+test('so are rows that cannot be written again', () => {
+  const branch = branchesAfter([...MIGRATION, 'alter table a add check (n > 5) not valid'])
+  expect(branch('select count(*) from a')).toBe('(count: 2)')
+})

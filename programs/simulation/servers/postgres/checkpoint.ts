@@ -2,7 +2,7 @@
  * Keeps the schema that a program has created, so that a reset need not copy the database and repeat the migrations.
  * A checkpoint restores rows, sequences and idle sessions. It is used only if the result has the fingerprint of the original.
  */
-import type { RecordedStep } from '../driver.js'
+import { type RecordedStep, ServerRefusal } from '../driver.js'
 import { SqlError } from './backend.js'
 import { Baseline } from './baseline.js'
 import { statementsIn } from './conversation.js'
@@ -59,6 +59,11 @@ export class Checkpoints {
 
   constructor(private readonly host: CheckpointHost) {}
 
+  /** If so, a full reset must copy the database. */
+  get exists(): boolean {
+    return this.current !== undefined
+  }
+
   /**
    * Resolves with the number of `steps` that the checkpoint stands for. No session may be left before it.
    * After 0, the server needs a full reset, and may have sessions.
@@ -106,9 +111,22 @@ export class Checkpoints {
 
   /** Called after each replayed step. */
   async noteStep(step: RecordedStep['step']): Promise<void> {
-    const { planned, host } = this
+    const { planned } = this
     if (planned.at(-1)?.step !== step) return
     this.planned = []
+    const captured = await this.capture(planned).catch((error: unknown) => {
+      if (!(error instanceof SqlError)) throw error
+    })
+    if (captured && captured.description === (await this.describe())) this.current = captured
+    else {
+      // A constraint or a trigger has interfered with writing the rows again, so this replay cannot go on either.
+      this.rejected.add(planned.at(-1)!.key!)
+      throw new ServerRefusal('the rows that a migration left could not be saved', { isTransient: true })
+    }
+  }
+
+  private async capture(planned: readonly RecordedStep[]): Promise<Checkpoint> {
+    const { host } = this
     const { monitor, schema } = host.database
     const description = await this.describe()
     const sessions = await Promise.all(
@@ -118,13 +136,7 @@ export class Checkpoints {
     )
     const names = sessions.map(({ name }) => name)
     const baseline = await Baseline.capture(monitor, schema, 'checkpoint')
-    this.current = {
-      key: planned.at(-1)!.key!,
-      baseline,
-      sessions,
-      settings: settingStepsOf(planned, names),
-      description,
-    }
+    return { key: planned.at(-1)!.key!, baseline, sessions, settings: settingStepsOf(planned, names), description }
   }
 
   private async describe(): Promise<string> {

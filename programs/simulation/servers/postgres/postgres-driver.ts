@@ -122,7 +122,7 @@ export class PostgresDriver implements ServerDriver {
     const skipped = isDamaged ? 0 : await this.checkpoints.restore(replays)
     if (skipped === 0) {
       isDamaged = await this.endSessions(isDamaged)
-      await this.database.reset(isDamaged)
+      await this.database.reset(isDamaged || this.checkpoints.exists)
       this.checkpoints.plan(replays)
     }
     this.progress = {
