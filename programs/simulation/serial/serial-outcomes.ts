@@ -74,7 +74,22 @@ export class SerialOutcomes {
     if (twin === undefined) return undefined
     const { entries } = twin.world.dataAt(twin.run.state)
     const hasMore = entries.length > this.world.dataAt(run.state).entries.length
-    return hasMore ? entries : undefined
+    if (!hasMore) return undefined
+    if (!this.mayOutliveExpiry(run, twin)) return entries
+    const plain = this.world.plainRun(run.done.map(({ operation }) => operation))
+    return plain === run ? entries : plain && this.withoutCollision(plain)
+  }
+
+  /** Whether the twin has more only in keys, which it has set later, while time has passed in the run. */
+  private mayOutliveExpiry(run: SerialRun, twin: Twin): boolean {
+    const [own, other] = [restingNodesOf(this.world.system, run.state), restingNodesOf(twin.world.system, twin.run.state)]
+    const { reader } = twin.world
+    const hasMoreRows = other.some(
+      (node, i) =>
+        !reader.recordsOf(node)?.keys.length &&
+        reader.entriesOf([node]).length > this.world.reader.entriesOf([own[i]!]).length,
+    )
+    return !hasMoreRows && (run.hasEarlyTimer || own[0]!.now > 0)
   }
 
   /** The default run of each client's part of this one. */

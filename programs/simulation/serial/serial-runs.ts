@@ -58,6 +58,8 @@ export interface SerialRun {
 interface SerialStep {
   readonly label: string
   readonly alternative: number
+  /** The label of a timeout's alternative. With another clock, deadlines are listed in another order. */
+  readonly choice: string | undefined
   /** The number of steps up to this one. */
   readonly count: number
   readonly previous: SerialStep | undefined
@@ -164,12 +166,21 @@ export class SerialRuns {
     return undefined
   }
 
-  private takeAgain(run: PartialRun, { label, alternative }: SerialStep): PartialRun | undefined {
+  private takeAgain(run: PartialRun, { label, alternative: original, choice }: SerialStep): PartialRun | undefined {
     const ticks = this.system.cluster.clock === null ? [] : [eventOf(EVENT.tick, 0)]
     const events = [...this.eventsOf(run.state, label.startsWith(INVOCATION)), ...ticks]
     const event = events.find((each) => this.labelOf(each) === label)
-    const isPossible = event !== undefined && alternative < this.system.alternativeCount(run.state, event)
-    return isPossible ? this.take(run, event, alternative) : undefined
+    if (event === undefined) return undefined
+    const choices = this.timeoutChoicesOf(run.state, event)
+    const alternative = choices[original] === choice || !choices.includes(choice) ? original : choices.indexOf(choice)
+    return alternative < this.system.alternativeCount(run.state, event) ? this.take(run, event, alternative) : undefined
+  }
+
+  private timeoutChoicesOf(state: State, event: number): (string | undefined)[] {
+    const { system } = this
+    const first = kindOf(event) === EVENT.timeout ? system.alternatives(state, event) : -1
+    const length = first < 0 ? 0 : system.reactions.countFrom(first)
+    return Array.from({ length }, (_, i) => system.reactions.choiceAt(first, i) ?? undefined)
   }
 
   private labelOf(event: number): string {
@@ -262,7 +273,8 @@ export class SerialRuns {
   private take(before: PartialRun, event: number, alternative: number): PartialRun {
     const { system } = this
     const previous = before.lastStep
-    const lastStep = { label: this.labelOf(event), alternative, count: (previous?.count ?? 0) + 1, previous }
+    const choice = this.timeoutChoicesOf(before.state, event)[alternative]
+    const lastStep = { label: this.labelOf(event), alternative, choice, count: (previous?.count ?? 0) + 1, previous }
     const run = { ...before, lastStep }
     const { at, cluster } = system
     const { pending, done } = run

@@ -87,6 +87,20 @@ describe('the clock', () => {
     expect(await search({ workload: race('stamp') })).toEqual(outcome('invalid', 'in the same millisecond'))
   })
 
+  test('does not make keys that expire look like a collision', async () => {
+    const entry = write({
+      'main.cjs': `
+        const cache = new (require(${JSON.stringify(createRequire(import.meta.url).resolve('ioredis'))}))('redis://cache')
+        require('http').createServer(async (req, res) => {
+          await cache.set(req.url, crypto.randomUUID(), 'EX', req.url.endsWith('bob') ? 10 : 86400)
+          res.end()
+        }).listen(3000)`,
+    })
+    const roles = { api: httpService({ entry }), cache: redis() }
+    const options = { roles, before: [post('set/zoe')], workload: race('set'), bounds: {} }
+    expect((await search(options))[0]).not.toBe('invalid')
+  })
+
   test('does not make a retry look idempotent', async () => {
     const workload = [[post('stamp/ann'), post('stamp/ann')]]
     expect(await search({ workload }, {}, retriesAreIdempotent())).toEqual(outcome('unknown', 'set clock'))
