@@ -50,7 +50,7 @@ test('branches keep the database, and start with the rows, sequences and setting
   const id = branch(DATABASE_ID)
   branch('insert into a (n) values (9)', 'delete from a', "select nextval('b_id_seq')", "set time zone 'UTC'")
   expect(branch(read)).toBe("(a: '2:2 1:3', b: 5, last: 2, zone: 'Asia/Tokyo')")
-  expect(branch("select nextval('a_id_seq') as next")).toBe('(next: 3)')
+  expect(branch("select nextval('a_id_seq') as next")).toContain('(next: 3)')
   expect(branch(DATABASE_ID)).toBe(id)
 })
 

@@ -98,7 +98,7 @@ describe('the clock', () => {
     })
     const roles = { api: httpService({ entry }), cache: redis() }
     const options = { roles, before: [post('set/zoe')], workload: race('set'), bounds: {} }
-    expect((await search(options))[0]).not.toBe('invalid')
+    expect((await search(options))[0]).toBe('valid')
   })
 
   test('does not make a retry look idempotent', async () => {
