@@ -82,7 +82,10 @@ export class SerialOutcomes {
 
   /** Whether the twin has more only in keys, which it has set later, while time has passed in the run. */
   private mayOutliveExpiry(run: SerialRun, twin: Twin): boolean {
-    const [own, other] = [restingNodesOf(this.world.system, run.state), restingNodesOf(twin.world.system, twin.run.state)]
+    const [own, other] = [
+      restingNodesOf(this.world.system, run.state),
+      restingNodesOf(twin.world.system, twin.run.state),
+    ]
     const { reader } = twin.world
     const hasMoreRows = other.some(
       (node, i) =>
