@@ -62,15 +62,6 @@ function hasFormOf({ samples, source }: GeneratedValue, text: string): boolean {
 }
 
 /**
- * Times that are also equal while the clock drifts are copies of one reading, so their counterparts must be equal too.
- * `undefined` for a rounded time, which may be equal by coincidence.
- */
-function readingKeyOf({ samples, text }: GeneratedValue): string | undefined {
-  const isExact = samples.some((sample) => (parseTime(sample)! - parseTime(text)!) % SECOND_MS)
-  return isExact ? `reading ${samples}` : undefined
-}
-
-/**
  * The ends of a random token that no experiment has changed may be data, such as a counter before a random suffix.
  * A single character at the edge of a word is too often equal by chance.
  */
@@ -248,6 +239,25 @@ export class Matcher {
     }
   }
 
+  /**
+   * Times that the experiments move alike come from one reading, whatever their format and offset, so their counterparts
+   * must too. Rounded times may move alike by coincidence.
+   */
+  private bindTime(value: GeneratedValue, text: string, renaming: ValueRenaming): ValueRenaming | undefined {
+    const { serialClock, observedClock } = this
+    const [timeMs, ownMs] = [parseTime(text), parseTime(value.text)!]
+    if (timeMs === undefined || !timesAgree(timeMs, observedClock, ownMs, serialClock)) return undefined
+    const shifts = value.samples.map((sample) => parseTime(sample)! - ownMs)
+    if (!shifts.some((shift) => shift % SECOND_MS)) return renaming
+    const { pairs } = renaming
+    const [copy, reading] = [`copy ${value.samples}`, `reading ${shifts}`]
+    const movedMs = Number(pairs.get(reading) ?? timeMs - ownMs)
+    // A server's clock also moves within a step, and formats round differently.
+    const slackMs = serialClock.leadMs + observedClock.leadMs + 1
+    if ((pairs.get(copy) ?? text) !== text || Math.abs(timeMs - ownMs - movedMs) > slackMs) return undefined
+    return { ...renaming, pairs: pairs.set(copy, text).set(reading, String(movedMs)) }
+  }
+
   private bind(
     own: ValueLeaf,
     value: GeneratedValue,
@@ -256,14 +266,7 @@ export class Matcher {
   ): ValueRenaming | undefined {
     const [{ name }, { kind }] = [own, value]
     const { serialClock, observedClock, strictness } = this
-    if (kind === 'time') {
-      const timeMs = parseTime(text)
-      const agrees = timeMs !== undefined && timesAgree(timeMs, observedClock, parseTime(value.text)!, serialClock)
-      const reading = readingKeyOf(value)
-      if (!agrees || reading === undefined) return agrees ? renaming : undefined
-      const { pairs } = renaming
-      return (pairs.get(reading) ?? text) === text ? { ...renaming, pairs: pairs.set(reading, text) } : undefined
-    }
+    if (kind === 'time') return this.bindTime(value, text, renaming)
     const [isSame, { pairs }] = [text === value.text, renaming]
     const [forward, backward] = [keyOf(value), `>${value.source} ${text}`]
     const noted = (list: 'doubts' | 'codes') => (isSame ? renaming : { ...renaming, [list]: [...renaming[list], name] })

@@ -91,6 +91,10 @@ describe('the clock', () => {
     expect((await search({ workload: race('closeOnce') }))[0]).toBe('invalid')
   })
 
+  test('gives one reading to all that is computed from it', async () => {
+    expect((await search({ workload: race('touch'), clock: { horizon: 1 } }))[0]).toBe('invalid')
+  })
+
   test('advances between serial requests', async () => {
     expect(await search({ workload: race('stamp') })).toEqual(outcome('invalid', 'in the same millisecond'))
   })

@@ -48,6 +48,11 @@ const routes = {
     const [show] = await sql('select closes from show')
     return show.closes ? show : (await sql('update show set closes = clock_timestamp() returning closes'))[0]
   },
+  async touch() {
+    const now = Date.now()
+    await sql('update show set closes = $1', new Date(now))
+    await sql('update show set taken = $1', now + 500)
+  },
   seats: (seat) => loseUpdate('taken', (taken) => taken + seat),
   prize: () => loseUpdate('free', (free) => free + randomInt(1_000, 9_000)),
   extend: () => loseUpdate('closes', (closes) => new Date(Number(closes ?? Date.now()) + 100)),
