@@ -59,3 +59,9 @@ test('a file that is never asked for need not compile', () => {
   const handler = "require(['/jobs', require('fs').readdirSync('/jobs')[0]].join('/'))"
   expect(repliesOf(handler, { 'jobs/a.js': "module.exports = 'a'", 'jobs/b.js': '}' }, [''])).toEqual(['a'])
 })
+
+test('a watcher of project files reports nothing until it is closed, and needs a file that exists', () => {
+  const handler = `await new Promise((resolve) => require('fs').watch(require('path').join(__dirname, name))
+    .on('change', resolve).on('close', () => resolve('closed')).unref().close())`
+  expect(repliesOf(handler, { 'src/texts/en.json': '{}' }, ['texts', 'absent'])).toEqual(['closed', 'caught'])
+})

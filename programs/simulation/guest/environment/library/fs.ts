@@ -3,7 +3,16 @@
  * not exist, as in Node, and is refused if it does. So is any change, except to a log.
  */
 import type { FileEntry } from '../boundary.js'
-import { addStandIns, captureFrames, finishInPool, refuseApi, refuseNative, refuseUse, running } from '../core.js'
+import {
+  addStandIns,
+  afterMicrotasks,
+  captureFrames,
+  finishInPool,
+  refuseApi,
+  refuseNative,
+  refuseUse,
+  running,
+} from '../core.js'
 import { hostModule } from './bridge.js'
 import { FILE_READS, throwFileError } from './file-reads.js'
 import { Dirent, Stats } from './file-stats.js'
@@ -72,6 +81,24 @@ function reading(name: string, syscall: string, api: string): (path: unknown, op
 const exists = (api: string, path: unknown): boolean =>
   path !== undefined && path !== null && path !== '' && lookUp(api, path).entry.kind !== 'missing'
 
+/** No file but a log ever changes, so a watcher has nothing to report. */
+function watch(path: unknown): object {
+  const { text, entry } = lookUp('fs.watch', path)
+  if (LOG_NAME.test(text)) refuseApi('fs.watch', 'fs')
+  if (entry.kind === 'missing') throwFileError('ENOENT', 'watch', text)
+  running.host.noteAssumption('watched files never change')
+  const watcher = new (require('./events.js').eventsModule)()
+  let isOpen = true
+  return Object.assign(watcher, {
+    ref: () => watcher,
+    unref: () => watcher,
+    close(): void {
+      if (isOpen) afterMicrotasks(() => watcher.emit('close'))
+      isOpen = false
+    },
+  })
+}
+
 /** Packages read their own files while they start, and look at their logs. A step for each would only multiply the states. */
 const finisherFor = (path: unknown) => (isInPackage(path) || LOG_NAME.test(String(path)) ? finishInStep : finishInPool)
 
@@ -80,6 +107,7 @@ const members: Record<string, unknown> = {
   Dirent,
   Stats,
   existsSync: (path: unknown) => exists('fs.existsSync', path),
+  watch,
   ...logMembers,
 }
 for (const [name, syscall] of Object.entries(SYSCALLS)) {
