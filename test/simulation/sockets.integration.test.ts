@@ -37,12 +37,6 @@ describe('pg', () => {
     })
   })
 
-  test('a Flush just before a Sync, as older versions send it, is no request of its own', () => {
-    expect(segmentsOf(startNode('flushing').invoke('run'))).toMatchObject([
-      { requests: ['P\0\0\0\x10\0select 1\0\0\0S\0\0\0\x04'] },
-    ])
-  })
-
   test('driverTimers opens the connection in a later step, and lets the idle timer close it', () => {
     const node = startNode('pool', {}, { driverTimers: true })
     const opening = node.invoke('run')

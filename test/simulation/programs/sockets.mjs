@@ -20,16 +20,6 @@ export const statements = ({ config }) => ({
   },
 })
 
-export const flushing = () => ({
-  async run() {
-    const client = new (require('pg').Client)({ host: 'db', user: 'ann' })
-    await client.connect()
-    client.connection.parse({ text: 'select 1' })
-    client.connection.flush()
-    client.connection.sync()
-  },
-})
-
 export const ioredis = ({ show, config: { url = 'redis://ann:secret@cache/3', ...options } }) => {
   const Redis = require('ioredis')
   const client = new Redis(url, options).on('error', () => {})

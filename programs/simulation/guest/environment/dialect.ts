@@ -17,8 +17,6 @@ export interface ClientUnit {
 export interface Dialect {
   /** Returns `undefined` if the first unit is incomplete. */
   next(bytes: string): ClientUnit | undefined
-  /** One request with the effect and the reply of two that were written together, if there is one. */
-  join?(earlier: string, later: string): string | undefined
   /** The bytes with which a server would reject a request. */
   rejectionOf(request: string): string
   /** Receives the bytes that the client gets. */

@@ -28,8 +28,7 @@ export interface ConnectionListener {
 export interface ClientConnection {
   /** Delivers `reply` within the step. `bytes` reach the server with the first request. */
   handshake(bytes: string, reply: string): void
-  /** `join` may turn a request that has not left yet and this one into a single request. */
-  request(bytes: string, join?: (earlier: string) => string | undefined): void
+  request(bytes: string): void
   /** Sends no more, but still receives the replies to earlier requests. */
   end(): void
   close(): void

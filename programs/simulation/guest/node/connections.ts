@@ -38,14 +38,10 @@ export class SimulatedConnection implements ClientConnection {
     afterMicrotasks(() => this.isOpen && this.listener.receive(reply))
   }
 
-  request(bytes: string, join?: (earlier: string) => string | undefined): void {
+  request(bytes: string): void {
     if (this.hasEnded || !this.isOpen) return
-    const { requests } = this.segment()
-    const joined = requests.length === 0 ? undefined : join?.(requests.at(-1)!)
-    for (const list of [this.unanswered, requests]) {
-      if (joined !== undefined) list.pop()
-      list.push(joined ?? bytes)
-    }
+    this.unanswered.push(bytes)
+    this.segment().requests.push(bytes)
   }
 
   end(): void {

@@ -8,8 +8,6 @@ const GSS_REQUEST = 80877104
 /** Query, Sync, Flush, FunctionCall, CopyDone and CopyFail: the messages after which a client may wait. */
 const REQUEST_ENDINGS = 'QSHFcf'
 const CREATE_DATABASE = /^\s*create\s+database\s+[^;]*;?\s*\0$/i
-const FLUSH = 'H\0\0\0\x04'
-const SYNC = 'S\0\0\0\x04'
 const READY = 'Z\0\0\0\x05'
 
 const readInt32 = (bytes: string, at: number): number =>
@@ -60,11 +58,6 @@ export class PostgresDialect implements Dialect {
       at = end
     }
     return undefined
-  }
-
-  /** Older versions of pg send Flush before each Sync. Two replies may arrive together or apart, which would double the states. */
-  join(earlier: string, later: string): string | undefined {
-    return later === SYNC && earlier.endsWith(FLUSH) ? earlier.slice(0, -FLUSH.length) + SYNC : undefined
   }
 
   /** An error before BindComplete would make postgres.js prepare the statement again, and not reject it. */

@@ -168,7 +168,7 @@ export class Socket extends Duplex {
       const bytes = this.#partial.slice(0, length)
       this.#partial = this.#partial.slice(length)
       if (reply !== undefined) connection.handshake(isForwarded ? (forwarded ?? bytes) : '', reply)
-      if (isRequest) connection.request(bytes, (earlier) => dialect.join?.(earlier, bytes))
+      if (isRequest) connection.request(bytes)
       if (isLast) connection.end()
     }
   }
