@@ -49,7 +49,7 @@ function settingStepsOf(steps: readonly RecordedStep[], names: readonly string[]
   })
 }
 
-export class Checkpoints {
+export class MigrationCheckpoints {
   private current: Checkpoint | undefined
   /** The steps up to the state that the present replay is to keep. */
   private planned: readonly RecordedStep[] = []

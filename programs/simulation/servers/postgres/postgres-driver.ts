@@ -13,7 +13,7 @@ import type {
 } from '../driver.js'
 import { ASSUMPTIONS } from './assumptions.js'
 import { afterReady } from './backend.js'
-import { Checkpoints } from './checkpoint.js'
+import { MigrationCheckpoints } from './checkpoint.js'
 import { type Exchange, statementsIn } from './conversation.js'
 import type { Database } from './database.js'
 import { absentDatabaseIn } from './database-name.js'
@@ -44,7 +44,7 @@ import {
 export class PostgresDriver implements ServerDriver {
   initial!: ServerStep
   private readonly sessions = new Map<string, PostgresSession>()
-  private readonly checkpoints: Checkpoints
+  private readonly checkpoints: MigrationCheckpoints
   private start!: DriverProgress
   private progress: DriverProgress
   /** Whether a connection may be in an unknown state. It is set during each step, and so stays set after an error. */
@@ -69,7 +69,7 @@ export class PostgresDriver implements ServerDriver {
       contents: '',
       isWatchStale: false,
     }
-    this.checkpoints = new Checkpoints({
+    this.checkpoints = new MigrationCheckpoints({
       database,
       observer,
       sessions: () => this.sorted(),
