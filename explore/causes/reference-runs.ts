@@ -1,5 +1,13 @@
 /** The runs of the unchanged model near a counterexample, against which lines and changes are measured. */
-import { type AnyProtocol, canonicalText, localJson, Run, type ScheduledEvent, type System, toJson } from '../../kernel/index.js'
+import {
+  type AnyProtocol,
+  canonicalText,
+  localJson,
+  Run,
+  type ScheduledEvent,
+  type System,
+  toJson,
+} from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import { optionsAt } from '../alternatives.js'
@@ -69,7 +77,10 @@ export class ReferenceRuns {
       const side = failsAt === undefined ? 'passing' : 'failing'
       this.spectrum.add(failsAt === undefined ? run : run.prefix(failsAt), side)
       if (this.#compared[side].length < COMPARED_RUNS[side])
-        this.#compared[side].push({ schedule: run.schedule(), outcome: side === 'passing' ? outcomeOf(run) : undefined })
+        this.#compared[side].push({
+          schedule: run.schedule(),
+          outcome: side === 'passing' ? outcomeOf(run) : undefined,
+        })
     }
   }
 

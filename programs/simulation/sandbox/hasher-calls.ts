@@ -37,7 +37,9 @@ function compute(input: string, name: string): NativeResult {
     killSignal: 'SIGKILL',
   })
   if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT')
-    return { refusal: `${name} did not answer within ${TIMEOUT_MS / 1000} s. Lower the cost of its hashes for the check` }
+    return {
+      refusal: `${name} did not answer within ${TIMEOUT_MS / 1000} s. Lower the cost of its hashes for the check`,
+    }
   const result: NativeResult | { readonly loadError: string } =
     status === 0 && output[3]
       ? JSON.parse(output[3])

@@ -36,7 +36,8 @@ function abbreviated<Line extends CodeLine>(scene: Scene, at: number, line: Line
   const nameOf = ({ file }: CodeLine): string => file.slice(file.lastIndexOf('/') + 1)
   for (let earlier = at - 1; earlier >= 0; earlier--) {
     const other = shownLine(scene, earlier)
-    if (other !== undefined && nameOf(other) === nameOf(line)) return other.file === line.file ? { ...line, file: nameOf(line) } : line
+    if (other !== undefined && nameOf(other) === nameOf(line))
+      return other.file === line.file ? { ...line, file: nameOf(line) } : line
   }
   return line
 }
