@@ -53,9 +53,9 @@ export function exhaustText(
   style: Style,
   flags: OutputFlags,
 ): string {
-  const { head, width } = targetHead(outcome, style)
+  const { head, widths } = targetHead(outcome, style)
   const rows = outcome.properties.map(
-    (property) => `  ${propertyRow(property, exhaustVerdictText(property, outcome), width, style)}`,
+    (property) => `  ${propertyRow(property, exhaustVerdictText(property, outcome), widths, style)}`,
   )
   const derivation = isVerbose() ? undefined : derivationText(outcome)
   const shown = flags.quiet ? [] : runsToDraw(outcome)

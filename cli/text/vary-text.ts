@@ -9,10 +9,9 @@ import {
   type VaryOutcome,
 } from '../../runner/check/vary/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { propertyTitle } from '../../traces/index.js'
 import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
 import { beyondBoundsSection } from './beyond-bounds-text.js'
-import { propertyRow } from './check-text.js'
+import { type PropertyColumns, propertyColumns, propertyRow } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
 import type { Style } from './style.js'
 
@@ -48,7 +47,7 @@ function detailLines({ summary, failure }: VaryOutcome, { seed, depth, plan }: V
   const { counts, runs, steps, firstRejection } = summary
   // After a failure, the counts of the other properties cover only the scenarios before it.
   const shown = summary.properties.filter(({ status }) => failure === undefined || status === 'violated')
-  const width = Math.min(TITLE_WIDTH_MAX, Math.max(0, ...shown.map((property) => propertyTitle(property).length)))
+  const widths = propertyColumns(shown, TITLE_WIDTH_MAX)
   const bounds = [
     `${withCommas(counts.distinct)} distinct`,
     ...(counts.remedied === 0 ? [] : [`${withCommas(counts.remedied)} with a remedy applied`]),
@@ -58,19 +57,19 @@ function detailLines({ summary, failure }: VaryOutcome, { seed, depth, plan }: V
     `depth ${atMost} ${depth}`,
   ]
   return [
-    ...shown.map((property) => `  ${variedRow(property, width, style)}`),
+    ...shown.map((property) => `  ${variedRow(property, widths, style)}`),
     ...(firstRejection === undefined ? [] : [`  ${colors.dim(`first rejection: ${escapeInvisible(firstRejection)}`)}`]),
     `  ${colors.dim(bounds.join(` ${dot} `))}`,
   ]
 }
 
-function variedRow(property: VariedProperty, width: number, style: Style): string {
+function variedRow(property: VariedProperty, widths: PropertyColumns, style: Style): string {
   const { status } = property
   const verdict = status === 'held' ? 'valid' : status === 'violated' ? 'invalid' : 'unknown'
   // A property that was skipped, or only refuted as expected, is neither a pass nor a failure.
   const isNeutral = status === 'skipped' || status === 'refuted'
   const marked = isNeutral ? { ...style, mark: () => (style.render.ascii ? '--' : style.dot) } : style
-  return propertyRow({ ...property, verdict }, escapeInvisible(describeVariedProperty(property)), width, marked)
+  return propertyRow({ ...property, verdict }, escapeInvisible(describeVariedProperty(property)), widths, marked)
 }
 
 function describeVariedProperty({
