@@ -30,7 +30,7 @@ async function expectStrictPass(name: string): Promise<MutateOutput> {
   return output
 }
 
-test.each(SMALL)(
+test.each(some(SMALL, SMALL.length))(
   'mutate --strict passes on %s, and check catches none of its survivors',
   async (name) => {
     const { mutants, configs } = await expectStrictPass(name)
