@@ -18,7 +18,8 @@ test(
   async () => {
     const { code, stdout } = await faultline(['check', SAGA, '--workers', '1'], LONG)
     expect(code).toBe(1)
-    expect(stdout).toMatch(/at saga.ts:18: await[^a-z]+ask\(\(\) => call\('bank', 'charge', key\)\)/)
+    // The line may wrap at any space.
+    expect(stdout.replace(/\n[\s┃║│╎]+/g, ' ')).toContain("at saga.ts:18: await ask(() => call('bank', 'charge', key))")
     expect(stdout).toMatch(/charged at most once +always +violated/)
     expect(stdout).toMatch(/no operation hangs +finally +passed 500 runs/)
     expect(stdout).toMatch(/^note: .*assumptions about random values/m)
