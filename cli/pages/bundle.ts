@@ -131,7 +131,9 @@ function setUpResolution({ onResolve, onLoad, resolve: resolveImport }: PluginBu
     // A page has no source files, so it parses only the text of the user's functions, which is JavaScript.
     if (name === '@sveltejs/acorn-typescript' || (name === 'acorn' && isShippedSuite))
       return { path: name, namespace: 'no parser' }
-    return resolveImport(name, { kind, resolveDir: ROOT })
+    const resolved = await resolveImport(name, { kind, resolveDir: ROOT })
+    // It does not declare that it has no side effects, and only the readers of files use it.
+    return name === 'jsonc-parser' ? { ...resolved, sideEffects: false } : resolved
   })
   onLoad({ filter: /./, namespace: 'no parser' }, () => ({ contents: 'export let Parser, tsPlugin' }))
   onLoad({ filter: /./, namespace: 'generators' }, () => ({ contents: USED_GENERATORS, resolveDir: ROOT }))

@@ -30,131 +30,136 @@ function readThrough(writes: readonly Write[], state: FieldReader, field: Packed
   return state.valueOf(field)
 }
 
-class SubsetValue {
-  readonly #variable: Variable
-  readonly #writes: readonly Write[]
-  readonly #state: FieldReader
+// Without the wrappers, the computed keys would keep both classes in the pages of protocols, which never use them.
+const SubsetValue = /* @__PURE__ */ (() =>
+  class SubsetValue {
+    readonly #variable: Variable
+    readonly #writes: readonly Write[]
+    readonly #state: FieldReader
 
-  constructor(variable: Variable, writes: readonly Write[], state: FieldReader) {
-    this.#variable = variable
-    this.#writes = writes
-    this.#state = state
-    Object.freeze(this)
-  }
+    constructor(variable: Variable, writes: readonly Write[], state: FieldReader) {
+      this.#variable = variable
+      this.#writes = writes
+      this.#state = state
+      Object.freeze(this)
+    }
 
-  get [PENDING](): PendingValue {
-    return { variable: this.#variable, writes: this.#writes }
-  }
+    get [PENDING](): PendingValue {
+      return { variable: this.#variable, writes: this.#writes }
+    }
 
-  get universe(): readonly unknown[] {
-    return watchArray(this.#variable.keys, DOMAIN_VALUES)
-  }
+    get universe(): readonly unknown[] {
+      return watchArray(this.#variable.keys, DOMAIN_VALUES)
+    }
 
-  get size(): number {
-    return this.#select(() => true).length
-  }
+    get size(): number {
+      return this.#select(() => true).length
+    }
 
-  [Symbol.iterator](): Iterator<unknown> {
-    return this.#select(() => true)[Symbol.iterator]()
-  }
+    [Symbol.iterator](): Iterator<unknown> {
+      return this.#select(() => true)[Symbol.iterator]()
+    }
 
-  has(element: unknown): boolean {
-    return readThrough(this.#writes, this.#state, this.#variable.fieldOf(element, this.#state.location)) === true
-  }
+    has(element: unknown): boolean {
+      return readThrough(this.#writes, this.#state, this.#variable.fieldOf(element, this.#state.location)) === true
+    }
 
-  filter(test: (element: unknown) => boolean): unknown[] {
-    const selected = this.#select(watchPredicate(test, this.filter))
-    // The set has a size, which suggests that its filtered form has one. A property's arrays are watched already.
-    if (guardState.scope?.slips === undefined)
-      forbidProperty(
-        selected,
-        'size',
-        'it reads .size of the array that filter returns, which is undefined; use .length',
+    filter(test: (element: unknown) => boolean): unknown[] {
+      const selected = this.#select(watchPredicate(test, this.filter))
+      // The set has a size, which suggests that its filtered form has one. A property's arrays are watched already.
+      if (guardState.scope?.slips === undefined)
+        forbidProperty(
+          selected,
+          'size',
+          'it reads .size of the array that filter returns, which is undefined; use .length',
+        )
+      return selected
+    }
+
+    #select(isWanted: (element: unknown) => boolean): unknown[] {
+      const { keys, fields } = this.#variable
+      return watchArray(keys, DOMAIN_VALUES).filter(
+        (element, i) => isWanted(element) && readThrough(this.#writes, this.#state, fields[i]!) === true,
       )
-    return selected
-  }
-
-  #select(isWanted: (element: unknown) => boolean): unknown[] {
-    const { keys, fields } = this.#variable
-    return watchArray(keys, DOMAIN_VALUES).filter(
-      (element, i) => isWanted(element) && readThrough(this.#writes, this.#state, fields[i]!) === true,
-    )
-  }
-
-  add(...elements: readonly unknown[]): SubsetValue {
-    return this.#with(elements, 1)
-  }
-
-  delete(...elements: readonly unknown[]): SubsetValue {
-    return this.#with(elements, 0)
-  }
-
-  #with(elements: readonly unknown[], code: number): SubsetValue {
-    const added = elements.map((element) => ({ field: this.#variable.fieldOf(element, this.#state.location), code }))
-    return new SubsetValue(this.#variable, [...this.#writes, ...added], this.#state)
-  }
-}
-
-class FuncValue {
-  readonly #variable: Variable
-  readonly #writes: readonly Write[]
-  readonly #state: FieldReader
-  /** The sets that `get` has returned, so that one key always gives the same object. */
-  #sets: WeakMap<Variable, SubsetValue> | undefined
-
-  constructor(variable: Variable, writes: readonly Write[], state: FieldReader) {
-    this.#variable = variable
-    this.#writes = writes
-    this.#state = state
-    Object.freeze(this)
-  }
-
-  get [PENDING](): PendingValue {
-    return { variable: this.#variable, writes: this.#writes }
-  }
-
-  get keys(): readonly unknown[] {
-    return watchArray(this.#variable.sets?.keys ?? this.#variable.keys, DOMAIN_VALUES)
-  }
-
-  /** Without this, `Array.from` would return an empty array. */
-  [Symbol.iterator](): never {
-    const { name } = this.#variable
-    const fix = `${name}.keys.map((key) => ${name}.get(key))`
-    throw new ModelError(this.#state.location, `it iterates over the function ${name}; use ${fix}`)
-  }
-
-  get(key: unknown): unknown {
-    const state = this.#state
-    const set = this.#variable.sets?.of(key, state.location)
-    if (set === undefined) return readThrough(this.#writes, state, this.#variable.fieldOf(key, state.location))
-    this.#sets ??= new WeakMap()
-    let value = this.#sets.get(set)
-    if (value === undefined) {
-      const writes = this.#writes.filter(({ field }) => set.fields.includes(field))
-      value = new SubsetValue(set, writes, state)
-      this.#sets.set(set, value)
     }
-    return value
-  }
 
-  set(key: unknown, value: unknown): FuncValue {
-    const [variable, { location }] = [this.#variable, this.#state]
-    const set = variable.sets?.of(key, location)
-    if (set === undefined) {
-      if (value === ANY)
-        throw new ModelError(location, `expected a value in ${variable.name}.set(…), got ANY; choose it with forSome`)
-      const field = variable.fieldOf(key, location)
-      return new FuncValue(variable, [...this.#writes, { field, code: field.codeOf(value, location) }], this.#state)
+    add(...elements: readonly unknown[]): SubsetValue {
+      return this.#with(elements, 1)
     }
-    const added = writesOf(set, value, location)
-    if (added.some(({ code }) => code === ANY_CODE))
-      throw new ModelError(location, `expected a set in ${variable.name}.set(…), got ANY; choose it with forSome`)
-    // The new set's writes are relative to the state, so they replace the earlier writes to this key.
-    const kept = this.#writes.filter(({ field }) => !set.fields.includes(field))
-    return new FuncValue(variable, [...kept, ...added], this.#state)
-  }
-}
+
+    delete(...elements: readonly unknown[]): SubsetValue {
+      return this.#with(elements, 0)
+    }
+
+    #with(elements: readonly unknown[], code: number): SubsetValue {
+      const added = elements.map((element) => ({ field: this.#variable.fieldOf(element, this.#state.location), code }))
+      return new SubsetValue(this.#variable, [...this.#writes, ...added], this.#state)
+    }
+  })()
+type SubsetValue = InstanceType<typeof SubsetValue>
+
+const FuncValue = /* @__PURE__ */ (() =>
+  class FuncValue {
+    readonly #variable: Variable
+    readonly #writes: readonly Write[]
+    readonly #state: FieldReader
+    /** The sets that `get` has returned, so that one key always gives the same object. */
+    #sets: WeakMap<Variable, SubsetValue> | undefined
+
+    constructor(variable: Variable, writes: readonly Write[], state: FieldReader) {
+      this.#variable = variable
+      this.#writes = writes
+      this.#state = state
+      Object.freeze(this)
+    }
+
+    get [PENDING](): PendingValue {
+      return { variable: this.#variable, writes: this.#writes }
+    }
+
+    get keys(): readonly unknown[] {
+      return watchArray(this.#variable.sets?.keys ?? this.#variable.keys, DOMAIN_VALUES)
+    }
+
+    /** Without this, `Array.from` would return an empty array. */
+    [Symbol.iterator](): never {
+      const { name } = this.#variable
+      const fix = `${name}.keys.map((key) => ${name}.get(key))`
+      throw new ModelError(this.#state.location, `it iterates over the function ${name}; use ${fix}`)
+    }
+
+    get(key: unknown): unknown {
+      const state = this.#state
+      const set = this.#variable.sets?.of(key, state.location)
+      if (set === undefined) return readThrough(this.#writes, state, this.#variable.fieldOf(key, state.location))
+      this.#sets ??= new WeakMap()
+      let value = this.#sets.get(set)
+      if (value === undefined) {
+        const writes = this.#writes.filter(({ field }) => set.fields.includes(field))
+        value = new SubsetValue(set, writes, state)
+        this.#sets.set(set, value)
+      }
+      return value
+    }
+
+    set(key: unknown, value: unknown): FuncValue {
+      const [variable, { location }] = [this.#variable, this.#state]
+      const set = variable.sets?.of(key, location)
+      if (set === undefined) {
+        if (value === ANY)
+          throw new ModelError(location, `expected a value in ${variable.name}.set(…), got ANY; choose it with forSome`)
+        const field = variable.fieldOf(key, location)
+        return new FuncValue(variable, [...this.#writes, { field, code: field.codeOf(value, location) }], this.#state)
+      }
+      const added = writesOf(set, value, location)
+      if (added.some(({ code }) => code === ANY_CODE))
+        throw new ModelError(location, `expected a set in ${variable.name}.set(…), got ANY; choose it with forSome`)
+      // The new set's writes are relative to the state, so they replace the earlier writes to this key.
+      const kept = this.#writes.filter(({ field }) => !set.fields.includes(field))
+      return new FuncValue(variable, [...kept, ...added], this.#state)
+    }
+  })()
+type FuncValue = InstanceType<typeof FuncValue>
 
 const SUBSET_MEMBERS = ['has', 'size', 'filter', 'universe', 'add', 'delete']
 const FUNC_MEMBERS = ['get', 'keys', 'set']
