@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { exhaustVerdictOf, searchOf } from '../../explore/exhaust/index.js'
 import { consumerGroupSuite } from '../consumer-group/suite.js'
 import { expectationIn, propertiesFor, type Suite } from '../kinds/suite.js'
+import { multiLeaderSuite } from '../multi-leader/suite.js'
 import { streamCheckpointsSuite } from '../stream-checkpoints/suite.js'
 
 test.each<[string, Suite, object]>([
@@ -25,4 +26,12 @@ test.each<[string, Suite, object]>([
     const { verdict } = exhaustVerdictOf(property, report, expected, undefined)
     expect.soft(verdict, property.name).not.toBe(expected === 'holds' ? 'invalid' : 'valid')
   }
+})
+
+test('an unknown outcome is no expectation in an added configuration, and a pass in a declared one', () => {
+  const level = multiLeaderSuite.properties.find(({ name }) => name === 'writes-follow-reads')!
+  expect(expectationIn(multiLeaderSuite, level, 'general')).toBeNull()
+  expect(expectationIn(multiLeaderSuite, level, 'general-ring')).toEqual({ expected: 'holds' })
+  const unknown = { ...level, refutedBecause: () => null }
+  expect(expectationIn(multiLeaderSuite, unknown, 'question')).toEqual({ expected: 'holds' })
 })

@@ -196,8 +196,8 @@ function expectedIn(
   const listed = isByName ? Object.keys(refuted ?? {}) : []
   if (listed.length > 0 && !listed.includes(name!) && isAddedConfig(protocol, name!)) return null
   const because = refutedBecause === undefined ? refuted?.[name!] : refutedBecause(config)
-  // In named configurations every refutation is declared, so an unknown outcome means that the property holds.
-  if (because === null && name === undefined) return null
+  // A suite declares every refutation in the named configurations that it was written for, so there the property holds.
+  if (because === null && (name === undefined || isAddedConfig(protocol, name))) return null
   // Untyped code often writes `isUnsafe && 'the reason'`.
   return because == null || (because as unknown) === false ? { expected: 'holds' } : { expected: 'refuted', because }
 }

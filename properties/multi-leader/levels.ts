@@ -57,7 +57,13 @@ export const multiLeaderLevels = consistencyLattice<View>(
     if (!isSticky(config)) return null
     if (clockGoesBack(config))
       return {
-        strongest: ['read-your-writes', 'monotonic-reads', 'monotonic-writes'],
+        // A write that lost to the value that its client had read is visible only where it arrives first. Few runs show that.
+        strongest: [
+          'read-your-writes',
+          'monotonic-reads',
+          'monotonic-writes',
+          ...(mayOvertake(config) ? [] : (['writes-follow-reads'] as const)),
+        ],
         untested,
         broken: onSomeKey(clients, (each) => each.some((mine) => /[rw].*w.*r/.test(mine))) ? ['causal'] : [],
         because: 'a write gets an older timestamp than a value that its client had already read or written',
