@@ -1,6 +1,7 @@
 /** The protocols of `npm start` behave as their suites declare at other sizes, and with clients at any node. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { idsOf } from '../../models/shared/requests.js'
 import type { CheckOutput } from '../../runner/check/result.js'
 import { some, tries } from '../thorough.js'
 import { quickly } from './run.js'
@@ -42,7 +43,7 @@ const CONFIGS: Record<string, fc.Arbitrary<object>> = {
   ),
   'order-saga': fc.record({ orders: size(1, 3).map((count) => names('ORD-', count)), stock: size(1, 3) }),
   'two-phase-commit': size(1, 5).chain((participants) =>
-    fc.subarray(names('participant', participants)).map((unwilling) => ({ participants, unwilling })),
+    fc.subarray([...idsOf('participant', participants)]).map((unwilling) => ({ participants, unwilling })),
   ),
   'idempotent-sink': size(1, 4).map((count) => ({ orders: names('order', count) })),
 }
