@@ -53,7 +53,7 @@ const IMPLEMENTATION_OPTIONS = optionNames<RoleImplementation<VocabularyShape, u
 /** The way in which an implementation takes part in a protocol. */
 interface Mode {
   readonly optionNames: readonly string[]
-  readonly costs?: Pick<ImplementationRuntime, 'stepCost' | 'startCost'> | undefined
+  readonly costs?: { readonly stepCost: number; readonly startCost: number } | undefined
   createRole(role: RoleSetting, entry: ErasedEntry, declaration: Declaration): ErasedRole
   properties(roles: readonly string[]): readonly Property<unknown>[]
 }

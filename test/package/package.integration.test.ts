@@ -325,7 +325,9 @@ describe('the project that init makes', () => {
     expect(picture).toMatch(/\d+ steps \(shrunk from \d+\)/)
     const drawn = await sh(app, draws!)
     expect(drawn.code).toBe(1)
-    expect(drawn.stdout).toContain(picture)
+    // Only the commands name the code of a step.
+    expect(drawn.stdout).toMatch(/; model\.ts:\d+\n/)
+    expect(drawn.stdout.replace(/; model\.ts:\d+$|\n.* {4}model\.ts:\d+ .*/gm, '')).toContain(picture)
     const replayed = await sh(app, replays!)
     expect(replayed.code).toBe(1)
     expect(replayed.stdout).toContain("reproduced: 'no write is carried out twice' is violated")

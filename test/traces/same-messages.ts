@@ -47,6 +47,7 @@ export function expectSameMessages(trace: Trace): void {
   }
   for (const [name, rendering] of Object.entries({ text, mermaid, markdown, shiviz: exported('shiviz') }))
     expect(idsIn(rendering), `received in ${name}`).toEqual(expect.arrayContaining(received))
-  const arrowLabels = svg.match(/<text[^>]*message-label.*/g)?.join('\n')
+  // Only the labels in the diagram have an outline.
+  const arrowLabels = svg.match(/^<text[^>]*paint-order.*/gm)?.join('\n')
   expect(idsIn(arrowLabels), 'drawn in svg').toEqual(expect.arrayContaining(sent))
 }
