@@ -43,7 +43,10 @@ describe.each(declared.map((suite) => [suite.protocol.name, suite] as const))('%
       expect(
         judged.map((property) => [property.name, expectationIn(suite, property, given)?.expected]),
         name,
-      ).toEqual(propertiesFor(suite, name).map((property) => [property.name, expectationOf(property, name)]))
+      ).toEqual(propertiesFor(suite, name).map((each) => [each.name, expectationIn(suite, each, name)?.expected]))
+      // The released `expectationOf` cannot say that there is no expectation.
+      for (const each of judged)
+        expect(expectationOf(each, name), each.name).toBe(expectationIn(suite, each, given)?.expected ?? 'holds')
     }
   })
 
