@@ -32,7 +32,9 @@ import { describeTsxScripts, TSX } from './tsx-scripts.js'
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
 const PACK = ['pack', '--ignore-scripts', '--silent', '--pack-destination']
-const INSTALL = ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', '--fetch-retries=0']
+/** By default, npm waits five minutes for a stalled request, and then over a minute to repeat one that cannot succeed. */
+const FETCH = ['--fetch-timeout=45000', '--fetch-retry-mintimeout=500', '--fetch-retry-maxtimeout=2000']
+const INSTALL = ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', ...FETCH]
 
 const top = mkdtempSync(join(tmpdir(), 'faultline-package-'))
 afterAll(() => rmSync(top, { recursive: true, force: true }), LONG.testMs) // thousands of files
