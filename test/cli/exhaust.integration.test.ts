@@ -115,7 +115,7 @@ test('the time limit and Ctrl-C stop an endless search, and the report gives the
 test('a search that runs out of memory stops and names the fastest-growing part of the state', async () => {
   const [counting, sending, hoarding, register, machine] = await Promise.all([
     exhaustAlone('counting --memory-limit 64m --json', 'growing.ts'),
-    exhaustAlone('sending --memory-limit 40m', 'growing.ts'),
+    exhaustAlone('sending --memory-limit 64m', 'growing.ts'),
     exhaustAlone('hoarding --memory-limit 64m --json', 'endless.ts'),
     faultline('exhaust specs/abd-register --config {"servers":3,"clients":2} --memory-limit 80m'),
     faultline('exhaust specs/two-phase-commit --config ten --memory-limit 64m --json'),

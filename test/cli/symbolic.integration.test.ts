@@ -36,7 +36,7 @@ test('a plain machine is unknown, with the reason', async () => {
 })
 
 test('the memory limit stops the search, and an explicit search that reaches it suggests the symbolic one', async () => {
-  const explicit = await growing('sending --memory-limit 40m')
+  const explicit = await growing('sending --memory-limit 64m')
   expect(explicit.stdout).toMatch(/try +--search symbolic/)
   const memory = await growing(`counting ${SYMBOLIC} --memory-limit 64m`)
   expect(memory.stdout).toContain('unknown: memory limit of 64 MB reached')
