@@ -25,16 +25,13 @@ import { Declarations } from '../compatibility/types.js'
 import { describeAsyncGuide } from './async-guide.js'
 import { findGapInCopiedModel } from './copied-model.js'
 import { followImplementationGuide } from './implementation-guide.js'
+import { INSTALL, npm, PACK, succeeds } from './npm.js'
 import { describePostgresGuide } from './postgres-guide.js'
 import { followScalingOut } from './scaling-out.js'
 import { describeSpark } from './spark.js'
 import { describeTsxScripts, TSX } from './tsx-scripts.js'
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
-const PACK = ['pack', '--ignore-scripts', '--silent', '--pack-destination']
-/** By default, npm waits five minutes for a stalled request, and then over a minute to repeat one that cannot succeed. */
-const FETCH = ['--fetch-timeout=45000', '--fetch-retry-mintimeout=500', '--fetch-retry-maxtimeout=2000']
-const INSTALL = ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', ...FETCH]
 
 const top = mkdtempSync(join(tmpdir(), 'faultline-package-'))
 afterAll(() => rmSync(top, { recursive: true, force: true }), LONG.testMs) // thousands of files
@@ -47,14 +44,6 @@ let packed = ''
 /** Runs a shell command without colours, so that printed commands can be reused. */
 const sh = (cwd: string, command: string): Promise<Ended> =>
   run('bash', ['-c', command], { cwd, env: { NO_COLOR: '1', CI: '1' }, ...LONG })
-
-async function succeeds(ended: Promise<Ended>): Promise<Ended> {
-  const { code, stdout, stderr } = await ended
-  expect(code, code === null ? 'it was killed, or did not end in time' : `${stdout}\n${stderr}`).toBe(0)
-  return ended
-}
-
-const npm = (cwd: string, args: readonly string[]) => succeeds(run('npm', args, { cwd, ...LONG }))
 
 beforeAll(async () => {
   const { stdout } = await npm(REPOSITORY, [...PACK, top])
