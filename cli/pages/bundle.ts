@@ -132,7 +132,7 @@ function setUpResolution({ onResolve, onLoad, resolve: resolveImport }: PluginBu
     if (name === '@sveltejs/acorn-typescript' || (name === 'acorn' && isShippedSuite))
       return { path: name, namespace: 'no parser' }
     const resolved = await resolveImport(name, { kind, resolveDir: ROOT })
-    // It does not declare that it has no side effects, and only the readers of files use it.
+    // jsonc-parser lacks `sideEffects: false`, so esbuild would keep it even when unused.
     return name === 'jsonc-parser' ? { ...resolved, sideEffects: false } : resolved
   })
   onLoad({ filter: /./, namespace: 'no parser' }, () => ({ contents: 'export let Parser, tsPlugin' }))

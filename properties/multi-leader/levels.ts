@@ -57,7 +57,7 @@ export const multiLeaderLevels = consistencyLattice<View>(
     if (!isSticky(config)) return null
     if (clockGoesBack(config))
       return {
-        // A write that lost to the value that its client had read is visible only where it arrives first. Few runs show that.
+        // Violating writes-follow-reads requires a change to overtake its dependency. That is too rare to expect of random runs.
         strongest: [
           'read-your-writes',
           'monotonic-reads',

@@ -316,7 +316,7 @@ describe('the project that init makes', () => {
     expect(picture).toMatch(/\d+ steps \(shrunk from \d+\)/)
     const drawn = await sh(app, draws!)
     expect(drawn.code).toBe(1)
-    // Only the commands name the code of a step.
+    // The CLI adds source locations to steps; Vitest's report has none.
     expect(drawn.stdout).toMatch(/; model\.ts:\d+\n/)
     expect(drawn.stdout.replace(/; model\.ts:\d+$|\n.* {4}model\.ts:\d+ .*/gm, '')).toContain(picture)
     const replayed = await sh(app, replays!)

@@ -47,7 +47,7 @@ export function expectSameMessages(trace: Trace): void {
   }
   for (const [name, rendering] of Object.entries({ text, mermaid, markdown, shiviz: exported('shiviz') }))
     expect(idsIn(rendering), `received in ${name}`).toEqual(expect.arrayContaining(received))
-  // Only the labels in the diagram have an outline.
+  // `paint-order` distinguishes arrow labels from captions and the legend.
   const arrowLabels = svg.match(/^<text[^>]*paint-order.*/gm)?.join('\n')
   expect(idsIn(arrowLabels), 'drawn in svg').toEqual(expect.arrayContaining(sent))
 }

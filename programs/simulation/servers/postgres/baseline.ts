@@ -57,7 +57,7 @@ export class Baseline {
         : `(select count(*) <> ${rowCount} or bool_or(not xmin = '${writer}') from only ${name})`,
     )
     baseline.statusQuery = `select array_to_string(array[${checks}]::bool[], '')`
-    // The copies are no change of the program's schema.
+    // Creating these copies must not count as a schema change by the program.
     await backend.run(`select setval('${SCHEMA_CHANGES}', ${baseline.schemaChanges})`)
     return baseline
   }
