@@ -8,7 +8,13 @@ import type { Suite } from '../../../properties/index.js'
 import type { FaultBudgets } from '../../../runner/loading/index.js'
 import type { Question } from '../index.js'
 import { type AuditAnswer, undecided } from './answer.js'
-import { intersectBudgets, isWithinBudgets, listBudgetsBetween, normalizeBudgets } from './budgets.js'
+import {
+  intersectBudgets,
+  isWithinBudgets,
+  listBudgetsBeside,
+  listBudgetsBetween,
+  normalizeBudgets,
+} from './budgets.js'
 import { BudgetProbe } from './probe.js'
 
 export interface DecideOptions {
@@ -78,6 +84,8 @@ function searchLargerBudgets({ baseline, low, high, probe, states, shouldStop }:
   const attempts = [
     ...[high, ...between.budgets].map((budgets) => () => probe(budgets).sample()),
     ...between.budgets.map((budgets) => () => probe(budgets).search(states)),
+    // Random runs often reach a violation only if a fault that it does not need is absent.
+    ...listBudgetsBeside(low, high).map((budgets) => () => probe(budgets).sample()),
   ]
   // A state within smaller budgets is also one within the larger.
   let doubtful = baseline.hasUndecidedState ? baseline : undefined
