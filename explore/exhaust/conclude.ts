@@ -96,8 +96,9 @@ function livenessVerdict<T extends object>(
   common: T,
   unknown: Unknown<T>,
 ) {
-  const { undecided, vacuous, cut } = finding
-  if (undecided !== undefined) return unknown('undecided', `${undecided}; infinite behaviours were not checked`)
+  const { undecided, isStopped, vacuous, cut } = finding
+  if (undecided !== undefined)
+    return unknown(isStopped ? 'interrupted' : 'undecided', `${undecided}; infinite behaviours were not checked`)
   // Only an `eventually` that holds from the start is vacuous whatever lies beyond the limit.
   if (vacuous !== undefined && report.end !== 'complete' && (kind !== 'eventually' || finding.nonVacuousStates > 0))
     return unknown('limit', `no behaviour tested it before the limit of the search: ${describeLimitHit(report)}`)

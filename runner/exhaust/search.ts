@@ -122,5 +122,11 @@ async function search(
   if ('lost' in result) return { report: last, counterexamples: new Map(), interrupted: result.lost }
   const { report } = result.answer
   // The worker sees only the stop flag, not the reason.
-  return { ...result.answer, interrupted: report.end === 'stop' ? (stop.reason() ?? report.reason) : undefined }
+  const reason = stop.reason()
+  const findings = report.findings.map((each) => (each.isStopped && reason ? { ...each, undecided: reason } : each))
+  return {
+    ...result.answer,
+    report: { ...report, findings },
+    interrupted: report.end === 'stop' ? (reason ?? report.reason) : undefined,
+  }
 }

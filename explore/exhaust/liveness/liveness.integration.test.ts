@@ -215,6 +215,7 @@ describe('a pass is unknown', () => {
     const report = checker.run(() => (isFound() ? 'enough' : undefined))
     expect(exhaustVerdictOf(arrives(), report, null, undefined)).toMatchObject({
       verdict: 'unknown',
+      cause: 'interrupted',
       reason: 'enough; infinite behaviours were not checked',
     })
   })

@@ -99,7 +99,8 @@ export class LivenessChecker {
     if (graph === undefined) {
       graph = new StateGraph(set, this.model.stepsUnder(property.view))
       const undecided = graph.build(initial, expanded, shouldStop)
-      if (undecided !== undefined) return { finding: { property: property.name, nonVacuousStates: 0, undecided } }
+      if (undecided !== undefined)
+        return { finding: { property: property.name, nonVacuousStates: 0, undecided, isStopped: true } }
       this.#graphs.set(property.view, graph)
     }
     const { labels } = graph.steps

@@ -12,6 +12,8 @@ export interface LivenessFinding {
   readonly length?: number
   /** Why the property could not be checked. */
   readonly undecided?: string
+  /** Set if that reason is a request to stop. */
+  readonly isStopped?: true
   /** Number of states in which a pending obligation arises. */
   readonly nonVacuousStates: number
   /** Why a pass would be vacuous. */
