@@ -1,7 +1,7 @@
 /** Expected consistency levels of consumer reads, by Kafka replication settings. */
 import type { ConsistencyLevel } from '../../checkers/index.js'
 import type { Pinned } from '../oracles/lattices/pinned.js'
-import { sessionsTested, violatedByLag } from '../oracles/sessions-tested.js'
+import { orderedLevels, readsAcrossNodes, sessionsTested, violatedByLag } from '../oracles/sessions-tested.js'
 import {
   committedLostBecause,
   hasLibrary,
@@ -20,6 +20,12 @@ const UNCOMMITTED = 'a record is acknowledged before it is visible to consumers'
 const levelsViolatedByReads = ({ clients }: KafkaReplicationConfig) =>
   sessionsTested(clients).filter((level) => level !== 'writes-follow-reads')
 
+/** Whether a client appends and polls at the second leader, and then polls the first, which may not know that it was deposed. */
+const returnsToFirstLeader = ({ clients }: KafkaReplicationConfig): boolean =>
+  clients.some((requests) =>
+    /append@broker2 .*read@broker2 .*read@broker1\b/.test(requests.map(({ f, at }) => `${f}@${at}`).join(' ')),
+  )
+
 export function kafkaLevelsOf(config: KafkaReplicationConfig): Pinned<ConsistencyLevel> | null | undefined {
   if (hasLibrary(config) || !reads(config)) return undefined
   const lost = recordLostBecause(config)
@@ -36,7 +42,7 @@ export function kafkaLevelsOf(config: KafkaReplicationConfig): Pinned<Consistenc
   const polls = config.clients.some((requests) => requests.some((request) => request.f === 'read' && !request.toEnd))
   if (polls)
     return {
-      strongest: ['monotonic-writes', 'writes-follow-reads'],
+      strongest: orderedLevels(config, sessionsTested(config.clients).includes('monotonic-reads')),
       // With two brokers and min.insync.replicas=1, a new leader may be alone in the ISR and commit its whole log at once.
       broken: config.brokers === 2 && config.minInsyncReplicas === 1 ? [] : violatedByLag(config.clients),
       because: STALE_HIGH_WATERMARK,
@@ -49,12 +55,14 @@ export function kafkaLevelsOf(config: KafkaReplicationConfig): Pinned<Consistenc
 function levelsIfRecordsLost(config: KafkaReplicationConfig): Pinned<ConsistencyLevel> {
   const because = 'acknowledged records are lost'
   const broken = levelsViolatedByReads(config)
-  if (committedLostBecause(config) === undefined)
+  if (committedLostBecause(config) === undefined) {
+    const isStale = maySuspectBroker(config) && returnsToFirstLeader(config)
     return {
-      strongest: config.brokers === 2 ? ['monotonic-reads', 'writes-follow-reads'] : [],
-      broken: broken.filter((level) => level !== 'monotonic-reads'),
-      because,
+      strongest: config.brokers === 2 && !readsAcrossNodes(config) ? ['monotonic-reads', 'writes-follow-reads'] : [],
+      broken: broken.filter((level) => level !== 'monotonic-reads' || isStale),
+      because: isStale ? `${because}, and a deposed leader serves stale reads` : because,
     }
+  }
   return config.uncleanLeaderElection
     ? { strongest: [], broken: [...broken, 'writes-follow-reads'], because }
     : { strongest: [], untested: ['writes-follow-reads'], broken, because }

@@ -7,6 +7,7 @@ import { FIRST_LEADER, homeServer, type RegisterConfig } from '../../models/inde
 import type { Server } from '../../models/raft/index.js'
 import { always, forEachPair, none, type Property, type PropertyOptions, sometimes } from '../kinds/property.js'
 import type { Pinned } from './lattices/pinned.js'
+import { orderedLevels } from './sessions-tested.js'
 
 /** A server's state in terms that are common to the protocols. */
 export interface LogReplica {
@@ -149,7 +150,7 @@ export function localReadLevels(config: RegisterConfig): Pinned<ConsistencyLevel
   )
   const readsOnce = clients.every((requests) => requests.filter(({ f }) => f === 'read').length < 2)
   return {
-    strongest: ['writes-follow-reads', 'monotonic-writes', ...(readsOnce ? (['monotonic-reads'] as const) : [])],
+    strongest: [...orderedLevels(config, !readsOnce), ...(readsOnce ? (['monotonic-reads'] as const) : [])],
     broken: missesOwnWrite ? ['read-your-writes'] : [],
     because,
   }

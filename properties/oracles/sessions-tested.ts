@@ -5,6 +5,7 @@
 import type { ConsistencyLevel } from '../../checkers/index.js'
 
 type Clients = readonly (readonly { readonly f: string; readonly at?: string }[])[]
+type Workload = { readonly clients: Clients }
 
 /** The two operations, in order, with which one client exercises each guarantee. */
 const TESTED_BY = {
@@ -40,6 +41,17 @@ export function sessionsUntested(clients: Clients): Guarantee[] {
 /** Read guarantees that fail when a client moves to a node that lags behind the previous one. */
 export const violatedByLag = (clients: Clients): Guarantee[] =>
   sessionsTested(clients, { elsewhere: true }).filter((guarantee) => TESTED_BY[guarantee][1] === 'read')
+
+export const readsAcrossNodes = ({ clients }: Workload): boolean => violatedByLag(clients).includes('monotonic-reads')
+
+/**
+ * The guarantees of nodes that apply writes in one order. A reader that goes back in time can still see a write and then miss
+ * an earlier one. In that case only the guarantees that no client exercises are certain to hold.
+ */
+export const orderedLevels = ({ clients }: Workload, mayGoBack: boolean): Guarantee[] =>
+  (['monotonic-writes', 'writes-follow-reads'] as const).filter(
+    (level) => !mayGoBack || sessionsUntested(clients).includes(level),
+  )
 
 export const hasOperation = (clients: Clients, kind: 'read' | 'write', at?: string): boolean =>
   clients.some((requests) =>

@@ -1,7 +1,14 @@
 /** Expected consistency levels for clients of primaries, standbys and sessions, by streaming replication settings. */
 import type { ConsistencyLevel } from '../../checkers/index.js'
 import type { Pinned } from '../oracles/lattices/pinned.js'
-import { hasOperation, sessionsTested, sessionsUntested, violatedByLag } from '../oracles/sessions-tested.js'
+import {
+  hasOperation,
+  orderedLevels,
+  readsAcrossNodes,
+  sessionsTested,
+  sessionsUntested,
+  violatedByLag,
+} from '../oracles/sessions-tested.js'
 import {
   failsOver,
   losesFlushed,
@@ -14,15 +21,6 @@ import {
 } from './settings.js'
 
 type Pin = Pinned<ConsistencyLevel>
-
-const ORDERED = ['monotonic-writes', 'writes-follow-reads'] as const
-/**
- * All servers apply writes in one order, but a reader that goes back in time can still see a write and then miss an
- * earlier one. In that case only the guarantees that no client exercises are certain to hold.
- */
-const orderedLevels = ({ clients }: StreamingConfig, mayGoBack: boolean): ConsistencyLevel[] =>
-  ORDERED.filter((level) => !mayGoBack || sessionsUntested(clients).includes(level))
-const readsAcrossServers = ({ clients }: StreamingConfig): boolean => violatedByLag(clients).includes('monotonic-reads')
 
 const STALE = 'a standby serves reads from the WAL it has applied, which can lag behind acknowledged commits'
 
@@ -62,7 +60,7 @@ function fromPrimaries(config: StreamingConfig): Pin | null {
     return {
       strongest: returnsToOldPrimary(config)
         ? untested
-        : [...untested, ...orderedLevels(config, readsAcrossServers(config))],
+        : [...untested, ...orderedLevels(config, readsAcrossNodes(config))],
       broken: violatedByLag(clients),
       because: 'a failover discards writes that were acknowledged and read',
     }
@@ -92,7 +90,7 @@ function fromStandbys(config: StreamingConfig): Pin | null {
   const { clients, synchronousCommit, synchronousStandbys, servers } = config
   if (!waitsForStandbys(config) || synchronousCommit !== 'remote_apply')
     return {
-      strongest: orderedLevels(config, readsAcrossServers(config)),
+      strongest: orderedLevels(config, readsAcrossNodes(config)),
       broken: violatedByLag(clients),
       because: waitsForStandbys(config)
         ? 'a synchronous standby has flushed an acknowledged commit, but may not have applied it'
@@ -100,7 +98,7 @@ function fromStandbys(config: StreamingConfig): Pin | null {
     }
   if (synchronousStandbys!.count < servers - 1) return null
   return {
-    strongest: ['read-your-writes', ...orderedLevels(config, readsAcrossServers(config))],
+    strongest: ['read-your-writes', ...orderedLevels(config, readsAcrossNodes(config))],
     broken: levelsViolatedByReaders(config),
     because: 'one standby exposes a write while the primary and other standbys are still waiting for it',
   }
@@ -123,7 +121,9 @@ function inSessions(config: StreamingConfig): Pin | null {
   const isSpread = balance === 'round-robin' && new Set(reads).size > 1
   if (!isSpread && reads.length > 1) return null
   return {
-    strongest: isSpread ? orderedLevels(config, tested.includes('monotonic-reads')) : ['monotonic-reads', ...ORDERED],
+    strongest: isSpread
+      ? orderedLevels(config, tested.includes('monotonic-reads'))
+      : ['monotonic-reads', ...orderedLevels(config, false)],
     broken: tested.filter((level) => level === 'read-your-writes' || (isSpread && level === 'monotonic-reads')),
     because: isSpread ? 'the next read goes to another standby, which may have applied less than the last one' : STALE,
   }
@@ -139,7 +139,7 @@ function afterFailover(config: StreamingConfig): Pin | null {
   if (token === 'timeline-and-lsn')
     return { strongest: ['sequential'], because: 'the lost write is missing for clients that have not seen it' }
   return {
-    strongest: ORDERED,
+    strongest: orderedLevels(config, false),
     because:
       token === 'none'
         ? 'the session moves to the promoted standby, which lacks writes that the session has made and read'
