@@ -3,9 +3,9 @@ import fc from 'fast-check'
 import { type AnyField, configWith, samplesOf } from '../kernel/fields.js'
 import type { AnyProtocol } from '../kernel/index.js'
 
-/** A named configuration with up to four fields changed. */
-export function configurations(protocol: AnyProtocol): fc.Arbitrary<object> {
-  const { configs, fields = {}, conflict } = protocol.definition
+/** One of `configs` with up to four fields changed. Fields without declared values take them from `configs` too. */
+export function configurations(protocol: AnyProtocol, configs = protocol.definition.configs): fc.Arbitrary<object> {
+  const { fields = {}, conflict } = protocol.definition
   const changes = fc.record(
     Object.fromEntries(
       Object.entries(fields).map(([name, field]) => [name, valuesOf(field, samplesOf(configs, name))]),

@@ -5,31 +5,40 @@ import { protocolChecker } from '../explore/model/protocol-instance.js'
 import { propertiesFor, type Suite } from '../properties/index.js'
 import { expectationIn } from '../properties/kinds/suite.js'
 import { configurations } from './configurations.js'
-import { describeSuite, expected, sample } from './sampling.js'
+import { describeSuite, expected, type SuiteTraits, sample } from './sampling.js'
 import { isThorough } from './thorough.js'
 
-function expectAsDeclared(suite: Suite, config: object): void {
+/** Some random configurations have more states than fit into memory. */
+const RANDOM_STATES_MAX = 1_000_000
+
+/** Returns whether every property was decided. If the state limit ends the search, only those with a witness are compared. */
+function expectAsDeclared(suite: Suite, config: object, limits: { states?: number } = {}): boolean {
   const properties = propertiesFor(suite, config)
-  const { findings } = protocolChecker(suite.protocol, properties, { system: { config }, untilDecided: true }).run()
+  const search = protocolChecker(suite.protocol, properties, { system: { config }, untilDecided: true, limits })
+  const { findings, end } = search.run()
+  search.release()
   for (const property of properties) {
     const { length, undecided } = findings.find((finding) => finding.property === property.name)!
+    if (end === 'states' && length === undefined) continue
     const found = undecided ?? ((length === undefined) === (property.kind === 'sometimes') ? 'refuted' : 'holds')
-    expect(found, `${property.name}, in ${JSON.stringify(config)}`).toBe(
-      expectationIn(suite, property, config)?.expected,
+    const declared = expectationIn(suite, property, config)?.expected
+    expect(declared ? [declared] : ['holds', 'refuted'], `${property.name}, in ${JSON.stringify(config)}`).toContain(
+      found,
     )
   }
+  return end !== 'states'
 }
 
 /**
  * Each property holds or is refuted as the suite declares. Thorough mode adds random configurations, and random runs.
  * The shortest counterexamples of planted bugs are proved in `explore/exhaust/agreement.integration.test.ts`.
  */
-export function describeDecided(suite: Suite): void {
+export function describeDecided(suite: Suite, traits?: SuiteTraits): void {
   const { protocol } = suite
   describe(`${protocol.name}, in every state`, () => {
     const general = Object.keys(protocol.definition.addedConfigs ?? {})
     const small = Object.entries(protocol.definition.configs).filter(([name]) => !general.includes(name))
-    it.each(small)('%s is as declared', (_, config) => expectAsDeclared(suite, config))
+    it.each(small)('%s is as declared', (_, config) => expect(expectAsDeclared(suite, config)).toBe(true))
 
     for (const config of general)
       it(`${config}, which is too large for a proof, is as declared in random runs`, () => {
@@ -38,10 +47,11 @@ export function describeDecided(suite: Suite): void {
       })
 
     it.runIf(isThorough)('so are random configurations', () => {
-      const drawn = fc.sample(configurations(protocol), { seed: 1, numRuns: 200 })
-      for (const config of new Map(drawn.map((each) => [JSON.stringify(each), each])).values())
-        expectAsDeclared(suite, config)
+      const drawn = fc.sample(configurations(protocol, Object.fromEntries(small)), { seed: 1, numRuns: 200 })
+      const distinct = [...new Map(drawn.map((each) => [JSON.stringify(each), each])).values()]
+      const decided = distinct.filter((config) => expectAsDeclared(suite, config, { states: RANDOM_STATES_MAX }))
+      expect(decided.length).toBeGreaterThan(distinct.length / 2)
     })
   })
-  if (isThorough) describeSuite(suite, 2000)
+  if (isThorough) describeSuite(suite, 2000, traits)
 }

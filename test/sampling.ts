@@ -95,12 +95,19 @@ export function shrunk(suite: Suite, property: string, judge: Judge, run: Run) {
   return { before: judge.failsAt(run, broken)!, after: small.length, run: small }
 }
 
+export interface SuiteTraits {
+  /** Steps to which a planted bug's run shrinks, if that is well above the shortest. */
+  readonly bounds?: Readonly<Record<string, number>>
+  /** Whether some timer is always armed, such as a follower's election timer. */
+  readonly neverQuiescent?: boolean
+}
+
 /**
  * Declares the standard tests of a suite. In each configuration, `runs` runs violate exactly the expected properties
  * and reach every `sometimes`. Each planted bug is caught by its property, in a run that shrinks to at most `shortest`
  * + 2 steps, or to its entry in `bounds`. Outside thorough mode, only every second configuration is tested.
  */
-export function describeSuite(suite: Suite, runs: number, bounds: Readonly<Record<string, number>> = {}): void {
+export function describeSuite(suite: Suite, runs: number, { bounds = {}, neverQuiescent }: SuiteTraits = {}): void {
   const { name, definition } = suite.protocol
   describe.each(some(Object.keys(definition.configs), 2))(`${name}, %s`, (config) => {
     let seen: Sample
@@ -112,9 +119,10 @@ export function describeSuite(suite: Suite, runs: number, bounds: Readonly<Recor
       expect([...seen.found.keys()].sort()).toEqual(expected(suite, config).refuted.sort())
     })
 
-    it('reaches every sometimes, and becomes quiescent', () => {
+    it(`reaches every sometimes, and ${neverQuiescent ? 'never ' : ''}becomes quiescent`, () => {
       expect([...seen.reached].sort()).toEqual(expected(suite, config).reached.sort())
-      expect(seen.quiet).toBeGreaterThan(runs / 2)
+      if (neverQuiescent) expect(seen.quiet).toBe(0)
+      else expect(seen.quiet).toBeGreaterThan(runs / 2)
     })
   })
 

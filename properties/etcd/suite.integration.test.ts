@@ -1,4 +1,4 @@
 import { describeDecided } from '../../test/decided.js'
 import { etcdSuite } from './suite.js'
 
-describeDecided(etcdSuite)
+describeDecided(etcdSuite, { neverQuiescent: true })

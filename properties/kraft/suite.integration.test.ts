@@ -1,4 +1,4 @@
 import { describeDecided } from '../../test/decided.js'
 import { kraftSuite } from './suite.js'
 
-describeDecided(kraftSuite)
+describeDecided(kraftSuite, { neverQuiescent: true })

@@ -1,4 +1,4 @@
 import { describeDecided } from '../../test/decided.js'
 import { multiPaxosSuite } from './suite.js'
 
-describeDecided(multiPaxosSuite)
+describeDecided(multiPaxosSuite, { neverQuiescent: true })

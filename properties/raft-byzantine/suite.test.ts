@@ -1,4 +1,4 @@
 import { describeDecided } from '../../test/decided.js'
 import { raftByzantineSuite } from './suite.js'
 
-describeDecided(raftByzantineSuite)
+describeDecided(raftByzantineSuite, { neverQuiescent: true })
