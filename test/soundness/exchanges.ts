@@ -101,7 +101,7 @@ export class ProgressOracle {
     if (state.flight.length > 0 || (isDown && 'restart' in this.shape.faults)) return false
     const contentOf = ({ nodes, flight }: ReferenceState) =>
       written([Object.values(nodes).map((node) => node.state), flight])
-    return this.reach(state, (later) => contentOf(later) !== contentOf(state), Infinity) === 'closed'
+    return this.reach(state, (later) => contentOf(later) !== contentOf(state), { ticksMax: Infinity }) === 'closed'
   }
 
   /** The states that are reached before the property has held. */
@@ -109,9 +109,13 @@ export class ProgressOracle {
     return this.#reachable((state) => !this.holds(state))!
   }
 
-  /** Searches the fault-free continuation, with unlimited timeouts and recoveries. */
-  reach(start: ReferenceState, isGoal: (state: ReferenceState) => boolean, ticksMax = TICKS_MAX): Reach {
-    const budgets = { timeout: Infinity, heal: Infinity, restart: 'restart' in this.shape.faults ? Infinity : 0 }
+  /** Searches the fault-free continuation, with unlimited timeouts and, by default, recoveries. */
+  reach(
+    start: ReferenceState,
+    isGoal: (state: ReferenceState) => boolean,
+    { ticksMax = TICKS_MAX, recoveries = Infinity } = {},
+  ): Reach {
+    const budgets = { timeout: Infinity, heal: recoveries, restart: 'restart' in this.shape.faults ? recoveries : 0 }
     const found = new Map([['', { ...start, budgets } as ReferenceState]])
     let result: Reach = 'closed'
     for (const state of found.values()) {

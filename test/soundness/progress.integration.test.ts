@@ -39,9 +39,9 @@ function allowedForFinally(oracle: ProgressOracle, states: readonly ReferenceSta
     : ['no-progress', 'invalid']
 }
 
-/** A fair cycle may violate the property although its goal stays within reach. */
+/** The default fairness forces no recovery. A fair cycle may violate the property although its goal stays within reach. */
 function allowedForEventually(oracle: ProgressOracle): string[] {
-  const reaches = oracle.pendingStates().map((state) => oracle.reach(state, oracle.holds))
+  const reaches = oracle.pendingStates().map((state) => oracle.reach(state, oracle.holds, { recoveries: 0 }))
   if (reaches.includes('closed')) return ['invalid', 'no-progress']
   return ['valid', 'vacuous', 'invalid', ...(reaches.includes('open') ? ['no-progress'] : [])]
 }
