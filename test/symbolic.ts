@@ -41,6 +41,9 @@ function comparable(report: SearchReport, properties: readonly AnyProperty[], un
 /** A property that is never decided, so that a search with `untilDecided` visits every state. */
 const UNDECIDED = { name: 'keeps the search going', kind: 'always', holds: () => true } as unknown as AnyProperty
 
+const isDroppedForReader = ({ reason }: SearchReport['declarations'][number]): boolean =>
+  reason?.includes('reads inFlight') === true
+
 /**
  * Searches all states both ways, and expects the same counts and verdicts. Returns the symbolic search, or undefined if
  * there are more than `statesMax` states.
@@ -77,6 +80,12 @@ export function expectSameAsExplicit(
       symbolic.report.findings[i]!.undecided !== undefined &&
       symbolic.verdicts[i]!.verdict === 'unknown',
   )
-  expect(comparable(symbolic.report, properties, unjudged)).toEqual(comparable(explicit, properties, unjudged))
+  const [found, expected] = [symbolic.report, explicit].map((report) => comparable(report, properties, unjudged))
+  expect(found!.verdicts).toEqual(expected!.verdicts)
+  // Once a concrete run has confirmed the witnesses of all properties that read `inFlight`, only the symbolic search keeps the reduction.
+  const hasWitness = symbolic.report.findings.some(({ length }) => length !== undefined)
+  if (hasWitness && symbolic.report.reductions.obsolete !== null && explicit.declarations.some(isDroppedForReader))
+    return expectSameAsExplicit(protocol, given, { ...options, reductions: { obsolete: false } }, statesMax)
+  expect(found).toEqual(expected)
   return symbolic
 }
