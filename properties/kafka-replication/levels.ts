@@ -23,7 +23,9 @@ const levelsViolatedByReads = ({ clients }: KafkaReplicationConfig) =>
 /** Whether a client appends and polls at the second leader, and then polls the first, which may not know that it was deposed. */
 const returnsToFirstLeader = ({ clients }: KafkaReplicationConfig): boolean =>
   clients.some((requests) =>
-    /append@broker2 .*read@broker2 .*read@broker1\b/.test(requests.map(({ f, at }) => `${f}@${at}`).join(' ')),
+    /append@broker2 .*read@broker2 .*read@broker1\b/.test(
+      requests.map((each) => `${each.f}@${'at' in each ? each.at : ''}`).join(' '),
+    ),
   )
 
 export function kafkaLevelsOf(config: KafkaReplicationConfig): Pinned<ConsistencyLevel> | null | undefined {
