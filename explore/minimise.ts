@@ -100,6 +100,7 @@ class Minimiser {
   /** Alternates searching for a shorter run with shrinking it and its scenario, until neither makes progress. */
   #prove(simplified: Simplified, scenarioChanges: ScenarioChanges): MinimisedRun {
     let best: MinimisedRun = simplified
+    const seen = new Set<string>()
     while (best.isMinimal) {
       const proof = this.#searchShortest(best.run)
       if (proof.run === undefined) return { ...best, proof }
@@ -108,6 +109,11 @@ class Minimiser {
       const isSameScenario = next.failing.system === best.failing.system
       best = next
       if (proof.isShortest && isSameScenario && hasSameFaults(next.run, proof)) break
+      if (!isSameScenario) seen.clear()
+      // A search that cannot judge some shorter run proves nothing, and returns the same run each time.
+      const key = scheduleKey(next.run)
+      if (seen.has(key)) return { ...next, proof: { ...proof, isShortest: false } }
+      seen.add(key)
     }
     return best
   }

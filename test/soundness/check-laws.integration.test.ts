@@ -132,6 +132,13 @@ test('more budget never removes a violation or an undecided state', async () => 
   expect([...seen].sort()).toEqual(FINDINGS)
 })
 
+test('a violation behind an undecided state is shrunk, and not called shortest', async () => {
+  const flags = { runs: 275, states: 50, guided: 100 }
+  const outcome = await checkWith(locks({ violation: 4, undecided: 3, error: NEVER }), flags)
+  expect(findingOf(outcome)).toBe('violation')
+  expect(outcome!.counterexamples.get('consistent')!.minimality).toBe('1-minimal')
+})
+
 test('any division into rounds gives one verdict', async () => {
   const seen = new Set<string>()
   const size = fc.integer({ min: 1, max: 300 })
