@@ -2,6 +2,7 @@
 
 import type { PropertyVerdict } from '../../explore/index.js'
 import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
+import { expectationIn } from '../../properties/internal.js'
 import { levelsAmong, type Strongest, strongestOf } from '../../properties/oracles/lattices/index.js'
 import { inheritedText } from '../../runner/counterexamples/index.js'
 import { expectedViolationReason, type Target } from '../../runner/loading/index.js'
@@ -19,8 +20,9 @@ export function summariseExpectations(suite: Suite, config: string): ExpectedSum
   const properties = propertiesFor(suite, config)
   const levels = levelsAmong(properties)
   const isRefuted = (property: AnyProperty) => expectationOf(property, config) === 'refuted'
+  const holds = (property: AnyProperty) => expectationIn(suite, property, config)?.expected === 'holds'
   return {
-    strongest: strongestOf(properties.map((property) => ({ ...property, holds: !isRefuted(property) }))),
+    strongest: strongestOf(properties.map((property) => ({ ...property, holds: holds(property) }))),
     because: levels.find(isRefuted)?.refuted?.[config],
     refuted: properties.filter((property) => isRefuted(property) && !levels.includes(property)),
   }

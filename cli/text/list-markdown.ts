@@ -19,7 +19,7 @@ export function listMarkdown(suites: readonly Suite[]): string {
       'those that `npx faultline exhaust <protocol> --config <name>` visits: all of them, or all up to the first violation.\n' +
       'Proved means that every safety property that is expected to hold does so in all states; add `--all` to continue after an expected violation,\n' +
       'and `--search symbolic` where it says so. Sampled means that no proof is on record.\n' +
-      'Levels are those of `docs/real-systems/isolation.md`; the strongest ones that hold are pinned, and all others refuted.',
+      'Levels are those of `docs/real-systems/isolation.md`; the tables give the strongest ones that are expected to hold.',
     overview(suites),
     ...suites.map(section),
   ].join('\n\n')}\n`

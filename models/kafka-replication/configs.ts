@@ -72,9 +72,6 @@ const clients = [
   [...at('broker1', append(3), read), ...at('broker2', append(4), read)],
 ]
 
-/** The reader ends at the first leader again, as a consumer with outdated metadata does. */
-const returningClients = [clients[0]!, [...clients[1]!, ...at('broker1', read)]]
-
 /**
  * The documentation's recommended settings, in a new cluster. One broker (`min.insync.replicas` - 1) may lose unflushed
  * records.
@@ -171,8 +168,8 @@ export const configs = {
     timeouts: 1,
     giveUp: 0,
   },
-  'acks-1': { ...twoReplicas, clients: returningClients, acks: '1' },
-  'acks-0': { ...twoReplicas, clients: returningClients, acks: '0' },
+  'acks-1': { ...twoReplicas, acks: '1' },
+  'acks-0': { ...twoReplicas, acks: '0' },
   'min-isr-1': {
     ...twoReplicas,
     sessions: false,

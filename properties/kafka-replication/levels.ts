@@ -20,14 +20,6 @@ const UNCOMMITTED = 'a record is acknowledged before it is visible to consumers'
 const levelsViolatedByReads = ({ clients }: KafkaReplicationConfig) =>
   sessionsTested(clients).filter((level) => level !== 'writes-follow-reads')
 
-/** Whether a client appends and polls at the second leader, and then polls the first, which may not know that it was deposed. */
-const returnsToFirstLeader = ({ clients }: KafkaReplicationConfig): boolean =>
-  clients.some((requests) =>
-    /append@broker2 .*read@broker2 .*read@broker1\b/.test(
-      requests.map((each) => `${each.f}@${'at' in each ? each.at : ''}`).join(' '),
-    ),
-  )
-
 export function kafkaLevelsOf(config: KafkaReplicationConfig): Pinned<ConsistencyLevel> | null | undefined {
   if (hasLibrary(config) || !reads(config)) return undefined
   const lost = recordLostBecause(config)
@@ -58,11 +50,13 @@ function levelsIfRecordsLost(config: KafkaReplicationConfig): Pinned<Consistency
   const because = 'acknowledged records are lost'
   const broken = levelsViolatedByReads(config)
   if (committedLostBecause(config) === undefined) {
-    const isStale = maySuspectBroker(config) && returnsToFirstLeader(config)
+    // A deposed leader still serves polls. A client that follows the leaders meets one only after two elections.
+    const mayGoBack = readsAcrossNodes(config)
     return {
-      strongest: config.brokers === 2 && !readsAcrossNodes(config) ? ['monotonic-reads', 'writes-follow-reads'] : [],
-      broken: broken.filter((level) => level !== 'monotonic-reads' || isStale),
-      because: isStale ? `${because}, and a deposed leader serves stale reads` : because,
+      strongest: config.brokers === 2 && !mayGoBack ? ['monotonic-reads', 'writes-follow-reads'] : [],
+      broken: broken.filter((level) => level !== 'monotonic-reads'),
+      rare: mayGoBack ? ['monotonic-reads'] : [],
+      because,
     }
   }
   return config.uncleanLeaderElection

@@ -25,6 +25,9 @@ export interface ConditionOptions<View> extends RemedyOptions<ConfigIn<View>> {
   readonly refuted?: Readonly<Record<string, string>> | ((config: ConfigIn<View>) => string | null | undefined)
 }
 
+/** What `refuted` returns for a violation that a short check misses. Unlike `null`, it applies to named configurations too. */
+export const RARELY_REFUTED = Symbol.for('faultline.rarelyRefuted')
+
 /** `ConditionOptions` as stored on a property: names for named configurations, and predicates for all others. */
 export interface Conditions extends DeclaredRemedies {
   readonly title?: string

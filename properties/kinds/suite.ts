@@ -16,7 +16,7 @@ import {
 } from '../../kernel/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder } from './assertions.js'
 import { fileCalling } from './caller.js'
-import { isAddedConfig, nameOfConfig, withConfigNames } from './conditions.js'
+import { isAddedConfig, nameOfConfig, RARELY_REFUTED, withConfigNames } from './conditions.js'
 import { type Exhaustive, type ExhaustiveOptions, exhaustiveOf, exhaustiveSystem } from './exhaustive.js'
 import { declareSuite, expectProperties } from './options.js'
 import { bindProperty } from './origin.js'
@@ -196,6 +196,7 @@ function expectedIn(
   const listed = isByName ? Object.keys(refuted ?? {}) : []
   if (listed.length > 0 && !listed.includes(name!) && isAddedConfig(protocol, name!)) return null
   const because = refutedBecause === undefined ? refuted?.[name!] : refutedBecause(config)
+  if ((because as unknown) === RARELY_REFUTED) return null
   // A suite declares every refutation in the named configurations that it was written for, so there the property holds.
   if (because === null && (name === undefined || isAddedConfig(protocol, name))) return null
   // Untyped code often writes `isUnsafe && 'the reason'`.

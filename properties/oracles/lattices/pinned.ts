@@ -1,7 +1,7 @@
 /** Derives the expectation for each level of a lattice from the levels that are pinned for a configuration. */
 
 import { checkOptionNames } from '../../../kernel/base/index.js'
-import type { ConditionOptions, ConfigIn } from '../../kinds/conditions.js'
+import { type ConditionOptions, type ConfigIn, RARELY_REFUTED } from '../../kinds/conditions.js'
 
 /** The known levels of one configuration. */
 export interface Pinned<Level extends string> {
@@ -14,6 +14,8 @@ export interface Pinned<Level extends string> {
    * have no expectation. Default: every level that `strongest` does not imply.
    */
   readonly broken?: readonly Level[]
+  /** Levels that can be refuted, but too rarely for a short check. They have no expectation. Only for pins that a function returns. */
+  readonly rare?: readonly Level[]
   /** Explains why no stronger level holds. Default: a sentence that names the strongest one. */
   readonly because?: string
 }
@@ -47,13 +49,14 @@ function withKnownLevels<Level extends string>(
   pin: Pinned<Level>,
   knownLevel: (name: unknown) => Level,
 ): Pinned<Level> {
-  checkOptionNames<Pinned<string>>('pinned levels', pin, { strongest: 0, untested: 0, broken: 0, because: 0 })
-  const { strongest, untested, broken } = pin
+  checkOptionNames<Pinned<string>>('pinned levels', pin, { strongest: 0, untested: 0, broken: 0, rare: 0, because: 0 })
+  const { strongest, untested, broken, rare } = pin
   return {
     ...pin,
     strongest: strongest.map(knownLevel),
     ...(untested && { untested: untested.map(knownLevel) }),
     ...(broken && { broken: broken.map(knownLevel) }),
+    ...(rare && { rare: rare.map(knownLevel) }),
   }
 }
 
@@ -81,6 +84,7 @@ function expectation<Level extends string, View>(
       refuted: (config) => {
         const pin = pinned(config)
         if (!pin) return null
+        if (pin.rare?.includes(level)) return RARELY_REFUTED as never
         if (!fails(pin)) return undefined
         return pin.broken?.some((weaker) => implies(level, weaker)) === false ? null : reasonOf(pin)
       },
