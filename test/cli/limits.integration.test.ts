@@ -88,7 +88,7 @@ test('a long check stopped by Ctrl-C or a time limit prints its partial results 
     expect(runs).toBeGreaterThan(0)
     expect(new Set(properties.map(({ verdict }) => verdict))).toEqual(new Set(['valid', 'invalid', 'unknown']))
     const open = properties.filter(({ verdict }) => verdict === 'unknown')
-    // A liveness search that was under way adds how far it got.
+    // An interrupted liveness search appends its coverage to the reason.
     expect(new Set(open.map(({ reason }) => reason!.split(';')[0]))).toEqual(new Set([reasons[i]]))
     expect(existsSync(join(cwd, counterexample!.trace!))).toBe(true)
   }

@@ -12,7 +12,7 @@ export interface LivenessFinding {
   readonly length?: number
   /** Why the property could not be checked. */
   readonly undecided?: string
-  /** Set if that reason is a request to stop. */
+  /** Set if the search for cycles was interrupted, for example by a time limit. */
   readonly isStopped?: true
   /** Number of states in which a pending obligation arises. */
   readonly nonVacuousStates: number

@@ -84,7 +84,7 @@ function searchLargerBudgets({ baseline, low, high, probe, states, shouldStop }:
   const attempts = [
     ...[high, ...between.budgets].map((budgets) => () => probe(budgets).sample()),
     ...between.budgets.map((budgets) => () => probe(budgets).search(states)),
-    // Random runs often reach a violation only if a fault that it does not need is absent.
+    // Unrelated faults dilute random runs, so also sample budgets with fewer of them.
     ...listBudgetsBeside(low, high).map((budgets) => () => probe(budgets).sample()),
   ]
   // A state within smaller budgets is also one within the larger.
