@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { catchModelError } from '../../kernel/catch-model-error.js'
-import { type AnyProtocol, type AnyView, ModelError } from '../../kernel/index.js'
+import { type AnyProtocol, type AnyView, ModelError, type NodeId } from '../../kernel/index.js'
 import { eventually } from '../../properties/kinds/liveness.js'
 import { type AnyProperty, always, finallyHolds, sometimes } from '../../properties/kinds/property.js'
 import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../test/fault-protocols.js'
@@ -109,6 +109,23 @@ describe('obsolete', () => {
     const { report, verdicts } = runSymbolic(gate(1), [below(9)], OBSOLETE)
     expect(verdicts).toMatchObject([{ verdict: 'valid' }])
     expect(report).toMatchObject({ distinct: 2, declarations: [{ name: 'node.obsolete', status: 'verified' }] })
+  })
+
+  test('a cycle of one node that sends obsolete messages to another reaches its fixed point', () => {
+    const ping = (to: NodeId, n: number) => send(to, { type: 'ping', n })
+    const echo = toy(
+      {
+        init: ({ self }) => next(ToyState(), ping(self, 0)),
+        obsolete: (_, message) => message.type === 'ping' && message.n === 1,
+        receive: {
+          ping: (state, { n }, { nodes }) =>
+            n === 1 ? next(state) : next(state, ...nodes.node.map((id, i) => ping(id, i))),
+        },
+      },
+      { nodes: 2 },
+    )
+    expect(runSymbolic(echo, [below(9)], OBSOLETE, 100).report.end).toBe('complete')
+    expect(expectSameAsExplicit(erased(echo), [below(9)], OBSOLETE, 100)).toBeDefined()
   })
 
   test("a false declaration is the author's error", () => {

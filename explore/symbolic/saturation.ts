@@ -87,8 +87,10 @@ export class Saturator {
       pending[letter] = NO_WORDS
       if (sets.union(old, added) === old) continue
       const closed = steps.inboxes.withoutDead(this.#section(added, node + 1), local)
-      if (old === NO_WORDS) letters.push(letter)
       reached[letter] = sets.union(old, closed)
+      // Later nodes drop their dead messages only in `closed`, so a cycle that sends them some never passes the first test.
+      if (reached[letter] === old) continue
+      if (old === NO_WORDS) letters.push(letter)
       sets.countWork()
       this.isSuspended ||= sets.work > this.#workMax || steps.failure !== undefined || this.hasTooManyMessages
       if (!this.isSuspended) steps.internal(local, closed, sink)
