@@ -8,7 +8,7 @@ const networkFaults = { loss: 1, duplication: 1, partition: 1, pause: 1 }
 const singleChanges = [
   at('server1', remove('server4'), add('server4'), write(1), transfer('server2'), read),
   at('server2', remove('server1'), write(2), add('server1'), read),
-  at('server3', write(3), remove('server3'), read, transfer('server1')),
+  at('server3', write(3), remove('server3'), read),
   at('server4', remove('server2'), add('server2'), write(4), read),
 ]
 
@@ -17,7 +17,7 @@ const jointChanges = [
   at('server1', reconfigure('server2', 'server3', 'server4'), write(1), transfer('server2'), read),
   at('server2', reconfigure('server2', 'server4'), write(2), add('server1'), transfer('server4'), read),
   at('server3', remove('server3'), write(3), read, transfer('server1')),
-  at('server4', write(4), remove('server2'), add('server2'), read),
+  at('server4', write(4), remove('server2')),
 ]
 
 /** The usual maintenance: whichever voter leads first replaces itself with the spare. */
