@@ -5,6 +5,7 @@ import { copyState, NETWORK_BIT } from '../../kernel/system/index.js'
 import { Judge } from '../judge.js'
 import { Continuation, isTimeEvent } from './continuation.js'
 import type { ProgressGoal } from './goal.js'
+import { entryCountOf } from './growth.js'
 import { PersistenceTest } from './persistence.js'
 import { StateSet } from './state-set.js'
 
@@ -22,6 +23,10 @@ interface SharedExploration {
 const TIME_STEP_ODDS = 8
 /** A state with this many additional messages in flight is not followed, because each step costs more than the last. */
 const BACKLOG_MAX = 128
+/** The same holds for a state whose nodes have gained this many entries, as when every retry is logged. */
+const GROWTH_MAX = 1_024
+/** The entries are counted in one state out of this many. Few probes see so many. */
+const GROWTH_CHECK_INTERVAL = 256
 /** Number of remembered states at which they are forgotten, to bound memory. */
 const REMEMBERED_MAX = 2_000_000
 /** Maximum number of times that a walk moves to another copy. Each has room for nearly 20 timers. */
@@ -119,6 +124,7 @@ export class ContinuationExplorer {
     for (let step = firstStep; !this.#isKnownToReach(path.at(-1)!); step++) {
       const state = path.at(-1)!
       if (step >= stepsMax || state.length >= lengthMax) return false
+      if (this.#hasOutgrown(path[0]!, state, path.length)) return false
       const events = this.continuation.events(state)
       if (events.length === 0) return false
       const at = 3 * (step + 1)
@@ -132,6 +138,12 @@ export class ContinuationExplorer {
       path.push(next ?? state)
     }
     return true
+  }
+
+  /** `state` is the `count`th that was reached from `start`. */
+  #hasOutgrown(start: State, state: State, count: number): boolean {
+    if (count % GROWTH_CHECK_INTERVAL !== 0) return false
+    return entryCountOf(this.system, state) - entryCountOf(this.system, start) > GROWTH_MAX
   }
 
   #searchWithoutCopy(start: State, statesMax: number): GoalReachability {
@@ -151,6 +163,7 @@ export class ContinuationExplorer {
         if (next === undefined || !seen.add(next)) continue
         if (this.#isKnownToReach(next)) return 'reachable'
         queue.push(next)
+        if (this.#hasOutgrown(start, next, queue.length)) return 'not-found'
       }
     }
     return result
@@ -172,7 +185,7 @@ export class ContinuationExplorer {
       const emptied = state.slice(0, at.network)
       if (!seen.add(emptied)) return true
       found.push({ state: emptied, tried: -1 })
-      return !this.#goal.isMet(emptied)
+      return !this.#goal.isMet(emptied) && !this.#hasOutgrown(start, emptied, found.length)
     }
     if (!add(start)) return false
     for (let steps = 0; found.some(({ tried }) => tried < envelopes.length); )

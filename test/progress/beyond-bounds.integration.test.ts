@@ -2,7 +2,7 @@
 import { always, finallyHolds, suite, vocabulary } from 'faultline'
 import { check, drawTrace, exhaust, replay } from 'faultline/api'
 import { eventually, eventuallyAlways } from 'faultline/properties'
-import { Record } from 'immutable'
+import { List, Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { formatTrace, parseTrace } from '../../traces/index.js'
 
@@ -17,12 +17,12 @@ const isDone = ({ nodes }: Loose) => nodes.sender[0].isDone
 const FEW = { runs: 100, guided: 0, workers: 1 }
 
 /** A sender uploads once, and then does what `timeout` says. */
-const uploads = (timeout: Loose, timers = [again], settings = {}): Loose =>
+const uploads = (timeout: Loose, timers = [again], settings = {}, initial: Loose = Sender()): Loose =>
   protocol({
     name: 'uploads',
     roles: {
       sender: role({
-        init: () => next(Sender(), upload, ...timers),
+        init: () => next(initial, upload, ...timers),
         receive: { stored: (state) => next(state.set('isDone', true)) },
         timeout,
       }),
@@ -118,6 +118,27 @@ describe('giving up beyond the bound on timeouts', () => {
     expect(properties[0]!.advice).toMatchObject({ remedy: { patch: remedies[1] }, rejected: [{ outcome: 'violated' }] })
   })
 })
+
+test.each([
+  [1_000, 'valid'],
+  [Infinity, 'no-progress'],
+])(
+  'a sender that logs each attempt, and resends after %d, is followed while its log is short',
+  async (wait, outcome) => {
+    const Logger = Record({ isDone: false, log: List<string>() })
+    let longest = 0
+    const retry = (state: Loose) => {
+      longest = Math.max(longest, state.log.size)
+      return state.log.size < wait
+        ? next(state.set('log', state.log.push('failed')), again)
+        : next(state, upload, again)
+    }
+    const model = uploads(untilDone(retry), [again], {}, Logger())
+    const { properties } = await exhaust(finishes(model), { all: true, workers: 1, search: 'breadth-first' })
+    expect(properties.map(({ verdict, cause }) => cause ?? verdict)).toEqual([outcome, outcome])
+    expect(longest).toBeLessThan(1_500)
+  },
+)
 
 describe('eventuallyAlways needs a continuation that stays satisfied', () => {
   const flips = (period: Loose) => (state: Loose) => next(count(state).set('isDone', state.n % period !== 0), again)
