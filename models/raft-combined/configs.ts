@@ -1,7 +1,7 @@
 /** Configuration type and named configurations. Fields switch features on; so do the operations of the clients. */
 import type { Faults, NodeId } from '../../kernel/index.js'
 import type { Start } from '../raft/core/state.js'
-import { addedConfigs, general } from './general.js'
+import { general, unprotectedConfigs } from './general.js'
 import {
   add,
   addLearner,
@@ -79,6 +79,24 @@ const everyRequest: Config = {
     ],
   ],
 }
+
+/** Leadership changes twice, so a reply of a later term can reach a server that follows a leader. */
+const rivals: Config = { ...pair, checkQuorum: true, candidates: null, clients: [], terms: 3, timeouts: 5 }
+
+export const addedConfigs = {
+  ...unprotectedConfigs,
+  'rival-leaders': { ...rivals, elected: false },
+  'rival-pre-votes': { ...rivals, preVote: true },
+  /** A snapshot forces the sync that commits a joint membership. */
+  'snapshot-in-joint': {
+    ...pair,
+    changes: 'joint',
+    snapshotCount: 1,
+    sync: 'leader-in-parallel',
+    clients: [at('server1', remove('server2'))],
+    timeouts: 4,
+  },
+} satisfies Record<string, Config>
 
 export const configs = {
   /** The first leader's change may be overwritten by a snapshot of the second. */

@@ -56,7 +56,7 @@ const unprotected: Config = {
   timeouts: 10,
 }
 
-export const addedConfigs = {
+export const unprotectedConfigs = {
   'general-joint': { ...unprotected, clients: replacements },
   'general-single-server': { ...unprotected, members: 4, changes: 'single-server', clients: singleChanges },
 } satisfies Record<string, Config>

@@ -26,9 +26,8 @@ import { advanceCommitIndex } from '../raft/core/replication.js'
 import { apply, load } from '../raft/core/snapshots.js'
 import { initialFields } from '../raft/core/state.js'
 import { sequence } from '../shared/sequence.js'
-import { configs } from './configs.js'
+import { addedConfigs, configs } from './configs.js'
 import { conflict, fields, mayForget } from './fields.js'
-import { addedConfigs } from './general.js'
 import {
   checkQuorum,
   heartbeat,

@@ -80,6 +80,8 @@ test.each([
     'lost-learner',
     drops('invoke.addLearner', 'setTimer heartbeat'),
   ],
+  ['a voter without a leader campaigns', 'rival-pre-votes', skips('receive.preVoted', 'hearsLeader')],
+  ['a leader tracks the progress of its members', 'snapshot-in-joint', skips('timeout.snapshot', 'nextIndex')],
   // CheckQuorum keeps every state with a leader from being quiescent, and must not switch these off.
   ['a voter supports the first eligible candidate of a new term', 'transfer-with-check-quorum', ignoresTransfers],
   ['a voter supports the first eligible candidate of a new term', 'check-quorum', refusesInOwnTerm],
@@ -94,7 +96,7 @@ test.each([
   ['every write is synced', 'check-quorum-in-parallel', drops('invoke.write', 'setTimer sync')],
 ])('%s: can be violated in %s', (name, config, protocol) => {
   const property = propertiesFor(raftCombinedSuite, config).find((each) => each.name === name)!
-  const search = searchOf(protocol, [property], { system: { config }, limits: { states: 5_000 } })
+  const search = searchOf(protocol, [property], { system: { config }, limits: { states: 10_000 } })
   const report = search.run()
   expect(exhaustVerdictOf(property, report, 'holds', undefined).verdict).toBe('invalid')
   search.release()

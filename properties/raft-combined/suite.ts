@@ -188,11 +188,12 @@ const CHECK = 'timeout.checkQuorum'
 const harmlessSurvivors = [
   {
     mutants: [
-      ...on([APPEND, APPENDED, REQUEST_VOTE, ...REPLIES, CHECK], ...cancels('abortTransfer', 'heartbeat', 'sync')),
+      ...on([APPEND, APPENDED, REQUEST_VOTE, ...REPLIES, CHECK], ...cancels('heartbeat', 'sync')),
+      ...on([APPEND, APPENDED, REQUEST_VOTE, SNAPSHOT, CHECK], ...cancels('abortTransfer')),
       ...on([APPEND, APPENDED, REQUEST_VOTE, ...REPLIES], ...cancels('checkQuorum')),
       ...on([APPEND, REQUEST_VOTE, ...REPLIES, 'receive.timeoutNow', 'invoke.reset'], ...cancels('election')),
       ...on([SNAPSHOT, 'invoke.reset'], ...cancels('snapshot')),
-      ...on([SNAPSHOT], ...cancels('abortTransfer')),
+      ...on([APPENDED, SNAPSHOT], ...cancels('election')),
       ...on(['timeout.snapshot'], ...cancels('sync')),
     ],
     because: 'a timer that has no work is ignored when it fires',
@@ -204,12 +205,12 @@ const harmlessSurvivors = [
         'skip matchIndex',
         'skip nextIndex',
       ),
-      ...on([APPEND, APPENDED, SNAPSHOT, REQUEST_VOTE], 'skip votes'),
+      ...on([APPEND, APPENDED, REQUEST_VOTE], 'skip votes'),
     ],
     because: 'a follower does not read these fields, and its next candidacy or leadership initializes them',
   },
   {
-    mutants: on([APPEND, ...REPLIES, 'recover'], 'skip active'),
+    mutants: on([APPEND, REQUEST_VOTE, 'receive.vote', 'recover'], 'skip active'),
     because:
       'a follower does not read the field, and its next candidacy clears it unless it is the only voter, which passes every check',
   },
@@ -219,7 +220,7 @@ const harmlessSurvivors = [
       'the replies that are kept are those of removed members, or of a leadership that has ended; no check counts them',
   },
   {
-    mutants: on([APPEND, APPENDED, REQUEST_VOTE, 'receive.vote'], 'skip announcedCommit'),
+    mutants: on([APPEND, APPENDED], 'skip announcedCommit'),
     because:
       'a deposed leader keeps an index that is lower than any that it commits in a later term, so it announces those',
   },
@@ -239,7 +240,7 @@ const harmlessSurvivors = [
   },
   {
     mutants: [
-      ...on(['invoke.remove', 'timeout.abortTransfer'], 'drop send installSnapshot'),
+      ...on(['invoke.add', 'invoke.remove', 'timeout.abortTransfer', 'timeout.sync'], 'drop send installSnapshot'),
       ...on(['timeout.snapshot'], 'drop send appendEntries'),
     ],
     because: 'only configurations with heartbeats make these sends, and the next heartbeat repeats them',
