@@ -220,7 +220,7 @@ const harmlessSurvivors = [
       'the replies that are kept are those of removed members, or of a leadership that has ended; no check counts them',
   },
   {
-    mutants: on([APPEND, APPENDED], 'skip announcedCommit'),
+    mutants: on([APPEND, APPENDED, 'receive.vote'], 'skip announcedCommit'),
     because:
       'a deposed leader keeps an index that is lower than any that it commits in a later term, so it announces those',
   },
