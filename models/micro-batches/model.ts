@@ -104,7 +104,7 @@ const driver = role({
           )
         : next(state),
     written: (state, { run }) =>
-      run === state.run
+      run === state.run && state.isWriting
         ? schedule(state.merge({ commitLog: state.commitLog.push(state.commitLog.size), isWriting: false }))
         : next(state),
   },

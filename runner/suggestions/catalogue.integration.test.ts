@@ -11,6 +11,7 @@ const ALWAYS = [
   'dns-cache',
   'etcd-lock',
   'gray-failure',
+  'micro-batches',
   'scheduler-lock',
   'spanner',
   'wallet-balance',
