@@ -83,3 +83,15 @@ test('lists levels individually if one is not as expected', () => {
   expect(text).toContain("violated: 'sequential'")
   expect(text).not.toContain('consistency:')
 })
+
+test('in a suite of very many configurations, only the proved ones share a line', () => {
+  const property = { name: 'ends', kind: 'eventually', verdict: 'valid', expected: 'holds' }
+  const proved = outcomeOf('majority', [property] as never)
+  const bounded = outcomeOf('weak', [{ ...property, upTo: { states: 10 } }] as never)
+  const rowsOf = (length: number) => reported([bounded, ...Array(length).fill(proved)]).match(/^ {2}\S .*/gm)
+  expect(rowsOf(39)).toHaveLength(40)
+  expect(rowsOf(40)).toEqual([
+    expect.stringMatching(/weak +1 property passed within bounds$/),
+    expect.stringMatching(/ 40 configurations proved \(--verbose lists them\)$/),
+  ])
+})

@@ -40,6 +40,8 @@ export type Section = readonly Row[]
 const LABEL_WIDTH_MAX = 34
 /** Violated properties that one configuration lists without `--verbose`. */
 const VIOLATIONS_MAX = 3
+/** With more lines for configurations than this, the proved ones share a line, so that the report fits on a screen. */
+const ROWS_MAX = 40
 
 export const isPlanted = ({ outcome }: Row): boolean => outcome.target.caughtBy !== null
 
@@ -48,6 +50,13 @@ export const isCut = ({ outcome }: Row): boolean => isCutByBail(outcome)
 /** Whether a planted bug is not caught, and not merely because the whole check was stopped. */
 const isMissed = ({ outcome }: Row): boolean =>
   !isCaught(outcome) && (outcome.interrupted === undefined || outcome.lacksTool === true || outcome.error !== undefined)
+
+const isPlainProof = (row: Row): boolean =>
+  row.status === 'passed' &&
+  !isPlanted(row) &&
+  row.outcome.properties.every((each) => each.verdict === 'valid' && !isKnown(each)) &&
+  areAllPassesProved(row.outcome) &&
+  constraintQualifier(row.outcome.target) === ''
 
 export function sectionLines(
   section: Section,
@@ -64,6 +73,8 @@ export function sectionLines(
     ...(quiet ? [] : adviceLines(row, context).map((line) => `      ${line}`)),
     ...savedLines(row.outcome),
   ]
+  const isLong = shown.length > ROWS_MAX && !isVerbose()
+  const proved = isLong ? shown.filter((row) => isPlainProof(row) && linesOf(row).length === 1) : []
   const bugs = section.filter(isPlanted)
   const caught = bugs.filter(({ outcome }) => isCaught(outcome)).length
   const hasOpen = bugs.some((row) => !isCut(row) && !isCaught(row.outcome))
@@ -71,7 +82,10 @@ export function sectionLines(
   const cut = section.filter(isCut)
   return [
     style.colors.bold(protocolName(protocol)) + (isVerbose() && source ? style.colors.dim(`   ${source}`) : ''),
-    ...shown.flatMap(linesOf),
+    ...shown.filter((row) => !proved.includes(row)).flatMap(linesOf),
+    ...(proved.length === 0
+      ? []
+      : [`  ${style.mark('valid')} ${count(proved.length, 'configuration')} proved (--verbose lists them)`]),
     ...(caught === 0 && !hasOpen
       ? []
       : [
