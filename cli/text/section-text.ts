@@ -40,7 +40,7 @@ export type Section = readonly Row[]
 const LABEL_WIDTH_MAX = 34
 /** Violated properties that one configuration lists without `--verbose`. */
 const VIOLATIONS_MAX = 3
-/** With more lines for configurations than this, the proved ones share a line, so that the report fits on a screen. */
+/** Above this number of rows, proved configurations are collapsed into one line to keep the report on one screen. */
 const ROWS_MAX = 40
 
 export const isPlanted = ({ outcome }: Row): boolean => outcome.target.caughtBy !== null

@@ -23,9 +23,9 @@ interface SharedExploration {
 const TIME_STEP_ODDS = 8
 /** A state with this many additional messages in flight is not followed, because each step costs more than the last. */
 const BACKLOG_MAX = 128
-/** The same holds for a state whose nodes have gained this many entries, as when every retry is logged. */
+/** Maximum growth of the nodes' collections during a probe. Without it, logging every retry makes a probe quadratic. */
 const GROWTH_MAX = 1_024
-/** The entries are counted in one state out of this many. Few probes see so many. */
+/** Number of states between growth checks, each of which traverses the whole state. */
 const GROWTH_CHECK_INTERVAL = 256
 /** Number of remembered states at which they are forgotten, to bound memory. */
 const REMEMBERED_MAX = 2_000_000
@@ -140,7 +140,7 @@ export class ContinuationExplorer {
     return true
   }
 
-  /** `state` is the `count`th that was reached from `start`. */
+  /** `count` is the number of states visited so far. Returns false between growth checks. */
   #hasOutgrown(start: State, state: State, count: number): boolean {
     if (count % GROWTH_CHECK_INTERVAL !== 0) return false
     return entryCountOf(this.system, state) - entryCountOf(this.system, start) > GROWTH_MAX
