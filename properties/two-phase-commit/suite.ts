@@ -227,11 +227,7 @@ export const twoPhaseCommitSuite = catalogueSuite(
     ],
     accepted: [
       {
-        mutants: [
-          'coordinator.receive.vote: drop send decide',
-          'coordinator.recover: drop send decide',
-          'coordinator.timeout.votes: drop send decide',
-        ],
+        mutants: ['coordinator.recover: drop send decide', 'coordinator.timeout.votes: drop send decide'],
         differs: ['participant.decision'],
         because:
           'a prepared participant asks for the decision, one that voted no has aborted, and one that has not voted holds nothing',
