@@ -2,6 +2,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 import { expect, test } from 'vitest'
 import { targetOf } from './contract.js'
 import { expectRefused, faultline, fileWith, folder, model, type RunOptions } from './run.js'
@@ -98,7 +99,12 @@ test.each([1, 2])(
   'Ctrl-C keeps the runs of an unfinished batch, and their violation, with %i workers',
   async (workers) => {
     const args = ['check', model('slow.ts'), '--json', '--no-database', '--workers', `${workers}`]
-    const ended = await faultline(args, { cwd: folder(), meanwhile: interrupt })
+    // Any of the workers may have run 0, so all must have signalled.
+    const meanwhile = (child: ChildProcess) => {
+      let signals = 0
+      createInterface(child.stderr!).on('line', () => ++signals === workers && child.kill('SIGINT'))
+    }
+    const ended = await faultline(args, { cwd: folder(), meanwhile })
     const { runs, properties } = targetOf(ended)
     expect([ended.code, targetOf(ended)]).toMatchObject([1, { complete: false }])
     expect(runs).toBeGreaterThan(0)

@@ -32,14 +32,13 @@ const walk = protocol({
 
 let hasSignalled = false
 export const slow = suite(walk, [
-  always('the path is short', ({ nodes }) => {
-    const isShort = nodes.walker[0]!.path.length < 6
-    if (!isShort && !hasSignalled) console.error('violated')
-    hasSignalled ||= !isShort
-    return isShort
-  }),
+  always('the path is short', ({ nodes }) => nodes.walker[0]!.path.length < 6),
   always('takes a while', ({ nodes }) => {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20)
-    return nodes.walker[0]!.path.length < 7
+    const { length } = nodes.walker[0]!.path
+    // Each worker signals the end of its first run, even if the other property is no longer checked.
+    if (length === 6 && !hasSignalled) console.error('ended')
+    hasSignalled ||= length === 6
+    return length < 7
   }),
 ])
