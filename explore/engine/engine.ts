@@ -54,7 +54,7 @@ export interface SearchWorkers {
   readonly from?: number
   /** For tests: wait for the workers and parallelise even the smallest frontier. Default: false. */
   readonly isForced?: boolean
-  /** Starts the workers. Each instantiates the module on this memory and calls `workerLoop`. */
+  /** Starts the workers. Each instantiates the module on this memory, with the host's `wait`, and calls `workerLoop`. */
   begin(module: Module, memory: Memory): void
 }
 
@@ -117,6 +117,7 @@ export class Engine {
       reportOutOfMemory: () => {
         throw new OutOfSpace('out of memory')
       },
+      wait: (address: number, value: number) => Atomics.wait(new Int32Array(this.#memory.buffer, address, 1), 0, value),
     }
     compiled ??= new Module(Uint8Array.from(atob(CODE), (byte) => byte.charCodeAt(0)))
     const env = { memory: this.#memory, abort: () => undefined }

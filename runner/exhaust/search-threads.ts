@@ -6,9 +6,10 @@ import { WORKERS_MAX } from '../platform/address-space.js'
 /** Source of a search thread. It is inlined because loading a module would take longer than most searches. */
 const WORKER_SOURCE = `
   const { workerData: { module: engine, memory } } = require('node:worker_threads')
-  const fail = () => { throw new Error('a search worker must not call the host') }
+  const fail = () => { throw new Error('a search worker must not query the model') }
   const host = {}
   for (const { name } of WebAssembly.Module.imports(engine).filter((one) => one.module === 'host')) host[name] = fail
+  host.wait = (address, value) => Atomics.wait(new Int32Array(memory.buffer, address, 1), 0, value)
   new WebAssembly.Instance(engine, { env: { memory, abort: fail }, host }).exports.workerLoop()
 `
 

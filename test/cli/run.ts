@@ -10,7 +10,7 @@ import { expect, onTestFinished } from 'vitest'
 import { V8_FLAGS } from '../v8-flags.js'
 
 /** `npm test` builds it. FAULTLINE_CLI tests another build, such as an installed package. */
-const MAIN = process.env.FAULTLINE_CLI ?? fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
+export const MAIN = process.env.FAULTLINE_CLI ?? fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
 
 /** A process that runs longer is killed, and its exit code is null. The test timeout is slightly higher. */
 const HANG_MS = 280_000

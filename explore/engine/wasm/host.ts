@@ -1,6 +1,6 @@
 /**
  * Host functions through which the engine queries the model. Results are memoised in tables. During a parallel phase
- * the tables are frozen and no thread calls the host: a cache miss defers the state to the main thread.
+ * the tables are frozen and no thread queries the model: a cache miss defers the state to the main thread.
  */
 
 /** Sentinel for a missing value or a disabled transition. */
@@ -32,6 +32,11 @@ export declare function reportOutOfMemory(): void
 /** Copies `count` spilled keys, starting at state `from`, from disk to the address `to`. */
 export declare function readSpilled(from: u32, count: u32, to: usize): void
 export declare function writeSpilled(from: u32, count: u32, at: usize): void
+/**
+ * Blocks until a notification, unless the word differs from `value`. It replaces `atomic.wait`, for which the baseline
+ * compiler of Node 20 on x64 emits code that zeroes one of the caller's locals.
+ */
+export declare function wait(address: usize, value: i32): void
 
 export let isFrozen: bool = false
 export let hasMissed: bool = false

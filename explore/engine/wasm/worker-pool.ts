@@ -5,7 +5,7 @@
  */
 
 import { CANDIDATE_BYTES, claimSlots, countNew, isNew, originOf, prefetchSlots, promoteCandidate } from './candidates'
-import { freeze, NO_NUMBER } from './host'
+import { freeze, NO_NUMBER, wait } from './host'
 import { allocate, reserve } from './memory'
 import {
   CANDIDATES,
@@ -119,7 +119,7 @@ const SPIN_COUNT: i32 = 100_000
 
 function waitWhile(address: usize, value: i32): void {
   for (let i = 0; i < SPIN_COUNT; i++) if (atomic.load<i32>(address) !== value) return
-  while (atomic.load<i32>(address) === value) atomic.wait<i32>(address, value, -1)
+  while (atomic.load<i32>(address) === value) wait(address, value)
 }
 
 function runParallel(task: u32): void {
