@@ -33,12 +33,15 @@ export async function init(folder: string | undefined, flags: InitFlags): Promis
 }
 
 function addServiceCheck(folder: string, entry: string, flags: InitFlags): number {
-  const [path, text] = [join(folder, SERVICE_CHECK_FILE), serviceCheck(folder, entry)]
+  const [path, { text, suggestsCommand }] = [join(folder, SERVICE_CHECK_FILE), serviceCheck(folder, entry)]
   if (existsSync(path)) throw new UsageError(`${path} exists: edit it, or rename it first (nothing was written)`)
   expectWritableFolder(folder)
   writeProjectFiles(folder, new Map([[SERVICE_CHECK_FILE, text]]))
   const done = `${styleOf(flags).mark('valid')} ${path}\n`
-  const next = `\nPut two requests that change the same data in its workload, and review its env. Then:\n  ${shellCommand(['npx', 'faultline', 'check', path])}\n`
+  const schema = suggestsCommand
+    ? '\nIts migration command is commented out, because it could change your own database. Read the note above it.'
+    : ''
+  const next = `${schema}\nPut two requests that change the same data in its workload, and review its env. Then:\n  ${shellCommand(['npx', 'faultline', 'check', path])}\n`
   if (flags.json) printJson({ folder, files: [SERVICE_CHECK_FILE] }, flags)
   else print(flags.quiet ? done : done + next, flags)
   return 0

@@ -8,7 +8,7 @@ const write = useProgramFolders()
 function checkOf(packages: string, files: Record<string, string>): string {
   const dependencies = Object.fromEntries(packages.split(' ').map((name) => [name, '*']))
   const manifest = write({ 'package.json': JSON.stringify({ dependencies }), 'src/main.ts': '', ...files })
-  return serviceCheck(dirname(manifest), 'src/main.ts')
+  return serviceCheck(dirname(manifest), 'src/main.ts').text
 }
 
 describe('variables', () => {
@@ -37,9 +37,12 @@ describe('the schema', () => {
     ['includes that of a session store', 'connect-pg-simple', {}, 'connect-pg-simple/table.sql'],
     ['comes from Sequelize', 'sequelize-cli', { 'migrations/1.js': '' }, 'db:migrate --migrations-path migrations --url "$DATABASE_URL"'],
     ['comes from Knex', 'knex', { 'db/migrations/1.js': '' }, 'connection: process.env.DATABASE_URL, migrations: { directory: "db/migrations" }'],
-    ['comes from TypeORM', 'typeorm', source('host: process.env.DB_HOST, port: +process.env.DB_PORT'), 'DB_HOST="$PGHOST" DB_PORT="$PGPORT" typeorm-ts-node-commonjs migration:run -d src/db.ts'],
-    ['has no command that might reach another server', 'typeorm', source('host: process.env.DB_HOST, port: 5432'), "setup: ''"],
+    ['comes from TypeORM', 'typeorm', source('host: process.env.MAIN_DB_HOST, port: +process.env.MAIN_DB_PORT'), 'MAIN_DB_HOST="$PGHOST" MAIN_DB_PORT="$PGPORT" typeorm-ts-node-commonjs migration:run -d src/db.ts'],
+    ['warns that a command might reach another server', 'typeorm', source('host: process.env.DB_HOST, port: 5432'), 'CAN CHANGE YOUR OWN DATABASE'],
+    ['comes from a folder with line breaks in its name', 'node-pg-migrate', { 'a\n\u2028b/migrations/1.js': '' }, 'a\\n\\u2028b'],
   ])('%s', (_, tool, files, text) => {
-    expect(checkOf(`pg ${tool}`, files)).toContain(text)
+    const check = checkOf(`pg ${tool}`, files)
+    expect(check).toContain(text)
+    expect(check.replace(/^ *\/\/.*/gm, '')).not.toMatch(/command|cwd/)
   })
 })

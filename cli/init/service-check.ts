@@ -11,9 +11,18 @@ export const SERVICE_CHECK_FILE = 'service.check.mjs'
 const POSTGRES_DRIVERS = ['pg', 'postgres', 'pg-promise', 'slonik', '@prisma/adapter-pg', '@mikro-orm/postgresql']
 const REDIS_DRIVERS = ['redis', 'ioredis', 'iovalkey', '@redis/client', 'bullmq', 'bull']
 
+const COMMAND_WARNING = [
+  'The database has no tables until you add them here, as SQL or by enabling the command below.',
+  'That command is a guess, and runs outside the simulation. It CAN CHANGE YOUR OWN DATABASE if a',
+  'migration, or a file that it imports, takes its connection from .env or a configuration file.',
+  'Enable it only after checking that they all use DATABASE_URL, DB_HOST and the like as given.',
+]
+
+/** A line separator is escaped, because it would end a comment. */
 const quote = (text: string): string =>
   `'${JSON.stringify(text)
     .slice(1, -1)
+    .replace(/[\u2028\u2029]/g, (separator) => `\\u${separator.charCodeAt(0).toString(16)}`)
     .replace(/\\(.)|'/g, (all, escaped) => (escaped === '"' ? '"' : escaped ? all : "\\'"))}'`
 
 /** Those without a value come last, as comments. */
@@ -37,14 +46,27 @@ function postgresRole(schema: ServiceSchema, root: string): string {
     case 'files':
       return withSteps(schema.paths.map(urlOf))
     case 'command':
-      return withSteps([`{ command: ${quote(schema.command)}, cwd: ${urlOf('')} }`])
+      return [
+        'db: postgres({',
+        '  setup: [',
+        ...COMMAND_WARNING.map((line) => `    // ${line}`),
+        `    // { command: ${quote(schema.command)}, cwd: ${urlOf('')} },`,
+        '  ],',
+        '}),',
+      ].join('\n    ')
     case 'unknown':
       return "// The schema, unless the service creates it, and the rows that the requests need.\n    db: postgres({ setup: '' }),"
   }
 }
 
+export interface ServiceCheck {
+  readonly text: string
+  /** Whether it has a migration command, as a comment. */
+  readonly suggestsCommand: boolean
+}
+
 /** `given` is the entry file, from `folder` or from the working directory. */
-export function serviceCheck(folder: string, given: string): string {
+export function serviceCheck(folder: string, given: string): ServiceCheck {
   const entry = [resolve(folder, given), resolve(given)].find((path) => statOf(path)?.isFile())
   if (entry === undefined)
     throw new UsageError(`expected --service to name the file that calls listen(), got ${given}: there is no such file`)
@@ -56,12 +78,10 @@ export function serviceCheck(folder: string, given: string): string {
   const found = serviceVariables(project, hasPostgres, hasRedis)
   const variables = variableLines(found)
   const root = relative(folder, join(project.root, '_')).replaceAll(sep, '/').slice(0, -1)
-  const servers = [
-    ...(hasPostgres ? [postgresRole(serviceSchema(project, found), root)] : []),
-    ...(hasRedis ? ['cache: redis(),'] : []),
-  ]
+  const schema = hasPostgres ? serviceSchema(project, found) : undefined
+  const servers = [...(schema ? [postgresRole(schema, root)] : []), ...(hasRedis ? ['cache: redis(),'] : [])]
   const imports = ['behavesSerially', 'httpService', hasPostgres && 'postgres', hasRedis && 'redis', 'request']
-  return `import { suite } from 'faultline'
+  const text = `import { suite } from 'faultline'
 import { ${imports.filter(Boolean).join(', ')}, simulation } from 'faultline/simulation'
 
 const service = simulation({
@@ -82,4 +102,5 @@ const service = simulation({
 
 export const checks = suite(service, [behavesSerially()])
 `
+  return { text, suggestsCommand: schema?.type === 'command' }
 }

@@ -1,17 +1,16 @@
-/**
- * Finds how a project creates its tables. A migration tool reads the project's `.env`, which may name a real database, so a
- * command is written only if it certainly reaches the private server.
- */
+/** Finds how a project creates its tables. */
 import { join, posix, relative, sep } from 'node:path'
 import { shellCommand } from '../../runner/platform/index.js'
+import { CONNECTION_VARIABLES } from '../../systems/servers/index.js'
 import type { ServiceProject } from './service-project.js'
-import { type ConnectionPart, type ServiceVariable, variablesReadIn } from './service-variables.js'
+import type { ConnectionPart, ServiceVariable } from './service-variables.js'
 
 export type ServiceSchema =
   /** `call` is the code that migrates. */
   | { readonly type: 'self'; readonly call: string }
   /** From the project's root. A folder ends with a slash. */
   | { readonly type: 'files'; readonly paths: readonly string[] }
+  /** A guess, which only the user may run: a migration can connect to any database that the project names. */
   | { readonly type: 'command'; readonly command: string }
   | { readonly type: 'unknown' }
 
@@ -32,17 +31,11 @@ const SHELL_VALUES: Readonly<Record<ConnectionPart, string>> = {
   database: '"$PGDATABASE"',
   ssl: "''",
 }
-const SET_BY_SETUP = /^(DATABASE_URL|DIRECT_URL|POSTGRES_URL|PG(HOST|PORT|USER|PASSWORD|DATABASE))$/
 
-/** For a tool that takes its connection from `config`, which must read its whole address from variables. */
-function withConnection(command: string, config: string, variables: readonly ServiceVariable[]): string | undefined {
-  const connection = variables.filter(({ part }) => part !== undefined)
-  const parts = connection.flatMap(({ name, part }) => (variablesReadIn(config).includes(name) ? part! : []))
-  const hasAddress = parts.includes('host') ? parts.includes('port') : parts.includes('url')
-  const hasOwnAddress = /\b(host|port|url|connectionString): *['"`\d]|\boverride: *true|\bdotenv\.parse\b/.test(config)
-  if (!hasAddress || hasOwnAddress) return undefined
-  const assignments = connection.flatMap(({ name, part }) =>
-    SET_BY_SETUP.test(name) ? [] : `${name}=${SHELL_VALUES[part!]}`,
+/** Also sets the project's connection variables that `setup` does not know. */
+function withConnection(command: string, variables: readonly ServiceVariable[]): string {
+  const assignments = variables.flatMap(({ name, part }) =>
+    part === undefined || CONNECTION_VARIABLES.has(name) ? [] : `${name}=${SHELL_VALUES[part]}`,
   )
   return [...assignments, command].join(' ')
 }
@@ -62,24 +55,24 @@ function knexCommand(project: ServiceProject, migration: string): string | undef
   )
 }
 
-function commandOf(project: ServiceProject, variables: readonly ServiceVariable[]): string | undefined {
+function commandOf(project: ServiceProject): string | undefined {
   const migration = project.files.find((name) => CODE_MIGRATION.test(name))
-  const configWith = (pattern: RegExp) => [...project.sources].find(([, text]) => pattern.test(text))
+  const configWith = (pattern: RegExp) => [...project.sources].find(([, text]) => pattern.test(text))?.[0]
   if (migration === undefined) {
-    const [file, text] = configWith(/\bbetterAuth\(/) ?? []
-    if (text === undefined || !project.has('@better-auth/cli')) return undefined
-    return withConnection(shellCommand(['better-auth', 'migrate', '--yes', '--config', file!]), text, variables)
+    const file = configWith(/\bbetterAuth\(/)
+    if (file === undefined || !project.has('@better-auth/cli')) return undefined
+    return shellCommand(['better-auth', 'migrate', '--yes', '--config', file])
   }
   const folder = posix.dirname(migration)
   if (project.has('knex')) return knexCommand(project, migration)
   if (project.has('sequelize-cli'))
     return `${shellCommand(['sequelize-cli', 'db:migrate', '--migrations-path', folder])} --url ${SHELL_VALUES.url}`
   if (project.has('node-pg-migrate')) return shellCommand(['node-pg-migrate', 'up', '--migrations-dir', folder])
-  const [file, text] = configWith(/\bnew DataSource\(/) ?? []
-  if (text === undefined || !project.has('typeorm')) return undefined
+  const file = configWith(/\bnew DataSource\(/)
+  if (file === undefined || !project.has('typeorm')) return undefined
   const format = JSON.parse(project.read('package.json')!).type === 'module' ? 'esm' : 'commonjs'
-  const program = file!.endsWith('ts') ? `typeorm-ts-node-${format}` : 'typeorm'
-  return withConnection(shellCommand([program, 'migration:run', '-d', file!]), text, variables)
+  const program = file.endsWith('ts') ? `typeorm-ts-node-${format}` : 'typeorm'
+  return shellCommand([program, 'migration:run', '-d', file])
 }
 
 /** The files that the PostgreSQL image of a Compose file runs, which are known to work. */
@@ -116,8 +109,8 @@ export function serviceSchema(project: ServiceProject, variables: readonly Servi
   const folder = sqlFiles.map((name) => MIGRATIONS_FOLDER.exec(name)?.[0]).find((name) => name !== undefined)
   const hasCode = project.files.some((name) => CODE_MIGRATION.test(name) && name.startsWith(folder ?? ''))
   if (folder !== undefined && !hasCode) return { type: 'files', paths: [folder] }
-  const command = commandOf(project, variables)
-  if (command !== undefined) return { type: 'command', command }
+  const command = commandOf(project)
+  if (command !== undefined) return { type: 'command', command: withConnection(command, variables) }
   const creating = sqlFiles.filter((name) => CREATES_TABLE.test(project.read(name)!))
   const mounted = mountedPathsOf(project, sqlFiles)
   const named = sqlFiles.filter((name) => SCHEMA_FILE.test(name))

@@ -1,8 +1,9 @@
 /** Finds the environment variables of a service, and gives those for its servers the addresses of the roles. */
 import { parseEnv } from 'node:util'
+import type { AddressPart } from '../../systems/servers/index.js'
 import type { ServiceProject } from './service-project.js'
 
-export type ConnectionPart = 'url' | 'host' | 'port' | 'user' | 'password' | 'database' | 'ssl'
+export type ConnectionPart = AddressPart | 'ssl'
 
 export interface ServiceVariable {
   readonly name: string
@@ -64,7 +65,7 @@ const PACKAGE_VARIABLES: Readonly<Record<string, Readonly<Record<string, string>
   'better-auth': { BETTER_AUTH_SECRET: PLACEHOLDER, BETTER_AUTH_URL: 'http://api' },
 }
 
-export function variablesReadIn(text: string): string[] {
+function variablesReadIn(text: string): string[] {
   const destructured = [...text.matchAll(DESTRUCTURING)].flatMap(
     ([, names]) => names!.match(/(?<=(^|,)\s*)[A-Z][A-Z\d_]*/g) ?? [],
   )

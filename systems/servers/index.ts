@@ -1,5 +1,6 @@
 /** Starts and supervises local database servers, with proxies that inject network faults. */
 export { type LocalCluster, type LocalClusterOptions, NODES_DEFAULT, startCluster } from './cluster.js'
+export { type AddressPart, CONNECTION_VARIABLES } from './connection-variables.js'
 export { ClusterError } from './errors.js'
 export { LOCAL_ETCD } from './etcd-cluster.js'
 export { findProgram, UNPRIVILEGED } from './host.js'

@@ -1,5 +1,5 @@
 /** `init --service` in existing projects. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { expectRefused, faultline, folder, quickly } from './run.js'
@@ -52,4 +52,22 @@ test('a missing entry file and an existing check file are refused', async () => 
   await expectRefused('init --service main.js', /there is no such file/, { cwd })
   await expectRefused(INIT, /exists: edit it/, { cwd })
   expect(written(cwd)).toBe('mine')
+})
+
+test('a guessed migration runs only once it is enabled, and .env does not redirect it', async () => {
+  const cwd = project({ dependencies: { pg: '*', 'node-pg-migrate': '*' } }, { '.env': 'DB_HOST=own\nDATABASE_PORT=1' })
+  for (const name of ['migrations', 'node_modules/.bin']) mkdirSync(join(cwd, name), { recursive: true })
+  writeFileSync(join(cwd, 'migrations/1.js'), '')
+  const tool = `#!/usr/bin/env node
+    process.loadEnvFile('.env')
+    const { DB_HOST, DATABASE_PORT, PGPORT } = process.env
+    require('node:fs').writeFileSync('address', DB_HOST + ' ' + (DATABASE_PORT === PGPORT))`
+  writeFileSync(join(cwd, 'node_modules/.bin/node-pg-migrate'), tool, { mode: 0o755 })
+  expect((await quickly(INIT, { cwd })).stdout).toContain('could change your own database')
+  const check = () => faultline('check service.check.mjs --runs 1 --states 0 --no-database --workers 1', { cwd })
+  expect((await check()).code).toBe(2)
+  expect(existsSync(join(cwd, 'address'))).toBe(false)
+  writeFileSync(join(cwd, 'service.check.mjs'), written(cwd).replace('// { command', '{ command'))
+  expect((await check()).stderr).toContain('may have changed another database')
+  expect(readFileSync(join(cwd, 'address'), 'utf8')).toBe('127.0.0.1 true')
 })

@@ -1,6 +1,6 @@
 /** Runs the steps of `setup` on the private server. */
 import { resolve } from 'node:path'
-import { LOOPBACK, type Supervisor } from '../../../../../systems/servers/index.js'
+import { CONNECTION_VARIABLES, LOOPBACK, type Supervisor } from '../../../../../systems/servers/index.js'
 import { ServerRefusal } from '../../driver.js'
 import { Backend, type PostgresAddress } from '../backend.js'
 import { DATABASE_NAME, SUPERUSER } from '../database.js'
@@ -8,7 +8,7 @@ import { SqlRunner } from './sql-runner.js'
 import type { SetupStep } from './steps.js'
 
 /** Variables that could lead a migration tool to another server. */
-const CONNECTION_VARIABLE = /^PG|^POSTGRES|^DB_|DATABASE|^DIRECT_URL$/i
+const NOT_INHERITED = /^PG|^POSTGRES|^DB_|DATABASE|^DIRECT_URL$/i
 
 export async function runSetup(
   steps: readonly SetupStep[],
@@ -45,19 +45,14 @@ async function runCommand(
   backend: Backend,
   supervisor: Supervisor,
 ): Promise<void> {
-  const inherited = Object.entries(process.env).filter(([name]) => !CONNECTION_VARIABLE.test(name))
+  const inherited = Object.entries(process.env).filter(([name]) => !NOT_INHERITED.test(name))
   const url = `postgresql://${SUPERUSER}:${password}@${LOOPBACK}:${port}/${DATABASE_NAME}`
+  const parts = { url, host: LOOPBACK, port: String(port), user: SUPERUSER, password, database: DATABASE_NAME }
   const env = {
     ...(Object.fromEntries(inherited) as Record<string, string>),
     PATH: `${resolve(cwd, 'node_modules/.bin')}:${process.env.PATH}`,
-    DATABASE_URL: url,
-    DIRECT_URL: url,
-    POSTGRES_URL: url,
-    PGHOST: LOOPBACK,
-    PGPORT: String(port),
-    PGUSER: SUPERUSER,
-    PGPASSWORD: password,
-    PGDATABASE: DATABASE_NAME,
+    // Unsetting them is not enough: dotenv would fill them in with the developer's own database.
+    ...Object.fromEntries(Array.from(CONNECTION_VARIABLES, ([name, part]) => [name, parts[part]])),
     // Go's lib/pq, which dbmate and golang-migrate use, requires TLS by default.
     PGSSLMODE: 'disable',
   }
@@ -70,6 +65,6 @@ async function runCommand(
   })
   if ((await horizon()) === before)
     throw new ServerRefusal(
-      `the setup command "${command}" wrote nothing to the private server. It must take its connection from DATABASE_URL or from PGHOST, PGPORT, PGUSER, PGPASSWORD and PGDATABASE`,
+      `the setup command "${command}" wrote nothing to the private server, and may have changed another database. It must take its connection from DATABASE_URL or from PGHOST, PGPORT, PGUSER, PGPASSWORD and PGDATABASE`,
     )
 }
