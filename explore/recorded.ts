@@ -19,7 +19,14 @@ import {
   traceProperty,
 } from '../traces/index.js'
 import { withoutStartStep } from '../traces/machine/index.js'
-import { downNodeSentences, lastChanges, traceReads, valueSentences, valuesRead } from './explanation/index.js'
+import {
+  downNodeSentences,
+  guardedFields,
+  lastChanges,
+  traceReads,
+  valueSentences,
+  valuesRead,
+} from './explanation/index.js'
 import type { Judge } from './judge.js'
 import { citingSentences, clientHistory, guardedExplanation, pastOf } from './past.js'
 
@@ -35,8 +42,7 @@ export function checkedTrace(
   const fields = {
     ...context,
     property: traceProperty(property),
-    ...explain(run, property, judge),
-    ...readsOf(run, property, judge),
+    ...guardedFields(() => ({ ...explain(run, property, judge), ...readsOf(run, property, judge) })),
   }
   const trace = recordTrace(run, fields)
   for (let i = 0; i < 2; i++) {
@@ -73,14 +79,16 @@ export function reachedTrace(
       ...context,
       property: traceProperty(property),
       verdict: 'holds',
-      ...explanationFields(describeValues(run, property, 'holds')),
-      ...traceReads(run, property.holds),
+      ...guardedFields(() => ({
+        ...explanationFields(describeValues(run, property, 'holds')),
+        ...traceReads(run, property.holds),
+      })),
     }),
   )
 }
 
 export const explain = (run: Run, property: AnyProperty, judge: Judge): Required<TraceExplanation> =>
-  explanationFields(violationSentences(run, property, judge))
+  guardedFields(() => explanationFields(violationSentences(run, property, judge)))
 
 export function violationSentences(run: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
   if (property.kind === 'history') return explainHistory(run, property.checker)

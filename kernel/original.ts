@@ -104,12 +104,15 @@ function exposeRole({ init, durable = [], invoke, receive, timeout, recover }: E
   }
 }
 
+/** Immutable, promises and `JSON.stringify` read these names of any object, to find out what it is. */
+const TYPE_PROBE = /^(@@.*|then|toJSON)$/
+
 /** The types list every message of the vocabulary, but a role handles only some of them. */
 function exposeTable(kind: string, table: Readonly<Record<string, Handler>> = {}): object {
   const exposed = Object.fromEntries(Object.entries(table).map(([name, handler]) => [name, exposeHandler(handler)]))
   return new Proxy(exposed, {
     get(target, name) {
-      if (typeof name === 'symbol' || name in target) return Reflect.get(target, name)
+      if (typeof name === 'symbol' || name in target || TYPE_PROBE.test(name)) return Reflect.get(target, name)
       throw new TypeError(`the original role has no handler ${kind}.${name}; ${suggestName(name, Object.keys(table))}`)
     },
   })

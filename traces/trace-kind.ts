@@ -1,4 +1,6 @@
 /** The operations that differ between the traces of protocols and those of plain machines. */
+
+import { explainOrElse } from '../kernel/base/index.js'
 import { type ModelTerms, PROTOCOL_KIND, Run, type System } from '../kernel/index.js'
 import { formatProtocolTrace, parseTrace } from './file/index.js'
 import {
@@ -10,7 +12,7 @@ import {
   traceOfMachine,
 } from './machine/index.js'
 import { MACHINE_TRACE_KIND } from './machine/kind.js'
-import { type Note, renderProtocolTrace } from './render/index.js'
+import { escapeInvisible, type Note, renderProtocolTrace } from './render/index.js'
 import type { RenderOptions } from './render/render.js'
 import { replayTrace } from './replay.js'
 import { describeProtocolEvents, type EventDescriber } from './report/choices.js'
@@ -70,9 +72,18 @@ export const parseTraceOfAny = (text: string, fileName: string): Trace =>
 export const formatTrace = (trace: Trace): string => traceKind(trace).format(trace)
 
 /** Renders a trace for the terminal, with a final newline. Not in `TraceKind`, so that pages do not bundle it. */
-export const renderTrace = (trace: Trace, options: RenderOptions, notes: readonly Note[] = []): string =>
-  trace.machine
-    ? renderMachineTrace(machineTraceOf(trace), options, notes, trace.code)
-    : renderProtocolTrace(trace, options, notes)
+export function renderTrace(trace: Trace, options: RenderOptions, notes: readonly Note[] = []): string {
+  const draw = (): string =>
+    trace.machine
+      ? renderMachineTrace(machineTraceOf(trace), options, notes, trace.code)
+      : renderProtocolTrace(trace, options, notes)
+  return explainOrElse('the diagram', draw, (warning) => renderRawEvents(trace, warning))
+}
+
+function renderRawEvents({ property, verdict, why, steps }: Trace, warning: string): string {
+  const events = steps.map(({ event }, i) => `${i + 1} ${JSON.stringify(event)}`)
+  const lines = [`${verdict ?? 'VIOLATED'}: ${property.name}`, ...why, ...events, warning]
+  return lines.map((line) => `${escapeInvisible(line)}\n`).join('')
+}
 
 export const createEventDescriber = (trace: Trace): EventDescriber => traceKind(trace).describeEvents(trace)

@@ -1,5 +1,5 @@
 /** Explanations of recorded histories, with their references to lines and transactions as data. */
-import { type CitingText, withCitations } from '../../kernel/base/index.js'
+import { type CitingText, explainOrElse, withCitations } from '../../kernel/base/index.js'
 
 /** A line of the file, or a transaction by its index in the history. */
 export type HistoryCitation = { readonly line: number } | { readonly transaction: number }
@@ -19,7 +19,11 @@ export const historyCitationText = (citation: HistoryCitation): string =>
 export function explainWithCitations(
   write: (cite: (citation: HistoryCitation) => string) => readonly string[],
 ): HistoryExplanation {
-  const whyParts = withCitations(historyCitationText, write)
+  const whyParts = explainOrElse(
+    'the explanation',
+    () => withCitations(historyCitationText, write),
+    (warning) => [[warning]],
+  )
   const text = (part: HistorySentence[number]): string => (typeof part === 'string' ? part : historyCitationText(part))
   return { why: whyParts.map((parts) => parts.map(text).join('')), whyParts }
 }

@@ -1,5 +1,5 @@
 /** Describes an execution for a reader: the line of its result, its conditions with their values, and its lines. */
-import { isImmutable, isRecord } from 'immutable'
+import { type Record as ImmutableRecord, isImmutable, isRecord } from 'immutable'
 import { hasPlainPrototype } from '../../kernel/base/index.js'
 import { bindingOf, type SyntaxNode } from '../../kernel/guards/source/index.js'
 import { Transition, toJson } from '../../kernel/index.js'
@@ -87,10 +87,14 @@ function stepCodeOf(execution: Execution | undefined, fields: readonly string[],
   }
 }
 
+/** `isRecord` reads a property, which a proxy of the model may refuse. */
+const isStateRecord = (value: unknown): value is ImmutableRecord<object> =>
+  typeof value === 'object' && value !== null && !hasPlainPrototype(value) && isRecord(value)
+
 /** The last method call that gave a record another value for the field. */
 function writerOf(log: readonly Evaluation[], field: string): Site | undefined {
   return log.findLast(({ site, value, operands: [before] = [] }) => {
-    if (site.node.callee?.object === undefined || !isRecord(before) || !isRecord(value)) return false
+    if (site.node.callee?.object === undefined || !isStateRecord(before) || !isStateRecord(value)) return false
     return before.has(field) && value.has(field) && before.get(field) !== value.get(field)
   })?.site
 }
@@ -175,7 +179,7 @@ function operandsText({ site, operands = [] }: Evaluation): string {
 function valueText(value: unknown): string {
   if (value === undefined || value === null || typeof value === 'number') return String(value)
   // The view of a machine's function or set keeps its content out of reach.
-  if (typeof value === 'object' && !isImmutable(value) && !Array.isArray(value) && !hasPlainPrototype(value)) return '…'
+  if (typeof value === 'object' && !hasPlainPrototype(value) && !Array.isArray(value) && !isImmutable(value)) return '…'
   try {
     return shortValueWords(toJson(value), VALUE_WIDTH_MAX)
   } catch {

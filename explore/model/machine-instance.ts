@@ -52,7 +52,7 @@ import {
   type Verdicts,
 } from '../exhaust/reduction/index.js'
 import type { States } from '../exhaust/states.js'
-import { machineValuesRead, valueSentences } from '../explanation/index.js'
+import { guardedFields, machineValuesRead, valueSentences } from '../explanation/index.js'
 import { buildPast, citingSentences, guardedExplanation } from '../past.js'
 import { hasMachineStall, MACHINE_STALL } from '../progress/index.js'
 import {
@@ -285,8 +285,12 @@ export class MachineInstance implements ModelInstance {
     const path = [lasso.start, ...[...lasso.stem, ...lasso.cycle].map(({ target }) => target)].map((index) => [
       ...set.read(index),
     ])
-    const sentences = [...this.#describeState(property, path, 'In the last state, '), { parts: [why] }]
-    return { steps: [shown(lasso.start, null), ...steps], ...explanationFields(sentences), lasso: { start } }
+    const sentences = () => [...this.#describeState(property, path, 'In the last state, '), { parts: [why] }]
+    return {
+      steps: [shown(lasso.start, null), ...steps],
+      ...guardedFields(() => explanationFields(sentences())),
+      lasso: { start },
+    }
   }
 
   #shortest(name: string, set: States) {
@@ -299,11 +303,14 @@ export class MachineInstance implements ModelInstance {
         action: i === 0 ? null : system.actions[path.events[i - 1]!]!.label,
         state: system.jsonOf(state),
       }))
-      const sentences = explainStep(judge, path, machineStepValues(system, judge, path))
-      return { steps: withAbstractRun(steps, judge, path), ...explanationFields(sentences) }
+      const sentences = () => explainStep(judge, path, machineStepValues(system, judge, path))
+      return { steps: withAbstractRun(steps, judge, path), ...guardedFields(() => explanationFields(sentences())) }
     }
     const path = this.#pathTo(set, finding.index!)
-    return { steps: this.rows.system.traceOf(path), ...explanationFields(this.#explain(property, path)) }
+    return {
+      steps: this.rows.system.traceOf(path),
+      ...guardedFields(() => explanationFields(this.#explain(property, path))),
+    }
   }
 
   #explain(property: Property, path: readonly MachineState[]): ExplanationSentence[] {

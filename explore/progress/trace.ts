@@ -6,7 +6,7 @@ import { propertyTitle, recordTrace, type Trace, traceProperty } from '../../tra
 import type { ShortestOptions } from '../exhaust/counterexample.js'
 import { fairnessLabelOf } from '../exhaust/liveness/labels.js'
 import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
-import { downNodeSentences, traceReads, valueSentences, valuesRead } from '../explanation/index.js'
+import { downNodeSentences, guardedFields, traceReads, valueSentences, valuesRead } from '../explanation/index.js'
 import { Judge } from '../judge.js'
 import type { ReplayVerdict } from '../model/model.js'
 import { citingSentences, guardedExplanation, pastOf } from '../past.js'
@@ -35,10 +35,12 @@ export function stallTrace(
     ...(cycleStart === undefined ? {} : { lasso: { start: cycleStart } }),
     minimality: 'unshrunk',
     origin: { seed, run: index, steps: Math.max(found.length, run.length) },
-    ...(stall.endsViolated
-      ? explainDeadEnd(run, property, found.system)
-      : explainStall(stall, property as PredicateProperty)),
-    ...traceReads(run, (property as PredicateProperty).holds),
+    ...guardedFields(() => ({
+      ...(stall.endsViolated
+        ? explainDeadEnd(run, property, found.system)
+        : explainStall(stall, property as PredicateProperty)),
+      ...traceReads(run, (property as PredicateProperty).holds),
+    })),
   })
 }
 

@@ -3,6 +3,7 @@ export { checkOptionNames, describeArgument, knownName, normalizeName, type Opti
 export { type CitingText, withCitations } from './citations.js'
 export { withDefaultSettings } from './default-settings.js'
 export type { EventType, History, HistoryEvent, Value } from './event.js'
+export { explainOrElse, explanationFailure } from './explanation-failure.js'
 export { announce, type DeclaredKind, setLoadListener, warnCaller } from './load-listener.js'
 export { firstIndexWhere, getOrInsert } from './lookup.js'
 export { MinHeap } from './min-heap.js'

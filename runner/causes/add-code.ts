@@ -2,6 +2,7 @@
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { Trace, TraceCode } from '../../traces/index.js'
 import type { Target } from '../loading/targets.js'
+import { optionalPart } from '../platform/optional-part.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -32,8 +33,9 @@ export async function addCode<Outcome extends Violations>(
     const trace = counterexamples.get(property.name)
     if (trace === undefined || !isShown(property, outcome)) continue
     if (!known.has(trace) && stop.reason() === undefined) {
-      const result = await awaitJob(pool, pool.run({ type: 'code', reference: target.reference, trace }), stop)
-      known.set(trace, 'answer' in result ? result.answer : null)
+      const job = pool.run({ type: 'code', reference: target.reference, trace })
+      const result = await optionalPart('the source lines', awaitJob(pool, job, stop))
+      known.set(trace, result !== undefined && 'answer' in result ? result.answer : null)
     }
     if (known.get(trace)) code.set(property.name, known.get(trace)!)
   }

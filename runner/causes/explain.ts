@@ -15,7 +15,7 @@ import { modelOf } from '../counterexamples/model-of-trace.js'
 import { runReplay } from '../counterexamples/replay.js'
 import type { ReplayRequest } from '../workers/messages.js'
 import { hasHandlerSource, terminalNamer } from './instrumented-model.js'
-import { codeOfTrace, instrumentedRun, withinWatchdog } from './trace-code.js'
+import { findCode, instrumentedRun, withinWatchdog } from './trace-code.js'
 
 /** Far beyond what the counted work takes. Only a loop inside a package gets there. */
 const RANKING_MS_MAX = 300_000
@@ -48,7 +48,7 @@ export async function explainTrace(request: ReplayRequest): Promise<Explanation>
   const { verdict } = (await runReplay(request)).output
   if (verdict === 'valid') return unranked('the trace does not violate its property')
   if (isAssertionsProperty(model.suite, model.property.name)) return unranked('a failed assertion names its own line')
-  const code = await codeOfTrace(model, trace)
+  const code = await findCode(model, trace)
   if (!isFiniteViolation(trace))
     return unranked('the run never ends, so there are no passing runs to compare it with', code)
   const replayed = await instrumentedRun(model, trace)

@@ -6,7 +6,7 @@ import type { ReplayRequest } from '../workers/messages.js'
 import { type Explanation, explainTrace } from './explain.js'
 import { loadReference } from './instrumented-model.js'
 import type { ReachedSites } from './reached-sites.js'
-import { codeOfTrace } from './trace-code.js'
+import { findCode } from './trace-code.js'
 import { findUnreached } from './watch-worker.js'
 
 export type CauseJob =
@@ -24,5 +24,5 @@ export interface CauseAnswers {
 export async function answerCauseJob(job: CauseJob): Promise<CauseAnswers[keyof CauseAnswers]> {
   if (job.type === 'explain') return explainTrace(job.request)
   if (job.type === 'unreached') return findUnreached(job.reference, job.reached)
-  return (await codeOfTrace(await loadReference(job.reference), job.trace)) ?? null
+  return (await findCode(await loadReference(job.reference), job.trace)) ?? null
 }

@@ -1,7 +1,6 @@
 /** Executes a check: saved failures first, then rounds in which every unfinished target gets more work. */
 
 import type { BatchResult } from '../../explore/index.js'
-import { errorFact } from '../../explore/ledger/index.js'
 import { addCode } from '../causes/add-code.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { configName, isGeneral, type Target } from '../loading/targets.js'
@@ -61,8 +60,7 @@ export async function checkTargets(
   const entries = planned.map(({ target, plan }, position): Entry => {
     const advise = <Found extends ViolationsSoFar>(found: Found) =>
       addAdvice(pool, found, plan.faults, stop, showsAdvice).then((advised) => addCode(pool, advised, stop, showsCode))
-    // The final outcome asks for the advice again, and then records the error.
-    const queue = new ViolationQueue(plan, (found) => advise(found).catch(() => found))
+    const queue = new ViolationQueue(plan, advise)
     const inputs = {
       ...{ pool, target, stop, reruns: saved.get(target), shardFindings: shardFindings?.get(position) },
       onBatch: progress.addBatch,
@@ -79,7 +77,7 @@ export async function checkTargets(
       const { outcome, isFinished } = await check.nextRound(budgets)
       const advised = { ...outcome, ...(queue.advice && { advice: queue.advice }) }
       if (!isFinished) return { outcome: advised, isFinished }
-      const final = await advise(advised).catch((error: unknown) => withFacts(advised, errorFact(error)))
+      const final = await advise(advised)
       progress.addFinished()
       return { outcome: final, isFinished }
     }

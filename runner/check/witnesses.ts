@@ -8,6 +8,7 @@ import { implies, isolationLevels } from '../../checkers/isolation/levels/index.
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
 import { wireTarget } from '../loading/wire-target.js'
+import { optionalPart } from '../platform/optional-part.js'
 import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
 import type { Job } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -47,12 +48,13 @@ export async function witnessesOf(
         verdict === 'valid'
           ? { type: 'witness', target: wire, request: { ...request, run } }
           : { type: 'counterexample', target: wire, request: { ...request, run: run!, proofStates: 0, workers: 1 } }
-      return [awaitJob(pool, pool.run(job), stop, SHRINK_GRACE).then((result) => ({ outcome, name, result }))]
+      const answer = optionalPart(`the page of '${name}'`, awaitJob(pool, pool.run(job), stop, SHRINK_GRACE))
+      return [answer.then((result) => ({ outcome, name, result }))]
     })
   })
   const found = new Map<TargetOutcome, Map<string, Trace>>()
   for (const { outcome, name, result } of await Promise.all(jobs)) {
-    if (!('answer' in result) || result.answer === null) continue
+    if (result === undefined || !('answer' in result) || result.answer === null) continue
     const own = found.get(outcome) ?? new Map<string, Trace>()
     found.set(outcome, own.set(name, result.answer))
   }

@@ -7,6 +7,7 @@ import type { WithCode } from '../causes/add-code.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
+import { optionalPart } from '../platform/optional-part.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -43,7 +44,8 @@ export async function addAdvice<Outcome extends Violations>(
     .filter((property) => property.verdict === 'invalid' && property.kind !== 'sometimes' && isShown(property, outcome))
     .flatMap(({ name }) => counterexamples.get(name) ?? [])
   if (traces.length === 0) return outcome
-  const result = await awaitJob(pool, pool.run({ type: 'advice', target: wireTarget(target, faults), traces }), stop)
+  const job = pool.run({ type: 'advice', target: wireTarget(target, faults), traces })
+  const result = (await optionalPart('the advice', awaitJob(pool, job, stop))) ?? { lost: 'the recheck failed' }
   if ('answer' in result) return { ...outcome, advice: new Map([...known, ...result.answer]) }
   const pending = target.properties.filter(
     ({ name, remedies }) => remedies !== undefined && traces.some(({ property }) => property.name === name),

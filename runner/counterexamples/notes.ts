@@ -1,6 +1,7 @@
 /** The notes above a counterexample: its cause, the change that fixes it, and the real system's settings. */
 
 import type { RemedyAdvice } from '../../explore/advice/index.js'
+import { explainOrElse } from '../../kernel/base/index.js'
 import { formatSettings, protocolName } from '../../kernel/index.js'
 import { divergenceOf, ProtocolPair } from '../../traces/compare/index.js'
 import { partsToText, type SentencePart } from '../../traces/explanation/index.js'
@@ -16,7 +17,13 @@ import type { TracedModel } from './model-of-trace.js'
 type Model = Pick<Target, 'suite' | 'protocol'>
 
 /** Builds the notes for a counterexample of `target`. `advice` is the runner's result for the violated property. */
-export function counterexampleNotes(target: Target, trace: Trace, advice?: RemedyAdvice): Note[] {
+export const counterexampleNotes = (target: Target, trace: Trace, advice?: RemedyAdvice): Note[] =>
+  guardedNotes(() => notesOnTarget(target, trace, advice))
+
+const guardedNotes = (build: () => Note[]): Note[] =>
+  explainOrElse('the notes', build, (text) => [{ label: 'NOTE', text }])
+
+function notesOnTarget(target: Target, trace: Trace, advice: RemedyAdvice | undefined): Note[] {
   if (target.protocol !== target.suite.protocol) return notesOnBug(target, trace)
   return [
     ...expectationNote(target, trace),
@@ -38,7 +45,10 @@ function expectationNote(target: Target, trace: Trace): Note[] {
 }
 
 /** Builds the notes for a trace file. Files store no advice, so the remedies are rechecked against the current model. */
-export function notesOnTrace(model: TracedModel, trace: Trace): Note[] {
+export const notesOnTrace = (model: TracedModel, trace: Trace): Note[] =>
+  guardedNotes(() => recheckedNotes(model, trace))
+
+function recheckedNotes(model: TracedModel, trace: Trace): Note[] {
   if (trace.verdict !== undefined) return []
   const { file, key, suite, protocol, property } = model
   const setting = protocol === suite.protocol ? restoreSetting(suite, trace) : undefined

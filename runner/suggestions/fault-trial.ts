@@ -12,6 +12,7 @@ import {
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
+import { optionalPart } from '../platform/optional-part.js'
 import { awaitJob, type Stop, stopControl, type WorkerPool } from '../workers/index.js'
 
 /** Runs per trial. Real code is much slower than handlers. */
@@ -36,7 +37,10 @@ export async function findFailingFaults(
       const { target } = checked[0]!
       const kinds = isShipped(target.protocol) ? [] : suggestedFaults(checked)
       const errorWith = (added: readonly BudgetName[]) =>
-        tryFaults(pool, target, withSuggestedFaults(faults, added), stop)
+        optionalPart(
+          'a trial of the suggested faults',
+          tryFaults(pool, target, withSuggestedFaults(faults, added), stop),
+        )
       if (kinds.length > 0 && (await errorWith(kinds)) !== undefined)
         failing.set(target, await isolate(kinds, errorWith))
     }

@@ -4,7 +4,7 @@ import { type AnyView, KernelBug, viewOf } from '../../../kernel/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../../traces/explanation/index.js'
 import { recordTrace, replayTrace, type Trace, traceProperty } from '../../../traces/index.js'
-import { downNodeSentences, traceReads, valueSentences, valuesRead } from '../../explanation/index.js'
+import { downNodeSentences, guardedFields, traceReads, valueSentences, valuesRead } from '../../explanation/index.js'
 import { Judge } from '../../judge.js'
 import { citingSentences, guardedExplanation, pastOf } from '../../past.js'
 import type { LassoRun } from './concretise.js'
@@ -17,8 +17,10 @@ export function lassoTrace(lasso: LassoRun, property: LivenessProperty<AnyView>,
     property: traceProperty(property),
     minimality: isShortest ? 'shortest' : 'unshrunk',
     origin: { seed: null, run: null, steps: run.length },
-    ...explainLasso(lasso, property),
-    ...traceReads(run, (view) => [property.from?.(view), property.holds(view)]),
+    ...guardedFields(() => ({
+      ...explainLasso(lasso, property),
+      ...traceReads(run, (view) => [property.from?.(view), property.holds(view)]),
+    })),
     lasso: { start, ...(property.view === undefined ? {} : { view: property.view.name }) },
   })
   const flaw = lassoFlaw({ run: replayTrace(trace, run.system), start }, property, new Judge(run.system))
