@@ -12,6 +12,8 @@ const MODELS_BY_RELEASE = {
   '0846deb': ['idempotency', 'stock', 'python-commit', 'delta-crdts-deltas'],
   // A saga of two web services, each with its own PostgreSQL.
   '093e52b': ['buggy'],
+  // The lock kit, on Redis.
+  '795cd54': ['no-lease'],
 }
 
 function project(release: string, more = {}): string {

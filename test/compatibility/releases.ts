@@ -15,7 +15,7 @@ import {
 import { checkpointFiles, RESUMED, resumeCommand } from './checkpoints.js'
 import type { Declarations } from './types.js'
 
-const RELEASES = ['2f4cb7e', 'f06a05a', '87eb26f', '0846deb', '093e52b'].map(
+const RELEASES = ['2f4cb7e', 'f06a05a', '87eb26f', '0846deb', '093e52b', '795cd54'].map(
   (release) => [release, readSnapshot(release)] as const,
 )
 
@@ -23,7 +23,7 @@ const RELEASES = ['2f4cb7e', 'f06a05a', '87eb26f', '0846deb', '093e52b'].map(
 const RELEASED_CHANGES =
   /checkTable\(0\)\.(finals|areListsFresh|rearrange|processCode) is now|\.idle is now|'in-vain' is gone/
 
-/** An install from git builds the package, and all calls follow it. */
+/** One hook makes the calls of all releases. */
 const SETUP_MS = 900_000
 
 export function expectReleasedTypes(declarations: Declarations): void {
@@ -39,7 +39,7 @@ export function expectReleasedTypes(declarations: Declarations): void {
 }
 
 /** The tests declare their calls first, so that one process can make them all, and each only once. */
-export function describeReleases(title: string, install: () => Promise<string>): void {
+export function describeReleases(title: string, project: string): void {
   type Files = Parameters<typeof unpack>[1]
   const calls = new Map<string, { call: object; files?: Files | undefined; reply?: unknown }>()
 
@@ -121,9 +121,8 @@ export function describeReleases(title: string, install: () => Promise<string>):
     })
   }
 
-  describe(title, () => {
+  describe(title, { tags: ['commit'] }, () => {
     beforeAll(async () => {
-      const project = await install()
       const scratch = unpack(project, {})
       const folders = new Map<Files | undefined, string>()
       const requests = [...calls.values()].map(({ call, files }) => {

@@ -5,6 +5,8 @@ import { expect } from 'vitest'
 import type { Installation } from './async-guide.js'
 
 const DELETED = '    reportMatchesRun,\n'
+/** The one that only the deleted property catches, and one that the suite accepts. */
+const MUTANTS = 'upsert: skip orderCount|run.recover: drop send upsert'
 
 /** The copy is made inside `app`, whose installation it shares. */
 export async function findGapInCopiedModel({ app, sh }: Pick<Installation, 'app' | 'sh'>): Promise<void> {
@@ -17,7 +19,7 @@ export async function findGapInCopiedModel({ app, sh }: Pick<Installation, 'app'
     expect(source).toContain(DELETED)
     writeFileSync(file, source.replace(DELETED, ''))
 
-    const command = 'npx faultline mutate sink/idempotent-sink.check.ts --strict --quick --workers 1'
+    const command = `npx faultline mutate sink/idempotent-sink.check.ts --strict --quick --workers 1 --only '${MUTANTS}'`
     const { code, stdout, stderr } = await sh(app, command)
     // A quick check samples the large configurations, so the mutant that no property notices is undecided.
     expect(code, stdout + stderr).toBe(2)
@@ -28,7 +30,7 @@ export async function findGapInCopiedModel({ app, sh }: Pick<Installation, 'app'
       /It ends with sink\.orderCount = 0\. No run of the original ends like this; the most similar has [1-9]/,
     )
     // The copy keeps the suite's acceptances, so the gap is the only mutant left.
-    expect(stdout).toMatch(/ \d+ accepted\n {2}0 survived\n {2}1 undecided\n/)
+    expect(stdout).toMatch(/ 1 accepted\n {2}0 survived\n {2}1 undecided\n/)
   } finally {
     rmSync(copy, { recursive: true, force: true })
   }

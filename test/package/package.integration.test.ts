@@ -55,7 +55,7 @@ beforeAll(async () => {
   await npm(app, [...INSTALL, packed])
 }, LONG.testMs)
 
-test('the installed package works with only its own dependencies', async () => {
+test('the installed package works with only its own dependencies', { tags: ['commit'] }, async () => {
   expect(existsSync(join(empty, 'node_modules/vitest'))).toBe(false)
   const { stdout, stderr } = await succeeds(sh(empty, 'npx faultline check two-phase-commit --runs 50 --workers 1'))
   expect(stdout).toContain('✓ no participant commits while another aborts')
@@ -90,7 +90,7 @@ test('record runs an adapter without any driver, and says how to install a missi
   ])
 })
 
-async function installFromGit(): Promise<string> {
+test('an install from a git URL has the same files as the tarball', { timeout: 3 * LONG.testMs }, async () => {
   // A snapshot of the working tree, so that the test also covers uncommitted changes and source archives.
   const snapshot = join(top, 'snapshot.git')
   await succeeds(run('git', ['init', '--bare', snapshot], { cwd: top }))
@@ -102,18 +102,17 @@ async function installFromGit(): Promise<string> {
   writeFileSync(join(cwd, 'package.json'), '{"name":"from-git","private":true}')
   const install = [...INSTALL.filter((flag) => flag !== '--ignore-scripts'), `git+${pathToFileURL(snapshot)}`]
   await succeeds(run('npm', install, { cwd, hangMs: 3 * LONG.hangMs }))
-  // Equal declarations need no second comparison with those of the releases.
-  const declarations = (project: string) =>
-    Object.entries(filesIn(join(project, 'node_modules/faultline/dist'))).filter(([file]) => file.endsWith('.d.ts'))
-  expect(declarations(cwd).map(([file]) => file)).toContain('index.d.ts')
-  expect(declarations(cwd)).toEqual(declarations(empty))
+  // Equal files need no second comparison with the releases.
+  const [fromGit, fromTarball] = [cwd, empty].map((project) => filesIn(join(project, 'node_modules/faultline')))
+  expect(Object.keys(fromGit!)).toContain('dist/index.d.ts')
+  expect(Object.keys({ ...fromGit, ...fromTarball }).filter((file) => fromGit![file] !== fromTarball![file])).toEqual(
+    [],
+  )
   await succeeds(sh(cwd, 'npx faultline list wallet'))
-  return cwd
-}
+})
 
 describeTsxScripts(empty)
-describeReleases('compatibility, installed from a tarball', async () => empty)
-describeReleases('compatibility, installed from a git URL', installFromGit)
+describeReleases('compatibility, installed from a tarball', empty)
 
 test('the package has the sources of models, their properties and examples, and no tests', () => {
   const files = Object.keys(filesIn(join(empty, 'node_modules/faultline')))
@@ -191,7 +190,9 @@ ${last}
   for (const name of ['right.ts', 'wrong.ts']) rmSync(join(app, name))
 })
 
-test('TypeScript 5.6 accepts all declarations without skipLibCheck, and they keep compatibility with each release', async () => {
+test('TypeScript 5.6 accepts all declarations without skipLibCheck, and they keep compatibility with each release', {
+  tags: ['commit'],
+}, async () => {
   const old = join(top, 'old')
   mkdirSync(old)
   writeFileSync(join(old, 'package.json'), '{"name":"old","private":true}')
