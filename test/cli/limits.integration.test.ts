@@ -71,11 +71,7 @@ test('a long check stopped by Ctrl-C or a time limit prints its partial results 
   const cwd = folder()
   const many = '--runs 100000000'
   const [interrupted, outOfTime] = await Promise.all([
-    endless(`telling ${many}`, {
-      cwd,
-      // Long enough for at least one batch of runs to finish.
-      meanwhile: (child) => void child.stderr!.once('data', () => setTimeout(() => child.kill('SIGINT'), 1_500)),
-    }),
+    endless(`telling ${many}`, { cwd, meanwhile: interrupt }),
     faultline(`check two-phase-commit/impatient-participant ${many} --workers 1 --json --time-limit 7s --out limited`, {
       cwd,
     }),
@@ -119,8 +115,11 @@ test.each([1, 2])(
 test('a second Ctrl-C exits immediately, without results', async () => {
   const ended = await endless('shrinking --runs 50', {
     meanwhile: (child) => {
-      interrupt(child)
-      child.stderr!.once('data', () => setTimeout(() => child.kill('SIGINT'), 200))
+      // Two signals that arrive before the process runs again count as one, so the key is held down.
+      child.stderr!.once('data', () => {
+        const timer = setInterval(() => child.kill('SIGINT'), 50)
+        child.once('exit', () => clearInterval(timer))
+      })
     },
   })
   expect(ended).toMatchObject({ code: 130, stdout: '' })

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { quote } from 'shell-quote'
 import { expect, onTestFinished } from 'vitest'
 import { V8_FLAGS } from '../v8-flags.js'
 
@@ -32,11 +33,28 @@ export interface RunOptions {
   /** Called with the process as it starts, to send it signals. */
   readonly meanwhile?: (child: ChildProcess) => void
   readonly hangMs?: number
+  /** Otherwise one fails the test, whatever the exit code. */
+  readonly expectsInternalError?: boolean
 }
+
+const INTERNAL_ERROR = /internal error, please report it|because\s+of\s+an\s+internal\s+error/
+
+function rejectInternalError(ended: Ended, isExpected = false): Ended {
+  if (!isExpected) expect(ended.stderr + ended.stdout).not.toMatch(INTERNAL_ERROR)
+  return ended
+}
+
+const CLOCK = fileURLToPath(new URL('./load-independent-clock.cjs', import.meta.url))
+
+/** Node's flags for a command line of Faultline. */
+export const nodeFlagsFor = (line: string): string[] => [
+  ...V8_FLAGS,
+  ...(/--(time-limit|fuzz)\b/.test(line) ? ['--require', CLOCK] : []),
+]
 
 /** Runs `faultline` with these arguments, given as a list or as one string without quotes. */
 export function faultline(args: string | readonly string[], options: RunOptions = {}): Promise<Ended> {
-  return run(process.execPath, [...V8_FLAGS, MAIN, ...words(args)], options)
+  return run(process.execPath, [...nodeFlagsFor(words(args).join(' ')), MAIN, ...words(args)], options)
 }
 
 const words = (args: string | readonly string[]): readonly string[] =>
@@ -58,7 +76,7 @@ export function quickly(
   // esbuild keeps the working directory in which it was loaded, so load it in one that is never removed.
   lastCall ??= import('esbuild')
   // Calls are serialised because they change the working directory.
-  const call = lastCall.then(() => callMain(words(args), cwd))
+  const call = lastCall.then(() => callMain(words(args), cwd)).then(rejectInternalError)
   lastCall = call.catch(() => {})
   return call
 }
@@ -91,7 +109,7 @@ async function callMain(argv: readonly string[], cwd: string): Promise<Ended> {
 
 /** Runs a shell command line in which `faultline` is the command under test. */
 export function shell(command: string, options: RunOptions = {}): Promise<Ended> {
-  const defined = `faultline() { "${process.execPath}" ${V8_FLAGS.join(' ')} "${MAIN}" "$@"; }; ${command}`
+  const defined = `faultline() { ${quote([process.execPath, ...nodeFlagsFor(command), MAIN])} "$@"; }; ${command}`
   return run('bash', ['-c', defined], options)
 }
 
@@ -109,13 +127,13 @@ export function run(command: string, args: readonly string[], options: RunOption
     stderr += text
   })
   meanwhile(child)
-  return new Promise((settle, reject) => {
+  return new Promise<Ended>((settle, reject) => {
     child.on('error', reject)
     child.on('close', (code, signal) => {
       clearTimeout(hang)
       settle({ code, signal, stdout, stderr, seconds: (performance.now() - begin) / 1000 })
     })
-  })
+  }).then((ended) => rejectInternalError(ended, options.expectsInternalError))
 }
 
 /** Creates an empty folder that is removed when the test ends. */

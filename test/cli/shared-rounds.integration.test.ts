@@ -85,7 +85,6 @@ test(
       expect(ended.stderr).toBe('')
       return contract<{ files: { verdict: string; reason: string }[] }>(ended, 'history').files[0]!
     }
-    // The first run ends early, so the second has the machine to itself for half its time.
     const [good, bad] = await Promise.all([judged(5), judged(10, 2)])
     expect(good).toMatchObject({ verdict: 'unknown', reason: expect.stringMatching(/^time limit of 5 s reached: /) })
     expect(bad).toMatchObject({ verdict: 'invalid', reason: expect.stringContaining('of key 2 ') })

@@ -47,7 +47,9 @@ test('an error shows its line in the model file, and source-mapped internal fram
 test('an internal error is source-mapped even without --verbose', async () => {
   const broken = 'data:text/javascript,process.stdout.write = () => { throw new TypeError("no output") }'
   const main = join(REPOSITORY, 'dist/cli/main.js')
-  const { code, stderr } = await run(process.execPath, ['--import', broken, main, 'list', 'raft'])
+  const { code, stderr } = await run(process.execPath, ['--import', broken, main, 'list', 'raft'], {
+    expectsInternalError: true,
+  })
   expect(code).toBe(255)
   expect(stderr).toMatch(/^internal error, please report it: TypeError: no output\n/)
   expect(stderr).toMatch(

@@ -77,7 +77,7 @@ test(
   async () => {
     const cwd = folder()
     const [all, list] = await Promise.all([
-      quickly('check --runs 1 --depth 20 --json', { cwd }),
+      quickly('check --runs 1 --depth 20 --states 0 --json', { cwd }),
       quickly('list --json'),
     ])
     const output = JSON.parse(all.stdout) as CheckOutput

@@ -21,8 +21,11 @@ export const telling = suite(pingWith('telling'), [
   always('fewer than two pings arrive', ({ nodes }) => nodes.b[0]!.pings < 2),
   sometimes('three pings arrive', ({ nodes }) => nodes.b[0]!.pings === 3),
   always('fewer than nine pings arrive', ({ nodes }) => {
-    if (!hasSignalled) console.error('under way')
-    hasSignalled = true
+    // The run that gets here decides the other properties, and Ctrl-C keeps the runs that have begun.
+    if (!hasSignalled && nodes.b[0]!.pings === 3) {
+      console.error('under way')
+      hasSignalled = true
+    }
     return nodes.b[0]!.pings < 9
   }),
 ])

@@ -1,4 +1,4 @@
-/** Published bugs of real libraries and the bugs of the examples, through the command line with its default options. */
+/** Published bugs of real libraries and the bugs of the examples, through the command line. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { REPOSITORY } from '../../cli/docs-project.js'
@@ -6,14 +6,16 @@ import { faultline } from '../../cli/run.js'
 import { programPath } from '../sandbox-driver.js'
 
 const SLOW = { hangMs: 290_000 }
+/** These bugs show in an early run. One bug and the fix are checked with the default options. */
+const UNTIL_FOUND = ['--bail', '--states', '0']
 
 test.each([
-  ['graphile-worker', 1, /addJob returns a job +always +violated/],
-  ['knex', 1, /there is one lock row +always +violated/],
-  ['pg-boss-old', 1, /a queued job can be fetched +always +violated/],
-  ['pg-boss-fixed', 0, /a queued job can be fetched +always +passed 100 runs/],
-] as const)('%s exits with %i', async (name, code, verdict) => {
-  const ended = await faultline(['check', programPath(`published/${name}.check.mjs`)], SLOW)
+  ['graphile-worker', 1, /addJob returns a job +always +violated/, UNTIL_FOUND],
+  ['knex', 1, /there is one lock row +always +violated/, []],
+  ['pg-boss-old', 1, /a queued job can be fetched +always +violated/, UNTIL_FOUND],
+  ['pg-boss-fixed', 0, /a queued job can be fetched +always +passed 100 runs/, []],
+] as const)('%s exits with %i', async (name, code, verdict, flags) => {
+  const ended = await faultline(['check', programPath(`published/${name}.check.mjs`), ...flags], SLOW)
   expect(ended.stdout, ended.stderr).toMatch(verdict)
   expect(ended.code).toBe(code)
 })
@@ -23,7 +25,7 @@ test.each([
   ['idempotency', /commit .*idempotency\.ts:\d+\n(.*\n)*.*FAULT app: its connection 1 to db breaks/],
 ] as const)('the example %s has its bug, and its fix is proved', async (name, counterexample) => {
   const file = join(REPOSITORY, `examples/databases/${name}.check.ts`)
-  expect((await faultline(['check', file, '--config', 'buggy'], SLOW)).stdout).toMatch(counterexample)
+  expect((await faultline(['check', file, '--config', 'buggy', '--bail'], SLOW)).stdout).toMatch(counterexample)
   const proof = await faultline(['exhaust', file, '--config', 'fixed'], SLOW)
   expect(proof.stdout).toContain(' · every reachable state · ')
   expect(proof.code).toBe(0)
