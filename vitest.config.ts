@@ -2,37 +2,34 @@ import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Plugin } from 'vitest/config'
-import { globsOf } from './test/areas.js'
 import { boundImports } from './test/bound-imports.js'
-import { GroupSequencer, groupedForks } from './test/scheduling.js'
+import { listTestFiles } from './test/tiers/areas.js'
+import { readCosts } from './test/tiers/costs.js'
+import { GroupSequencer, groupedForks } from './test/tiers/scheduling.js'
+import { TEST_TAGS, TestSelection } from './test/tiers/selection.js'
 import { V8_FLAGS } from './test/v8-flags.js'
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 const paths: Record<string, [string]> = JSON.parse(readFileSync(at('tsconfig.json'), 'utf8')).compilerOptions.paths
 
-const INTEGRATION = '*.integration.test.ts'
-
-/** The modes `unit` and `integration` select one tier. Any other mode includes both, so `vitest run FILE` finds any file. */
-function filesOf(mode: string): { include: string[]; exclude: string[] } {
-  const { include, exclude } = globsOf(
-    process.env.FAULTLINE_TEST_AREA,
-    mode === 'integration' ? INTEGRATION : '*.test.ts',
-  )
-  const otherTier = mode === 'unit' ? [`**/${INTEGRATION}`] : []
+function selectTests(mode: string) {
+  const { FAULTLINE_TEST_AREA: area, FAULTLINE_TEST_SLICE: slice } = process.env
+  const selection = new TestSelection({ mode, area, slice }, readCosts())
   return {
-    include,
-    exclude: [
-      'node_modules/**',
-      'dist/**',
-      'dist-*/**',
-      'site/{node_modules,dist,dist-*}/**',
-      ...otherTier,
-      ...exclude,
-    ],
+    include: listTestFiles().filter((file) => selection.loads(file)),
+    tags: TEST_TAGS,
+    ...(selection.tagsFilter && { tagsFilter: [selection.tagsFilter] }),
+    runner: './test/tiers/runner.ts',
+    env: {
+      FAULTLINE_TEST_SELECTION: JSON.stringify(selection.options),
+      // On a busy machine, any command may become long enough to log its progress.
+      FAULTLINE_PROGRESS_SECONDS: '0',
+      ...(mode === 'thorough' && { FAULTLINE_THOROUGH: '1', FAULTLINE_LARGE: '1' }),
+    },
   }
 }
 
-/** The mode is part of the key of Vitest's module cache. Here it only selects files, so the tiers can share the cache. */
+/** The mode is part of the key of Vitest's module cache. Here it only selects tests, so the tiers can share the cache. */
 const sharedCache: Plugin = {
   name: 'shared-cache',
   configResolved: (config) => void Object.assign(config, { mode: 'test' }),
@@ -48,7 +45,7 @@ export default defineConfig(({ mode }) => ({
     })),
   },
   test: {
-    ...filesOf(mode),
+    ...selectTests(mode),
     // Reloading the protocols and checkers for each file would take longer than most tests.
     isolate: false,
     pool: groupedForks,
@@ -57,13 +54,9 @@ export default defineConfig(({ mode }) => ({
     setupFiles: ['test/setup.ts'],
     testTimeout: mode === 'thorough' ? 3_600_000 : 300_000,
     hookTimeout: 300_000,
-    // On a busy machine, any command may become long enough to log its progress.
-    env: {
-      FAULTLINE_PROGRESS_SECONDS: '0',
-      ...(mode === 'thorough' && { FAULTLINE_THOROUGH: '1', FAULTLINE_LARGE: '1' }),
-    },
-    // Unit tests are CPU-bound. Integration tests often wait for other processes, which need cores of their own.
-    maxWorkers: mode === 'unit' ? Math.min(availableParallelism(), 6) : 3,
+    experimental: { fsModuleCache: true },
+    // Quick tests are CPU-bound. Integration tests often wait for other processes, which need cores of their own.
+    maxWorkers: mode === 'quick' ? Math.min(availableParallelism(), 6) : 3,
     execArgv: mode === 'thorough' ? [] : [...V8_FLAGS],
   },
 }))

@@ -1,20 +1,38 @@
-/** After the results, records the duration of each test file and reports missing conformance data. */
-import { appendFileSync } from 'node:fs'
-import type { TestProject, Vitest } from 'vitest/node'
+/** After the results, records the costs or lists the tests that have outgrown their tier, and says what did not run. */
+import type { RunnerTestFile } from 'vitest'
+import type { TestProject } from 'vitest/node'
 import { isDataAbsent, NO_DATA_NOTICE } from './conformance/data.js'
+import { listTestFiles } from './tiers/areas.js'
+import { readCosts, testKey, writeCosts } from './tiers/costs.js'
+import { hasOutgrownTier, measuredTests, updatedCosts } from './tiers/measurements.js'
 
-export function setup({ vitest }: TestProject): () => void {
+export function setup({ vitest, config }: TestProject): () => void {
+  const { mode } = JSON.parse(config.env.FAULTLINE_TEST_SELECTION!)
   return () => {
-    const durationsFile = process.env.FAULTLINE_TEST_DURATIONS
-    if (durationsFile) appendFileSync(durationsFile, durationLines(vitest).join(''))
-    const neededData = vitest.state.getFilepaths().some((path) => path.includes('/test/conformance/'))
+    const files = vitest.state.getFiles()
+    if (mode === 'record') recordCosts(files)
+    else if (mode !== 'thorough') listOutgrown(files)
+    if (mode === 'quick' || mode === 'commit')
+      console.log('Tests of other tiers count as skipped. `bash .ci/run --full` runs all tiers.')
+    const neededData = files.some(({ name }) => name.startsWith('test/conformance/'))
     if (neededData && isDataAbsent) console.error(`\nINCOMPLETE. ${NO_DATA_NOTICE}\n`)
   }
 }
 
-/** Seconds, a tab and the path. The time includes loading the file, during which some files plan their cases. */
-const durationLines = ({ state }: Vitest): string[] =>
-  state.getTestModules().map((module) => {
-    const { collectDuration, duration } = module.diagnostic()
-    return `${((collectDuration + duration) / 1000).toFixed(1)}\t${module.relativeModuleId}\n`
-  })
+function recordCosts(files: readonly RunnerTestFile[]): void {
+  const existing = new Set(listTestFiles())
+  const costs = Object.fromEntries(Object.entries(readCosts()).filter(([name]) => existing.has(name)))
+  for (const file of files.filter(({ result, tasks }) => result?.state !== 'skip' && tasks.length > 0))
+    costs[file.name] = updatedCosts(file.name, measuredTests(file), costs[file.name])
+  writeCosts(costs)
+}
+
+function listOutgrown(files: readonly RunnerTestFile[]): void {
+  const outgrown = files.flatMap(measuredTests).filter(hasOutgrownTier)
+  if (outgrown.length === 0) return
+  console.log(
+    'These tests have outgrown their tier. Make them cheaper, or defer them with `npm run test:record -- FILE`:',
+  )
+  for (const { test, seconds } of outgrown.sort((a, b) => b.seconds - a.seconds))
+    console.log(`  ${seconds.toFixed(1)} CPU s, ${test.tags![0]}: ${test.file.name} > ${testKey(test.fullTestName)}`)
+}

@@ -4,7 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 /** Top-level entries that do not affect the build. */
-const OTHERS = /^(node_modules|dist.*|test|docs|site|history|faultline-traces|.*\.(tgz|md|html)|\..*)$/
+const OTHERS =
+  /^(node_modules|dist.*|test|docs|site|history|faultline-traces|vitest\.config\.ts|.*\.(tgz|md|html)|\..*)$/
+
+/** The tests of the project templates are copied into the build. */
+const isTest = (path) => /\.test(-d)?\.tsx?$|\.snap$/.test(path) && !/^cli.init.template/.test(path)
 
 export function digestOfSources(root) {
   const digest = createHash('sha256').update(process.version)
@@ -15,7 +19,8 @@ export function digestOfSources(root) {
       : [entry]
     return below.filter((each) => each.isFile()).map((each) => join(each.parentPath, each.name))
   })
-  for (const file of files.sort()) digest.update(`\n${relative(root, file)}\n`).update(readFileSync(file))
+  for (const file of files.filter((each) => !isTest(relative(root, each))).sort())
+    digest.update(`\n${relative(root, file)}\n`).update(readFileSync(file))
   return digest.digest('hex')
 }
 

@@ -9,14 +9,14 @@ permissions:
   contents: read
 jobs:
   areas:
-    # Every case of the subsampled tests, larger random inputs and the long proofs. Without the conformance data.
+    # All tiers, with every case of the subsampled tests, larger random inputs and the long proofs. Without the conformance data.
     name: ${{ matrix.area }}
     runs-on: ubuntu-latest
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
-        area: [package, pages, real-code, real-systems, catalogue, searches, commands]
+        area: [static, package, pages, real-code, real-systems, catalogue, searches, commands]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

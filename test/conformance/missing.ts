@@ -7,6 +7,6 @@ export function reportMissing(folder = ''): void {
   if (isDataAbsent) test.skip(NO_DATA_NOTICE)
   else
     test('the conformance data is complete', () => {
-      throw new Error(`expected public histories at ${join(data, folder)}, got none; check FAULTLINE_CONFORMANCE_DATA`)
+      throw new Error(`expected conformance data at ${join(data, folder)}, got none; check FAULTLINE_CONFORMANCE_DATA`)
     })
 }

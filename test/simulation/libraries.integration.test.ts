@@ -52,7 +52,9 @@ describe('published bugs are found, and absent from a fixed version', () => {
     const old = { ...alias, 'redis-semaphore': 'redis-semaphore-old' }
     const { traces } = search('redis-semaphore', { ...redisScenario, alias: old })
     expect(drawTrace(traces[UNCAUGHT]!)).toContain('Error: Lost mutex')
-    expectProof(search('redis-semaphore', { ...redisScenario, alias }))
+    expectProof(
+      search('redis-semaphore', { ...redisScenario, alias: { ...alias, 'redis-semaphore': 'redis-semaphore-fixed' } }),
+    )
   })
 
   test('the real ioredis loads, and is refused when it connects', async () => {

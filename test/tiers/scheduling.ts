@@ -12,57 +12,16 @@ import {
   type TestSpecification,
   type WorkerRequest,
 } from 'vitest/node'
+import { fileSeconds, readCosts } from './costs.js'
+import { isIntegrationFile } from './tiers.js'
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url))
-const SUFFIX = '.integration.test.ts'
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const LONG_SECONDS_MIN = 25
 
-/** Files that compute for over ten seconds in their worker, or take about a minute in all. */
-export const LONG_FILES = [
-  'test/package/package',
-  // These use one thread and have no short timeouts, which suits the many processes of the package's tests.
-  'test/cli/claims',
-  'properties/catalogue-tests/remedies',
-  'test/soundness/progress',
-  'test/soundness/check-laws',
-  'test/cli/copied-models',
-  'test/cli/raft-guide',
-  'test/cli/rounds',
-  'test/cli/systems-sensitivity',
-  'test/cli/claims-safeguards',
-  'test/cli/sizes',
-  'test/cli/systems-workloads',
-  'properties/catalogue-tests/scenarios',
-  'test/progress/progress',
-  'properties/raft/suite',
-  'test/cli/verdicts',
-  'properties/kafka-replication/suite',
-  'explore/sample/counterexample',
-  'properties/raft-combined/combinations',
-  'properties/raft-combined/suite',
-  'explore/exhaust/agreement',
-  'explore/engine/cluster/model',
-  'systems/audit/command/decide',
-  'test/steps/protocols',
-  'explore/exhaust/long-proofs',
-  // These mostly wait for other processes.
-  'test/simulation/postgres/published-bugs',
-  'test/simulation/frameworks',
-  'test/libraries/published',
-  'test/libraries/locks',
-  'test/simulation/serial/postgres',
-  'test/package/pnpm-commonjs',
-  'test/cli/docs',
-  'test/cli/tutorial',
-  'test/implementation/libraries',
-  'test/cli/mutate-catalogue',
-  'test/cli/whole-catalogue',
-  'test/cli/mutate',
-  'test/cli/shards',
-  'test/implementation/supported-properties',
-  'test/cli/init-service',
-  'test/cli/long-checks',
-  'test/loader/projects',
-].map((name) => name + SUFFIX)
+const LONG_FILES = Object.entries(readCosts())
+  .filter(([, costs]) => fileSeconds(costs) >= LONG_SECONDS_MIN)
+  .sort(([, a], [, b]) => fileSeconds(b) - fileSeconds(a))
+  .map(([file]) => file)
 
 const SHARED_GROUPS = [
   // A page is built with V8's inspector, which visits every script of its process.
@@ -75,7 +34,7 @@ const DEFAULT_GROUP = LONG_FILES.length + SHARED_GROUPS.length
 /** Groups start in the order of their numbers. A worker runs the files of only one group. */
 function groupOf(file: string): number {
   const path = relative(ROOT, file).replaceAll(sep, '/')
-  if (!path.endsWith(SUFFIX)) return DEFAULT_GROUP
+  if (!isIntegrationFile(path)) return DEFAULT_GROUP + 1
   if (LONG_FILES.includes(path)) return LONG_FILES.indexOf(path)
   const shared = SHARED_GROUPS.findIndex((pattern) => pattern.test(path))
   return shared < 0 ? DEFAULT_GROUP : LONG_FILES.length + shared

@@ -1,0 +1,19 @@
+/** Models as users write them, each with its right answer. */
+import { testCases } from './cases.js'
+
+const SUBJECTS = [
+  'catalogue',
+  'causes',
+  'deep',
+  'evidence',
+  'models',
+  'own-models',
+  'projects',
+  'raft',
+  'scenarios',
+  'steps',
+  'variants',
+  'verdicts',
+]
+
+for (const subject of SUBJECTS) testCases(`inputs-${subject}`)

@@ -1,0 +1,19 @@
+/** Histories, configurations, libraries and services as users bring them, each with its right answer. */
+import { testCases } from './cases.js'
+
+const SUBJECTS = [
+  'audit',
+  'deployments',
+  'hermitage',
+  'http',
+  'libraries',
+  'predicates',
+  'recordings',
+  'serial',
+  'servers',
+  'services',
+]
+
+for (const inputs of ['inputs', ...SUBJECTS.map((subject) => `inputs-${subject}`)])
+  testCases(inputs, { tags: ['slow'] })
+testCases('inputs-outside', { only: ['migration-uses-app-connection'], tags: ['commit'] })
