@@ -3,6 +3,7 @@
 import { relative } from 'node:path'
 import { expect } from 'vitest'
 import { isAssertionsProperty } from '../properties/internal.js'
+import { editOfTrace } from '../runner/causes/index.js'
 import {
   CHECK_OPTIONS,
   type CheckedProperty,
@@ -36,7 +37,7 @@ export async function assertAsExpected(outcome: TargetOutcome, name: string, set
   const wanted = property.expected === 'refuted' ? 'invalid' : 'valid'
   const trace = outcome.counterexamples.get(name)
   if (trace !== undefined && wanted === 'valid') {
-    const diagram = diagramOf(outcome, name, settings)
+    const diagram = await diagramOf(outcome, name, settings)
     const later = error === undefined ? '' : `\nA later error stopped the check: ${error.message}\n`
     expect.fail(`\n${diagram}\nagain: ${await reproduceCommand(outcome, property, settings)}\n${later}`)
   }
@@ -56,7 +57,9 @@ export async function assertScenarios(run: VaryRun, settings: SuiteSettings): Pr
   const { target, summary, failure } = run.outcomes[0]!
   if (failure !== undefined) {
     const { outcome } = failure
-    const diagrams = [...(outcome?.counterexamples.keys() ?? [])].map((name) => diagramOf(outcome!, name, settings))
+    const diagrams = await Promise.all(
+      [...(outcome?.counterexamples.keys() ?? [])].map((name) => diagramOf(outcome!, name, settings)),
+    )
     const command = await checkCommandOn(target, scenarioFlags(failure, run.context))
     const scenario = `scenario: ${JSON.stringify(failure.result.scenario)}`
     expect.fail(['', ...diagrams, scenarioFailureText(failure), scenario, `again: ${command}`, ''].join('\n'))
@@ -66,14 +69,15 @@ export async function assertScenarios(run: VaryRun, settings: SuiteSettings): Pr
   expect(run.summary.verdict, `${summary.reason} (${scenarioCountsText(summary)}${rejection})`).toBe('valid')
 }
 
-function diagramOf(
+async function diagramOf(
   { target, counterexamples, advice }: TargetOutcome,
   name: string,
   { verbose }: SuiteSettings,
-): string {
+): Promise<string> {
   const trace = counterexamples.get(name)!
   const rendering = { ...PLAIN_RENDERING, summary: verbose ? undefined : SUMMARY }
-  return renderTrace(trace, rendering, counterexampleNotes(target, trace, advice?.get(name)))
+  const code = { steps: [], edit: await editOfTrace(target, trace) }
+  return renderTrace({ ...trace, code }, rendering, counterexampleNotes(target, trace, advice?.get(name)))
 }
 
 function reproduceCommand(

@@ -29,3 +29,4 @@ export {
 export { DEPTH_DEFAULT, type ScheduleOptions, Schedules, schedules } from './sample/schedules.js'
 export { buildWitness } from './sample/witness.js'
 export { isSimplerVerified } from './simplification.js'
+export { replayWitness, type StoredWitness, toStoredWitness } from './stored-witness.js'

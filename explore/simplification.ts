@@ -1,5 +1,6 @@
 /** Decides how far the setting of a counterexample may shrink without changing what its property means. */
 import { type AnyProtocol, isDerived, isShipped, predicateOf } from '../kernel/index.js'
+import { isSimplifiable } from '../kernel/internal.js'
 import type { AnyProperty } from '../properties/index.js'
 
 /**
@@ -19,6 +20,8 @@ export function simplerDeclarationFor(
 ): AnyProtocol['definition']['simpler'] {
   const { simpler } = protocol.definition
   // A history checker takes the actual operations into account.
-  if (property.kind === 'history' || isShipped(predicateOf(property))) return simpler
-  return simpler?.catalogueOnly || (isDerived(protocol) && property.kind === 'finally') ? undefined : simpler
+  if (property.kind === 'history' || isSimplifiable(predicateOf(property))) return simpler
+  return simpler?.listedOnly || simpler?.catalogueOnly || (isDerived(protocol) && property.kind === 'finally')
+    ? undefined
+    : simpler
 }

@@ -2,6 +2,7 @@
 export { findUnknownName } from './event-names.js'
 export { guardDate } from './guards/ambient.js'
 export { findOutermostCaller } from './guards/location.js'
+export { baseOf, isSimplifiable, markSimplifiable } from './provenance.js'
 export { VIEW_SOURCE } from './runtime.js'
 export { describeBusyRun } from './system/busy.js'
 export { ALTERNATIVES_MAX } from './system/calls.js'

@@ -10,8 +10,8 @@ import type { ReleasedRunningMachine } from './machine/released-types.js'
 import type { RunningMachine } from './machine/running-machine.js'
 import type { ModelKind } from './model-kind.js'
 import { exposeProtocol, type OriginalProtocol, type ReuseWords, reuseWords } from './original.js'
-import { checkProtocol, ROLE_OPTIONS } from './protocol-options.js'
-import { markExtended, registerRoles } from './provenance.js'
+import { checkProtocol, ROLE_OPTIONS, warnOfReplacedDurable } from './protocol-options.js'
+import { markExtended, registerRoles, registerVariant } from './provenance.js'
 import type { ProtocolRuntime } from './runtime.js'
 import type { Json } from './value/json.js'
 import { type ErasedPatch, patchProtocol } from './variant.js'
@@ -171,7 +171,9 @@ export interface Simpler<Config> {
    * become equal.
    */
   readonly operations?: 'optional' | 'independent'
-  /** Set by shipped models: the above holds for shipped properties and history checkers only. */
+  /** The above holds only for history checkers, and for the properties that a suite lists as `simplifiable`. */
+  readonly listedOnly?: true
+  /** @deprecated Use `listedOnly`. */
   readonly catalogueOnly?: true
 }
 
@@ -192,6 +194,8 @@ export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V
    * has no expectation in them.
    */
   readonly addedConfigs?: Readonly<Record<string, object>>
+  /** Those of `configs` that are too large for a proof. A check of the whole suite spends little of its budget on searching them. */
+  readonly sampledConfigs?: Readonly<Record<string, object>>
   /** The meaning and allowed values of each configuration field. Default: any value. */
   readonly fields?: Described
   /** Validates the combination of fields. Returns a problem in the form `expected …, got …`, if any. */
@@ -243,6 +247,7 @@ export interface ErasedProtocol {
   readonly cluster: ErasedFunction
   readonly configs: Readonly<Record<string, object>>
   readonly addedConfigs?: Readonly<Record<string, object>>
+  readonly sampledConfigs?: Readonly<Record<string, object>>
   readonly fields?: Readonly<Record<string, AnyField>>
   readonly conflict?: (config: never) => string | undefined
   readonly workload: ErasedFunction
@@ -357,6 +362,7 @@ export function vocabulary<V extends VocabularyShape>(): Words<V> {
       }
       return markExtended(
         declaration.attachTo({ definition: { ...definition, ...(more as Partial<ErasedRole>), ...tables } }),
+        base,
       )
     },
     protocol: (definition) => {
@@ -373,6 +379,7 @@ export function vocabulary<V extends VocabularyShape>(): Words<V> {
         variant: name,
         definition: definition as unknown as typeof base.definition,
       })
+      registerVariant(made as unknown as AnyProtocol, base as unknown as AnyProtocol)
       return announce('variant', words.variant, made)
     },
   }
@@ -385,12 +392,4 @@ export function vocabulary<V extends VocabularyShape>(): Words<V> {
  */
 export function vocabularyOf<V extends VocabularyShape, R extends Roles<V>, O>(_of: Protocol<V, R, O>): Words<V> {
   return vocabulary<V>()
-}
-
-/** A list that adds fields and omits inherited ones was probably meant to be appended to the base's. */
-function warnOfReplacedDurable(declaration: Declaration, base: readonly string[], given: readonly string[]): void {
-  const dropped = base.filter((field) => !given.includes(field))
-  if (dropped.length === 0 || given.every((field) => base.includes(field))) return
-  const message = `extend: durable replaces the base role's list, so a crash now loses ${dropped.join(', ')}; list them too to keep them`
-  declaration.warn('replaced-durable', message)
 }

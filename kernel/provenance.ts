@@ -3,9 +3,13 @@ import type { AnyProtocol, ErasedProtocol } from './protocol.js'
 
 /** The first protocol that used each role; `null` for a role made by `extend`. */
 const owners = new WeakMap<object, ErasedProtocol | null>()
+const extendedRoles = new WeakMap<object, object>()
+const variantBases = new WeakMap<ErasedProtocol, AnyProtocol>()
 const shipped = new WeakSet<object>()
+const simplifiable = new WeakSet<object>()
 
-export function markExtended<Role extends object>(role: Role): Role {
+export function markExtended<Role extends object>(role: Role, base?: object): Role {
+  if (base !== undefined) extendedRoles.set(role, base)
   owners.set(role, null)
   return role
 }
@@ -23,10 +27,36 @@ export function isDerived({ variant, definition }: AnyProtocol, roleName?: strin
   return variant !== null || roles.some((role) => owners.has(role) && owners.get(role) !== definition)
 }
 
+export function registerVariant({ definition }: AnyProtocol, base: AnyProtocol): void {
+  variantBases.set(definition, base)
+}
+
+const firstOwnerOf = (role: object): ErasedProtocol | undefined =>
+  extendedRoles.has(role) ? firstOwnerOf(extendedRoles.get(role)!) : (owners.get(role) ?? undefined)
+
+/** The protocol that this one varies, or whose roles it reuses or extends. */
+export function baseOf({ definition }: AnyProtocol): AnyProtocol | undefined {
+  const owner = Object.values(definition.roles)
+    .map(firstOwnerOf)
+    .find((each) => each !== undefined && each !== definition)
+  return variantBases.get(definition) ?? (owner && { name: owner.name, variant: null, definition: owner })
+}
+
+/** The permission belongs to the predicate, so a property keeps it in another suite, and loses it with another predicate. */
+export function markSimplifiable(predicates: readonly object[]): void {
+  for (const predicate of predicates) simplifiable.add(predicate)
+}
+
+export const isSimplifiable = (predicate: object): boolean => simplifiable.has(predicate)
+
 export function markShipped(...parts: readonly object[]): void {
   for (const part of parts) shipped.add(part)
 }
 
+/**
+ * Whether a protocol or predicate is Faultline's own code. That may save a verification which Faultline's tests have made, or a
+ * hint which only an author could act on. Whatever else a check depends on must be declared, so that a copy keeps it.
+ */
 export const isShipped = (part: object): boolean => shipped.has(part)
 
 /** Identifies a property across the copies that suites make of it. */

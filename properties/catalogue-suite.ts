@@ -42,7 +42,7 @@ export function catalogueSuite<V extends VocabularyShape, R extends Roles<V>, O>
   properties: readonly Property<ViewOf<Protocol<V, R, O>>>[],
   options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> & { readonly summary: string },
 ): Suite {
-  const made = suite(protocol, properties, options)
+  const made = suite(protocol, properties, { ...options, simplifiable: properties.map(({ name }) => name) })
   markShipped(made.protocol, ...made.variants.map((bug) => bug.protocol), ...made.properties.map(predicateOf))
   return { ...addRecords(made), variants: made.variants.map(addRecords), file: fileCalling(catalogueSuite) }
 }

@@ -3,8 +3,9 @@
 export { isProvedByDeclaredSearch, recordedProofOf } from './catalogue-suite.js'
 export { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from './kinds/assertions.js'
 export { fileCalling } from './kinds/caller.js'
-export { isAddedConfig, nameOfConfig } from './kinds/conditions.js'
+export { isSampledConfig, nameOfConfig } from './kinds/conditions.js'
 export { type Exhaustive, exhaustiveSystem, type SearchCounts } from './kinds/exhaustive.js'
+export { type Expected, type ExpectedOutcome, expectedReason, HOLDS, requiredOutcome } from './kinds/expectation.js'
 export type { Fairness, LivenessKind, LivenessProperty, RelativeView } from './kinds/liveness.js'
 export { ofMachine, propertyFor, suiteOf } from './kinds/machine-protocol.js'
 export { UnorderedValues } from './kinds/node-steps.js'
@@ -15,7 +16,6 @@ export type { Expectation, PropertyKind, StateProperty } from './kinds/property.
 export type { Remedies, Remedy, RemedyOptions } from './kinds/remedy.js'
 export type { AnyStepProperty, GeneralStepRule, NodeStepRule, RefinementRule } from './kinds/step.js'
 export {
-  type Expected,
   exhaustiveExpectation,
   exhaustiveProperties,
   expectationIn,

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { protocolChecker } from '../explore/model/protocol-instance.js'
 import { propertiesFor, type Suite } from '../properties/index.js'
+import { requiredOutcome } from '../properties/internal.js'
 import { expectationIn } from '../properties/kinds/suite.js'
 import { configurations } from './configurations.js'
 import { describeSuite, expected, type SuiteTraits, sample } from './sampling.js'
@@ -21,7 +22,7 @@ function expectAsDeclared(suite: Suite, config: object, limits: { states?: numbe
     const { length, undecided } = findings.find((finding) => finding.property === property.name)!
     if (end === 'states' && length === undefined) continue
     const found = undecided ?? ((length === undefined) === (property.kind === 'sometimes') ? 'refuted' : 'holds')
-    const declared = expectationIn(suite, property, config)?.expected
+    const declared = requiredOutcome(expectationIn(suite, property, config))
     expect(declared ? [declared] : ['holds', 'refuted'], `${property.name}, in ${JSON.stringify(config)}`).toContain(
       found,
     )
@@ -36,7 +37,7 @@ function expectAsDeclared(suite: Suite, config: object, limits: { states?: numbe
 export function describeDecided(suite: Suite, traits?: SuiteTraits): void {
   const { protocol } = suite
   describe(`${protocol.name}, in every state`, () => {
-    const general = Object.keys(protocol.definition.addedConfigs ?? {})
+    const general = Object.keys(protocol.definition.sampledConfigs ?? {})
     const small = Object.entries(protocol.definition.configs).filter(([name]) => !general.includes(name))
     it.each(small)('%s is as declared', (_, config) => expect(expectAsDeclared(suite, config)).toBe(true))
 

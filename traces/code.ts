@@ -1,4 +1,5 @@
 /** The user's code behind the steps of a trace. It describes the current source, so trace files do not store it. */
+import type { SentencePart } from './explanation/index.js'
 
 export interface CodeLine {
   /** Never absolute. */
@@ -35,7 +36,22 @@ export interface DurableFields {
   readonly runs: number
 }
 
+export interface CodeRange extends CodeLine {
+  readonly lastLine: number
+}
+
+/** Where a variant or an edited copy first differs from its base. */
+export interface TraceEdit {
+  /** 0 if the difference is in the initial state or the configuration. */
+  readonly step: number
+  /** What each of the two does there. */
+  readonly sentence: readonly SentencePart[]
+  /** The changed code, the likeliest cause first. Empty if it is not known. */
+  readonly ranges: readonly CodeRange[]
+}
+
 export interface TraceCode {
+  readonly edit?: TraceEdit | undefined
   /** Null for a step that runs no handler, or one whose source is not available. */
   readonly steps: readonly (StepCode | null)[]
   readonly durable?: DurableFields | undefined

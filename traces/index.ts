@@ -3,11 +3,13 @@
 export {
   type CodeCondition,
   type CodeLine,
+  type CodeRange,
   codeLineText,
   conditionText,
   type DurableFields,
   type StepCode,
   type TraceCode,
+  type TraceEdit,
 } from './code.js'
 export { commandLine } from './command.js'
 export { entryName } from './entries.js'

@@ -2,8 +2,8 @@
 
 import { nearestName } from '../../kernel/base/index.js'
 import { describeField, valuesText } from '../../kernel/index.js'
-import { catalogue, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
-import type { Exhaustive } from '../../properties/internal.js'
+import { catalogue, propertiesFor, type Suite } from '../../properties/index.js'
+import { type Exhaustive, expectationIn, requiredOutcome } from '../../properties/internal.js'
 import { actorSpecs, machineSpecs } from '../../properties/specs/index.js'
 import {
   brokenFiles,
@@ -19,6 +19,7 @@ import { systems } from '../../systems/audit/index.js'
 import { traceProperty } from '../../traces/index.js'
 import type { LIST_OPTIONS } from '../options.js'
 import { print, printJson } from '../print.js'
+import { reasonsByConfig } from '../text/expectations.js'
 import { listMarkdown } from '../text/list-markdown.js'
 import { DETAIL_HINT, type OverviewRow, overviewRow, overviewTable } from '../text/list-overview.js'
 import { protocolText } from '../text/list-text.js'
@@ -150,7 +151,10 @@ function protocolJson(suite: Suite): object {
       name,
       value,
       expected: Object.fromEntries(
-        propertiesFor(suite, name).map((property) => [property.name, expectationOf(property, name)]),
+        propertiesFor(suite, name).map((property) => {
+          const expected = expectationIn(suite, property, name)
+          return [property.name, requiredOutcome(expected) ?? expected.type]
+        }),
       ),
     })),
     ...(definition.fields === undefined
@@ -162,10 +166,16 @@ function protocolJson(suite: Suite): object {
             values: valuesText(field),
           })),
         }),
-    properties: suite.properties.map(({ refuted, ...property }) => ({
-      ...traceProperty(property),
-      ...(refuted ? { refuted } : {}),
-    })),
+    properties: suite.properties.map((property) => {
+      const mayBeViolated = reasonsByConfig(suite, property, 'may-be-violated')
+      return {
+        ...traceProperty(property),
+        ...((property.refuted ?? property.expectation) && {
+          refuted: Object.fromEntries(reasonsByConfig(suite, property, 'violated')),
+        }),
+        ...(mayBeViolated.length > 0 && { mayBeViolated: Object.fromEntries(mayBeViolated) }),
+      }
+    }),
     variants: suite.variants.map(({ protocol, caughtBy, config, shortest, about, exhaustive }) => ({
       name: protocol.variant,
       caughtBy,

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../properties/index.js'
+import { FIRST_EDITS } from './first-edits.js'
 import { shippedModelTemplate } from './shipped-model.js'
 
 const exported = JSON.parse(readFileSync(new URL('../../tools/exports.json', import.meta.url), 'utf8'))
@@ -28,3 +29,12 @@ test.each(catalogue.map(({ protocol }) => protocol.name))('the copy of %s import
     [...files.keys()].filter((path) => /^properties\/(kinds\/(options|conditions|caller)|catalogue)\.ts/.test(path)),
   ).toEqual([])
 })
+
+test.each(Object.entries(FIRST_EDITS))(
+  'the copy of %s has one protocol, and the line that its README edits',
+  (name, { file, from }) => {
+    const files = shippedModelTemplate(name).sources!()
+    expect([...files.values()].join().match(/\bprotocol\(/g)).toHaveLength(1)
+    expect(files.get(file)!.split(from)).toHaveLength(2)
+  },
+)

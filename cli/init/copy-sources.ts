@@ -22,6 +22,8 @@ const MODEL_FACADE = /^models\/([\w-]+\/)?index\.ts$/
 
 /** An import or re-export with a relative path. */
 const STATEMENT = /^(import|export) (type )?([^'=]*?) from '(\.[^']*)\.js'\n/gm
+/** No suite of a copy is older than its configurations. */
+const ADDED_CONFIGS = /^ {2}addedConfigs: \w+,\n/m
 const LINE_WIDTH = 120
 
 const readSource = (path: string): string => readFileSync(new URL(path, PACKAGE), 'utf8').replaceAll('\r\n', '\n')
@@ -33,19 +35,34 @@ export function copySources(suite: string, suiteCopy: string): Map<string, strin
   const copyOf = (path: string): string => (path === suite ? suiteCopy : path)
   const paths = new Set([suite])
   const files = new Map<string, string>()
-  for (const path of paths) {
+  while (files.size < paths.size) {
+    // A façade comes last, when it is known which of its names the other files use.
+    const pending = [...paths].filter((each) => !files.has(copyOf(each)))
+    const path = pending.find((each) => !MODEL_FACADE.test(each)) ?? pending[0]!
     const specifierOf = (imported: string): string => {
       paths.add(imported)
       const relative = posix.relative(posix.dirname(copyOf(path)), copyOf(imported)).replace(/\.ts$/, '.js')
       return relative.startsWith('.') ? relative : `./${relative}`
     }
-    // `catalogueSuite` only adds the catalogue's records, and trusts declarations that a copy must have verified.
+    // `catalogueSuite` adds the catalogue's records, and trusts declarations that a copy must have verified.
+    const source = readSource(path)
+      .replaceAll(/\bcatalogueSuite\b/g, 'suite')
+      .replace(ADDED_CONFIGS, '')
     files.set(
       copyOf(path),
-      redirectImports(path, readSource(path).replaceAll(/\bcatalogueSuite\b/g, 'suite'), specifierOf),
+      redirectImports(path, MODEL_FACADE.test(path) ? withUsedExports(source, files.values()) : source, specifierOf),
     )
   }
   return files
+}
+
+/** A façade that is imported as a namespace may also export other protocols. */
+function withUsedExports(facade: string, users: Iterable<string>): string {
+  const words = new Set([...users].flatMap((text) => text.match(/\w+/g) ?? []))
+  const isUsed = (binding: string): boolean => words.has(binding.replace(/.* /, ''))
+  return facade.replace(STATEMENT, (statement, keyword, _type, bindings) =>
+    keyword === 'import' || bindingsIn(bindings).some(isUsed) ? statement : '',
+  )
 }
 
 /** Imports that get a new source are merged, and take the place of the first of them. */
@@ -65,7 +82,13 @@ function redirectImports(path: string, source: string, specifierOf: (imported: s
     mergedAt ??= text.length
     // A namespace keeps unused members out of a page. The entry point exports an object of the same name.
     for (const binding of bindingsIn(bindings!.replace(/^\* as /, ''))) {
-      const key = `${keyword} ${entryPoint ?? specifierOf(sourceOf(binding, imported))}`
+      const origin = entryPoint === undefined ? sourceOf(binding, imported) : undefined
+      const specifier = entryPoint ?? specifierOf(origin!.path)
+      if (origin?.isNamespace) {
+        text += `${keyword} ${type ?? ''}* as ${binding.replace(/.* /, '')} from '${specifier}'\n`
+        continue
+      }
+      const key = `${keyword} ${specifier}`
       merged.set(key, [...(merged.get(key) ?? []), `${type ?? ''}${binding}`])
     }
   }
@@ -79,11 +102,13 @@ const bindingsIn = (list: string): string[] => list.match(/\w[\w ]*\w|\w/g) ?? [
 const nameOf = (binding: string): string => binding.replace(/^type | as .*/g, '')
 
 /** The file from which a façade re-exports a name, or the façade if it renames or declares it. */
-function sourceOf(binding: string, facade: string): string {
-  const statement = [...readSource(facade).matchAll(STATEMENT)].find((each) =>
-    bindingsIn(each[3]!).some((item) => item.replace(/^type /, '') === nameOf(binding)),
-  )
-  return statement === undefined ? facade : resolveImport(facade, statement[4]!)
+function sourceOf(binding: string, facade: string): { readonly path: string; readonly isNamespace: boolean } {
+  for (const { 3: bindings, 4: specifier } of readSource(facade).matchAll(STATEMENT)) {
+    const isNamespace = bindings === `* as ${nameOf(binding)}`
+    if (isNamespace || bindingsIn(bindings!).some((item) => item.replace(/^type /, '') === nameOf(binding)))
+      return { path: resolveImport(facade, specifier!), isNamespace }
+  }
+  return { path: facade, isNamespace: false }
 }
 
 function statementOf([keyword, specifier]: readonly string[], bindings: readonly string[]): string {

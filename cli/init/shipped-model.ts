@@ -1,11 +1,14 @@
 /** The files of `faultline init --from`: a copy of a shipped model's sources and suite, and a test. */
 import { readFileSync } from 'node:fs'
-import { catalogue } from '../../properties/index.js'
+import { catalogue, type Suite } from '../../properties/index.js'
 import { TEMPLATE, unknownName } from '../../runner/platform/index.js'
 import { copySources } from './copy-sources.js'
+import { FIRST_EDITS } from './first-edits.js'
 import { PROJECT_TEMPLATES, type ProjectTemplate } from './scaffold.js'
 
 const SUITE_EXPORT = /^export const (\w+)\b[^=]*= suite\b/m
+/** From `summary` to the last of the suite's options. */
+const SUITE_OPTIONS = /^( +)summary:.*\n(?:(?:\1.*)?\n)*/m
 
 /** Throws `UsageError` if no shipped protocol has this name. */
 export function shippedModelTemplate(name: string): ProjectTemplate {
@@ -13,16 +16,46 @@ export function shippedModelTemplate(name: string): ProjectTemplate {
   if (!names.includes(name)) throw unknownName('protocol', name, names, { listedBy: 'faultline list' })
   const suiteFile = `${name}.check.ts`
   const sources = copySources(`properties/${name}/suite.ts`, suiteFile)
+  const suite = catalogue[names.indexOf(name)]!
+  const modelFile = [...sources].find(
+    ([path, text]) => path.startsWith('models/') && text.includes(`name: '${name}'`),
+  )![0]
+  sources.set(suiteFile, withCopyOptions(sources.get(suiteFile)!, suite))
   sources.set(`${name}.test.ts`, testSource(name, SUITE_EXPORT.exec(sources.get(suiteFile)!)![1]!))
   const tsconfig = readFileSync(new URL('tsconfig.json', TEMPLATE), 'utf8')
   return {
     ...PROJECT_TEMPLATES.protocol,
-    files: () => new Map([...sources, ['tsconfig.json', tsconfig], ['README.md', readme(name)]]),
+    files: () => new Map([...sources, ['tsconfig.json', tsconfig], ['README.md', readme(suite, modelFile)]]),
     sources: () => sources,
-    nextStep: `Then change the model in models/, or its properties in ${suiteFile}.`,
+    nextStep: `Then change the model in ${modelFile}, or its properties in ${suiteFile}.`,
     checkArguments: `${suiteFile} --expected`,
     testSummary: 'every property is a test, and so is each planted bug',
   }
+}
+
+/** Declares what the catalogue knows of the original. */
+function withCopyOptions(source: string, { protocol, properties }: Suite): string {
+  const quote = (name: string): string => (name.includes("'") ? JSON.stringify(name) : `'${name}'`)
+  const names = properties.flatMap(({ kind, name }) => (kind === 'history' ? [] : `  ${quote(name)},`))
+  const simplifiable = [
+    '// Counterexamples of these may shrink to fewer operations or nodes. Add a property only if it needs none in particular.',
+    'simplifiable: [',
+    ...names,
+    '],',
+  ]
+  const lines = [`copiedFrom: '${protocol.name}',`, ...(protocol.definition.simpler === undefined ? [] : simplifiable)]
+  return source.replace(
+    SUITE_OPTIONS,
+    (options, indent) => options + lines.map((line) => `${indent}${line}\n`).join(''),
+  )
+}
+
+function firstEditText({ protocol, variants: [bug] }: Suite): string {
+  const edit = FIRST_EDITS[protocol.name]
+  if (edit !== undefined)
+    return `In \`${edit.file}\`, ${edit.mistake}:\n\n\`\`\`diff\n-${edit.from}\n+${edit.to}\n\`\`\``
+  if (bug === undefined) return 'Remove a condition from one of the handlers.'
+  return `Search \`models/\` for the planted bug \`${bug.protocol.variant}\`, and make its change in the model itself${bug.about ? `: ${bug.about}` : ''}.`
 }
 
 const testSource = (name: string, suite: string): string => `import { testSuite } from 'faultline/vitest'
@@ -31,21 +64,39 @@ import { ${suite} } from './${name}.check.js'
 testSuite(${suite})
 `
 
-const readme = (name: string): string => `# A copy of Faultline's ${name}
+function readme(suite: Suite, modelFile: string): string {
+  const { name } = suite.protocol
+  return `# A copy of Faultline's ${name}
 
-The model is in \`models/\`. \`${name}.check.ts\` is its suite: the properties and the planted bugs.
+Start with \`${modelFile}\`, which defines the protocol. \`${name}.check.ts\` is its suite: the properties and the planted bugs.
 
 \`\`\`sh
 npm install
-npm test
-npx faultline check ${name}.check.ts --expected
-npx faultline mutate ${name}.check.ts
+npm run check
 \`\`\`
 
-\`npm run check:ci\` runs \`tsc\` before that check, because only the type checker finds some slips. As you edit, use \`npm run check\`,
-which adds \`--quick\`.
-With \`--expected\`, the violations that the suite declares for its weaker configurations do not fail the check.
-These \`refuted\` and \`only\` options are now yours, and describe the model as it was copied. Review them when you change
-it: one that is out of date can excuse a new bug.
-\`mutate\` lists changes to the model that no property would notice.
+## Try an edit
+
+${firstEditText(suite)}
+
+\`\`\`sh
+npm run check -- --bail
+\`\`\`
+
+With \`--bail\`, the check stops at the first violation. The report marks the first step at which your copy differs from the
+shipped model, and names your line. Undo the edit, and the check passes again.
+
+## Commands
+
+| command | what it does |
+|---|---|
+| \`npm run check\` | runs \`tsc\`, because only the type checker finds some slips, and then a quick check |
+| \`npm run check:ci\` | the same with the full budget, which finds deeper bugs |
+| \`npm test\` | runs every property and planted bug as a test |
+| \`npx faultline mutate ${name}.check.ts\` | lists changes to the model that no property would notice |
+
+The checks use \`--expected\`, so the violations that the suite declares for its weaker configurations do not fail them. Any other does.
+The options \`expectation\`, \`refuted\` and \`only\` describe the model as it was copied. Review them when you change it: one that is
+out of date can excuse a new bug.
 `
+}

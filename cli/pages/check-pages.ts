@@ -3,11 +3,13 @@
 import { join } from 'node:path'
 import { uncheckedAdvice } from '../../explore/advice/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { editOfTrace } from '../../runner/causes/index.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { relativeTo, traceName, uniqueNamer, writeText } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
+import { codeNotes } from '../../traces/render/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
 import { indexPage } from './index-page.js'
 import type { RunLink } from './index-properties.js'
@@ -30,7 +32,9 @@ async function pagePartsWithoutAlternatives(
   const { suite, reference } = target
   const isSkipped = isOverview && (property.remedies ?? property.limitation) !== undefined
   const skipped = isSkipped ? uncheckedAdvice(`check ${target.name} by name to get advice`) : undefined
-  const notes = counterexampleNotes(target, trace, advice?.get(property.name) ?? skipped)
+  // Any other page gets this note with its source.
+  const edit = isOverview ? await editOfTrace(target, trace) : undefined
+  const notes = [...counterexampleNotes(target, trace, advice?.get(property.name) ?? skipped), ...codeNotes({ edit })]
   const report = { ...fullReport(trace, property), ...(notes.length === 0 ? {} : { notes }) }
   if (!isOverview) return withModel(trace, report, { suite, file: reference.file, key: reference.suite })
   const lacking = 'No alternatives are shown here: `faultline show --html` computes them with the model of the trace.'

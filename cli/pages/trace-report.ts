@@ -7,7 +7,7 @@ import { codeOfTrace, pageNamer } from '../../runner/causes/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
 import { UsageError } from '../../runner/platform/index.js'
 import { systemOf, type Trace, type TraceCode } from '../../traces/index.js'
-import { durableNote, type Note } from '../../traces/render/index.js'
+import { codeNotes, type Note } from '../../traces/render/index.js'
 import { createEventDescriber, type Report, type ReportSources, reportOf } from '../../traces/report/index.js'
 import { NO_MODEL_NOTICE } from './html.js'
 import { embedModel, type PageModel } from './model.js'
@@ -79,8 +79,8 @@ export async function annotationsOfFile(
 
 /** Returns the notes on a trace's violation, or none if its model is unavailable. */
 export async function notesOfFile(trace: Trace, file: string): Promise<readonly Note[]> {
-  const model = await tryWithModel(() => modelOf(trace, file, undefined))
-  return model === undefined ? [] : notesOnTrace(model, trace)
+  const { notes, code } = await annotationsOfFile(trace, file)
+  return [...notes, ...codeNotes({ edit: code?.edit })]
 }
 
 async function buildReport(trace: Trace, file: string, modelFile: string | undefined) {
@@ -109,27 +109,27 @@ export async function withModel(
   unsourced: Report,
   { suite, file, key }: Pick<TracedModel, 'suite' | 'file' | 'key'>,
 ): Promise<PageParts> {
-  const { sources, durable } = await sourcesWithCode(trace, { suite, file, key })
+  const { sources, notes = [] } = await sourcesWithCode(trace, { suite, file, key })
   const report: Report = {
     ...unsourced,
     ...(sources && { sources }),
-    ...(durable && { notes: [...(unsourced.notes ?? []), durableNote(durable)] }),
+    ...(notes.length > 0 && { notes: [...(unsourced.notes ?? []), ...notes] }),
   }
   const model = await embedModel(trace, suite, { file, suite: key })
   if (!('lacking' in model)) return { report, model }
   return { report: { ...report, missing: [...report.missing, `${NO_MODEL_NOTICE}: ${model.lacking}.`] } }
 }
 
-/** Returns the source of a model with the lines that each step ran, and the fields that a crash must not forget. */
+/** Returns the source of a model with the lines that each step ran, and the notes that follow from its code. */
 export async function sourcesWithCode(
   trace: Trace,
   { suite, file, key }: Pick<TracedModel, 'suite' | 'file' | 'key'>,
-): Promise<{ readonly sources?: ReportSources | undefined; readonly durable?: TraceCode['durable'] }> {
+): Promise<{ readonly sources?: ReportSources | undefined; readonly notes?: readonly Note[] }> {
   const sources = await tryWithModel(() => sourcesOfTrace(trace, { suite, file }))
   const protocol = protocolOfVariant(suite, trace.variant)
   const code = sources && (await codeOfTrace({ suite, file, key, protocol }, trace, pageNamer({ file })))
   return code
-    ? { sources: { ...sources, code: code.steps.slice(0, CODE_STEPS_MAX) }, durable: code.durable }
+    ? { sources: { ...sources, code: code.steps.slice(0, CODE_STEPS_MAX) }, notes: codeNotes(code) }
     : { sources }
 }
 

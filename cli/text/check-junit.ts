@@ -100,7 +100,12 @@ function problemOf(property: CheckedProperty, outcome: TargetOutcome, context: C
   const note = expected === 'refuted' ? ' (the suite expects this: with --expected it passes)' : ''
   const message = `violated: ${propertyTitle(property)}${reason && `: ${reason}`}${note}`
   const diagram =
-    trace && renderTrace(trace, RENDER_OPTIONS, counterexampleNotes(outcome.target, trace, outcome.advice?.get(name)))
+    trace &&
+    renderTrace(
+      { ...trace, code: outcome.code?.get(name) },
+      RENDER_OPTIONS,
+      counterexampleNotes(outcome.target, trace, outcome.advice?.get(name)),
+    )
   const details = `${diagram ?? `${message}\n`}${replay === undefined ? '' : `again: ${replay}\n`}`
   return { element: 'failure', type: 'violation', message, details }
 }

@@ -4,7 +4,13 @@
  */
 
 import type { WithUnreached } from '../../runner/causes/index.js'
-import type { CheckContext, CheckPlan, TargetOutcome, ViolationsSoFar } from '../../runner/check/index.js'
+import {
+  type CheckContext,
+  type CheckPlan,
+  isListedGroup,
+  type TargetOutcome,
+  type ViolationsSoFar,
+} from '../../runner/check/index.js'
 import { configName, type Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose, relativeTo } from '../../runner/platform/index.js'
@@ -44,8 +50,7 @@ export class CheckReport {
     readonly style: Style,
     readonly flags: OutputFlags,
   ) {
-    const isListed = ({ isWholeSuite, targets }: CheckPlan['groups'][number]): boolean =>
-      isWholeSuite && (plan.isOverview || targets.length > 1 || context.checkFiles !== undefined)
+    const isListed = (group: CheckPlan['groups'][number]): boolean => isListedGroup(group, { ...context, ...plan })
     this.#listed = new Set(plan.groups.filter(isListed).flatMap(({ targets }) => targets))
   }
 
@@ -56,7 +61,7 @@ export class CheckReport {
     const printer = this.#printers.get(target) ?? new CounterexamplePrinter(this.style, this.#hints)
     this.#printers.set(target, printer)
     const hadDrawn = printer.hasDrawn
-    if (!hadDrawn && this.#listed.has(target) && this.#isDrawnElsewhere(target, runs)) return ''
+    if (this.#isDrawnElsewhere(violations)) return ''
     const text = violations.isPartial
       ? printer.diagram(runs, violations)
       : printer.next(runs, violations, files, isFinal)
@@ -101,7 +106,7 @@ export class CheckReport {
   draws(found: ViolationsSoFar, property: string): boolean {
     const drawn = this.#advised.get(found.target) ?? this.#runsToDraw(found)[0]?.names[0]
     this.#advised.set(found.target, drawn)
-    return !this.flags.quiet && drawn === property
+    return !this.flags.quiet && drawn === property && !this.#isDrawnElsewhere(found)
   }
 
   #results(sections: readonly Section[], context: CheckContext & FaultTrials): string[] {
@@ -142,9 +147,14 @@ export class CheckReport {
   }
 
   /** Whether the diagram of another configuration of the suite has shown one of these violations. */
-  #isDrawnElsewhere({ suite }: Target, runs: readonly SharedRun[]): boolean {
-    const names = runs.flatMap((run) => run.names)
-    return [...this.#printers].some(([other, printer]) => other.suite === suite && names.some(printer.hasPrinted))
+  #isDrawnElsewhere(found: ViolationsSoFar): boolean {
+    const { target, properties } = found
+    if (!this.#listed.has(target) || this.#printers.get(target)?.hasDrawn) return false
+    const violated = properties.filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'holds')
+    const names = [...violated.map(({ name }) => name), ...this.#runsToDraw(found).flatMap((run) => run.names)]
+    return [...this.#printers].some(
+      ([other, printer]) => other.suite === target.suite && names.some(printer.hasPrinted),
+    )
   }
 
   #runsToDraw(found: ViolationsSoFar): SharedRun[] {

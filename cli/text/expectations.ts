@@ -20,13 +20,24 @@ export function summariseExpectations(suite: Suite, config: string): ExpectedSum
   const properties = propertiesFor(suite, config)
   const levels = levelsAmong(properties)
   const isRefuted = (property: AnyProperty) => expectationOf(property, config) === 'refuted'
-  const holds = (property: AnyProperty) => expectationIn(suite, property, config)?.expected === 'holds'
+  const holds = (property: AnyProperty) => expectationIn(suite, property, config).type === 'holds'
   return {
     strongest: strongestOf(properties.map((property) => ({ ...property, holds: holds(property) }))),
     because: levels.find(isRefuted)?.refuted?.[config],
     refuted: properties.filter((property) => isRefuted(property) && !levels.includes(property)),
   }
 }
+
+/** The named configurations in which the property has this expectation, each with the reason. */
+export const reasonsByConfig = (
+  suite: Suite,
+  property: AnyProperty,
+  type: 'violated' | 'may-be-violated',
+): [config: string, because: string][] =>
+  (property.only ?? Object.keys(suite.protocol.definition.configs)).flatMap((config): [string, string][] => {
+    const expected = expectationIn(suite, property, config)
+    return expected.type === type ? [[config, expected.because]] : []
+  })
 
 /** Examples: `consistency: causal`, `isolation: none`. */
 export function strongestText({ lattice, levels }: Strongest): string {

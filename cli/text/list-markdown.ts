@@ -4,6 +4,8 @@ import type { AnyProperty, Suite } from '../../properties/index.js'
 import {
   type Exhaustive,
   exhaustiveSystem,
+  expectationIn,
+  expectedReason,
   isProvedByDeclaredSearch,
   recordedProofOf,
 } from '../../properties/internal.js'
@@ -78,7 +80,9 @@ function configRow(suite: Suite, config: string): string[] {
     code(config),
     boundsOf(suite, { name: config, config }),
     because === undefined ? level : `${level} (${because})`,
-    refuted.map((property) => `${propertyTitle(property)} (${property.refuted?.[config]})`).join('; '),
+    refuted
+      .map((property) => `${propertyTitle(property)} (${expectedReason(expectationIn(suite, property, config))})`)
+      .join('; '),
     evidenceOf(suite, config),
   ]
 }

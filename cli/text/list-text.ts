@@ -6,7 +6,13 @@ import type { Exhaustive } from '../../properties/internal.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
-import { holdsAtEveryLevel, partitionLevels, strongestText, summariseExpectations } from './expectations.js'
+import {
+  holdsAtEveryLevel,
+  partitionLevels,
+  reasonsByConfig,
+  strongestText,
+  summariseExpectations,
+} from './expectations.js'
 import { styleOf } from './style.js'
 
 /** Example: `write-and-read  three-nodes, smaller: 23,011 states`. */
@@ -57,8 +63,13 @@ export function protocolText(suite: Suite, flags: OutputFlags): string {
         : [`    ${config}: strongest ${strongest?.levels.join(', ') || 'none'}: ${because}`]
     }),
     ...others.flatMap((property) =>
-      Object.entries(property.refuted ?? {}).map(
+      reasonsByConfig(suite, property, 'violated').map(
         ([config, why]) => `    ${config}: '${propertyTitle(property)}' does not hold: ${why}`,
+      ),
+    ),
+    ...suite.properties.flatMap((property) =>
+      reasonsByConfig(suite, property, 'may-be-violated').map(
+        ([config, why]) => `    ${config}: '${propertyTitle(property)}' may be violated: ${why}`,
       ),
     ),
   ]

@@ -1,7 +1,7 @@
 /** The line of a report that names the code which never ran, and so is untested. */
 import type { UnreachedLines } from '../../explore/causes/index.js'
 import { modelKind } from '../../kernel/index.js'
-import type { WithUnreached } from '../../runner/causes/index.js'
+import type { LineCoverage, WithUnreached } from '../../runner/causes/index.js'
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
 import type { Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
@@ -33,13 +33,18 @@ export function neverRanLines(
 
 /** Example: `Never ran: b.recover, model.ts:13, 41-44, part of 50`. Returns nothing if all code ran. */
 export function neverRanLine(
-  { protocol }: Target,
+  target: Target,
   handlers: readonly string[],
-  lines: readonly UnreachedLines[] = [],
+  lines: LineCoverage = [],
   style: Style,
   where = '',
 ): string[] {
-  const { hadEffect } = modelKind(protocol).terms
+  if (lines === 'unmeasured')
+    return [
+      ...neverRanLine(target, handlers, [], style, where),
+      `Not measured${where}: which lines never ran (--verbose says why).`,
+    ]
+  const { hadEffect } = modelKind(target.protocol).terms
   const ranges = lines.map((each, i) => rangeText(each, each.file !== lines[i - 1]?.file))
   // An action that changes nothing has still run, so it does not belong in a list of lines.
   const labelled = new Map([[hadEffect, handlers]])

@@ -6,6 +6,7 @@ import type { WithUnreached } from '../../runner/causes/index.js'
 import {
   type CheckContext,
   type CheckedProperty,
+  isCutByViolation,
   isSkippedByBail,
   isUnstarted,
   type TargetOutcome,
@@ -45,6 +46,7 @@ export function targetEffortLines(outcome: TargetOutcome, context: CheckContext,
       ? []
       : [`${count(cutOff, 'run')} reached the limit of ${count(context.depth, 'step')} (--depth).`]),
     ...relianceSentence([outcome]),
+    ...cutByViolationSentence([outcome]),
   ]
   const lines = sentences.length === 0 ? [] : wrapped(escapeInvisible(sentences.join(' ')), style, 0)
   return [...lines, ...finishingAdvice([outcome])]
@@ -122,6 +124,11 @@ function scopeOf(outcomes: readonly TargetOutcome[], subject?: string): string[]
   return [scopeSentence(settings, subject) ?? []].flat()
 }
 
+const cutByViolationSentence = (outcomes: readonly TargetOutcome[]): string[] =>
+  outcomes.some(isCutByViolation)
+    ? ['A violation ended the search for the other properties; --property searches for one alone.']
+    : []
+
 function relianceSentence(outcomes: readonly TargetOutcome[]): string[] {
   const reliance = proofRelianceText(outcomes)
   return reliance === undefined ? [] : [`Proved ${reliance}.`]
@@ -147,6 +154,7 @@ export function filesScopeLines(
     ...(isOverview
       ? ['Each got a short check: name a protocol for a full one.']
       : relianceSentence(configs.filter(({ asExpected }) => asExpected !== false))),
+    ...cutByViolationSentence(configs),
   ]
   const bySuite = hasFailed || quiet ? [] : ofSuites
   const unchecked = [

@@ -164,6 +164,7 @@ function resultTexts(outcome: TargetOutcome, width: number): string[] {
     ...missing.map(
       (each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${missingViolationText(each, outcome)}`,
     ),
+    ...known.filter((each) => !isVerbose() && thrownText(each) !== '').map((each) => violationText(outcome, each)),
     ...unknownTexts(outcome),
   ]
   const summary = joinWithin([...passedTexts(outcome), ...knownTexts(outcome, known)], width)

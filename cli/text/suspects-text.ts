@@ -23,12 +23,15 @@ export function suspectsText(output: ExplainOutput, style: Style): string {
   const lines = shownSuspects(output).flatMap((suspect, i) => {
     const { step, source, condition, values = [] } = suspect
     const evidence = [
+      suspect.isEdit ? 'This changed code makes the first difference from the original model.' : '',
       values.length === 0 ? '' : `with ${values.join(', ')}`,
       ...(condition === undefined ? [] : [conditionText(condition)]),
       durable !== undefined && i === 0 ? durableNote(durable).text : changeText(suspect),
     ]
     return [
-      style.colors.bold(clean(escapeInvisible(`${codeLineText(suspect)}, at step ${step}`))),
+      style.colors.bold(
+        clean(escapeInvisible(`${codeLineText(suspect)}, at ${step === 0 ? 'the start' : `step ${step}`}`)),
+      ),
       ...wrapped(source, '  | '),
       ...evidence.filter((text) => text !== '').flatMap((text) => wrapped(text, '  ')),
     ]

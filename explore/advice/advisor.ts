@@ -1,7 +1,7 @@
 /** Turns the remedies that a property declares into advice on one of its counterexamples. */
 import { modelKind } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { expectationIn, isInheritedByChangedCode } from '../../properties/internal.js'
+import { expectationIn, isInheritedByChangedCode, requiredOutcome } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { Rechecker } from './recheck.js'
 import type { RejectedRemedy, RemedyAdvice } from './result.js'
@@ -52,10 +52,11 @@ function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace):
   if (rejected.some(({ outcome }) => outcome === 'inconclusive' || outcome === 'invalid'))
     return { status: 'unknown', text: ['No remedy could be verified.', ...tried].join(' '), rejected }
 
-  const expected = expectationIn(suite, property, scenario.config)?.expected
+  const expected = requiredOutcome(expectationIn(suite, property, scenario.config))
   // A limitation explains the violations that the suite foresees. It would misattribute any other one.
   const isUnexpected =
-    (expected === 'holds' && property.refuted !== undefined) || isInheritedByChangedCode(suite, property)
+    (expected === 'holds' && (property.refuted ?? property.expectation) !== undefined) ||
+    isInheritedByChangedCode(suite, property)
   const { limitation } = property
   const why = isUnexpected ? undefined : typeof limitation === 'function' ? limitation(config as never) : limitation
   if (why === undefined && tried.length === 0)

@@ -4,7 +4,7 @@
  */
 import { type AnyView, ModelError, System, type SystemOptions, toJson } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor, type Suite, sometimes } from '../../properties/index.js'
-import { type Expectation, expectationIn, nameOfConfig } from '../../properties/internal.js'
+import { type Expectation, expectationIn, nameOfConfig, requiredOutcome } from '../../properties/internal.js'
 import { propertyTitle, systemOf, type Trace } from '../../traces/index.js'
 import type { PropertyVerdict } from '../sample/conclude.js'
 import { DEPTH_DEFAULT } from '../sample/schedules.js'
@@ -184,7 +184,7 @@ export class Rechecker {
 
   #expectation(property: AnyProperty, config: string | object): Expectation | undefined {
     const applies = propertiesFor(this.suite, config).includes(property)
-    return applies ? expectationIn(this.suite, property, config)?.expected : undefined
+    return applies ? (requiredOutcome(expectationIn(this.suite, property, config)) ?? undefined) : undefined
   }
 
   #trial(system: FailingScenario, { origin }: Trace): Trial {

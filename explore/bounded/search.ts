@@ -12,7 +12,7 @@ import {
 } from '../../kernel/index.js'
 import { ReductionError } from '../../kernel/system/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import { expectationIn } from '../../properties/internal.js'
+import { expectationIn, expectedReason } from '../../properties/internal.js'
 import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { confirmViolation } from '../confirm.js'
 import { AutomaticSearch } from '../exhaust/automatic.js'
@@ -71,6 +71,8 @@ interface BoundedOptions {
 const STATES_MIN = 50
 /** A restriction needs about this many states to get deeper than random runs do, so a small budget goes to the first ones. */
 const RESTRICTION_STATES_MIN = 200_000
+/** A breadth-first search that is known to end in a proof may have this many times the usual states. */
+const CERTAIN_PROOF_FACTOR = 10
 /** In a larger cluster, comparing the permutations of each state costs more than it saves. */
 const SYMMETRIC_NODES_MAX = 6
 
@@ -87,8 +89,18 @@ export function searchBounded(
   if (states < STATES_MIN || judged.length === 0) return undefined
   const searcher = new Searcher(protocol, given, { states, restrictionStates, skipsSymbolic, modelFile, shouldStop })
   // An expected violation must not keep the other properties from being proved.
-  const untilDecided = judged.some((each) => expectationIn(suite, each, given.config)?.expected === 'refuted')
-  const requested = searcher.searchRequested(judged, reductionsFor(judged, declared), untilDecided)
+  const untilDecided = judged.some((each) => expectedReason(expectationIn(suite, each, given.config)) !== undefined)
+  const reductions = reductionsFor(judged, declared)
+  const first = searcher.searchRequested(judged, reductions, untilDecided)
+  const promised = properties.filter(
+    (each) => each.kind !== 'sometimes' && expectationIn(suite, each, given.config).type === 'holds',
+  )
+  const unjudged = promised.filter(
+    (each) =>
+      !judged.includes(each) ||
+      (first.order === 'symbolic' && each.kind === 'step' && !first.holding.includes(each.name)),
+  )
+  const requested = searcher.completeProof(first, unjudged, { ...reductions, symmetry: false })
   const isOpen = !requested.isComplete && !searcher.hasCounterexample && modelKind(protocol).hasFaults
   const restricted =
     isOpen && restrictionStates > 0
@@ -115,8 +127,32 @@ class Searcher {
     return this.facts.some((fact) => 'trace' in fact && fact.trace !== undefined)
   }
 
-  searchRequested(properties: readonly AnyProperty[], reductions: Reductions, untilDecided: boolean): RequestedSearch {
-    const { states, skipsSymbolic } = this.options
+  /** Searches again for the properties that a complete search left out or could not judge, now that the number of states is known. */
+  completeProof(first: RequestedSearch, unjudged: readonly AnyProperty[], reductions: Reductions): RequestedSearch {
+    const states = this.options.states * CERTAIN_PROOF_FACTOR
+    if (!first.isComplete || unjudged.length === 0 || first.states > states || this.options.shouldStop()) return first
+    const second = this.searchRequested(unjudged, reductions, true, { states, skipsSymbolic: true })
+    const { error, failedAssertion } = second
+    // A declaration is assumed if either search assumed it.
+    const assumed = second.declarations.filter(({ status }) => status === 'assumed')
+    const declarations = [
+      ...first.declarations.filter(({ name }) => !assumed.some((each) => each.name === name)),
+      ...assumed,
+    ]
+    return {
+      ...first,
+      ...(error && { error }),
+      ...(failedAssertion && { failedAssertion }),
+      ...(second.isComplete && { declarations, holding: [...first.holding, ...second.holding] }),
+    }
+  }
+
+  searchRequested(
+    properties: readonly AnyProperty[],
+    reductions: Reductions,
+    untilDecided: boolean,
+    { states, skipsSymbolic }: Pick<Required<BoundedOptions>, 'states' | 'skipsSymbolic'> = this.options,
+  ): RequestedSearch {
     const options = { system: this.given, states, hasBudget: true, skipsSymbolic, reductions, untilDecided }
     const search = new AutomaticSearch(this.protocol, properties, options)
     try {

@@ -33,8 +33,8 @@ const STATEMENT_IN_LIST = /^(BlockStatement\.body|SwitchCase\.consequent)$/
 const SOLE_STATEMENT = /^(IfStatement\.(consequent|alternate)|(For\w*|While|DoWhile)Statement\.body)$/
 const NOT_EXECUTED = /^(FunctionDeclaration|BlockStatement|EmptyStatement)$/
 const ARM = /^ConditionalExpression\.(consequent|alternate)$/
-/** Types, and the names that a declaration or an assignment binds. */
-const NO_CODE = /^TS|Pattern$|^Decorator$/
+/** Types, and the names that a declaration or an assignment binds. A namespace has code. */
+const NO_CODE = /^TS(?!Module)|Pattern$|^Decorator$/
 const NAME = /\.(params|key|id|label)$/
 /** The positions in which an expression is only read, so that a call may take its place. */
 const READ = new RegExp(
@@ -67,7 +67,10 @@ function accessOf(node: SyntaxNode): SyntaxNode | undefined {
   return node.parent.role === 'CallExpression.callee' ? node.parent.parent : node.parent
 }
 
-export function insertProbes(source: SourceFile, detail: ProbeDetail): InstrumentedFile {
+/** The entry of a function also passes the id of its site among all files, so that the function's text identifies it. */
+export const ENTRY_PROBE = new RegExp(`${PROBES_VARIABLE}\\.reach\\(\\w+, *(\\w+)\\)`)
+
+export function insertProbes(source: SourceFile, detail: ProbeDetail, firstId = 0): InstrumentedFile {
   const { text = '', nodes } = source
   const sites: Site[] = []
   const values = new Map<SyntaxNode, Site>()
@@ -87,7 +90,8 @@ export function insertProbes(source: SourceFile, detail: ProbeDetail): Instrumen
     }
     if (owner !== undefined) {
       if (owner.node === parent && role.endsWith('.body')) {
-        const entry = reach(sites.lastIndexOf(owner))
+        const index = sites.lastIndexOf(owner)
+        const entry = detail === 'values' ? ` ${PROBES_VARIABLE}.reach(${index},${firstId + index})` : reach(index)
         if (node.type === 'BlockStatement') insert(start + 1, `${entry};`)
         else wrap(` (${entry},`, ')')
       } else if (ARM.test(role)) wrap(` (${reach(add('branch'))},`, ')')

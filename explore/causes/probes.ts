@@ -1,7 +1,7 @@
 /** What instrumented code calls. The probes are inert unless a listener is set, so properties and observers run unchanged. */
 import { loadSource, type SourceFile } from '../../kernel/guards/source/index.js'
 import { dependsOnIdentity, type IdentityUse } from './identity.js'
-import { insertProbes, type ProbeDetail, type Site } from './instrument.js'
+import { ENTRY_PROBE, insertProbes, type ProbeDetail, type Site } from './instrument.js'
 
 export interface ProbeListener {
   /** The only expression that it needs, if it does not need all. */
@@ -42,8 +42,8 @@ export class Probes {
   readonly instrument: Instrumenter = (file) => {
     const source = loadSource(file)
     if (source.nodes.length === 0) throw new Error(`${file} cannot be parsed`)
-    const { text, sites } = insertProbes(source, this.detail)
     const first = this.sites.length
+    const { text, sites } = insertProbes(source, this.detail, first)
     for (const site of sites) this.sites.push(site)
     this.sources.push(source)
     const probes: ProbeCalls = {
@@ -55,6 +55,11 @@ export class Probes {
       },
     }
     return { text, probes }
+  }
+
+  /** Takes the text of an instrumented function. Needs the detail `values`. */
+  siteOfFunction(text: string): Site | undefined {
+    return this.sites[Number(ENTRY_PROBE.exec(text)?.[1])]
   }
 
   /** Calls `action` with a listener. */

@@ -2,7 +2,7 @@
  * Finds the code that the actions of a machine reach, by repeating each of their calls in an instrumented copy. Results are
  * memoised across jobs, so it listens from its first job on, and reports all that the thread has reached so far.
  */
-import type { AnyMachine } from '../../kernel/machine/index.js'
+import { type AnyMachine, MachineSystem } from '../../kernel/machine/index.js'
 import {
   type ActionInstance,
   type ActionListener,
@@ -51,7 +51,8 @@ export class ReachedActions implements CodeRecorder, ActionListener {
   #stepsIn(config: object): ReadonlyMap<string, ErasedStep> {
     const known = this.#steps.get(config)
     if (known !== undefined) return known
-    this.copy.definition.init(config as never)
+    // The initial value of a function is itself a function, which runs only when the states are built.
+    new MachineSystem(this.copy, { config }).initialWrites(`${this.model}: init`)
     const steps = new Map(actionInstancesOf(this.copy, config).map(({ label, step }) => [label, step]))
     this.#steps.set(config, steps)
     return steps

@@ -4,6 +4,7 @@
  */
 import { expect, test } from 'vitest'
 import { catalogue, type PlantedBug, type Suite } from '../../properties/index.js'
+import { requiredOutcome } from '../../properties/internal.js'
 import type { Exhaustive } from '../../properties/kinds/exhaustive.js'
 import { exhaustiveExpectation, exhaustiveProperties } from '../../properties/kinds/suite.js'
 import { SMALL_SEARCH_STATES } from '../../test/declared-searches.js'
@@ -73,7 +74,7 @@ test('every protocol and planted bug declares an exhaustive configuration with r
 test('a recorded search of a protocol has a violation exactly if one is expected', () => {
   for (const { name, suite, exhaustive } of declared.filter(({ bug }) => bug === null)) {
     const isExpected = exhaustiveProperties(suite, exhaustive).some(
-      (property) => exhaustiveExpectation(suite, property, exhaustive)?.expected === 'refuted',
+      (property) => exhaustiveExpectation(suite, property, exhaustive).type === 'violated',
     )
     expect.soft(exhaustive.found!.length !== undefined, name).toBe(isExpected)
   }
@@ -110,7 +111,9 @@ const protocols = named(tried.filter(({ bug }) => bug === null))
 test.each(protocols)('%s: matches the recorded counts and the expectation of each property', (_, one) => {
   const { suite, exhaustive } = one
   const properties = exhaustiveProperties(suite, exhaustive)
-  const expectations = properties.map((property) => exhaustiveExpectation(suite, property, exhaustive)?.expected)
+  const expectations = properties.map(
+    (property) => requiredOutcome(exhaustiveExpectation(suite, property, exhaustive)) ?? undefined,
+  )
   const { report } = searched(one, LIMIT)
   const found = recordedCountsOf(report, properties)
   expect(found).toEqual(exhaustive.found)

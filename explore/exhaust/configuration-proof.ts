@@ -1,7 +1,7 @@
 /** Proves the configurations of the catalogue that no declared search proves, for the list of models. */
 import { modelKind } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor, type Suite } from '../../properties/index.js'
-import { expectationIn, isAddedConfig } from '../../properties/internal.js'
+import { expectationIn, isSampledConfig } from '../../properties/internal.js'
 import { exhaustVerdictOf } from './conclude.js'
 import { searchOf, symbolicSearchOf } from './sound-search.js'
 
@@ -21,11 +21,9 @@ const LONG = { states: 10_000_000, work: 200_000_000, excessVertices: 1_000_000 
 export function proveConfiguration(suite: Suite, config: string, isLong = false): Proof | undefined {
   const { protocol } = suite
   const properties = propertiesFor(suite, config).filter(
-    (each) =>
-      each.kind !== 'sometimes' && !isLiveness(each) && expectationIn(suite, each, config)?.expected === 'holds',
+    (each) => each.kind !== 'sometimes' && !isLiveness(each) && expectationIn(suite, each, config).type === 'holds',
   )
-  // The general configurations that were added to the models are meant to be sampled, and most are far too large.
-  if (properties.length === 0 || isAddedConfig(protocol, config)) return undefined
+  if (properties.length === 0 || isSampledConfig(protocol, config)) return undefined
   const options = { system: { config }, reductions: { obsolete: true } }
   const explicit = (states: number) =>
     attempt('explicit', searchOf(protocol, properties, { ...options, limits: { states } }), properties)

@@ -19,6 +19,7 @@ export function downNodeSentences(
 ): ExplanationSentence[] {
   const last = viewOf(run.system, run.last)
   const down = run.system.cluster.nodes.map(({ id }) => id).filter((id) => !last.isUp(id))
+  // The hint suggests changing the property, which only its author can do.
   if (down.length === 0 || isShipped(predicateOf(property))) return []
   const reads = trackReads(last, ignoringErrors(reader), 'fields')
   const cited = down.flatMap((id) => {

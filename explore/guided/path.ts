@@ -36,3 +36,11 @@ export function replayPath(system: System, path: readonly PathStep[]): Run {
   }
   return run
 }
+
+/** The inverse of `replayPath`. */
+export const pathOf = ({ system, states, choices }: Run): PathStep[] =>
+  choices.map(({ event, alternative }, i) => {
+    const [steps, faults]: [number[], number[]] = [[], []]
+    system.enabled(states[i]!, steps, faults)
+    return { position: positionOf(event, steps, faults), alternative }
+  })

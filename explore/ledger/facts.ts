@@ -19,17 +19,20 @@ export interface RunOrigin {
 
 /**
  * - `comparison`: a run that an inherited expectation does not excuse, in place of one that it does.
+ * - `stored`: the witness of an expected result in an earlier check, which the current model has confirmed.
  * - `probe`: the continuation of a random run, which proved that it cannot finish.
  */
-export type RunSource = 'comparison' | 'saved' | 'run' | 'probe' | 'search' | 'guided' | 'shard'
+export type RunSource = 'comparison' | 'saved' | 'stored' | 'run' | 'probe' | 'search' | 'guided' | 'shard'
 
 /** Shrinking adds the same fact again, with its trace. */
 interface FoundRun {
   readonly property: string
   readonly source: RunSource
   readonly origin: RunOrigin
-  /** The steps of a run of guided search, which has no index. */
+  /** The steps of a run of guided search, or of a stored one, which have no index. */
   readonly path?: GuidedFinding['path']
+  /** For the trace of a stored run: where an earlier check found it. */
+  readonly firstFound?: Pick<Trace['origin'], 'seed' | 'run'>
   /** Among guided searches that run at once. The lowest wins, so that timing does not choose between two findings. */
   readonly searchIndex?: number
   readonly trace?: Trace | undefined

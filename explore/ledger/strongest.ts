@@ -7,7 +7,16 @@ import type { LedgerFact, RunSource, StopFact } from './facts.js'
 
 export type StrongestFacts = { readonly [Fact in LedgerFact as Fact['type']]?: Fact }
 
-const WITNESS_ORDER: readonly RunSource[] = ['comparison', 'saved', 'run', 'probe', 'search', 'guided', 'shard']
+const WITNESS_ORDER: readonly RunSource[] = [
+  'comparison',
+  'saved',
+  'stored',
+  'run',
+  'probe',
+  'search',
+  'guided',
+  'shard',
+]
 /** The stall of a search is a shortest one. */
 const STALL_ORDER: readonly RunSource[] = ['search', 'run', 'shard']
 /** A bug often makes a declaration false, which ends a search. The error of a run shows the bug itself. */

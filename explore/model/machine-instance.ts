@@ -181,6 +181,7 @@ export class MachineInstance implements ModelInstance {
   }
 
   verifyDeclarations(states: SearchedStates): void {
+    // Faultline's tests verify the symmetry of its own machines and properties.
     const isTrusted = isShipped(this.rows.system.machine)
     if (isTrusted && this.properties.map(predicateOf).every(isShipped)) return
     const reason = `symmetry is only partly verified, since there are more than ${count(ORBIT_STATES_MAX, 'state')} without it; --reductions none does not rely on it`

@@ -18,6 +18,7 @@ export const protocolModel = (protocol: AnyProtocol): Model => ({
   savesSearchFailures: true,
   explainsReplays: true,
   defaultExpectation: null,
+  // The user cannot correct a declaration that is inherited or shipped, so a false one is not an error.
   mayInheritDeclarations: (role) => isDerived(protocol, role) || isShipped(protocol),
   instantiate: (properties, options) => new ProtocolInstance(protocol, properties, options),
   searchSymbolically: (properties, options) => new SymbolicChecker(protocol, properties, options),

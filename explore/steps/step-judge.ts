@@ -26,6 +26,7 @@ export abstract class StepJudge {
     readonly source: StepSource,
     readonly property: AnyStepProperty,
   ) {
+    // Here and below, slips are looked for only in code that the user can edit.
     this.scope = source.scopeOf(property.name, isShipped(predicateOf(property)))
   }
 

@@ -107,6 +107,7 @@ export function rolesWithoutFault(cluster: Cluster, overrides: Overrides): Unexe
     if ([cluster, ...namedClusters(cluster)].some((each) => fault in declaredFaults(each))) return []
     const names = [...new Set(affected.map(({ role }) => role))]
     const message = `${untested} of ${namesText('role', 'roles', names)} are not tested: ${fault} has no budget; add ${fault}: 1 to the faults, or ${fault}: 0 if that is intended`
+    // Only the author of the configuration can act on this.
     const severity = isShipped(cluster.protocol) ? 'info' : 'warning'
     return [{ kind: 'role', names, status: 'excluded', severity, message }]
   })

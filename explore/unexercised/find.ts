@@ -45,6 +45,7 @@ const unexercisedAbstractActions = (observations: ObservedActivity): Unexercised
       kind: 'action',
       names: actionsNever,
       status: observedStatus(observations),
+      // An action that never occurs may mean a wrong mapping, which only its author can correct.
       severity: isShipped ? 'info' : 'warning',
       message: `no step maps to the ${namesText('action', 'actions', actionsNever)} of ${machine} ${scopeText(observations)}`,
     }))

@@ -4,6 +4,7 @@ import { canonicalText, isShipped, predicateOf, toJson } from '../../kernel/inde
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import {
   type Exhaustive,
+  exhaustiveExpectation,
   exhaustiveProperties,
   inheritedFrom,
   isInheritedByChangedCode,
@@ -34,6 +35,11 @@ export function excludedProperties(
   const unforeseen = inapplicable.filter(
     (property) => !isConfigChosenByAuthor(suite, property, isNamed) && !isExcludedInOrigin(suite, property, config),
   )
+  // A search leaves out a known violation, or a `sometimes` that it cannot reach, without weakening its proof.
+  const promised = omitted.filter(
+    (each) => each.kind !== 'sometimes' && exhaustiveExpectation(suite, each, exhaustive!).type === 'holds',
+  )
+  const byWithout = "listed in this search's `without`"
   const byOnly = 'an `only` condition excludes this configuration'
   return [
     ...entryFor(unforeseen, 'warning', byOnly + staleConditionText(suite, unforeseen)),
@@ -42,7 +48,12 @@ export function excludedProperties(
       'info',
       byOnly,
     ),
-    ...entryFor(omitted, isShipped(suite.protocol) ? 'info' : 'warning', "listed in this search's `without`"),
+    ...entryFor(promised, 'warning', byWithout),
+    ...entryFor(
+      omitted.filter((each) => !promised.includes(each)),
+      'info',
+      byWithout,
+    ),
   ]
 }
 

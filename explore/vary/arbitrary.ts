@@ -92,7 +92,7 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
     const cluster = this.space.build({ config })
     if (random.nextInt(1, REMEDY_ODDS) > 1 || typeof cluster === 'string') return draft
     const patches = propertiesFor(suite, config)
-      .filter((each) => properties.includes(each) && expectationIn(suite, each, config)?.expected === 'refuted')
+      .filter((each) => properties.includes(each) && expectationIn(suite, each, config).type === 'violated')
       .flatMap((each) => listRemedies(each, cluster.config))
     if (patches.length === 0) return draft
     return { ...draft, config: { ...draft.config, ...draw(fc.constantFrom(...patches), random) }, isRemedied: true }

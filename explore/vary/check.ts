@@ -5,7 +5,7 @@ import { withDefaultSettings } from '../../kernel/base/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor } from '../../properties/index.js'
-import { type Expectation, expectationIn } from '../../properties/internal.js'
+import { type Expectation, expectationIn, requiredOutcome } from '../../properties/internal.js'
 import { describeModelError } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'
 import { factsOfUnexercised, Ledger, randomRuns, runPhasesOrThrow } from '../ledger/index.js'
@@ -169,6 +169,6 @@ export class ScenarioChecker {
     const { suite, properties } = this.space
     return propertiesFor(suite, config)
       .filter((property) => properties.includes(property) && !isLiveness(property))
-      .map((property) => [property, expectationIn(suite, property, config)?.expected ?? null])
+      .map((property) => [property, requiredOutcome(expectationIn(suite, property, config))])
   }
 }

@@ -53,6 +53,7 @@ export class ModelGuards {
       const isProperty = location.startsWith(`${this.model}: property '`)
       const scope = this.#createScope(location, isProperty ? new Map() : undefined)
       const isObserver = location.startsWith(`${this.model}: observers.`) && location.endsWith('.observe')
+      // Slips are looked for only in code that the user can edit.
       if (isProperty || (isObserver && !isShipped(this.source))) scope.slips = this.slips
       return scope
     })

@@ -361,6 +361,7 @@ export class MachineSystem {
     this.#view.show(state, location)
     try {
       const scope = this.guards.scopeOf(location)
+      // Slips are looked for only in code that the user can edit.
       if (isShipped(compute)) scope.slips = undefined
       const answer = runGuarded(scope, compute, [this.#view.variables]) as T
       if (!scope.isProperty || typeof answer === 'boolean') return answer

@@ -53,6 +53,7 @@ export class Observers {
     this.#observers = Object.values(table)
     this.#memos = this.names.map(() => new PairTable())
     this.#locations = this.names.map((_, index) => this.#location(index, 'observe'))
+    // Slips are looked for only in code that the user can edit.
     if (typeof FAULTLINE_PAGE === 'undefined' && !isShipped(cluster.protocol))
       for (const [index, { observe }] of this.#observers.entries())
         checkObservedEvents(cluster.protocol, this.names[index]!, observe, this.#locations[index]!)

@@ -96,6 +96,7 @@ export class Obsolescence {
   /** With a clock, an effect at some tick refutes nothing, because that tick may be past. Searches verify this case. */
   #expectNoEffect(local: number, envelope: number): void {
     const { clock } = this.system.cluster
+    // Faultline's tests verify the declarations of shipped protocols.
     if (clock !== null && (this.isStrict || isShipped(this.system.cluster.protocol))) return
     for (let now = 0; now <= (clock?.horizon ?? 0); now++) {
       const effect = this.effectOf(local, envelope, now)

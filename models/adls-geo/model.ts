@@ -71,5 +71,5 @@ export const adlsGeo = protocol({
   conflict: ({ clients }) => findUnknownNode(clients, ['region1', 'region2']),
   workload: ({ clients }) => clients,
   faults: ({ faults }) => faults,
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

@@ -141,7 +141,7 @@ export const cassandraStore = protocol({
   workload: ({ clients }) => clients,
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
   clock: ({ clock: { horizon, skew, prompt } }) => ({
     horizon,
     skew,

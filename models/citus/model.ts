@@ -206,5 +206,5 @@ export const citus = protocol({
   workload: ({ clients }) => clients,
   faults: ({ faults }) => faults,
   bounds: ({ recoveries }) => ({ timeout: recoveries }),
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

@@ -133,5 +133,5 @@ export const cockroachDb = protocol({
   network: { order: 'fifo' },
   clock: ({ clockOffset }) => ({ horizon: 0, jumps: [1], skew: clockOffset }),
   faults: ({ faults }) => faults,
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

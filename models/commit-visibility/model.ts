@@ -123,5 +123,5 @@ export const commitVisibility = protocol({
   conflict,
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

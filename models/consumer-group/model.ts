@@ -84,6 +84,6 @@ export const consumerGroup = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess, catalogueOnly: true },
+  simpler: { configs: withOneLess, listedOnly: true },
   observers: { ledger, regressed, late },
 })

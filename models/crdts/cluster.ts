@@ -10,5 +10,5 @@ export const crdtCluster = {
   faults: ({ faults }: { faults: Faults }) => faults,
   network: { delivery: 'repeated', ignored: 'kept' },
   // Shrinking keeps operation values, because elements of lists and of some sets must be unique.
-  simpler: { configs: withOneLess({ replicas: 2 }), operations: 'optional', catalogueOnly: true },
+  simpler: { configs: withOneLess({ replicas: 2 }), operations: 'optional', listedOnly: true },
 } as const

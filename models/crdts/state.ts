@@ -90,6 +90,7 @@ export const crdtState = protocol({
   rules: { name: (self) => self, merge: (type, own, received) => stateBased[type].merge(own, received) },
   configs: stateConfigs,
   addedConfigs: generalStateConfigs,
+  sampledConfigs: generalStateConfigs,
   fields: stateFields,
   ...crdtCluster,
   observers: {

@@ -127,7 +127,7 @@ export const dailyRevenue = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess, catalogueOnly: true },
+  simpler: { configs: withOneLess, listedOnly: true },
   observers: {
     /** Descriptions of orders whose row reverted to its amount before an amendment. */
     wentBack: {

@@ -98,5 +98,5 @@ export const dnsCache = protocol({
   fields,
   workload: ({ lookups }) => [Array.from({ length: lookups }, () => ({ f: 'read' }))],
   clock: ({ ttl, oldTtl }) => ({ horizon: 2 * Math.max(ttl, oldTtl), synchronous: true }),
-  simpler: { configs: withOneLess({ lookups: 2 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ lookups: 2 }), listedOnly: true },
 })

@@ -37,7 +37,7 @@ export const dynamoStore = protocol({
     clients.map((requests, i) => requests.map((request) => ({ ...request, at: nodeAt('app', i, clients.length) }))),
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
   observers: {
     /** Nodes that lost an acknowledged version without superseding it or handing it off. */
     forgetful: {

@@ -75,5 +75,5 @@ export const dynamoDb = protocol({
   network: { order: 'fifo' },
   clock: (config) => ({ horizon: electionsIn(config) }),
   faults: ({ faults }) => faults,
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

@@ -162,5 +162,5 @@ export const elasticsearch = protocol({
   network: { order: 'fifo' },
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

@@ -90,5 +90,5 @@ export const eventOrder = protocol({
   workload: () => [],
   clock: { horizon: 2, skew: MAX_SKEW },
   faults: ({ clockJumps }) => ({ clock: clockJumps }),
-  simpler: { configs: withOneLess({ events: 2 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ events: 2 }), listedOnly: true },
 })

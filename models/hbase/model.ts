@@ -129,5 +129,5 @@ export const hbase = protocol({
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
   faults: ({ faults }) => faults,
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

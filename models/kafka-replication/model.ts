@@ -134,5 +134,5 @@ export const kafkaReplication = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   observers: { acknowledged, consumed: consumption },
-  simpler: { configs: withFewerBrokers, operations: 'independent', catalogueOnly: true },
+  simpler: { configs: withFewerBrokers, operations: 'independent', listedOnly: true },
 })

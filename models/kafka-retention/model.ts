@@ -35,5 +35,5 @@ export const kafkaRetention = protocol({
   workload: () => [],
   faults: ({ faults }) => faults,
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess({ records: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ records: 1 }), listedOnly: true },
 })

@@ -36,5 +36,5 @@ export const kafkaTransactions = protocol({
   fields,
   workload: () => [],
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
-  simpler: { configs: withOneLess, catalogueOnly: true },
+  simpler: { configs: withOneLess, listedOnly: true },
 })

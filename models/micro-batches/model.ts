@@ -144,5 +144,5 @@ export const microBatches = protocol({
   workload: () => [],
   network: { order: 'fifo' },
   faults: ({ crashes }) => ({ crash: crashes, restart: crashes }),
-  simpler: { configs: withOneLess({ records: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ records: 1 }), listedOnly: true },
 })

@@ -219,7 +219,7 @@ export const optimisticCommit = protocol({
   workload: ({ jobs, clients }) => transactionsAt('job', jobs, clients),
   faults: ({ faults }) => faults,
   bounds: ({ retries }) => ({ timeout: retries }),
-  simpler: { configs: withOneLess({ jobs: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ jobs: 1 }), listedOnly: true },
   observers: {
     /** Versions whose log object was overwritten. */
     replaced: {

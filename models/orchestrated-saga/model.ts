@@ -47,6 +47,7 @@ export const orchestratedSaga = words.protocol({
   cluster: ({ sagas = 1 }) => ({ orchestrator: sagas, payment: 1, restaurant: 1, logistics: 1 }),
   configs,
   addedConfigs: generalConfigs,
+  sampledConfigs: generalConfigs,
   fields,
   workload: ({ sagas = 1 }) =>
     Array.from({ length: sagas }, (_, i) => [
@@ -54,7 +55,7 @@ export const orchestratedSaga = words.protocol({
     ]),
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
-  simpler: { configs: withOneLess, catalogueOnly: true },
+  simpler: { configs: withOneLess, listedOnly: true },
   observers: {
     /** All charges, refunds, reservations and releases. Those of one order are in execution order. */
     ledger: {

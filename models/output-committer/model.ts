@@ -241,7 +241,7 @@ export const outputCommitter = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ speculations }) => ({ timeout: speculations }),
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess({ tasks: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ tasks: 1 }), listedOnly: true },
   observers: {
     /** For each task, the attempts whose files have been in the output. */
     committed: {

@@ -90,5 +90,5 @@ export const polledSource = protocol({
   configs,
   fields,
   workload: () => [],
-  simpler: { configs: withOneLess({ transactions: 2 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ transactions: 2 }), listedOnly: true },
 })

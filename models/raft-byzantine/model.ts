@@ -81,5 +81,5 @@ export const raftByzantine = protocol({
   byzantine: ({ lie }) => [{ node: LIAR, messages: [FORGED_MESSAGES[lie]] }],
   faults: ({ lies }) => ({ byzantine: lies }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
-  simpler: { configs: withOneLess({ lies: 0 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ lies: 0 }), listedOnly: true },
 })

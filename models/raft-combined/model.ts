@@ -28,6 +28,7 @@ import { initialFields } from '../raft/core/state.js'
 import { sequence } from '../shared/sequence.js'
 import { addedConfigs, configs } from './configs.js'
 import { conflict, fields, mayForget } from './fields.js'
+import { unprotectedConfigs } from './general.js'
 import {
   checkQuorum,
   heartbeat,
@@ -254,11 +255,12 @@ export const raftCombined = protocol({
   cluster: ({ servers }) => ({ server: servers }),
   configs,
   addedConfigs,
+  sampledConfigs: unprotectedConfigs,
   fields,
   conflict,
   workload: ({ clients }) => clients,
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   observers: { elected: electedSince, ledger, misdeeds, lapses },
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

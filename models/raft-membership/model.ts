@@ -93,5 +93,5 @@ export const raftMembership = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   observers: { elected: electedSince, ledger: ledgerSince, misdeeds: illegalTransitions },
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

@@ -138,5 +138,5 @@ export const raftSnapshots = protocol({
   workload: ({ clients }) => clients,
   faults: ({ faults }) => faults,
   observers: { elected: electedSince, committed },
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

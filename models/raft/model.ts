@@ -71,6 +71,7 @@ export const raft = protocol({
   cluster: ({ servers, access, clients }) => ({ server: servers, clerk: access === 'clerk' ? clients.length : 0 }),
   configs,
   addedConfigs,
+  sampledConfigs: addedConfigs,
   fields,
   conflict: (config) =>
     config.lease === undefined && !config.faults.clock
@@ -85,5 +86,5 @@ export const raft = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   observers: { elected, ledger, misdeeds: illegalSteps },
-  simpler: { configs: simplerConfigs, operations: 'independent', catalogueOnly: true },
+  simpler: { configs: simplerConfigs, operations: 'independent', listedOnly: true },
 })

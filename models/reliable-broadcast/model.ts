@@ -145,5 +145,5 @@ export const reliableBroadcast = protocol({
     },
   ],
   faults: ({ lies }) => ({ byzantine: lies }),
-  simpler: { configs: withOneLess({ lies: 0 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ lies: 0 }), listedOnly: true },
 })

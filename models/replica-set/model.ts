@@ -236,6 +236,6 @@ export const replicaSet = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ elections, giveUp }) => ({ timeout: elections, giveUp }),
   network: { order: 'fifo' },
-  simpler: { configs: withOneClientLess, catalogueOnly: true },
+  simpler: { configs: withOneClientLess, listedOnly: true },
   observers: { acknowledged, primaries, rolledBack },
 })

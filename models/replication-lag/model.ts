@@ -107,5 +107,5 @@ export const replicationLag = protocol({
   workload: () => [],
   network: { order: 'fifo' },
   clock: ({ clockBehind }) => ({ horizon: clockBehind + 2 }),
-  simpler: { configs: withOneLess({ commits: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ commits: 1 }), listedOnly: true },
 })

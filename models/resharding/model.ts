@@ -177,5 +177,5 @@ export const resharding = protocol({
     [...Array.from({ length: writes }, (_, i) => ({ f: 'add' as const, value: `row${i + 1}` })), { f: 'read' }],
   ],
   faults: ({ duplicates }) => ({ duplication: duplicates }),
-  simpler: { configs: withOneLess({ moves: 1, writes: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ moves: 1, writes: 1 }), listedOnly: true },
 })

@@ -199,6 +199,6 @@ export const semiSynchronous = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ giveUp }) => ({ giveUp }),
   network: { order: 'fifo' },
-  simpler: { configs: withOneClientLess, catalogueOnly: true },
+  simpler: { configs: withOneClientLess, listedOnly: true },
   observers: { acknowledged },
 })

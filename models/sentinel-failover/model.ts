@@ -56,6 +56,6 @@ export const sentinelFailover = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   network: { order: 'fifo' },
-  simpler: { configs: simplerConfigs, catalogueOnly: true },
+  simpler: { configs: simplerConfigs, listedOnly: true },
   observers: { leaders, acknowledged, misdeeds: illegalTransitions, wroteAlone },
 })

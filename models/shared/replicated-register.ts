@@ -60,7 +60,7 @@ export const registerScenario = {
   workload: ({ clients }: RegisterConfig) => clients,
   faults: ({ faults }: RegisterConfig) => faults,
   bounds: ({ timeouts }: RegisterConfig) => ({ timeout: timeouts }),
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 } as const
 
 export const isQuorum = (count: number, { servers }: RegisterConfig): boolean => 2 * count > servers

@@ -156,5 +156,5 @@ export const shuffleRecovery = protocol({
   workload: () => [],
   network: { order: 'fifo' },
   faults: { crash: 1, restart: 1 },
-  simpler: { configs: withOneLess({ mappers: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ mappers: 1 }), listedOnly: true },
 })

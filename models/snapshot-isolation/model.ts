@@ -231,5 +231,5 @@ export const snapshotIsolation = protocol({
   workload: ({ sessions, clients }) => transactionsAt('session', sessions, clients),
   faults: ({ faults }) => faults,
   bounds: ({ giveUp }) => ({ giveUp }),
-  simpler: { configs: withOneLess({ sessions: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ sessions: 1 }), listedOnly: true },
 })

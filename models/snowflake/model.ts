@@ -31,5 +31,5 @@ export const snowflake = protocol({
   conflict: ({ clients }) => findUnknownNode(clients, SESSIONS),
   workload: ({ clients }) => clients,
   faults: ({ faults }) => faults,
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

@@ -209,5 +209,5 @@ export const spanner = protocol({
   workload: ({ clients }) => clients,
   clock: ({ horizon, clockError }) => ({ horizon, skew: clockError }),
   faults: ({ faults }) => faults,
-  simpler: { operations: 'optional', catalogueOnly: true },
+  simpler: { operations: 'optional', listedOnly: true },
 })

@@ -125,5 +125,5 @@ export const standbyConflicts = protocol({
   fields,
   workload: () => [],
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess({ commits: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ commits: 1 }), listedOnly: true },
 })

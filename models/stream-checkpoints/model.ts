@@ -71,6 +71,6 @@ export const streamCheckpoints = protocol({
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   network: { order: 'fifo' },
-  simpler: { configs: withOneLess, catalogueOnly: true },
+  simpler: { configs: withOneLess, listedOnly: true },
   observers: { added, takenBack, recovery },
 })

@@ -149,6 +149,6 @@ export const streamingReplication = protocol({
   bounds: ({ giveUp }) => ({ giveUp }),
   network: { order: 'fifo' },
   // Servers are never removed, because configurations refer to them by name.
-  simpler: { configs: withOneClientLess, operations: 'independent', catalogueOnly: true },
+  simpler: { configs: withOneClientLess, operations: 'independent', listedOnly: true },
   observers: { acknowledged, discarded },
 })

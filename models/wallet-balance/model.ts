@@ -123,5 +123,5 @@ export const walletBalance = protocol({
   configs,
   fields,
   workload: ({ topUps }) => idsOf('app', topUps).map((at) => [{ f: 'add', value: AMOUNT, at }]),
-  simpler: { configs: withOneLess({ topUps: 1 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ topUps: 1 }), listedOnly: true },
 })

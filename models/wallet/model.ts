@@ -139,7 +139,7 @@ export const wallet = protocol({
     const nodes = idsOf('app', apps.length)
     return apps.map((requests, i) => requests.map((request) => ({ ...request, at: nodes[i]! })))
   },
-  simpler: { configs: withOneLess({ retries: 0 }), catalogueOnly: true },
+  simpler: { configs: withOneLess({ retries: 0 }), listedOnly: true },
   observers: {
     /** Charges to the user's bank, by key. The bank also deduplicates by key. */
     ledger: {

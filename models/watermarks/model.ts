@@ -136,5 +136,5 @@ export const watermarks = protocol({
   fields,
   workload: () => [],
   network: { order: 'fifo' },
-  simpler: { configs: withOneEventLess, catalogueOnly: true },
+  simpler: { configs: withOneEventLess, listedOnly: true },
 })

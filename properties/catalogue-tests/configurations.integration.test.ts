@@ -5,6 +5,7 @@ import { type Run, System } from '../../kernel/index.js'
 import { accepted, configurations } from '../../test/configurations.js'
 import { isThorough } from '../../test/thorough.js'
 import { type AnyProperty, catalogue, expectationOf, isLiveness, propertiesFor } from '../index.js'
+import { requiredOutcome } from '../internal.js'
 import { expectationIn } from '../kinds/suite.js'
 
 const CONFIGURATIONS = isThorough ? 1000 : 8
@@ -41,12 +42,14 @@ describe.each(declared.map((suite) => [suite.protocol.name, suite] as const))('%
       accepted(protocol, given)
       const judged = propertiesFor(suite, given)
       expect(
-        judged.map((property) => [property.name, expectationIn(suite, property, given)?.expected]),
+        judged.map((property) => [property.name, requiredOutcome(expectationIn(suite, property, given))]),
         name,
-      ).toEqual(propertiesFor(suite, name).map((each) => [each.name, expectationIn(suite, each, name)?.expected]))
+      ).toEqual(
+        propertiesFor(suite, name).map((each) => [each.name, requiredOutcome(expectationIn(suite, each, name))]),
+      )
       // The released `expectationOf` cannot say that there is no expectation.
       for (const each of judged)
-        expect(expectationOf(each, name), each.name).toBe(expectationIn(suite, each, given)?.expected ?? 'holds')
+        expect(expectationOf(each, name), each.name).toBe(requiredOutcome(expectationIn(suite, each, given)) ?? 'holds')
     }
   })
 

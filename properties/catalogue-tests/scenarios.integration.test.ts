@@ -10,6 +10,7 @@ import {
 } from '../../explore/vary/index.js'
 import { isThorough, some } from '../../test/thorough.js'
 import { catalogue } from '../catalogue.js'
+import { requiredOutcome } from '../internal.js'
 import { expectationIn } from '../kinds/suite.js'
 
 /** Fixed, so that a failure belongs to the commit that caused it. `check --vary --seed` explores other scenarios. */
@@ -151,5 +152,5 @@ test.each<[string, string, 'holds' | 'refuted', object]>([
   const sampler = new Sampler(suite.protocol, [property], { config })
   const [finding] = sampler.batch({ seed: SEED, start: 0, count: 500, depth: 200, open: [title] }).findings
   expect(finding!.run === undefined ? 'holds' : 'refuted').toBe(outcome)
-  expect(expectationIn(suite, property, config)?.expected).toBe(outcome)
+  expect(requiredOutcome(expectationIn(suite, property, config)) ?? undefined).toBe(outcome)
 })

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { exhaustVerdictOf, searchOf } from '../../explore/exhaust/index.js'
 import { consumerGroupSuite } from '../consumer-group/suite.js'
+import { requiredOutcome } from '../internal.js'
 import { expectationIn, propertiesFor, type Suite } from '../kinds/suite.js'
 import { multiLeaderSuite } from '../multi-leader/suite.js'
 import { streamCheckpointsSuite } from '../stream-checkpoints/suite.js'
@@ -21,7 +22,7 @@ test.each<[string, Suite, object]>([
   const report = searchOf(suite.protocol, properties, { system: { config }, untilDecided: true }).run()
   expect(report.end).toBe('complete')
   for (const property of properties) {
-    const expected = expectationIn(suite, property, config)?.expected
+    const expected = requiredOutcome(expectationIn(suite, property, config)) ?? undefined
     if (expected === undefined) continue
     const { verdict } = exhaustVerdictOf(property, report, expected, undefined)
     expect.soft(verdict, property.name).not.toBe(expected === 'holds' ? 'invalid' : 'valid')
@@ -30,8 +31,12 @@ test.each<[string, Suite, object]>([
 
 test('an unknown outcome is no expectation in an added configuration, and a pass in a declared one', () => {
   const level = multiLeaderSuite.properties.find(({ name }) => name === 'writes-follow-reads')!
-  expect(expectationIn(multiLeaderSuite, level, 'general')).toBeNull()
-  expect(expectationIn(multiLeaderSuite, level, 'general-ring')).toEqual({ expected: 'holds' })
-  const unknown = { ...level, refutedBecause: () => null }
-  expect(expectationIn(multiLeaderSuite, unknown, 'question')).toEqual({ expected: 'holds' })
+  expect(expectationIn(multiLeaderSuite, level, 'general')).toMatchObject({ type: 'may-be-violated' })
+  expect(expectationIn(multiLeaderSuite, level, 'general-ring')).toEqual({ type: 'holds' })
+  const unknown = { ...level, expectation: {}, refutedBecause: () => null }
+  expect(expectationIn(multiLeaderSuite, unknown, 'general')).toEqual({ type: 'undeclared' })
+  expect(expectationIn({ ...multiLeaderSuite, copiedFrom: 'multi-leader' }, unknown, 'general')).toEqual({
+    type: 'holds',
+  })
+  expect(expectationIn(multiLeaderSuite, unknown, 'question')).toEqual({ type: 'holds' })
 })

@@ -1,23 +1,29 @@
 /** Properties and configurations that two or more of the CRDT suites have in common. */
 import { linearizable, sequential, specifications } from '../../checkers/index.js'
-import type { ViewOf } from '../../kernel/index.js'
-import { type Clients, type crdtState, hasArrived, isStateWithin, stateBased } from '../../models/crdts/index.js'
+import {
+  type Clients,
+  hasArrived,
+  isStateWithin,
+  type Seen,
+  type StateBasedName,
+  stateBased,
+} from '../../models/crdts/index.js'
 import { always, history, type Property } from '../kinds/property.js'
 import { type CrdtConfig, hasReadRequests, isCounter, staleForAll, staleInAnyOrder } from './conditions.js'
 import { NEEDS_COORDINATION } from './limitations.js'
 import type { Replication } from './promises.js'
 
-type StateView = ViewOf<typeof crdtState>
-
 /** The hooks for state-based and delta-state replicas. */
-export const byMerging: Replication<{ readonly content: unknown }, CrdtConfig & Pick<StateView['config'], 'dataType'>> =
+export const byMerging: Replication<{ readonly content: unknown }, CrdtConfig & { readonly dataType: StateBasedName }> =
   {
     shown: ({ content }, { config }) => stateBased[config.dataType].value(content),
     hasReached: (update, { content }, { config }, id) => hasArrived(config.dataType, update, content, id),
     isCoveredBy: (update, cover, { config }) => isStateWithin(config.dataType, update.mark, cover.mark),
   }
 
-export const monotonicState = <View extends Pick<StateView, 'observers'>>(): Property<View> =>
+export const monotonicState = <
+  View extends { readonly observers: { readonly accepted: Pick<Seen, 'wentBack'> } },
+>(): Property<View> =>
   always<View>('no replica forgets what it had', ({ observers }) => observers.accepted.wentBack.isEmpty(), {
     title: 'no replica loses an update that it has applied',
     explain: ({ observers }) =>

@@ -1,5 +1,6 @@
 /** The built-in property that a failed assertion violates. */
 import { type AnyView, markShipped } from '../../kernel/index.js'
+import { markSimplifiable } from '../../kernel/internal.js'
 import type { AnyProperty } from './property.js'
 
 export const ASSERTIONS_HOLD = 'assertions hold'
@@ -12,6 +13,7 @@ const holds = Object.assign((view: AnyView) => partsOf(view.ids).every((part) =>
   isBuiltIn: true,
 })
 markShipped(holds)
+markSimplifiable([holds])
 
 /**
  * Stands for the assertions in a suite with a planted bug that they must catch, so that runs and searches continue until

@@ -4,6 +4,7 @@
  */
 
 import { type AnyProtocol, canonicalText, configWith, toJson } from '../../kernel/index.js'
+import { type ExpectedOutcome, type ExpectedOutcomes, explicitExpectation } from './expectation.js'
 import type { DeclaredRemedies, RemedyOptions } from './remedy.js'
 
 export type ConfigIn<View> = View extends { readonly config: infer Config } ? Config : never
@@ -18,21 +19,23 @@ export interface ConditionOptions<View> extends RemedyOptions<ConfigIn<View>> {
    * property and leaves it to `check`, so that the others keep their reductions.
    */
   readonly searchedIn?: (config: ConfigIn<View>) => boolean
+  /** What is expected in each configuration. Where it says nothing, the property must hold, unless `refuted` says otherwise. */
+  readonly expectation?: ExpectedOutcomes<ConfigIn<View>>
   /**
-   * Configurations in which the property is expected to be refuted, each with the reason. A function returns the reason,
+   * A short form of `expectation`: the configurations in which the property is violated, each with the reason. A function returns the reason,
    * `undefined` if the property is expected to hold, or `null` if the outcome is not known.
    */
   readonly refuted?: Readonly<Record<string, string>> | ((config: ConfigIn<View>) => string | null | undefined)
 }
-
-/** What `refuted` returns for a violation that a short check misses. Unlike `null`, it applies to named configurations too. */
-export const RARELY_REFUTED = Symbol.for('faultline.rarelyRefuted')
 
 /** `ConditionOptions` as stored on a property: names for named configurations, and predicates for all others. */
 export interface Conditions extends DeclaredRemedies {
   readonly title?: string
   readonly only?: readonly string[]
   readonly refuted?: Readonly<Record<string, string>>
+  readonly expectation?: ExpectedOutcomes<never>
+  /** @internal `expectation` in a named configuration of the property's suite. */
+  readonly expectationByName?: (name: string) => ExpectedOutcome | undefined
   readonly appliesTo?: (config: object) => boolean
   readonly searchedIn?: (config: never) => boolean
   /** @internal It was not selected by name, so the check of an implementation may leave it out, and says so. */
@@ -61,11 +64,13 @@ type Configs = Readonly<Record<string, object>>
  * Adds the names of the configurations that satisfy the property's predicates. They are computed lazily, because most
  * commands use only one protocol of the catalogue.
  */
-export function withConfigNames<P extends Conditions>(property: P, configs: Configs): P {
-  const { appliesTo, refutedBecause } = property
-  if (appliesTo === undefined && refutedBecause === undefined) return property
+export function withConfigNames<P extends Conditions & { readonly name: string }>(property: P, configs: Configs): P {
+  const { appliesTo, refutedBecause, expectation } = property
+  if (appliesTo === undefined && refutedBecause === undefined && expectation === undefined) return property
   const names = Object.keys(configs)
   const made: Mutable<Conditions> = { ...property }
+  if (expectation !== undefined)
+    made.expectationByName = (name) => configs[name] && explicitExpectation(property, { name, config: configs[name] })
   if (appliesTo !== undefined)
     computedOnce(made, 'only', () => {
       const only = names.filter((name) => appliesTo(configs[name]!))
@@ -107,8 +112,9 @@ export function nameOfConfig(
 }
 
 /** A protocol that is derived from another may give the name to a configuration of its own, so the objects are compared. */
-export const isAddedConfig = (
-  { definition: { configs, addedConfigs } }: AnyProtocol,
-  config: string | object,
-): boolean =>
-  typeof config === 'string' && addedConfigs?.[config] !== undefined && addedConfigs[config] === configs[config]
+export function isSampledConfig({ definition }: AnyProtocol, config: string | object): boolean {
+  if (typeof config !== 'string') return false
+  // In a copy that an earlier release made, the added general configurations are the sampled ones.
+  const { configs, sampledConfigs = /^general(-|$)/.test(config) ? definition.addedConfigs : undefined } = definition
+  return sampledConfigs?.[config] !== undefined && sampledConfigs[config] === configs[config]
+}

@@ -4,6 +4,7 @@ import { ModelError, unknownNameError } from '../../kernel/index.js'
 import type { AnyMachine, Machine, MachineView, Variables } from '../../kernel/machine/index.js'
 import { fileCalling } from './caller.js'
 import { withConfigNames } from './conditions.js'
+import { configsNamedBy } from './expectation.js'
 import { isLiveness, type LivenessProperty } from './liveness.js'
 import type { Property, StateProperty } from './property.js'
 import type { StepProperty } from './step.js'
@@ -45,7 +46,7 @@ export function machineSuite<C extends object, V extends Variables>(
       )
     if (isLiveness(property) && property.view !== undefined)
       throw new ModelError(name, `expected no view for '${property.name}': the domains of a machine are already finite`)
-    const odd = [...(property.only ?? []), ...Object.keys(property.refuted ?? {})].find((c) => !configs.includes(c))
+    const odd = configsNamedBy(property).find((c) => !configs.includes(c))
     if (odd !== undefined) throw unknownNameError(name, 'a config', odd, configs, ` in property '${property.name}'`)
     return property as unknown as MachineProperty<never>
   })

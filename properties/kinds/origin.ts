@@ -11,7 +11,7 @@ const ORIGIN = Symbol.for('faultline.origin')
 
 interface Origin {
   readonly protocol: AnyProtocol
-  /** The property as its latest suite holds it. A copy with another `refuted` has expectations of its own. */
+  /** The property as its latest suite holds it. A copy with another `expectation` or `refuted` has expectations of its own. */
   readonly bound: AnyProperty
 }
 
@@ -30,12 +30,17 @@ export function bindProperty(
   withNames: (property: AnyProperty) => AnyProperty,
 ): AnyProperty {
   const origin = originOf(property)
-  const { refuted, refutedBecause, ...rest } = property
-  if (origin !== undefined && refuted !== undefined && refuted !== origin.bound.refuted) {
-    const own = typeof refuted === 'function' ? { refutedBecause: refuted } : { refuted }
-    return withOrigin(withNames({ ...rest, ...own }), protocol)
+  const { refuted, refutedBecause, expectation, expectationByName: _, ...rest } = property
+  const own = origin && {
+    ...(refuted !== undefined &&
+      refuted !== origin.bound.refuted &&
+      (typeof refuted === 'function' ? { refutedBecause: refuted } : { refuted })),
+    ...(expectation !== undefined && expectation !== origin.bound.expectation && { expectation }),
   }
-  const hasConditions = [refuted, refutedBecause, property.only, property.appliesTo].some((each) => each !== undefined)
+  if (own !== undefined && Object.keys(own).length > 0) return withOrigin(withNames({ ...rest, ...own }), protocol)
+  const hasConditions = [refuted, refutedBecause, expectation, property.only, property.appliesTo].some(
+    (each) => each !== undefined,
+  )
   const named = withNames(property)
   return hasConditions ? withOrigin(named, origin?.protocol ?? protocol) : named
 }

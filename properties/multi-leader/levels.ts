@@ -57,7 +57,6 @@ export const multiLeaderLevels = consistencyLattice<View>(
     if (!isSticky(config)) return null
     if (clockGoesBack(config))
       return {
-        // Violating writes-follow-reads requires a change to overtake its dependency. That is too rare to expect of random runs.
         strongest: [
           'read-your-writes',
           'monotonic-reads',
@@ -66,6 +65,8 @@ export const multiLeaderLevels = consistencyLattice<View>(
         ],
         untested,
         broken: onSomeKey(clients, (each) => each.some((mine) => /[rw].*w.*r/.test(mine))) ? ['causal'] : [],
+        rare: mayOvertake(config) ? ['writes-follow-reads'] : [],
+        rareBecause: 'a change can overtake one that its writer had read, on a different link',
         because: 'a write gets an older timestamp than a value that its client had already read or written',
       }
     const isOne = leadersOf(clients.flat()).size === 1

@@ -40,6 +40,12 @@ const isReadAndWrittenOnce = ({ clients }: QuorumStoreConfig): boolean =>
   onSomeKey(clients, (each) => each.length > 0) &&
   onSomeKey(clients, (each) => each.every((mine) => mine.length < 2 || /^(rw|wr)$/.test(mine)))
 
+/** Whether a client makes two writes to keys that are read. Otherwise no read can see its writes out of order. */
+function hasTwoVisibleWrites({ clients }: QuorumStoreConfig): boolean {
+  const readKeys = clients.flat().flatMap(({ f, key }) => (f === 'read' ? key : []))
+  return clients.some((requests) => requests.filter(({ f, key }) => f === 'write' && readKeys.includes(key)).length > 1)
+}
+
 /** Follows Lynch & Shvartsman's theorem for ABD, with weaker levels if reads do not write back. */
 export const quorumLevels = consistencyLattice<View>(
   (config) => {
@@ -73,7 +79,7 @@ export const quorumLevels = consistencyLattice<View>(
     if (readsAreMonotonic(config) || !(mayReadNonMonotonically(config) || isReadByTwo(config.clients)))
       return { strongest: ['linearizable'], untested }
     return {
-      strongest: ['read-your-writes'],
+      strongest: ['read-your-writes', ...tested('monotonic-writes', !hasTwoVisibleWrites(config))],
       untested,
       broken: mayReadNonMonotonically(config)
         ? [

@@ -78,7 +78,7 @@ test('random combinations of features raise no false alarm', () => {
   })
   for (const config of sampled) {
     const properties = propertiesFor(suite, config).filter(
-      (property) => expectationIn(suite, property, config)?.expected === 'holds',
+      (property) => expectationIn(suite, property, config).type === 'holds',
     )
     const open = properties.map(({ name }) => name)
     const sampler = new Sampler(raftCombined, properties, { config })

@@ -10,6 +10,7 @@ import { dynamoDbSuite } from '../dynamodb/suite.js'
 import { elasticsearchSuite } from '../elasticsearch/suite.js'
 import { hbaseSuite } from '../hbase/suite.js'
 import { icebergCatalogSuite } from '../iceberg-catalog/suite.js'
+import { requiredOutcome } from '../internal.js'
 import { expectationIn, propertiesFor } from '../kinds/suite.js'
 import { snowflakeSuite } from '../snowflake/suite.js'
 import { spannerSuite } from '../spanner/suite.js'
@@ -44,7 +45,7 @@ test.each(cases)('%s %s meets its expectations in an exhaustive search', (_, __,
   for (const property of properties) {
     const { length, undecided } = findings.find((finding) => finding.property === property.name)!
     const found = undecided ?? ((length === undefined) === (property.kind === 'sometimes') ? 'refuted' : 'holds')
-    expect.soft(found, property.name).toBe(expectationIn(suite, property, config)?.expected)
+    expect.soft(found, property.name).toBe(requiredOutcome(expectationIn(suite, property, config)))
   }
 })
 

@@ -154,9 +154,6 @@ const terminates = leadsTo<View>(
   },
 )
 
-/** With three participants that recover, liveness has too many transitions, and symbolic search cannot judge a mapping of nodes. */
-const ONLY_SAMPLED = [implementsTransactionCommit.name, terminates.name]
-
 export const twoPhaseCommitSuite = catalogueSuite(
   twoPhaseCommit,
   [
@@ -197,9 +194,11 @@ export const twoPhaseCommitSuite = catalogueSuite(
         config: 'three-willing',
         faults: { loss: 0, duplication: 0 },
         symmetry: true,
-        without: ONLY_SAMPLED,
+        // The mapping of the refinement names the participants, so it is not symmetric.
+        without: [implementsTransactionCommit.name, terminates.name],
       },
-      'three-willing': { without: ONLY_SAMPLED, large: true },
+      // With three participants that recover, liveness has too many transitions.
+      'three-willing': { without: [terminates.name], large: true },
     },
     variants: [
       {

@@ -29,7 +29,9 @@ export async function addCode<Outcome extends Violations>(
 ): Promise<Outcome> {
   const { target, properties, counterexamples } = outcome
   const code = new Map<string, TraceCode>()
-  for (const property of target.protocol.definition.runtime === undefined ? properties : []) {
+  for (const property of target.protocol.definition.runtime === undefined || target.protocol.variant !== null
+    ? properties
+    : []) {
     const trace = counterexamples.get(property.name)
     if (trace === undefined || !isShown(property, outcome)) continue
     if (!known.has(trace) && stop.reason() === undefined) {

@@ -9,13 +9,14 @@ import {
 } from '../../explore/causes/index.js'
 import { Judge } from '../../explore/index.js'
 import { type AnyProperty, isLiveness, propertiesFor, type Suite } from '../../properties/index.js'
-import { expectationIn, isAssertionsProperty } from '../../properties/internal.js'
+import { expectationIn, expectedReason, isAssertionsProperty } from '../../properties/internal.js'
 import type { DurableFields, Trace, TraceCode } from '../../traces/index.js'
 import { modelOf } from '../counterexamples/model-of-trace.js'
 import { runReplay } from '../counterexamples/replay.js'
 import type { ReplayRequest } from '../workers/messages.js'
 import { hasHandlerSource, terminalNamer } from './instrumented-model.js'
-import { findCode, instrumentedRun, withinWatchdog } from './trace-code.js'
+import { instrumentedRun, withinWatchdog } from './instrumented-run.js'
+import { findCode } from './trace-code.js'
 
 /** Far beyond what the counted work takes. Only a loop inside a package gets there. */
 const RANKING_MS_MAX = 300_000
@@ -57,7 +58,10 @@ export async function explainTrace(request: ReplayRequest): Promise<Explanation>
     return unranked('the source of the model cannot be instrumented (--verbose says why)', code)
   const nameOf = terminalNamer(model)
   const others = otherProperties(replayed.suite, trace)
-  const ranking = withinWatchdog(() => rankSuspects({ ...replayed, trace, property, others }, nameOf), RANKING_MS_MAX)
+  const ranking = withinWatchdog(
+    () => rankSuspects({ ...replayed, trace, property, others }, nameOf, code?.edit),
+    RANKING_MS_MAX,
+  )
   if (ranking === undefined) return unranked('a changed version of the model does not return', code)
   const { suspects, ...work } = ranking
   const durable = code?.durable
@@ -66,8 +70,9 @@ export async function explainTrace(request: ReplayRequest): Promise<Explanation>
     ? [{ file: nameOf(declared.source.file), line: declared.line, step: durable.step, source: lineTextOf(declared) }]
     : []
   if (first.length + suspects.length === 0) return unranked("the trace runs no handler in the model's own files", code)
+  const remaining = suspects.filter(({ file, line }) => file !== first[0]?.file || line !== first[0].line)
   return {
-    output: { property: property.name, suspects: [...first, ...suspects], ...(declared && { durable }), ...work },
+    output: { property: property.name, suspects: [...first, ...remaining], ...(declared && { durable }), ...work },
     code,
   }
 }
@@ -78,6 +83,8 @@ function otherProperties(suite: Suite, { config: { name, value, instead }, prope
   const config = isNamed ? name : { ...Object(value), ...instead }
   return propertiesFor(suite, config).filter(
     (other) =>
-      other.name !== property.name && !isLiveness(other) && expectationIn(suite, other, config)?.expected !== 'refuted',
+      other.name !== property.name &&
+      !isLiveness(other) &&
+      expectedReason(expectationIn(suite, other, config)) === undefined,
   )
 }

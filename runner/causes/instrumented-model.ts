@@ -60,6 +60,7 @@ export async function instrumentedModel(
     const suite = model.file === null ? shippedCopy(model.suite, values, isSame) : suites.get(model.key)
     const protocol = suite && [suite.protocol, ...suite.variants.map((bug) => bug.protocol)].find(isSame)
     if (suite === undefined || protocol === undefined) continue
+    // The instrumented code must be trusted exactly as far as the original.
     if (isShipped(model.protocol)) markShipped(protocol)
     return { suite, protocol, probes: copy.probes, loaded: copy.loaded }
   }

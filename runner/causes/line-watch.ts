@@ -1,15 +1,21 @@
 /** Collects the code that the jobs of a pool reach in a user's model, to name the lines that never ran. */
 import type { UnreachedLines } from '../../explore/causes/index.js'
 import { FIRST_LATE_RUN } from '../../explore/index.js'
+import { modelKind } from '../../kernel/index.js'
+import { FIRST_ROUND } from '../check/rounds.js'
 import type { Target } from '../loading/targets.js'
 import type { WireTarget } from '../loading/wire-target.js'
+import type { JobAnswer } from '../workers/executor.js'
 import type { Job } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { isWatchedJob, type ReachedSites, type WithReached } from './reached-sites.js'
 
+/** `unmeasured` if the model has no instrumented copy that behaves like it. */
+export type LineCoverage = readonly UnreachedLines[] | 'unmeasured'
+
 export interface WithUnreached {
   /** By each target of a suite, for all its configurations together. */
-  readonly unreached?: ReadonlyMap<Target, readonly UnreachedLines[]>
+  readonly unreached?: ReadonlyMap<Target, LineCoverage>
 }
 
 interface Outcome {
@@ -30,38 +36,67 @@ export class LineWatch {
     readonly reached?: ReachedSites | undefined
   }[] = []
 
+  readonly #deferred: Job[] = []
+
+  #mayEndEarly = false
+
   /** Create it before the pool gets its first job. */
   constructor(readonly pool: WorkerPool) {
-    pool.watchLines((job, answer) => {
+    const isDeferred = (job: Job): boolean => this.#mayEndEarly && isEarlyJob(job)
+    const listener = (job: Job, answer: JobAnswer): void => {
       // A search that was skipped answers null.
-      if (isWatchedJob(job) && answer !== null) this.#answers.push({ job, reached: (answer as WithReached).reached })
-    })
+      if (!isWatchedJob(job) || answer === null) return
+      if (isDeferred(job)) this.#deferred.push(job)
+      else this.#answers.push({ job, reached: (answer as WithReached).reached })
+    }
+    pool.watchLines(listener, (job) => !isDeferred(job))
+  }
+
+  /**
+   * For `--bail`, which usually ends in the first runs, and then shows no lines. Those jobs are repeated with probes only after a
+   * pass. A machine would answer the repetition from its caches, without running any code.
+   */
+  deferEarlyJobs(targets: readonly Target[]): void {
+    this.#mayEndEarly = targets.every(({ protocol }) => modelKind(protocol).hasNetwork)
+  }
+
+  async #repeatDeferred(isWanted: (target: WireTarget) => boolean): Promise<void> {
+    this.#mayEndEarly = false
+    const jobs = this.#deferred
+      .splice(0)
+      .filter(isWatchedJob)
+      .filter(({ target }) => isWanted(target))
+    await Promise.all(jobs.map((job) => this.pool.run(job).catch(() => this.#answers.push({ job }))))
   }
 
   /**
    * Suites may share code, so a line counts as reached if any of them reached it, and is listed for only one. There are no lines
-   * for a suite that failed or was stopped, and none at all unless the reached code is known for all work.
+   * for a suite that failed or was stopped, and all are unmeasured unless the reached code is known for all work.
    */
   async unreached(outcomes: readonly Outcome[]): Promise<Required<WithUnreached>> {
-    const unreached = new Map<Target, readonly UnreachedLines[]>()
+    const unreached = new Map<Target, LineCoverage>()
     const ofSuite = (key: string) => outcomes.filter(({ target }) => suiteKey(target) === key)
-    const answers = this.#answers.filter(({ job }) => !isDiscarded(job, ofSuite(suiteKey(job.target))))
     const isModel = ({ target }: Outcome): boolean => target.protocol.definition.runtime === undefined
+    if (this.#mayEndEarly && outcomes.some(hasFailedOrStopped)) return { unreached }
+    await this.#repeatDeferred((target) => ofSuite(suiteKey(target)).some(isModel))
+    const answers = this.#answers.filter(({ job }) => !isDiscarded(job, ofSuite(suiteKey(job.target))))
     const modelAnswers = answers.filter(({ job }) => ofSuite(suiteKey(job.target)).some(isModel))
-    if (modelAnswers.some(({ reached }) => reached === undefined)) return { unreached }
+    const isMeasured = modelAnswers.every(({ reached }) => reached !== undefined)
     const all: Record<string, number[]> = {}
-    for (const [digest, sites] of modelAnswers.flatMap(({ reached }) => Object.entries(reached!)))
+    for (const [digest, sites] of modelAnswers.flatMap(({ reached }) => Object.entries(reached ?? {})))
       all[digest] = [...new Set([...(all[digest] ?? []), ...sites])]
     const listed = new Set<string>()
     for (const key of new Set(outcomes.map(({ target }) => suiteKey(target)))) {
       const own = ofSuite(key)
       if (!modelAnswers.some(({ job }) => suiteKey(job.target) === key)) continue
-      if (own.some((each) => each.asExpected === false || each.interrupted || each.isCutShort || each.error)) continue
+      if (own.some(hasFailedOrStopped)) continue
       const { reference } = own[0]!.target
-      const lines = await this.pool.run({ type: 'unreached', reference, reached: all }).catch(() => [])
-      const fresh = lines.filter((each) => !listed.has(JSON.stringify(each)))
-      for (const each of fresh) listed.add(JSON.stringify(each))
-      for (const { target } of own) unreached.set(target, fresh)
+      const lines = isMeasured
+        ? await this.pool.run({ type: 'unreached', reference, reached: all }).catch(() => undefined)
+        : undefined
+      const fresh = lines?.filter((each) => !listed.has(JSON.stringify(each)))
+      for (const each of fresh ?? []) listed.add(JSON.stringify(each))
+      for (const { target } of own) unreached.set(target, fresh ?? 'unmeasured')
     }
     return { unreached }
   }
@@ -73,3 +108,11 @@ function isDiscarded(job: Job, outcomes: readonly Outcome[]): boolean {
   const isOwn = ({ target }: Outcome): boolean => JSON.stringify(target.config) === JSON.stringify(job.target.config)
   return outcomes.filter(isOwn).every(({ runs = 0 }) => job.request.start >= runs)
 }
+
+const hasFailedOrStopped = ({ asExpected, interrupted, isCutShort, error }: Outcome): boolean =>
+  asExpected === false || Boolean(interrupted || isCutShort || error)
+
+const isEarlyJob = (job: Job): boolean =>
+  job.type === 'replayWitnesses' ||
+  (job.type === 'batch' && job.request.start < FIRST_ROUND.runs) ||
+  (job.type === 'bounded' && job.states <= FIRST_ROUND.states)

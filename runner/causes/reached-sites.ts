@@ -11,7 +11,14 @@ export interface WithReached {
 }
 
 /** The jobs that look for violations. */
-const WATCHED: ReadonlySet<Job['type']> = new Set(['batch', 'bounded', 'guided', 'lassos', 'exhaust'])
+const WATCHED: ReadonlySet<Job['type']> = new Set([
+  'batch',
+  'bounded',
+  'guided',
+  'lassos',
+  'exhaust',
+  'replayWitnesses',
+])
 
 /** Shipped models and planted bugs are not the code that a user is working on. */
 export function isWatchedJob(job: Job): job is Job & { readonly target: WireTarget } {

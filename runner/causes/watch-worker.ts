@@ -10,6 +10,7 @@ import {
 } from '../../explore/causes/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import type { ProtocolReference } from '../loading/find-protocol.js'
+import { logVerbose } from '../platform/verbose.js'
 import type { JobAnswer } from '../workers/executor.js'
 import { instrumentedModel, loadReference, terminalNamer } from './instrumented-model.js'
 import type { ReachedSites } from './reached-sites.js'
@@ -52,6 +53,11 @@ export async function withReachedSites(
   } finally {
     sites = recorder.code.stop()
   }
+  if (sites === null)
+    logVerbose(
+      () =>
+        'lines are not measured: a second copy of the model behaves differently, as it does if it compares objects by identity',
+    )
   if (sites === null || answer === null) return answer
   const ids = sites
   const reached = recorder.files.map(({ digest, first, count }) => [

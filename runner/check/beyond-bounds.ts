@@ -73,6 +73,7 @@ export async function checkBeyondBounds(
 /** The positive bounds that the proof of a user's configuration drew on, each raised by one. */
 function raisedBounds(outcome: TargetOutcome): Record<string, number> {
   const { target, budgets = {}, searched, asExpected } = outcome
+  // This looks for a bug that the bounds hide, and changes no verdict. A shipped protocol has no bug of the user's.
   if (target.caughtBy !== null || isShipped(target.protocol) || asExpected !== true || !isTargetProved(outcome))
     return {}
   const used: readonly string[] = searched?.requested.activity?.budgets ?? []

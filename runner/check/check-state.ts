@@ -29,6 +29,10 @@ export interface CheckInputs {
   readonly stop: Stop
   /** The target's saved failures. */
   readonly reruns?: readonly Rerun[] | undefined
+  /** Whether the runs that show expected results are kept for the next check. */
+  readonly storesWitnesses?: boolean
+  /** Whether another configuration already has the counterexample that the report shows for this property. */
+  readonly isShownElsewhere?: ((property: string) => Promise<boolean>) | undefined
   readonly shardFindings?: ShardFindings | undefined
   readonly onBatch?: (batch: BatchResult) => void
   readonly onGuided?: GuidedListener

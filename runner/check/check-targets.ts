@@ -13,7 +13,7 @@ import { BAIL, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
 import type { SamplingPlan } from './budgets.js'
 import type { ViolationsSoFar } from './early-violations.js'
 import type { GuidedListener } from './guided/searches.js'
-import type { CheckPlan } from './plan.js'
+import { type CheckPlan, isListedGroup } from './plan.js'
 import { countsTowardsVerdict } from './report-context.js'
 import { type Rerun, rerunSaved, updateDatabase } from './saved-failures/rerun.js'
 import { type RoundResult, TargetCheck } from './target-check.js'
@@ -57,11 +57,20 @@ export async function checkTargets(
   // Obsolete entries go first, because a new failure may be saved under the name of one.
   updateDatabase(saved.values())
   const progress = new ProgressCounter(planned.length, onProgress)
-  const entries = planned.map(({ target, plan }, position): Entry => {
+  const listed = checkPlan.groups.flatMap((group) => (isListedGroup(group, checkPlan) ? group.targets : []))
+  const entries: Entry[] = planned.map(({ target, plan }, position): Entry => {
     const advise = <Found extends ViolationsSoFar>(found: Found) =>
       addAdvice(pool, found, plan.faults, stop, showsAdvice).then((advised) => addCode(pool, advised, stop, showsCode))
     const queue = new ViolationQueue(plan, advise)
+    // Waiting for its turn makes the answer independent of the number of workers.
+    const isShownElsewhere = (property: string): Promise<boolean> =>
+      queue
+        .awaitTurn()
+        .then(() => entries.some((other) => other.target !== target && showsViolation(other, target, property)))
     const inputs = {
+      isShownElsewhere: checkPlan.isTextOnly && listed.includes(target) ? isShownElsewhere : undefined,
+      // A stored run yields no trace. The catalogue is not being edited, and a merge must repeat the jobs of its shards.
+      storesWitnesses: usesDatabase && plan.expectationsOnly === true && !checkPlan.isOverview && !shardFindings,
       ...{ pool, target, stop, reruns: saved.get(target), shardFindings: shardFindings?.get(position) },
       onBatch: progress.addBatch,
       onGuided: progress.guidedListener(),
@@ -122,6 +131,11 @@ interface Entry {
   /** Of the last round that was accepted. */
   result?: RoundResult
 }
+
+const showsViolation = ({ target, result }: Entry, { suite }: Target, property: string): boolean =>
+  target.suite === suite &&
+  result?.outcome.counterexamples.has(property) === true &&
+  hasUnexpectedViolation(result.outcome.properties.filter(({ name }) => name === property))
 
 const isUnfinished = ({ result }: Entry): boolean => result?.isFinished !== true
 

@@ -8,7 +8,7 @@ import { configName, expectedViolationReason } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { relativeTo } from '../platform/file-names.js'
 import type { RunSummary } from '../summary/index.js'
-import { isTargetProved } from './proof.js'
+import { isCutByViolation, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
 import type { BeyondBoundsOutput, CheckOutput, CounterexampleOutput, TargetOutput } from './result.js'
 import { type BeyondBounds, savedFailureFile, type TargetOutcome } from './target-outcome.js'
@@ -71,6 +71,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     complete: false,
     proved: isTargetProved(outcome),
     ...(outcome.isCutShort && { stoppedEarly: true }),
+    ...(isCutByViolation(outcome) && { endedByViolation: true }),
     // `steps` is a soft limit: no batch starts after it is reached.
     bounds: {
       // A share grows when other configurations are proved.

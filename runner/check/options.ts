@@ -149,6 +149,8 @@ export interface CheckFlags extends FlagsOf<typeof CHECK_OPTIONS> {
   readonly defaultOut?: string
   /** Skip the work that only explains expected violations. Verdicts are unaffected. */
   readonly expectationsOnly?: boolean
+  /** The only output is the text report, so a counterexample that it leaves out is not needed. */
+  readonly isTextOnly?: boolean
   /** The files that folders and patterns among the targets were expanded to. */
   readonly project?: Project | undefined
   /** In a merge: the digest of the shards' plan, and their findings by the index of the target. */

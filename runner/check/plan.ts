@@ -23,9 +23,17 @@ export interface CheckPlan {
   readonly isOverview: boolean
   /** Whether saved failures are replayed first. */
   readonly usesDatabase: boolean
+  /** See `CheckFlags`. */
+  readonly isTextOnly?: boolean | undefined
   /** In a merge: by the index of the target. */
   readonly shardFindings?: ReadonlyMap<number, ShardFindings> | undefined
 }
+
+/** Whether the report gives each target one line, and draws only the first violation of each property that should hold. */
+export const isListedGroup = (
+  { isWholeSuite, targets }: TargetGroup,
+  { isOverview, checkFiles }: Pick<CheckPlan, 'isOverview' | 'checkFiles'>,
+): boolean => isWholeSuite && (isOverview || targets.length > 1 || checkFiles !== undefined)
 
 export async function checkPlan(words: readonly string[], flags: CheckFlags): Promise<CheckPlan> {
   const isOverview = words.length === 0
@@ -44,7 +52,13 @@ export async function checkPlan(words: readonly string[], flags: CheckFlags): Pr
   const prepared = named.map((group) => ({ ...group, targets: group.targets.map(prepare) }))
   const targets = prepared.flatMap((group) => group.targets)
   expectApplicableFaults(targets, flags.faults)
-  const groups = prepared.map((group) => ({ ...group, ...groupPlans(flags, group, targets, isOverview) }))
+  const groups = prepared.map((group) => {
+    const drawsExpected =
+      !isListedGroup(group, { isOverview, checkFiles }) &&
+      (!flags.expected || group.targets.some(({ caughtBy }) => caughtBy !== null))
+    const effort = flags.isTextOnly && !drawsExpected && { expectationsOnly: true }
+    return { ...group, ...groupPlans({ ...flags, ...effort }, group, targets, isOverview) }
+  })
   const sampling = largestPlan(flags, prepared, isOverview)
   const { merged } = flags
   if (merged !== undefined && merged.plan !== planDigest(targets))
@@ -52,7 +66,15 @@ export async function checkPlan(words: readonly string[], flags: CheckFlags): Pr
       'expected the configurations, properties and simulated programs that the shards checked, but the model file gives others here: use the same commit, packages and environment',
     )
   const usesDatabase = flags.database && flags.path === undefined
-  return { groups, sampling, checkFiles, isOverview, usesDatabase, shardFindings: merged?.findings }
+  return {
+    groups,
+    sampling,
+    checkFiles,
+    isOverview,
+    usesDatabase,
+    isTextOnly: flags.isTextOnly,
+    shardFindings: merged?.findings,
+  }
 }
 
 async function resolveGroups(

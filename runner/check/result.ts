@@ -54,6 +54,8 @@ export interface TargetOutput {
   readonly proved: boolean
   /** Present if a stop came before the searches had ended. A pass then rests on the runs, and on what was searched until then. */
   readonly stoppedEarly?: true
+  /** Present if a violation ended the searches, so that the passes of the other properties rest on less work. */
+  readonly endedByViolation?: true
   /** The limits on runs, depth and faults; null means unlimited. A fault that cannot occur is omitted. */
   readonly bounds: Readonly<Record<string, number | null>>
   /** Random runs executed. */

@@ -11,6 +11,7 @@ export class ViolationQueue {
   readonly #held: ViolationsSoFar[] = []
   #deliver: ((violations: ViolationsSoFar) => void) | undefined
   #count = 0
+  readonly #waiting: (() => void)[] = []
 
   constructor(
     readonly plan: SamplingPlan,
@@ -29,10 +30,16 @@ export class ViolationQueue {
     else this.#held.push(advised)
   }
 
+  /** Resolves once all earlier targets have finished the round. */
+  async awaitTurn(): Promise<void> {
+    if (this.#deliver === undefined) await new Promise<void>((resolve) => this.#waiting.push(resolve))
+  }
+
   /** Delivers the held reports, and each new one until `round` settles. */
   async releaseDuring<T>(round: Promise<T>, deliver: (violations: ViolationsSoFar) => void): Promise<T> {
     this.#deliver = deliver
     for (const violations of this.#held.splice(0)) deliver(violations)
+    for (const resolve of this.#waiting.splice(0)) resolve()
     try {
       return await round
     } finally {

@@ -3,9 +3,9 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { compareWithOrigin, type InheritedExpectation, type OriginComparison } from '../../explore/inherited/index.js'
 import { protocolName } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { inheritedFrom, isInheritedByChangedCode } from '../../properties/internal.js'
+import { expectedReason, inheritedFrom, isInheritedByChangedCode, requiredOutcome } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
-import { expectationAt, type Target } from '../loading/targets.js'
+import { expectationAt, expectedViolationReason, type Target } from '../loading/targets.js'
 import { runWithWatchdog } from '../workers/watchdog.js'
 
 export interface DecidedTarget {
@@ -28,12 +28,17 @@ export function needsComparison(target: Target, name: string): boolean {
   return target.caughtBy === null && property !== undefined && isInheritedByChangedCode(target.suite, property)
 }
 
-/** Sets `expected` and `inherited` of the decided properties that inherit an excuse. Idempotent. */
+/** Sets `expected` and `inherited` of the decided properties that inherit an excuse, or that may be violated and are. Idempotent. */
 export function settleInherited<Found extends DecidedTarget>(found: Found): Found {
   const properties = found.properties.map((property): PropertyVerdict => {
     const { name, verdict } = property
     const inherited = inheritedExpectation(found.target, name, verdict, found.counterexamples.get(name))
-    if (inherited === undefined) return property
+    if (inherited === undefined) {
+      const isPermitted = verdict === 'invalid' && expectedViolationReason(found.target, property) !== undefined
+      // A property that throws is broken, which is not the violation that was permitted.
+      const expected = property.reason === undefined ? 'refuted' : 'holds'
+      return isPermitted && property.expected === null ? { ...property, expected } : property
+    }
     const excuse = inherited.because === undefined ? null : 'refuted'
     return { ...property, expected: inherited.status === 'applies' ? excuse : 'holds', inherited }
   })
@@ -51,8 +56,9 @@ export function inheritedExpectation(
   const origin = property && target.caughtBy === null ? inheritedFrom(target.suite, property) : undefined
   if (property === undefined || origin === undefined || verdict === 'unknown') return undefined
   const declared = expectationAt(target, property)
-  if (declared?.expected === 'holds' || (declared === null && verdict === 'valid')) return undefined
-  const common = { from: protocolName(origin), ...(declared?.because !== undefined && { because: declared.because }) }
+  if (declared.type === 'holds' || (requiredOutcome(declared) === null && verdict === 'valid')) return undefined
+  const because = expectedReason(declared)
+  const common = { from: protocolName(origin), ...(because !== undefined && { because }) }
   if (verdict === 'valid') return { ...common, status: 'not-violated' }
   if (!isInheritedByChangedCode(target.suite, property)) return { ...common, status: 'applies' }
   if (trace === undefined) return { ...common, status: 'lapsed' }

@@ -3,13 +3,9 @@
 import type { RemedyAdvice } from '../../explore/advice/index.js'
 import { explainOrElse } from '../../kernel/base/index.js'
 import { formatSettings, protocolName } from '../../kernel/index.js'
-import { divergenceOf, ProtocolPair } from '../../traces/compare/index.js'
-import { partsToText, type SentencePart } from '../../traces/explanation/index.js'
-import { replayTrace, systemOf, type Trace, traceProperty } from '../../traces/index.js'
-import { bugDivergenceSentence } from '../../traces/render/compare/index.js'
+import { type Trace, traceProperty } from '../../traces/index.js'
 import type { Note } from '../../traces/render/index.js'
 import { expectedViolationReason, type Target } from '../loading/targets.js'
-import { runWithWatchdog } from '../workers/watchdog.js'
 import { adviseAll, restoreSetting } from './advice-worker.js'
 import { inheritedExpectation, inheritedText } from './inherited.js'
 import type { TracedModel } from './model-of-trace.js'
@@ -71,36 +67,12 @@ function settingsNote({ protocol }: Pick<Model, 'protocol'>, { config }: Trace, 
   return settings.length === 0 ? [] : [{ label: 'SETTINGS', text: settings.join(', ') + caveat }]
 }
 
-/** Describes a planted bug, its fix, and the first step at which it diverges from the unmodified protocol. */
+/** Describes a planted bug and its fix. */
 function notesOnBug(model: Model, trace: Trace): Note[] {
   const { about, fix } = model.suite.variants.find(({ protocol }) => protocol === model.protocol) ?? {}
-  const divergence = describeDivergence(model, trace) ?? []
-  const parts = fix === undefined ? divergence : [divergence.length === 0 ? fix : `${fix}. `, ...divergence]
   return [
     ...(about === undefined ? [] : [{ label: 'BUG', text: about }]),
-    ...(parts.length === 0 ? [] : [{ label: 'CHANGE', text: partsToText(parts), parts }]),
+    ...(fix === undefined ? [] : [{ label: 'CHANGE', text: fix }]),
     ...settingsNote(model, trace, about === undefined ? '' : ' (the planted bug may override these)'),
   ]
-}
-
-/** Watchdog for the replay: a handler that returns in one protocol may loop in the other. */
-const REPLAY_MS = 2_000
-
-function describeDivergence(model: Model, trace: Trace): SentencePart[] | undefined {
-  if (model.protocol === model.suite.protocol || trace.lasso !== undefined) return undefined
-  try {
-    return runWithWatchdog(() => compareWithBase(model, trace), REPLAY_MS)
-  } catch {
-    // The replay timed out, only one of the models threw, or the variant has different nodes.
-    return undefined
-  }
-}
-
-function compareWithBase({ suite, protocol }: Model, trace: Trace): SentencePart[] | undefined {
-  const pair = new ProtocolPair(systemOf(trace, suite.protocol), systemOf(trace, protocol))
-  const run = replayTrace(trace, pair.variant)
-  if (pair.findDivergence(run) === undefined) return undefined
-  const { minimality, origin } = trace
-  const context = { modelFiles: { base: null, variant: null }, minimality, origin }
-  return bugDivergenceSentence(divergenceOf(run, pair, context), protocolName(suite.protocol))
 }

@@ -1,11 +1,11 @@
 /** The JSON report of `exhaust`. Field names are a public interface. */
 
-import type { UnreachedLines } from '../../explore/causes/index.js'
 import { coveredSteps } from '../../explore/exhaust/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { budgetsJson } from '../../kernel/system/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { traceKind } from '../../traces/index.js'
+import type { LineCoverage } from '../causes/line-watch.js'
 import { rounded } from '../check/json.js'
 import { areAllProved } from '../check/proof.js'
 import type { FailingFaults } from '../check/wording/unchecked.js'
@@ -22,7 +22,7 @@ export interface ExhaustContext {
   readonly files: ReadonlyMap<string, string>
   readonly peakMemoryBytes: number
   readonly failingFaults?: FailingFaults | undefined
-  readonly unreached?: readonly UnreachedLines[] | undefined
+  readonly unreached?: LineCoverage | undefined
   /** The budgets of `--faults`. */
   readonly faults?: Readonly<Record<string, number>> | undefined
 }

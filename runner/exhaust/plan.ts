@@ -94,15 +94,19 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
       `expected a sometimes property with --show, got ${shown.kind} '${shown.name}', whose violation is drawn without it`,
     )
   expectApplicableFaults([target], flags.faults)
-  const leftToCheck = flags.property === undefined ? propertiesLeftToCheck(target) : []
+  const leftToCheck = flags.property === undefined ? propertiesLeftToCheck(target, flags) : []
   const searched = target.properties.filter((property) => !leftToCheck.includes(property))
   const added = await propertiesAddedSinceCheckpoint({ ...target, properties: searched }, flags)
   const properties = searched.filter((property) => !added.includes(property))
   return { ...planTargetSearch({ ...target, properties }, flags, shown?.name), notInCheckpoint: added, leftToCheck }
 }
 
-function propertiesLeftToCheck({ suite, config, exhaustive, properties, caughtBy }: Target): Target['properties'] {
-  if (exhaustive !== undefined) return []
+function propertiesLeftToCheck(
+  { suite, config, exhaustive, properties, caughtBy }: Target,
+  flags: ExhaustFlags,
+): Target['properties'] {
+  // A declared search is known to finish with its properties, but not with another engine or reduction.
+  if (exhaustive !== undefined && flags.search !== 'symbolic' && !flags.reductions?.symmetry) return []
   const left = properties.filter((property) => property.name !== caughtBy && !isSearchedIn(suite, property, config))
   return left.length < properties.length ? left : []
 }

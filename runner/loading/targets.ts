@@ -15,7 +15,10 @@ import {
   exhaustiveProperties,
   exhaustiveSystem,
   expectationIn,
+  expectedReason,
+  HOLDS,
   nameOfConfig,
+  requiredOutcome,
   suiteWarnings,
 } from '../../properties/internal.js'
 import { propertyTitle } from '../../traces/index.js'
@@ -56,7 +59,7 @@ export const isGeneral = ({ config }: Pick<Target, 'config'>): boolean =>
 
 export function expected(target: Target, property: AnyProperty): Expectation | null {
   if (target.caughtBy !== null) return property.name === target.caughtBy ? 'refuted' : null
-  return expectationAt(target, property)?.expected ?? null
+  return requiredOutcome(expectationAt(target, property))
 }
 
 /** Returns the suite's reason for expecting a violation, if it expects one. */
@@ -66,12 +69,17 @@ export function expectedViolationReason(
 ): string | undefined {
   if (inherited !== undefined && inherited.status !== 'applies') return undefined
   const property = target.suite.properties.find((known) => known.name === name)
-  return target.caughtBy === null && property ? expectationAt(target, property)?.because : undefined
+  return target.caughtBy === null && property ? expectedReason(expectationAt(target, property)) : undefined
 }
 
-/** The suite's declaration for the unmodified protocol. */
-export const expectationAt = ({ suite, config, exhaustive }: Target, property: AnyProperty): Expected =>
-  exhaustive === undefined ? expectationIn(suite, property, config) : exhaustiveExpectation(suite, property, exhaustive)
+/** The suite's declaration for the unmodified protocol. In a copy, only a declared expectation excuses a violation. */
+export function expectationAt({ suite, config, exhaustive }: Target, property: AnyProperty): Expected {
+  const declared =
+    exhaustive === undefined
+      ? expectationIn(suite, property, config)
+      : exhaustiveExpectation(suite, property, exhaustive)
+  return declared.type === 'undeclared' && suite.copiedFrom !== undefined ? HOLDS : declared
+}
 
 /** The suites of a file by export name, or the shipped ones if `file` is null. Machines appear as protocols. */
 export async function suitesOf(file: string | null, wanted?: string): Promise<Map<string, Suite>> {

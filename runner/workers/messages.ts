@@ -14,6 +14,7 @@ import type { ExperimentFinding, ExperimentName } from '../../properties/claims/
 import type { Trace } from '../../traces/index.js'
 import type { CauseAnswers, CauseJob } from '../causes/worker.js'
 import type { CompareAnswers, CompareJob } from '../check/compare/worker.js'
+import type { WitnessAnswers, WitnessJob } from '../check/saved-failures/witness-worker.js'
 import type { VaryAnswers, VaryJob } from '../check/vary/worker.js'
 import type { ReplayOutput } from '../counterexamples/result.js'
 import type { SearchRequest } from '../exhaust/plan.js'
@@ -132,9 +133,10 @@ export type Job =
   | CauseJob
   | CompareJob
   | VaryJob
+  | WitnessJob
 
 /** The answer to each type of job. */
-export interface Answers extends CauseAnswers, CompareAnswers, VaryAnswers {
+export interface Answers extends CauseAnswers, CompareAnswers, VaryAnswers, WitnessAnswers {
   /** The signature of the file's suites. */
   load: string
   replay: ReplayOutput

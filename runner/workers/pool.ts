@@ -60,6 +60,7 @@ export class WorkerPool {
   #threadsMax = 1
   #growthTimer: NodeJS.Timeout | undefined
   #interceptor: JobInterceptor = (_, execute) => execute()
+  #watchesLines = (_job: Job): boolean => false
   #onLines: ((job: Job, answer: JobAnswer) => void) | undefined
 
   /** Executors start on demand. `memoryLimitBytes` bounds the heap of each worker thread. */
@@ -91,8 +92,12 @@ export class WorkerPool {
     this.#interceptor = interceptor
   }
 
-  /** Makes later jobs add the code that they reach to their answers, and passes each answer to `listener`. */
-  watchLines(listener: (job: Job, answer: JobAnswer) => void = () => {}): void {
+  /** Makes the later jobs that `isSelected` accepts add the code that they reach to their answers, and passes each answer to `listener`. */
+  watchLines(
+    listener: (job: Job, answer: JobAnswer) => void = () => {},
+    isSelected = (_job: Job): boolean => true,
+  ): void {
+    this.#watchesLines = isSelected
     this.#onLines = listener
   }
 
@@ -103,7 +108,7 @@ export class WorkerPool {
     const execute = (): Promise<JobAnswer> =>
       new Promise((resolve, reject) => {
         this.#queue.push({
-          job: this.#onLines ? Object.assign({ watchesLines: true }, job) : job,
+          job: this.#watchesLines(job) ? Object.assign({ watchesLines: true }, job) : job,
           resolve,
           reject,
           onProgress: onProgress as ProgressListener,

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../properties/index.js'
 import type { TargetOutput } from '../../runner/check/result.js'
+import { readSnapshot, unpack } from '../compatibility/calls.js'
 import { isThorough, some } from '../thorough.js'
 import { REPOSITORY, tool } from './docs-project.js'
 import { expectRefused, faultline, folder, LONG, quickly } from './run.js'
@@ -68,8 +69,75 @@ test.each(some(FLAGSHIPS, 3))(
   },
 )
 
+test.each(FLAGSHIPS)(
+  'with equal budgets, the copy of %s has the same verdicts, and no longer counterexamples',
+  async (name) => {
+    const cwd = await copyOf(name)
+    const bugs = some(catalogue[NAMES.indexOf(name)]!.variants, 6).map(({ protocol }) => `/${protocol.variant}`)
+    for (const selection of [' --config general', ...bugs]) {
+      const resultOf = async (target: string): Promise<TargetOutput['properties']> => {
+        const { stdout } = await quickly(`check ${target}${selection} --runs 30 --states 500 --no-database --json`, {
+          cwd,
+        })
+        return JSON.parse(stdout).targets[0].properties
+      }
+      const [copy, original] = [await resultOf(`${name}.check.ts`), await resultOf(name)]
+      expect(copy).toMatchObject(original.map(({ name, verdict, expected }) => ({ name, verdict, expected })))
+      for (const [i, { counterexample, name: property }] of original.entries())
+        expect(copy[i]!.counterexample?.length ?? 0, `${selection}: ${property}`).toBeLessThanOrEqual(
+          counterexample?.length ?? 0,
+        )
+    }
+  },
+)
+
+function edit(file: string, ...changes: readonly (readonly [string | RegExp, string])[]): void {
+  for (const [from, to] of changes) {
+    expect(readFileSync(file, 'utf8')).toMatch(from)
+    writeFileSync(file, readFileSync(file, 'utf8').replace(from, to))
+  }
+}
+
+test('a violation that the suite of a copy does not declare fails', { tags: ['commit'] }, async () => {
+  const cwd = await copyOf('order-saga')
+  const listeners = "listeners: { ...repairedListeners, 'delivery.failed': ['inventory', 'payment'] },"
+  edit(join(cwd, 'models/order-saga/configs.ts'), [/^const general: Config.*\n.*/m, `$& ${listeners}`])
+  const { code, stdout } = await quickly('check . --config general --expected --runs 30 --states 0 --quiet', { cwd })
+  expect(stdout).toContain("violates 'compensations run in reverse order'")
+  expect(code).toBe(1)
+})
+
+test('new fields and another layout are not the edit that a report names', { tags: ['commit'] }, async () => {
+  const cwd = await copyOf('two-phase-commit')
+  const file = join(cwd, 'models/two-phase-commit/model.ts')
+  edit(
+    file,
+    ["role: 'participant' as const,", '$&\n  asked: false,'],
+    [
+      "state.set('vote', vote), send(from, { type: 'vote', vote })",
+      "state.merge({ vote, asked: true }), send(from, { type: 'vote', vote, at: 1 })",
+    ],
+    ['const yes = state.yes.add(from)', 'const yes = (state\n.yes.add(from));'],
+    ['yes.size === nodes.participant.length', 'yes.size > 0'],
+  )
+  const line = readFileSync(file, 'utf8').split('yes.size > 0')[0]!.split('\n').length
+  const { stdout } = await quickly('check . --config one-unwilling --bail', { cwd })
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(
+    new RegExp(`diverge @3: .* reaches coordinator.* See \\S*model.ts:${line}\\.`),
+  )
+  const explained = await quickly(`explain ${/explain (\S+)/.exec(stdout)![1]} --json`, { cwd })
+  expect(JSON.parse(explained.stdout).suspects[0]).toMatchObject({ line, step: 3, isEdit: true })
+})
+
+test('a copy of release 795cd54 still leaves a violation undeclared', { tags: ['commit'] }, async () => {
+  const cwd = join(unpack(folder(), readSnapshot('795cd54').files), 'copy')
+  const { code, stdout } = await quickly('check . --config general --property writes-follow-reads --expected', { cwd })
+  expect(stdout).toContain('No expectation, so not counted')
+  expect(code).toBe(0)
+})
+
 // The others take up to four minutes each.
-const QUIET = isThorough ? [...FLAGSHIPS, 'raft-combined'] : ['two-phase-commit', 'crdt-operations']
+const QUIET = isThorough ? [...FLAGSHIPS, 'raft-combined'] : ['two-phase-commit']
 
 test.each(QUIET)(
   'the check script of an untouched copy of %s passes on one screen, without a warning',
@@ -89,7 +157,11 @@ test.each(QUIET)(
 test(
   'the test of a copy passes',
   async () => {
-    const { code, stdout } = await tool(await copyOf('idempotent-sink'), 'vitest/vitest.mjs', ['run'])
+    const { code, stdout } = await tool(
+      await copyOf(isThorough ? 'idempotent-sink' : 'two-phase-commit'),
+      'vitest/vitest.mjs',
+      ['run'],
+    )
     expect(stdout).toMatch(/Tests .*[0-9]+ passed/)
     expect(code).toBe(0)
   },

@@ -23,7 +23,7 @@ const node = role({
   receive: { add: (state, { n }) => next(state.set('n', n)) },
 })
 const base = protocol({ name: 'adder', roles: { node }, cluster: () => ({ node: 1 }), configs: { one: {} }, workload: () => [] })
-const strict = (table) => new Proxy({ ...table }, { get: (own, name) => own[name] ?? own[name].isMissing })
+const strict = (table) => new Proxy({ ...table }, { get: (own, name) => typeof name === 'string' && own[name].bind(own) })
 const doubled = variant(base, 'doubled', (original) => ({
   node: { receive: { add: (state, message, context) => ${call}.add(state, { n: 2 }, context) } },
 }))

@@ -11,6 +11,7 @@ interface ListOutput {
     readonly properties: readonly {
       readonly name: string
       readonly title?: string
+      readonly mayBeViolated?: Readonly<Record<string, string>>
       readonly refuted?: Readonly<Record<string, string>>
     }[]
     readonly variants: readonly { readonly name: string; readonly caughtBy: string; readonly config: string }[]
@@ -30,8 +31,9 @@ test('every configuration has an expectation of each property, and every variant
     for (const config of configs) {
       expect(Object.keys(config.expected).length, `${name} in ${config.name}`).toBeGreaterThan(0)
       for (const [property, expected] of Object.entries(config.expected)) {
-        const why = properties.find((candidate) => candidate.name === property)?.refuted?.[config.name]
-        expect(expected, `${name}: '${property}' in ${config.name}`).toBe(why === undefined ? 'holds' : 'refuted')
+        const { refuted, mayBeViolated } = properties.find((candidate) => candidate.name === property)!
+        const declared = refuted?.[config.name] ? 'refuted' : mayBeViolated?.[config.name] ? 'may-be-violated' : 'holds'
+        expect(expected, `${name}: '${property}' in ${config.name}`).toBe(declared)
       }
     }
     for (const { caughtBy, config } of variants) {

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { faultline, folder } from './run.js'
+import { faultline, folder, quickly } from './run.js'
 
 const QUICK = '--workers 1 --runs 1500'
 const targetOf = async (command: string, options = {}) =>
@@ -80,3 +80,10 @@ test('`exhaust --search auto` uses symbolic search only where breadth-first sear
   expect(await exhaust(large)).toMatchObject({ search: 'symbolic', proved: true, distinct: 1_246_822 })
   expect(await exhaust(`${large} --depth 3`)).toMatchObject({ search: 'breadth-first', proved: false })
 })
+
+test.each(['two-phase-commit --config three-willing', 'orchestrated-saga --config trouble'])(
+  'a step property that the first search leaves out is proved by a second: %s',
+  async (target) => {
+    expect(JSON.parse((await quickly(`check ${target} --json`)).stdout).targets[0].proved).toBe(true)
+  },
+)

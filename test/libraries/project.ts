@@ -1,3 +1,4 @@
+/** Runs the command line in a copy of `packages/`, whose libraries are installed apart from Faultline's own. */
 import { cpSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'

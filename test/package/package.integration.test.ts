@@ -24,6 +24,7 @@ import { describeReleases, expectReleasedTypes } from '../compatibility/releases
 import { Declarations } from '../compatibility/types.js'
 import { describeAsyncGuide } from './async-guide.js'
 import { findGapInCopiedModel } from './copied-model.js'
+import { testEditLoops } from './edit-loop.js'
 import { followImplementationGuide } from './implementation-guide.js'
 import { INSTALL, npm, PACK, succeeds } from './npm.js'
 import { describePostgresGuide } from './postgres-guide.js'
@@ -372,6 +373,7 @@ describe('the project that init makes', () => {
   })
 })
 
+testEditLoops({ app, sh })
 describeAsyncGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
 describePostgresGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
 

@@ -8,4 +8,5 @@ export {
   type SideName,
 } from './divergence.js'
 export { differingParts, type SplitEffects, splitEffects } from './effects.js'
+export { type FirstDifference, findFirstDifference } from './first-difference.js'
 export { ProtocolPair } from './pair.js'

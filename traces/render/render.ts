@@ -21,7 +21,7 @@ import { type Scene, sceneOf } from './scene.js'
 import { type StepSketch, stepSketchOf } from './sketch.js'
 import { Stage } from './stage.js'
 import { transcriptLegend, transcriptLines } from './transcript.js'
-import { durableNote } from './words/code.js'
+import { codeNotes } from './words/code.js'
 import { WidthLimit } from './words/width-limit.js'
 
 /** Narrow lanes are chosen if the diagram then takes less than this share of the lines. Long traces are drawn only once. */
@@ -161,7 +161,7 @@ function addFrame(
   const lines = [
     ...explanationLines(
       { ...trace, ...explanationFields(reasonsOf(trace)), target: variantName(trace) },
-      trace.code?.durable === undefined ? notes : [...notes, durableNote(trace.code.durable)],
+      [...notes, ...codeNotes(trace.code)],
       width,
       pen,
     ),

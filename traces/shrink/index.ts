@@ -1,7 +1,13 @@
 /** Shrinks a failing run to a small counterexample. */
 export { type ShrinkProgress, shorterRuns } from './candidates.js'
 export { embeddings } from './embed.js'
-export { ENCODINGS, type LabelledEvent, resolveLabel } from './labels.js'
+export {
+  continueWith,
+  ENCODINGS,
+  type LabelledEvent,
+  labelsOf,
+  resolveLabel,
+} from './labels.js'
 export { failingWithout } from './needs.js'
 export { Rank, scheduleKey } from './rank.js'
 export { type OperationFreedom, type Scenario, withSmallerConfigs } from './scenario.js'

@@ -3,7 +3,7 @@
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { type Callee, guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, markShipped, type System } from '../../../kernel/index.js'
-import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
+import { markSimplifiable, VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
 import { finallyHolds, type Property, type PropertyOptions } from '../../../properties/index.js'
 import { checkCallOptions } from '../../shared/index.js'
 import { groupRetries, hasOverlap } from './attempts.js'
@@ -91,6 +91,7 @@ function serialProperty<View>(callee: Callee, options: SerialOptions<View>, rule
   }
   const holds = (given: View): boolean => withJudge(given, (judge, view, property) => judge.holds(view, property))
   markShipped(holds)
+  markSimplifiable([holds])
   return finallyHolds(rule.name, holds, {
     ...common,
     explain: (given) => withJudge(given, (judge, view) => judge.explain(view)),

@@ -1,7 +1,7 @@
 /** Derives the expectation for each level of a lattice from the levels that are pinned for a configuration. */
 
 import { checkOptionNames } from '../../../kernel/base/index.js'
-import { type ConditionOptions, type ConfigIn, RARELY_REFUTED } from '../../kinds/conditions.js'
+import type { ConditionOptions, ConfigIn } from '../../kinds/conditions.js'
 
 /** The known levels of one configuration. */
 export interface Pinned<Level extends string> {
@@ -14,8 +14,10 @@ export interface Pinned<Level extends string> {
    * have no expectation. Default: every level that `strongest` does not imply.
    */
   readonly broken?: readonly Level[]
-  /** Levels that can be refuted, but too rarely for a short check. They have no expectation. Only for pins that a function returns. */
+  /** Levels that can be refuted, but too rarely for a short check. They may be violated. Only for pins that a function returns. */
   readonly rare?: readonly Level[]
+  /** Explains the violations of `rare`. Default: `because`. */
+  readonly rareBecause?: string
   /** Explains why no stronger level holds. Default: a sentence that names the strongest one. */
   readonly because?: string
 }
@@ -49,7 +51,14 @@ function withKnownLevels<Level extends string>(
   pin: Pinned<Level>,
   knownLevel: (name: unknown) => Level,
 ): Pinned<Level> {
-  checkOptionNames<Pinned<string>>('pinned levels', pin, { strongest: 0, untested: 0, broken: 0, rare: 0, because: 0 })
+  checkOptionNames<Pinned<string>>('pinned levels', pin, {
+    strongest: 0,
+    untested: 0,
+    broken: 0,
+    rare: 0,
+    rareBecause: 0,
+    because: 0,
+  })
   const { strongest, untested, broken, rare } = pin
   return {
     ...pin,
@@ -81,10 +90,15 @@ function expectation<Level extends string, View>(
         const pin = pinned(config)
         return pin === null || (pin !== undefined && !pin.untested?.includes(level))
       },
+      expectation: (config) => {
+        const pin = pinned(config)
+        return pin?.rare?.includes(level)
+          ? { type: 'may-be-violated', because: pin.rareBecause ?? reasonOf(pin) }
+          : undefined
+      },
       refuted: (config) => {
         const pin = pinned(config)
-        if (!pin) return null
-        if (pin.rare?.includes(level)) return RARELY_REFUTED as never
+        if (!pin || pin.rare?.includes(level)) return null
         if (!fails(pin)) return undefined
         return pin.broken?.some((weaker) => implies(level, weaker)) === false ? null : reasonOf(pin)
       },

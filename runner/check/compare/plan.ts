@@ -5,7 +5,7 @@ import { type AnyProtocol, modelKind, PROTOCOL_KIND, protocolName } from '../../
 import type { Suite } from '../../../properties/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../../loading/fault-budgets.js'
 import { findByName, type ProtocolReference, protocolIn } from '../../loading/find-protocol.js'
-import { parseModelSpecifier } from '../../loading/model-specifier.js'
+import { isShippedName, parseModelSpecifier } from '../../loading/model-specifier.js'
 import { chosenConfig, suitesOf } from '../../loading/targets.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
 import { expectWritableFolder } from '../../platform/files.js'
@@ -118,6 +118,10 @@ async function variantOf({ reference, suite, protocol }: ComparedSide, word: str
   for (const file of files) {
     const suites = await suitesOf(file)
     const keys = [...suites].flatMap(([key, each]) => [key, protocolName(each.protocol), each.protocol.name])
+    // A variant and a copy keep the name of the shipped protocol, which is then the one to compare them with.
+    const isOther = ([key, each]: [string, Suite]): boolean =>
+      key === word || (each.protocol !== protocol && protocolName(each.protocol) === word)
+    if (file !== null && isShippedName(word) && !word.includes('/') && ![...suites].some(isOther)) continue
     const isNamed = keys.includes(word) || keys.includes(word.slice(0, Math.max(0, word.lastIndexOf('/'))))
     if (isNamed) return findSide(file, suites, word)
     known.push(...keys)

@@ -12,6 +12,7 @@ import { finishRunsAfterError, sampleRuns } from './runs.js'
 import { addSavedFailures } from './saved.js'
 import { addShardFindings } from './shards.js'
 import { shrinkFindings } from './shrink.js'
+import { replayWitnesses, storeWitnesses } from './stored-witnesses.js'
 import { listUnexercised } from './unexercised.js'
 
 export interface CheckPhases {
@@ -26,7 +27,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
   const shrink = shrinkFindings(isShrunk)
   const show = [shrink, reportViolations]
   return {
-    opening: [addSavedFailures, reportViolations],
+    opening: [addSavedFailures, reportViolations, replayWitnesses],
     round: [
       sampleRuns,
       besideBoundedSearch(shrink),
@@ -41,7 +42,15 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       guideLiveness,
       ...show,
     ],
-    closing: [shrink, unmaskViolations, reportViolations, addShardFindings, listUnexercised, traceFailedAssertion],
+    closing: [
+      shrink,
+      unmaskViolations,
+      reportViolations,
+      addShardFindings,
+      listUnexercised,
+      traceFailedAssertion,
+      storeWitnesses,
+    ],
   }
 }
 

@@ -54,10 +54,11 @@ async function findBudgets({ inputs: { pool, stop }, wire, work }: CheckState): 
   if ('answer' in result) work.budgets = result.answer
 }
 
-const promisedProperties = ({ target }: CheckState): AnyProperty[] =>
+export const promisedProperties = ({ target }: CheckState): AnyProperty[] =>
   target.properties.filter((each) => each.kind !== 'sometimes' && expected(target, each) === 'holds')
 
 const needsSampling = ({ target, ledger }: CheckState): boolean =>
+  (target.caughtBy === null || ledger.about(target.caughtBy).witness?.source !== 'stored') &&
   target.properties.some(({ name }) => ledger.about(name).witness?.source !== 'saved')
 
 /**

@@ -7,6 +7,7 @@ import { needsComparison } from '../../counterexamples/inherited.js'
 import { configName } from '../../loading/targets.js'
 import { announceFinding } from '../../platform/activity/index.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
+import { hasUnexpectedViolation } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { urgentViolations } from '../early-violations.js'
 import type { CheckedProperty } from '../result.js'
@@ -42,9 +43,21 @@ export function unshrunkFindings(state: CheckState): CheckedProperty[] {
   return found.filter((each) => isShown(each) && ledger.finding(each)!.trace === undefined)
 }
 
+/** Those that fail earlier in a run come first: their counterexamples are shorter, and closer to the cause. */
+const KINDS_BY_LENGTH: readonly string[] = ['step', 'always', 'history', 'finally']
+
+/** Where a report draws one counterexample and `--bail` ends it there, the other violations of that run are only named. */
+function isLeftOutByBail(state: CheckState, { name }: CheckedProperty): boolean {
+  if (!state.plan.bail || state.inputs.isShownElsewhere === undefined) return false
+  const violated = state.verdicts().filter((each) => hasUnexpectedViolation([each]))
+  const [, ...others] = KINDS_BY_LENGTH.flatMap((kind) => violated.filter((each) => each.kind === kind))
+  return others.some((each) => each.name === name)
+}
+
 /** Shrinks each run once. It yields no trace if it runs out of memory or time before its first result. */
 export function shrinkFinding(state: CheckState, property: CheckedProperty, workers: number): Promise<void> {
   const fact = state.ledger.finding(property)!
+  if (isLeftOutByBail(state, property)) return Promise.resolve()
   const key = JSON.stringify([fact.property, fact.type, fact.source, fact.origin])
   if (fact.trace === undefined && !state.shrinking.has(key))
     state.shrinking.set(key, shrink(state, fact, property, workers))
@@ -52,7 +65,13 @@ export function shrinkFinding(state: CheckState, property: CheckedProperty, work
 }
 
 async function shrink(
-  { inputs: { pool, stop }, target: checked, wire, plan: { seed, depth, proofStates }, ledger }: CheckState,
+  {
+    inputs: { pool, stop, isShownElsewhere },
+    target: checked,
+    wire,
+    plan: { seed, depth, proofStates },
+    ledger,
+  }: CheckState,
   fact: WitnessFact | StallFact,
   verdict: CheckedProperty,
   workers: number,
@@ -60,6 +79,7 @@ async function shrink(
   const { property, origin, path } = fact
   const run = path ?? origin.run
   if (run === undefined) return
+  if (isShownElsewhere && verdict.expected === 'holds' && (await isShownElsewhere(property))) return
   const request = { property, seed: origin.guided?.seed ?? seed, run, depth, proofStates, workers }
   const target = isLiveness(verdict) ? { ...wire, properties: [property] } : wire
   let trace: Trace | undefined
@@ -77,6 +97,7 @@ async function shrink(
     ledger.add(errorFact(error))
   }
   for (const withdraw of announcements) withdraw()
+  if (trace !== undefined && fact.firstFound) trace = { ...trace, origin: { ...trace.origin, ...fact.firstFound } }
   ledger.add({ ...fact, trace })
 }
 

@@ -112,6 +112,7 @@ async function checkNeighbours(
   { named }: VaryPlan,
   stop: Stop,
 ): Promise<BeyondBounds[]> {
+  // As in a plain check, only the user's own model is tried beyond its bounds.
   if (varied.caughtBy !== null || isShipped(varied.protocol)) return []
   const found = named.map(async ({ target: whole, plan }): Promise<BeyondBounds[]> => {
     const properties = whole.properties.filter((property) => varied.properties.includes(property))

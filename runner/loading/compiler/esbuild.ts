@@ -1,5 +1,6 @@
 /** Calls esbuild synchronously, because `require` cannot await. It is loaded only if a result is not cached. */
 import { createRequire } from 'node:module'
+import { dirname, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { BuildFailure, TransformOptions } from 'esbuild'
 import { PACKAGE } from '../../platform/package-paths.js'
@@ -55,3 +56,25 @@ export const isAsyncPackage = (file: string): boolean =>
       return { value: errors.some(({ text }) => /top-level await/i.test(text)), dependencies: [file] }
     }
   })
+
+/** Resolves with the conditions of `import`, for a package that `require` cannot find. Node has no such function. */
+export function resolveAsImport(specifier: string, importer: string): string | undefined {
+  const folder = dirname(importer)
+  const { metafile } = esbuild().buildSync({
+    stdin: { contents: `export * from ${JSON.stringify(specifier)}`, resolveDir: folder },
+    absWorkingDir: folder,
+    // Only the path is needed.
+    loader: { '.js': 'empty', '.mjs': 'empty', '.ts': 'empty' },
+    ...{
+      bundle: true,
+      write: false,
+      metafile: true,
+      platform: 'node',
+      conditions: [],
+      format: 'esm',
+      logLevel: 'silent',
+    },
+  })
+  const path = metafile?.inputs['<stdin>']?.imports[0]?.path
+  return path && resolve(folder, path)
+}

@@ -2,7 +2,7 @@
  * Evaluates a second, instrumented copy of a model's files, outside Node's module cache. Packages are not copied, so both
  * copies share Faultline and Immutable.
  */
-import { createRequire } from 'node:module'
+import { createRequire, isBuiltin } from 'node:module'
 import { dirname } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { compileFunction } from 'node:vm'
@@ -14,10 +14,12 @@ import * as machine from '../../../kernel/machine/index.js'
 import { PACKAGE } from '../../platform/package-paths.js'
 import type { ModuleExports } from './commonjs.js'
 import { compileFile } from './compile.js'
-import { transformCode } from './esbuild.js'
-import { isProjectFile, SOURCE_FILE } from './paths.js'
-import { resolveLocal } from './resolve.js'
+import { resolveAsImport, transformCode } from './esbuild.js'
+import { ModuleGraph } from './module-graph.js'
+import { isInNodeModules, isProjectFile, SOURCE_FILE } from './paths.js'
+import { PROVIDED_PACKAGES } from './resolve.js'
 
+const IMPORT_META = '__faultlineImportMeta'
 const MODELS = new URL('models/', PACKAGE)
 
 /** What a shipped model imports from outside `models/`. The package has no source of these. */
@@ -30,12 +32,19 @@ const PROVIDED: Readonly<Record<string, object>> = {
 /** Throws if a file cannot be instrumented or evaluated as CommonJS, as with top-level `await`. */
 export function requireInstrumented(entry: string, instrument: Instrumenter): ModuleExports {
   const modules = new Map<string, { exports: ModuleExports }>()
+  const graph = new ModuleGraph(true)
+  const resolveFile = (specifier: string, importer: string): string | undefined =>
+    isBuiltin(specifier) || PROVIDED_PACKAGES.test(specifier)
+      ? undefined
+      : (graph.resolve(specifier, importer) ?? resolveAsImport(specifier, importer))
   const requireFrom = (importer: string, specifier: string): unknown => {
+    // The package has the sources of its models, but not of what they import.
     const isShipped = importer.startsWith(fileURLToPath(MODELS))
     const key = specifier.startsWith('.') ? new URL(specifier, pathToFileURL(importer)).href : specifier
     if (isShipped && Object.hasOwn(PROVIDED, key)) return PROVIDED[key]
-    const file = resolveLocal(specifier, importer)
-    if (file !== undefined && isToolSource(file.replaceAll('\\', '/'))) throw new Error(`${file} is part of Faultline`)
+    const file = resolveFile(specifier, importer)
+    if (file !== undefined && !isInNodeModules(file) && isToolSource(file.replaceAll('\\', '/')))
+      throw new Error(`${file} is part of Faultline`)
     const isCopied = file !== undefined && SOURCE_FILE.test(file) && (isShipped || isProjectFile(file))
     return isCopied ? load(file) : createRequire(importer)(file ?? specifier)
   }
@@ -44,7 +53,13 @@ export function requireInstrumented(entry: string, instrument: Instrumenter): Mo
     const module = { exports: {} }
     modules.set(file, module)
     const { text, probes } = instrument(file)
+    const url = pathToFileURL(file).href
+    const resolve = (specifier: string): string => {
+      const found = specifier.startsWith('.') ? undefined : resolveFile(specifier, file)
+      return (found === undefined ? new URL(specifier, url) : pathToFileURL(found)).href
+    }
     const variables = {
+      [IMPORT_META]: { url, filename: file, dirname: dirname(file), resolve },
       [PROBES_VARIABLE]: probes,
       ...{ module, exports: module.exports, __filename: file, __dirname: dirname(file) },
       require: (specifier: string) => requireFrom(file, specifier),
@@ -58,12 +73,15 @@ export function requireInstrumented(entry: string, instrument: Instrumenter): Mo
 }
 
 function commonJsOf(file: string, text: string): string {
-  const code = transformCode(withoutMap(compileFile(file, true, text)), file, {
+  // In a file named .mjs, esbuild would take all exports of another converted file for its default export.
+  const name = file.replace(/\.m([jt]s)$/, '.$1')
+  const code = transformCode(withoutMap(compileFile(file, true, text)), name, {
     format: 'cjs',
-    define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) },
+    define: { 'import.meta': IMPORT_META },
     tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
   })
-  return withoutMap(code)
+  // In a scope of its own, the file may declare `__dirname` itself.
+  return `(() => {${withoutMap(code).replace(/^#!.*/, '')}\n})()`
 }
 
 const withoutMap = (code: string): string => code.slice(0, code.lastIndexOf('//# sourceMappingURL='))

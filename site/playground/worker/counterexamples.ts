@@ -10,7 +10,7 @@ import { configName } from '../../../runner/loading/index.js'
 import { relativeTo } from '../../../runner/platform/index.js'
 import { formatTrace, propertyTitle, type Trace } from '../../../traces/index.js'
 import { machineTraceOf } from '../../../traces/machine/index.js'
-import { durableNote } from '../../../traces/render/index.js'
+import { codeNotes } from '../../../traces/render/index.js'
 import type { Stepper } from '../../../traces/report/index.js'
 import { compress, toBase64 } from '../compression.js'
 import type { Counterexample, StepperCall, StepperReply } from '../messages.js'
@@ -43,10 +43,7 @@ async function prepare(outcome: Outcome, name: string, namesTarget: boolean): Pr
   const trace: Trace = { ...found, modelFile: relativeTo('/', found.modelFile) }
   const { file, suite: key } = target.reference
   const code = outcome.code?.get(name) ?? (await codeOfTrace({ file, key, suite, protocol: target.protocol }, found))
-  const notes = [
-    ...counterexampleNotes(target, trace, advice?.get(name)),
-    ...(code?.durable ? [durableNote(code.durable)] : []),
-  ]
+  const notes = [...counterexampleNotes(target, trace, advice?.get(name)), ...codeNotes(code)]
   const isMachine = trace.machine !== undefined
   const data = isMachine
     ? machinePageOf(machineTraceOf(trace))

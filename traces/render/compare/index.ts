@@ -1,3 +1,3 @@
 /** Renders the comparison of two runs. */
 export { divergenceSentence, divergenceView, renderDivergence } from './comparison.js'
-export { bugDivergenceSentence } from './sentence.js'
+export { differenceSentence } from './sentence.js'

@@ -1,10 +1,17 @@
 /** Describes the divergence of two protocols in one sentence. */
 
 import type { Json } from '../../../kernel/index.js'
-import { type Divergence, lastStep, type SideName, type SplitEffects, splitEffects } from '../../compare/index.js'
+import {
+  type Divergence,
+  type FirstDifference,
+  lastStep,
+  type SideName,
+  type SplitEffects,
+  splitEffects,
+} from '../../compare/index.js'
 import type { SentencePart } from '../../explanation/index.js'
 import { eventName } from '../../replay.js'
-import type { StateChange, TraceStep } from '../../trace.js'
+import type { StateChange, Trace, TraceStep } from '../../trace.js'
 import { type Scene, sceneOf } from '../scene.js'
 import { escapeInvisible } from '../text.js'
 import { pathWords } from '../words/change.js'
@@ -19,23 +26,33 @@ const ROOM = new WidthLimit(48)
 const WIDE = new WidthLimit(240)
 
 /**
- * Describes where the base diverges from a buggy variant's run: `The runs diverge @7: when m8 reaches server1, raft
- * leaves commitIndex of server1 at 0; the bug changes commitIndex of server1 from 0 to 2`. Returns `undefined` if the
- * initial states differ.
+ * Describes where a changed model leaves its base: `The runs diverge @7: when m8 reaches server1, raft leaves commitIndex of
+ * server1 at 0; the variant changes commitIndex of server1 from 0 to 2`.
  */
-export function bugDivergenceSentence(divergence: Divergence, base: string): SentencePart[] | undefined {
-  const { step, kind } = divergence
-  if (kind === 'start') return undefined
-  const { event } = divergence.variant.steps[step - 1]!
-  if (kind === 'enabled')
-    return ['The runs diverge ', { step }, `, where ${base} cannot take “${escapeInvisible(eventName(event))}”`]
-  const parts = splitEffects(lastStep(divergence, 'base')!, lastStep(divergence, 'variant')!)
-  const scenes = { base: sceneOf(divergence.base), variant: sceneOf(divergence.variant) }
-  const [baseAction, bugAction] = describeSides(parts, scenes)
+export function differenceSentence(trace: Trace, difference: FirstDifference, names: BySide<string>): SentencePart[] {
+  const { step } = difference
+  if (difference.type === 'start')
+    return [`${escapeInvisible(difference.node)} starts in another state than in ${names.base}`]
+  const own = trace.steps[step - 1]!
+  if (difference.type === 'enabled')
+    return [
+      'The runs diverge ',
+      { step },
+      `, where ${names.base} cannot take “${escapeInvisible(eventName(own.event))}”`,
+    ]
+  const scenes = {
+    base: sceneOf({ ...trace, steps: [...trace.steps.slice(0, step - 1), difference.base] }),
+    variant: sceneOf(trace),
+  }
+  const effects = splitEffects(difference.base, difference.changed)
+  // A message that only one side sends is clearest beside the silence of the other.
+  const unsaid = effects.base.sent.length + effects.variant.sent.length > 0 && { changes: [], timers: [] }
+  const sides = { base: { ...effects.base, ...unsaid }, variant: { ...effects.variant, ...unsaid } }
+  const [base, variant] = describeSides({ ...effects, ...sides }, scenes)
   return [
     'The runs diverge ',
     { step },
-    `: ${describeTrigger(parts.both)}, ${base} ${baseAction}; the bug ${bugAction}`,
+    `: ${describeTrigger(own)}, ${names.base} ${base}; ${names.variant} ${variant}`,
   ]
 }
 
@@ -96,6 +113,7 @@ function describeSides(
       case 'observed':
         return `lets observer ${escapeInvisible((own.observed[0] ?? other.observed[0])!.node)} see ${own.observed.length > 0 ? 'something else' : 'nothing of it'}`
       default:
+        if (own.synced !== other.synced) return own.synced ? 'syncs its disk' : 'does not sync its disk'
         return 'does something that a trace does not record'
     }
   }

@@ -1,5 +1,14 @@
 /** Describes the code behind a step, and what the rechecks of a changed model showed. */
-import { type CodeCondition, type CodeLine, codeLineText, conditionText, type DurableFields } from '../../code.js'
+import {
+  type CodeCondition,
+  type CodeLine,
+  codeLineText,
+  conditionText,
+  type DurableFields,
+  type TraceCode,
+  type TraceEdit,
+} from '../../code.js'
+import { partsToText } from '../../explanation/index.js'
 import type { Note } from '../../headline.js'
 import type { StepRow } from '../rows.js'
 import type { Scene } from '../scene.js'
@@ -27,6 +36,10 @@ function fittedLocation(location: CodeLine, width: number): string {
 /** The line that a step shows, if any. */
 function shownLine({ trace, marked }: Scene, at: number): CodeLine | undefined {
   const { location, decidedBy } = trace.code?.steps[at] ?? {}
+  const edited = trace.code?.edit?.step === at + 1 ? trace.code.edit.ranges[0] : undefined
+  const isEdited = (each: CodeLine | undefined): boolean =>
+    each?.file === edited!.file && edited!.line <= each.line && each.line <= edited!.lastLine
+  if (edited !== undefined) return [decidedBy, location].find(isEdited) ?? edited
   if (decidedBy !== undefined && trace.steps[at]!.changes.length === 0) return decidedBy
   return marked.has(trace.steps[at]!) ? location : undefined
 }
@@ -63,3 +76,14 @@ export function durableNote({ role, fields, step, runs }: DurableFields): Note {
   const text = `${forgets} If ${it} ${is} durable in ${role}, the property holds in this run and in ${runs} others.`
   return { label: 'CRASH', text: escapeInvisible(text) }
 }
+
+function editNote({ sentence, ranges }: TraceEdit): Note {
+  const places = ranges.map((range) => codeLineText(range) + (range.lastLine > range.line ? `-${range.lastLine}` : ''))
+  const parts = [...sentence, places.length === 0 ? '.' : escapeInvisible(`. See ${places.join(', ')}.`)]
+  return { label: 'DIFFERS', text: partsToText(parts), parts }
+}
+
+export const codeNotes = ({ edit, durable }: Pick<TraceCode, 'edit' | 'durable'> = {}): Note[] => [
+  ...(edit === undefined ? [] : [editNote(edit)]),
+  ...(durable === undefined ? [] : [durableNote(durable)]),
+]

@@ -1,0 +1,165 @@
+/** Compares a counterexample with the model that its protocol was made from, and locates the change in the source. */
+
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import {
+  changedCode,
+  changesBehind,
+  type FileNamer,
+  rangesOf,
+  replacedFunctions,
+  type SourceChange,
+} from '../../explore/causes/index.js'
+import {
+  calleeNameOf,
+  declarationOf,
+  loadSource,
+  type SourceFile,
+  type SyntaxNode,
+  stringOf,
+} from '../../kernel/guards/index.js'
+import { type AnyProtocol, canonicalText, isShipped, ModelError, protocolName, toJson } from '../../kernel/index.js'
+import { baseOf } from '../../kernel/internal.js'
+import { findFirstDifference } from '../../traces/compare/index.js'
+import { ReplayMismatch, type Trace, type TraceEdit, traceKind } from '../../traces/index.js'
+import { differenceSentence } from '../../traces/render/compare/index.js'
+import { isShippedName } from '../loading/model-specifier.js'
+import { shippedSuite } from '../loading/shipped.js'
+import { PACKAGE } from '../platform/package-paths.js'
+import type { LoadedModel } from './instrumented-model.js'
+import { type InstrumentedRun, withinWatchdog } from './instrumented-run.js'
+
+type Model = Pick<LoadedModel, 'suite' | 'protocol'>
+
+/** The protocol and its bases, nearest first. */
+function lineageOf(protocol: AnyProtocol): AnyProtocol[] {
+  const base = baseOf(protocol)
+  // A shipped protocol that builds on another is a design of its own, and not a change to look for.
+  return base === undefined || (protocol.variant === null && isShipped(protocol))
+    ? [protocol]
+    : [protocol, ...lineageOf(base)]
+}
+
+/** A variant of a variant makes one change in several entries, so it is compared with the protocol below both. */
+function basesOf({ suite, protocol }: Model): AnyProtocol[] {
+  if (protocol !== suite.protocol) return [suite.protocol]
+  return lineageOf(protocol)
+    .slice(1)
+    .filter(({ variant }) => variant === null)
+}
+
+/** A copy without `copiedFrom` is recognised by its name and its source. */
+async function originalOf({ suite: { copiedFrom }, protocol }: Model): Promise<AnyProtocol | undefined> {
+  const name = copiedFrom ?? protocol.name
+  const original = isShippedName(name) ? (await shippedSuite(name))?.protocol : undefined
+  if (original === undefined || lineageOf(protocol).some(({ definition }) => definition === original.definition))
+    return undefined
+  return copiedFrom !== undefined || original.definition.source === protocol.definition.source ? original : undefined
+}
+
+function describeDifference(
+  trace: Trace,
+  protocol: AnyProtocol,
+  base: AnyProtocol,
+  names: { readonly base: string; readonly variant: string },
+): Omit<TraceEdit, 'ranges'> | undefined {
+  try {
+    const difference = withinWatchdog(() => findFirstDifference(trace, protocol, base))
+    return difference && { step: difference.step, sentence: differenceSentence(trace, difference, names) }
+  } catch (error) {
+    if (error instanceof ModelError || error instanceof ReplayMismatch) return undefined
+    throw error
+  }
+}
+
+/** Returns `undefined` if the model has no base, behaves like it in this run, or cannot be compared with it. */
+export async function findEdit(
+  model: Model,
+  trace: Trace,
+  nameOf: FileNamer,
+  replayed?: InstrumentedRun,
+): Promise<TraceEdit | undefined> {
+  const { protocol, suite } = model
+  // Real code is compared only as a variant of other real code.
+  if (!traceKind(trace).storesSchedule || (protocol.definition.runtime !== undefined && protocol.variant === null))
+    return undefined
+  const original = await originalOf(model)
+  const executions = replayed?.executions.of(replayed.run) ?? []
+  for (const [i, base] of basesOf(model).entries()) {
+    // What a copy builds on was copied with it.
+    if (original !== undefined && base.name !== protocol.name && protocol.name === original.name) break
+    const variant = protocol !== suite.protocol ? 'the bug' : protocol.variant === null ? protocol.name : 'the variant'
+    const found = describeDifference(trace, protocol, base, {
+      base: variant === base.name ? 'the original' : protocolName(base),
+      variant,
+    })
+    if (found === undefined) continue
+    const copy = replayed && (protocol === suite.protocol ? basesOf(replayed)[i] : baseOf(replayed.protocol))
+    const replaced = replayed && copy ? replacedFunctions(replayed.protocol, copy, replayed.probes) : []
+    const executed = changesBehind(replaced, executions, found.step)
+    return { ...found, ranges: rangesOf(executed.length > 0 ? executed : variantCalls(protocol, replayed), nameOf) }
+  }
+  if (original === undefined) return undefined
+  const names = { base: `the shipped ${original.name}`, variant: 'your copy' }
+  const found = describeDifference(trace, protocol, original, names) ?? describeConfigChange(trace, protocol, original)
+  if (found === undefined) return undefined
+  const changes = replayed?.probes.sources.flatMap(changesSinceCopy) ?? []
+  const executed = changesBehind(changes, executions, found.step)
+  return { ...found, ranges: rangesOf(executed.length > 0 ? executed : changes, nameOf) }
+}
+
+/** The entries in the calls of `variant` that made the protocol. They locate one that is not a function, or whose code is not known. */
+function variantCalls(protocol: AnyProtocol, replayed: InstrumentedRun | undefined): SourceChange[] {
+  return lineageOf(protocol)
+    .filter(({ variant }) => variant !== null)
+    .flatMap((each) => {
+      const { file, line } = declarationOf(each)?.location ?? {}
+      const sources = file === undefined ? (replayed?.probes.sources ?? []) : [loadSource(file)]
+      return sources.flatMap((source) =>
+        source.nodes
+          .filter((node) => node.arguments?.length === 3 && calleeNameOf(node) === 'variant')
+          .filter((node) =>
+            line === undefined ? stringOf(node.arguments![1]) === each.variant : source.locate(node).line === line,
+          )
+          .map((node) => ({ source, node: replacedEntry(node.arguments![2]!) })),
+      )
+    })
+}
+
+/** The innermost entry of a patch such as `{ server: { durable: [] } }`, which may be the result of a function. */
+function replacedEntry(patch: SyntaxNode): SyntaxNode {
+  const isPatchFunction = patch.role === 'CallExpression.arguments' && patch.type === 'ArrowFunctionExpression'
+  const inner = (isPatchFunction ? patch.body : patch.type === 'Property' ? patch.value : patch) as SyntaxNode
+  return inner.type === 'ObjectExpression' && inner.childNodes.length === 1
+    ? replacedEntry(inner.childNodes[0]!)
+    : patch
+}
+
+/** A copy keeps the paths of its files below `models/`, wherever that folder has moved. */
+function changesSinceCopy(source: SourceFile): SourceChange[] {
+  const parts = source.file.split(/[\\/]/)
+  const originals = [3, 2].map((depth) =>
+    loadSource(join(fileURLToPath(new URL('models', PACKAGE)), ...parts.slice(-depth))),
+  )
+  const original = originals.find(({ text }) => text !== undefined)
+  return original === undefined || parts.at(-3) === 'properties' ? [] : changedCode(source, original)
+}
+
+function describeConfigChange(
+  { config: { name } }: Trace,
+  protocol: AnyProtocol,
+  original: AnyProtocol,
+): Omit<TraceEdit, 'ranges'> | undefined {
+  const [own, shipped] = [protocol, original].map(
+    ({ definition }) => definition.configs[name ?? ''] as Record<string, unknown> | undefined,
+  )
+  if (own === undefined || shipped === undefined) return undefined
+  const fields = Object.keys(shipped).filter(
+    (field) => canonicalText(toJson(own[field] ?? null)) !== canonicalText(toJson(shipped[field] ?? null)),
+  )
+  if (fields.length === 0) return undefined
+  return {
+    step: 0,
+    sentence: [`The configuration ${name} differs from that of the shipped ${original.name} in ${fields.join(', ')}`],
+  }
+}

@@ -1,0 +1,52 @@
+/** Replays the runs that showed a target's expected results in an earlier check, so that no search has to find them again. */
+import type { AnyProperty } from '../../../properties/index.js'
+import { needsComparison } from '../../counterexamples/inherited.js'
+import { expected } from '../../loading/targets.js'
+import { optionalPart } from '../../platform/optional-part.js'
+import { awaitJob } from '../../workers/deadline.js'
+import type { CheckPhase, CheckState } from '../check-state.js'
+import { addWitnesses, readWitnesses } from '../saved-failures/witness-files.js'
+import { promisedProperties } from './runs.js'
+
+/** An inherited expectation needs a trace to compare. With real code, a replay costs about as much as finding the run. */
+function awaitedProperties({ inputs, target, work }: CheckState): AnyProperty[] {
+  if (!inputs.storesWitnesses || target.protocol.definition.runtime !== undefined) return []
+  return work.checked.filter((property) =>
+    property.kind === 'sometimes'
+      ? target.caughtBy === null && expected(target, property) !== 'refuted'
+      : expected(target, property) === 'refuted' && !needsComparison(target, property.name),
+  )
+}
+
+export const replayWitnesses: CheckPhase = {
+  async run(state) {
+    const { pool, stop } = state.inputs
+    const awaited = awaitedProperties(state)
+    const stored = awaited.length === 0 ? [] : [...readWitnesses(state.target)]
+    const witnesses = new Map(stored.filter(([name]) => awaited.some((each) => each.name === name)))
+    if (witnesses.size === 0) return
+    const promised = promisedProperties(state).map(({ name }) => name)
+    // Whatever a damaged file causes, the searches follow, and report any error of the model.
+    const job = pool.run({ type: 'replayWitnesses', target: state.wire, witnesses, promised }).catch(() => undefined)
+    const result = await awaitJob(pool, job, stop)
+    if ('answer' in result) state.ledger.add(...(result.answer?.facts ?? []))
+  },
+}
+
+export const storeWitnesses: CheckPhase = {
+  async run(state) {
+    const {
+      ledger,
+      wire,
+      plan: { seed, depth },
+      inputs: { pool, stop },
+    } = state
+    const facts = awaitedProperties(state)
+      .flatMap(({ name }) => ledger.about(name).witness ?? [])
+      .filter(({ source }) => source !== 'stored')
+    if (facts.length === 0 || stop.reason() !== undefined) return
+    const job = pool.run({ type: 'recordWitnesses', target: wire, facts, seed, depth })
+    const result = await optionalPart('the witnesses for the next check', awaitJob(pool, job, stop))
+    if (result !== undefined && 'answer' in result && result.answer.size > 0) addWitnesses(state.target, result.answer)
+  },
+}

@@ -1,0 +1,109 @@
+/** What a user does with a shipped model: copy or vary it, check it, break it, read the report, and undo the change. */
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { FIRST_EDITS } from '../../cli/init/first-edits.js'
+import { LONG } from '../cli/run.js'
+import type { Installation } from './async-guide.js'
+import { succeeds } from './npm.js'
+
+interface WrappedHandler {
+  readonly module: string
+  readonly protocol: string
+  readonly config: string
+  readonly role: string
+  readonly message: string
+  /** The first two arguments of the original handler, with a bug. */
+  readonly broken: string
+}
+
+// biome-ignore format: a table
+const VARIANTS: Readonly<Record<string, WrappedHandler>> = {
+  raft: { module: 'raft', protocol: 'raft', config: 'three-nodes', role: 'server', message: 'requestVote', broken: "state.set('votedFor', null), message" },
+  'quorum-store': { module: 'quorum-store', protocol: 'quorumStore', config: 'abd', role: 'replica', message: 'store', broken: "state, { ...message, key: 'other' }" },
+  'multi-leader': { module: 'multi-leader', protocol: 'multiLeader', config: 'siblings', role: 'leader', message: 'change', broken: "state.delete('rows'), message" },
+  'crdt-state': { module: 'crdts', protocol: 'crdtState', config: 'pn-counter', role: 'replica', message: 'gossip', broken: "state.set('content', message.content), message" },
+  'order-saga': { module: 'order-saga', protocol: 'orderSaga', config: 'general', role: 'payment', message: 'order.placement.requested', broken: "state.delete('payments'), message" },
+  'two-phase-commit': { module: 'two-phase-commit', protocol: 'twoPhaseCommit', config: 'one-unwilling', role: 'coordinator', message: 'vote', broken: "state, { ...message, vote: 'yes' }" },
+  'idempotent-sink': { module: 'idempotent-sink', protocol: 'idempotentSink', config: 'orders-lossy', role: 'sink', message: 'insert', broken: "state.delete('orders'), message" },
+}
+
+const variantSource = ({ module, protocol, role, message }: WrappedHandler, input: string): string =>
+  `import { suite, vocabularyOf } from 'faultline'
+import { ${protocol} as base } from 'faultline/models/${module}'
+import { propertiesOf } from 'faultline/properties'
+const mine = vocabularyOf(base).variant(base, 'mine', (original) => ({
+  ${role}: { receive: { '${message}': (state, message, context) => original.${role}.receive['${message}'](${input}, context) } },
+}))
+export const checks = suite(mine, propertiesOf(base))
+`
+
+const unwrapped = (text: string): string => text.replace(/\s+/g, ' ')
+
+/** The projects are made inside `app`, whose installation they share. */
+export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): void {
+  function projectFolder(): string {
+    const cwd = join(app, 'edited')
+    mkdirSync(cwd)
+    onTestFinished(() => rmSync(cwd, { recursive: true, force: true }))
+    return cwd
+  }
+
+  for (const [name, handler] of Object.entries(VARIANTS)) {
+    const options = { timeout: LONG.testMs, tags: [name === 'two-phase-commit' ? 'commit' : 'slow'] }
+
+    test(
+      `a copy of ${name} passes, names the edit of its README, and passes once that is undone`,
+      options,
+      async () => {
+        const cwd = projectFolder()
+        await succeeds(sh(app, `npx faultline init --from ${name} edited`))
+        const { file, from, to } = FIRST_EDITS[name]!
+        expect(readFileSync(join(cwd, 'README.md'), 'utf8')).toContain(`-${from}\n+${to}`)
+        const check = `npx faultline check ${name}.check.ts --expected --quick --workers 1`
+        await succeeds(sh(cwd, check))
+
+        const source = readFileSync(join(cwd, file), 'utf8')
+        writeFileSync(join(cwd, file), source.replace(from, to))
+        const { code, stdout, stderr } = await sh(cwd, 'npm run check -- --bail --workers 1')
+        expect(code, stdout + stderr).toBe(1)
+        expect(unwrapped(stdout)).toContain(`See ${file}:${source.split(from)[0]!.split('\n').length}.`)
+
+        writeFileSync(join(cwd, file), source)
+        const config = /FOUND config (\S+)/.exec(unwrapped(stdout))![1]
+        expect((await succeeds(sh(cwd, `${check} --config ${config}`))).stdout).toContain('no longer fails')
+      },
+    )
+
+    test(
+      `a variant of ${name} that calls its original is explained by check, exhaust, Vitest and the page`,
+      options,
+      async () => {
+        const cwd = projectFolder()
+        const write = (input: string): void => writeFileSync(join(cwd, 'mine.ts'), variantSource(handler, input))
+        const target = `mine.ts --config ${handler.config} --workers 1`
+        const check = `npx faultline check ${target} --expected --quick`
+        write('state, message')
+        await succeeds(sh(cwd, check))
+
+        write(handler.broken)
+        const failed = await sh(cwd, `${check} --bail --html page.html`)
+        expect(readFileSync(join(cwd, 'page.html'), 'utf8')).toContain('The runs diverge')
+        const property = /VIOLATED: (.*?) \((always|step|finally|history)\)/.exec(unwrapped(failed.stdout))![1]!
+        writeFileSync(
+          join(cwd, 'mine.test.ts'),
+          "import { testSuite } from 'faultline/vitest'\nimport { checks } from './mine.js'\ntestSuite(checks, { runs: 100, states: 0 })",
+        )
+        const searched = await sh(cwd, `npx faultline exhaust ${target} --property "${property}"`)
+        const tested = await sh(cwd, `npx vitest run mine -t ' ${handler.config}:'`)
+        for (const { code, stdout, stderr } of [failed, searched, tested]) {
+          expect(code, stdout + stderr).toBe(1)
+          expect(unwrapped(stdout + stderr)).toMatch(/DIFFERS The runs diverge @\d+.*? See \S*mine\.ts:5\./)
+        }
+
+        write('state, message')
+        await succeeds(sh(cwd, check))
+      },
+    )
+  }
+}

@@ -1,0 +1,126 @@
+/**
+ * Finds the first step of a run at which the model's base behaves differently. Unlike `ProtocolPair`, it ignores observers and
+ * the fields that only the changed model has: these matter only once they change something else.
+ */
+import {
+  type AnyProtocol,
+  canonicalText,
+  type Json,
+  localJson,
+  Run,
+  type ScheduledEvent,
+  System,
+} from '../../kernel/index.js'
+import { recordStart, StepRecorder } from '../record.js'
+import { replayTrace, systemOf, systemOptionsOf } from '../replay.js'
+import type { SentMessage, StateChange, Trace, TraceStep } from '../trace.js'
+import { differingParts } from './effects.js'
+
+export type FirstDifference =
+  | { readonly type: 'start'; readonly step: 0; readonly node: string }
+  /** The base cannot take the step. */
+  | { readonly type: 'enabled'; readonly step: number }
+  /** Both versions of the step have only the changes of the fields that differ. */
+  | { readonly type: 'effects'; readonly step: number; readonly base: TraceStep; readonly changed: TraceStep }
+
+type Fields = { readonly [name: string]: Json }
+
+const isObject = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** Whether `changed` equals `base`, apart from additional fields. */
+function extendsValue(changed: Json | undefined, base: Json): boolean {
+  if (Array.isArray(base))
+    return (
+      Array.isArray(changed) &&
+      changed.length === base.length &&
+      base.every((item, i) => extendsValue(changed[i], item))
+    )
+  if (!isObject(base) || !isObject(changed)) return changed === base
+  // An additional field can change the order in which the members are listed.
+  const [own, members] = [changed, base].map(({ $set, $map }) => ($set ?? $map) as readonly Json[] | undefined)
+  if (members !== undefined)
+    return own?.length === members.length && members.every((member) => own.some((each) => extendsValue(each, member)))
+  return Object.entries(base).every(([name, value]) => extendsValue(changed[name], value))
+}
+
+/** Pairs of a node and a field that both runs have, with different values at the end of `base`. */
+function differingFields(changed: Run, base: Run): (readonly [node: string, field: string])[] {
+  return changed.system.cluster.nodes.flatMap(({ id }, i) => {
+    const [own, other] = [changed, base].map(
+      ({ system, states }) => localJson(system, states[base.length]![i]!) as Fields,
+    )
+    const fields = Object.keys(other!).filter((name) => name in own! && !extendsValue(own![name], other![name]!))
+    return fields.map((field) => [id, field] as const)
+  })
+}
+
+/** Translates the messages of the changed model into those that the base sent in their place. */
+class MessageTranslation {
+  readonly #bodies = new Map<string, Json>()
+  readonly #inFlight: SentMessage[] = []
+
+  /** A network that `repeats` keeps every message in flight, and records no second send of one. */
+  constructor(private readonly repeats: boolean) {}
+
+  match(changed: readonly SentMessage[], base: readonly SentMessage[]): SentMessage[] {
+    if (this.repeats) this.#inFlight.unshift(...base)
+    return changed.flatMap((message) => {
+      const candidates = (this.repeats ? this.#inFlight : base).filter(
+        ({ from, to, body }) => from === message.from && to === message.to && extendsValue(message.body, body),
+      )
+      const counterpart = candidates.find(({ body }) => extendsValue(body, message.body)) ?? candidates[0]
+      if (counterpart === undefined) return message
+      this.#bodies.set(canonicalText(message.body), counterpart.body)
+      return base.includes(counterpart) ? { ...message, body: counterpart.body } : []
+    })
+  }
+
+  translate(event: ScheduledEvent): ScheduledEvent {
+    return 'message' in event
+      ? { ...event, message: this.#bodies.get(canonicalText(event.message)) ?? event.message }
+      : event
+  }
+}
+
+/**
+ * Runs the handlers and rules of `base` in the cluster, configuration and workload of the trace. Returns `undefined` if they take
+ * the same steps, or the roles differ. Throws `ModelError` if they cannot run there.
+ */
+export function findFirstDifference(
+  trace: Trace,
+  protocol: AnyProtocol,
+  base: AnyProtocol,
+): FirstDifference | undefined {
+  const { roles, rules = {} } = base.definition
+  if (trace.nodes.some(({ role }) => !Object.hasOwn(roles, role))) return undefined
+  const ownRoles = Object.entries(protocol.definition.roles).map(([name, role]) => [name, roles[name] ?? role])
+  // A step that the base ignores must stay enabled, so that its effects can be compared.
+  const network = { ...protocol.definition.network, ignored: 'consumed' } as const
+  const definition = { ...protocol.definition, network, roles: Object.fromEntries(ownRoles), rules, observers: {} }
+  const run = replayTrace(trace, systemOf(trace, protocol))
+  const other = new Run(new System({ ...base, definition }, systemOptionsOf(trace, protocol)))
+  const [recorder, messages] = [new StepRecorder(other.system), new MessageTranslation(other.system.cluster.repeats)]
+  messages.match(trace.initially?.sent ?? [], recordStart(other.system).initially?.sent ?? [])
+  const [initial] = differingFields(run, other)
+  if (initial !== undefined) return { type: 'start', step: 0, node: initial[0] }
+  for (const [i, own] of trace.steps.entries()) {
+    const choice = other.resolve(messages.translate(own.event))
+    if (!choice) return { type: 'enabled', step: i + 1 }
+    other.take(choice)
+    const [theirs, fields] = [recorder.next(other, i), differingFields(run, other)]
+    const differs = ({ node, path }: StateChange): boolean =>
+      fields.some(([id, field]) => id === node && field === path[0])
+    const sides = {
+      base: { ...theirs, changes: theirs.changes.filter(differs) },
+      changed: {
+        ...own,
+        changes: own.changes.filter(differs),
+        sent: messages.match(own.sent, theirs.sent),
+        observed: [],
+      },
+    }
+    if (differingParts(sides.base, sides.changed).length > 0) return { type: 'effects', step: i + 1, ...sides }
+  }
+  return undefined
+}
