@@ -84,7 +84,7 @@ test('a depth limit covers the same states, each at its shortest distance', () =
   fc.assert(fc.property(randomProtocols, fc.integer({ min: 0, max: 12 }), agrees), { numRuns: tries(40, 80), seed: 7 })
 })
 
-test('random protocols have the same states in both orders', () => {
+test('random protocols have the same states in both orders', { tags: ['quick'] }, () => {
   const agrees = (protocol: AnyProtocol) => {
     const searches = both(modelOf(protocol), { states: 1_000 })
     if (searches.bfs.cut !== undefined) return

@@ -1,4 +1,7 @@
-/** Compares parallel searches with sequential ones: counts, levels, verdicts and traces must be equal. */
+/**
+ * Compares parallel searches with sequential ones: counts, levels, verdicts and traces must be equal.
+ * @module-tag commit
+ */
 import { expect, test } from 'vitest'
 import { machineSpecs } from '../../properties/index.js'
 import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'

@@ -25,7 +25,7 @@ const READERS: readonly AnyProperty[] = [
   sometimes<AnyView>('two in flight', ({ inFlight }) => inFlight.length === 2),
 ]
 
-describe('counts and verdicts equal those of the explicit search', () => {
+describe('counts and verdicts equal those of the explicit search', { tags: ['quick'] }, () => {
   test.for<[string, AnyProtocol, Record<string, number>]>([
     ['FIFO with loss and duplication', stream(3, { order: 'fifo' }), { loss: 1, duplication: 2 }],
     ['unlimited loss', stream(3, { order: 'fifo' }), { loss: Infinity }],
@@ -46,7 +46,9 @@ describe('counts and verdicts equal those of the explicit search', () => {
     expect(report.distinct).toBeGreaterThan(3)
   })
 
-  test('generated protocols, with saturation suspended and garbage collected all the time', () => {
+  test('generated protocols, with saturation suspended and garbage collected all the time', {
+    tags: ['commit'],
+  }, () => {
     let compared = 0
     fc.assert(
       fc.property(randomProtocols, (protocol) => {

@@ -1,6 +1,7 @@
 /**
  * Every search starts in code from V8's baseline compiler, and usually leaves it within milliseconds. A fault that needs
  * that code is therefore rare, unless optimisation is switched off.
+ * @module-tag commit
  */
 import { expect, test } from 'vitest'
 import { MAIN, model, run } from './run.js'

@@ -54,7 +54,9 @@ test('a missing entry file and an existing check file are refused', async () => 
   expect(written(cwd)).toBe('mine')
 })
 
-test('a guessed migration runs only once it is enabled, and .env does not redirect it', async () => {
+test('a guessed migration runs only once it is enabled, and .env does not redirect it', {
+  tags: ['commit'],
+}, async () => {
   const cwd = project({ dependencies: { pg: '*', 'node-pg-migrate': '*' } }, { '.env': 'DB_HOST=own\nDATABASE_PORT=1' })
   for (const name of ['migrations', 'node_modules/.bin']) mkdirSync(join(cwd, name), { recursive: true })
   writeFileSync(join(cwd, 'migrations/1.js'), '')

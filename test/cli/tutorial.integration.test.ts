@@ -1,6 +1,7 @@
 /**
  * Follows the tutorial and the README in order: writes each file, applies each edit and runs each command, whether it is in a
  * shell block, a workflow or a sentence.
+ * @module-tag commit
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

@@ -1,4 +1,7 @@
-/** Checkpoints whose properties or model have changed. `releases.ts` tests the others. */
+/**
+ * Checkpoints whose properties or model have changed. `releases.ts` tests the others.
+ * @module-tag commit
+ */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,4 +1,7 @@
-/** What the releases stored for real servers, services and implementations, with their programs and adapters unchanged. */
+/**
+ * What the releases stored for real servers, services and implementations, with their programs and adapters unchanged.
+ * @module-tag commit
+ */
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -1,4 +1,7 @@
-/** A checkpoint of a simulation that release 87eb26f wrote. Today's bundle of the same program has another digest. */
+/**
+ * A checkpoint of a simulation that release 87eb26f wrote. Today's bundle of the same program has another digest.
+ * @module-tag commit
+ */
 import { expect, test } from 'vitest'
 import { folder, quickly } from '../cli/run.js'
 import { unpack } from './calls.js'

@@ -1,4 +1,7 @@
-/** Laws of `check` as a whole, on generated models: its phases, rounds, shards and targets must combine without losing a finding. */
+/**
+ * Laws of `check` as a whole, on generated models: its phases, rounds, shards and targets must combine without losing a finding.
+ * @module-tag commit
+ */
 import fc from 'fast-check'
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'

@@ -1,4 +1,7 @@
-/** Compares the proof that every state leads to a quiescent one with a brute-force search, on repeating networks. */
+/**
+ * Compares the proof that every state leads to a quiescent one with a brute-force search, on repeating networks.
+ * @module-tag commit
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { alwaysSettles } from '../../explore/progress/draining.js'

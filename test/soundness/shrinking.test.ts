@@ -1,4 +1,7 @@
-/** A shrunk counterexample and its explanation must be about the bug that was found. */
+/**
+ * A shrunk counterexample and its explanation must be about the bug that was found.
+ * @module-tag commit
+ */
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { type ViewOf, vocabularyOf } from '../../kernel/index.js'

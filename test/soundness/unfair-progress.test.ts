@@ -1,4 +1,7 @@
-/** Retries that pile up or count leave no cycle to find, so only the progress probe keeps such liveness from passing. */
+/**
+ * Retries that pile up or count leave no cycle to find, so only the progress probe keeps such liveness from passing.
+ * @module-tag commit
+ */
 import { expect, test } from 'vitest'
 import { fileWith, quickly } from '../cli/run.js'
 

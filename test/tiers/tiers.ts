@@ -1,7 +1,7 @@
 /** The tiers of the tests. Each is a Vitest tag, which a test gets by its recorded cost unless its source names one. */
 
 export const TIERS = [
-  { name: 'quick', secondsMax: 0.1, description: 'run by `npm test`' },
+  { name: 'quick', secondsMax: 0.03, description: 'run by `npm test`' },
   { name: 'commit', secondsMax: 1, description: 'added by every `.ci/run`' },
   { name: 'slow', secondsMax: Infinity, description: 'run by `.ci/run --full`, and one slice by every `.ci/run`' },
 ] as const

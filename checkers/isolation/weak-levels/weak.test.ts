@@ -22,6 +22,7 @@ const shapes = [
 
 test.each(['flow', 'clocks'] as const)(
   `agrees with the definitions on ${HISTORIES} histories each, by %s`,
+  { tags: ['quick'] },
   (way: CausalAlgorithm) => {
     const judged = compareWithReference({
       seed: process.env.FAULTLINE_ISOLATION_SEED ?? `weak ${way}`,

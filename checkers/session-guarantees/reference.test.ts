@@ -108,7 +108,7 @@ test.each(byOrder)('for events, with the write order %s', (order) => {
   )
 })
 
-test('for events that are transactions', () => {
+test('for events that are transactions', { tags: ['quick'] }, () => {
   const cut = (history: SmallHistory) => history.map(untilUnknown)
   for (const name of ['transactions', 'a list']) {
     compare(
