@@ -5,7 +5,14 @@ export { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from './
 export { fileCalling } from './kinds/caller.js'
 export { isSampledConfig, nameOfConfig } from './kinds/conditions.js'
 export { type Exhaustive, exhaustiveSystem, type SearchCounts } from './kinds/exhaustive.js'
-export { type Expected, type ExpectedOutcome, expectedReason, HOLDS, requiredOutcome } from './kinds/expectation.js'
+export {
+  type Expected,
+  type ExpectedOutcome,
+  expectedReason,
+  HOLDS,
+  hasStrictExpectation,
+  requiredOutcome,
+} from './kinds/expectation.js'
 export type { Fairness, LivenessKind, LivenessProperty, RelativeView } from './kinds/liveness.js'
 export { ofMachine, propertyFor, suiteOf } from './kinds/machine-protocol.js'
 export { UnorderedValues } from './kinds/node-steps.js'

@@ -11,7 +11,7 @@ const TICK_MS = 1_000
 const EARLY_SHARE = 1 / 3
 
 export class Progress extends ProgressLine {
-  #drawnAt = 0
+  #drawnAt = -Infinity
   readonly #begin = performance.now()
   #counts: RunProgress | undefined
   /** The findings that are neither printed nor in the report, with their times. */

@@ -21,12 +21,15 @@ const functionsOf = ({ definition: { roles, rules = {} } }: AnyProtocol): unknow
     (entry) => typeof entry === 'function',
   )
 
-/** The handlers and rules of an instrumented protocol that its base does not have. */
-export function replacedFunctions(protocol: AnyProtocol, base: AnyProtocol, probes: Probes): SourceChange[] {
+/** The handlers and rules of instrumented protocols that their base does not have. */
+export function replacedFunctions(
+  protocols: readonly AnyProtocol[],
+  base: AnyProtocol,
+  probes: Probes,
+): SourceChange[] {
   // Two closures of one function differ only by their arguments, which are elsewhere.
   const inherited = new Set(functionsOf(base).map(String))
-  return functionsOf(protocol)
-    .map(String)
+  return [...new Set(protocols.flatMap(functionsOf).map(String))]
     .filter((text) => !inherited.has(text))
     .flatMap((text) => probes.siteOfFunction(text) ?? [])
 }

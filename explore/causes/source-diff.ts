@@ -45,12 +45,16 @@ export function changedCode(source: SourceFile, original: SourceFile): SourceCha
           parts.at(-1) ??
           node,
       ]
-    return added.flatMap((part) => {
-      const [closest] = removed
+    const origins = added.map((part) =>
+      removed
         .filter(({ type }) => type === part.type)
         .sort((a, b) => similarity(part, b) - similarity(part, a))
-      return closest === undefined ? part : compare(part, closest)
-    })
+        .at(0),
+    )
+    const changed = added.flatMap((part, i) => (origins[i] === undefined ? part : compare(part, origins[i])))
+    if (removed.length <= added.length) return changed
+    const deleted = removed.find((part) => !origins.includes(part))!
+    return [...changed, parts[earlier.indexOf(deleted)] ?? parts.at(-1)!]
   }
 
   const [root, before] = [source.nodes[0], original.nodes[0]]

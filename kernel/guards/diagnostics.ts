@@ -26,6 +26,7 @@ export type WarningCode =
   | 'merged-values'
   | 'misspelt-text'
   | 'never-applies'
+  | 'caught-anyway'
   | 'no-restart'
   | 'progress-bound'
   | 'replaced-durable'

@@ -16,8 +16,9 @@ markShipped(holds)
 markSimplifiable([holds])
 
 /**
- * Stands for the assertions in a suite with a planted bug that they must catch, so that runs and searches continue until
- * one fails. It holds in every state, because a failed assertion throws and has no successor. It reads each node, so the
+ * Stands for the assertions where they must catch a planted bug, or where no safety property must hold, so that runs and
+ * searches continue until one fails.
+ * It holds in every state, because a failed assertion throws and has no successor. It reads each node, so the
  * pass is vacuous if no node ever changes.
  */
 export const assertionsPlaceholder: AnyProperty = { kind: 'always', name: ASSERTIONS_HOLD, holds }

@@ -40,6 +40,10 @@ function lineageOf(protocol: AnyProtocol): AnyProtocol[] {
     : [protocol, ...lineageOf(base)]
 }
 
+/** A handler that a later layer replaces may still run, since the replacement can call it. */
+const layersAbove = (protocol: AnyProtocol, base: AnyProtocol): AnyProtocol[] =>
+  lineageOf(protocol).filter((each) => !lineageOf(base).includes(each))
+
 /** A variant of a variant makes one change in several entries, so it is compared with the protocol below both. */
 function basesOf({ suite, protocol }: Model): AnyProtocol[] {
   if (protocol !== suite.protocol) return [suite.protocol]
@@ -95,7 +99,8 @@ export async function findEdit(
     })
     if (found === undefined) continue
     const copy = replayed && (protocol === suite.protocol ? basesOf(replayed)[i] : baseOf(replayed.protocol))
-    const replaced = replayed && copy ? replacedFunctions(replayed.protocol, copy, replayed.probes) : []
+    const replaced =
+      replayed && copy ? replacedFunctions(layersAbove(replayed.protocol, copy), copy, replayed.probes) : []
     const executed = changesBehind(replaced, executions, found.step)
     return { ...found, ranges: rangesOf(executed.length > 0 ? executed : variantCalls(protocol, replayed), nameOf) }
   }

@@ -6,6 +6,7 @@ import type { UnsupportedProperty } from '../../explore/unexercised/index.js'
 import { Diagnostics } from '../../kernel/guards/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
+import { withoutExcusedThrow } from '../counterexamples/inherited.js'
 import { expected, type Target } from '../loading/targets.js'
 import { type WireTarget, wireTarget } from '../loading/wire-target.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -78,7 +79,9 @@ export class CheckState implements PhaseContext {
 
   /** The verdicts so far, with the expectations as declared. */
   verdicts(properties: readonly AnyProperty[] = this.work.checked): LedgerVerdict[] {
-    return properties.map((property) => this.ledger.verdict(property, expected(this.target, property)))
+    return properties.map((property) =>
+      withoutExcusedThrow(this.target, this.ledger.verdict(property, expected(this.target, property))),
+    )
   }
 
   outcome(): TargetOutcome {

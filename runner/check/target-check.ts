@@ -3,7 +3,7 @@ import { runPhases } from '../../explore/ledger/index.js'
 import { BAIL, hasUnexpectedViolation } from './bail.js'
 import { type CheckInputs, CheckState } from './check-state.js'
 import { type CheckPhases, checkPhases } from './phases/index.js'
-import { lacksRuns } from './phases/runs.js'
+import { lacksRuns, searchesAssertions } from './phases/runs.js'
 import { withdrawsPass } from './phases/unexercised.js'
 import { isSafetySettled } from './proof.js'
 import { RoundSchedule } from './rounds.js'
@@ -73,7 +73,7 @@ function needsNoMoreWork(state: CheckState, outcome: TargetOutcome): boolean {
   const { untilCaught, endsEarly } = state.plan
   if (outcome.error !== undefined || outcome.interrupted !== undefined) return true
   if (isCaught(outcome)) return untilCaught || endsEarly
-  if (outcome.searched?.requested.isComplete !== true && lacksRuns(state)) return false
+  if (outcome.searched?.requested.isComplete !== true && (lacksRuns(state) || searchesAssertions(state))) return false
   return endsEarly && isSafetySettled(outcome) && !outcome.unfinishedLiveness?.length
 }
 

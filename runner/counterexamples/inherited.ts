@@ -3,7 +3,13 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { compareWithOrigin, type InheritedExpectation, type OriginComparison } from '../../explore/inherited/index.js'
 import { protocolName } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { expectedReason, inheritedFrom, isInheritedByChangedCode, requiredOutcome } from '../../properties/internal.js'
+import {
+  expectedReason,
+  hasStrictExpectation,
+  inheritedFrom,
+  isInheritedByChangedCode,
+  requiredOutcome,
+} from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import { expectationAt, expectedViolationReason, type Target } from '../loading/targets.js'
 import { runWithWatchdog } from '../workers/watchdog.js'
@@ -28,16 +34,21 @@ export function needsComparison(target: Target, name: string): boolean {
   return target.caughtBy === null && property !== undefined && isInheritedByChangedCode(target.suite, property)
 }
 
+/** A property that throws is broken, which is not the violation that its suite declares. */
+export function withoutExcusedThrow<Verdict extends PropertyVerdict>(target: Target, found: Verdict): Verdict {
+  if (found.verdict !== 'invalid' || found.reason === undefined || target.caughtBy !== null) return found
+  const property = propertyNamed(target, found.name)
+  return property && hasStrictExpectation(target.suite, property) ? { ...found, expected: 'holds' } : found
+}
+
 /** Sets `expected` and `inherited` of the decided properties that inherit an excuse, or that may be violated and are. Idempotent. */
 export function settleInherited<Found extends DecidedTarget>(found: Found): Found {
   const properties = found.properties.map((property): PropertyVerdict => {
     const { name, verdict } = property
     const inherited = inheritedExpectation(found.target, name, verdict, found.counterexamples.get(name))
     if (inherited === undefined) {
-      const isPermitted = verdict === 'invalid' && expectedViolationReason(found.target, property) !== undefined
-      // A property that throws is broken, which is not the violation that was permitted.
-      const expected = property.reason === undefined ? 'refuted' : 'holds'
-      return isPermitted && property.expected === null ? { ...property, expected } : property
+      if (verdict !== 'invalid' || expectedViolationReason(found.target, property) === undefined) return property
+      return withoutExcusedThrow(found.target, { ...property, expected: 'refuted' })
     }
     const excuse = inherited.because === undefined ? null : 'refuted'
     return { ...property, expected: inherited.status === 'applies' ? excuse : 'holds', inherited }

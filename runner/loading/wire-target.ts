@@ -3,6 +3,7 @@ import { recordAssertions } from '../../explore/assertions/index.js'
 import { schedulerDefault } from '../../explore/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
+import { ASSERTIONS_HOLD, assertionsPlaceholder } from '../../properties/internal.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
 import { type ProtocolReference, protocolIn } from './find-protocol.js'
 import { suitesOf, type Target } from './targets.js'
@@ -49,5 +50,7 @@ export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
     const recording = recordAssertions(protocol, () => new System(protocol, options))
     return { suite, protocol: recording.protocol, properties: [recording.property], options }
   }
-  return { suite, protocol, properties: suite.properties.filter(({ name }) => properties.includes(name)), options }
+  const isListed = suite.properties.some(({ name }) => name === ASSERTIONS_HOLD)
+  const known = isListed ? suite.properties : [...suite.properties, assertionsPlaceholder]
+  return { suite, protocol, properties: known.filter(({ name }) => properties.includes(name)), options }
 }

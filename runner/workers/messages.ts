@@ -163,7 +163,7 @@ export interface Answers extends CauseAnswers, CompareAnswers, VaryAnswers, Witn
    * The saved failure, replayed on the current model. `trace` is absent if it no longer fails in the target's configuration.
    * `failsElsewhere` is set if it still fails in the configuration with which it was saved.
    */
-  rerun: { readonly trace?: Trace; readonly budgets: Budgets; readonly failsElsewhere?: true }
+  rerun: { readonly trace?: Trace; readonly budgets: Budgets; readonly failsElsewhere?: true; readonly threw?: string }
   confirm: boolean
   /** One trace per violated property, by its name. */
   exhaust: {

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { faultline, filesIn, folder, quickly } from './run.js'
+import { faultline, filesIn, fileWith, folder, quickly } from './run.js'
 
 /** A node receives two messages, and a duplicate in `noisy`. */
 const source = ({ options = '{}', limit = 2, step = 'state.n + 1', head = '' } = {}): string => `${head}
@@ -84,13 +84,59 @@ test('a stored run is judged against the properties that must hold', { tags: ['c
 })
 
 test.each([
-  ['violated', 0],
+  ['violated', 1],
   ['may-be-violated', 1],
 ])('an exception in a property that is %s is shown', async (type, code) => {
   const ended = await quickly(CHECK, {
     cwd: project({ options: expecting('noisy', type), limit: '2 || nodes.sink[1].n' as never }),
   })
   expect(ended).toMatchObject({ code, stdout: expect.stringContaining('the property threw') })
+})
+
+test('the saved failure of a property that throws is kept, although a violation is permitted', {
+  tags: ['commit'],
+}, async () => {
+  const cwd = project({ options: expecting('noisy', 'may-be-violated'), limit: '2 || nodes.sink[1].n' as never })
+  await faultline(`${CHECK} --workers 1`, { cwd })
+  const again = await faultline(`${CHECK} --workers 1 --json`, { cwd })
+  expect(again.code).toBe(1)
+  expect(again.stdout).toMatch(/"status": ?"fails"/)
+})
+
+test('a failure without a restart is kept by a check with one', { tags: ['commit'] }, async () => {
+  const cwd = folder()
+  const property = 'every participant that voted yes learns the decision'
+  const command = [...'check two-phase-commit --runs 200 --guided 0 --workers 1 --property'.split(' '), property]
+  expect((await faultline([...command, '--faults', '{"restart":0}'], { cwd })).code).toBe(1)
+  expect((await faultline(command, { cwd })).stdout).toContain('it was found with fewer restarts')
+})
+
+test('assertions are searched although every property is decided', async () => {
+  const model = `import { assert, sometimes, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, setTimer, protocol, choose } = vocabulary()
+const State = Record({ n: 0 })
+const tick = (state) => {
+  assert(state.n < 30, 'too far')
+  return choose({ stop: next(state), go: next(state.set('n', state.n + 1), setTimer('tick')) })
+}
+const walker = role({ init: () => next(State(), setTimer('tick')), timeout: { tick } })
+const walk = protocol({ name: 'walk', roles: { walker }, cluster: () => ({ walker: 1 }), configs: { one: {} }, workload: () => [] })
+export const checks = suite(walk, [sometimes('starts', ({ nodes }) => nodes.walker[0].n === 1)])`
+  const ended = await quickly(`check ${fileWith(model, 'walk.ts')}`)
+  expect(ended).toMatchObject({ code: 1, stdout: expect.stringContaining('VIOLATED: assertions hold') })
+})
+
+test.each([
+  ['expectation', expecting('noisy', 'violated'), 254],
+  ['refuted', "{ refuted: { noisy: 'known' } }", 0],
+])('a planted bug that a known violation catches is reported, with %s', async (_, options, code) => {
+  const bug =
+    "{ variant: vocabulary().variant(counter, 'same', { sink: { durable: ['n'] } }), caughtBy: 'bounded', config: 'noisy' }"
+  const file = fileWith(source({ options }).replace(/\]\)\n$/, `], { variants: [${bug}] })`), 'model.ts')
+  const ended = await quickly(`check ${file} --expected --quick`)
+  expect(ended.stdout + ended.stderr).toContain("'bounded' cannot show the planted bug same")
+  expect(ended.code).toBe(code)
 })
 
 test('a known violation gets a trace only if one is asked for', async () => {

@@ -34,12 +34,12 @@ test('piped output has neither colours nor progress, however long it takes', asy
 test.skipIf(!hasScript)(
   'a terminal gets colours and progress; NO_COLOR, --no-color and --quiet disable them',
   async () => {
-    const slow = 'check two-phase-commit --runs 3000 --workers 1'
+    const passing = 'check two-phase-commit --runs 300 --guided 0 --workers 1'
     const [plain, noColor, byFlag, quiet] = await Promise.all([
-      onTerminal(slow),
+      onTerminal(passing),
       onTerminal(BUG, { NO_COLOR: '1' }),
       onTerminal(`${BUG} --no-color`),
-      onTerminal(`${slow} --quiet`),
+      onTerminal(`${passing} --quiet`),
     ])
     expect(plain.stdout).toContain(`${ESCAPE}32m✓`)
     expect(plain.stdout.replaceAll(ESCAPE, 'ESC')).toMatch(

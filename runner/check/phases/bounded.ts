@@ -1,10 +1,12 @@
 /** The bounded search for the witnesses that the runs missed; for a planted bug, only for the one that must catch it. */
 import { runPhases } from '../../../explore/ledger/index.js'
+import { assertionsPlaceholder } from '../../../properties/internal.js'
 import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { warn } from '../../platform/environment.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
 import { isSearchedOut } from '../proof.js'
+import { searchesAssertions } from './runs.js'
 import { unshrunkFindings } from './shrink.js'
 
 const searchBounded: CheckPhase = {
@@ -13,6 +15,7 @@ const searchBounded: CheckPhase = {
     const { pool, stop } = state.inputs
     const { searchStates: states, restrictionStates, skipsSymbolic = false } = state.round
     const open = target.properties.filter(({ name }) => !ledger.hasWitness(name))
+    if (searchesAssertions(state)) open.push(assertionsPlaceholder)
     const properties = open.map(({ name }) => name).filter((name) => (target.caughtBy ?? name) === name)
     if (properties.length === 0 || states === 0 || stop.reason() !== undefined) return
     if (open.every((property) => isSearchedOut(ledger, property))) return

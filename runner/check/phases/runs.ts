@@ -2,8 +2,8 @@
 
 import type { BatchRequest, BatchResult } from '../../../explore/index.js'
 import { errorFact, factsOfRuns, isSearchOver } from '../../../explore/ledger/index.js'
-import { modelKind } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import { isShipped, modelKind } from '../../../kernel/index.js'
+import { type AnyProperty, propertiesFor } from '../../../properties/index.js'
 import { expected } from '../../loading/targets.js'
 import { awaitJob, consumeBatches } from '../../workers/deadline.js'
 import { WorkerLost } from '../../workers/pool.js'
@@ -62,12 +62,24 @@ const needsSampling = ({ target, ledger }: CheckState): boolean =>
   target.properties.some(({ name }) => ledger.about(name).witness?.source !== 'saved')
 
 /**
- * A target gets some runs even if all its properties are decided: a handler may still throw, or an assertion fail. A target that
- * promises a safety property needs none, since it has failed once that is decided.
+ * Once all its properties are decided, a target that promises a safety property has failed. Any other may still pass, although a
+ * handler throws or an assertion fails in a later run.
  */
-export function lacksRuns(state: CheckState): boolean {
-  if (state.target.caughtBy !== null || promisedProperties(state).length > 0 || !needsSampling(state)) return false
-  return state.runs.runs < (state.plan.untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS)
+const promisesNoSafety = (state: CheckState): boolean =>
+  state.target.caughtBy === null && promisedProperties(state).length === 0 && needsSampling(state)
+
+/** Even the shortest check gives such a target some runs. */
+export const lacksRuns = (state: CheckState): boolean =>
+  promisesNoSafety(state) && state.runs.runs < (state.plan.untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS)
+
+/**
+ * Whether its assertions take the place of a safety property, and keep the runs and the search going. They do not if the user
+ * selected a property, or in a shipped protocol, whose handlers the tests of the catalogue search.
+ */
+export function searchesAssertions(state: CheckState): boolean {
+  const { suite, protocol, config } = state.target
+  if (!promisesNoSafety(state) || isShipped(protocol) || state.work.searched?.requested.isComplete) return false
+  return state.work.checked.length === propertiesFor(suite, config).length
 }
 
 /** The end of the batch that starts at `next`. It does not depend on the first run of a shard, whose batches a merge reuses. */
@@ -96,7 +108,7 @@ async function runBatches(state: CheckState, total: number): Promise<string | un
   const openNames = (): string[] => findings.open.filter((name) => wanted.includes(name))
   const bailing = plan.bail ? promisedProperties(state).map(({ name }) => name) : []
   const isDone = (open = openNames()): boolean =>
-    (open.length === 0 && !lacksRuns(state)) ||
+    (open.length === 0 && !lacksRuns(state) && !searchesAssertions(state)) ||
     bailing.some((name) => findings.of(name).run !== undefined) ||
     (findings.steps >= (state.work.stepsMax ?? Infinity) && !open.some(isAwaited)) ||
     (untilCaught && target.caughtBy !== null && !open.includes(target.caughtBy))

@@ -6,11 +6,18 @@ export const addSavedFailures: CheckPhase = {
   run({ inputs, ledger, work, unsupported }) {
     const reruns = inputs.reruns?.filter((each) => !unsupported.some(({ property }) => property.name === each.property))
     if (reruns === undefined) return
-    work.saved = reruns.map(({ entry: _, trace: __, error: ___, ...failure }) => failure)
-    for (const { property, trace, error } of reruns) {
+    work.saved = reruns.map(({ entry: _entry, trace: _trace, error: _error, threw: _threw, ...failure }) => failure)
+    for (const { property, trace, error, threw } of reruns) {
       // The report names the first file of a property.
       if (trace !== undefined && !ledger.hasWitness(property))
-        ledger.add({ type: 'witness', property, source: 'saved', verdict: 'invalid', origin: {}, trace })
+        ledger.add({
+          type: 'witness',
+          property,
+          source: 'saved',
+          verdict: 'invalid',
+          origin: threw ? { reason: threw } : {},
+          trace,
+        })
       if (error !== undefined) ledger.add(errorFact(error, { source: 'saved' }))
     }
   },

@@ -1,7 +1,8 @@
 /** Replays saved failures on the current model, before any sampling. */
 
 import { budgetsJson } from '../../../kernel/system/index.js'
-import { assertionsPlaceholder, isAssertionsProperty } from '../../../properties/internal.js'
+import { isLiveness } from '../../../properties/index.js'
+import { assertionsPlaceholder, hasStrictExpectation, isAssertionsProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { expected as expectationFor, type Target } from '../../loading/targets.js'
@@ -30,6 +31,8 @@ export interface Rerun extends SavedFailure {
   readonly entry: DatabaseEntry
   /** The counterexample on the current model. Present if and only if `status` is `fails`. */
   readonly trace?: Trace
+  /** The error that the property threw instead of returning `false`. */
+  readonly threw?: string | undefined
   /** The model threw during the replay. */
   readonly error?: Error
 }
@@ -71,7 +74,8 @@ async function rerun(
   const common = { entry, file, property: saved.property.name }
   const isAssertion = isAssertionsProperty(target.suite, common.property)
   const property = isAssertion ? assertionsPlaceholder : target.properties.find(({ name }) => name === common.property)!
-  if (expectationFor(target, property) !== 'holds' && !needsComparison(target, property.name))
+  const isExcused = expectationFor(target, property) !== 'holds' && !needsComparison(target, property.name)
+  if (isExcused && (target.caughtBy !== null || !hasStrictExpectation(target.suite, property)))
     return { ...common, status: 'expected' }
   let unproved: Answers['rerun'] | undefined
   const request = { property: property.name, saved, proofStates: options.proofStates }
@@ -84,19 +88,22 @@ async function rerun(
   // Fall back to the unproved trace, because the proof of minimality may never finish.
   const answer = 'answer' in result ? result.answer : unproved
   if (answer === undefined) return { ...common, status: 'undecided', reason: 'lost' in result ? result.lost : '' }
-  if (answer.trace) return { ...common, status: 'fails', trace: answer.trace }
+  if (isExcused && answer.threw === undefined) return { ...common, status: 'expected' }
+  if (answer.trace) return { ...common, status: 'fails', trace: answer.trace, threw: answer.threw }
   if (answer.failsElsewhere)
     return { ...common, status: 'kept', reason: 'it fails only in the configuration with which it was saved' }
-  return coversBudgets(budgetsJson(answer.budgets), saved.budgets)
-    ? { ...common, status: 'mended' }
-    : { ...common, status: 'kept', reason: 'it was found under larger fault budgets' }
+  const budgets = budgetsJson(answer.budgets)
+  if (Object.entries(saved.budgets).some(([name, budget]) => limitOf(budget) > limitOf(budgets[name])))
+    return { ...common, status: 'kept', reason: 'it was found under larger fault budgets' }
+  // A run that ended with a node down has not ended if the node may restart.
+  const judgesEnd = property.kind === 'finally' || isLiveness(property)
+  const restarts = limitOf(saved.budgets.restart)
+  if (judgesEnd && restarts < Math.min(limitOf(saved.budgets.crash), limitOf(budgets.restart)))
+    return { ...common, status: 'kept', reason: 'it was found with fewer restarts' }
+  return { ...common, status: 'mended' }
 }
 
-/** Whether every budget in `current` is at least that in `saved`; null means unlimited. */
-function coversBudgets(current: Trace['budgets'], saved: Trace['budgets']): boolean {
-  const limit = (budget: number | null | undefined) => (budget === null ? Infinity : (budget ?? 0))
-  return Object.entries(saved).every(([name, budget]) => limit(budget) <= limit(current[name]))
-}
+const limitOf = (budget: number | null | undefined): number => (budget === null ? Infinity : (budget ?? 0))
 
 /** Removes obsolete entries, and rewrites those that still fail. */
 export function updateDatabase(reruns: Iterable<readonly Rerun[]>): void {
