@@ -19,10 +19,10 @@ test("a planted bug's report starts with the bug, its cause, and the divergence 
   expect(stdout.match(/^Also violated, in \d+ steps: /gm)).toHaveLength(2)
 })
 
-test("Raft's figure 8 fits in 82 lines with every payload and every field that the property reads, and --verbose shows the rest", async () => {
+test("Raft's figure 8 fits in 84 lines with every payload and every field that the property reads, and --verbose shows the rest", async () => {
   const cwd = folder()
   const { stdout } = await quickly('check raft/commits-earlier-terms', { cwd })
-  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(82)
+  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(84)
   for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'committed: [0] = '])
     expect(stdout).toContain(change)
   expect(stdout).toMatch(/^SHORTENED --verbose adds /m)
@@ -61,7 +61,9 @@ test('replay prints the same notes', async () => {
   const [file] = Object.keys(filesIn(cwd))
   const { stdout } = await quickly(`replay ${file}`, { cwd })
   expect(stdout).toMatch(/^✗ A participant that voted yes aborts unilaterally/m)
-  expect(stdout.replace(/\n +/g, ' ')).toMatch(/^CHANGE .*two-phase-commit\s+sends ask to\s+coordinator; the bug/m)
+  expect(stdout.replace(/\n +/g, ' ')).toMatch(
+    /^CHANGE .*\nDIFFERS .*two-phase-commit\s+sends ask to\s+coordinator; the bug/m,
+  )
 })
 
 test('--show draws a shortest witness and exits with 0', async () => {

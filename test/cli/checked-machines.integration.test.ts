@@ -114,13 +114,11 @@ test('a saved failure is replayed by the next check, until it is fixed', async (
   const cwd = join(file, '..')
   const check = () => quickly('check basket.ts/basket --config small --runs 500 --quiet', { cwd })
   await quickly('check basket.ts --runs 500 --quiet', { cwd })
-  const saved = Object.keys(filesIn(join(cwd, '.faultline')))
-  expect(saved).toEqual([
-    'basket.large.whoever-has-seen-both-has-paid.json',
-    'basket.small.whoever-has-seen-both-has-paid.json',
-  ])
+  const saved = Object.keys(filesIn(join(cwd, '.faultline'))).filter((name) => !name.startsWith('witnesses'))
+  // The property is also violated in `large`, but is shrunk and saved once.
+  expect(saved).toEqual(['basket.small.whoever-has-seen-both-has-paid.json'])
   expect((await check()).stdout).toMatch(/violated in 2 steps \(again, from .*basket\.small/)
-  expect((await quickly(['replay', `.faultline/${saved[1]}`], { cwd })).stdout).toContain('after step 2 of 2')
+  expect((await quickly(['replay', `.faultline/${saved[0]}`], { cwd })).stdout).toContain('after step 2 of 2')
   const fixed = fileWith(text.replace('paid > 0 ||', 'paid >= 0 ||'), 'mended.ts')
   const { code, stdout } = await quickly(
     ['check', 'basket', '--model-file', fixed, '--config', 'small', '--runs', '500'],

@@ -16,12 +16,12 @@ test('a configuration that is too large for breadth-first search is searched sym
   expect(search.settings).toMatchObject([{ requested: true, search: 'symbolic', complete: true }])
   expect(search.settings[0].states).toBeGreaterThan(30_000)
   expect(guided.end).toBe('skipped')
-  // The search cannot judge a general step property, and leaves it to the runs.
+  // The search cannot judge a general step property, and leaves it to a breadth-first one.
   const { stdout } = await faultline(command)
   expect(stdout).toMatch(/charged at most once +always +proved\n/)
-  expect(stdout).toMatch(/has not reached its pivot\s+step +passed 1,500 runs\n/)
+  expect(stdout).toMatch(/has not reached its pivot\s+step +proved\n/)
   expect(stdout.replaceAll('\n', ' ')).toMatch(
-    /Checked 1,500 random runs \(seed 1\).* and all [\d,]+ reachable states \(except for 1 property\)/,
+    /Checked 1,500 random runs \(seed 1\).* and all [\d,]+ reachable states\./,
   )
 })
 
@@ -73,11 +73,17 @@ test('a restriction finds two leaders of one term among four servers, twelve ste
 })
 
 test('`exhaust --search auto` uses symbolic search only where breadth-first search does not finish soon', async () => {
-  const exhaust = async (target: string) =>
-    JSON.parse((await faultline(`exhaust ${target} --search auto --workers 1 --json`)).stdout)
+  const exhaust = async (target: string, ...flags: string[]) =>
+    JSON.parse((await faultline([...`exhaust ${target} --search auto --workers 1 --json`.split(' '), ...flags])).stdout)
   expect(await exhaust('idempotent-sink')).toMatchObject({ search: 'breadth-first', proved: true })
   const large = 'two-phase-commit --config three-willing'
-  expect(await exhaust(large)).toMatchObject({ search: 'symbolic', proved: true, distinct: 1_246_822 })
+  // Symbolic search cannot judge the refinement.
+  expect(await exhaust(large)).toMatchObject({ search: 'breadth-first', proved: true, distinct: 1_246_822 })
+  expect(await exhaust(large, '--property', 'no participant commits while another aborts')).toMatchObject({
+    search: 'symbolic',
+    proved: true,
+    distinct: 1_246_822,
+  })
   expect(await exhaust(`${large} --depth 3`)).toMatchObject({ search: 'breadth-first', proved: false })
 })
 

@@ -87,8 +87,11 @@ test('a configuration without properties is named', async () => {
 })
 
 test('a symbolic proof does not cover a property that it cannot judge', async () => {
-  const { stdout } = await quickly('check two-phase-commit --config willing --runs 1000 --states 20000 --no-database')
-  expect(stdout).toMatch(/refines .* passed 1,000 runs/)
+  // It has too many states for the breadth-first search that would otherwise complete the proof.
+  const { stdout } = await quickly(
+    'check two-phase-commit --config three-willing --runs 3000 --states 60000 --guided 0',
+  )
+  expect(stdout).toMatch(/refines .* passed 3,000 runs/)
   expect(stdout.replace(/\s+/g, ' ')).toContain('reachable states (except for 1 property)')
   expect(stdout).toContain('Not checked: all states for 1 property. Try: faultline exhaust')
 })

@@ -37,7 +37,8 @@ export async function observe(command: string, cwd: string) {
   cpSync(cwd, before, COPY)
   // Pages profile the model's calls, which misses functions that earlier runs in this process had V8 inline.
   const { code, stdout, stderr } = await (command.includes('--report') ? faultline : quickly)(command, { cwd })
-  const files = filesIn(cwd)
+  // Stored witnesses only shorten a later check, and shards do not use them.
+  const files = Object.fromEntries(Object.entries(filesIn(cwd)).filter(([name]) => !name.includes('/witnesses/')))
   for (const name of readdirSync(cwd)) rmSync(join(cwd, name), { recursive: true })
   cpSync(before, cwd, COPY)
   // Stack traces name the worker or thread that ran the job.

@@ -7,6 +7,8 @@ import { groupsOf } from './scenario.js'
 /** For each node of the smaller system, the additional nodes that exchange the same messages. */
 type Mirrors = ReadonlyMap<string, readonly string[]>
 
+type NodesByRole = readonly (readonly string[])[]
+
 const MIRRORS_MAX = 32
 
 /**
@@ -14,19 +16,25 @@ const MIRRORS_MAX = 32
  * mirror existing nodes, which completes the larger quorums. Events that `target` does not enable are skipped.
  */
 export function* embeddings(run: Run, target: System): IterableIterator<Run> {
-  const labels = labelsOf(run)
-  for (const mirrors of mirrorAssignments(run.system, target)) {
+  // The last group holds the clients, which exchange no messages.
+  const [roles, targetRoles] = [groupsOf(run.system).slice(0, -1), groupsOf(target)]
+  // The only node of a role has no number in its name.
+  const renamed = roles.map((nodes, role) =>
+    nodes.length === 1 && !targetRoles[role]!.includes(nodes[0]!) ? [targetRoles[role]![0] ?? nodes[0]!] : nodes,
+  )
+  const names = new Map(roles.flatMap((nodes, role) => nodes.map((node, i) => [node, renamed[role]![i]!] as const)))
+  const isRenamed = renamed.some((nodes, role) => nodes !== roles[role])
+  const labels = labelsOf(run).map((label) => (isRenamed ? renameLabel(label, names) : label))
+  for (const mirrors of mirrorAssignments(renamed, targetRoles)) {
     const mirrored = labels.flatMap((label) => withMirrors(label, mirrors))
     for (const encoding of ENCODINGS) yield continueWith(new Run(target), mirrored, encoding)
   }
 }
 
-function mirrorAssignments(source: System, target: System): Mirrors[] {
-  const targetGroups = groupsOf(target)
+function mirrorAssignments(roles: NodesByRole, targetRoles: NodesByRole): Mirrors[] {
   let all: Mirrors[] = [new Map()]
-  // The last group holds the clients, which exchange no messages.
-  for (const [role, nodes] of groupsOf(source).slice(0, -1).entries()) {
-    const added = targetGroups[role]!.filter((node) => !nodes.includes(node))
+  for (const [role, nodes] of roles.entries()) {
+    const added = targetRoles[role]!.filter((node) => !nodes.includes(node))
     if (added.length === 0) continue
     const assign = (originalOf: (i: number) => string): Mirrors =>
       new Map(nodes.map((node) => [node, added.filter((_, i) => originalOf(i) === node)]))
