@@ -4,7 +4,7 @@ import type { TestProject } from 'vitest/node'
 import { isDataAbsent, NO_DATA_NOTICE } from './conformance/data.js'
 import { listTestFiles } from './tiers/areas.js'
 import { readCosts, testKey, writeCosts } from './tiers/costs.js'
-import { hasOutgrownTier, measuredTests, updatedCosts } from './tiers/measurements.js'
+import { hasOutgrownTier, measuredFile, updatedCosts } from './tiers/measurements.js'
 
 export function setup({ vitest, config }: TestProject): () => void {
   const { mode } = JSON.parse(config.env.FAULTLINE_TEST_SELECTION!)
@@ -23,12 +23,12 @@ function recordCosts(files: readonly RunnerTestFile[]): void {
   const existing = new Set(listTestFiles())
   const costs = Object.fromEntries(Object.entries(readCosts()).filter(([name]) => existing.has(name)))
   for (const file of files.filter(({ result, tasks }) => result?.state !== 'skip' && tasks.length > 0))
-    costs[file.name] = updatedCosts(file.name, measuredTests(file), costs[file.name])
+    costs[file.name] = updatedCosts(file.name, measuredFile(file), costs[file.name])
   writeCosts(costs)
 }
 
 function listOutgrown(files: readonly RunnerTestFile[]): void {
-  const outgrown = files.flatMap(measuredTests).filter(hasOutgrownTier)
+  const outgrown = files.flatMap(measuredFile).filter(hasOutgrownTier)
   if (outgrown.length === 0) return
   console.log(
     'These tests have outgrown their tier. Make them cheaper, or defer them with `npm run test:record -- FILE`:',

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 
 /** In CPU seconds, with those of child processes and a share of the set-up. */
 export interface FileCosts {
-  /** The tests that are over the limit of their file's first tier, by `testKey`. */
+  /** The tests that are over the limit of their file's first tier, by `testKey`, or by `groupOf` if they share their work. */
   readonly tests?: Readonly<Record<string, number>>
   /** All other tests together. */
   readonly others: number
@@ -24,6 +24,9 @@ export function writeCosts(costs: TestCosts): void {
 
 /** `fullName` includes the enclosing suites. Some names quote a whole input. */
 export const testKey = (fullName: string): string => [...fullName].slice(0, KEY_LENGTH_MAX).join('')
+
+/** The name of the top-level test or suite. */
+export const groupOf = (test: string): string => test.split(' > ')[0]!
 
 export const sumSeconds = (seconds: readonly number[]): number => seconds.reduce((sum, each) => sum + each, 0)
 

@@ -1,6 +1,7 @@
 /** Turns the times that the runner measured into recorded costs, and into the list of tests that have outgrown their tier. */
-import type { RunnerTask, RunnerTestCase } from 'vitest'
-import { type FileCosts, sumSeconds, testKey } from './costs.js'
+import { readFileSync } from 'node:fs'
+import type { RunnerTask, RunnerTestCase, RunnerTestFile } from 'vitest'
+import { type FileCosts, groupOf, sumSeconds, testKey } from './costs.js'
 import { declaredTier, tierByCost } from './tiers.js'
 
 export interface MeasuredTest {
@@ -17,6 +18,21 @@ export function measuredTests(task: RunnerTask): MeasuredTest[] {
   if (task.type === 'test') return [{ test: task, seconds: own }]
   const below = task.tasks.flatMap(measuredTests)
   return below.map(({ test, seconds }) => ({ test, seconds: seconds + own / below.length }))
+}
+
+/** The tests of `testSuite` share their checks, and the first to run pays. In such a file, each suite is measured as one test. */
+export function measuredFile(file: RunnerTestFile): MeasuredTest[] {
+  const measured = measuredTests(file)
+  if (!/^ {0,2}testSuite\(/m.test(readFileSync(file.filepath, 'utf8'))) return measured
+  const suites = new Map<string, MeasuredTest>()
+  for (const { test, seconds } of measured) {
+    const fullTestName = groupOf(test.fullTestName)
+    suites.set(fullTestName, {
+      test: { ...test, fullTestName },
+      seconds: seconds + (suites.get(fullTestName)?.seconds ?? 0),
+    })
+  }
+  return [...suites.values()]
 }
 
 export function hasOutgrownTier({ test, seconds }: MeasuredTest): boolean {

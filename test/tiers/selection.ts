@@ -1,7 +1,7 @@
 /** Decides which files a run loads, which tags each test gets, and which tags run. */
 
 import { areaOf, checkArea } from './areas.js'
-import { fileSeconds, type TestCosts, testKey } from './costs.js'
+import { fileSeconds, groupOf, type TestCosts, testKey } from './costs.js'
 import { TestSlices } from './slices.js'
 import { declaredTier, isIntegrationFile, TIERS, tierByCost } from './tiers.js'
 
@@ -65,7 +65,8 @@ export class TestSelection {
   tagsOf(file: string, fullName: string, declared: readonly string[]): string[] {
     const key = testKey(fullName)
     const tests = this.costs[file]?.tests ?? {}
-    const tier = declaredTier(declared) ?? tierByCost(file, Object.hasOwn(tests, key) ? tests[key] : 0)
+    const recorded = [key, groupOf(key)].find((name) => Object.hasOwn(tests, name))
+    const tier = declaredTier(declared) ?? tierByCost(file, recorded === undefined ? 0 : tests[recorded])
     if (tier.name === 'quick' && isIntegrationFile(file))
       throw new Error(`expected no tag quick in ${file}, because npm test does not load integration tests`)
     const isInSlice = this.#slice !== undefined && this.#slice.all.sliceOf(file, key) === this.#slice.index

@@ -3,7 +3,7 @@
  * divided between its top-level tests and suites, since the tests of one suite may share their set-up.
  */
 import { createHash } from 'node:crypto'
-import { fileSeconds, type TestCosts } from './costs.js'
+import { fileSeconds, groupOf, type TestCosts } from './costs.js'
 
 /** A file is divided if it costs more than this share of a slice. */
 const WHOLE_FILE_SHARE = 0.4
@@ -14,8 +14,6 @@ interface Part {
   readonly group?: string
   readonly seconds: number
 }
-
-const groupOf = (test: string): string => test.split(' > ')[0]!
 
 function partsOf(file: string, costs: TestCosts, secondsMax: number): Part[] {
   if (fileSeconds(costs[file]) <= secondsMax) return [{ file, seconds: fileSeconds(costs[file]) }]
