@@ -12,8 +12,8 @@ export { /** @deprecated Internal. */ laterPosition as later, session } from './
 export { apply, connect, connectionLost, disconnect, flush, follow, hasReached, promote, query, rewound,
   wal } from './standby.js'
 export { standbyReads } from './standby-reads.js'
+export { answersAtOnce, forgetsReads } from './standby-reads-variants.js'
 export { Commit, type Context, cancelTimer, complete, endOf, fail, type Message, next, Place, Positions, protocol,
   type Rules, refuse, reply, role, Server, type Step, type StreamingReplication, send, setTimer, sync, syncWal,
   /** @deprecated Internal. */ visibleValue as seen, WaitingRead, type Wal, WalRecord } from './state.js'
-export { answersAtOnce, countsAnyStandby, forgetsReads, noRewind, receivesWhileCounted,
-  shipsBeforeFlush } from './variants.js'
+export { countsAnyStandby, noRewind, receivesWhileCounted, shipsBeforeFlush } from './variants.js'

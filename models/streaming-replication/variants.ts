@@ -1,8 +1,7 @@
-/** Variants of streaming replication and standby reads, each with one planted bug. */
+/** Variants of streaming replication, each with one planted bug. */
 import { vocabularyOf } from '../../kernel/index.js'
 import { streamingReplication } from './model.js'
 import { allWal } from './observers.js'
-import { standbyReads } from './standby-reads.js'
 
 const { next, send, variant } = vocabularyOf(streamingReplication)
 
@@ -26,14 +25,4 @@ export const receivesWhileCounted = variant(streamingReplication, 'receives-whil
       disconnect: (state, { from }) => next(state, send(from, { type: 'disconnected', lsn: state.wal.size })),
     },
   },
-})
-
-const reads = vocabularyOf(standbyReads)
-
-/** A standby serves a session without waiting for its token. */
-export const answersAtOnce = reads.variant(standbyReads, 'answers-at-once', { rules: { hasReached: () => true } })
-
-/** A session's token covers its writes but not its reads. */
-export const forgetsReads = reads.variant(standbyReads, 'forgets-reads', {
-  rules: { remembered: (newest, place, f) => (f === 'write' ? place : newest) },
 })

@@ -18,6 +18,6 @@ test.each(['acks-1', 'acks-0'])(
   async (config) => {
     const options = { config, property: 'monotonic-reads', seed: 3, runs: 1, states: 0, guided: 60_000, workers: 1 }
     const { targets } = await check(kafkaReplicationSuite, options)
-    expect(targets[0]!.properties).toMatchObject([{ verdict: 'invalid', expected: null }])
+    expect(targets[0]!.properties).toMatchObject([{ verdict: 'invalid', expected: 'refuted' }])
   },
 )

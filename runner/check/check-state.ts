@@ -1,6 +1,12 @@
 /** The state that the phases share while they check one target. */
 import { type BatchResult, PropertyFindings } from '../../explore/index.js'
-import { Ledger, type LedgerPhase, type LedgerVerdict, type PhaseContext } from '../../explore/ledger/index.js'
+import {
+  Ledger,
+  type LedgerPhase,
+  type LedgerVerdict,
+  type PhaseContext,
+  type WitnessFact,
+} from '../../explore/ledger/index.js'
 import { toModel } from '../../explore/model/index.js'
 import type { UnsupportedProperty } from '../../explore/unexercised/index.js'
 import { Diagnostics } from '../../kernel/guards/index.js'
@@ -52,6 +58,8 @@ export class CheckState implements PhaseContext {
   readonly work: { -readonly [Field in keyof TargetWork]: TargetWork[Field] }
   /** The shrinking that has started, by property and run. */
   readonly shrinking = new Map<string, Promise<void>>()
+  /** The unexpected violations in stored runs that are not yet in the ledger. */
+  readonly storedViolations: WitnessFact[] = []
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round

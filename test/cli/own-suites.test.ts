@@ -75,11 +75,11 @@ test('a stored witness counts only while the model and the budgets confirm it', 
 
 test('a stored run is judged against the properties that must hold', { tags: ['commit'] }, async () => {
   const cwd = project({ options: expecting('noisy', 'violated') })
-  const check = () => faultline(`${CHECK} --config noisy --workers 1`, { cwd })
+  const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1${flags}`, { cwd })
   await check()
   project({ options: `${expecting('noisy', 'violated')}), always('added', ({ nodes }) => nodes.sink[0].n < 3` }, cwd)
-  expect((await check()).stdout).toMatch(
-    /VIOLATED: added.*added +always +violated in 4 steps \(again, by a stored run\)/s,
+  expect((await check(' --depth 2')).stdout).toMatch(
+    /VIOLATED: added.*added +always +violated in 4 steps \(in a stored run\)/s,
   )
 })
 

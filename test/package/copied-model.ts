@@ -30,7 +30,7 @@ export async function findGapInCopiedModel({ app, sh }: Pick<Installation, 'app'
       /It ends with sink\.orderCount = 0\. No run of the original ends like this; the most similar has [1-9]/,
     )
     // The copy keeps the suite's acceptances, so the gap is the only mutant left.
-    expect(stdout).toMatch(/ 1 accepted\n {2}0 survived\n {2}1 undecided\n/)
+    expect(stdout).toContain('2 mutants · 1 accepted · 0 survived · 1 undecided\n')
   } finally {
     rmSync(copy, { recursive: true, force: true })
   }

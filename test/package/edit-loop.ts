@@ -1,6 +1,7 @@
 /** What a user does with a shipped model: copy or vary it, check it, break it, read the report, and undo the change. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
 import { FIRST_EDITS } from '../../cli/init/first-edits.js'
 import { LONG } from '../cli/run.js'
@@ -88,7 +89,8 @@ export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): vo
 
         write(handler.broken)
         const failed = await sh(cwd, `${check} --bail --html page.html`)
-        expect(readFileSync(join(cwd, 'page.html'), 'utf8')).toContain('The runs diverge')
+        const [, report] = /id="report-gzip">([^<]*)/.exec(readFileSync(join(cwd, 'page.html'), 'utf8'))!
+        expect(gunzipSync(Buffer.from(report!, 'base64')).toString()).toContain('The runs diverge')
         const property = /VIOLATED: (.*?) \((always|step|finally|history)\)/.exec(unwrapped(failed.stdout))![1]!
         writeFileSync(
           join(cwd, 'mine.test.ts'),

@@ -236,7 +236,10 @@ test(
     for (const command of ['faultline check votes.ts/broken --out by-cli', 'vitest run votes']) {
       const { code, stdout, stderr } = await sh(cwd, `npx ${command}`)
       expect(code, command).toBe(1)
-      expect(stdout + stderr, command).toContain(diagram)
+      // `drawTrace` has only the trace, and so neither the base protocol nor the source.
+      const fromModel = /^DIFFERS .*\n( {12}.*\n)*|; votes\.ts:\d+$/gm
+      expect(stdout + stderr, command).toContain('DIFFERS   The runs diverge @4')
+      expect((stdout + stderr).replace(fromModel, ''), command).toContain(diagram)
     }
     const written = filesIn(join(cwd, 'by-cli'))
     expect(Object.keys(written)).toHaveLength(1)
@@ -327,7 +330,7 @@ describe('the project that init makes', () => {
     edit(to, from)
     const again = await succeeds(sh(app, fixed!))
     expect(again.stdout.match(/no longer fails: removed/g)).toHaveLength(2)
-    expect(filesIn(join(app, '.faultline'))).toEqual({})
+    expect(readdirSync(join(app, '.faultline'))).toEqual(['witnesses'])
   })
 
   test('the command that a failing test prints works for names with special characters', async () => {

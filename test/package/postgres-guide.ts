@@ -26,7 +26,9 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
   /** Stands in for both installations: links the shared one, and installs the packages that it lacks in `parent`. */
   async function shareInstallation(): Promise<void> {
     const { dependencies, devDependencies } = JSON.parse(read(shop, 'package.json'))
-    const drizzle = JSON.parse(read(app, 'node_modules/faultline/package.json')).devDependencies['drizzle-orm']
+    const drizzle = JSON.parse(read(import.meta.dirname, '../libraries/packages/package.json')).dependencies[
+      'drizzle-orm'
+    ]
     const { '@types/node': node, '@types/pg': types } = devDependencies
     const needed = { pg: dependencies.pg, 'drizzle-orm': drizzle, '@types/node': node, '@types/pg': types }
     writeFileSync(join(parent, 'package.json'), JSON.stringify({ devDependencies: needed }))

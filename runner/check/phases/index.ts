@@ -12,7 +12,7 @@ import { finishRunsAfterError, sampleRuns } from './runs.js'
 import { addSavedFailures } from './saved.js'
 import { addShardFindings } from './shards.js'
 import { shrinkFindings } from './shrink.js'
-import { replayWitnesses, storeWitnesses } from './stored-witnesses.js'
+import { addStoredViolations, replayWitnesses, storeWitnesses } from './stored-witnesses.js'
 import { listUnexercised } from './unexercised.js'
 
 export interface CheckPhases {
@@ -30,6 +30,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
     opening: [addSavedFailures, reportViolations, replayWitnesses],
     round: [
       sampleRuns,
+      addStoredViolations,
       besideBoundedSearch(shrink),
       reportViolations,
       sampleLateRuns,

@@ -29,7 +29,18 @@ export const replayWitnesses: CheckPhase = {
     // Whatever a damaged file causes, the searches follow, and report any error of the model.
     const job = pool.run({ type: 'replayWitnesses', target: state.wire, witnesses, promised }).catch(() => undefined)
     const result = await awaitJob(pool, job, stop)
-    if ('answer' in result) state.ledger.add(...(result.answer?.facts ?? []))
+    for (const fact of 'answer' in result ? (result.answer?.facts ?? []) : []) {
+      if (promised.includes(fact.property)) state.storedViolations.push(fact)
+      else state.ledger.add(fact)
+    }
+  },
+}
+
+/** They come after the first runs, so that a bug that those find has the same report with and without stored runs. */
+export const addStoredViolations: CheckPhase = {
+  isMandatory: true,
+  run({ ledger, storedViolations }) {
+    ledger.add(...storedViolations.splice(0).filter(({ property }) => !ledger.hasWitness(property)))
   },
 }
 
