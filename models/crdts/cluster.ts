@@ -10,5 +10,6 @@ export const crdtCluster = {
   faults: ({ faults }: { faults: Faults }) => faults,
   network: { delivery: 'repeated', ignored: 'kept' },
   // Shrinking keeps operation values, because elements of lists and of some sets must be unique.
-  simpler: { configs: withOneLess({ replicas: 2 }), operations: 'optional', listedOnly: true },
+  // `catalogueOnly`, the older name of `listedOnly`, is part of this export's released type.
+  simpler: { configs: withOneLess({ replicas: 2 }), operations: 'optional', catalogueOnly: true },
 } as const

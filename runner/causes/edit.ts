@@ -52,10 +52,19 @@ function basesOf({ suite, protocol }: Model): AnyProtocol[] {
     .filter(({ variant }) => variant === null)
 }
 
+function isInCatalogue(name: string): boolean {
+  try {
+    return isShippedName(name)
+  } catch {
+    // A browser cannot read the list of shipped names, and has no catalogue to compare with.
+    return false
+  }
+}
+
 /** A copy without `copiedFrom` is recognised by its name and its source. */
 async function originalOf({ suite: { copiedFrom }, protocol }: Model): Promise<AnyProtocol | undefined> {
   const name = copiedFrom ?? protocol.name
-  const original = isShippedName(name) ? (await shippedSuite(name))?.protocol : undefined
+  const original = isInCatalogue(name) ? (await shippedSuite(name))?.protocol : undefined
   if (original === undefined || lineageOf(protocol).some(({ definition }) => definition === original.definition))
     return undefined
   return copiedFrom !== undefined || original.definition.source === protocol.definition.source ? original : undefined

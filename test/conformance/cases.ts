@@ -14,6 +14,9 @@ interface CaseOptions {
   readonly tags?: string[]
 }
 
+/** Variants that call their original handler, as most of a user's do. */
+const IN_EVERY_RUN = ['abort-taken-back', 'variant-calls-original', 'variant-of-shipped-model']
+
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 function copyCase(source: string): string {
@@ -39,7 +42,10 @@ export function testCases(inputs: string, { only, tags = [] }: CaseOptions = {})
   const absent = only?.find((name) => !rows.some((row) => row[0] === name))
   if (absent !== undefined) throw new Error(`expected the case ${absent} in ${table}`)
   for (const [name, command, codes] of rows.filter(([each]) => only?.includes(each) ?? true))
-    test(`${inputs}/${name}: ${command}`, { tags, timeout: LONG.testMs }, async () => {
+    test(`${inputs}/${name}: ${command}`, {
+      tags: IN_EVERY_RUN.includes(name) ? ['commit'] : tags,
+      timeout: LONG.testMs,
+    }, async () => {
       const line = /^(check|exhaust) /.test(command) ? `${command} --no-database` : command
       const { code, stdout, stderr } = await faultline(line, { cwd: copyCase(join(data, inputs, name)), ...LONG })
       expect(codes.split('|'), stdout + stderr).toContain(String(code))

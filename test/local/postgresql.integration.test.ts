@@ -1,4 +1,7 @@
-/** A local PostgreSQL cluster: its faults, and the anomalies that the models predict for it. */
+/**
+ * A local PostgreSQL cluster: its faults, and the anomalies that the models predict for it.
+ * @module-tag commit
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'

@@ -1,4 +1,7 @@
-/** A local Redis cluster with Sentinels: its faults, and the losses that the model predicts for it. */
+/**
+ * A local Redis cluster with Sentinels: its faults, and the losses that the model predicts for it.
+ * @module-tag commit
+ */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'

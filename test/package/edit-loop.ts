@@ -21,7 +21,7 @@ interface WrappedHandler {
 // biome-ignore format: a table
 const VARIANTS: Readonly<Record<string, WrappedHandler>> = {
   raft: { module: 'raft', protocol: 'raft', config: 'three-nodes', role: 'server', message: 'requestVote', broken: "state.set('votedFor', null), message" },
-  'quorum-store': { module: 'quorum-store', protocol: 'quorumStore', config: 'abd', role: 'replica', message: 'store', broken: "state, { ...message, key: 'other' }" },
+  'quorum-store': { module: 'quorum-store', protocol: 'quorumStore', config: 'majority', role: 'replica', message: 'store', broken: "state, { ...message, key: 'other' }" },
   'multi-leader': { module: 'multi-leader', protocol: 'multiLeader', config: 'siblings', role: 'leader', message: 'change', broken: "state.delete('rows'), message" },
   'crdt-state': { module: 'crdts', protocol: 'crdtState', config: 'pn-counter', role: 'replica', message: 'gossip', broken: "state.set('content', message.content), message" },
   'order-saga': { module: 'order-saga', protocol: 'orderSaga', config: 'general', role: 'payment', message: 'order.placement.requested', broken: "state.delete('payments'), message" },

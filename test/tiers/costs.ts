@@ -1,5 +1,6 @@
 /** The measured cost of the tests, from which their tiers and slices follow. `npm run test:record` updates it. */
 import { readFileSync, writeFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 
 /** In CPU seconds, with those of child processes and a share of the set-up. */
 export interface FileCosts {
@@ -13,6 +14,7 @@ export interface FileCosts {
 export type TestCosts = Readonly<Record<string, FileCosts>>
 
 const FILE = new URL('./costs.json', import.meta.url)
+const ROOT = fileURLToPath(new URL('../../', import.meta.url))
 const KEY_LENGTH_MAX = 200
 
 export const readCosts = (): TestCosts => JSON.parse(readFileSync(FILE, 'utf8'))
@@ -22,8 +24,9 @@ export function writeCosts(costs: TestCosts): void {
   writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`)
 }
 
-/** `fullName` includes the enclosing suites. Some names quote a whole input. */
-export const testKey = (fullName: string): string => [...fullName].slice(0, KEY_LENGTH_MAX).join('')
+/** `fullName` includes the enclosing suites. Some names quote a whole input, or a path in this checkout. */
+export const testKey = (fullName: string): string =>
+  [...fullName.replaceAll(ROOT, '')].slice(0, KEY_LENGTH_MAX).join('')
 
 /** The name of the top-level test or suite. */
 export const groupOf = (test: string): string => test.split(' > ')[0]!

@@ -1,4 +1,7 @@
-/** The explorer in the page, on a toy model. */
+/**
+ * The explorer in the page, on a toy model.
+ * @module-tag commit
+ */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'

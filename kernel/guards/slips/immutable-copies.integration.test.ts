@@ -54,7 +54,7 @@ describe.each<[string, string, ((source: string) => string) | undefined]>([
     ]
     for (const [slip, fix] of slips) {
       expect(() => evaluate(slip)).toThrow(fix)
-      expect(() => evaluate(slip)).toThrow(/immutable-copies\.test\.ts:\d+\)$/)
+      expect(() => evaluate(slip)).toThrow(/immutable-copies\.integration\.test\.ts:\d+\)$/)
     }
     expect(evaluate(() => [row().total, row({ total: 2 }).total, rows.toSet().size])).toEqual([1, 2, 1])
   })
