@@ -139,6 +139,14 @@ test.each([
   expect(ended.code).toBe(code)
 })
 
+test('a planted bug that only an exception catches is reported', async () => {
+  const patch = "{ sink: { receive: { add: (state) => next(state.set('n', 9)) } } }"
+  const bug = `{ variant: vocabulary().variant(counter, 'high', ${patch}), caughtBy: 'bounded' }`
+  const text = source({ limit: '3 || nodes.sink[1].n' as never }).replace(/\]\)\n$/, `], { variants: [${bug}] })`)
+  const { stderr } = await quickly(`check ${fileWith(text, 'model.ts')} --expected --quick`)
+  expect(stderr).toContain("'bounded' catches the planted bug counter/high only by an exception")
+})
+
 test('a known violation gets a trace only if one is asked for', async () => {
   const cwd = project({ options: expecting('noisy', 'violated') })
   await quickly(CHECK, { cwd })

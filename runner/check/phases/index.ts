@@ -13,6 +13,7 @@ import { addSavedFailures } from './saved.js'
 import { addShardFindings } from './shards.js'
 import { shrinkFindings } from './shrink.js'
 import { addStoredViolations, replayWitnesses, storeWitnesses } from './stored-witnesses.js'
+import { reportThrowingCatch } from './throwing-catch.js'
 import { listUnexercised } from './unexercised.js'
 
 export interface CheckPhases {
@@ -50,6 +51,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       addShardFindings,
       listUnexercised,
       traceFailedAssertion,
+      reportThrowingCatch,
       storeWitnesses,
     ],
   }
