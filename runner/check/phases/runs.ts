@@ -78,6 +78,8 @@ export const lacksRuns = (state: CheckState): boolean =>
  */
 export function searchesAssertions(state: CheckState): boolean {
   const { suite, protocol, config } = state.target
+  // The property that stands for the assertions reads nodes, which a plain machine lacks.
+  if (!modelKind(protocol).hasNetwork) return false
   if (!promisesNoSafety(state) || isShipped(protocol) || state.work.searched?.requested.isComplete) return false
   return state.work.checked.length === propertiesFor(suite, config).length
 }
