@@ -36,7 +36,8 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
     symlinkSync(join(app, 'node_modules'), join(shop, 'node_modules'))
   }
 
-  describe('the guide to PostgreSQL', { timeout: 5 * LONG.testMs }, () => {
+  // The later tests use the project of the first, so all need one tier.
+  describe('the guide to PostgreSQL', { tags: ['slow'], timeout: 5 * LONG.testMs }, () => {
     afterAll(() => rmSync(parent, { recursive: true, force: true }))
 
     test('each command ends as described, and the lost update fits in 30 lines', async () => {
