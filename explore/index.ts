@@ -17,7 +17,7 @@ export { explain } from './recorded.js'
 export { backgroundCostOf } from './sample/background.js'
 export { asExpected, PropertyFindings, type PropertyVerdict } from './sample/conclude.js'
 export { buildCounterexample, shrunkTrace } from './sample/counterexample.js'
-export { findLassoRuns, type LassoRequest, type LassoResult } from './sample/lassos.js'
+export { findLassoRuns, type LassoFinding, type LassoRequest, type LassoResult } from './sample/lassos.js'
 export { type BatchRequest, type BatchResult, Sampler } from './sample/sampler.js'
 export {
   FIRST_LATE_RUN,

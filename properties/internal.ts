@@ -14,7 +14,7 @@ export {
   requiredOutcome,
 } from './kinds/expectation.js'
 export type { Fairness, LivenessKind, LivenessProperty, RelativeView } from './kinds/liveness.js'
-export { ofMachine, propertyFor, suiteOf } from './kinds/machine-protocol.js'
+export { adaptProperty, ofMachine, propertyFor, suiteOf } from './kinds/machine-protocol.js'
 export { UnorderedValues } from './kinds/node-steps.js'
 export { suiteWarnings } from './kinds/options.js'
 export { inheritedFrom, isInheritedByChangedCode, replacedRules, withProtocol } from './kinds/origin.js'
@@ -22,6 +22,7 @@ export type { Past } from './kinds/past.js'
 export type { Expectation, PropertyKind, StateProperty } from './kinds/property.js'
 export type { Remedies, Remedy, RemedyOptions } from './kinds/remedy.js'
 export type { AnyStepProperty, GeneralStepRule, NodeStepRule, RefinementRule } from './kinds/step.js'
+export { instancesOf, type SubjectScope } from './kinds/subjects.js'
 export {
   exhaustiveExpectation,
   exhaustiveProperties,

@@ -4,9 +4,11 @@
  */
 import { isImmutable, isRecord } from 'immutable'
 import {
+  type CollectionKind,
   type DiagnosticReport,
   Diagnostics,
   declarationOf,
+  findComparedCollections,
   findDiscardedResults,
   findKeyInCall,
   findKeyInFile,
@@ -78,6 +80,7 @@ class Diagnoser {
     if (this.#texts.hasCandidates) this.#texts.add(settingsOf(system))
     if (system instanceof System) this.#checkRestart(system)
     if (system instanceof System && this.#machine === undefined) for (const file of files) this.#lint(system, file)
+    if (this.#machine !== undefined) for (const file of files) this.#lintMachine(this.#machine, file)
   }
 
   report(): DiagnosticReport {
@@ -187,6 +190,15 @@ class Diagnoser {
     }
     for (const warning of [...findDiscardedResults(file, fields), ...findSharedState(file, handlers)])
       this.#found.warn(warning)
+  }
+
+  #lintMachine({ layout }: MachineSystem, file: SourceFile): void {
+    const collections = new Map<string, CollectionKind>()
+    for (const { name, kind, sets } of layout.variables) {
+      if (kind === 'subset-of') collections.set(name, 'set')
+      if (kind === 'each') collections.set(name, sets ? 'function of sets' : 'function')
+    }
+    for (const warning of findComparedCollections(file, collections)) this.#found.warn(warning)
   }
 
   #checkRestart({ cluster: { protocol, budgets, config } }: System): void {

@@ -96,26 +96,38 @@ function livenessVerdict<T extends object>(
   common: T,
   unknown: Unknown<T>,
 ) {
-  const { undecided, isStopped, vacuous, cut } = finding
+  const { undecided, isStopped, vacuous, cut, cutBy = [] } = finding
   if (undecided !== undefined)
     return unknown(isStopped ? 'interrupted' : 'undecided', `${undecided}; infinite behaviours were not checked`)
   // Only an `eventually` that holds from the start is vacuous whatever lies beyond the limit.
   if (vacuous !== undefined && report.end !== 'complete' && (kind !== 'eventually' || finding.nonVacuousStates > 0))
     return unknown('limit', `no behaviour tested it before the limit of the search: ${describeLimitHit(report)}`)
-  if (cut === undefined)
+  if (cutBy.length === 0 || (cut === undefined && vacuous !== undefined))
     return vacuous === undefined ? { ...common, verdict: 'valid' as const } : unknown('vacuous', vacuous)
-  const upTo = `${describeBounds(report)}; cut off while still waiting in ${count(cut, 'state')}`
+  const bounds = describeBounds(report, cutBy)
+  const upTo = cut === undefined ? bounds : `${bounds}; cut off while still waiting in ${count(cut, 'state')}`
   return vacuous === undefined
     ? { ...common, verdict: 'valid' as const, upTo }
-    : unknown('vacuous', `${vacuous} (${kind === 'eventuallyAlways' ? `up to ${describeBounds(report)}` : upTo})`)
+    : unknown('vacuous', `${vacuous} (${kind === 'eventuallyAlways' ? `up to ${bounds}` : upTo})`)
 }
 
 /** Lists the limits that cut behaviours short: those of the search, and those that keep the protocol finite. */
-function describeBounds(report: SearchReport): string {
-  const { timeout } = report.budgets
-  const timeouts = timeout > 0 && timeout < Infinity ? [`timeout ≤ ${timeout}`] : []
-  const bounds = [describeLimit(report), ...timeouts].filter((bound) => bound !== '')
-  return bounds.join(', ') || 'spent budgets, or the last tick of the clock'
+function describeBounds(report: SearchReport, cutBy: readonly string[]): string {
+  const { budgets } = report
+  const isSpent = (name: keyof typeof budgets): boolean =>
+    cutBy.includes(name) || (name === 'timeout' && cutBy.includes('limit') && budgets.timeout > 0)
+  const spent = (['timeout', 'restart', 'resume', 'heal'] as const).filter(
+    (name) => budgets[name] < Infinity && isSpent(name),
+  )
+  return (
+    [
+      describeLimit(report) || [],
+      spent.map((name) => `${name} ≤ ${budgets[name]}`),
+      cutBy.includes('tick') ? 'the last tick of the clock' : [],
+    ]
+      .flat()
+      .join(', ') || 'spent budgets'
+  )
 }
 
 function unreachedVerdict<T extends object>(report: SearchReport, common: T, unknown: Unknown<T>) {

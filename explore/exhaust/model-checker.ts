@@ -279,8 +279,8 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     // A report that is sent while progress is checked must not say `complete`.
     this.#hasEnded = false
     const { poll } = this.#searchedStates(shouldStop)
-    const frontier = (property: string) => this.#liveness.frontier(property)
-    this.model.checkProgress({ set, limit: end === 'complete' ? undefined : end, frontier, poll })
+    const frontiers = this.#liveness.frontiers()
+    this.model.checkProgress({ set, limit: end === 'complete' ? undefined : end, frontiers, poll })
     this.#hasEnded = true
   }
 

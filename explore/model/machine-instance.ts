@@ -29,17 +29,21 @@ import { MachineRowModel } from '../engine/machine-rows.js'
 import type { SearchState } from '../exhaust/breadth-first.js'
 import type { ShortestOptions, TraceBuilder } from '../exhaust/counterexample.js'
 import { orderFlaw } from '../exhaust/depth-first.js'
-import { STRENGTH } from '../exhaust/liveness/fair.js'
-import { fairMachine, reductionFlaw } from '../exhaust/liveness/index.js'
-import { strengthsOf } from '../exhaust/liveness/labels.js'
-import type { Lasso } from '../exhaust/liveness/lasso.js'
+import {
+  fairMachine,
+  reductionFlaw,
+  subjectSentences,
+  unforcedStepSentences,
+  validatorsOf,
+} from '../exhaust/liveness/index.js'
+import type { FairLasso } from '../exhaust/liveness/liveness.js'
 import type { FairModel } from '../exhaust/liveness/steps.js'
 import { MachineJudge, MachineMonitor } from '../exhaust/machine-judge.js'
 import { ModelChecker, type ModelCheckerOptions, type ModelStatistics } from '../exhaust/model-checker.js'
 import type { OutlineSource } from '../exhaust/outline/index.js'
 import { machineOutline } from '../exhaust/outline/machine.js'
 import { pathTo } from '../exhaust/path.js'
-import { type EndedSearch, frontierStates } from '../exhaust/progress.js'
+import type { EndedSearch } from '../exhaust/progress.js'
 import { type StateFinding, stopConditionOf } from '../exhaust/property-monitor.js'
 import {
   MachineReduction,
@@ -54,7 +58,7 @@ import {
 import type { States } from '../exhaust/states.js'
 import { guardedFields, machineValuesRead, valueSentences } from '../explanation/index.js'
 import { buildPast, citingSentences, guardedExplanation } from '../past.js'
-import { hasMachineStall, MACHINE_STALL } from '../progress/index.js'
+import { MachineProgress } from '../progress/index.js'
 import {
   explainStep,
   firstViolation,
@@ -93,8 +97,7 @@ export class MachineInstance implements ModelInstance {
   readonly fair: FairModel
   readonly livenessProperties: readonly LivenessProperty<never>[]
   readonly validator: ReductionValidator | undefined
-  readonly progress = { finding: (name: string) => (this.#stalled.has(name) ? { undecided: MACHINE_STALL } : {}) }
-  readonly #stalled = new Set<string>()
+  readonly progress: MachineProgress
   readonly #verdicts: VerdictSymmetry<Property>
   #verification: Pick<ReductionDeclaration, 'status' | 'reason'> = { status: 'assumed' }
 
@@ -137,6 +140,7 @@ export class MachineInstance implements ModelInstance {
     this.monitor = new MachineMonitor(this.judge, this.rows, properties, stopConditionOf(options))
     this.fair = fairMachine(this.judge)
     this.livenessProperties = liveness
+    this.progress = new MachineProgress(system, this.fair)
   }
 
   /** For a step property: whether it holds of all steps from the state. */
@@ -147,18 +151,10 @@ export class MachineInstance implements ModelInstance {
     return violating === undefined || violating instanceof ModelError
   }
 
-  checkProgress({ frontier, poll }: EndedSearch): void {
-    for (const property of this.properties.filter(isLiveness)) {
-      const pending = frontier(property.name)
-      if (pending === undefined) continue
+  checkProgress({ frontiers, poll }: EndedSearch): void {
+    for (const frontier of frontiers) {
       poll()
-      const states = { size: pending.vertices.length, at: frontierStates(pending) }
-      const strengths = strengthsOf(property.fairness ?? this.fair.fairness, pending.graph.steps.labels)
-      const goal = {
-        isMet: (state: MachineState) => this.judge.answer(property, state) === true,
-        isForced: (action: number) => strengths[action] !== STRENGTH.none,
-      }
-      if (hasMachineStall(this.rows.system, states, goal)) this.#stalled.add(property.name)
+      this.progress.check(frontier)
     }
   }
 
@@ -245,9 +241,11 @@ export class MachineInstance implements ModelInstance {
     { set, order, lasso: violation }: SearchEvidence,
     { modelFile }: ShortestOptions,
   ): Trace {
+    const probed = this.progress.violations.get(name)
+    if (probed !== undefined) return { ...probed, modelFile }
     const { machine, configName, config } = this.rows.system
     const property = this.properties.find((each) => each.name === name)!
-    const lasso = violation && this.#lasso(violation.lasso, set, property)
+    const lasso = violation && this.#lasso(violation, set)
     return traceOfMachine({
       format: MACHINE_TRACE_FORMAT,
       version: MACHINE_TRACE_VERSION,
@@ -271,7 +269,7 @@ export class MachineInstance implements ModelInstance {
     return this.reduction === undefined ? machineOutline(this, set) : undefined
   }
 
-  #lasso(lasso: Lasso, set: States, property: Property) {
+  #lasso({ lasso, property }: FairLasso, set: States) {
     const { system } = this.rows
     const shown = (index: number, action: string | null) => ({
       action,
@@ -286,7 +284,13 @@ export class MachineInstance implements ModelInstance {
     const path = [lasso.start, ...[...lasso.stem, ...lasso.cycle].map(({ target }) => target)].map((index) => [
       ...set.read(index),
     ])
-    const sentences = () => [...this.#describeState(property, path, 'In the last state, '), { parts: [why] }]
+    const labelAt = (position: number): number => lasso.cycle[position - start]!.label
+    const sentences = () => [
+      ...subjectSentences(property),
+      ...this.#describeState(property, path, 'In the last state, '),
+      { parts: [why] },
+      ...unforcedStepSentences(validatorsOf(this.fair, property)[0]!, { states: path, start, labelAt }),
+    ]
     return {
       steps: [shown(lasso.start, null), ...steps],
       ...guardedFields(() => explanationFields(sentences())),

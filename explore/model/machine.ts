@@ -6,6 +6,8 @@ import { isLiveness, type MachineProperty } from '../../properties/index.js'
 import { ofMachine, propertyFor } from '../../properties/internal.js'
 import { machineTraceOf, replayMachine } from '../../traces/machine/index.js'
 import type { CoverageReport } from '../coverage/coverage.js'
+import { fairMachine, flawForAll, validatorsOf } from '../exhaust/liveness/index.js'
+import { MachineJudge } from '../exhaust/machine-judge.js'
 import { firstViolation, machineStepJudge } from '../steps/index.js'
 import { refusedSearch } from '../symbolic/index.js'
 import { MachineInstance } from './machine-instance.js'
@@ -29,11 +31,15 @@ export const machineModel = (machine: AnyMachine): Model => ({
     const system = new MachineSystem(machine, { config: trace.config.value as object })
     const file = machineTraceOf(trace)
     const states = replayMachine(file, system)
-    if (property.kind === 'step') {
-      const events = file.steps.slice(1).map(({ action }) => system.actions.findIndex(({ label }) => label === action))
+    const events = file.steps.slice(1).map(({ action }) => system.actions.findIndex(({ label }) => label === action))
+    if (property.kind === 'step')
       return { failsAt: firstViolation(machineStepJudge(system, property), { states, events })?.length }
-    }
-    return { failsAt: failureOf(trace.lasso?.start, ofMachine(property), states, system) }
+    const own = ofMachine(property)
+    if (!isLiveness(own)) return { failsAt: failureOf(own, states, system) }
+    if (trace.lasso === undefined) return { failsAt: undefined }
+    const path = { states, start: trace.lasso.start, labelAt: (position: number) => events[position]! }
+    const reason = flawForAll(validatorsOf(fairMachine(new MachineJudge(system)), own), path)
+    return reason === undefined ? { failsAt: events.length } : { failsAt: undefined, reason }
   },
   adopt: (property) => propertyFor(machine, property),
   coverage: actionCoverage,
@@ -61,33 +67,15 @@ function actionCoverage(report: CoverageReport): CoverageReport {
   }
 }
 
-/** Returns the index of the first violating state, or of the last state of a violating lasso that loops back to `start`. */
+/** Returns the index of the first state that violates an invariant. */
 function failureOf(
-  start: number | undefined,
-  property: MachineProperty<never>,
+  { name, kind, holds }: MachineProperty<never>,
   states: readonly (readonly number[])[],
   system: MachineSystem,
 ): number | undefined {
-  const evaluate = (name: string, predicate: (view: never) => boolean) => {
-    const memo = system.memoised(name, predicate)
-    return states.map((state) => holdsIn(memo, state))
-  }
-  const holds = evaluate(`property '${property.name}'`, property.holds)
-  const last = states.length - 1
-  if (property.kind === 'sometimes') return undefined
-  if (!isLiveness(property)) {
-    const at = holds.indexOf(false)
-    return at < 0 ? undefined : at
-  }
-  if (start === undefined) return undefined
-  const closes = states[start]!.every((word, i) => word === states[last]![i])
-  if (property.kind === 'eventuallyAlways') return closes && holds.slice(start).includes(false) ? last : undefined
-  const from = property.from === null ? holds.map(() => true) : evaluate(`since when '${property.name}'`, property.from)
-  // An obligation arises, and is fulfilled neither later on the stem nor anywhere on the cycle.
-  const isBroken = from.some(
-    (arises, i) => arises && holds.every((isFulfilled, j) => !isFulfilled || (j < i && j < start)),
-  )
-  return closes && isBroken ? last : undefined
+  const memo = system.memoised(`property '${name}'`, holds)
+  const at = states.findIndex((state) => !holdsIn(memo, state))
+  return at < 0 || kind === 'sometimes' ? undefined : at
 }
 
 /** A predicate that throws counts as false. */

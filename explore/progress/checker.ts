@@ -1,9 +1,12 @@
 /** Checks that runs can make progress from the states that a search found. */
 import seedrandom from 'seedrandom'
-import { catchModelError, Run, type System } from '../../kernel/index.js'
+import { type AnyView, catchModelError, Run, type System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import type { LivenessProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { ShortestOptions } from '../exhaust/counterexample.js'
+import type { LassoRun } from '../exhaust/liveness/concretise.js'
+import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
 import type { NodeRenaming } from '../exhaust/reduction/node-renaming.js'
 import type { Judge } from '../judge.js'
 import { DEPTH_DEFAULT } from '../sample/schedules.js'
@@ -11,6 +14,7 @@ import { walk } from '../sample/walk.js'
 import { alwaysDrains, alwaysSettles } from './draining.js'
 import { type FoundStall, findStalls, type StallCandidate } from './finder.js'
 import { hasObligation } from './goal.js'
+import { LassoFinder } from './lasso-finder.js'
 import { stallTrace } from './trace.js'
 
 /** Most probes end after a step or two, at a state that an earlier one has settled. */
@@ -55,7 +59,11 @@ const SAMPLE_SIZE = 200
 /** A search of very few states gets fewer runs, which would otherwise take most of its time. */
 const RUNS_PER_STATE = 0.4
 
+/** The budget of the walks past the bounds of a complete search, for each of its states and in all. */
+const WALK_STEPS = { perState: 50, max: 5_000 }
+
 export class ProgressChecker {
+  readonly #lassos = new Map<string, { readonly lasso: LassoRun; readonly property: LivenessProperty<AnyView> }>()
   readonly #stalls = new Map<string, FoundStall & { readonly property: AnyProperty }>()
   readonly #probedStates = new Map<string, number>()
   /** The ends of random runs, which all liveness properties share. */
@@ -87,11 +95,13 @@ export class ProgressChecker {
    * deeper states.
    */
   checkLiveness(
-    property: AnyProperty,
+    property: LivenessProperty<AnyView>,
     frontier: CandidateList,
     { limit, states }: { readonly limit: 'depth' | 'states' | undefined; readonly states: number },
     poll: () => void,
   ): void {
+    const isViolated = (): boolean => this.finding(property.name).length !== undefined
+    if (isViolated()) return
     this.#deeper ??= limit === 'states' ? this.#runEnds(Math.min(SAMPLE_SIZE, Math.ceil(states * RUNS_PER_STATE))) : []
     const pending = this.#deeper.filter(({ run }) => hasObligation(run(), property, this.judge))
     this.#check(
@@ -102,9 +112,28 @@ export class ProgressChecker {
       },
       poll,
     )
+    if (limit === undefined && frontier.size > 0 && !isViolated())
+      this.#walkPastBounds(property, frontier, Math.min(WALK_STEPS.max, WALK_STEPS.perState * states), poll)
+  }
+
+  /** A fair cycle may need more timeouts than the search had, although the goal stays within reach. Random runs would find it. */
+  #walkPastBounds(property: LivenessProperty<AnyView>, frontier: CandidateList, steps: number, poll: () => void): void {
+    const finder = new LassoFinder(this.judge.system, property)
+    const random = seedrandom.alea('progress')
+    const { stepCost = 1 } = this.judge.system.cluster.protocol.definition.runtime ?? {}
+    for (let attempt = 0; finder.steps * stepCost < steps; attempt++) {
+      poll()
+      const stem = frontier.at(Math.floor(random() * frontier.size)).run()
+      const lasso = finder.avoidGoal(stem, attempt, steps / stepCost - finder.steps)
+      if (lasso === undefined) continue
+      this.#lassos.set(property.name, { lasso: finder.shrink(lasso, () => false), property })
+      return
+    }
   }
 
   finding(property: string): ProgressFinding {
+    const found = this.#lassos.get(property)
+    if (found !== undefined) return { length: found.lasso.run.length }
     const stall = this.#stalls.get(property)
     if (stall?.isProved) return { length: stall.run.length }
     if (stall !== undefined) return { isStalled: true, ...(stall.error !== undefined && { probeError: stall.error }) }
@@ -114,6 +143,8 @@ export class ProgressChecker {
 
   /** The run into the property's stall, if it has one. */
   counterexample(property: string, options: ShortestOptions): Trace | undefined {
+    const found = this.#lassos.get(property)
+    if (found !== undefined) return lassoTrace(found.lasso, found.property, options.modelFile)
     const stall = this.#stalls.get(property)
     if (stall === undefined) return undefined
     return stallTrace(stall.run, stall.property, { ...options, seed: null, run: null })

@@ -1,10 +1,11 @@
 /** The states that count as progress for a property. */
 import { makeWarning } from '../../kernel/guards/index.js'
-import { type AnyView, isQuiescent, mayBeQuiescent, type Run, type State, type System } from '../../kernel/index.js'
+import { isQuiescent, mayBeQuiescent, type Run, type State, type System } from '../../kernel/index.js'
 import { slotBit } from '../../kernel/system/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
-import type { Fairness, LivenessProperty } from '../../properties/internal.js'
-import { FAIRNESS_DEFAULT, isForced } from '../exhaust/liveness/labels.js'
+import type { Fairness } from '../../properties/internal.js'
+import { asInvariant } from '../exhaust/liveness/cluster-steps.js'
+import { fairnessOf, isForced } from '../exhaust/liveness/labels.js'
 import type { Judge } from '../judge.js'
 import type { ContinuationOptions } from './continuation.js'
 
@@ -76,7 +77,7 @@ function goalOf(
   }
   return {
     isMet: (state) => (liveness === undefined ? isFinished(state, holds) : holds(state)) || isAtBound(state),
-    ...(liveness?.kind === 'eventuallyAlways' && { stableUnder: liveness.fairness ?? FAIRNESS_DEFAULT }),
+    ...(liveness?.kind === 'eventuallyAlways' && { stableUnder: fairnessOf(liveness, system.cluster) }),
     hasRead,
     ignoredTimers: judge.ignoredTimersOf(properties[0]),
     goalReadsTime: () => hasRead(slotBit(system.at.time)),
@@ -88,7 +89,7 @@ function goalOf(
 
 /** A `finally` may rely on every step and recovery. Liveness holds only if those that its fairness forces are enough. */
 export const mayRelyOn = (property: AnyProperty, system: System, event: number): boolean =>
-  !isLiveness(property) || isForced(property.fairness ?? FAIRNESS_DEFAULT, system, event)
+  !isLiveness(property) || isForced(fairnessOf(property, system.cluster), system, event)
 
 /** A partition or pause that the configuration makes permanent keeps any protocol from becoming quiescent. */
 function permanentFault({ cluster: { budgets, nodes }, at, locals }: System, state: State): string | undefined {
@@ -110,41 +111,6 @@ export function hasObligation({ states }: Run, property: AnyProperty, judge: Jud
   if (!isLiveness(property) || property.kind === 'eventuallyAlways') return true
   const lastSatisfied = states.findLastIndex((state) => judge.answer(property, state) === true)
   if (property.from === null) return lastSatisfied < 0
-  return states.slice(lastSatisfied + 1).some((state) => judge.answer(triggerOf(property), state) === true)
+  const trigger = asInvariant(property.name, property.from)
+  return states.slice(lastSatisfied + 1).some((state) => judge.answer(trigger, state) === true)
 }
-
-/** Whether an obligation was pending in the run, and a later state fulfilled it. */
-export function hasMetObligation({ states }: Run, property: AnyProperty, judge: Judge): boolean {
-  if (!isLiveness(property) || property.kind === 'eventuallyAlways') return false
-  const holds = (state: State): boolean => judge.answer(property, state) === true
-  const arises = (state: State, position: number): boolean =>
-    (property.from === null ? position === 0 : judge.answer(triggerOf(property), state) === true) && !holds(state)
-  const first = states.findIndex(arises)
-  return first >= 0 && states.slice(first + 1).some(holds)
-}
-
-/**
- * A run may have met its obligation only through a step that fairness does not force. Returns the run before the last such step
- * with a pending obligation, or the whole run if one is still pending at its end.
- */
-export function pendingPrefix(run: Run, property: LivenessProperty<AnyView>, judge: Judge): Run | undefined {
-  if (hasObligation(run, property, judge)) return run
-  const fairness = property.fairness ?? FAIRNESS_DEFAULT
-  let isPending = property.from === null
-  let length: number | undefined
-  for (const [position, { event }] of run.choices.entries()) {
-    const state = run.states[position]!
-    isPending ||= property.from !== null && judge.answer(triggerOf(property), state) === true
-    isPending &&= judge.answer(property, state) !== true
-    if (isPending && !isForced(fairness, run.system, event)) length = position
-  }
-  return length === undefined ? undefined : run.prefix(length)
-}
-
-function triggerOf(property: LivenessProperty<AnyView>): AnyProperty {
-  if (!triggers.has(property)) triggers.set(property, { kind: 'always', name: property.name, holds: property.from! })
-  return triggers.get(property)!
-}
-
-/** The `from` predicate of each `leadsTo`, as a property that a judge can memoise. */
-const triggers = new WeakMap<AnyProperty, AnyProperty & { readonly holds: (view: AnyView) => boolean }>()

@@ -8,7 +8,7 @@ import { randomSource } from '../../test/runs.js'
 import { tries } from '../../test/thorough.js'
 import { protocolChecker } from '../model/protocol-instance.js'
 import { walk } from '../sample/walk.js'
-import { extendedLassoTrace, LassoFinder } from './lasso-finder.js'
+import { extendedLassoTrace, LassoFinder } from './index.js'
 import { fairEvents } from './lasso-repair.js'
 
 const { next, send, setTimer, complete } = toyWords

@@ -1,14 +1,11 @@
-/**
- * Looks for a fair cycle that violates a liveness property at the end of a random or guided run, by continuing the run at
- * random. A cycle counts only if a state recurs exactly: a property's view is not used, since only a search can verify it.
- */
+/** Looks for a fair cycle that violates a liveness property, by continuing a random or guided run of a protocol or a machine. */
 import seedrandom from 'seedrandom'
+import { getOrInsert } from '../../kernel/base/index.js'
 import {
   type AnyView,
   canonicalText,
   catchModelError,
   EVENT,
-  KernelBug,
   kindOf,
   ModelError,
   type Run,
@@ -16,20 +13,25 @@ import {
   type System,
   toJson,
 } from '../../kernel/index.js'
-import type { LivenessProperty } from '../../properties/internal.js'
-import { shrinkRun, type Trace } from '../../traces/index.js'
+import { instancesOf, type LivenessProperty } from '../../properties/internal.js'
+import { subjectScopeOf } from '../exhaust/liveness/cluster-steps.js'
 import { type LassoRun, withoutTimeoutBound } from '../exhaust/liveness/concretise.js'
-import { FAIRNESS_DEFAULT, isForced } from '../exhaust/liveness/labels.js'
-import { lassoFlaw } from '../exhaust/liveness/lasso-run.js'
-import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
+import { isForced } from '../exhaust/liveness/labels.js'
+import { lassoPathOf, type RunValidator, runValidatorsOf } from '../exhaust/liveness/lasso-run.js'
+import { LazyGraph } from '../exhaust/liveness/lazy-graph.js'
 import { Judge } from '../judge.js'
+import { AvoidingWalk } from './avoiding-walk.js'
 import { isTimeEvent } from './continuation.js'
-import { hasObligation, pendingPrefix } from './goal.js'
+import { hasObligation } from './goal.js'
 import { fairEvents, LassoRepair } from './lasso-repair.js'
+import { shrinkLasso } from './lasso-shrinker.js'
 import { StateSet } from './state-set.js'
+import { StuckRunDetector } from './stuck-runs.js'
+import { repeatsUnderView } from './view-check.js'
 
-/** Maximum steps of a continuation. */
+/** Maximum steps of a continuation, and of a walk that avoids the goal. */
 const STEPS_MAX = 200
+const WALK_STEPS_MAX = 1_000
 /** Checking fairness visits every successor of a cycle, so a continuation that keeps repeating is checked at this interval. */
 const CHECK_INTERVAL = 8
 /** A repair is abandoned after this many of its candidates have turned out to be unfair. */
@@ -37,31 +39,14 @@ const CANDIDATES_MAX = 3
 /** Number of interned values above which the system is replaced, to free memory. */
 const TABLE_MAX = 250_000
 
-interface LassoTraceOptions extends Pick<Trace['origin'], 'seed' | 'run'> {
-  readonly modelFile: string | null
-  readonly shouldStop?: () => boolean
-}
-
-/** Shrinks and records the lasso that a `LassoFinder` found by extending or repairing `stem`. */
-export function extendedLassoTrace(
-  stem: Run,
-  property: LivenessProperty<AnyView>,
-  { seed, run, modelFile, shouldStop = () => false }: LassoTraceOptions,
-): Trace {
-  const finder = new LassoFinder(stem.system, property)
-  const pending = pendingPrefix(stem, property, new Judge(stem.system)) ?? stem
-  const lasso = finder.extend(stem) ?? finder.repair(stem) ?? finder.extendFairly(pending)
-  if (lasso === undefined) throw new KernelBug(`the cycle that violates '${property.name}' was not found again`)
-  const trace = lassoTrace(finder.shrink(lasso, shouldStop), property, modelFile)
-  return { ...trace, origin: { seed, run, steps: lasso.run.length } }
-}
+type Property = LivenessProperty<AnyView>
 
 /** A system of its own, because a cycle may need more timeouts and timers than the runs have. */
 interface CycleTables {
   judge: Judge
 }
 
-function tablesFor(system: System): CycleTables {
+export function cycleTablesFor(system: System): CycleTables {
   const unbounded = withoutTimeoutBound(system)
   return { judge: new Judge(unbounded === system ? system.copy() : unbounded) }
 }
@@ -71,26 +56,28 @@ export class LassoFinder {
   steps = 0
   /** The continuations that have fulfilled a pending obligation. */
   goalsReached = 0
-  readonly #timeoutsMax: number
-  readonly #exact: LivenessProperty<AnyView>
+  /** See `LivenessFinding`. */
+  readonly forcedOutcomes = new Set<string>()
+  readonly #allowsTimeouts: boolean
+  readonly #validators = new WeakMap<Judge, RunValidator>()
 
+  /** For a property with `forEach`, `property` is one of its instances. */
   constructor(
     system: System,
-    readonly property: LivenessProperty<AnyView>,
-    private readonly tables = tablesFor(system),
+    readonly property: Property,
+    private readonly tables = cycleTablesFor(system),
   ) {
-    const { view: _, ...exact } = property
-    this.#exact = exact
-    this.#timeoutsMax = system.cluster.budgets.timeout
+    this.#allowsTimeouts = system.cluster.budgets.timeout > 0
   }
 
-  static sharingTables(system: System, properties: readonly LivenessProperty<AnyView>[]): LassoFinder[] {
-    const tables = tablesFor(system)
-    return properties.map((property) => new LassoFinder(system, property, tables))
+  /** One for each instance of the property. */
+  static allOf(system: System, property: Property, tables = cycleTablesFor(system)): LassoFinder[] {
+    return instancesOf(property, subjectScopeOf(system)).map((instance) => new LassoFinder(system, instance, tables))
   }
 
-  get #judge(): Judge {
-    return this.tables.judge
+  get #validator(): RunValidator {
+    const { judge } = this.tables
+    return getOrInsert(this.#validators, judge, () => runValidatorsOf(this.property, judge)[0]!)
   }
 
   /** Returns a lasso that begins with `stem`, if its continuation is one. */
@@ -103,7 +90,7 @@ export class LassoFinder {
    * would often hide that the protocol is stuck, and messages that pile up would keep any state from recurring.
    */
   extendFairly(stem: Run): LassoRun | undefined {
-    const fairness = this.property.fairness ?? FAIRNESS_DEFAULT
+    const { fairness } = this.#validator
     const offer = (run: Run, events: readonly number[]): number[] => {
       const forced = events.filter((event) => isForced(fairness, run.system, event))
       const work = forced.filter((event) => !isTimeEvent(event))
@@ -113,12 +100,26 @@ export class LassoFinder {
     return this.#search(stem, (run, random) => this.#continue(run, random, offer))
   }
 
+  /** The same with a walk that avoids the goal. Each `attempt` gives another walk. */
+  avoidGoal(stem: Run, attempt: number, stepsMax = WALK_STEPS_MAX): LassoRun | undefined {
+    return this.#search(stem, (run, random) => {
+      const walk = new AvoidingWalk(run, this.#validator, seedrandom.alea(`${random()} ${attempt}`))
+      try {
+        return walk.find(Math.min(stepsMax, WALK_STEPS_MAX))
+      } finally {
+        this.steps += walk.steps
+        if (walk.hasSeenGoal) this.goalsReached++
+        for (const name of walk.forcedOutcomes) this.forcedOutcomes.add(name)
+      }
+    })
+  }
+
   /** If `stem` ends in a cycle that violates the property but is unfair, searches for a similar lasso that is fair. */
   repair(stem: Run): LassoRun | undefined {
     return this.#search(stem, (run, random) => {
       const unfair = finalCycleOf(run)
       if (unfair === undefined) return undefined
-      const repair = new LassoRepair(unfair, this.#exact, this.#judge, random)
+      const repair = new LassoRepair(unfair, this.property, this.tables.judge, random)
       let [lasso, candidates]: [LassoRun | undefined, number] = [undefined, 0]
       for (const candidate of repair.candidates()) {
         lasso = this.#continue(candidate, random)
@@ -129,27 +130,35 @@ export class LassoFinder {
     })
   }
 
+  /** Returns the run up to a state in which it may stay forever, if that violates the property. */
+  findStuck(run: Run): LassoRun | undefined {
+    return new StuckRunDetector([this.#validator]).find(replayExactly(this.tables.judge.system, run.schedule()).run)
+  }
+
+  /** Removes the steps that the last result does not need. */
+  shrink(lasso: LassoRun, shouldStop: () => boolean): LassoRun {
+    const shrunk = shrinkLasso(lasso, this.#validator, shouldStop)
+    return this.#isReachable(shrunk) ? shrunk : lasso
+  }
+
   /** Calls `find` with a copy of the stem on this finder's system. */
   #search(stem: Run, find: (stem: Run, random: () => number) => LassoRun | undefined): LassoRun | undefined {
-    if (this.#judge.system.size > TABLE_MAX) this.#renew()
-    const lasso = catchModelError(() => {
+    if (this.tables.judge.system.size > TABLE_MAX) this.#renew()
+    const [{ judge }, validator] = [this.tables, this.#validator]
+    const result = catchModelError(() => {
       const schedule = stem.schedule()
-      const { run } = replayExactly(this.#judge.system, schedule)
-      this.steps += run.length + 1
-      if (!hasObligation(run, this.property, this.#judge)) return undefined
+      this.steps += stem.length + 1
+      const { run } = replayExactly(judge.system, schedule)
+      if (!hasObligation(run, this.property, judge)) return undefined
       // Seeded by the stem, so that another finder gives the same result.
-      return find(run, seedrandom.alea(canonicalText(toJson(schedule))))
+      const lasso = find(run, seedrandom.alea(canonicalText(toJson(schedule))))
+      if (lasso === undefined || !this.#isReachable(lasso)) return undefined
+      return repeatsUnderView(validator, lassoPathOf(lasso, validator.steps)) ? lasso : undefined
     })
-    if (!(lasso instanceof ModelError)) return lasso
+    if (!(result instanceof ModelError)) return result
     // Not reported: the continuation may have exceeded the configuration's bounds. It may also have filled the timer table.
     this.#renew()
     return undefined
-  }
-
-  /** Removes the steps that a result of `extend` does not need. */
-  shrink(lasso: LassoRun, shouldStop: () => boolean): LassoRun {
-    const { run } = shrinkRun(lasso.run, (candidate) => this.#firstLassoIn(candidate)?.run.length, { shouldStop })
-    return this.#firstLassoIn(run) ?? lasso
   }
 
   #continue(
@@ -157,20 +166,24 @@ export class LassoFinder {
     random: () => number,
     offer = (_: Run, events: readonly number[]): readonly number[] => events,
   ): LassoRun | undefined {
-    const { property } = this
-    const { system } = run
+    const [{ system }, validator] = [run, this.#validator]
+    const { isGoal, steps } = validator
+    const isPersistence = this.property.kind === 'eventuallyAlways'
     const below = (count: number): number => Math.floor(random() * count)
-    const visits = new FirstVisits(system)
+    const graph = new LazyGraph(steps)
+    const firstVisits: number[] = []
     let checkAt = 0
     for (const end = run.length + STEPS_MAX; run.length <= end; this.steps++) {
-      if (property.kind !== 'eventuallyAlways' && this.#judge.answer(property, run.last) === true) {
-        this.goalsReached++
-        return undefined
-      }
-      const start = visits.of(run, run.length)
+      if (!isPersistence && isGoal(run.last)) return void this.goalsReached++
+      const vertex = graph.vertexOf(run.last)
+      firstVisits[vertex] ??= run.length
       const events = offer(run, fairEvents(run))
+      const start = events.length === 0 ? run.length : firstVisits[vertex]
       if (events.length === 0 || (start < run.length && run.length >= checkAt)) {
-        if (this.#violates({ run, start })) return { run, start }
+        const path = lassoPathOf({ run, start }, steps)
+        if (validator.flawOf(path, graph) === undefined) return { run, start }
+        // A fair cycle that is no violation has settled at the goal.
+        if (isPersistence && validator.starvedLabels(path, graph).length === 0) return void this.goalsReached++
         checkAt = run.length + CHECK_INTERVAL
       }
       if (events.length === 0) return undefined
@@ -180,49 +193,20 @@ export class LassoFinder {
     return undefined
   }
 
-  #firstLassoIn(run: Run): LassoRun | undefined {
-    const visits = new FirstVisits(run.system)
-    for (let length = 0; length <= run.length; length++) {
-      const start = visits.of(run, length)
-      if (start === length && length < run.length) continue
-      const lasso = { run: run.prefix(length), start }
-      if (catchModelError(() => this.#violates(lasso)) === true) return lasso
-    }
-    return undefined
-  }
-
-  /** The cycle may exceed the bound on timeouts, as any infinite run would, but the configuration must reach its first state. */
-  #violates(lasso: LassoRun): boolean {
-    const timeouts = lasso.run.choices.slice(0, lasso.start).filter(({ event }) => kindOf(event) === EVENT.timeout)
-    if (timeouts.length > this.#timeoutsMax || lassoFlaw(lasso, this.#exact, this.#judge) !== undefined) return false
-    return this.property.view === undefined || lassoFlaw(lasso, this.property, this.#judge) === undefined
+  /** A positive bound on timeouts limits only the search, but a bound of zero is an assumption. */
+  #isReachable({ run }: LassoRun): boolean {
+    return this.#allowsTimeouts || run.choices.every(({ event }) => kindOf(event) !== EVENT.timeout)
   }
 
   #renew(): void {
-    this.tables.judge = new Judge(this.#judge.system.copy())
+    this.tables.judge = new Judge(this.tables.judge.system.copy())
   }
 }
 
 /** If the run ends in a state that it has had before, returns it up to the first repetition of that state. */
 function finalCycleOf(run: Run): LassoRun | undefined {
-  const visits = new FirstVisits(run.system)
-  const firstVisits = run.states.map((_, position) => visits.of(run, position))
-  const start = firstVisits.at(-1)!
-  return start === run.length ? undefined : { run: run.prefix(firstVisits.indexOf(start, start + 1)), start }
-}
-
-class FirstVisits {
-  readonly #states: StateSet
-  readonly #positions: number[] = []
-
-  constructor(system: System) {
-    this.#states = new StateSet(system)
-  }
-
-  /** Visits the state at a position of the run, and returns the position of its first visit. */
-  of(run: Run, position: number): number {
-    const index = this.#states.indexOf(run.states[position]!)
-    this.#positions[index] ??= position
-    return this.#positions[index]
-  }
+  const states = new StateSet(run.system)
+  const indices = run.states.map((state) => states.indexOf(state))
+  const start = indices.indexOf(indices.at(-1)!)
+  return start === run.length ? undefined : { run: run.prefix(indices.indexOf(indices[start]!, start + 1)), start }
 }

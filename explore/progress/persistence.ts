@@ -1,8 +1,7 @@
 /** Decides whether a predicate can stay satisfied, as `eventuallyAlways` requires. */
-import { EVENT, kindOf, operandOf, type State, timerOf } from '../../kernel/index.js'
+import type { State } from '../../kernel/index.js'
 import type { Fairness } from '../../properties/internal.js'
-import { STRENGTH } from '../exhaust/liveness/fair.js'
-import { labelOf, strengthsOf } from '../exhaust/liveness/labels.js'
+import { isForced } from '../exhaust/liveness/labels.js'
 import type { Continuation } from './continuation.js'
 import { StateSet } from './state-set.js'
 
@@ -17,7 +16,6 @@ export type ContinueOnCopy = (state: State, steps: number) => boolean
 export class PersistenceTest {
   readonly #stable: StateSet
   readonly #unstable: StateSet
-  readonly #fair = new Map<number, boolean>()
 
   constructor(
     readonly continuation: Continuation,
@@ -82,14 +80,6 @@ export class PersistenceTest {
   }
 
   #isFair(event: number): boolean {
-    if (!this.#fair.has(event))
-      this.#fair.set(event, strengthsOf(this.fairness, [labelOf(event, this.#detailOf(event))])[0] !== STRENGTH.none)
-    return this.#fair.get(event)!
-  }
-
-  #detailOf(event: number): string | undefined {
-    const { messages, cluster } = this.continuation.system
-    if (kindOf(event) === EVENT.deliver) return messages.typeOf(operandOf(event))
-    return kindOf(event) === EVENT.timeout ? cluster.timers.nameOf(timerOf(event)) : undefined
+    return isForced(this.fairness, this.continuation.system, event)
   }
 }

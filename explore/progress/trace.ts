@@ -1,9 +1,11 @@
 /** Records, explains and replays the run into a stall. */
 import { EVENT, kindOf, type Run, type System, viewOf } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
+import { instancesOf } from '../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../traces/explanation/index.js'
 import { propertyTitle, recordTrace, type Trace, traceProperty } from '../../traces/index.js'
 import type { ShortestOptions } from '../exhaust/counterexample.js'
+import { subjectScopeOf } from '../exhaust/liveness/cluster-steps.js'
 import { fairnessLabelOf } from '../exhaust/liveness/labels.js'
 import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
 import { downNodeSentences, guardedFields, traceReads, valueSentences, valuesRead } from '../explanation/index.js'
@@ -26,7 +28,7 @@ export function stallTrace(
   const stall = shrinkStall(found, property, shouldStop)
   const { run, cycleStart } = stall
   if (cycleStart !== undefined && isLiveness(property))
-    return lassoTrace({ run, start: cycleStart }, property, modelFile)
+    return lassoTrace({ run, start: cycleStart }, property, modelFile, { seed, run: index, steps: run.length })
   return recordTrace(run, {
     modelFile,
     ...(unshrunk === undefined ? {} : { unshrunk }),
@@ -46,7 +48,10 @@ export function stallTrace(
 
 /** Judges the replayed run of an endless `finally` trace, or of a trace whose verdict is `unknown`. */
 export function replayStall(run: Run, { lasso }: Trace, property: AnyProperty, judge: Judge): ReplayVerdict {
-  if (lasso === undefined) return { failsAt: undefined, ...(endsInStall(run, property, judge) && { isStalled: true }) }
+  if (lasso === undefined) {
+    const instances = isLiveness(property) ? instancesOf(property, subjectScopeOf(run.system)) : [property]
+    return { failsAt: undefined, ...(instances.some((each) => endsInStall(run, each, judge)) && { isStalled: true }) }
+  }
   const lengths = { stem: lasso.start, cycle: run.length - lasso.start }
   const reason = endlessRunFlaw({ run, start: lasso.start }, property, judge)
   return reason === undefined
@@ -70,7 +75,7 @@ function unforcedKinds({ system, last }: Run, property: AnyProperty): string[] {
   const [steps, faults]: [number[], number[]] = [[], []]
   system.enabled(last, steps, faults)
   const unforced = [...steps, ...faults.filter(isRecovery)].filter((event) => !mayRelyOn(property, system, event))
-  return [...new Set(unforced.map((event) => `'${fairnessLabelOf(system, event).kinds.at(-1)}'`))]
+  return [...new Set(unforced.map((event) => `'${fairnessLabelOf(system, event).name}'`))]
 }
 
 function describeObstacle(run: Run, property: AnyProperty): string {
@@ -91,7 +96,8 @@ function describeObstacle(run: Run, property: AnyProperty): string {
 function explainStall({ run, stalledAt, cycleStart }: Stall, property: PredicateProperty): Required<TraceExplanation> {
   const ignored = new Judge(run.system).ignoredTimersOf(property)
   const others = ignored.length === 0 ? '' : ` other than ${ignored.join(' and ')}`
-  const title = `'${propertyTitle(property)}'`
+  const subject = isLiveness(property) && property.subject !== undefined ? ` for ${property.subject}` : ''
+  const title = `'${propertyTitle(property)}'${subject}`
   const from: SentencePart[] = stalledAt === 0 ? ['From the start'] : ['After ', { step: stalledAt }]
   const parts =
     cycleStart === undefined

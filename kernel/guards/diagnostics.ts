@@ -19,6 +19,7 @@ export type AssumptionCode = (typeof ASSUMPTION_CODES)[number]
 
 export type WarningCode =
   | AssumptionCode
+  | 'compared-by-identity'
   | 'constant-field'
   | 'dropped-effect'
   | 'dropped-update'

@@ -1,4 +1,6 @@
 /** Guards against impure handlers, and source locations in a user's code. */
+
+export { type CollectionKind, findComparedCollections } from './compared-collections.js'
 export { Declaration, declarationOf, optionNames } from './declaration.js'
 export {
   type AssumptionCode,

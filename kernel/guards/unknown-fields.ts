@@ -74,17 +74,23 @@ export function reportCollectionMisuse(problem: string, hook: Callee): void {
 /**
  * Creates a prototype that reports reads of missing properties. Existing properties are found earlier in the chain and cost
  * nothing. `expected` lists names that are probed or assigned often, and so must not reach the proxy.
+ * `reportTest` does the same for the operator `in`.
  */
 export function createTrapPrototype(
   report: (receiver: never, name: string, hook: Callee) => void,
   expected: readonly string[] = [],
+  reportTest?: (name: string, hook: Callee) => void,
 ): object {
   const get = (target: object, name: string | symbol, receiver: unknown): unknown => {
     if (guardState.scope !== undefined && typeof name === 'string' && !(name in target))
       report(receiver as never, name, get)
     return Reflect.get(target, name, receiver)
   }
-  const prototype: object = Object.create(new Proxy({}, { get }))
+  const has = (target: object, name: string | symbol): boolean => {
+    if (guardState.scope !== undefined && typeof name === 'string' && !(name in target)) reportTest!(name, has)
+    return name in target
+  }
+  const prototype: object = Object.create(new Proxy({}, reportTest ? { get, has } : { get }))
   for (const name of ['valueOf', 'hasOwnProperty', ...expected])
     Object.defineProperty(prototype, name, { value: Reflect.get({}, name), writable: true, configurable: true })
   return prototype

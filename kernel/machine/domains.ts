@@ -81,6 +81,8 @@ export interface Subset<T> extends Iterable<T> {
   readonly size: number
   /** Makes the result depend on this element only. */
   has(element: T): boolean
+  /** Whether both have the same elements, in any order. `===` compares only the identity of two sets. */
+  equals(other: Iterable<T>): boolean
   /** Returns the members that satisfy `test`, in the order of the universe. Other elements are not read. */
   filter<Found extends T>(test: (element: T) => element is Found): Found[]
   filter(test: (element: T) => boolean): T[]

@@ -10,6 +10,8 @@ import { guardState, inspectUnguarded } from '../guards/scope.js'
 import { watchArray, watchNumberConversion, watchPredicate } from '../guards/slips/index.js'
 import { DOMAIN_VALUES } from '../guards/slips/shapes.js'
 import { createTrapPrototype } from '../guards/unknown-fields.js'
+import { describeValue } from '../value/describe.js'
+import { canonicalText, toJson } from '../value/json.js'
 import { ANY_CODE, PENDING, type PendingValue, type Write, writesOf } from './assignments.js'
 import { ANY } from './domains.js'
 import type { PackedField, Variable } from './fields.js'
@@ -28,6 +30,14 @@ export const currentValueOf = (variable: Variable, state: FieldReader): object =
 function readThrough(writes: readonly Write[], state: FieldReader, field: PackedField): unknown {
   for (let i = writes.length - 1; i >= 0; i--) if (writes[i]!.field === field) return field.valueOf(writes[i]!.code)
   return state.valueOf(field)
+}
+
+const contentTextOf = (value: unknown): string => canonicalText(toJson(value))
+
+function compareContents(a: unknown, b: unknown): number {
+  if (typeof a === 'number' && typeof b === 'number') return a - b
+  const [left, right] = [a, b].map((each) => `${typeof each} ${contentTextOf(each)}`)
+  return left! < right! ? -1 : 1
 }
 
 // Without the wrappers, the computed keys would keep both classes in the pages of protocols, which never use them.
@@ -62,6 +72,22 @@ const SubsetValue = /* @__PURE__ */ (() =>
 
     has(element: unknown): boolean {
       return readThrough(this.#writes, this.#state, this.#variable.fieldOf(element, this.#state.location)) === true
+    }
+
+    equals(other: Iterable<unknown>): boolean {
+      if (typeof other !== 'object' || other === null || !(Symbol.iterator in other))
+        throw new ModelError(this.#state.location, `expected a set or a list in equals, got ${describeValue(other)}`)
+      const [own, others] = [this, other].map((set) => new Set(Array.from(set, contentTextOf)))
+      return own!.size === others!.size && [...own!].every((element) => others!.has(element))
+    }
+
+    /** Sorted, so that equal sets have equal texts whatever their universes. */
+    toJSON(): unknown[] {
+      return [...this].sort(compareContents)
+    }
+
+    toString(): string {
+      return String(this.toJSON().map((element) => (typeof element === 'object' ? contentTextOf(element) : element)))
     }
 
     filter(test: (element: unknown) => boolean): unknown[] {
@@ -128,6 +154,15 @@ const FuncValue = /* @__PURE__ */ (() =>
       throw new ModelError(this.#state.location, `it iterates over the function ${name}; use ${fix}`)
     }
 
+    /** Its pairs of key and value, sorted by key. */
+    toJSON(): unknown[] {
+      return [...this.keys].sort(compareContents).map((key) => [key, this.get(key)])
+    }
+
+    toString(): string {
+      return JSON.stringify(this)
+    }
+
     get(key: unknown): unknown {
       const state = this.#state
       const set = this.#variable.sets?.of(key, state.location)
@@ -161,7 +196,7 @@ const FuncValue = /* @__PURE__ */ (() =>
   })()
 type FuncValue = InstanceType<typeof FuncValue>
 
-const SUBSET_MEMBERS = ['has', 'size', 'filter', 'universe', 'add', 'delete']
+const SUBSET_MEMBERS = ['has', 'equals', 'size', 'filter', 'universe', 'add', 'delete']
 const FUNC_MEMBERS = ['get', 'keys', 'set']
 
 function adviceFor({ name, kind, keys, sets }: Variable, member: string): string {
@@ -200,11 +235,21 @@ function refuseUnknownMember(value: SubsetValue | FuncValue, member: string, hoo
   })
 }
 
+/** `in` looks for a member of the object, so it is false for every element and key. */
+function refuseInOperator(member: string, hook: Callee): void {
+  inspectUnguarded((scope) => {
+    const location = isCalledByImmutable(hook) ? undefined : findUserCaller(captureStack(hook, 1))
+    const fix = 'use .has(element) for a set, and .keys.includes(key) for a function'
+    if (location !== undefined)
+      scope.refuse(`it looks for ${member} with \`in\`, which is always false; ${fix}`, location)
+  })
+}
+
 /** Defined in the page of a shipped suite, whose code needs no guards. */
 declare const FAULTLINE_SHIPPED_SUITE: true | undefined
 
 if (typeof FAULTLINE_SHIPPED_SUITE === 'undefined') {
-  const unknownMembers = createTrapPrototype(refuseUnknownMember)
+  const unknownMembers = createTrapPrototype(refuseUnknownMember, [], refuseInOperator)
   Object.defineProperty(unknownMembers, OPAQUE_COLLECTION, { value: true })
   Object.setPrototypeOf(SubsetValue.prototype, unknownMembers)
   Object.setPrototypeOf(FuncValue.prototype, unknownMembers)

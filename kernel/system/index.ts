@@ -30,4 +30,5 @@ export { InapplicableReduction, ReductionError, type ReductionName } from './red
 export { type ActionEvent, type StepEvent, stepEventKey, stepEventOf, stimulusEventKey } from './step-event.js'
 export { STIMULUS, stimulusKind, stimulusOf, stimulusOperand } from './stimuli.js'
 export type { StepLog } from './successor.js'
+export { stateFrom } from './successor.js'
 export { TimerLimitError } from './timers.js'

@@ -23,6 +23,9 @@ markSimplifiable([holds])
  */
 export const assertionsPlaceholder: AnyProperty = { kind: 'always', name: ASSERTIONS_HOLD, holds }
 
+/** The same for a plain machine, which has no nodes. */
+export const machineAssertionsPlaceholder = { kind: 'always', name: ASSERTIONS_HOLD, holds: () => true } as const
+
 /** Whether `name` refers to the built-in property. A suite's own property of that name takes precedence. */
 export const isAssertionsProperty = (
   { properties }: { readonly properties: readonly AnyProperty[] },

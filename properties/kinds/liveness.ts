@@ -1,11 +1,9 @@
-/**
- * Liveness properties: something eventually happens. They quantify over all fair infinite behaviours, so only exhaustive
- * search can check them.
- */
+/** Liveness properties: something eventually happens. They quantify over all fair infinite behaviours. */
 
 import { conditionsOf } from './conditions.js'
 import { declareProperty } from './options.js'
 import type { Common, Predicate, PropertyOptions } from './property.js'
+import { quantified, type SubjectBinding, type SubjectPredicate, type SubjectScope } from './subjects.js'
 
 export type LivenessKind = 'eventually' | 'leadsTo' | 'eventuallyAlways'
 
@@ -36,7 +34,7 @@ type MessageIn<View> = View extends { readonly inFlight: readonly { readonly mes
 
 /**
  * A state abstraction for cycle detection, which expresses unbounded counters (terms, ballots) relative to `base`. It must
- * be a bisimulation; the search verifies this on every state that it visits. Observers, histories and remaining bounds are
+ * be a bisimulation; a search verifies this on every state that it visits, and a run on further turns of its cycle. Observers, histories and remaining bounds are
  * ignored.
  */
 export interface RelativeView<View> {
@@ -50,10 +48,15 @@ export interface RelativeView<View> {
 }
 
 export interface LivenessOptions<View> extends PropertyOptions<View> {
-  /** Default: `weak` for `deliver`, `timeout`, `invoke` and `tick`; in a machine, for all actions. */
+  /** Replaces the default: `weak` for `deliver`, `timeout`, `invoke` and `tick`; in a machine, for all actions. */
   readonly fairness?: Fairness
   /** Default: the whole state, except the remaining timeout budget. */
   readonly view?: RelativeView<View>
+  /**
+   * Lists the nodes, processes or other values for each of which the property must hold. The predicates get one as their second
+   * argument. The list depends on `config` and, in a protocol, on `ids`, but not on the state.
+   */
+  readonly forEach?: (scope: Pick<View, keyof View & ('config' | 'ids')>) => Iterable<unknown>
 }
 
 export interface LivenessProperty<View> extends Common<View> {
@@ -64,40 +67,49 @@ export interface LivenessProperty<View> extends Common<View> {
   readonly holds: Predicate<View>
   readonly fairness?: Fairness
   readonly view?: RelativeView<View>
+  /** @internal With `forEach`: the predicates for each value, which are checked in place of the property's own. */
+  readonly bindings?: ((scope: SubjectScope) => readonly SubjectBinding<View>[]) | undefined
+  /** @internal In an instance of a property with `forEach`: its value, as text. */
+  readonly subject?: string
 }
 
-/** Every fair behaviour reaches a state that satisfies `holds`. Liveness is checked by search, not by random runs. */
+/** Every fair behaviour reaches a state that satisfies `holds`. */
 export function eventually<View>(
   name: string,
-  holds: Predicate<View>,
+  holds: SubjectPredicate<View>,
   options: LivenessOptions<View> = {},
 ): LivenessProperty<View> {
-  return declareProperty(eventually, options, { kind: 'eventually', name, from: null, holds, ...conditionsOf(options) })
+  return declareProperty(eventually, options, livenessOf('eventually', name, null, holds, options))
 }
 
 /** On every fair behaviour, whenever `from` holds, `to` holds then or later. */
 export function leadsTo<View>(
   name: string,
-  from: Predicate<View>,
-  to: Predicate<View>,
+  from: SubjectPredicate<View>,
+  to: SubjectPredicate<View>,
   options: LivenessOptions<View> = {},
 ): LivenessProperty<View> {
-  return declareProperty(leadsTo, options, { kind: 'leadsTo', name, from, holds: to, ...conditionsOf(options) })
+  return declareProperty(leadsTo, options, livenessOf('leadsTo', name, from, to, options))
 }
 
 /** On every fair behaviour, `holds` eventually becomes true and stays true. */
 export function eventuallyAlways<View>(
   name: string,
-  holds: Predicate<View>,
+  holds: SubjectPredicate<View>,
   options: LivenessOptions<View> = {},
 ): LivenessProperty<View> {
-  return declareProperty(eventuallyAlways, options, {
-    kind: 'eventuallyAlways',
-    name,
-    from: null,
-    holds,
-    ...conditionsOf(options),
-  })
+  return declareProperty(eventuallyAlways, options, livenessOf('eventuallyAlways', name, null, holds, options))
+}
+
+function livenessOf<View>(
+  kind: LivenessKind,
+  name: string,
+  from: SubjectPredicate<View> | null,
+  holds: SubjectPredicate<View>,
+  { forEach, ...options }: LivenessOptions<View>,
+): LivenessProperty<View> {
+  const predicates = forEach === undefined ? { from, holds } : quantified(name, forEach, from, holds)
+  return { kind, name, ...predicates, ...conditionsOf(options) }
 }
 
 /** Whether the property can only be violated by an infinite behaviour. */

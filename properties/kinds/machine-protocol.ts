@@ -2,20 +2,25 @@
 import type { AnyView } from '../../kernel/index.js'
 import type { AnyMachine } from '../../kernel/machine/index.js'
 import { MACHINE_NODE, protocolOf, runningMachineFor } from '../../kernel/machine/internal.js'
+import { assertionsPlaceholder, machineAssertionsPlaceholder } from './assertions.js'
+import { isLiveness } from './liveness.js'
 import type { MachineProperty, MachineSuite } from './machine-suite.js'
 import type { Past } from './past.js'
 import type { AnyProperty, Predicate } from './property.js'
+import type { SubjectScope } from './subjects.js'
 import type { Suite } from './suite.js'
 
 const suites = new WeakMap<MachineSuite, Suite>()
-const originals = new WeakMap<AnyProperty, MachineProperty<never>>()
+const originals = new WeakMap<AnyProperty, MachineProperty<never>>([
+  [assertionsPlaceholder, machineAssertionsPlaceholder],
+])
 
 /** Returns the machine property from which an adapted property was derived. */
 export const ofMachine = (property: AnyProperty): MachineProperty<never> => originals.get(property)!
 
 /** Rebinds an adapted property to another machine with the same variables. */
 export const propertyFor = (machine: AnyMachine, property: AnyProperty): AnyProperty =>
-  propertyOf(machine, ofMachine(property))
+  adaptProperty(machine, ofMachine(property))
 
 /** Memoised per machine suite. */
 export function suiteOf(given: MachineSuite): Suite {
@@ -24,7 +29,7 @@ export function suiteOf(given: MachineSuite): Suite {
   const { machine, properties, file } = given
   const made: Suite = {
     protocol: protocolOf(machine),
-    properties: properties.map((property) => propertyOf(machine, property)),
+    properties: properties.map((property) => adaptProperty(machine, property)),
     variants: [],
     exhaustive: [],
     file,
@@ -33,7 +38,7 @@ export function suiteOf(given: MachineSuite): Suite {
   return made
 }
 
-function propertyOf(machine: AnyMachine, property: MachineProperty<never>): AnyProperty {
+export function adaptProperty(machine: AnyMachine, property: MachineProperty<never>): AnyProperty {
   const { holds, explain, kind } = property
   // Before the initial state is chosen, invariants hold and nothing has been reached.
   const asked = (predicate: Predicate<never>) => (view: AnyView) => {
@@ -41,15 +46,24 @@ function propertyOf(machine: AnyMachine, property: MachineProperty<never>): AnyP
     const boxed = runningMachineFor(machine, view.config).evaluate(view.stateOf(MACHINE_NODE) as never, (variables) => [
       predicate(variables),
     ])
-    return boxed === undefined ? kind !== 'sometimes' : boxed[0]
+    return boxed === undefined ? kind === 'always' : boxed[0]
   }
   const seen = (view: AnyView) =>
     runningMachineFor(machine, view.config).variablesOf(view.stateOf(MACHINE_NODE) as never) as never
+  const bindings = isLiveness(property) ? property.bindings : undefined
   const made = {
     ...property,
     // A step property is judged on the machine's own states, and `holds` only identifies it.
     holds: kind === 'step' ? holds : asked(holds),
     ...('from' in property ? { from: property.from === null ? null : asked(property.from) } : {}),
+    ...(bindings && {
+      bindings: ({ config }: SubjectScope) =>
+        bindings({ config }).map((each) => ({
+          ...each,
+          from: each.from && asked(each.from),
+          holds: asked(each.holds),
+        })),
+    }),
     ...(explain === undefined
       ? {}
       : { explain: (view: AnyView, past: Past<AnyView>) => explain(seen(view), pastOf(past, seen)) }),

@@ -24,7 +24,14 @@ import type { GuidedListener } from './guided/searches.js'
 import type { ShardFindings } from './options.js'
 import type { Round } from './rounds.js'
 import type { Rerun } from './saved-failures/rerun.js'
-import { allProperties, concludeTarget, noWork, type TargetOutcome, type TargetWork } from './target-outcome.js'
+import {
+  allProperties,
+  concludeTarget,
+  type ForcedOutcomes,
+  noWork,
+  type TargetOutcome,
+  type TargetWork,
+} from './target-outcome.js'
 import { withoutUnsupported } from './unsupported.js'
 
 export type CheckPhase = LedgerPhase<CheckState, void | Promise<void>>
@@ -60,6 +67,10 @@ export class CheckState implements PhaseContext {
   readonly shrinking = new Map<string, Promise<void>>()
   /** The unexpected violations in stored runs that are not yet in the ledger. */
   readonly storedViolations: WitnessFact[] = []
+  /** The runs that violate liveness by getting stuck. They wait for its search, which may find a shorter lasso. */
+  readonly stuckRuns: NonNullable<BatchResult['stuckRuns']>[number][] = []
+  /** The number of runs that have been offered for continuation. */
+  livenessRuns = 0
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round
@@ -90,6 +101,11 @@ export class CheckState implements PhaseContext {
     return properties.map((property) =>
       withoutExcusedThrow(this.target, this.ledger.verdict(property, expected(this.target, property))),
     )
+  }
+
+  addForcedOutcomes({ property, forcedOutcomes = [] }: ForcedOutcomes): void {
+    if (forcedOutcomes.length > 0)
+      this.work.forcedOutcomes = [...(this.work.forcedOutcomes ?? []), { property, forcedOutcomes }]
   }
 
   outcome(): TargetOutcome {

@@ -62,6 +62,8 @@ export class RoundSchedule {
     const limits = { runs: limitOf('runs'), states: limitOf('states'), guidedSteps: limitOf('guidedSteps') }
     const isLast =
       limits.runs === whole.runs && limits.states === whole.states && limits.guidedSteps === whole.guidedSteps
+    // The whole search, with its restrictions, would be repeated for the little that its share may still grow.
+    if (plan.sharesSearch && scale > 1 && !isLast && limits.states === whole.states) limits.states = earlier.states
     this.#earlier = limits
     this.#scale *= ROUND_GROWTH
     return roundOf(plan, limits, earlier, isLast)

@@ -3,6 +3,7 @@
 import { type Verdict, worst } from '../../checkers/index.js'
 import type { BoundedSearch } from '../../explore/bounded/index.js'
 import type { Activity } from '../../explore/coverage/index.js'
+import type { LivenessFinding } from '../../explore/exhaust/liveness/index.js'
 import { asExpected, type CoverageReport, type PropertyVerdict } from '../../explore/index.js'
 import { type Ledger, type LedgerFact, missingToolOf } from '../../explore/ledger/index.js'
 import { toModel } from '../../explore/model/index.js'
@@ -18,6 +19,8 @@ import { settleInherited } from '../counterexamples/inherited.js'
 import { expected, type Target } from '../loading/targets.js'
 import type { GuidedOutput } from './guided/result.js'
 import type { CheckedProperty, SavedFailure } from './result.js'
+
+export type ForcedOutcomes = Pick<LivenessFinding, 'property' | 'forcedOutcomes'>
 
 export interface TargetWork extends AdvisedOutcome {
   readonly target: Target
@@ -47,8 +50,7 @@ export interface TargetWork extends AdvisedOutcome {
   readonly guided?: GuidedOutput
   /** Liveness properties that a search with a higher state limit might still decide or refute. */
   readonly unfinishedLiveness?: readonly string[]
-  /** The runs whose ends were continued in search of a fair cycle. */
-  readonly continuedRuns?: number
+  readonly forcedOutcomes?: readonly ForcedOutcomes[]
   /** Liveness violations in a declared smaller configuration that did not carry over to the requested one. */
   readonly unconfirmedLiveness?: readonly { readonly property: string; readonly config: string }[]
   /** Why the runs ended early, if they did. */

@@ -139,12 +139,31 @@ test.each([
   expect(ended.code).toBe(code)
 })
 
-test('a planted bug that only an exception catches is reported', async () => {
+test('the assertions of a machine without an invariant are searched', async () => {
+  const model = `import { assert, sometimes } from 'faultline'
+import { oneOf, range, variables } from 'faultline/machine'
+import { machineSuite } from 'faultline/properties'
+const { machine } = variables(() => ({ n: oneOf(...range(0, 40)) }))
+const Up = ({ n }) => (assert(n < 35, 'too high'), { n: n + 1 })
+const walk = machine({ name: 'walk', configs: { only: {} }, init: () => ({ n: 0 }), actions: () => ({ Up, Reset: () => ({ n: 0 }) }) })
+export const checks = machineSuite(walk, [sometimes('starts', ({ n }) => n === 1)])`
+  const ended = await quickly(`check ${fileWith(model, 'walk.ts')} --depth 10`)
+  expect(ended).toMatchObject({ code: 1, stdout: expect.stringContaining('VIOLATED: assertions hold') })
+})
+
+test.each([
+  ["{ expectation: () => ({ type: 'holds' }) }", 254],
+  ['{}', 0],
+])('a planted bug that only an exception catches is reported, with %s', async (options, exitCode) => {
   const patch = "{ sink: { receive: { add: (state) => next(state.set('n', 9)) } } }"
   const bug = `{ variant: vocabulary().variant(counter, 'high', ${patch}), caughtBy: 'bounded' }`
-  const text = source({ limit: '3 || nodes.sink[1].n' as never }).replace(/\]\)\n$/, `], { variants: [${bug}] })`)
-  const { stderr } = await quickly(`check ${fileWith(text, 'model.ts')} --expected --quick`)
+  const text = source({ limit: '3 || nodes.sink[1].n' as never, options }).replace(
+    /\]\)\n$/,
+    `], { variants: [${bug}] })`,
+  )
+  const { stderr, code } = await quickly(`check ${fileWith(text, 'model.ts')} --expected --quick`)
   expect(stderr).toContain("'bounded' catches the planted bug counter/high only by an exception")
+  expect(code).toBe(exitCode)
 })
 
 test('a known violation gets a trace only if one is asked for', async () => {

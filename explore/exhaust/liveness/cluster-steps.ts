@@ -1,13 +1,27 @@
 /** Labelled transitions of a cluster, including those that are disabled only by an exhausted budget. */
-import { type AnyView, EVENT, eventOf, kindOf, ModelError, protocolName, timeoutEvent } from '../../../kernel/index.js'
-import { losingNodeOf } from '../../../kernel/system/index.js'
+
+import { getOrInsert } from '../../../kernel/base/index.js'
+import {
+  type AnyView,
+  EVENT,
+  eventOf,
+  kindOf,
+  ModelError,
+  protocolName,
+  type System,
+  timeoutEvent,
+  viewOf,
+} from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import type { RelativeView } from '../../../properties/internal.js'
+import type { RelativeView, SubjectScope } from '../../../properties/internal.js'
 import type { Judge } from '../../judge.js'
 import type { ClusterSpace } from '../cluster-space.js'
-import { FAIRNESS_DEFAULT, type FairnessLabel, fairnessFlaw } from './labels.js'
+import type { FairnessLabel } from './fairness.js'
+import { fairnessFlaw, fairnessOf } from './labels.js'
 import { StateEquivalence } from './state-equivalence.js'
 import type { FairModel, Steps, StepVisitor } from './steps.js'
+
+type StatePredicate = (view: AnyView) => boolean
 
 /** The budget that each kind of recovery event spends. */
 const SPENT_BY: ReadonlyMap<number, 'restart' | 'resume' | 'heal'> = new Map([
@@ -41,9 +55,7 @@ export class ClusterSteps implements Steps {
     this.#events.length = 0
     system.enabled(this.#withRecoveries(state), this.#events, this.#events)
     for (const event of this.#events) {
-      // An input that is lost in a crash belongs to that fault, so no fairness applies to it.
-      const losing = losingNodeOf(system, state, event)
-      const label = equivalence.label(state, losing < 0 ? event : eventOf(EVENT.crash, losing))
+      const label = equivalence.label(state, event)
       const recovery = SPENT_BY.get(kindOf(event))
       const slot = recovery === undefined ? -1 : system.at.budgets[recovery]
       if (slot >= 0 && state[slot] === 0) visitor.blocked(label)
@@ -97,12 +109,26 @@ export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {
   const { system } = space
   return {
     name: protocolName(system.cluster.protocol),
-    fairness: FAIRNESS_DEFAULT,
+    scope: subjectScopeOf(system),
+    fairness: fairnessOf({}, system.cluster),
     fairnessFlaw: (fairness) => fairnessFlaw(fairness, system),
     stepsUnder: (view) => new ClusterSteps(space, new StateEquivalence(system, view as RelativeView<AnyView>)),
     predicate: (name, holds) => {
-      const property: AnyProperty = { kind: 'always', name, holds: holds as (view: AnyView) => boolean }
+      const property = asInvariant(name, holds as StatePredicate)
       return (state) => judge.answer(property, state)
     },
   }
+}
+
+export const subjectScopeOf = (system: System): SubjectScope => ({
+  config: system.cluster.config,
+  ids: viewOf(system, system.initial).ids,
+})
+
+const invariants = new WeakMap<StatePredicate, Map<string, AnyProperty>>()
+
+/** A predicate of a liveness property, in the form by which a judge memoises it. */
+export function asInvariant(name: string, holds: StatePredicate): AnyProperty {
+  const byName = getOrInsert(invariants, holds, () => new Map<string, AnyProperty>())
+  return getOrInsert(byName, name, (): AnyProperty => ({ kind: 'always', name, holds }))
 }

@@ -24,6 +24,8 @@ export interface LassoRun {
   readonly start: number
   /** Whether it is proved to be shortest. Default: false. */
   readonly isShortest?: boolean
+  /** Whether no single step can be removed. Default: false. */
+  readonly isMinimal?: boolean
 }
 
 /** Builds the run on a system without a timeout budget, because an infinite behaviour exceeds any bound. */

@@ -1,6 +1,6 @@
 /** Finds short cycles within a strongly connected set of vertices. */
 
-import { isEnabledAt } from './fair.js'
+import { isEnabledAt } from './fair-components.js'
 import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 import type { GraphStep } from './product-graph.js'
 

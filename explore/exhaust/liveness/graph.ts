@@ -3,6 +3,7 @@
  * in every state, as far as fairness allows.
  */
 import { groupItems, Int32Vector as Ints } from '../../../kernel/base/integers/index.js'
+import { isStuttering } from './fairness.js'
 
 /** The target of an edge that a bound kept from being explored. */
 export const BEYOND_BOUND = -1
@@ -35,7 +36,7 @@ export class GraphBuilder {
   }
 
   add(source: number, label: number, target: number): void {
-    if (source === target) return
+    if (isStuttering(source, target)) return
     this.#sources.push(source)
     this.#labels.push(label)
     this.#targets.push(target)

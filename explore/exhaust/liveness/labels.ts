@@ -1,48 +1,70 @@
-/** Fairness labels. Steps with the same label count as one action for fairness. */
-import { EVENT, kindOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
-import type { Fairness } from '../../../properties/internal.js'
-import { STRENGTH, type Strengths } from './fair.js'
+/** The fairness labels of the steps of protocols and machines, and their default fairness. */
 
-export interface FairnessLabel {
-  /** The names under which a property can request fairness for it: `deliver`, `deliver vote`. */
-  readonly kinds: readonly string[]
-  /** Whether the step is limited by a search bound rather than by a fault budget. */
-  readonly isBounded: boolean
-}
+import { getOrInsert } from '../../../kernel/base/index.js'
+import { EVENT, kindOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
+import type { MachineSystem } from '../../../kernel/machine/index.js'
+import { type ActionMessage, START } from '../../../kernel/machine/internal.js'
+import type { Fairness } from '../../../properties/internal.js'
+import { actionWords } from '../../../traces/machine/index.js'
+import { type FairnessLabel, STRENGTH, strengthOf } from './fairness.js'
 
 /** Kinds of step for which fairness may be assumed. */
 const STEPS = ['deliver', 'timeout', 'invoke', 'tick'] as const
 const RECOVERIES = ['restart', 'resume', 'heal'] as const
 /** Weak fairness for the steps of the protocol and of time. */
-export const FAIRNESS_DEFAULT: Fairness = { weak: STEPS }
+const PROTOCOL_FAIRNESS: Fairness = { weak: STEPS }
 
 const NAMES: ReadonlyMap<number, string> = new Map(Object.entries(EVENT).map(([name, kind]) => [kind, name]))
 
-/** Returns the label of an event. `detail` is its message type or timer name. */
-export function labelOf(event: number, detail: string | undefined): FairnessLabel {
-  const name = NAMES.get(kindOf(event))!
-  // A step that has begun goes on under any fairness assumption.
-  if (name === 'proceed') return { kinds: [name, ...STEPS], isBounded: false }
-  const isBounded = name === 'timeout' || name === 'tick'
-  return { kinds: detail === undefined ? [name] : [name, `${name} ${detail}`], isBounded }
+const machineDefaults = new WeakMap<MachineSystem, Fairness>()
+
+/** Weak fairness for every action. */
+export const machineFairness = (system: MachineSystem): Fairness =>
+  getOrInsert(machineDefaults, system, () => ({
+    weak: [...new Set(system.actions.map(({ label }) => actionNameOf(label)))],
+  }))
+
+/** The fairness that a property declares, or else the default for its kind of model. */
+export function fairnessOf(
+  { fairness }: { readonly fairness?: Fairness },
+  { protocol, config }: Pick<System['cluster'], 'protocol' | 'config'>,
+): Fairness {
+  const { machineIn } = protocol.definition
+  return fairness ?? (machineIn ? machineFairness(machineIn(config).system) : PROTOCOL_FAIRNESS)
 }
 
-export function strengthsOf({ weak = [], strong = [] }: Fairness, labels: readonly FairnessLabel[]): Strengths {
-  return Uint8Array.from(labels, ({ kinds }) => {
-    if (kinds.some((kind) => strong.includes(kind))) return STRENGTH.strong
-    return kinds.some((kind) => weak.includes(kind)) ? STRENGTH.weak : STRENGTH.none
-  })
+const actionNameOf = (label: string): string => label.replace(/\(.*$/s, '')
+
+/** `label` is an action with its arguments. */
+export const labelOfAction = (label: string): FairnessLabel => ({
+  kinds: [...new Set([actionNameOf(label), label, actionWords(label)])],
+  name: actionWords(label),
+  isBounded: false,
+  isInevitable: label === START,
+})
+
+function describeEvent({ messages, cluster, native }: System, event: number): FairnessLabel {
+  if (native !== undefined) return labelOfAction((messages.bodyOf(operandOf(event)) as ActionMessage).label)
+  const kind = NAMES.get(kindOf(event))!
+  // A step that has begun goes on under the fairness of any kind of step.
+  if (kind === 'proceed') return { kinds: [kind, ...STEPS], name: kind, isBounded: false }
+  const kinds = [kind]
+  if (kind === 'deliver') kinds.push(`deliver ${messages.typeOf(operandOf(event))}`)
+  if (kind === 'timeout') kinds.push(`timeout ${cluster.timers.nameOf(timerOf(event))}`)
+  const isFault = ![...STEPS, ...RECOVERIES].some((each) => each === kind)
+  return { kinds, name: kinds.at(-1)!, isBounded: kind === 'timeout' || kind === 'tick', isFault }
 }
 
-export function fairnessLabelOf({ messages, cluster }: System, event: number): FairnessLabel {
-  const type = kindOf(event) === EVENT.deliver ? messages.typeOf(operandOf(event)) : undefined
-  return labelOf(event, kindOf(event) === EVENT.timeout ? cluster.timers.nameOf(timerOf(event)) : type)
+const knownLabels = new WeakMap<System, Map<number, FairnessLabel>>()
+
+export function fairnessLabelOf(system: System, event: number): FairnessLabel {
+  const known = getOrInsert(knownLabels, system, () => new Map<number, FairnessLabel>())
+  return getOrInsert(known, event, () => describeEvent(system, event))
 }
 
 /** Whether the fairness assumption covers the event. */
-export function isForced({ weak = [], strong = [] }: Fairness, system: System, event: number): boolean {
-  return fairnessLabelOf(system, event).kinds.some((kind) => weak.includes(kind) || strong.includes(kind))
-}
+export const isForced = (fairness: Fairness, system: System, event: number): boolean =>
+  strengthOf(fairness, fairnessLabelOf(system, event)) !== STRENGTH.none
 
 /** Validates a property's fairness assumption against the system. Returns the problem, if any. */
 export function fairnessFlaw({ weak = [], strong = [] }: Fairness, { cluster }: System): string | undefined {

@@ -1,7 +1,8 @@
 /** Finds a short lasso: a shortest stem to a fair cycle or a stuttering state, and one pass around the cycle. */
 
 import { CycleFinder } from './cycle-finder.js'
-import { canStutter, fairComponents, isEnabledAt, STRENGTH, type Strengths } from './fair.js'
+import { canStutter, enabledLabelsAt, fairComponents } from './fair-components.js'
+import { RecurrentSet, STRENGTH, type Strengths } from './fairness.js'
 import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 import type { GraphStep, ProductGraph } from './product-graph.js'
 
@@ -81,20 +82,16 @@ function requirementsOf(
   return { required, mustTake: (label: number) => strengths[label] === STRENGTH.strong && taken.has(label) }
 }
 
-/** Checks one cycle against the definition of fairness in `fair.ts`. */
 export function isFairCycle(
   graph: TransitionGraph,
   at: number,
   cycle: readonly GraphStep[],
   strengths: Strengths,
 ): boolean {
-  const vertices = [at, ...cycle.slice(0, -1).map(({ target }) => target)]
-  const taken = new Set(cycle.map(({ label }) => label))
-  const possible = new Set<number>()
-  for (const vertex of vertices)
-    for (let edge = graph.offsets[vertex]!; edge < graph.offsets[vertex + 1]!; edge++) possible.add(graph.labels[edge]!)
-  return [...possible].every((label) => {
-    if (strengths[label] === STRENGTH.none || taken.has(label)) return true
-    return strengths[label] === STRENGTH.weak && vertices.some((vertex) => !isEnabledAt(graph, vertex, label))
-  })
+  const recurrent = new RecurrentSet()
+  for (const [i, { label, target }] of cycle.entries()) {
+    recurrent.addState(enabledLabelsAt(graph, target))
+    recurrent.addStep(cycle[i - 1]?.target ?? at, label, target)
+  }
+  return recurrent.starvedLabels((label) => strengths[label]!).length === 0
 }

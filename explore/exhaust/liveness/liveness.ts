@@ -1,11 +1,17 @@
 /** Checks liveness properties on the states that a search explored. */
 import { catchModelError, ModelError } from '../../../kernel/index.js'
-import type { LivenessProperty } from '../../../properties/internal.js'
+import { instancesOf, type LivenessProperty } from '../../../properties/internal.js'
 import type { States } from '../states.js'
-import { strengthsOf } from './labels.js'
+import { strengthsOf } from './fairness.js'
 import type { Lasso } from './lasso.js'
 import type { Obligation } from './product-graph.js'
-import { type LivenessFinding, type LivenessResult, livenessResult } from './result.js'
+import {
+  type LivenessFinding,
+  type LivenessResult,
+  livenessFinding,
+  livenessResult,
+  shortestViolation,
+} from './result.js'
 import { StateGraph } from './state-graph.js'
 import type { FairModel } from './steps.js'
 
@@ -18,16 +24,20 @@ interface ExploredStates {
   readonly expanded: number
 }
 
-interface Result extends LivenessResult {
+interface Result {
+  readonly finding: LivenessFinding
+  readonly instances?: readonly LivenessResult[]
   readonly graph?: StateGraph
 }
 
 export interface FairLasso {
+  /** The violated instance. */
+  readonly property: Property
   readonly lasso: Lasso
   readonly graph: StateGraph
 }
 
-export type PendingFrontier = NonNullable<LivenessResult['frontier']> & { readonly graph: StateGraph }
+export type PendingFrontier = LivenessResult['frontier'] & { readonly property: Property; readonly graph: StateGraph }
 
 export class LivenessChecker {
   readonly #graphs = new Map<Property['view'], StateGraph>()
@@ -65,7 +75,7 @@ export class LivenessChecker {
   }
 
   get isViolated(): boolean {
-    return [...this.#results.values()].some(({ lasso }) => lasso !== undefined)
+    return [...this.#results.values()].some(({ finding }) => finding.length !== undefined)
   }
 
   /** The result so far; `undefined` for a property that is not about liveness. */
@@ -80,15 +90,19 @@ export class LivenessChecker {
     )
   }
 
-  /** Returns the states in which a bound cuts off a pending obligation, unless the property is violated or undecided. */
-  frontier(property: string): PendingFrontier | undefined {
-    const { frontier, graph } = this.#results.get(property) ?? {}
-    return frontier && { ...frontier, graph: graph! }
+  /** For each instance of the properties that are neither violated nor undecided, the states in which a bound cuts off its obligation. */
+  frontiers(): PendingFrontier[] {
+    return [...this.#results.values()]
+      .filter(({ finding }) => finding.length === undefined)
+      .flatMap(({ instances = [], graph }) =>
+        instances.map(({ frontier, property }) => ({ ...frontier, property, graph: graph! })),
+      )
   }
 
   lasso(property: string): FairLasso | undefined {
-    const { lasso, graph } = this.#results.get(property) ?? {}
-    return lasso && { lasso, graph: graph! }
+    const { instances = [], graph } = this.#results.get(property) ?? {}
+    const violation = shortestViolation(instances)
+    return violation && { ...violation, graph: graph! }
   }
 
   #check(property: Property, { set, initial, expanded }: ExploredStates, shouldStop: () => string | undefined): Result {
@@ -105,7 +119,10 @@ export class LivenessChecker {
     }
     const { labels } = graph.steps
     const strengths = strengthsOf(property.fairness ?? this.model.fairness, labels)
-    return { ...livenessResult(property, graph.graph!, this.#obligation(property, graph), strengths, labels), graph }
+    const instances = instancesOf(property, this.model.scope).map((instance) =>
+      livenessResult(instance, graph, this.#obligation(instance, graph), strengths),
+    )
+    return { finding: livenessFinding(instances), instances, graph }
   }
 
   /** Evaluates the property at each vertex. Throws `ModelError` if it depends on something that its view omits. */

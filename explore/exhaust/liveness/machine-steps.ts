@@ -1,28 +1,30 @@
-/** Labelled transitions of a plain machine. Each action instance is one label. */
-import { actionWords } from '../../../traces/machine/index.js'
 import type { MachineJudge } from '../machine-judge.js'
+import { labelOfAction, machineFairness } from './labels.js'
 import type { FairModel, Steps } from './steps.js'
 
 export function fairMachine(judge: MachineJudge): FairModel {
   const { system } = judge
-  const names = system.actions.map(({ label }) => label.replace(/\(.*$/s, ''))
-  const labels = system.actions.map(({ label }, i) => ({
-    kinds: [...new Set([names[i]!, label, actionWords(label)])],
-    isBounded: false,
-  }))
+  const fairness = machineFairness(system)
+  const labels = system.actions.map(({ label }) => labelOfAction(label))
+  // `forSome` over a list with repeats gives several instances, which a trace cannot tell apart.
+  const firstIndices = new Map(system.actions.map(({ label }, i) => [label, i] as const).reverse())
+  const labelIds = system.actions.map(({ label }) => firstIndices.get(label)!)
   const steps: Steps = {
     labels,
     equivalence: null,
     of: (state, visitor) =>
-      system.successors(state, (words, length) => visitor.step(system.lastAction, words, length, system.lastAction, 0)),
+      system.successors(state, (words, length) =>
+        visitor.step(labelIds[system.lastAction]!, words, length, system.lastAction, 0),
+      ),
   }
   return {
     name: system.machine.name,
-    fairness: { weak: names },
+    scope: { config: system.config },
+    fairness,
     undecidable: system.constraint && "the machine's constraint hides steps that liveness may depend on",
     fairnessFlaw: ({ weak = [], strong = [] }) => {
       const unknown = [...weak, ...strong].find((kind) => !labels.some(({ kinds }) => kinds.includes(kind)))
-      return unknown && `expected fairness of actions (${[...new Set(names)].join(', ')}), got ${unknown}`
+      return unknown && `expected fairness of actions (${fairness.weak!.join(', ')}), got ${unknown}`
     },
     stepsUnder: () => steps,
     predicate: (name, holds) => {

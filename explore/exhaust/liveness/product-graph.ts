@@ -1,7 +1,7 @@
 /** The product of the transition graph with a two-state automaton that tracks whether an obligation is pending. */
 
 import { Int32Vector as Ints } from '../../../kernel/base/integers/index.js'
-import { STRENGTH, type Strengths } from './fair.js'
+import { STRENGTH, type Strengths } from './fairness.js'
 import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 
 export interface Obligation {
@@ -48,6 +48,10 @@ export class ProductGraph {
   /** Returns the length of a shortest path that reaches the vertex with a pending obligation. */
   distance(vertex: number): number {
     return this.#distance[this.graph.size + vertex]!
+  }
+
+  isPending(vertex: number): boolean {
+    return this.distance(vertex) !== BEYOND_BOUND
   }
 
   #search(): void {

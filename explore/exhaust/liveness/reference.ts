@@ -1,5 +1,5 @@
 /** Brute-force reference implementation of fair lasso detection, for small graphs only. */
-import { STRENGTH, type Strengths } from './fair.js'
+import { STRENGTH, type Strengths } from './fairness.js'
 import type { TransitionGraph } from './graph.js'
 import type { Obligation } from './product-graph.js'
 

@@ -1,10 +1,11 @@
 /** Decides a liveness property on a graph: finds a violating lasso, or detects a vacuous pass. */
 import type { LivenessKind, LivenessProperty } from '../../../properties/internal.js'
-import { canStutter, fairComponents, type Strengths } from './fair.js'
-import type { TransitionGraph } from './graph.js'
-import type { FairnessLabel } from './labels.js'
+import { canStutter, fairComponents } from './fair-components.js'
+import { STRENGTH, type Strengths } from './fairness.js'
+import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 import { fairLasso, type Lasso } from './lasso.js'
 import { type Obligation, ProductGraph } from './product-graph.js'
+import type { StateGraph } from './state-graph.js'
 
 export interface LivenessFinding {
   readonly property: string
@@ -20,50 +21,103 @@ export interface LivenessFinding {
   readonly vacuous?: string
   /** Number of states with a pending obligation whose successors a bound hides. Absent if 0. */
   readonly cut?: number
+  /** @internal What cut short a run that might still have violated the property: `limit`, or the kinds of the hidden steps. */
+  readonly cutBy?: readonly string[]
+  /** @internal The fair steps that may change nothing while the property is pending, so that fairness forces their other outcome. */
+  readonly forcedOutcomes?: readonly string[]
   /** Name of the view under which states were identified. */
   readonly view?: string
 }
 
-export interface LivenessResult {
-  readonly finding: LivenessFinding
-  /** A fair behaviour that violates the property. */
-  readonly lasso?: Lasso
+/** The result for a property, or for one instance of its `forEach`. */
+export interface LivenessResult extends Omit<Analysis, 'product'> {
+  readonly property: LivenessProperty<never>
+  readonly obligationCount: number
+  readonly cutBy: readonly string[]
+  readonly forcedOutcomes: readonly string[]
   /** The vertices with a pending obligation whose successors a bound hides, and the paths to them. */
-  readonly frontier?: { readonly vertices: readonly number[]; readonly product: ProductGraph }
+  readonly frontier: { readonly vertices: readonly number[]; readonly product: ProductGraph }
 }
 
-/** `labels` describes the edge labels of the graph. */
 export function livenessResult(
-  { name, kind, view }: Pick<LivenessProperty<never>, 'name' | 'kind' | 'view'>,
-  graph: TransitionGraph,
+  property: LivenessProperty<never>,
+  states: StateGraph,
   obligation: Obligation,
   strengths: Strengths,
-  labels: readonly FairnessLabel[],
 ): LivenessResult {
-  const { product, lasso, vacuous } = analyse(kind, graph, obligation, strengths)
+  const [graph, { labels }] = [states.graph!, states.steps]
+  const { product, ...analysis } = analyse(property.kind, graph, obligation, strengths)
   const vertices = product.truncatedVertices(strengths, (label) => labels[label]!.isBounded)
-  const cut = vertices.length
-  const finding: LivenessFinding = {
-    property: name,
-    nonVacuousStates: product.obligationCount,
-    ...(lasso === undefined ? {} : { length: lasso.stem.length + lasso.cycle.length }),
-    ...(cut === 0 ? {} : { cut }),
-    ...(view === undefined ? {} : { view: view.name }),
-    ...(vacuous === undefined ? {} : { vacuous }),
+  const cutBy = new Set<string>()
+  // A `leadsTo` may get a new obligation after any state, but an `eventually` that is satisfied stays so.
+  for (const vertex of property.kind === 'leadsTo' ? graph.open.keys() : vertices) {
+    if (graph.open[vertex] === 1) cutBy.add('limit')
+    for (let edge = graph.offsets[vertex]!; edge < graph.offsets[vertex + 1]!; edge++) {
+      if (graph.targets[edge] !== BEYOND_BOUND) continue
+      const label = graph.labels[edge]!
+      const { isBounded, kinds } = labels[label]!
+      if (isBounded || (strengths[label] !== STRENGTH.none && product.isPending(vertex))) cutBy.add(kinds[0]!)
+    }
   }
-  return lasso === undefined ? { finding, frontier: { vertices, product } } : { finding, lasso }
+  const forcedOutcomes = [...states.partlyStuttering]
+    .filter(([label, where]) => strengths[label] !== STRENGTH.none && where.some((vertex) => product.isPending(vertex)))
+    .map(([label]) => labels[label]!.name)
+  const { obligationCount } = product
+  return { ...analysis, property, obligationCount, cutBy: [...cutBy], forcedOutcomes, frontier: { vertices, product } }
+}
+
+const lengthOf = ({ stem, cycle }: Lasso): number => stem.length + cycle.length
+
+/** The violation with the shortest lasso. It is proved shortest only if that of every violated instance is. */
+export function shortestViolation(
+  results: readonly LivenessResult[],
+): { readonly property: LivenessProperty<never>; readonly lasso: Lasso } | undefined {
+  const violated = results.flatMap(({ property, lasso }) => (lasso ? [{ property, lasso }] : []))
+  const [first] = violated.sort((a, b) => lengthOf(a.lasso) - lengthOf(b.lasso))
+  return first && { ...first, lasso: { ...first.lasso, isShortest: violated.every(({ lasso }) => lasso.isShortest) } }
+}
+
+/** Combines the results of the instances of one property. */
+export function livenessFinding(results: readonly LivenessResult[]): LivenessFinding {
+  const { name, view } = results[0]!.property
+  const lasso = shortestViolation(results)?.lasso
+  const cut = new Set(results.flatMap(({ frontier }) => frontier.vertices)).size
+  const unionOf = (list: 'cutBy' | 'forcedOutcomes'): string[] =>
+    [...new Set(results.flatMap((each) => each[list]))].sort()
+  const [cutBy, forcedOutcomes] = [unionOf('cutBy'), unionOf('forcedOutcomes')]
+  // An instance that holds trivially takes nothing from the others, but one that was never followed to its goal does.
+  const tested = results.filter(({ isTrivial }) => !isTrivial)
+  const vacuous = (tested.length > 0 ? tested : results).find((each) => each.vacuous !== undefined)?.vacuous
+  return {
+    property: name,
+    nonVacuousStates: results.reduce((sum, each) => sum + each.obligationCount, 0),
+    ...(lasso && { length: lengthOf(lasso) }),
+    ...(cut > 0 && { cut }),
+    ...(cutBy.length > 0 && { cutBy }),
+    ...(forcedOutcomes.length > 0 && { forcedOutcomes }),
+    ...(view && { view: view.name }),
+    ...(vacuous !== undefined && { vacuous }),
+  }
 }
 
 interface Analysis {
   readonly product: ProductGraph
+  /** A fair behaviour that violates the property. */
   readonly lasso: Lasso | undefined
   readonly vacuous?: string
+  /** Whether no state has anything to wait for. */
+  readonly isTrivial?: boolean
 }
 
 function analyse(kind: LivenessKind, graph: TransitionGraph, obligation: Obligation, strengths: Strengths): Analysis {
   if (kind === 'eventuallyAlways') return analysePersistence(graph, obligation, strengths)
   const product = new ProductGraph(graph, obligation)
-  return { product, lasso: fairLasso(graph, product, strengths), ...vacuity({ kind }, product) }
+  return {
+    product,
+    lasso: fairLasso(graph, product, strengths),
+    isTrivial: product.obligationCount === 0,
+    ...vacuity({ kind }, product),
+  }
 }
 
 /** A fair behaviour violates `eventuallyAlways` if it visits states that falsify the predicate infinitely often. */
@@ -71,7 +125,8 @@ function analysePersistence(graph: TransitionGraph, { isFulfilled }: Obligation,
   const product = new ProductGraph(graph, { isFulfilled: () => false })
   const lasso = fairLasso(graph, product, strengths, (vertex) => !isFulfilled(vertex))
   if (lasso !== undefined) return { product, lasso }
-  if (product.vertices.every(isFulfilled)) return { product, lasso, vacuous: 'it holds in every state, from the start' }
+  if (product.vertices.every(isFulfilled))
+    return { product, lasso, isTrivial: true, vacuous: 'it holds in every state, from the start' }
   const hasFairBehaviour =
     product.vertices.some((vertex) => canStutter(graph, vertex, strengths)) ||
     fairComponents(graph, product.vertices, strengths).length > 0

@@ -15,15 +15,15 @@ import {
   operandOf,
   protocolName,
   type System,
-  timerOf,
   toJson,
 } from '../../../kernel/index.js'
-import { sortInFlight } from '../../../kernel/system/index.js'
+import { losingNodeOf, sortInFlight } from '../../../kernel/system/index.js'
 import type { RelativeView } from '../../../properties/internal.js'
 import { ClusterSpace } from '../cluster-space.js'
 import { runTo } from '../path.js'
 import type { States } from '../states.js'
-import { type FairnessLabel, labelOf } from './labels.js'
+import type { FairnessLabel } from './fairness.js'
+import { fairnessLabelOf } from './labels.js'
 
 export class StateEquivalence {
   readonly labels: FairnessLabel[] = []
@@ -77,7 +77,7 @@ export class StateEquivalence {
     const error = new ModelError(
       protocolName(this.system.cluster.protocol),
       `expected states that are equal in the view '${this.view!.name}' to have the same future, got two ` +
-        `(after ${a!.length} and after ${b!.length} steps) where '${this.labels[label]!.kinds.at(-1)}' leads to ` +
+        `(after ${a!.length} and after ${b!.length} steps) where '${this.labels[label]!.name}' leads to ` +
         'states that differ in it, or is possible in one of them only',
     )
     error.schedule = b!.schedule()
@@ -86,21 +86,20 @@ export class StateEquivalence {
 
   /** Returns the label of an event in a state, as an index into `labels`. */
   label(state: readonly number[], event: number): number {
-    const operand = operandOf(event)
+    // An input that is lost in a crash belongs to that fault, so no fairness applies to it.
+    const losing = losingNodeOf(this.system, state, event)
+    if (losing >= 0) return this.label(state, eventOf(EVENT.crash, losing))
     const kind = kindOf(event)
-    if (kind === EVENT.invoke) return this.#labelId(eventOf(kind, clientOf(event)), undefined)
-    if (kind === EVENT.timeout) return this.#labelId(event, this.system.cluster.timers.nameOf(timerOf(event)))
-    if (kind !== EVENT.deliver) return this.#labelId(event, undefined)
-    const type = this.system.messages.typeOf(operand)
-    if (this.view === undefined) return this.#labelId(event, type)
-    return this.#labelId(eventOf(kind, this.#envelopeKey(state, operand, this.#base!.of(state))), type)
+    if (kind === EVENT.invoke) return this.#labelId(eventOf(kind, clientOf(event)), event)
+    if (kind !== EVENT.deliver || this.view === undefined) return this.#labelId(event, event)
+    return this.#labelId(eventOf(kind, this.#envelopeKey(state, operandOf(event), this.#base!.of(state))), event)
   }
 
-  #labelId(event: number, detail: string | undefined): number {
-    let id = this.#labelIds.get(event)
+  #labelId(key: number, event: number): number {
+    let id = this.#labelIds.get(key)
     if (id === undefined) {
-      id = this.labels.push(labelOf(event, detail)) - 1
-      this.#labelIds.set(event, id)
+      id = this.labels.push(fairnessLabelOf(this.system, event)) - 1
+      this.#labelIds.set(key, id)
     }
     return id
   }

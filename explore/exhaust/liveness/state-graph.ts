@@ -1,7 +1,9 @@
 /** The quotient of the explored state graph under a state equivalence. */
 
+import { getOrInsert } from '../../../kernel/base/index.js'
 import { Int32Vector as Ints, Sequences } from '../../../kernel/base/integers/index.js'
 import type { States } from '../states.js'
+import { isStuttering } from './fairness.js'
 import { BEYOND_BOUND, BLOCKED, GraphBuilder, type TransitionGraph } from './graph.js'
 import type { Steps } from './steps.js'
 
@@ -17,6 +19,8 @@ export class StateGraph {
   /** Under a view, per vertex: the first state expanded, and its target vertices by label. */
   readonly #firstExpanded = new Map<number, { readonly state: number; readonly steps: ReadonlyMap<number, string> }>()
   graph: TransitionGraph | undefined
+  /** By label, the vertices at which one of its outcomes changes the state, and another does not. */
+  readonly partlyStuttering = new Map<number, number[]>()
 
   readonly #isEquality: boolean
 
@@ -74,10 +78,16 @@ export class StateGraph {
     const builder = this.#builder
     const taken = this.steps.equivalence?.view === undefined ? undefined : new Map<number, string>()
     builder.markExpanded(vertex)
+    let [lastLabel, wasStuttering] = [-1, false]
     this.steps.of(state, {
       step: (label, words, length) => {
         const target = this.vertexOf(words, length)
         builder.add(vertex, label, target)
+        // The outcomes of one step follow each other.
+        if (label === lastLabel && wasStuttering !== isStuttering(vertex, target))
+          getOrInsert(this.partlyStuttering, label, () => []).push(vertex)
+        lastLabel = label
+        wasStuttering = isStuttering(vertex, target)
         taken?.set(label, `${taken.get(label) ?? ''} ${target}`)
       },
       blocked: (label) => builder.add(vertex, label, BLOCKED),

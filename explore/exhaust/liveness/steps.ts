@@ -1,6 +1,6 @@
 /** The interface through which liveness checking sees a model: labelled transitions and state predicates. */
-import type { Fairness, LivenessProperty } from '../../../properties/internal.js'
-import type { FairnessLabel } from './labels.js'
+import type { Fairness, LivenessProperty, SubjectScope } from '../../../properties/internal.js'
+import type { FairnessLabel } from './fairness.js'
 import type { StateEquivalence } from './state-equivalence.js'
 
 export interface StepVisitor {
@@ -22,6 +22,8 @@ export interface Steps {
 
 export interface FairModel {
   readonly name: string
+  /** What the `forEach` of a property reads. */
+  readonly scope: SubjectScope
   /** The default for properties that declare no fairness. */
   readonly fairness: Fairness
   /** The reason why no liveness property of this model can be judged, if there is one. */

@@ -28,7 +28,7 @@ function describeDifference(first: ServerEffects, second: ServerEffects): string
   const results =
     index < 0
       ? 'two different replies'
-      : `first ${outcome ?? 'no result'}, and then ${second.activity[index]?.outcome ?? 'nothing'}`
+      : `first ${outcome ?? 'no result'}, and then ${second.activity.slice(index).find((each) => each.outcome !== undefined)?.outcome ?? 'nothing'}`
   return `the server is not deterministic: after the same inputs, ${text} gave ${results}. Avoid results that depend on process ids, object ids, statistics or unseeded randomness`
 }
 

@@ -3,7 +3,7 @@ import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
 import { guideSafety } from './guided.js'
-import { continueRuns, guideLiveness } from './lassos.js'
+import { sampleLiveness } from './lassos.js'
 import { sampleLateRuns } from './late-runs.js'
 import { deepenLiveness, searchLiveness } from './liveness.js'
 import { unmaskViolations } from './masked.js'
@@ -39,9 +39,8 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       finishRunsAfterError,
       ...show,
       searchLiveness,
-      continueRuns,
+      sampleLiveness,
       deepenLiveness,
-      guideLiveness,
       ...show,
     ],
     closing: [

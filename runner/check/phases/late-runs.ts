@@ -40,10 +40,11 @@ function isDecided(state: CheckState): boolean {
   return hasUnexpectedViolation(properties) || isCaught({ target: state.target, properties })
 }
 
-function record({ target, ledger, work, inputs }: CheckState, batch: BatchResult): void {
+function record({ target, ledger, work, inputs, stuckRuns }: CheckState, batch: BatchResult): void {
   const findings = new PropertyFindings(target.properties)
   findings.add(batch)
   ledger.add(...factsOfRuns(findings).filter(({ type }) => type !== 'sampled'))
+  stuckRuns.push(...(batch.stuckRuns ?? []))
   work.lateRuns += batch.runs
   inputs.onBatch?.(batch)
 }

@@ -1,10 +1,11 @@
 /** Liveness. No finite run violates it, so a bounded search without reductions looks for fair cycles. */
 
+import type { RequestedSearch } from '../../../explore/bounded/index.js'
 import { describeLimit } from '../../../explore/exhaust/index.js'
 import { factsOfSearch, type Gap, type LedgerFact } from '../../../explore/ledger/index.js'
 import { toModel } from '../../../explore/model/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { exhaustiveProperties, exhaustiveSystem } from '../../../properties/internal.js'
+import { ASSERTIONS_HOLD, exhaustiveProperties, exhaustiveSystem } from '../../../properties/internal.js'
 import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { boundedSearchPlan } from '../../exhaust/plan.js'
 import { type ExhaustOutcome, exhaustTarget } from '../../exhaust/search.js'
@@ -16,10 +17,13 @@ import type { CheckPhase, CheckState } from '../check-state.js'
 /** Factor by which the state limit grows while a property is undecided. */
 const STATE_LIMIT_GROWTH = 8
 
+/** A smaller search gets no deeper than the runs do, even without partitions and pauses. */
+const DELAY_FREE_STATES_MIN = 2_000
+
 export const searchLiveness: CheckPhase = {
   async run(state) {
     const { target, ledger, round } = state
-    const { initial, unproved = initial } = round.livenessStates
+    const { initial } = round.livenessStates
     const open = (target.notSampled ?? []).filter(
       ({ name }) => !ledger.hasWitness(name) && ledger.about(name).searched?.end !== 'complete',
     )
@@ -27,13 +31,36 @@ export const searchLiveness: CheckPhase = {
       const gap = skipReason(state, property)
       if (gap !== undefined) ledger.add({ type: 'searched', property: property.name, limit: initial, end: 'stop', gap })
     }
-    await searchWithin(state, open, isLivenessRationed(state) ? Math.min(initial, unproved) : initial)
+    await searchWithin(state, open, await stateLimitOf(state, open))
   },
 }
 
-/** If the search for safety could not finish, one without reductions cannot either, so a shared budget is better spent on runs. */
-export const isLivenessRationed = ({ round, work }: CheckState): boolean =>
-  round.livenessStates.unproved !== undefined && work.searched?.requested.isComplete === false
+/** Configurations share the states, but one that may be searched to its end gets them all. Its size depends on no property. */
+async function stateLimitOf(state: CheckState, open: readonly AnyProperty[]): Promise<number> {
+  const { initial, shared = initial } = state.round.livenessStates
+  if (shared >= initial || open.every((property) => skipReason(state, property) !== undefined)) return initial
+  const sized = state.work.searched?.requested ?? (await countStates(state))
+  return sized?.isComplete && sized.states <= initial ? initial : shared
+}
+
+/** The search for safety, for a configuration without such properties. Its reductions make it much cheaper than that for liveness. */
+async function countStates({ inputs: { pool, stop }, wire, round }: CheckState): Promise<RequestedSearch | undefined> {
+  const target = { ...wire, properties: [ASSERTIONS_HOLD] }
+  const job = pool.run({
+    type: 'bounded',
+    target,
+    states: round.searchStates,
+    restrictionStates: 0,
+    skipsSymbolic: true,
+  })
+  // The liveness search reports the errors that concern it.
+  const result = await awaitJob(
+    pool,
+    job.catch(() => null),
+    stop,
+  )
+  return 'answer' in result ? result.answer?.requested : undefined
+}
 
 /** Raises the limit for the properties that neither the search nor the runs have put to the test. */
 export const deepenLiveness: CheckPhase = {
@@ -68,6 +95,7 @@ async function searchWithin(state: CheckState, properties: readonly AnyProperty[
     state.diagnostics.merge(report?.diagnostics)
     work.livenessActivity = report?.activity ?? work.livenessActivity
     ledger.add(...outcome.target.properties.flatMap((property) => factsOf(property, outcome, states)))
+    for (const finding of report?.findings ?? []) state.addForcedOutcomes(finding)
     if (report?.error !== undefined) throw searchErrorOf(report)
     if (report?.end === 'states') {
       await searchWithoutDelays(state, open, states)
@@ -124,7 +152,7 @@ function factsOf(property: AnyProperty, outcome: ExhaustOutcome, limit: number):
  */
 async function searchWithoutDelays(state: CheckState, open: readonly AnyProperty[], states: number): Promise<void> {
   const { target, ledger, work, plan } = state
-  if (isLivenessRationed(state) || (!work.budgets?.partition && !work.budgets?.pause)) return
+  if (states < DELAY_FREE_STATES_MIN || (!work.budgets?.partition && !work.budgets?.pause)) return
   const wanted = open.filter((each) => !ledger.finding(each))
   const outcome = await search(state, target, wanted, states, {
     ...plan.faults,

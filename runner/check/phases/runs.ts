@@ -2,6 +2,7 @@
 
 import type { BatchRequest, BatchResult } from '../../../explore/index.js'
 import { errorFact, factsOfRuns, isSearchOver } from '../../../explore/ledger/index.js'
+import { toModel } from '../../../explore/model/index.js'
 import { isShipped, modelKind } from '../../../kernel/index.js'
 import { type AnyProperty, propertiesFor } from '../../../properties/index.js'
 import { expected } from '../../loading/targets.js'
@@ -78,8 +79,6 @@ export const lacksRuns = (state: CheckState): boolean =>
  */
 export function searchesAssertions(state: CheckState): boolean {
   const { suite, protocol, config } = state.target
-  // The property that stands for the assertions reads nodes, which a plain machine lacks.
-  if (!modelKind(protocol).hasNetwork) return false
   if (!promisesNoSafety(state) || isShipped(protocol) || state.work.searched?.requested.isComplete) return false
   return state.work.checked.length === propertiesFor(suite, config).length
 }
@@ -130,6 +129,7 @@ async function runBatches(state: CheckState, total: number): Promise<string | un
     hasGap ||= value?.isStopped === true
     if (value !== undefined) {
       findings.add(value)
+      state.stuckRuns.push(...(value.stuckRuns ?? []))
       state.diagnostics.merge(value.diagnostics)
       record()
       inputs.onBatch?.(value)
@@ -152,7 +152,13 @@ export interface BatchAttempt {
   readonly error?: unknown
 }
 
-export async function runBatch({ inputs: { pool }, wire }: CheckState, request: BatchRequest): Promise<BatchAttempt> {
+export async function runBatch(
+  { inputs: { pool }, wire, target }: CheckState,
+  runs: BatchRequest,
+): Promise<BatchAttempt> {
+  // The list is the same in every batch, so that a merge can use those of its shards.
+  const liveness = toModel(target.protocol).hasConstraint ? [] : (target.notSampled ?? []).map(({ name }) => name)
+  const request = liveness.length === 0 ? runs : { ...runs, liveness }
   const { start } = request
   let value: BatchResult | undefined
   try {

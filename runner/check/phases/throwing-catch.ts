@@ -1,10 +1,18 @@
 /** A report only counts the planted bugs that were caught, which would hide that a broken predicate caught one. */
+
+import { ModelError } from '../../../kernel/index.js'
+import { hasStrictExpectation } from '../../../properties/internal.js'
 import { warn } from '../../platform/environment.js'
 import type { CheckPhase } from '../check-state.js'
 
 export const reportThrowingCatch: CheckPhase = {
-  run({ target: { name, caughtBy }, ledger }) {
+  run({ target: { name, caughtBy, suite }, ledger }) {
     const thrown = caughtBy === null ? undefined : ledger.about(caughtBy).witness?.origin.reason
-    if (thrown !== undefined) warn(`'${caughtBy}' catches the planted bug ${name} only by an exception: ${thrown}`)
+    if (thrown === undefined) return
+    const problem = `'${caughtBy}' catches the planted bug ${name} only by an exception: ${thrown}`
+    const property = suite.properties.find((each) => each.name === caughtBy)
+    // A suite of an earlier release keeps its exit code.
+    if (property && hasStrictExpectation(suite, property)) throw new ModelError(suite.protocol.name, problem)
+    warn(problem)
   },
 }

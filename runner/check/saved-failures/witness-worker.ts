@@ -9,7 +9,7 @@ import {
   toStoredWitness,
 } from '../../../explore/index.js'
 import type { WitnessFact } from '../../../explore/ledger/index.js'
-import type { Run } from '../../../kernel/index.js'
+import { type Run, systemKind } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { systemOf, traceKind } from '../../../traces/index.js'
 import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
@@ -68,7 +68,9 @@ export async function answerWitnessJob(
     const run = runOf(fact)
     const seed = fact.source === 'search' ? null : (fact.origin.guided?.seed ?? job.seed)
     const origin = { seed, run: fact.origin.run ?? null }
-    const witness = run && toStoredWitness(run, named(fact.property), judge, fact.trace?.lasso?.start)
+    const { lasso } = fact.trace ?? {}
+    const cycleStart = lasso && lasso.start + systemKind(judge.system).setupSteps(judge.system)
+    const witness = run && toStoredWitness(run, named(fact.property), judge, cycleStart)
     if (witness !== undefined) witnesses.set(fact.property, { ...witness, origin })
   }
   return witnesses

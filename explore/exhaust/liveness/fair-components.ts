@@ -1,17 +1,13 @@
 /**
- * Fair cycle detection by recursive decomposition into strongly connected components.
+ * Fair cycle detection by recursive decomposition into strongly connected components. A run can repeat all states and edges of
+ * such a component forever, so the component is tested as a whole.
  *
- * An infinite behaviour either stutters in one state, or eventually stays in a strongly connected set and visits all of
- * its states and edges infinitely often. That set is fair if every weakly fair label is taken in it or disabled in one
- * of its states, and every strongly fair label is taken in it or disabled in all of them.
  * Source: Emerson & Lei, "Modalities for model checking" (1987); Lichtenstein & Pnueli, "Checking that finite state
  * concurrent programs satisfy their linear specification" (1985).
  */
 import { ComponentSearch } from '../../../checkers/graphs/index.js'
+import { RecurrentSet, STRENGTH, type Strengths } from './fairness.js'
 import type { TransitionGraph } from './graph.js'
-
-export const STRENGTH = { none: 0, weak: 1, strong: 2 } as const
-export type Strengths = Uint8Array
 
 /** Whether a fair behaviour may stutter at the vertex forever: it is expanded, and no fair label is enabled. */
 export function canStutter({ offsets, labels, open }: TransitionGraph, vertex: number, strengths: Strengths): boolean {
@@ -34,46 +30,38 @@ export function fairComponents(graph: TransitionGraph, vertices: readonly number
     for (const component of components.of(candidates, region, part)) {
       part++
       for (const vertex of component) region[vertex] = part
-      const missing = untakenLabels(graph, component, region, strengths)
-      if (missing.strong.size > 0) {
+      const starved = recurrentSetOf(graph, component, region).starvedLabels((label) => strengths[label]!)
+      if (starved.length === 0) fair.push(component)
+      // A weakly fair label that is always enabled and never taken is also starved in every subset.
+      else if (starved.every((label) => strengths[label] === STRENGTH.strong)) {
         // A fair behaviour cannot revisit a state that enables an untaken, strongly fair label.
-        const rest = component.filter((vertex) => !isAnyEnabled(graph, vertex, missing.strong))
+        const avoided = new Set(starved)
+        const rest = component.filter((vertex) => !isAnyEnabled(graph, vertex, avoided))
         if (rest.length > 1) work.push(rest)
-      } else if (missing.weak.size === 0) fair.push(component)
-      // Otherwise a weakly fair label is always enabled and never taken, which also holds in every subset.
+      }
     }
   }
   return fair
 }
 
-/** Returns the labels that no internal edge has: strong ones enabled somewhere, and weak ones enabled everywhere. */
-function untakenLabels(
-  { offsets, labels, targets }: TransitionGraph,
-  component: readonly number[],
-  region: Int32Array,
-  strengths: Strengths,
-) {
-  const part = region[component[0]!]
-  const enabledCounts = new Map<number, number>()
-  const taken = new Set<number>()
+function recurrentSetOf(graph: TransitionGraph, component: readonly number[], region: Int32Array): RecurrentSet {
+  const { offsets, labels, targets } = graph
+  const recurrent = new RecurrentSet()
   for (const vertex of component) {
-    let last = -1
+    recurrent.addState(enabledLabelsAt(graph, vertex))
     for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) {
-      const label = labels[edge]!
-      if (strengths[label] === STRENGTH.none) continue
-      if (label !== last) enabledCounts.set(label, (enabledCounts.get(label) ?? 0) + 1)
-      last = label
       const target = targets[edge]!
-      if (target >= 0 && region[target] === part) taken.add(label)
+      if (target >= 0 && region[target] === region[vertex]) recurrent.addStep(vertex, labels[edge]!, target)
     }
   }
-  const missing = { strong: new Set<number>(), weak: new Set<number>() }
-  for (const [label, count] of enabledCounts) {
-    if (taken.has(label)) continue
-    if (strengths[label] === STRENGTH.strong) missing.strong.add(label)
-    else if (count === component.length) missing.weak.add(label)
-  }
-  return missing
+  return recurrent
+}
+
+export function enabledLabelsAt({ offsets, labels }: TransitionGraph, vertex: number): number[] {
+  const enabled: number[] = []
+  for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++)
+    if (labels[edge] !== enabled.at(-1)) enabled.push(labels[edge]!)
+  return enabled
 }
 
 function isAnyEnabled({ offsets, labels }: TransitionGraph, vertex: number, wanted: ReadonlySet<number>): boolean {

@@ -1,0 +1,66 @@
+/**
+ * The definition of a fair run, which the graph search, random runs, probes and replay all apply. It is that of TLA+ (Lamport,
+ * "Specifying Systems", sections 8.4 and 8.6), with one action for each label.
+ *
+ * A step that changes nothing is a stuttering step: it neither enables its label nor counts as taking it. An infinite run stays in
+ * one state, or repeats some states and steps forever. It is fair if every weakly fair label is taken in those steps or disabled
+ * in one of those states, and every strongly fair label is taken or disabled in all of them.
+ */
+import type { Fairness } from '../../../properties/internal.js'
+
+/** Steps with the same label count as one action. */
+export interface FairnessLabel {
+  /** The names under which a property can request fairness for it, the most general first: `deliver`, `deliver vote`. */
+  readonly kinds: readonly string[]
+  /** Its name in reports. */
+  readonly name: string
+  /** Whether the step is limited by a search bound rather than by a fault budget. */
+  readonly isBounded: boolean
+  /** Set if no property can make it fair. */
+  readonly isFault?: boolean
+  /** Set if it is fair under every assumption. */
+  readonly isInevitable?: boolean
+}
+
+export const STRENGTH = { none: 0, weak: 1, strong: 2 } as const
+/** The strength of each label, by its index. */
+export type Strengths = Uint8Array
+
+export function strengthOf({ weak = [], strong = [] }: Fairness, { kinds, isInevitable }: FairnessLabel): number {
+  if (kinds.some((kind) => strong.includes(kind))) return STRENGTH.strong
+  return isInevitable || kinds.some((kind) => weak.includes(kind)) ? STRENGTH.weak : STRENGTH.none
+}
+
+export const strengthsOf = (fairness: Fairness, labels: readonly FairnessLabel[]): Strengths =>
+  Uint8Array.from(labels, (label) => strengthOf(fairness, label))
+
+/** A vertex stands for the states that a property does not tell apart. */
+export const isStuttering = (source: number, target: number): boolean => source === target
+
+/** The states and steps that a run repeats forever. */
+export class RecurrentSet {
+  #states = 0
+  /** By label, the number of states that enable it. */
+  readonly #enabledIn = new Map<number, number>()
+  readonly #taken = new Set<number>()
+
+  /** `enabled` has the label of every step that is not a stuttering step, once. */
+  addState(enabled: Iterable<number>): void {
+    this.#states++
+    for (const label of enabled) this.#enabledIn.set(label, (this.#enabledIn.get(label) ?? 0) + 1)
+  }
+
+  addStep(source: number, label: number, target: number): void {
+    if (!isStuttering(source, target)) this.#taken.add(label)
+  }
+
+  /** The labels that make the run unfair. It is fair if there are none. */
+  starvedLabels(strengthAt: (label: number) => number): number[] {
+    const starved: number[] = []
+    for (const [label, states] of this.#enabledIn) {
+      const strength = this.#taken.has(label) ? STRENGTH.none : strengthAt(label)
+      if (strength === STRENGTH.strong || (strength === STRENGTH.weak && states === this.#states)) starved.push(label)
+    }
+    return starved
+  }
+}

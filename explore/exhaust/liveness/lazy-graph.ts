@@ -1,0 +1,73 @@
+/** The part of the transition graph that some runs touch, computed on demand. */
+import { Sequences } from '../../../kernel/base/integers/index.js'
+import type { State } from '../../../kernel/index.js'
+import { stateFrom } from '../../../kernel/system/index.js'
+import { normalise } from '../normal.js'
+import { isStuttering, RecurrentSet } from './fairness.js'
+import type { Steps } from './steps.js'
+
+/** States, of which the last is equivalent to the one at `start`. If those two are the same position, the run stays there. */
+export interface LassoPath {
+  readonly states: readonly State[]
+  readonly start: number
+  /** The label of the step that leaves the state at this position. */
+  labelAt(position: number): number
+}
+
+export interface LabelledSuccessor {
+  readonly label: number
+  readonly state: State
+}
+
+export class LazyGraph {
+  readonly #keys = new Sequences()
+  readonly #enabled: (readonly number[])[] = []
+  #words = new Int32Array(128)
+
+  constructor(readonly steps: Steps) {}
+
+  vertexOf(state: ArrayLike<number>, length = state.length): number {
+    const { equivalence } = this.steps
+    const words = this.#normalised(state, length)
+    if (equivalence === null || equivalence.isEquality) return this.#keys.number(words, length)
+    equivalence.computeKey(words, length)
+    return this.#keys.number(equivalence.words, equivalence.length)
+  }
+
+  /** Includes those of stuttering steps. `onBlocked` receives the labels of the steps that a bound hides. */
+  successorsOf(state: State, onBlocked: (label: number) => void = () => {}): LabelledSuccessor[] {
+    const successors: LabelledSuccessor[] = []
+    this.steps.of(stateFrom(this.#normalised(state, state.length), state.length), {
+      step: (label, words, length) => successors.push({ label, state: stateFrom(words, length) }),
+      blocked: onBlocked,
+    })
+    return successors
+  }
+
+  recurrentSetOf({ states, start, labelAt }: LassoPath): RecurrentSet {
+    const recurrent = new RecurrentSet()
+    for (let position = start, previous = -1; position < states.length; position++) {
+      const vertex = this.vertexOf(states[position]!)
+      this.#enabled[vertex] ??= this.#enabledLabels(states[position]!, vertex)
+      recurrent.addState(this.#enabled[vertex])
+      if (position > start) recurrent.addStep(previous, labelAt(position - 1), vertex)
+      previous = vertex
+    }
+    return recurrent
+  }
+
+  #enabledLabels(state: State, vertex: number): number[] {
+    const enabled = new Set<number>()
+    for (const { label, state: after } of this.successorsOf(state, (blocked) => enabled.add(blocked)))
+      if (!isStuttering(vertex, this.vertexOf(after))) enabled.add(label)
+    return [...enabled]
+  }
+
+  #normalised(state: ArrayLike<number>, length: number): Int32Array {
+    if (length > this.#words.length) this.#words = new Int32Array(2 * length)
+    for (let i = 0; i < length; i++) this.#words[i] = state[i]!
+    const { equivalence } = this.steps
+    if (equivalence !== null) normalise(equivalence.system, this.#words, length)
+    return this.#words
+  }
+}
