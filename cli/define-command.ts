@@ -5,6 +5,7 @@ import {
   type FlagsOf,
   flagOf,
   GENERAL_OPTIONS,
+  mergeOptions,
   type OptionTable,
   type OutputFlags,
   optionTypes,
@@ -89,7 +90,7 @@ export function addCommand(root: Command, definition: CommandDefinition, finish:
     if (argument.name() === 'dir') argument.argParser(argumentParser(optionTypes.folder.word!))
   if (run === undefined) return
   command.action(async () => {
-    const own = command.opts()
+    const own = mergeOptions(definition.options, command.opts())
     // General flags may also stand between `spark` and its subcommand.
     const outer = parent.name() === 'spark' ? parent.opts() : { color: true }
     const words = command.processedArgs.flat().filter((word) => word !== undefined) as [string]

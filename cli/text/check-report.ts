@@ -8,6 +8,7 @@ import {
   type CheckContext,
   type CheckPlan,
   isListedGroup,
+  isUnstarted,
   type TargetOutcome,
   type ViolationsSoFar,
 } from '../../runner/check/index.js'
@@ -25,9 +26,10 @@ import {
   type SharedRun,
   unexpectedRuns,
 } from './counterexample-text.js'
+import { extentLines } from './extent-text.js'
 import { catalogueLines } from './overview-text.js'
 import { checkFilesText, fileHeading } from './project-text.js'
-import { filesScopeLines, knownViolationsLines, targetAdviceLines, targetEffortLines } from './scope-text.js'
+import { filesExtent, targetDetailLines, targetExtent } from './scope-text.js'
 import { type Section, sectionLines } from './section-text.js'
 import type { Style } from './style.js'
 import { closingText } from './summary-text.js'
@@ -80,18 +82,14 @@ export class CheckReport {
     const listed = outcomes.filter(({ target }) => this.#listed.has(target))
     const sections = this.#sectionsOf(outcomes, summary)
     const isBrief = plan.isOverview && !isVerbose()
-    const undrawn = context.isByExpectation ? outcomes : listed
-    const scope = [
-      ...filesScopeLines(listed, context, style, { isOverview: plan.isOverview, quiet: flags.quiet }),
-      ...(flags.quiet ? [] : knownViolationsLines(undrawn, context)),
-    ]
+    const extent = filesExtent(listed, context, style, { isOverview: plan.isOverview, quiet: flags.quiet })
     const beyond = flags.quiet ? [] : outcomes.flatMap(({ beyondBounds }) => beyondBounds ?? [])
     const paragraphs = [
       beyondBoundsSection(beyond, context, style),
       ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
       warningsText(outcomes, style),
-      linesText(scope),
+      linesText(extent === undefined ? [] : extentLines(extent, style)),
       closingText(summary, style, expectedFlagNotes(summary)),
     ]
     const gap = this.#current === undefined ? '' : '\n'
@@ -118,13 +116,13 @@ export class CheckReport {
       const heading = isNewFile ? this.#fileHeading(target) : ''
       if (this.#listed.has(target)) return heading + linesText(sectionLines(section, context, style, flags))
       const isDrawn = section[0]!.isDrawn
-      const scope = [
-        ...targetEffortLines(outcome, context, style),
-        ...(flags.quiet ? [] : targetAdviceLines(outcome, context, style, isDrawn)),
-      ]
-      return (
-        heading + linesText([...targetLines(outcome, style, isDrawn), ...(scope.length === 0 ? [] : ['', ...scope])])
-      )
+      const scope = isUnstarted(outcome)
+        ? []
+        : [
+            ...extentLines(targetExtent(outcome, context, style, !flags.quiet && !isDrawn), style),
+            ...(flags.quiet ? [] : targetDetailLines(outcome, context, style)),
+          ]
+      return heading + linesText([...targetLines(outcome, style), ...(scope.length === 0 ? [] : ['', ...scope])])
     })
   }
 

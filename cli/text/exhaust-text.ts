@@ -4,6 +4,7 @@ import {
   type ComponentGrowth,
   coveredSteps,
   describeLimitHit,
+  livenessCutOf,
   nameEndingViolation,
   type SearchReport,
 } from '../../explore/exhaust/index.js'
@@ -11,10 +12,12 @@ import { relianceText } from '../../explore/exhaust/reduction/index.js'
 import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import {
+  assumptionPhrases,
   budgetsText,
   constraintQualifier,
   coveredBudgets,
   findUnchecked,
+  livenessGaps,
   livenessPassText,
 } from '../../runner/check/wording/index.js'
 import {
@@ -22,8 +25,10 @@ import {
   derivationText,
   type ExhaustContext,
   type ExhaustOutcome,
+  isProvedBySearch,
   memoHitRate,
   recordedLines,
+  searchAssumptions,
   sizeText,
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
@@ -31,18 +36,20 @@ import type { Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
-import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
-import { expectedText, propertyRow, targetHead, thrownText } from './check-text.js'
+import { count, withCommas } from '../../traces/render/index.js'
+import { expectedText, thrownText } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
 import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
+import { type Extent, extentLines } from './extent-text.js'
 import { neverRanLine } from './never-ran-text.js'
+import { stepsOf } from './next-commands.js'
 import { scopeSentence } from './scope-sentence.js'
-import { uncheckedLines } from './scope-text.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
+import { targetHeading, verdictLines } from './verdict-rows.js'
 import { warningsText } from './warnings-text.js'
-import { wrapForTerminal, wrapped } from './wrap.js'
+import { wrapForTerminal } from './wrap.js'
 
 type Property = ExhaustOutcome['properties'][number]
 
@@ -53,20 +60,23 @@ export function exhaustText(
   style: Style,
   flags: OutputFlags,
 ): string {
-  const { head, widths } = targetHead(outcome, style)
-  const rows = outcome.properties.map(
-    (property) => `  ${propertyRow(property, exhaustVerdictText(property, outcome), widths, style)}`,
-  )
+  const { target, properties } = outcome
+  const head = targetHeading(target, style)
+  const isProved = (each: Property): boolean => isProvedBySearch(outcome, each)
+  const rows = verdictLines({ target, properties, isProved, describe: (each) => findingText(each, outcome) }, style)
   const derivation = isVerbose() ? undefined : derivationText(outcome)
   const shown = flags.quiet ? [] : runsToDraw(outcome)
   const space = isVerbose() ? stateSpaceLines(outcome, context, style) : briefLines(outcome, context, style)
   const lines = [
     derivation === undefined ? head : `${head} ${style.colors.dim(`(${derivation})`)}`,
     ...rows,
-    style.colors.dim(wrapForTerminal(searchText(outcome, style), style, 2)),
+    ...(isVerbose() ? [style.colors.dim(wrapForTerminal(statisticsText(outcome, style), style, 2))] : []),
     ...(flags.quiet ? [] : space.flatMap((line) => wrappedLine(line, style))),
   ]
-  const scope = scopeLines(outcome, context, style, shown.length > 0 || flags.quiet === true)
+  const scope = extentLines(
+    searchExtent(outcome, context, style, shown.length === 0 && !flags.quiet && target.caughtBy === null),
+    style,
+  )
   return [
     shown.length === 0 ? '' : counterexamplesText(shown, outcome, context.files, style),
     `${lines.join('\n')}\n`,
@@ -77,24 +87,35 @@ export function exhaustText(
     .join('\n')
 }
 
-/** Only the limits are stated with `--quiet`, and below a counterexample, where the next step is to fix it. */
-function scopeLines(
+/** Without `advises`, as below a counterexample, where the next step is to fix it, only the limits of the verdicts are stated. */
+function searchExtent(
   outcome: ExhaustOutcome,
   { faults, failingFaults, unreached }: ExhaustContext,
   style: Style,
-  onlyLimits: boolean,
-): string[] {
-  const { report, target } = outcome
-  if (report === undefined || isRefused(report)) return []
-  const scope = scopeSentence([{ target, budgets: coveredBudgets(report.budgets, outcome) }])
-  const limits = scope === undefined ? [] : wrapped(escapeInvisible(scope), style, 0)
-  if (onlyLimits || target.caughtBy !== null) return limits
+  advises: boolean,
+): Extent {
+  const { report, target, properties } = outcome
+  const time = report === undefined ? '' : ` (${outcome.seconds.toFixed(1)} s)`
+  const checked = [extentPhrases(outcome, false).join(', ') + time]
+  if (report === undefined || isRefused(report)) return { scope: [], assumes: [], checked, notChecked: [], next: [] }
   const setting = { target, budgets: report.budgets, hasMessages: report.activity?.hasMessages === true }
-  return [
-    ...limits,
-    ...neverRanLine(target, isVerbose() ? [] : report.never.handlersNever, unreached, style),
-    ...uncheckedLines(findUnchecked('exhaust', [setting], faults, failingFaults)),
+  const settings = advises ? findUnchecked('exhaust', [setting], faults, failingFaults) : []
+  const passes = properties.filter(({ verdict }) => verdict === 'valid')
+  const probed = passes.find(({ probedStates }) => probedStates !== undefined)?.probedStates
+  const gaps = [
+    ...settings.map(({ what }) => what),
+    ...(describeLimitHit(report) === '' ? [] : [`the states beyond --${report.end}`]),
+    ...livenessGaps(passes.flatMap(({ name }) => livenessCutOf(name, report) ?? [])),
+    ...(probed === undefined ? [] : [`that runs can finish, except from ${count(probed, 'state')}`]),
   ]
+  const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : report.never.handlersNever, unreached, style) : []
+  return {
+    scope: [scopeSentence([{ target, budgets: coveredBudgets(report.budgets, outcome) }]) ?? ''],
+    assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],
+    checked,
+    notChecked: [gaps.join('; '), ...neverRan],
+    next: stepsOf(settings),
+  }
 }
 
 /** Describes the verdict of a property. */
@@ -114,27 +135,14 @@ function findingText(property: Property, outcome: ExhaustOutcome): string {
   return limit ? `passed ${limit}` : `proved${constraintQualifier(outcome.target)}`
 }
 
-const viewText = ({ view }: Property): string => (view === undefined ? '' : `; states compared by the view '${view}'`)
-
 function violatedText(property: Property, { report, counterexamples }: ExhaustOutcome): string {
   const { name, kind, verdict, reason, length } = property
-  if (kind === 'sometimes') return reason!
+  if (kind === 'sometimes') return `violated: ${reason}`
   const trace = counterexamples.get(name)
-  if (isLiveness({ kind }) || trace?.lasso !== undefined)
-    return `violated by ${lassoText(trace, length!)}${viewText(property)}`
+  if (isLiveness({ kind }) || trace?.lasso !== undefined) return `violated in ${lassoText(trace, length!)}`
   const threw = thrownText({ verdict, ...(reason === undefined ? {} : { reason }) })
-  if (report?.order === 'depth-first') return depthFirstText(length!, trace) + threw
-  if (report?.order === 'symbolic')
-    return `violated in ${count(trace?.steps.length ?? length!, 'step')} (not proved shortest)${threw}`
-  const isShortest = trace === undefined || trace.minimality === 'shortest'
-  return `violated in ${count(trace?.steps.length ?? length!, 'step')}${isShortest ? ', and in no fewer' : ''}${threw}`
-}
-
-/** A depth-first counterexample is not known to be the shortest. */
-function depthFirstText(found: number, trace: Trace | undefined): string {
-  const steps = trace?.steps.length ?? found
-  const first = steps === found ? 'first found' : `first found in ${withCommas(found)}`
-  return `violated in ${count(steps, 'step')} (${first}, not shortest)`
+  const isShortest = report?.order === 'breadth-first' && (trace === undefined || trace.minimality === 'shortest')
+  return `violated in ${count(trace?.steps.length ?? length!, 'step')}${isShortest ? ' (the shortest)' : ''}${threw}`
 }
 
 /** Example: `4 steps, of which the last 2 repeat forever`. */
@@ -164,29 +172,31 @@ const DEPTH_FIRST_END_TEXTS: Partial<typeof SEARCH_END_TEXTS> = {
   running: (report) => `interrupted, depth first; ${count(report.judged, 'state')} judged`,
 }
 
-/** Example: `16,668 states · 32,971 counting repeats · depth 21 · every reachable state · 0.3 s`. */
-function searchText(outcome: ExhaustOutcome, { dot, atMost }: Style): string {
-  const phrases = isVerbose() ? searchPhrases(outcome, atMost) : extentPhrases(outcome)
-  return (outcome.report ? [...phrases, `${outcome.seconds.toFixed(1)} s`] : phrases).join(` ${dot} `)
-}
+/** Example: `16,668 states · 32,971 counting repeats · depth 21 · every reachable state · no faults`. */
+const statisticsText = (outcome: ExhaustOutcome, { dot, atMost }: Style): string =>
+  searchPhrases(outcome, atMost).join(` ${dot} `)
 
 /** Describes the extent of the search. Omits timings, so the result is deterministic. */
 export function searchPhrases(outcome: ExhaustOutcome, atMost: string): string[] {
   const { report, target } = outcome
   const hasFaults = report !== undefined && modelKind(target.protocol).hasFaults
   return [
-    ...extentPhrases(outcome),
+    ...extentPhrases(outcome, true),
     ...(hasFaults ? [budgetsText(coveredBudgets(report.budgets, outcome), { atMost })] : []),
   ]
 }
 
-function extentPhrases({ report, interrupted, target }: ExhaustOutcome): string[] {
+function extentPhrases({ report, interrupted, target }: ExhaustOutcome, hasStatistics: boolean): string[] {
   if (!report) return [`no state was judged: ${interrupted ?? 'an assertion failed in init'}`]
   if (report.order === 'symbolic') return symbolicPhrases(report)
   return [
     `${count(report.distinct, 'state')}${(report.reductions.symmetry?.permutations ?? 1) > 1 ? ' up to symmetry' : ''}`,
-    `${withCommas(report.generated)} counting repeats`,
-    `${report.order === 'depth-first' ? 'longest path' : 'depth'} ${report.statesPerDepth.length}`,
+    ...(hasStatistics
+      ? [
+          `${withCommas(report.generated)} counting repeats`,
+          `${report.order === 'depth-first' ? 'longest path' : 'depth'} ${report.statesPerDepth.length}`,
+        ]
+      : []),
     ((report.order === 'depth-first' ? DEPTH_FIRST_END_TEXTS[report.end] : undefined) ?? SEARCH_END_TEXTS[report.end])(
       report,
     ) +

@@ -62,5 +62,5 @@ export const inheritedNote = ({ inherited }: Pick<PropertyVerdict, 'inherited'>)
 export function missingViolationText(property: PropertyVerdict, { target }: { readonly target: Target }): string {
   if (property.verdict !== 'valid') return ''
   const because = expectedViolationReason(target, property)
-  return because === undefined ? inheritedNote(property) : `, but the suite expects a violation: ${because}`
+  return because === undefined ? inheritedNote(property) : `, but a violation was expected: ${because}`
 }

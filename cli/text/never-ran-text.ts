@@ -6,6 +6,7 @@ import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
 import type { Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
+import { LABEL_COLUMNS } from './extent-text.js'
 import type { Style } from './style.js'
 import { wrapWords } from './wrap.js'
 
@@ -58,7 +59,7 @@ function listLines(label: string, names: readonly string[], linesMax: number, st
   const linesOf = (shown: number): string[] => {
     const more = shown === names.length ? '' : ` and ${names.length - shown} more`
     const text = `Never ${label}: ${names.slice(0, shown).join(', ')}${more}`
-    return wrapWords(escapeInvisible(text), style.render.width - 2).map((line, i) => (i === 0 ? line : `  ${line}`))
+    return wrapWords(escapeInvisible(text), style.render.width - LABEL_COLUMNS)
   }
   let shown = isVerbose() ? names.length : Math.min(names.length, LINES_MAX * style.render.width)
   while (!isVerbose() && shown > 1 && linesOf(shown).length > linesMax) shown--

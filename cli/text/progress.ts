@@ -1,6 +1,6 @@
 /** The progress of `check`. */
 import type { RunProgress } from '../../runner/options/index.js'
-import { setActivityListener } from '../../runner/platform/activity/index.js'
+import { type PhaseProgress, setActivityListener } from '../../runner/platform/activity/index.js'
 import { withCommas } from '../../traces/render/index.js'
 import { printError } from '../print.js'
 import { ProgressLine } from './progress-line.js'
@@ -10,10 +10,14 @@ const TICK_MS = 1_000
 /** Findings, and activities on a terminal, are shown after this share of the log's interval. */
 const EARLY_SHARE = 1 / 3
 
+const phaseText = ({ name, done = 0, total }: PhaseProgress): string =>
+  total === undefined ? name : `${name} ${withCommas(done)}/${withCommas(total)}`
+
 export class Progress extends ProgressLine {
   #drawnAt = -Infinity
   readonly #begin = performance.now()
   #counts: RunProgress | undefined
+  #phase: PhaseProgress | undefined
   /** The findings that are neither printed nor in the report, with their times. */
   readonly #findings = new Set<{ readonly text: string; readonly at: number }>()
 
@@ -22,14 +26,16 @@ export class Progress extends ProgressLine {
     const now = performance.now()
     if (!this.isShown || now - this.#drawnAt < REDRAW_MS) return
     this.#drawnAt = now
-    const { done, total, runs = 0, steps: runSteps = 0, guidedSteps = 0, cells } = counts
+    const { done, total, runs = 0, steps: runSteps = 0, guidedSteps = 0 } = counts
+    const phase = this.#phase
     const steps = runSteps + guidedSteps
     const seconds = (now - this.#begin) / 1000
     this.draw([
       `${done}/${total} targets`,
-      cells === undefined ? `${withCommas(runs)} runs` : `${withCommas(cells)} cells`,
+      ...(phase === undefined
+        ? [`${withCommas(runs)} runs`]
+        : [phaseText(phase), `round ${phase.round} of ${phase.target}`]),
       `${withCommas(steps)} steps`,
-      `${withCommas(Math.round(steps / seconds))} steps/s`,
       `${Math.round(process.memoryUsage().rss / 2 ** 20)} MB`,
       `${seconds.toFixed(0)} s`,
     ])
@@ -40,6 +46,11 @@ export class Progress extends ProgressLine {
     if (this.logIntervalMs === Infinity) return work().finally(() => this.clear())
     const timer = setInterval(() => this.#tick(), Math.min(TICK_MS, this.logIntervalMs)).unref()
     setActivityListener({
+      onPhase: (phase) => {
+        if (phase.name !== this.#phase?.name) this.#drawnAt = -Infinity
+        this.#phase = phase
+        if (this.#counts !== undefined) this.show(this.#counts)
+      },
       onBlockingWork: (description) => this.#showActivity(description),
       onFinding: (text) => {
         const finding = { text, at: performance.now() }

@@ -1,7 +1,7 @@
-/** States in one sentence how wide a pass is: its nodes, clients, faults and bounds. */
+/** States how wide a pass is: its nodes, clients, faults and bounds. */
 import { BUDGETS, type Budgets, catchModelError, modelKind } from '../../kernel/index.js'
 import { buildCluster, isBound } from '../../kernel/system/index.js'
-import { limitsText, listText } from '../../runner/check/wording/index.js'
+import { limitsText } from '../../runner/check/wording/index.js'
 import type { Target } from '../../runner/loading/index.js'
 import { count } from '../../traces/render/index.js'
 
@@ -16,7 +16,7 @@ const NAMED_ROLES_MAX = 3
 
 /** For configurations of one protocol, gives the largest value of each number, and says if they never occur together.
  * A machine has no such scope: its faults are actions. */
-export function scopeSentence(settings: readonly CoveredSetting[], subject = ''): string | undefined {
+export function scopeSentence(settings: readonly CoveredSetting[]): string | undefined {
   const known = settings.flatMap(({ target: { protocol, config, workload }, budgets }) => {
     if (budgets === undefined || !modelKind(protocol).hasFaults) return []
     const cluster = catchModelError(() => buildCluster(protocol, { config, ...(workload && { workload }) }))
@@ -47,8 +47,8 @@ export function scopeSentence(settings: readonly CoveredSetting[], subject = '')
   const clients = largest(({ cluster }) => cluster.clients.length)
   const limits = Object.fromEntries(BUDGETS.map((name) => [name, largest(({ budgets }) => budgets[name])])) as Budgets
   const hasFaults = BUDGETS.some((name) => !isBound(name) && limits[name] > 0)
-  const events = [...(hasFaults ? [] : ['no faults']), limitsText(limits)].filter((text) => text !== '').join(' and ')
-  const parties = listText([...nodes, ...(clients === 0 ? [] : [count(clients, 'client')])])
+  const events = [...(hasFaults ? [] : ['no faults']), limitsText(limits)].filter((text) => text !== '').join(', ')
+  const parties = [...nodes, ...(clients === 0 ? [] : [count(clients, 'client')])].join(', ')
   const caveat = narrower.size === known.length ? ', but no configuration combines all of these' : ''
-  return `Each run${subject} had ${known.length > 1 ? 'up to ' : ''}${parties}, with ${events}${caveat}.`
+  return `${narrower.size > 0 ? 'up to ' : ''}${parties}; ${events}${caveat}`
 }

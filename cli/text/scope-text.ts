@@ -1,115 +1,170 @@
-/** The lines of a report that say what was checked, what was not, and which command checks that. */
+/** Collects what a check covered, what it left out, and the commands that cover more. */
 
+import type { LivenessCut } from '../../explore/exhaust/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
+import { isLiveness } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import type { WithUnreached } from '../../runner/causes/index.js'
 import {
+  BAIL,
   type CheckContext,
-  type CheckedProperty,
+  checkAssumptions,
   isCutByViolation,
   isSkippedByBail,
-  isUnstarted,
   type TargetOutcome,
 } from '../../runner/check/index.js'
 import {
-  commandForTarget,
+  assumptionPhrases,
   constraintQualifier,
   coveredBudgets,
   findUnchecked,
-  furtherLivenessSearch,
-  furtherProof,
-  listText,
+  livenessGaps,
+  obsoleteHint,
   proofRelianceText,
+  provedScopesText,
   type Unchecked,
   unprovedPasses,
 } from '../../runner/check/wording/index.js'
-import { applicableFaults, type Target } from '../../runner/loading/index.js'
-import { SEED_DEFAULT } from '../../runner/options/index.js'
+import { configName } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
 import { count, escapeInvisible } from '../../traces/render/index.js'
 import { coverageLines } from './coverage-text.js'
+import type { Extent } from './extent-text.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
 import { neverRanLine, neverRanLines } from './never-ran-text.js'
+import { nextSteps } from './next-commands.js'
 import { scopeSentence } from './scope-sentence.js'
 import type { Style } from './style.js'
-import { wrapped } from './wrap.js'
 
-/** The effort and the limits of a target. They qualify its verdicts, so `--quiet` keeps them. */
-export function targetEffortLines(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
-  if (isUnstarted(outcome)) return []
-  const cutOff = outcome.coverage?.ends.depth ?? 0
-  const sentences = [
-    ...effortSentence(outcome, context),
-    ...scopeOf([outcome]),
+type ReportContext = CheckContext & FaultTrials & WithUnreached
+
+/**
+ * The extent of a target that is reported property by property. Its effort and limits qualify its verdicts, so they are always
+ * stated. Without `advises`, as below a counterexample, where the next step is to fix it, other settings and commands are not.
+ */
+export function targetExtent(outcome: TargetOutcome, context: ReportContext, style: Style, advises: boolean): Extent {
+  const isCovered = outcome.searched?.requested.isComplete && unprovedPasses(outcome).length === 0
+  const cutOff = isCovered ? 0 : (outcome.coverage?.ends.depth ?? 0)
+  const settings = advises ? uncheckedSettings([outcome], context) : []
+  const gaps = [
+    ...settings.map(({ what }) => what),
+    ...(advises ? unsearchedStates([outcome]) : []),
+    ...livenessGaps(livenessCutsOf(outcome)),
     ...(cutOff === 0
       ? []
-      : [`${count(cutOff, 'run')} reached the limit of ${count(context.depth, 'step')} (--depth).`]),
-    ...relianceSentence([outcome]),
-    ...cutByViolationSentence([outcome]),
+      : [`the ends of ${count(cutOff, 'run')} that reached the limit of ${count(context.depth, 'step')} (--depth)`]),
   ]
-  const lines = sentences.length === 0 ? [] : wrapped(escapeInvisible(sentences.join(' ')), style, 0)
-  return [...lines, ...finishingAdvice([outcome])]
+  const neverRan = isVerbose()
+    ? neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style)
+    : neverRanLines([outcome], context, style)
+  return {
+    scope: scopeOf([outcome]),
+    assumes: [assumesText([outcome])],
+    checked: [effortText(outcome, context), ...verifiedTexts([outcome]), ...provedScopeTexts([outcome])],
+    notChecked: [gaps.join('; '), ...(advises || isVerbose() ? neverRan : []), ...endingTexts([outcome])],
+    hints: advises ? [obsoleteHint(outcome) ?? ''] : [],
+    next:
+      advises && !isStopped(outcome)
+        ? nextSteps([outcome], settings, context, context.isByExpectation ? [outcome] : [])
+        : [],
+  }
 }
 
-/** Below a counterexample the next step is to fix it, so what was not checked is left out. */
-export function targetAdviceLines(
-  outcome: TargetOutcome,
-  context: CheckContext & WithUnreached,
+/** The statistics of `--verbose`, or else those of a guided search that is worth a mention. */
+export function targetDetailLines(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
+  if (isVerbose()) return coverageLines(outcome, context, style)
+  const isShown = isGuidedNotable(outcome) || (outcome.guided?.end === 'skipped' && context.guided?.isRequested)
+  const lines = isShown ? guidedLines(outcome, context) : []
+  return lines.map((line, i) => escapeInvisible(i === 0 ? `Guided search: ${line}` : `  ${line}`))
+}
+
+/** For the targets that got one line each: the configurations of files, or of the catalogue. */
+export function filesExtent(
+  outcomes: readonly TargetOutcome[],
+  context: ReportContext,
   style: Style,
-  isDrawn: boolean,
-): string[] {
-  if (isUnstarted(outcome)) return []
-  const { guided } = outcome
-  const isGuidedShown = isGuidedNotable(outcome) || (guided?.end === 'skipped' && context.guided?.isRequested)
-  const details = isVerbose()
-    ? [
-        ...coverageLines(outcome, context, style),
-        ...neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style),
-      ]
-    : [
-        ...(isGuidedShown
-          ? guidedLines(outcome, context).map((line, i) =>
-              escapeInvisible(i === 0 ? `Guided search: ${line}` : `  ${line}`),
-            )
-          : []),
-        ...(isDrawn ? [] : neverRanLines([outcome], context, style)),
-      ]
-  const unchecked = isDrawn ? [] : [...uncheckedSettings([outcome], context), ...unsearched([outcome], context)]
-  return [...details, ...uncheckedLines(unchecked)]
+  { isOverview, quiet }: { readonly isOverview: boolean; readonly quiet?: boolean | undefined },
+): Extent | undefined {
+  const configs = outcomes.filter(({ target }) => target.caughtBy === null)
+  if (configs.length === 0 || outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return undefined
+  const finished = configs.filter((each) => !isStopped(each)).length
+  const runs = configs.reduce((sum, each) => sum + each.runs, 0)
+  const effort = `${finished === configs.length ? '' : `${finished} of `}${count(configs.length, 'configuration')}${runs === 0 ? '' : `, ${count(runs, 'run')} in all`} (${settingsText(context)})`
+  const suites = [...new Set(configs.map(({ target }) => target.suite))]
+  const ofSuites = isOverview ? [] : suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
+  const forEachSuite = (textsOf: (own: readonly TargetOutcome[]) => readonly string[]): string[] =>
+    ofSuites.flatMap((own) =>
+      textsOf(own).map((text) => (suites.length === 1 || text === '' ? text : `${own[0]!.target.name}: ${text}`)),
+    )
+  const advises = !quiet && configs.every(({ asExpected }) => asExpected !== false)
+  const settingsOf = (own: readonly TargetOutcome[]): Unchecked[] => (advises ? uncheckedSettings(own, context) : [])
+  const gapsOf = (own: readonly TargetOutcome[]): string[] => [
+    [
+      ...settingsOf(own).map(({ what }) => what),
+      ...(advises ? unsearchedStates(own) : []),
+      ...limitedLiveness(own),
+    ].join('; '),
+  ]
+  return {
+    scope: forEachSuite(scopeOf),
+    assumes: forEachSuite((own) => [assumesText(own)]),
+    checked: [
+      isOverview ? `${effort}. Each got a short check: name a protocol for a full one.` : effort,
+      ...forEachSuite((own) => [...verifiedTexts(own), ...provedScopeTexts(own)]),
+    ],
+    notChecked: [
+      ...forEachSuite(gapsOf),
+      ...(advises ? ofSuites.flatMap((own) => neverRanLines(own, context, style, suites.length > 1)) : []),
+      ...endingTexts(configs, outcomes),
+    ],
+    hints: quiet ? [] : forEachSuite((own) => own.flatMap((each) => obsoleteHint(each) ?? []).slice(0, 1)),
+    next:
+      advises && finished === configs.length
+        ? nextSteps(ofSuites.flat(), ofSuites.flatMap(settingsOf), context, outcomes)
+        : [],
+  }
 }
 
 const isStopped = ({ interrupted, isCutShort, properties }: TargetOutcome): boolean =>
   isCutShort === true ||
-  (interrupted !== undefined && !properties.some(isSkippedByBail)) ||
+  (interrupted !== undefined && interrupted !== BAIL.reason && !properties.some(isSkippedByBail)) ||
   properties.some(({ cause }) => cause === 'interrupted')
 
-const finishingAdvice = (outcomes: readonly TargetOutcome[]): string[] =>
-  outcomes.some(
-    (each) =>
-      isStopped(each) && !each.lacksTool && each.error === undefined && !each.ledger.hasWitness(ASSERTIONS_HOLD),
-  )
-    ? ['The check was stopped early. Run it again and let it finish, with a higher limit if one stopped it.']
-    : []
+/** `all` includes the planted bugs. */
+function endingTexts(configs: readonly TargetOutcome[], all = configs): string[] {
+  const mayFinish = (each: TargetOutcome): boolean =>
+    isStopped(each) && !each.lacksTool && each.error === undefined && !each.ledger.hasWitness(ASSERTIONS_HOLD)
+  return [
+    configs.some(isCutByViolation)
+      ? 'A violation ended the search for the other properties; --property checks one alone.'
+      : '',
+    all.some(mayFinish) ? 'The check was stopped early. Let it finish, with a higher limit if one stopped it.' : '',
+  ]
+}
 
-function effortSentence(outcome: TargetOutcome, context: CheckContext): string[] {
-  const { runs, lateRuns, searched, guided, target } = outcome
+function effortText(outcome: TargetOutcome, context: CheckContext): string {
+  const { runs, lateRuns, searched, guided, target, properties, ledger } = outcome
   const unjudged = target.caughtBy === null ? unprovedPasses(outcome).length : 0
   const except = unjudged === 0 ? '' : ` (except for ${count(unjudged, 'property')})`
   const search = searched?.requested
+  const liveness = properties.filter(isLiveness).map(({ name }) => ledger.about(name))
   const states = search?.isComplete
     ? `${search.states === 1 ? 'the only reachable state' : `all ${count(search.states, 'reachable state')}`}${constraintQualifier(target)}${except}`
-    : search && `every state within ${count(search.steps, 'step')}`
+    : search
+      ? `all states within ${count(search.steps, 'step')}`
+      : liveness.some((facts) => facts.searched?.end === 'complete') && 'all reachable states, for liveness'
+  const continued = runs > 0 ? 0 : Math.max(0, ...liveness.map(({ sampled }) => sampled?.runs ?? 0))
   const seeded = [
-    ...(runs === 0 ? [] : [count(runs, 'random run')]),
+    ...(runs === 0 ? [] : [count(runs, 'run')]),
+    ...(continued === 0 ? [] : [`${count(continued, 'run')} continued fairly`]),
     ...(lateRuns === 0 ? [] : [`${count(lateRuns, 'run')} with late messages`]),
     ...(guided?.steps ? [count(guided.steps, 'guided step')] : []),
   ]
-  const parts = [
+  return [
     ...seeded.map((text, i) => (i === 0 ? `${text} (${settingsText(context)})` : text)),
-    ...(states === undefined ? [] : [states]),
-  ]
-  return parts.length === 0 ? [] : [`Checked ${listText(parts)}.`]
+    ...(states ? [states] : []),
+  ].join(', ')
 }
 
 const settingsText = ({ seed, scheduler, depth }: CheckContext): string =>
@@ -119,67 +174,46 @@ const settingsText = ({ seed, scheduler, depth }: CheckContext): string =>
     ...(isVerbose() || depth !== DEPTH_DEFAULT ? [`depth ${depth}`] : []),
   ].join(', ')
 
-function scopeOf(outcomes: readonly TargetOutcome[], subject?: string): string[] {
+function scopeOf(outcomes: readonly TargetOutcome[]): string[] {
   const settings = outcomes.map((each) => ({ target: each.target, budgets: coveredBudgets(each.budgets, each) }))
-  return [scopeSentence(settings, subject) ?? []].flat()
+  return [scopeSentence(settings) ?? '']
 }
 
-const cutByViolationSentence = (outcomes: readonly TargetOutcome[]): string[] =>
-  outcomes.some(isCutByViolation)
-    ? ['A violation ended the search for the other properties; --property searches for one alone.']
-    : []
+export const assumesText = (outcomes: readonly TargetOutcome[]): string =>
+  assumptionPhrases(outcomes.map(checkAssumptions)).join('; ')
 
-function relianceSentence(outcomes: readonly TargetOutcome[]): string[] {
+function verifiedTexts(outcomes: readonly TargetOutcome[]): string[] {
   const reliance = proofRelianceText(outcomes)
   return reliance === undefined ? [] : [`Proved ${reliance}.`]
 }
 
-/** For the targets that got one line each: the configurations of files, or of the catalogue. */
-export function filesScopeLines(
-  outcomes: readonly TargetOutcome[],
-  context: CheckContext,
-  style: Style,
-  { isOverview, quiet }: { readonly isOverview: boolean; readonly quiet?: boolean | undefined },
-): string[] {
-  const configs = outcomes.filter(({ target }) => target.caughtBy === null)
-  const hasFailed = configs.some(({ asExpected }) => asExpected === false)
-  if (configs.length === 0 || outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return []
-  const finished = configs.filter((each) => !isStopped(each)).length
-  const part = finished === configs.length ? 'Checked' : `Finished ${finished} of`
-  const suites = [...new Set(configs.map(({ target }) => target.suite))]
-  const ofSuites = isOverview ? [] : suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
-  const sentences = [
-    `${part} ${count(configs.length, 'configuration')} (${settingsText(context)}).`,
-    ...ofSuites.flatMap((own) => scopeOf(own, suites.length === 1 ? '' : ` of ${own[0]!.target.name}`)),
-    ...(isOverview
-      ? ['Each got a short check: name a protocol for a full one.']
-      : relianceSentence(configs.filter(({ asExpected }) => asExpected !== false))),
-    ...cutByViolationSentence(configs),
-  ]
-  const bySuite = hasFailed || quiet ? [] : ofSuites
-  const unchecked = [
-    ...bySuite.flatMap((own) => uncheckedSettings(own, context)),
-    ...unsearched(bySuite.flat(), context),
-  ]
-  return [
-    ...wrapped(escapeInvisible(sentences.join(' ')), style, 0),
-    ...bySuite.flatMap((own) => neverRanLines(own, context, style, bySuite.length > 1)),
-    ...uncheckedLines(unchecked),
-    ...wholeBudgetAdvice(bySuite.flat(), context),
-    ...finishingAdvice(outcomes),
-  ]
+export const provedScopeTexts = (outcomes: readonly TargetOutcome[]): string[] =>
+  outcomes.flatMap((outcome) => {
+    const text = provedScopesText(outcome, isVerbose())
+    return text === undefined ? [] : `${outcomes.length > 1 ? `${configName(outcome.target)}: ` : ''}Proved ${text}.`
+  })
+
+const livenessCutsOf = ({ properties, ledger }: TargetOutcome): LivenessCut[] =>
+  properties.flatMap(({ name, verdict, upTo }) =>
+    verdict === 'valid' && upTo !== undefined
+      ? (ledger.about(name).searched?.cut ?? { bounds: upTo, isWaiting: false })
+      : [],
+  )
+
+function limitedLiveness(outcomes: readonly TargetOutcome[]): string[] {
+  const limited = outcomes.filter((each) => livenessCutsOf(each).length > 0)
+  return limited.length === 0
+    ? []
+    : [`liveness beyond the limits of the search in ${count(limited.length, 'configuration')}`]
 }
 
-/** The configurations of a file share the default runs, so one that is not proved may deserve a check of its own. */
-function wholeBudgetAdvice(outcomes: readonly TargetOutcome[], context: CheckContext): string[] {
-  const wholeRuns = (target: Target): number =>
-    context.groups?.find(({ targets }) => targets.includes(target))?.shareOf?.(target, [target]).runs ?? 0
-  const short = outcomes.find((each) => unprovedPasses(each).length > 0 && each.runs < wholeRuns(each.target))
-  if (short === undefined || context.quick !== undefined || outcomes.some(isStopped)) return []
-  const { target } = short
-  const faults = applicableFaults(target, context.faults)
-  const command = commandForTarget('check', target, { config: target.config, faults })
-  return [`The configurations shared the runs. To give one ${count(wholeRuns(target), 'run')}: ${command}`]
+function unsearchedStates(outcomes: readonly TargetOutcome[]): string[] {
+  const open = outcomes.filter((each) => each.target.caughtBy === null && unprovedPasses(each).length > 0)
+  if (open.length === 0) return []
+  if (outcomes.length > 1) return [`all states of ${count(open.length, 'configuration')}`]
+  const search = open[0]!.searched?.requested
+  if (search?.isComplete) return [`all states for ${count(unprovedPasses(open[0]!).length, 'property')}`]
+  return [search === undefined ? 'all states' : 'deeper states']
 }
 
 export function uncheckedSettings(
@@ -191,51 +225,5 @@ export function uncheckedSettings(
   return findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
 }
 
-/** Of several configurations, the first stands for all. */
-function unsearched(outcomes: readonly TargetOutcome[], context: CheckContext): Unchecked[] {
-  // After a stop, the next step is to finish this check.
-  if (outcomes.some(isStopped)) return []
-  const entryOf = (commandOf: typeof furtherProof, whatOf: (first: TargetOutcome) => string): Unchecked[] => {
-    const open = outcomes.filter((outcome) => commandOf(outcome, context) !== undefined)
-    if (open.length === 0) return []
-    const where = outcomes.length === 1 ? '' : ` of ${count(open.length, 'configuration')}`
-    return [{ what: whatOf(open[0]!) + where, command: commandOf(open[0]!, context)!, isExample: open.length > 1 }]
-  }
-  const statesOf = (outcome: TargetOutcome): string => {
-    const search = outcome.searched?.requested
-    if (outcomes.length > 1 || search === undefined) return 'all states'
-    if (!search.isComplete) return `states beyond ${count(search.steps, 'step')}`
-    return `all states for ${count(unprovedPasses(outcome).length, 'property')}`
-  }
-  return [...entryOf(furtherProof, statesOf), ...entryOf(furtherLivenessSearch, () => 'liveness in all states')]
-}
-
-/** Commands are not wrapped, so that they can be pasted. */
-export const uncheckedLines = (unchecked: readonly Unchecked[]): string[] =>
-  unchecked.map((each) => [escapeInvisible(uncheckedLead(each)), each.command ?? []].flat().join(' '))
-
 export const uncheckedLead = ({ what, command, isExample }: Unchecked): string =>
   `Not checked: ${what}.${command === undefined ? '' : isExample ? ' Try one:' : ' Try:'}`
-
-export const isUndeclared = ({ target }: TargetOutcome, { verdict, expected, inherited }: CheckedProperty): boolean =>
-  target.caughtBy === null && verdict === 'invalid' && expected === null && inherited === undefined
-
-/** Names the command that draws one of the violations that do not count: one without an expectation, or else a known one. */
-export function knownViolationsLines(outcomes: readonly TargetOutcome[], { scheduler, seed }: CheckContext): string[] {
-  const undeclared = outcomes.find((each) => each.properties.some((property) => isUndeclared(each, property)))?.target
-  const known = outcomes.flatMap(({ target, properties }) =>
-    properties
-      .filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'refuted')
-      .map(({ kind }) => ({ kind, target })),
-  )
-  // Prefer a history violation of an unmodified protocol, which interests most users.
-  const preferred = known.find(({ kind, target }) => target.caughtBy === null && kind === 'history') ?? known[0]
-  const shown = undeclared ?? preferred?.target
-  if (shown === undefined || outcomes.some(({ asExpected }) => asExpected === false)) return []
-  const violation = undeclared === undefined ? 'known violation' : 'violation with no expectation'
-  const [what, setting] = shown.caughtBy === null ? [violation, { config: shown.config }] : ['planted bug', {}]
-  const how =
-    (seed === SEED_DEFAULT ? '' : ` --seed ${seed}`) +
-    (scheduler === schedulerDefault.name ? '' : ` --scheduler ${scheduler}`)
-  return [`To see a ${what}: ${commandForTarget('check', shown, setting)}${how}`]
-}

@@ -6,14 +6,14 @@ import { levelsAmong, strongestHolding } from '../../properties/oracles/lattices
 import {
   type CheckContext,
   type CheckedProperty,
-  holdsInAllStates,
   isCaught,
   isCutByBail,
+  isPassProved,
   isSkippedByBail,
   isUnstarted,
   type TargetOutcome,
 } from '../../runner/check/index.js'
-import { constraintQualifier, passText } from '../../runner/check/wording/index.js'
+import { passText } from '../../runner/check/wording/index.js'
 import { configName, expectedViolationReason } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
@@ -24,7 +24,7 @@ import { runSourceText, savedLines, thrownText } from './check-text.js'
 import { replayHint, unexpectedRuns } from './counterexample-text.js'
 import { inheritedNote, missingViolationText, strongestText } from './expectations.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
-import { isUndeclared } from './scope-text.js'
+import { isUndeclared } from './next-commands.js'
 import type { Style } from './style.js'
 
 interface Row {
@@ -40,8 +40,8 @@ export type Section = readonly Row[]
 const LABEL_WIDTH_MAX = 34
 /** Violated properties that one configuration lists without `--verbose`. */
 const VIOLATIONS_MAX = 3
-/** Above this number of rows, proved configurations are collapsed into one line to keep the report on one screen. */
-const ROWS_MAX = 40
+/** Above this number of rows, the configurations with equal passes share one line. */
+const ROWS_MAX = 12
 
 export const isPlanted = ({ outcome }: Row): boolean => outcome.target.caughtBy !== null
 
@@ -51,12 +51,22 @@ export const isCut = ({ outcome }: Row): boolean => isCutByBail(outcome)
 const isMissed = ({ outcome }: Row): boolean =>
   !isCaught(outcome) && (outcome.interrupted === undefined || outcome.lacksTool === true || outcome.error !== undefined)
 
-const isPlainProof = (row: Row): boolean =>
-  row.status === 'passed' &&
-  !isPlanted(row) &&
-  row.outcome.properties.every((each) => each.verdict === 'valid' && !isKnown(each)) &&
-  areAllPassesProved(row.outcome) &&
-  constraintQualifier(row.outcome.target) === ''
+/** The words that a configuration shares with others, if it needs no line of its own. */
+function foldedText(row: Row): string | undefined {
+  const { outcome } = row
+  if (
+    row.status !== 'passed' ||
+    isPlanted(row) ||
+    outcome.properties.some((each) => each.verdict !== 'valid' || isKnown(each))
+  )
+    return undefined
+  if (areAllPassesProved(outcome)) return 'proved'
+  return passesOf(outcome).some((each) => isPassProved(outcome, each))
+    ? 'passed, with some properties proved'
+    : 'passed'
+}
+
+const STATUS_ORDER: readonly Status[] = ['failed', 'error', 'undecided', 'passed']
 
 export function sectionLines(
   section: Section,
@@ -74,7 +84,13 @@ export function sectionLines(
     ...savedLines(row.outcome),
   ]
   const isLong = shown.length > ROWS_MAX && !isVerbose()
-  const proved = isLong ? shown.filter((row) => isPlainProof(row) && linesOf(row).length === 1) : []
+  const hasNotes = (row: Row): boolean => linesOf(row).length > configLines(row, width, style).length
+  const folded = isLong ? shown.filter((row) => foldedText(row) !== undefined && !hasNotes(row)) : []
+  const foldedLines = [...new Set(folded.map(foldedText))].map((text) => {
+    const alike = count(folded.filter((row) => foldedText(row) === text).length, 'configuration')
+    return `  ${style.mark('valid')} ${alike} ${text} (--verbose lists them)`
+  })
+  const listed = STATUS_ORDER.flatMap((status) => shown.filter((row) => row.status === status && !folded.includes(row)))
   const bugs = section.filter(isPlanted)
   const caught = bugs.filter(({ outcome }) => isCaught(outcome)).length
   const hasOpen = bugs.some((row) => !isCut(row) && !isCaught(row.outcome))
@@ -82,10 +98,8 @@ export function sectionLines(
   const cut = section.filter(isCut)
   return [
     style.colors.bold(protocolName(protocol)) + (isVerbose() && source ? style.colors.dim(`   ${source}`) : ''),
-    ...shown.filter((row) => !proved.includes(row)).flatMap(linesOf),
-    ...(proved.length === 0
-      ? []
-      : [`  ${style.mark('valid')} ${count(proved.length, 'configuration')} proved (--verbose lists them)`]),
+    ...listed.flatMap(linesOf),
+    ...foldedLines,
     ...(caught === 0 && !hasOpen
       ? []
       : [
@@ -187,7 +201,7 @@ const isKnown = ({ expected }: CheckedProperty): boolean => expected === 'refute
 function violationText(outcome: TargetOutcome, property: CheckedProperty): string {
   const because = expectedViolationReason(outcome.target, property)
   const label = isKnown(property)
-    ? 'known violation'
+    ? 'violated, expected'
     : isUndeclared(outcome, property)
       ? 'violated, with no expectation'
       : 'violated'
@@ -208,23 +222,18 @@ function unknownTexts({ properties, runs }: TargetOutcome): string[] {
 const passesOf = ({ properties }: TargetOutcome): CheckedProperty[] =>
   properties.filter((each) => each.verdict === 'valid' && each.kind !== 'sometimes' && !isKnown(each))
 
-const isProved = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
-  isLiveness(property) ? property.upTo === undefined : holdsInAllStates(outcome, property)
-
 /** Whether there are passes, and a search has proved each of them. */
 export const areAllPassesProved = (outcome: TargetOutcome): boolean =>
-  passesOf(outcome).length > 0 && passesOf(outcome).every((each) => isProved(outcome, each))
+  passesOf(outcome).length > 0 && passesOf(outcome).every((each) => isPassProved(outcome, each))
 
-/** Example: `['12 properties proved', '1 passed within bounds']`. */
+/** Example: `['12 properties proved', '1 passed']`. */
 function passedTexts(outcome: TargetOutcome): string[] {
   const passes = passesOf(outcome)
-  const unproved = passes.filter((each) => !isProved(outcome, each))
-  const bounded = unproved.filter(isLiveness).length
+  const unproved = passes.filter((each) => !isPassProved(outcome, each))
   const reached = outcome.properties.filter(({ kind, verdict }) => kind === 'sometimes' && verdict === 'valid').length
   const counts: [number, string][] = [
-    [passes.length - unproved.length, `proved${constraintQualifier(outcome.target)}`],
-    [unproved.length - bounded, `passed ${count(outcome.runs, 'run')}`],
-    [bounded, 'passed within bounds'],
+    [passes.length - unproved.length, 'proved'],
+    [unproved.length, unproved.every(isLiveness) ? 'passed' : `passed (${count(outcome.runs, 'run')})`],
     [passes.length === 0 ? reached : 0, 'reached'],
   ]
   const parts = counts.filter(([n]) => n > 0).map(([n, text], i) => `${i === 0 ? count(n, 'property') : n} ${text}`)
@@ -237,7 +246,7 @@ function knownTexts({ properties }: TargetOutcome, known: readonly CheckedProper
   const areLevelsAsExpected = levels.every((each) => each.verdict === (isKnown(each) ? 'invalid' : 'valid'))
   const strongest = areLevelsAsExpected ? strongestHolding(properties) : undefined
   return [
-    ...(known.length === 0 ? [] : [count(known.length, 'known violation')]),
+    ...(known.length === 0 ? [] : [`${known.length} violated, expected`]),
     ...(strongest === undefined ? [] : [strongestText(strongest)]),
   ]
 }

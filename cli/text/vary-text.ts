@@ -11,9 +11,9 @@ import {
 import type { OutputFlags } from '../../runner/options/index.js'
 import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
 import { beyondBoundsSection } from './beyond-bounds-text.js'
-import { type PropertyColumns, propertyColumns, propertyRow } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
 import type { Style } from './style.js'
+import { type PropertyColumns, propertyColumns, propertyRow } from './verdict-rows.js'
 
 const TITLE_WIDTH_MAX = 60
 

@@ -18,7 +18,7 @@ export interface Restriction {
 }
 
 /** Each kind of fault, with the budgets of its recoveries and variations. */
-const FAULT_GROUPS: readonly (readonly BudgetName[])[] = [
+export const FAULT_GROUPS: readonly (readonly BudgetName[])[] = [
   ['crash', 'restart', 'unsynced', 'wipe'],
   ['duplication'],
   ['pause', 'resume'],

@@ -40,6 +40,8 @@ export interface RequestedSearch
   readonly holding: readonly string[]
   /** The handlers, or the actions of a machine, that never ran. */
   readonly handlersNever: readonly string[]
+  /** Set if the breadth-first search hit its limit while its levels were still growing fast. */
+  readonly isGrowing?: true
 }
 
 export interface RestrictedSearch extends SearchExtent {
@@ -75,6 +77,9 @@ const RESTRICTION_STATES_MIN = 200_000
 const CERTAIN_PROOF_FACTOR = 10
 /** In a larger cluster, comparing the permutations of each state costs more than it saves. */
 const SYMMETRIC_NODES_MAX = 6
+
+/** A search whose levels grow by less than this factor is near its widest one, and so is likely to end. */
+const SLOW_GROWTH = 1.25
 
 /** Returns `undefined` if the budget is too small, or if the suite exempts every property from search. */
 export function searchBounded(
@@ -181,6 +186,7 @@ class Searcher {
           verdict === 'valid' && length === undefined && !probedStates ? [name] : [],
         ),
         handlersNever: report.never.handlersNever,
+        ...(report.end === 'states' && isGrowingFast(report) && { isGrowing: true }),
       }
     } finally {
       search.release()
@@ -258,6 +264,12 @@ class Searcher {
     const origin = { seed: null, run: null, steps: run.length }
     return shrunkTrace(run, property, this.#judge, { origin, modelFile, proofStates, shouldStop })
   }
+}
+
+/** The last level is left out, because the limit cut it. */
+function isGrowingFast({ statesPerDepth }: SearchReport): boolean {
+  const [earlier = 0, later = 1] = [statesPerDepth.at(-4), statesPerDepth.at(-2)]
+  return later > earlier * SLOW_GROWTH ** 2
 }
 
 const extentOf = (report: SearchReport): SearchExtent => ({

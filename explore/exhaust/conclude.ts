@@ -10,6 +10,13 @@ import { undecidedWaitOf } from '../undecided-wait.js'
 import { type UnknownCause, type UnknownVerdict, unknownVerdict } from '../unknown-cause.js'
 import type { SearchReport } from './model-checker.js'
 
+/** The limits of a liveness pass. */
+export interface LivenessCut {
+  readonly bounds: string
+  /** Whether they cut short a run that was still waiting for the goal. */
+  readonly isWaiting: boolean
+}
+
 export interface ExhaustVerdict extends Omit<PropertyVerdict, 'run'> {
   /** Length of the run to the deciding state: a violation, or the witness of a `sometimes`. */
   readonly length?: number
@@ -109,6 +116,11 @@ function livenessVerdict<T extends object>(
   return vacuous === undefined
     ? { ...common, verdict: 'valid' as const, upTo }
     : unknown('vacuous', `${vacuous} (${kind === 'eventuallyAlways' ? `up to ${bounds}` : upTo})`)
+}
+
+export function livenessCutOf(property: string, report: SearchReport): LivenessCut | undefined {
+  const { cutBy, cut } = report.findings.find((each) => each.property === property) ?? {}
+  return cutBy && { bounds: describeBounds(report, cutBy), isWaiting: cut !== undefined }
 }
 
 /** Lists the limits that cut behaviours short: those of the search, and those that keep the protocol finite. */

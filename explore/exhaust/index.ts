@@ -11,6 +11,8 @@ export {
   describeLimitHit,
   type ExhaustVerdict,
   exhaustVerdictOf,
+  type LivenessCut,
+  livenessCutOf,
   nameEndingViolation,
 } from './conclude.js'
 export { recordedCountsOf, reductionsFor } from './declared.js'

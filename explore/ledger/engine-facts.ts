@@ -4,7 +4,7 @@ import { PROTOCOL_KIND } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Activity } from '../coverage/activity.js'
-import { exhaustVerdictOf } from '../exhaust/conclude.js'
+import { exhaustVerdictOf, livenessCutOf } from '../exhaust/conclude.js'
 import type { SearchReport } from '../exhaust/model-checker.js'
 import type { GuidedRequest, GuidedResult } from '../guided/index.js'
 import { noProgressVerdict } from '../progress/index.js'
@@ -101,7 +101,13 @@ export function factsOfSearch(
   // Without a run, only an unreachable `sometimes` is invalid.
   const gap = verdict === 'valid' ? undefined : { cause: result.cause ?? 'limit', reason: reason! }
   return [
-    { ...searched, gap, upTo, isPartlyProbed: result.probedStates !== undefined },
+    {
+      ...searched,
+      gap,
+      upTo,
+      cut: report && livenessCutOf(name, report),
+      isPartlyProbed: result.probedStates !== undefined,
+    },
     ...(finding?.isStalled
       ? [{ type: 'stall', property: name, source: 'search', origin: {}, gap: gap!, trace } as const]
       : []),

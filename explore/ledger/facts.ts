@@ -1,5 +1,6 @@
 /** What a phase can learn about a property. All facts except an error are plain data, so they can cross threads and machines. */
 import type { Trace } from '../../traces/index.js'
+import type { LivenessCut } from '../exhaust/conclude.js'
 import type { SearchReport } from '../exhaust/model-checker.js'
 import type { GuidedFinding, GuidedStrategyName } from '../guided/index.js'
 import type { UnknownVerdict } from '../unknown-cause.js'
@@ -76,6 +77,7 @@ export interface SearchedFact {
   /** Whether progress was checked from only some of the states. */
   readonly isPartlyProbed?: boolean
   readonly upTo?: string | undefined
+  readonly cut?: LivenessCut | undefined
   readonly view?: string | undefined
 }
 

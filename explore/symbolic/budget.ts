@@ -6,6 +6,8 @@ export interface SymbolicBudget {
   readonly work: number
   /** Number of vertices by which the diagrams may exceed the states that they hold. */
   readonly excessVertices: number
+  /** Receives the cost so far, for searches that share a budget. */
+  readonly onWork?: (spent: number) => void
 }
 
 export interface SymbolicEffort {
@@ -23,10 +25,11 @@ const CONTEXT_WORK = 100
 
 /** Returns the reason to give up, if there is one. */
 export function exceededBudget(
-  { work, excessVertices }: SymbolicBudget,
+  { work, excessVertices, onWork }: SymbolicBudget,
   { polls, handlerCalls, contexts, states, vertices }: SymbolicEffort,
 ): string | undefined {
-  if (vertices > states + excessVertices) return 'the decision diagrams do not compress the states'
   const spent = polls * WORK_PER_POLL + handlerCalls * HANDLER_CALL_WORK + contexts * CONTEXT_WORK
+  onWork?.(spent)
+  if (vertices > states + excessVertices) return 'the decision diagrams do not compress the states'
   return spent > work ? 'the budget of the symbolic search is spent' : undefined
 }

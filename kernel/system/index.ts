@@ -7,7 +7,7 @@ export * as clientWord from './client-word.js'
 export { isPending, workloadPosition } from './client-word.js'
 export { buildCluster, type Cluster, type WorkloadJson } from './cluster.js'
 export { losingNodeOf, mayLoseInCrash } from './crash-losses.js'
-export { isDeliverable, isEnabled, messageEvents, sendsNewMessage } from './enabled.js'
+export { isDeliverable, isEnabled, isIgnored, messageEvents, sendsNewMessage } from './enabled.js'
 export {
   type BudgetName,
   EVENT_TYPES,

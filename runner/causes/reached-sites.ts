@@ -14,6 +14,7 @@ export interface WithReached {
 const WATCHED: ReadonlySet<Job['type']> = new Set([
   'batch',
   'bounded',
+  'scopes',
   'guided',
   'lassos',
   'exhaust',

@@ -67,6 +67,7 @@ function scaled(plan: SamplingPlan, runs: number, forSearch: (budget: number) =>
       searchStates: forSearch(plan.searchStates),
       restrictionStates: forSearch(plan.restrictionStates),
       proofStates: forSearch(plan.proofStates),
+      scopeStates: 0,
     }),
     ...(guided?.isRequested === false && {
       guided: guidedSteps === 0 ? undefined : { ...guided, steps: guidedSteps },

@@ -13,8 +13,9 @@ import { Diagnostics } from '../../kernel/guards/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import { withoutExcusedThrow } from '../counterexamples/inherited.js'
-import { expected, type Target } from '../loading/targets.js'
+import { configName, expected, type Target } from '../loading/targets.js'
 import { type WireTarget, wireTarget } from '../loading/wire-target.js'
+import { reportPhase } from '../platform/activity/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { hasUnexpectedViolation } from './bail.js'
@@ -74,6 +75,8 @@ export class CheckState implements PhaseContext {
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round
+  /** The number of rounds that have begun. */
+  rounds = 0
   /** Whether the last round has ended. */
   isClosing = false
 
@@ -101,6 +104,16 @@ export class CheckState implements PhaseContext {
     return properties.map((property) =>
       withoutExcusedThrow(this.target, this.ledger.verdict(property, expected(this.target, property))),
     )
+  }
+
+  /** Reports the work that begins or goes on. */
+  announce(name: string, extent?: { readonly done: number; readonly total: number }): void {
+    reportPhase({
+      target: `${this.target.name} (${configName(this.target)})`,
+      name,
+      round: this.rounds,
+      ...extent,
+    })
   }
 
   addForcedOutcomes({ property, forcedOutcomes = [] }: ForcedOutcomes): void {

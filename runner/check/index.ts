@@ -1,15 +1,15 @@
 /** `check`: its plan, its phases and its result. */
 
-export { isCutByBail, isSkippedByBail, isUnstarted } from './bail.js'
+export { BAIL, isCutByBail, isSkippedByBail, isUnstarted } from './bail.js'
 export type { ViolationsSoFar } from './early-violations.js'
 export { checkJson } from './json.js'
 export { checkResult } from './library-result.js'
 export { CHECK_OPTIONS, type CheckFlags, SAMPLING_OPTIONS } from './options.js'
 export { type CheckPlan, checkPlan, isListedGroup } from './plan.js'
-export { holdsInAllStates, isCutByViolation } from './proof.js'
+export { holdsInAllStates, isCutByViolation, isPassProved } from './proof.js'
 export type { CheckContext } from './report-context.js'
 export type { CheckedProperty, CheckOutput } from './result.js'
 export { type CheckRun, runCheck } from './run.js'
-export { summariseCheck } from './summary.js'
+export { checkAssumptions, summariseCheck } from './summary.js'
 export { type BeyondBounds, isCaught, savedFailureFile, type TargetOutcome } from './target-outcome.js'
 export { violatingProperty, type Witnesses } from './witnesses.js'

@@ -11,10 +11,12 @@ import type { RunSummary } from '../summary/index.js'
 import { isCutByViolation, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
 import type { BeyondBoundsOutput, CheckOutput, CounterexampleOutput, TargetOutput } from './result.js'
+import { checkAssumptions } from './summary.js'
 import { type BeyondBounds, savedFailureFile, type TargetOutcome } from './target-outcome.js'
 import { beyondBoundsCommand } from './wording/beyond-bounds-text.js'
 import { guidedCommand } from './wording/commands.js'
 import { furtherLivenessSearch } from './wording/liveness-text.js'
+import { provedScopesOf, scopeCommand, scopeLimits } from './wording/scopes.js'
 import { furtherSearch } from './wording/searched-text.js'
 import { unexercisedJson } from './wording/unexercised.js'
 import { warningsJson } from './wording/warnings.js'
@@ -70,6 +72,13 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     // Random runs never cover everything.
     complete: false,
     proved: isTargetProved(outcome),
+    provedScopes: provedScopesOf(outcome).map((scope) => ({
+      ...scopeLimits(scope.budgets, outcome.budgets!),
+      states: scope.states,
+      properties: scope.properties,
+      ...commandJson(scopeCommand(scope, outcome, context.faults)),
+    })),
+    assumptions: checkAssumptions(outcome),
     ...(outcome.isCutShort && { stoppedEarly: true }),
     ...(isCutByViolation(outcome) && { endedByViolation: true }),
     // `steps` is a soft limit: no batch starts after it is reached.

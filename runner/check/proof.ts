@@ -15,6 +15,18 @@ export const isSafety = ({ kind }: Pick<PropertyVerdict, 'kind'>): boolean =>
 export const holdsInAllStates = ({ ledger }: TargetOutcome, property: PropertyVerdict): boolean =>
   property.verdict === 'valid' && isSafety(property) && ledger.holdsEverywhere(property.name)
 
+export const isPassProved = (outcome: TargetOutcome, property: TargetOutcome['properties'][number]): boolean =>
+  isLiveness(property) ? property.upTo === undefined : holdsInAllStates(outcome, property)
+
+/** What keeps a complete search from being a plain proof. */
+export function proofConditionOf(
+  target: Target,
+  declarations?: readonly ReductionDeclaration[],
+): 'constraint' | 'declarations' | undefined {
+  if (toModel(target.protocol).hasConstraint) return 'constraint'
+  return restsOnAssumption(target, declarations) ? 'declarations' : undefined
+}
+
 /** Whether a complete search has left nothing to find. It may leave a property open: a symbolic one does not judge every kind. */
 export function isSearchedOut(ledger: Ledger, { name, kind }: Pick<PropertyVerdict, 'name' | 'kind'>): boolean {
   const { searched } = ledger.about(name)

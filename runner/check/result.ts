@@ -10,6 +10,7 @@ import type { ModelWarning } from '../../kernel/guards/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { LassoLengths } from '../counterexamples/result.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
+import type { Assumption } from '../summary/assumptions.js'
 import type { GuidedOrigin, GuidedOutput } from './guided/result.js'
 import type { VariedOutput } from './vary/result.js'
 
@@ -52,6 +53,10 @@ export interface TargetOutput {
    * does so, not vacuously. False if there is no such property.
    */
   readonly proved: boolean
+  /** If the configuration was too large for a proof: the largest scopes with lower budgets that were proved. Otherwise empty. */
+  readonly provedScopes?: readonly ProvedScopeOutput[]
+  /** What the verdicts rest on, besides `bounds`. */
+  readonly assumptions?: readonly Assumption[]
   /** Present if a stop came before the searches had ended. A pass then rests on the runs, and on what was searched until then. */
   readonly stoppedEarly?: true
   /** Present if a violation ended the searches, so that the passes of the other properties rest on less work. */
@@ -172,4 +177,18 @@ export interface SavedFailure {
    */
   readonly status: 'fails' | 'mended' | 'kept' | 'expected' | 'undecided'
   readonly reason?: string
+}
+
+/** The cluster and workload of a configuration, with lower budgets. Its proof says nothing about runs with more faults. */
+export interface ProvedScopeOutput {
+  /** As the option `faults` takes them. */
+  readonly faults: Readonly<Record<string, number | null>>
+  /** As the option `bounds` takes them. */
+  readonly bounds: Readonly<Record<string, number | null>>
+  /** The reachable states, without obsolete messages. */
+  readonly states: number
+  /** The names of the properties that hold, not vacuously, in all of them. */
+  readonly properties: readonly string[]
+  /** Repeats the search. */
+  readonly command?: string
 }

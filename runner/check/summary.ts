@@ -1,9 +1,18 @@
 /** Summarises the outcomes of a check. */
-import { type RunSummary, summarise, type TargetResult } from '../summary/index.js'
+import {
+  type Assumption,
+  assumptionsOf,
+  type Evidence,
+  type RunSummary,
+  summarise,
+  type TargetResult,
+} from '../summary/index.js'
 import { isCutByBail } from './bail.js'
+import { isPassProved, proofConditionOf } from './proof.js'
 import { type CheckContext, countsTowardsVerdict } from './report-context.js'
 import type { TargetOutcome } from './target-outcome.js'
 import { beyondBoundsText } from './wording/beyond-bounds-text.js'
+import { provedScopesOf } from './wording/scopes.js'
 
 export function summariseCheck(
   outcomes: readonly TargetOutcome[],
@@ -14,10 +23,33 @@ export function summariseCheck(
     ...outcome,
     isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context),
     isCutByBail: isCutByBail(outcome),
+    evidence: evidenceOf(outcome),
     failsBeyondBounds: outcome.beyondBounds && [beyondBoundsText(outcome.beyondBounds)],
   }))
   return summariseIn(context, results)
 }
+
+function evidenceOf(outcome: TargetOutcome): Evidence {
+  const passes = outcome.properties.filter(({ kind, verdict }) => verdict === 'valid' && kind !== 'sometimes')
+  const search = outcome.searched?.requested
+  return {
+    passes: passes.length,
+    proofs: passes.filter((each) => isPassProved(outcome, each)).length,
+    states: search?.isComplete ? search.states : undefined,
+    condition: proofConditionOf(outcome.target, search?.declarations),
+    isSampled: outcome.runs > 0,
+    hasSmallerProof: provedScopesOf(outcome).length > 0,
+  }
+}
+
+export const checkAssumptions = (outcome: TargetOutcome): Assumption[] =>
+  assumptionsOf({
+    ...outcome,
+    hasMessages: [outcome.activity, outcome.livenessActivity, outcome.searched?.requested.activity].some(
+      (each) => each?.hasMessages,
+    ),
+    findings: outcome.forcedOutcomes ?? [],
+  })
 
 type SummaryContext = Pick<CheckContext, 'checkFiles' | 'isByExpectation' | 'quick'>
 

@@ -52,6 +52,7 @@ export class TargetCheck {
   async #runRound(state: CheckState): Promise<void> {
     const { round, work, ledger, target } = state
     const begin = performance.now()
+    state.rounds++
     await runPhases([...(round.isFirst ? this.phases.opening : []), ...this.phases.round], state)
     work.seconds += (performance.now() - begin) / 1000
 

@@ -1,7 +1,7 @@
 /** The outcome of checking one target: the work that was done, and the verdicts that follow from its ledger. */
 
 import { type Verdict, worst } from '../../checkers/index.js'
-import type { BoundedSearch } from '../../explore/bounded/index.js'
+import type { BoundedSearch, IdleDeliveries, ScopeProofs } from '../../explore/bounded/index.js'
 import type { Activity } from '../../explore/coverage/index.js'
 import type { LivenessFinding } from '../../explore/exhaust/liveness/index.js'
 import { asExpected, type CoverageReport, type PropertyVerdict } from '../../explore/index.js'
@@ -46,6 +46,8 @@ export interface TargetWork extends AdvisedOutcome {
   readonly memoHitRate: number
   /** The last safety search, if any. */
   readonly searched?: Omit<BoundedSearch, 'facts'>
+  /** Present if that search did not finish, and smaller scopes were tried. */
+  readonly scopes?: Omit<ScopeProofs, 'facts'> & { readonly idle: IdleDeliveries | undefined }
   /** Absent if guided search is disabled. */
   readonly guided?: GuidedOutput
   /** Liveness properties that a search with a higher state limit might still decide or refute. */

@@ -1,4 +1,6 @@
 /** `exhaust`: its plan, its search and its result. */
+
+export { isProvedBySearch, searchAssumptions } from './evidence.js'
 export { type ExhaustContext, exhaustJson, memoHitRate, symbolicSearchHint } from './json.js'
 export { EXHAUST_OPTIONS, type ExhaustFlags } from './options.js'
 export { compareWithRecord, derivationText, recordedLines } from './recorded-counts.js'

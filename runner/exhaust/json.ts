@@ -13,6 +13,7 @@ import { unexercisedJson } from '../check/wording/unexercised.js'
 import { warningsJson } from '../check/wording/warnings.js'
 import { adviceJson } from '../counterexamples/advice.js'
 import { configName } from '../loading/targets.js'
+import { searchAssumptions } from './evidence.js'
 import { compareWithRecord } from './recorded-counts.js'
 import type { ExhaustOutput, StateSpaceOutput } from './result.js'
 import type { ExhaustOutcome } from './search.js'
@@ -42,6 +43,7 @@ export function exhaustJson(outcome: ExhaustOutcome, { files, peakMemoryBytes }:
     ...(interrupted === undefined ? {} : { reason: interrupted }),
     ...(suggestion === undefined ? {} : { suggestion }),
     bounds: { ...limits, ...budgetsJson(report?.budgets) },
+    assumptions: searchAssumptions(outcome),
     distinct: report?.distinct ?? 0,
     generated: report?.generated ?? 0,
     // States on the longest shortest path: one more than its steps.

@@ -9,6 +9,7 @@ import type { SearchCounts } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { MachineTraceFile } from '../../traces/machine/index.js'
 import type { LassoLengths } from '../counterexamples/result.js'
+import type { Assumption } from '../summary/assumptions.js'
 
 /** The result of `exhaust`, and the output of `faultline exhaust --json`. */
 export interface ExhaustOutput extends Partial<StateSpaceOutput> {
@@ -41,6 +42,8 @@ export interface ExhaustOutput extends Partial<StateSpaceOutput> {
   /** Peak resident memory of the whole process. */
   readonly peakMemoryBytes: number
   readonly properties: readonly ExhaustedProperty[]
+  /** What the verdicts rest on, besides `bounds`. */
+  readonly assumptions?: readonly Assumption[]
   /** Faults, properties, operations and roles that were declared and never exercised. Absent if there are none. */
   readonly unexercised?: readonly Unexercised[]
   /** The definition of the configuration, if the suite declares it for exhaustive search. */

@@ -41,9 +41,10 @@ export function runProjectExhaust(
       searches.push({ target: plan.target, ...(result instanceof Error ? { error: result } : { run: result }) })
       observer.onSearch(searches.at(-1)!)
     }
-    const results = searches.map(
-      ({ target, run, error }) =>
-        run?.outcome ?? { target, verdict: 'unknown' as const, asExpected: null, properties: [], error },
+    const results = searches.map(({ target, run, error }) =>
+      run
+        ? { ...run.outcome, evidence: run.summary.evidence[0] }
+        : { target, verdict: 'unknown' as const, asExpected: null, properties: [], error },
     )
     return { searches, checkFiles, summary: summarise(results, 'verdict', checkFiles) }
   })

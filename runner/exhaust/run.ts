@@ -23,6 +23,7 @@ import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withinLimit } from '../workers/within-limit.js'
 import { exhaustWithAssertions } from './assertions.js'
+import { searchEvidence } from './evidence.js'
 import type { ExhaustContext } from './json.js'
 import type { ExhaustFlags } from './options.js'
 import { type SearchPlan, searchPlan } from './plan.js'
@@ -79,7 +80,11 @@ export function searchRunner(
     const unreached = (await lines?.unreached([outcome]))?.unreached.get(outcome.target)
     const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
     const context = { files, faults: flags.faults, peakMemoryBytes, failingFaults, unreached }
-    return { outcome, context, summary: summarise([outcome], 'verdict') }
+    return {
+      outcome,
+      context,
+      summary: summarise([{ ...outcome, evidence: searchEvidence(outcome, plan) }], 'verdict'),
+    }
   }
 }
 

@@ -69,6 +69,7 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
     runs,
     searchStates: states,
     restrictionStates: 0,
+    scopeStates: 0,
     livenessStates: { initial: states, max: states },
     guided: guidedSteps === 0 ? undefined : plan.guided && { ...plan.guided, steps: guidedSteps },
   })

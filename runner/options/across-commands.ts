@@ -50,6 +50,10 @@ export const TARGET_OPTIONS = inGroup('What to check', {
   property: option(text, 'check only this property'),
   /** Budgets that replace those of the protocol. */
   faults: option(optionTypes.faults, 'fault budgets to replace, such as {"crash":1,"loss":0}; null lifts a limit'),
+  /** Bounds that replace those of the protocol: `timeout` and `giveUp`. */
+  bounds: option(optionTypes.bounds, 'bounds to replace, such as {"timeout":1}; null lifts a limit', {
+    mergesInto: 'faults',
+  }),
   /** Look the target's name up in this file instead of the shipped catalogue. */
   modelFile: option(path, 'load protocols from this file instead of the built-in catalogue', { perShard: true }),
 })

@@ -23,6 +23,8 @@ interface OptionDetails<Default> {
   readonly isRequired?: boolean
   /** The name of an option that cannot be given with this one. */
   readonly conflicts?: string
+  /** The name of the option that receives its entries, so that planners see only that one. */
+  readonly mergesInto?: string
   /** Shards may differ in it. Otherwise they record it, `merge` compares it, and Spark forwards it. */
   readonly perShard?: boolean
   /** Why it cannot be combined with `--shard`. */
@@ -77,6 +79,17 @@ export const pickOptions = <Table extends OptionTable, Name extends keyof Table>
   table: Table,
   ...names: readonly Name[]
 ): Pick<Table, Name> => Object.fromEntries(names.map((name) => [name, table[name]])) as Pick<Table, Name>
+
+/** Applies `mergesInto`. */
+export function mergeOptions<Given extends object>(table: OptionTable, given: Given): Given {
+  const merged = { ...given } as Record<string, object | undefined>
+  for (const [name, { mergesInto }] of Object.entries(table)) {
+    if (mergesInto === undefined || merged[name] === undefined) continue
+    merged[mergesInto] = { ...merged[mergesInto], ...merged[name] }
+    delete merged[name]
+  }
+  return merged as Given
+}
 
 export const defaultOf = ({ default: given }: DeclaredOption): unknown =>
   typeof given === 'function' ? given() : given

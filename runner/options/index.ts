@@ -23,6 +23,7 @@ export {
   flagOnly,
   inGroup,
   libraryOnly,
+  mergeOptions,
   type OptionsOf,
   type OptionTable,
   option,

@@ -2,7 +2,15 @@
 import { inspect } from 'node:util'
 import { type InMemorySuite, withEnvironment } from '../platform/environment.js'
 import { UsageError, unknownName } from '../platform/errors.js'
-import { defaultOf, type FlagsOf, filterOptions, type GivenOf, libraryOnly, type OptionTable } from './declare.js'
+import {
+  defaultOf,
+  type FlagsOf,
+  filterOptions,
+  type GivenOf,
+  libraryOnly,
+  mergeOptions,
+  type OptionTable,
+} from './declare.js'
 import { accepting, type OptionParser, optionTypes } from './option-types.js'
 import type { CallOptions, RunProgress } from './types.js'
 
@@ -26,7 +34,7 @@ export function parseOptions<Table extends OptionTable>(caller: string, options:
 
 export function withDefaults<Table extends OptionTable>(table: Table, given: GivenOf<Table>): FlagsOf<Table> {
   const defaults = Object.entries(table).map(([name, each]) => [name, each.libraryDefault ?? defaultOf(each)])
-  return { ...Object.fromEntries(defaults.filter(([, value]) => value !== undefined)), ...given }
+  return { ...Object.fromEntries(defaults.filter(([, value]) => value !== undefined)), ...mergeOptions(table, given) }
 }
 
 const callback = libraryOnly(accepting('a function', (value) => typeof value === 'function'))

@@ -154,6 +154,22 @@ const faults: OptionType<Readonly<Record<string, number>>, FaultLimits> = {
   },
 }
 
+function toBounds(value: unknown): Readonly<Record<string, number>> | undefined {
+  const budgets = toBudgets(value)
+  return budgets && Object.keys(budgets).every((name) => name === 'timeout' || name === 'giveUp') ? budgets : undefined
+}
+
+const bounds: OptionType<Readonly<Record<string, number>>, Partial<Pick<FaultLimits, 'timeout' | 'giveUp'>>> = {
+  expected: 'bounds such as { timeout: 1, giveUp: 0 }',
+  parse: toBounds,
+  word: {
+    placeholder: 'json',
+    parse: (text) => toBounds(parseJsonOrText(text)),
+    error:
+      'Expected a JSON object with the bounds timeout or giveUp, such as {"timeout":1}; faults belong in --faults.',
+  },
+}
+
 /** One word of the command line, or several. */
 const words: OptionType<readonly string[], PathOrUrl | readonly PathOrUrl[]> = {
   ...listOf(pathAs('path')),
@@ -169,7 +185,7 @@ const shard: OptionType<Shard, never> = {
 }
 
 export const optionTypes = {
-  ...{ boolean, integer, oneOf, duration, memory, faults, words, shard, textAs, pathAs, jsonAs, listOf },
+  ...{ boolean, integer, oneOf, duration, memory, faults, bounds, words, shard, textAs, pathAs, jsonAs, listOf },
   text: textAs('name'),
   path: pathAs('path'),
   file: pathAs('file'),

@@ -1,6 +1,8 @@
 /** Puts a summary into words, which the terminal and the pages share. */
+
+import { isLiveness } from '../../properties/index.js'
 import { count } from '../../traces/render/index.js'
-import type { RunSummary, Status, TargetSummary } from './summary.js'
+import type { Evidence, RunSummary, Status, TargetSummary } from './summary.js'
 
 interface Headline {
   /** Starts with `Passed` if and only if the exit code is 0. */
@@ -22,7 +24,7 @@ export function summaryHeadline(summary: RunSummary): Headline {
     ...(fresh.length === 0 ? [] : [`Failed: ${violationsText(fresh, 'violated')}.`]),
     ...(known.length === 0
       ? []
-      : [`${fresh.length === 0 ? 'Failed' : 'Known, as the suite expects'}: ${violationsText(known, 'known')}.`]),
+      : [`${fresh.length === 0 ? 'Failed' : 'Expected'}: ${violationsText(known, 'known')}.`]),
     ...(errors.length === 0 ? [] : [`Stopped by an error: ${listed(errors)}.`]),
     ...(undecided.length === 0
       ? []
@@ -33,11 +35,16 @@ export function summaryHeadline(summary: RunSummary): Headline {
   const undeclared = summary.targets.filter((each) => each.undeclared.length > 0)
   const unjudged =
     undeclared.length === 0 ? [] : [`No expectation, so not counted: ${violationsText(undeclared, 'undeclared')}.`]
-  return { title, notes: [...notes, ...unjudged, ...beyond, ...(summary.isQuick ? [quickText(summary)] : [])] }
+  return {
+    title,
+    notes: [
+      ...notes,
+      ...unjudged,
+      ...beyond,
+      ...(summary.isQuick && summary.status !== 'passed' ? ['This was a quick check.'] : []),
+    ],
+  }
 }
-
-const quickText = ({ status }: RunSummary): string =>
-  `This was a quick check${status === 'passed' ? ', which finds only shallow bugs in a configuration that it does not prove' : ''}.`
 
 const targetsWith = (status: Status, { targets }: RunSummary): TargetSummary[] =>
   targets.filter((each) => each.status === status && each.isCounted && !each.isCutByBail)
@@ -63,16 +70,52 @@ function beyondBoundsTexts({ status, beyondBounds: [first, ...others] }: RunSumm
   return [`${lead} beyond the declared bounds: ${first}${more}.`]
 }
 
-function passedText({ knownViolations, caughtBugs, targets, beyondBounds }: RunSummary): string {
-  const found = [
-    ...(knownViolations === 0 ? [] : [count(knownViolations, 'known violation')]),
-    ...(caughtBugs === 0 ? [] : [count(caughtBugs, 'planted bug')]),
+/** Tells a proof from a sample, and from a search that hit its limit. */
+function passedText({ knownViolations, caughtBugs, targets, evidence, isQuick }: RunSummary): string {
+  const unproved = evidence.filter(({ passes, proofs }) => proofs < passes)
+  const isSampled = unproved.some((each) => each.isSampled && each.states === undefined)
+  const extent =
+    unproved.length === 0
+      ? ''
+      : isQuick
+        ? ' a quick check'
+        : isSampled
+          ? ' a sample of runs'
+          : ' up to the limits of the search'
+  const expected = knownViolations + caughtBugs
+  const leftOut = evidence.flatMap((each) => each.leftOut ?? [])
+  const clauses = [
+    `Passed${extent}`,
+    ...(expected === 0 ? [] : [`with ${count(expected, 'expected violation')}`]),
+    ...(targets.some(({ undeclared }) => undeclared.length > 0) ? ['where the suite has an expectation'] : []),
+    ...(leftOut.length === 0
+      ? []
+      : [`leaving out ${count(leftOut.length, leftOut.every(isLiveness) ? 'liveness property' : 'property')}`]),
   ]
-  const hasUndeclared = targets.some(({ undeclared }) => undeclared.length > 0)
-  const passed = hasUndeclared ? 'Passed, where the suite has an expectation.' : 'Passed.'
-  if (found.length === 0)
-    return hasUndeclared || beyondBounds.length > 0 ? passed : `${passed} No violation was found in what was checked.`
-  return `${passed} ${found.join(' and ')} ${knownViolations + caughtBugs === 1 ? 'was' : 'were'} found, as the suite expects.`
+  return `${clauses.join(', ')}. ${proofText(evidence)}`.trimEnd()
+}
+
+const CONDITIONS = { constraint: ', within the constraint', declarations: ', if its assumed declarations hold' }
+
+function proofText(evidence: readonly Evidence[]): string {
+  const passing = evidence.filter(({ passes }) => passes > 0)
+  const proving = passing.filter(({ proofs }) => proofs > 0)
+  if (passing.length === 0) return ''
+  if (proving.length === 0)
+    return passing.some((each) => each.hasSmallerProof) ? 'Proved only for a smaller scope.' : 'Nothing is proved.'
+  const condition = [...new Set(proving.map((each) => (each.condition ? CONDITIONS[each.condition] : '')))].join('')
+  const lead = `Proved for this scope${condition}`
+  const whole = proving.filter(({ passes, proofs }) => proofs === passes).length
+  if (evidence.length > 1) {
+    const partly = proving.length - whole
+    const all = count(evidence.length, 'configuration')
+    if (whole === evidence.length) return `${lead}: all ${all}.`
+    if (whole === 0) return `Partly proved in ${partly} of ${all}${condition}.`
+    return `Proved in ${whole} of ${all}${partly === 0 ? '' : `, and partly in ${partly} more`}${condition}.`
+  }
+  const { passes, proofs, states } = proving[0]!
+  if (whole === 0) return `${proofs} of ${passes} properties ${proofs === 1 ? 'is' : 'are'} proved${condition}.`
+  return states === undefined || states === 1 ? `${lead}.` : `${lead}: all ${count(states, 'state')}.`
 }
 
 /** For `check`: says where `--expected` would give a different result. */

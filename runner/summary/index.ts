@@ -1,7 +1,10 @@
 /** The one conclusion from which the exit code and all headlines derive. */
+
+export { type Assumption, assumptionsOf } from './assumptions.js'
 export { isBadInput } from './error-exit-code.js'
 export { expectedFlagNotes, summaryHeadline } from './headline.js'
 export {
+  type Evidence,
   propertyStatus,
   type RunSummary,
   type Status,

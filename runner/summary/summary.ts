@@ -22,6 +22,21 @@ interface PropertyResult {
   readonly inherited?: object | undefined
 }
 
+/** What the passes of a target rest on. */
+export interface Evidence {
+  /** The properties that passed, apart from `sometimes`, and those of them that are proved. */
+  readonly passes: number
+  readonly proofs: number
+  /** Whether random runs were made. Otherwise a pass without a proof rests on a search that hit a limit. */
+  readonly isSampled: boolean
+  /** Present if a search saw all states. */
+  readonly states?: number | undefined
+  readonly condition?: 'constraint' | 'declarations' | undefined
+  readonly hasSmallerProof?: boolean
+  /** The properties that apply, and were not checked. */
+  readonly leftOut?: readonly { readonly kind: string }[]
+}
+
 /** The part of a target's outcome that a summary depends on. */
 export interface TargetResult {
   readonly target: Target
@@ -31,6 +46,7 @@ export interface TargetResult {
   readonly asExpected: boolean | null
   readonly properties: readonly (PropertyResult & { readonly name: string; readonly title?: string })[]
   readonly error?: Error | undefined
+  readonly evidence?: Evidence | undefined
   /** Leaves the target out of the overall verdict, as the planted bugs of a whole file are. */
   readonly isExemptFromVerdict?: boolean
   /** Whether `--bail` ended the check before this target had a result. */
@@ -72,6 +88,8 @@ export interface RunSummary {
   /** Violations that the suites expect, apart from those of planted bugs. */
   readonly knownViolations: number
   readonly caughtBugs: number
+  /** For each target other than a planted bug. */
+  readonly evidence: readonly Evidence[]
   /** One clause for each target that fails beyond its declared bounds. They do not affect the status. */
   readonly beyondBounds: readonly string[]
   /** Set by `--quick`. */
@@ -106,6 +124,7 @@ export function summarise(
     asExpected: expectations.includes(false) ? false : hasError || expectations.includes(null) ? null : true,
     targets,
     brokenFiles: broken,
+    evidence: results.flatMap(({ target, evidence }) => (target.caughtBy === null && evidence) || []),
     knownViolations: results
       .flatMap(({ target, properties }) => (target.caughtBy === null ? properties : []))
       .filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'refuted').length,

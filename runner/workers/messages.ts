@@ -3,7 +3,7 @@
 import type { Operation, Value } from '../../checkers/history/index.js'
 import type { TurnResult } from '../../checkers/linearizability/index.js'
 import type { RemedyAdvice } from '../../explore/advice/index.js'
-import type { BoundedSearch } from '../../explore/bounded/index.js'
+import type { BoundedSearch, IdleDeliveries, ScopeProofs } from '../../explore/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaust/index.js'
 import type { Outline } from '../../explore/exhaust/outline/index.js'
 import type { GuidedRequest, GuidedResult, PathStep } from '../../explore/guided/index.js'
@@ -124,6 +124,7 @@ export type Job =
       readonly restrictionStates: number
       readonly skipsSymbolic: boolean
     }
+  | { readonly type: 'scopes'; readonly target: WireTarget; readonly states: number }
   | { readonly type: 'replay'; readonly request: ReplayRequest }
   | { readonly type: 'advice'; readonly target: WireTarget; readonly traces: readonly Trace[] }
   | { readonly type: 'shrink'; readonly request: ShrinkRequest }
@@ -158,6 +159,7 @@ export interface Answers extends CauseAnswers, CompareAnswers, VaryAnswers, Witn
   share: TurnResult
   /** Null if nothing was searched. A shard's log cannot tell `undefined` from a missing answer. */
   bounded: BoundedSearch | null
+  scopes: ScopeProofs & { readonly idle: IdleDeliveries | undefined }
   experiment: ExperimentFinding
   /**
    * The saved failure, replayed on the current model. `trace` is absent if it no longer fails in the target's configuration.

@@ -2,6 +2,7 @@
 import { countDistinct, mergeSketches, sketchOf } from '../../../explore/coverage/index.js'
 import type { GuidedRequest, GuidedResult } from '../../../explore/guided/index.js'
 import { errorFact, factsOfGuidedSearch } from '../../../explore/ledger/index.js'
+import { count } from '../../../traces/render/index.js'
 import type { WireTarget } from '../../loading/wire-target.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckState } from '../check-state.js'
@@ -38,7 +39,7 @@ export class GuidedSearches {
     if (fuzzMs !== undefined)
       await Promise.all(Array.from({ length: this.state.plan.window }, () => this.#searchUntil(this.#begin + fuzzMs)))
     else while (this.#searches < strategies.length && this.#isOpen()) await this.#search(undefined)
-    const { count, isEstimate } = countDistinct(this.#cells)
+    const { count: distinct, isEstimate } = countDistinct(this.#cells)
     const reason = this.#isDecided() ? undefined : this.#stopReason
     const end = this.#isDecided() ? 'decided' : fuzzMs === undefined ? 'budget' : 'time'
     return {
@@ -46,7 +47,7 @@ export class GuidedSearches {
       searches: this.#searches,
       rollouts: this.#rollouts,
       steps: this.#steps,
-      cells: { distinct: count, estimate: isEstimate },
+      cells: { distinct, estimate: isEstimate },
       ...(fuzzMs !== undefined && { growth: [...this.#growth, this.#growthPoint()] }),
     }
   }
@@ -68,6 +69,7 @@ export class GuidedSearches {
       counted = result
     }
     this.#running.set(index, cancel)
+    this.#announce()
     try {
       const result = await awaitJob(pool, pool.run({ type: 'guided', target, request, deadline, cancel }, merge), stop)
       if ('lost' in result) this.#stopReason ??= result.lost
@@ -106,7 +108,15 @@ export class GuidedSearches {
       Math.floor((seconds * 1000 * GROWTH_POINTS) / (this.plan.fuzzMs ?? Infinity))
     const interval = intervalOf(point.seconds)
     if (interval < GROWTH_POINTS && interval > intervalOf(this.#growth.at(-1)?.seconds ?? 0)) this.#growth.push(point)
+    this.#announce()
     inputs.onGuided?.(result.steps - counted.steps, point.cells)
+  }
+
+  #announce(): void {
+    const { steps, strategies, fuzzMs } = this.plan
+    if (fuzzMs === undefined)
+      this.state.announce('guided steps', { done: this.#steps, total: steps * strategies.length })
+    else this.state.announce(`fuzzing, ${count(countDistinct(this.#cells).count, 'cell')}`)
   }
 
   #growthPoint(): { seconds: number; steps: number; cells: number } {

@@ -1,6 +1,7 @@
 /** The bounded search for the witnesses that the runs missed; for a planted bug, only for the one that must catch it. */
 import { runPhases } from '../../../explore/ledger/index.js'
 import { assertionsPlaceholder } from '../../../properties/internal.js'
+import { count } from '../../../traces/render/index.js'
 import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { warn } from '../../platform/environment.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
@@ -19,6 +20,7 @@ const searchBounded: CheckPhase = {
     const properties = open.map(({ name }) => name).filter((name) => (target.caughtBy ?? name) === name)
     if (properties.length === 0 || states === 0 || stop.reason() !== undefined) return
     if (open.every((property) => isSearchedOut(ledger, property))) return
+    state.announce(`search of up to ${count(states, 'state')}`)
     const job = pool.run({ type: 'bounded', target: { ...wire, properties }, states, restrictionStates, skipsSymbolic })
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) {

@@ -10,6 +10,7 @@ import { unmaskViolations } from './masked.js'
 import { reportViolations } from './report.js'
 import { finishRunsAfterError, sampleRuns } from './runs.js'
 import { addSavedFailures } from './saved.js'
+import { proveSmallerScopes } from './scopes.js'
 import { addShardFindings } from './shards.js'
 import { shrinkFindings } from './shrink.js'
 import { addStoredViolations, replayWitnesses, storeWitnesses } from './stored-witnesses.js'
@@ -41,6 +42,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       searchLiveness,
       sampleLiveness,
       deepenLiveness,
+      proveSmallerScopes,
       ...show,
     ],
     closing: [

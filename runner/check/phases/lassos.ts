@@ -61,6 +61,7 @@ async function continueRuns(state: CheckState): Promise<void> {
     walkSteps: continuations === 0 ? 0 : Math.ceil(Math.max(min, perContinuation * continuations)),
     unjudgedFrom: start + (round.stepsMax === undefined ? state.runs.runs : round.runs),
   }
+  state.announce('liveness in runs', { done, total: round.runs })
   const result = await awaitJob(pool, pool.run({ type: 'lassos', target: state.wire, properties, request }), stop)
   if (!('answer' in result)) return
   state.livenessRuns = round.runs

@@ -16,12 +16,14 @@ export const sampleLateRuns: CheckPhase = {
   async run(state) {
     const { round, runs, work, ledger, target, inputs } = state
     if (!round.hasLateRuns || runs.activity?.hasMessages !== true || !modelKind(target.protocol).hasNetwork) return
-    const due = Math.floor(runs.runs / BATCH_RUNS) * LATE_RUNS_PER_BATCH - work.lateRuns
+    const total = Math.floor(runs.runs / BATCH_RUNS) * LATE_RUNS_PER_BATCH
+    const due = total - work.lateRuns
     if (due === 0 || isDecided(state) || isSafetySettled(state.outcome())) return
     const { seed, depth, window } = round
     const open = target.properties.map(({ name }) => name).filter((name) => !ledger.hasWitness(name))
     const begin = (start: number) => {
       const count = LATE_RUNS_PER_BATCH
+      state.announce('runs with late messages', { done: work.lateRuns, total })
       return { count, batch: runBatch(state, { seed, start, count, depth, open, statesBelow: 0 }) }
     }
     const take = ({ start, value, error }: BatchAttempt): boolean => {

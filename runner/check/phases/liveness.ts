@@ -6,6 +6,7 @@ import { factsOfSearch, type Gap, type LedgerFact } from '../../../explore/ledge
 import { toModel } from '../../../explore/model/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { ASSERTIONS_HOLD, exhaustiveProperties, exhaustiveSystem } from '../../../properties/internal.js'
+import { count } from '../../../traces/render/index.js'
 import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { boundedSearchPlan } from '../../exhaust/plan.js'
 import { type ExhaustOutcome, exhaustTarget } from '../../exhaust/search.js'
@@ -130,6 +131,7 @@ async function search(
   const { pool, stop } = state.inputs
   const properties = wanted.filter((property) => skipReason(state, property) === undefined)
   if (properties.length === 0) return undefined
+  state.announce(`liveness search of up to ${count(states, 'state')}`)
   return exhaustTarget(pool, boundedSearchPlan({ ...target, properties }, faults, states), stop, () => {})
 }
 

@@ -119,6 +119,7 @@ async function runBatches(state: CheckState, total: number): Promise<string | un
   const until = plan.bail && !plan.finishesBatches ? { until: bailing } : {}
   const begin = (next: number, left: number) => {
     const count = Math.min(left, plan.finishesBatches ? BATCH_RUNS : batchEnd(next, plan) - next)
+    state.announce('random runs', { done: findings.runs, total: state.plan.quick ? total : state.plan.runs })
     const { statesBelow } = findings.coverage
     const hint = statesBelow === undefined ? {} : { statesBelow }
     return { count, batch: runBatch(state, { seed, start: next, count, depth, open: openNames(), ...hint, ...until }) }

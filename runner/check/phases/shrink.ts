@@ -3,6 +3,7 @@ import { errorFact, type StallFact, type WitnessFact } from '../../../explore/le
 import { isLiveness } from '../../../properties/index.js'
 import { levelsAmong } from '../../../properties/oracles/lattices/index.js'
 import type { Trace } from '../../../traces/index.js'
+import { count } from '../../../traces/render/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { configName } from '../../loading/targets.js'
 import { announceFinding } from '../../platform/activity/index.js'
@@ -16,6 +17,7 @@ export const shrinkFindings = (isShrunk = (_property: string): boolean => true):
   isMandatory: true,
   async run(state) {
     const due = unshrunkFindings(state).filter(({ name }) => isShrunk(name))
+    if (due.length > 0) state.announce(`shrinking of ${count(due.length, 'counterexample')}`)
     // Workers that have nothing to shrink help with the proofs of minimality.
     const workers = Math.max(1, Math.floor(state.plan.window / due.length))
     await Promise.all(due.map((property) => shrinkFinding(state, property, workers)))

@@ -1,5 +1,6 @@
 /** Summarises the outcomes of `check --vary`. */
 import { isUnexpected } from '../../../explore/vary/index.js'
+import { isLiveness } from '../../../properties/index.js'
 import { UsageError } from '../../platform/errors.js'
 import type { RunSummary } from '../../summary/index.js'
 import type { CheckContext } from '../report-context.js'
@@ -18,6 +19,12 @@ export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckCo
       asExpected: isVariedAsExpected(outcome),
       // Each scenario has verdicts of its own, so only those of the failure are named.
       properties: failure?.result.verdicts.filter(isUnexpected) ?? [],
+      evidence: {
+        passes: summary.properties.filter(({ status }) => status !== 'skipped').length,
+        proofs: 0,
+        isSampled: true,
+        leftOut: summary.properties.filter(isLiveness),
+      },
       failsBeyondBounds: outcome.beyondBounds?.map(beyondBoundsText),
       error: error === undefined ? undefined : new UsageError(error),
     }

@@ -1,11 +1,14 @@
 /** Phrases and commands that the text report, the pages and JSON share. */
+
+export { assumptionPhrases } from './assumptions.js'
 export { beyondBoundsCommand, beyondBoundsText } from './beyond-bounds-text.js'
 export { commandForTarget, guidedCommand } from './commands.js'
 export { budgetsText, limitsText, listText } from './faults-text.js'
-export { furtherLivenessSearch, livenessPassText } from './liveness-text.js'
+export { livenessGaps, livenessPassText } from './liveness-text.js'
+export { livenessStep, type NextStep, obsoleteHint, proofStep } from './next-steps.js'
+export { provedScopesOf, provedScopesText, scopeCommand } from './scopes.js'
 export {
   constraintQualifier,
-  furtherProof,
   passText,
   proofRelianceText,
   searchedText,

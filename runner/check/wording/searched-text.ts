@@ -72,17 +72,7 @@ export function furtherSearch(outcome: TargetOutcome, context: CheckContext): st
 export const unprovedPasses = (outcome: TargetOutcome): CheckedProperty[] =>
   outcome.properties.filter((each) => isSafety(each) && each.verdict === 'valid' && !holdsInAllStates(outcome, each))
 
-/** Like `furtherSearch`, but also where the search was disabled, or ended without deciding every pass. */
-export function furtherProof(outcome: TargetOutcome, context: CheckContext): string | undefined {
-  const { target, searched } = outcome
-  // A program without a search is too slow for one, or cannot be searched.
-  const isSearchable = searched !== undefined || target.protocol.definition.runtime === undefined
-  if (target.caughtBy !== null || !isSearchable || unprovedPasses(outcome).length === 0)
-    return furtherSearch(outcome, context)
-  return exhaustCommand(outcome, context)
-}
-
-function exhaustCommand({ target }: TargetOutcome, { faults }: CheckContext): string {
+export function exhaustCommand({ target }: TargetOutcome, { faults }: CheckContext): string {
   const { config } = target
   const { configs } = target.protocol.definition
   const isOnly = Object.keys(configs).length === 1 && typeof config === 'string' && target.suite.exhaustive.length === 0

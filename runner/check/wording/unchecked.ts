@@ -14,6 +14,8 @@ export interface Unchecked {
   readonly what: string
   /** Absent if no command could check it. */
   readonly command?: string
+  /** A few words that introduce the command, such as `with faults`. */
+  readonly purpose?: string
   /** Whether the command checks only one of them. */
   readonly isExample?: boolean
 }
@@ -61,7 +63,7 @@ export function findUnchecked(
   // A configuration with more faults is often too large for `exhaust`.
   const faultsCommand = commandForTarget('check', target, general === undefined ? added : { config: general })
   return [
-    ...(kinds.length === 0 ? [] : [{ what: faultKindsText(kinds), command: faultsCommand }]),
+    ...(kinds.length === 0 ? [] : [{ what: faultKindsText(kinds), command: faultsCommand, purpose: 'with faults' }]),
     ...(failing.size === 0 ? [] : [{ what: failingText(failing) }]),
     ...(others.length === 0 ? [] : [otherConfigs(verb, target, others, general)]),
     ...(bare.length === 0 || target.reference.file === null || others.length > 0
@@ -90,9 +92,15 @@ function otherConfigs(
   suggested?: string,
 ): Unchecked {
   const what = count(others.length, 'other configuration')
-  if (verb === 'check' && target.reference.file !== null) return { what, command: commandForTarget(verb, target) }
+  if (verb === 'check' && target.reference.file !== null)
+    return { what, command: commandForTarget(verb, target), purpose: 'all configurations' }
   const config = others.find((each) => each !== suggested) ?? others[0]!
-  return { what, command: commandForTarget(verb, target, { config }), isExample: others.length > 1 }
+  return {
+    what,
+    command: commandForTarget(verb, target, { config }),
+    purpose: 'another configuration',
+    isExample: others.length > 1,
+  }
 }
 
 /** The common faults that none of the configurations has, and that could occur in the first. */

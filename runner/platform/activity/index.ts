@@ -1,6 +1,15 @@
 /** Tells the command line what a check is doing between its results. It is shown only if it takes long, so no result depends on it. */
 
+export interface PhaseProgress {
+  readonly name: string
+  readonly target: string
+  readonly round: number
+  readonly done?: number
+  readonly total?: number
+}
+
 export interface ActivityListener {
+  onPhase(phase: PhaseProgress): void
   /** Work that blocks the thread, during which no timer can report progress. */
   onBlockingWork(description: string): void
   /** Returns a function to call once the report has the finding. */
@@ -13,6 +22,8 @@ let listener: ActivityListener | undefined
 export function setActivityListener(given: ActivityListener | undefined): void {
   listener = given
 }
+
+export const reportPhase = (phase: PhaseProgress): void => listener?.onPhase(phase)
 
 export const reportActivity = (description: string): void => listener?.onBlockingWork(description)
 

@@ -1,0 +1,80 @@
+/** Ranks the commands that a report of `check` may suggest. */
+import { schedulerDefault } from '../../explore/index.js'
+import type { CheckContext, CheckedProperty, TargetOutcome } from '../../runner/check/index.js'
+import {
+  commandForTarget,
+  livenessStep,
+  type NextStep,
+  proofStep,
+  provedScopesOf,
+  scopeCommand,
+  type Unchecked,
+  unprovedPasses,
+} from '../../runner/check/wording/index.js'
+import { applicableFaults } from '../../runner/loading/index.js'
+import { SEED_DEFAULT } from '../../runner/options/index.js'
+import { isVerbose } from '../../runner/platform/index.js'
+import { count } from '../../traces/render/index.js'
+
+export const stepsOf = (unchecked: readonly Unchecked[]): NextStep[] =>
+  unchecked.flatMap(({ purpose, command }) => (purpose && command ? { purpose, command } : []))
+
+/** Of several configurations, the first stands for all. `undrawn` are the targets whose expected violations the report only counts. */
+export function nextSteps(
+  configs: readonly TargetOutcome[],
+  settings: readonly Unchecked[],
+  context: CheckContext,
+  undrawn: readonly TargetOutcome[],
+): NextStep[] {
+  const first = (stepOf: typeof proofStep): NextStep[] =>
+    configs.flatMap((each) => stepOf(each, context) ?? []).slice(0, 1)
+  const wider = stepsOf(settings)
+  const repetitions = (isVerbose() ? configs : []).flatMap((outcome) =>
+    provedScopesOf(outcome).map((scope) => ({
+      purpose: 'repeat a proof',
+      command: scopeCommand(scope, outcome, context.faults),
+    })),
+  )
+  return [
+    ...violationStep(undrawn, context),
+    ...wider.slice(0, 1),
+    ...first(proofStep),
+    ...first(livenessStep),
+    ...(configs.length > 1 ? first(wholeBudgetStep) : []),
+    ...wider.slice(1),
+    ...repetitions,
+  ]
+}
+
+/** The configurations of a file share the default runs, so one that is not proved may deserve a check of its own. */
+function wholeBudgetStep(outcome: TargetOutcome, { groups, quick, faults }: CheckContext): NextStep | undefined {
+  const { target, runs } = outcome
+  const whole = groups?.find(({ targets }) => targets.includes(target))?.shareOf?.(target, [target]).runs ?? 0
+  if (quick !== undefined || runs >= whole || unprovedPasses(outcome).length === 0) return undefined
+  const command = commandForTarget('check', target, { config: target.config, faults: applicableFaults(target, faults) })
+  return { purpose: `${count(whole, 'run')} for one`, command }
+}
+
+export const isUndeclared = ({ target }: TargetOutcome, { verdict, expected, inherited }: CheckedProperty): boolean =>
+  target.caughtBy === null && verdict === 'invalid' && expected === null && inherited === undefined
+
+/** Draws one of the violations that do not count: one without an expectation, or else an expected one. */
+function violationStep(outcomes: readonly TargetOutcome[], { scheduler, seed, faults }: CheckContext): NextStep[] {
+  const undeclared = outcomes.find((each) => each.properties.some((property) => isUndeclared(each, property)))?.target
+  const known = outcomes.flatMap(({ target, properties }) =>
+    properties
+      .filter(({ verdict, expected }) => verdict === 'invalid' && expected === 'refuted')
+      .map(({ kind }) => ({ kind, target })),
+  )
+  // Prefer a history violation of an unmodified protocol, which interests most users.
+  const preferred = known.find(({ kind, target }) => target.caughtBy === null && kind === 'history') ?? known[0]
+  const shown = undeclared ?? preferred?.target
+  if (shown === undefined || outcomes.some(({ asExpected }) => asExpected === false)) return []
+  const violation = undeclared === undefined ? 'an expected violation' : 'a violation with no expectation'
+  const [what, setting] = shown.caughtBy === null ? [violation, { config: shown.config }] : ['a planted bug', {}]
+  const how =
+    (seed === SEED_DEFAULT ? '' : ` --seed ${seed}`) +
+    (scheduler === schedulerDefault.name ? '' : ` --scheduler ${scheduler}`)
+  const command = commandForTarget('check', shown, { ...setting, faults: applicableFaults(shown, faults) })
+  return [{ purpose: `see ${what}`, command: command + how }]
+}

@@ -1,0 +1,103 @@
+/** The verdicts of one target, for `check` and `exhaust`: failures first, and equal results folded into one line. */
+import type { PropertyVerdict } from '../../explore/index.js'
+import { configName, type Target } from '../../runner/loading/index.js'
+import { isVerbose } from '../../runner/platform/index.js'
+import { propertyTitle } from '../../traces/index.js'
+import { widthOf } from '../../traces/render/index.js'
+import { missingViolationText } from './expectations.js'
+import type { Style } from './style.js'
+import { wrapWords } from './wrap.js'
+
+export interface VerdictSource<Property extends PropertyVerdict> {
+  readonly target: Target
+  readonly properties: readonly Property[]
+  isProved(property: Property): boolean
+  /** The verdict with its details. A pass shows them only with `--verbose`. */
+  describe(property: Property): string
+}
+
+/** Minimum number of properties that share one line. */
+const FOLDED_MIN = 5
+const PASS_WORDS = ['proved', 'passed', 'reached'] as const
+
+export const targetHeading = (target: Target, { colors, dot }: Style): string =>
+  `${colors.bold(target.name)} ${dot} ${configName(target)}`
+
+function urgencyOf({ verdict, expected }: PropertyVerdict): number {
+  if (verdict === 'invalid') return expected === 'refuted' ? 2 : 0
+  if (verdict === 'valid') return expected === 'refuted' ? 1 : 4
+  return 3
+}
+
+export function verdictLines<Property extends PropertyVerdict>(
+  source: VerdictSource<Property>,
+  style: Style,
+): string[] {
+  const { target, properties } = source
+  const wordOf = (each: Property): string =>
+    each.kind === 'sometimes' ? 'reached' : source.isProved(each) ? 'proved' : 'passed'
+  const folded = (alike: Property[], min = FOLDED_MIN): Property[] => (isVerbose() || alike.length < min ? [] : alike)
+  const passed = folded(
+    properties.filter((each) => each.verdict === 'valid' && each.expected !== 'refuted' && !each.inherited),
+  )
+  const unknown = properties.filter(({ verdict }) => verdict === 'unknown')
+  // Whatever is open after a planted bug is caught is open for that reason.
+  const unknownGroups = properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid')
+    ? [folded(unknown, 2)]
+    : [...new Set(unknown.map(({ reason }) => reason))].map((reason) =>
+        folded(unknown.filter((each) => each.reason === reason)),
+      )
+  const listed = properties.filter((each) => ![passed, ...unknownGroups].some((group) => group.includes(each)))
+  const widths = propertyColumns(listed)
+  const rowOf = (each: Property): string => {
+    const text = each.verdict === 'valid' && !isVerbose() ? wordOf(each) : source.describe(each)
+    return propertyRow(each, text + missingViolationText(each, source), widths, style)
+  }
+  const counts = PASS_WORDS.map((word) => [passed.filter((each) => wordOf(each) === word).length, word] as const)
+  const passes = counts.flatMap(([number, word]) => (number === 0 ? [] : `${number} ${word}`))
+  return [
+    ...listed.sort((a, b) => urgencyOf(a) - urgencyOf(b)).map(rowOf),
+    ...unknownGroups.flatMap((group) => unknownLine(group, style)),
+    ...(passed.length === 0 ? [] : [`${style.mark('valid')} ${passes.join(', ')} (--verbose lists them)`]),
+  ].map((line) => `  ${line}`)
+}
+
+function unknownLine(group: readonly PropertyVerdict[], style: Style): string[] {
+  const reasons = [...new Set(group.map(({ reason }) => reason))]
+  const why = reasons.length === 1 ? `: ${reasons[0]}` : ' (--verbose lists them)'
+  return group.length === 0 ? [] : [`${style.mark('unknown')} ${group.length} unknown${why}`]
+}
+
+/** Maximum width of the title column. A longer title overflows on its own line only. */
+const NAME_WIDTH_MAX = 54
+
+type Labelled = Pick<PropertyVerdict, 'name' | 'title' | 'kind'>
+
+export interface PropertyColumns {
+  readonly title: number
+  readonly kind: number
+}
+
+export const propertyColumns = (properties: readonly Labelled[], titleMax = NAME_WIDTH_MAX): PropertyColumns => ({
+  title: Math.min(titleMax, Math.max(0, ...properties.map((property) => propertyTitle(property).length))),
+  kind: Math.max('sometimes'.length, ...properties.map(({ kind }) => kind.length)),
+})
+
+/** Formats one property. In piped output the reason for `unknown` stays on its line, so that it can be searched for. */
+export function propertyRow(
+  property: Pick<PropertyVerdict, 'name' | 'title' | 'kind' | 'verdict'>,
+  detail: string,
+  widths: PropertyColumns,
+  style: Style,
+): string {
+  const title = propertyTitle(property)
+  const kind = style.colors.dim(property.kind.padEnd(widths.kind))
+  const row = `${style.mark(property.verdict)} ${title.padEnd(widths.title)}  ${kind}`
+  const prefixWidth = 2 + 2 + Math.max(widths.title, widthOf(title)) + 2 + widths.kind + 2
+  const isUnwrapped = !style.isTerminal && property.verdict === 'unknown'
+  if (isUnwrapped || prefixWidth + widthOf(detail) <= style.render.width) return `${row}  ${detail}`
+  const lines = wrapWords(detail, style.render.width - DETAIL_INDENT)
+  return [row.trimEnd(), ...lines.map((line) => ' '.repeat(DETAIL_INDENT) + line)].join('\n')
+}
+
+const DETAIL_INDENT = 6

@@ -1,0 +1,29 @@
+/** Proves smaller scopes of a configuration that is too large for a proof. It adds violations to the ledger, but never a proof. */
+import { modelKind } from '../../../kernel/index.js'
+import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
+import { hasUnexpectedViolation } from '../bail.js'
+import type { CheckPhase } from '../check-state.js'
+import { promisedProperties } from './runs.js'
+
+export const proveSmallerScopes: CheckPhase = {
+  async run(state) {
+    const { target, round, work, wire, ledger } = state
+    const { pool, stop } = state.inputs
+    const { scopeStates: states = 0 } = round
+    if (!round.isLast || states === 0 || work.searched?.requested.isComplete !== false || stop.reason() !== undefined)
+      return
+    if (target.caughtBy !== null || !modelKind(target.protocol).hasFaults || hasUnexpectedViolation(state.verdicts()))
+      return
+    const properties = state
+      .verdicts(promisedProperties(state))
+      .flatMap(({ name, verdict }) => (verdict === 'valid' ? name : []))
+    if (properties.length === 0) return
+    state.announce('proofs of smaller scopes')
+    const job = pool.run({ type: 'scopes', target: { ...wire, properties }, states })
+    const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
+    if ('lost' in result) return
+    const { facts, ...scopes } = result.answer
+    work.scopes = scopes
+    ledger.add(...facts)
+  },
+}

@@ -1,0 +1,44 @@
+/** Puts the assumptions of one or more configurations into words, each once. */
+import type { Assumption } from '../../summary/index.js'
+import { listText } from './faults-text.js'
+
+const orList = (parts: readonly string[]): string =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} or ${parts.at(-1)}`
+
+const PHRASES: Readonly<Record<Assumption['kind'], (of: readonly string[]) => string>> = {
+  'weak-fairness': (of) => `weak fairness of ${of.join(', ')}`,
+  'strong-fairness': (of) => `strong fairness of ${of.join(', ')}`,
+  'forced-outcome': (of) => `fairness forces the outcome of ${listText(of)} that changes the state`,
+  view: (of) => `states compared by the view ${listText(of.map((name) => `'${name}'`))}`,
+  horizon: (of) => `time ends at tick ${orList(of)} (horizon)`,
+  clock: (of) => of.join(', '),
+  'no-timeouts': () => 'no timer fires (timeout: 0)',
+  'reliable-roles': (of) => `${listText(of)} never ${of.length === 1 ? 'fails' : 'fail'} (reliable)`,
+  network: (of) => `no message is ${orList(of)}`,
+  constraint: () => "no state outside the machine's constraint",
+}
+
+/** `byConfig` has the assumptions of each configuration. Those of only some configurations or properties are marked so. */
+export function assumptionPhrases(byConfig: readonly (readonly Assumption[])[]): string[] {
+  const all = byConfig.flat()
+  const names = [...new Set(all.flatMap(({ property }) => property ?? []))]
+  const byProperty = names.map((name) => all.filter(({ property }) => property === name))
+  const [common, ofProperties, ofConfigs]: [string[], string[], string[]] = [[], [], []]
+  for (const kind of new Set(all.map((each) => each.kind))) {
+    const itemsOf = (assumptions: readonly Assumption[]): string[] =>
+      assumptions.flatMap((each) => (each.kind === kind ? each.of : []))
+    const isOfProperty = all.some((each) => each.kind === kind && each.property !== undefined)
+    const items = [...new Set(itemsOf(all))]
+    const shared = items.filter((item) =>
+      (isOfProperty ? byProperty : byConfig).every((own) => itemsOf(own).includes(item)),
+    )
+    const others = items.filter((item) => !shared.includes(item))
+    if (shared.length > 0) common.push(PHRASES[kind](shared))
+    if (others.length > 0) (isOfProperty ? ofProperties : ofConfigs).push(PHRASES[kind](others))
+  }
+  return [
+    ...common,
+    ...(ofProperties.length === 0 ? [] : [`for some properties, ${ofProperties.join(', and ')}`]),
+    ...(ofConfigs.length === 0 ? [] : [`in some configurations, ${ofConfigs.join(', and ')}`]),
+  ]
+}

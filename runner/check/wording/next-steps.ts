@@ -1,0 +1,52 @@
+/** The commands that would prove more than a check did. A search that was still growing fast is never one of them. */
+import { applicableFaults } from '../../loading/fault-budgets.js'
+import type { CheckContext } from '../report-context.js'
+import type { TargetOutcome } from '../target-outcome.js'
+import { commandForTarget } from './commands.js'
+import { furtherLivenessSearch } from './liveness-text.js'
+import { scopeCommand } from './scopes.js'
+import { exhaustCommand, unprovedPasses } from './searched-text.js'
+
+export interface NextStep {
+  /** A few words that say what the command adds. */
+  readonly purpose: string
+  readonly command: string
+}
+
+export function proofStep(outcome: TargetOutcome, context: CheckContext): NextStep | undefined {
+  const { target, searched, scopes, properties } = outcome
+  if (target.caughtBy !== null || unprovedPasses(outcome).length === 0) return undefined
+  // A program without a search is too slow for one, or cannot be searched.
+  if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
+  if (!searched?.requested.isGrowing) {
+    const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
+    return { purpose: 'all states', command: exhaustCommand(outcome, context) + all }
+  }
+  if (scopes?.next !== undefined)
+    return { purpose: 'a larger proof', command: scopeCommand(scopes.next, outcome, context.faults) }
+  const declared = (target.suite.exhaustive ?? []).find(
+    ({ name, config }) => name.startsWith('proof-') && config === target.config,
+  )
+  if (declared !== undefined)
+    return { purpose: 'a proof', command: commandForTarget('exhaust', target, { config: declared.name }) }
+  if (!outcome.hasEndedQuickly) return undefined
+  const setting = { config: target.config, faults: applicableFaults(target, context.faults) }
+  return { purpose: 'a full check', command: commandForTarget('check', target, setting) }
+}
+
+/** Liveness is searched explicitly and without reductions, so the command is given only where the states are known to be few enough. */
+const LIVENESS_STATES_MAX = 10_000_000
+
+export function livenessStep(outcome: TargetOutcome, context: CheckContext): NextStep | undefined {
+  const search = outcome.searched?.requested
+  const command = furtherLivenessSearch(outcome, context)
+  const mayFinish = search !== undefined && !search.isGrowing && search.states < LIVENESS_STATES_MAX
+  return command !== undefined && mayFinish ? { purpose: 'liveness', command } : undefined
+}
+
+export function obsoleteHint({ scopes }: TargetOutcome): string | undefined {
+  if (scopes?.idle === undefined) return undefined
+  const { role, type, idle, deliveries } = scopes.idle
+  const percent = Math.round((100 * idle) / deliveries)
+  return `${percent}% of the deliveries of ${type} to ${role} in a sample of runs changed nothing. Declare those \`obsolete\` in that role, and a proof needs fewer states.`
+}

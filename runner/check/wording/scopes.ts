@@ -1,0 +1,79 @@
+/** Reports the smaller scopes that a check proved, in words, as JSON and as commands. */
+import type { ProvedScope, ScopeSearch } from '../../../explore/bounded/index.js'
+import { BUDGETS, type Budgets } from '../../../kernel/index.js'
+import { isBound } from '../../../kernel/system/index.js'
+import { count } from '../../../traces/render/index.js'
+import { shellCommand } from '../../platform/shell-command.js'
+import type { ProvedScopeOutput } from '../result.js'
+import type { TargetOutcome } from '../target-outcome.js'
+import { commandForTarget } from './commands.js'
+import { countOfBudget, faultKindsText, listText } from './faults-text.js'
+
+const SHOWN_MAX = 3
+
+/** A later finding may have taken the pass of a property away, and its smaller proofs are then beside the point. */
+export function provedScopesOf({ scopes, properties }: TargetOutcome): ProvedScope[] {
+  const hasPassed = (name: string): boolean => properties.some((each) => each.name === name && each.verdict === 'valid')
+  return (scopes?.proved ?? [])
+    .map((scope) => ({ ...scope, properties: scope.properties.filter(hasPassed) }))
+    .filter((scope) => scope.properties.length > 0)
+}
+
+/** Has every budget that is declared, also if it is 0 here, so that it can replace them. */
+export function scopeLimits(budgets: Budgets, declared: Budgets): Pick<ProvedScopeOutput, 'faults' | 'bounds'> {
+  const limits = BUDGETS.filter((name) => declared[name] > 0).map(
+    (name) => [name, budgets[name] === Infinity ? null : budgets[name]] as const,
+  )
+  return {
+    faults: Object.fromEntries(limits.filter(([name]) => !isBound(name))),
+    bounds: Object.fromEntries(limits.filter(([name]) => isBound(name))),
+  }
+}
+
+/** `overrides` are the budgets that the check was given. */
+export function scopeCommand(
+  { budgets, isSymbolic }: ScopeSearch,
+  outcome: TargetOutcome,
+  overrides: object = {},
+): string {
+  const { target, properties } = outcome
+  const differs = (name: (typeof BUDGETS)[number]): boolean =>
+    budgets[name] !== outcome.budgets![name] || name in overrides
+  const named = Object.fromEntries(BUDGETS.map((name) => [name, Number(differs(name))])) as Budgets
+  const flags = Object.entries(scopeLimits(budgets, named)).flatMap(([flag, limits]) =>
+    Object.keys(limits).length === 0 ? [] : [`--${flag}`, JSON.stringify(limits)],
+  )
+  if (isSymbolic) flags.push('--search', 'symbolic')
+  if (properties.some(({ verdict }) => verdict === 'invalid')) flags.push('--all')
+  return `${commandForTarget('exhaust', target, { config: target.config })} ${shellCommand(flags)}`.trimEnd()
+}
+
+/** Example: `with 1 crash and no timeout`. A restart goes without saying, unless there are fewer than crashes. */
+function scopeText(budgets: Budgets, declared: Budgets): string {
+  const isImplied = (name: string): boolean =>
+    name === 'heal' || name === 'resume' || (name === 'restart' && budgets.restart >= budgets.crash)
+  const events = BUDGETS.filter((name) => budgets[name] > 0 && !isImplied(name))
+  const lacksFaults = events.every(isBound) && BUDGETS.some((name) => !isBound(name) && declared[name] > 0)
+  const parts = [
+    ...(lacksFaults ? ['no fault'] : []),
+    ...events.map((name) =>
+      budgets[name] === Infinity ? `any number of ${faultKindsText([name])}` : countOfBudget(name, budgets[name]),
+    ),
+    ...(declared.timeout > 0 && budgets.timeout === 0 ? ['no timeout'] : []),
+  ]
+  return `with ${listText(parts) || 'no abandoned operation'}`
+}
+
+/** Example: `only with 1 crash and no timeout, or with 1 lost message and 1 timeout`. */
+export function provedScopesText(outcome: TargetOutcome, isVerbose: boolean): string | undefined {
+  const scopes = provedScopesOf(outcome)
+  if (scopes.length === 0) return undefined
+  const passes = outcome.properties.filter(({ verdict, kind }) => verdict === 'valid' && kind !== 'sometimes').length
+  const shown = isVerbose ? scopes : scopes.slice(0, SHOWN_MAX)
+  const texts = shown.map(({ budgets, properties: { length } }) => {
+    const part = length === passes ? '' : ` (${length} of ${count(passes, 'property')})`
+    return scopeText(budgets, outcome.budgets!) + part
+  })
+  const more = shown.length === scopes.length ? [] : [`in ${count(scopes.length - shown.length, 'more scope')}`]
+  return `only ${[...texts, ...more].join(', or ')}`
+}

@@ -1,0 +1,37 @@
+/** What the passes of a search rest on. */
+import { isLiveness } from '../../properties/index.js'
+import { proofConditionOf } from '../check/proof.js'
+import { type Assumption, assumptionsOf, type Evidence } from '../summary/index.js'
+import type { SearchPlan } from './plan.js'
+import type { ExhaustOutcome } from './search.js'
+
+export const isProvedBySearch = (
+  { report }: ExhaustOutcome,
+  property: ExhaustOutcome['properties'][number],
+): boolean =>
+  isLiveness(property) ? property.upTo === undefined : report?.end === 'complete' && property.probedStates === undefined
+
+export function searchEvidence(
+  outcome: ExhaustOutcome,
+  { notInCheckpoint = [], leftToCheck = [] }: SearchPlan,
+): Evidence {
+  const { target, report, properties } = outcome
+  const passes = properties.filter(({ kind, verdict }) => verdict === 'valid' && kind !== 'sometimes')
+  return {
+    passes: passes.length,
+    proofs: passes.filter((each) => isProvedBySearch(outcome, each)).length,
+    isSampled: false,
+    states: report?.end === 'complete' && Number.isSafeInteger(report.distinct) ? report.distinct : undefined,
+    condition: proofConditionOf(target, report?.declarations),
+    leftOut: [...notInCheckpoint, ...leftToCheck],
+  }
+}
+
+export const searchAssumptions = ({ target, properties, report }: ExhaustOutcome): Assumption[] =>
+  assumptionsOf({
+    target,
+    properties,
+    budgets: report?.budgets,
+    hasMessages: report?.activity?.hasMessages === true,
+    findings: report?.findings ?? [],
+  })
