@@ -31,7 +31,7 @@ export class LossClassifier {
   ) {
     this.#lastPolls = lastPollsOf(operations, partitions)
     this.#latestPoll = operations.findLast((operation) => hasPoll(operation, partitions))?.invoked ?? -1
-    this.#unknownPollsUntil = partitions.indeterminate.reduce(
+    this.#unknownPollsUntil = [...partitions.indeterminate].reduce(
       (latest, { completed = Infinity }) => Math.max(latest, completed),
       -1,
     )

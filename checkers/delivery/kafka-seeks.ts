@@ -27,7 +27,9 @@ export function findMissedMessages(
   history: History,
   partitions: Partitions,
 ): MissedMessage[] {
-  const replays = replaysOf(operations, history)
+  // A poll without a result may have returned any of the messages that its consumer seems to miss.
+  const isRecorded = (poll: Operation): boolean => poll.status !== 'ok' || !partitions.indeterminate.has(poll)
+  const replays = replaysOf(operations, history).filter(({ polls }) => polls.every(isRecorded))
   if (replays.length === 0) return []
   const lastPolledAt = indexLastPolls(partitions)
   const missed = new Map<ObservedMessage, MissedMessage>()

@@ -18,7 +18,8 @@
  * and it may start a new partition anywhere, unless it seeks to the beginning (`kafka-seeks.ts`).
  *
  * An unpolled message makes the verdict `unknown` if a poll with an unknown result may have received it, or if the
- * consumers stopped early. Source: `jepsen.tests.kafka`, without write-write dependencies. Unlike Jepsen, it allows
+ * consumers stopped early. So does any successful poll whose result was not recorded.
+ * Source: `jepsen.tests.kafka`, without write-write dependencies. Unlike Jepsen, it allows
  * messages that were acknowledged after the last poll began, and only counts them.
  */
 import { firstIndexWhere } from '../../kernel/base/index.js'
@@ -31,6 +32,7 @@ import {
   Findings,
   listingReason,
   mentionsOf,
+  missingResultsReason,
   type ObjectResult,
   plural,
   tallyChecker,
@@ -138,6 +140,8 @@ function judge(operations: readonly Operation[], history: History): ObjectResult
     else if (status === 'vanished') add(findings, status, partition, message, poll)
     else add(findings, status, partition, { ...message, operation: poll }, message.operation)
   }
+  const unrecorded = [...partitions.indeterminate].filter(({ status }) => status === 'ok').length
+  if (unrecorded > 0) return { counts, findings, unknown: missingResultsReason(unrecorded, 'poll') }
   const { 'maybe-polled': maybePolled, 'not-drained': notDrained } = undecided
   const notPolled = (count: number) => `${plural(count, 'acknowledged message', 'was')} not polled`
   if (maybePolled > 0)
@@ -221,8 +225,11 @@ function findOrderViolations(
   const [lastSent, lastPolled] = [new Map<string, ObservedMessage>(), new Map<string, ObservedMessage>()]
   /** The polls after which their consumer was assigned the same partition again. */
   const reassigned = new Set<ObservedMessage>()
+  /** By consumer: the invocation of its latest successful poll without a result, which may have moved it forward. */
+  const unrecordedAt = new Map<number, number>()
   for (const operation of sortByCompletion(operations)) {
     const { process, index, f, input, status } = operation
+    if (status === 'ok' && partitions.indeterminate.has(operation)) unrecordedAt.set(process, operation.invoked)
     if ((f === 'assign' && status !== 'fail') || f === 'crash') {
       const kept = f === 'assign' && Array.isArray(input) ? input.map((key) => `${process} ${partitionKey(key)}`) : []
       for (const [lane, poll] of lastPolled)
@@ -250,7 +257,7 @@ function findOrderViolations(
         if (before.offset! >= poll.offset && !reassigned.has(before))
           add(findings, 'backwards', partition, poll, before.operation)
         const between = nextMessageAfter(known.get(partition)!, before.offset!)
-        if (between && between.offset! < poll.offset)
+        if (between && between.offset! < poll.offset && before.operation.invoked > (unrecordedAt.get(process) ?? -1))
           add(findings, 'skipped', partition, { ...between, operation }, between.operation)
       }
     }

@@ -133,7 +133,7 @@ export function sortByCompletion(operations: readonly Operation[]): readonly Ope
 
 function deliveredValues(operation: Operation): readonly Value[] {
   const { f, output } = operation
-  return f === 'drain' ? (listRead(operation) ?? []) : output === null ? [] : [output!]
+  return f === 'drain' ? listRead(operation)! : output === null ? [] : [output!]
 }
 
 /** Builds a checker that reports the deliveries of unsent messages, and leaves the other findings to `judge`. */
@@ -146,6 +146,7 @@ export function messageChecker(
   return tallyChecker({
     name,
     operations: MESSAGE_OPERATIONS,
+    needsResult: 'drain',
     isKeyed: false,
     phrases: { ...phrases, ...unsentPhrases },
     prepare: (_, history) => (operations) => {

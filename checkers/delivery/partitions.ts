@@ -8,6 +8,7 @@ import { getOrInsert } from '../../kernel/base/index.js'
 import { Numbering } from '../../kernel/base/integers/index.js'
 import { expectInvokedSteps, findStepMismatch } from '../history/completion-steps.js'
 import { type History, HistoryError, type Operation, showValue, type Value, valueKey } from '../history/index.js'
+import { hasPollWithoutResult } from '../history/missing-results.js'
 import { isLogStepList } from '../history/steps.js'
 
 /** A message as observed by one operation, with its offset if reported. */
@@ -44,8 +45,8 @@ export class Partitions {
   readonly all = new Map<string, TopicPartition>()
   /** The polls and committed sends of each operation, by its index. */
   readonly visits = new Map<number, readonly PartitionAccess[]>()
-  /** Operations with an unknown outcome that contain a poll whose result was not recorded. */
-  readonly indeterminate: Operation[] = []
+  /** Operations that did not fail, and contain a poll whose result was not recorded. */
+  readonly indeterminate = new Set<Operation>()
   /** For operations with an unknown outcome, the position at which a poll showed that they had committed. */
   readonly #revealedAt = new Map<Operation, number>()
 
@@ -81,8 +82,7 @@ export class Partitions {
     }
     expectInvokedSteps(operation)
     const isUncertain = status === 'info' || status === 'pending'
-    if (isUncertain && steps.some((step) => !isSend(step) && (step[1] ?? null) === null))
-      this.indeterminate.push(operation)
+    if (status !== 'fail' && hasPollWithoutResult(steps)) this.indeterminate.add(operation)
     for (const { partition, polled } of visits.values())
       for (const observation of polled) {
         recordFirstObservation(partition.observed, partition, observation)

@@ -117,6 +117,12 @@ export class EventTable {
     this.seeks = moved(this.seeks)
   }
 
+  /** @internal */
+  replaceValue(at: number, value: Value): void {
+    this.values[at] = this.codeOf(value)
+    this.#history = undefined
+  }
+
   /** Sets the time of the last event. NaN means no time. */
   setTime(time: number): void {
     if (Number.isNaN(time)) return

@@ -131,3 +131,6 @@ export function plural(count: number, noun: string, verb?: 'was' | 'has' | 'does
   const end = verb === undefined ? '' : ` ${count === 1 ? verb : verbs[verb]}`
   return `${count} ${noun}${count === 1 ? '' : 's'}${end}`
 }
+
+export const missingResultsReason = (count: number, operation: string): string =>
+  `${plural(count, `successful ${operation}`, 'has')} no recorded result`

@@ -15,6 +15,7 @@ export {
   isTallyEvidence,
   listingReason,
   lostSentences,
+  missingResultsReason,
   plural,
   type TallyEvidence,
   unexpectedSentence,

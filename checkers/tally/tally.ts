@@ -3,7 +3,7 @@
 import { Numbering } from '../../kernel/base/integers/index.js'
 import { type History, HistoryError, type Operation, pairOperations, showValue, type Value } from '../history/index.js'
 import { type CheckResult, type HistoryChecker, judgingWholeHistories, type Naming } from '../verdict.js'
-import { type FindingPhrases, Findings, type TallyEvidence } from './findings.js'
+import { type FindingPhrases, Findings, missingResultsReason, type TallyEvidence } from './findings.js'
 import { MentionFormatter } from './mention.js'
 
 export interface ObjectResult {
@@ -19,6 +19,8 @@ interface TallyRules {
   readonly name: string
   /** Accepted operation names. If absent, the checker validates operations itself. */
   readonly operations?: readonly string[]
+  /** The operation that never returns nil. Without a result, it counts as indeterminate, and its object cannot pass. */
+  readonly needsResult?: string
   readonly isKeyed: boolean
   readonly phrases: FindingPhrases
   prepare(all: readonly Operation[], history: History): (operations: readonly Operation[]) => ObjectResult
@@ -30,7 +32,7 @@ export function tallyChecker(rules: TallyRules): HistoryChecker<TallyEvidence> {
     check: (history) => {
       const operations = pairOperations(history)
       for (const operation of operations) expectKnown(operation, rules)
-      const judge = rules.prepare(operations, history)
+      const judge = requiringResults(rules.prepare(operations, history), rules.needsResult)
       return resultOf(rules, rules.isKeyed ? byKey(operations) : [{ operations }], judge)
     },
     explain: (evidence, naming) => explain(rules, evidence, naming),
@@ -38,6 +40,17 @@ export function tallyChecker(rules: TallyRules): HistoryChecker<TallyEvidence> {
 }
 
 type ObjectCheck = (operations: readonly Operation[]) => ObjectResult
+
+function requiringResults(judge: ObjectCheck, name: string | undefined): ObjectCheck {
+  if (name === undefined) return judge
+  const lacksResult = ({ f, status, output }: Operation): boolean => f === name && status === 'ok' && output === null
+  return (operations) => {
+    const count = operations.filter(lacksResult).length
+    if (count === 0) return judge(operations)
+    const result = judge(operations.map((each) => (lacksResult(each) ? { ...each, status: 'info' } : each)))
+    return { ...result, unknown: missingResultsReason(count, name) }
+  }
+}
 
 interface KeyGroup {
   readonly key?: Value | undefined

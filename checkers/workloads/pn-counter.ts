@@ -15,6 +15,7 @@ import {
   Findings,
   isMarkedFinal,
   mentionsOf,
+  missingResultsReason,
   type ObjectResult,
   plural,
   type TallyEvidence,
@@ -64,14 +65,15 @@ function judge(operations: readonly Operation[], reads: readonly Operation[], in
     if (ranges === undefined)
       return { counts, findings, unknown: 'the additions with an unknown outcome have too many possible sums' }
     const value = read.output ?? null
-    if (contains(ranges, value)) continue
+    if (value === null || contains(ranges, value)) continue
     findings.add('wrong-total', () => ({
       value,
       operations: mentionsOf(read),
       detail: { possible: showRanges(ranges) },
     }))
   }
-  return { counts, findings }
+  const unrecorded = reads.filter(({ output }) => output === null).length
+  return { counts, findings, ...(unrecorded > 0 && { unknown: missingResultsReason(unrecorded, 'final read') }) }
 }
 
 const isCompletedRead = ({ f, status }: Operation) => f !== 'add' && status === 'ok'

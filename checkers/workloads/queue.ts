@@ -48,7 +48,14 @@ export const QUEUE_OPERATIONS: readonly string[] = ['enqueue', 'dequeue', 'drain
 
 /** O(n log n). */
 export const queueChecker = () =>
-  tallyChecker({ name: 'queue', operations: QUEUE_OPERATIONS, isKeyed: true, phrases, prepare: () => judge })
+  tallyChecker({
+    name: 'queue',
+    operations: QUEUE_OPERATIONS,
+    needsResult: 'drain',
+    isKeyed: true,
+    phrases,
+    prepare: () => judge,
+  })
 
 /**
  * Returns the elements that a successful dequeue or drain removed.

@@ -38,7 +38,14 @@ const phrases: FindingPhrases = {
 
 /** O(operations and elements drained). */
 export const totalQueue = () =>
-  tallyChecker({ name: 'total-queue', operations: QUEUE_OPERATIONS, isKeyed: true, phrases, prepare: () => judge })
+  tallyChecker({
+    name: 'total-queue',
+    operations: QUEUE_OPERATIONS,
+    needsResult: 'drain',
+    isKeyed: true,
+    phrases,
+    prepare: () => judge,
+  })
 
 function judge(operations: readonly Operation[]): ObjectResult {
   const findings = new Findings()

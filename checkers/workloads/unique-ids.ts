@@ -27,7 +27,14 @@ const phrases: FindingPhrases = {
 
 /** O(operations). */
 export const uniqueIds = () =>
-  tallyChecker({ name: 'unique-ids', operations: ['generate'], isKeyed: true, phrases, prepare: () => judge })
+  tallyChecker({
+    name: 'unique-ids',
+    operations: ['generate'],
+    needsResult: 'generate',
+    isKeyed: true,
+    phrases,
+    prepare: () => judge,
+  })
 
 function judge(operations: readonly Operation[]): ObjectResult {
   const findings = new Findings()

@@ -6,7 +6,7 @@ import {
   showValue,
   valueKey,
 } from '../../checkers/history/index.js'
-import type { Recorded } from '../../checkers/history/internal.js'
+import { findUnrecordedReads, type Recorded } from '../../checkers/history/internal.js'
 import { isMarkedFinal, isTallyEvidence, plural } from '../../checkers/tally/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
 import type { HistoryJudgement, HistoryTask } from './outcome.js'
@@ -20,7 +20,8 @@ export function judgeUnmodelled(
 ): HistoryJudgement | undefined {
   if (recorded.kind !== 'events') return undefined
   const { ambiguousOutcome, unmodelled, model = '' } = recorded.defaults
-  const reason = ambiguousOutcome ?? (isModelFile(flags.model ?? '') ? undefined : unmodelled)
+  const reason =
+    ambiguousOutcome ?? (isModelFile(flags.model ?? '') ? undefined : (unmodelled ?? describeUnrecordedReads(recorded)))
   if (reason === undefined) return undefined
   return {
     checker,
@@ -28,6 +29,13 @@ export function judgeUnmodelled(
     operations: recorded.operations,
     result: { verdict: 'unknown', reason },
   }
+}
+
+/** The checkers would take the placeholders of the request for reads of nil. */
+function describeUnrecordedReads({ table, lines }: RecordedHistory): string | undefined {
+  const positions = findUnrecordedReads(table)
+  if (positions.length === 0) return undefined
+  return `${plural(positions.length, 'committed transaction', 'has')} reads, but no recorded result (first on line ${lines[positions[0]!]})`
 }
 
 /** Turns a pass into `unknown` if it rests on data that was not checked, and adds notes on the scope of the check. */
@@ -109,7 +117,10 @@ function finalReadNotes(recorded: RecordedHistory, checker: string): readonly st
   if (finals.length === 0)
     return ["no read is marked as final, so each client's last read after all additions is checked"]
   const lost = finals.filter(({ status }) => status !== 'ok').length
+  const isSet = checker.startsWith('set') || (!isCounter && history.some(({ f }) => f === 'add'))
+  const nilCount = isSet ? finals.filter(({ output }) => output === null).length : 0
   return [
+    ...(nilCount > 0 ? [`${plural(nilCount, 'final read')} returned nil, which counts as an empty set`] : []),
     ...(isCounter ? ['only final reads are checked; --check linearizable checks every read'] : []),
     ...(lost > 0 ? [`${plural(lost, 'final read', 'has')} no result, so not every replica was checked`] : []),
   ]

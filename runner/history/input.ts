@@ -1,6 +1,14 @@
 /** Opens history sources as input for the format readers. */
-import { HistoryError, recogniseFormat } from '../../checkers/history/index.js'
-import { peek, type Recorded, readRecorded } from '../../checkers/history/internal.js'
+import { HistoryError, type RecordedHistory, readHistory, recogniseFormat } from '../../checkers/history/index.js'
+import {
+  copyResults,
+  findMissingResults,
+  isSameRun,
+  peek,
+  type Recorded,
+  readRecorded,
+} from '../../checkers/history/internal.js'
+import { plural } from '../../checkers/tally/index.js'
 import { UsageError } from '../platform/errors.js'
 import { chunksOf, expectReadable, readFileHead } from './bytes.js'
 import type { HistoryFlags } from './flags.js'
@@ -35,10 +43,28 @@ export function readSource(source: HistorySource, { format, ties }: ReadingFlags
     ...(ties === undefined ? {} : { ties: ties as 'concurrent' | 'sequential' }),
   }
   try {
-    return readRecorded(inputOf(source), { file: source.file, ...named })
+    const recorded = readRecorded(inputOf(source), { file: source.file, ...named })
+    if (recorded.kind !== 'events' || source.resultsFile === undefined) return recorded
+    // A copy would evaluate `history`, which is built only on demand.
+    return Object.assign(recorded, { notes: [...recorded.notes, ...completeResults(recorded, source.resultsFile)] })
   } catch (error) {
     const likely = format === undefined || !(error instanceof HistoryError) ? format : formatOfSource(source)
     if (likely === format || likely === undefined) throw error
     throw new UsageError(`${(error as Error).message} (it looks like ${likely}: leave out --format)`)
+  }
+}
+
+/** Fills in the results that a history lacks from `file`. Returns the notes for the report. */
+function completeResults({ table }: RecordedHistory, file: string): string[] {
+  const missing = findMissingResults(table)
+  if (missing.length === 0) return []
+  try {
+    const other = readHistory(chunksOf(file), { file }).table
+    if (!isSameRun(table, other)) return [`no missing result was taken from ${file}, because it has other operations`]
+    const count = copyResults(table, other, missing)
+    return count === 0 ? [] : [`${plural(count, 'missing result', 'was')} taken from ${file}`]
+  } catch (error) {
+    if (!(error instanceof HistoryError || error instanceof UsageError)) throw error
+    return [`no missing result was taken from ${file}: ${error.message}`]
   }
 }

@@ -16,6 +16,8 @@ export interface HistorySource {
   readonly content?: Uint8Array
   /** One file per session (Cobra) or client (etcd). */
   readonly logs?: readonly string[]
+  /** Another log of the same run, which is read only if `file` lacks results. */
+  readonly resultsFile?: string | undefined
   /** Recorded data beside the operations that no checker reads. */
   readonly unchecked?: string
   /** Notes on which files were selected or combined. */
@@ -54,7 +56,12 @@ export function historySourceOf(path: string, ...more: readonly string[]): Histo
   if (report !== undefined) return report
   if (more.length > 0) return sessionsOf([path, ...more])
   if (isFolder(path)) return folderOf(path)
-  return { name: path, file: path, notes: isSession(path) ? loneSessionNotes(path) : expectHistory(path) }
+  return {
+    name: path,
+    file: path,
+    resultsFile: textLogBeside(path),
+    notes: isSession(path) ? loneSessionNotes(path) : expectHistory(path),
+  }
 }
 
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
@@ -101,7 +108,13 @@ function folderOf(folder: string): HistorySource {
   const [file, ...others] = jepsenHistoriesIn(folder)
   if (file === undefined) throw noHistoryError(folder)
   const rest = others.length === 0 ? '' : `, not ${listNames(others.map((other) => basename(other)))}`
-  return { name: folder, file, notes: [`read from ${file}${rest}`] }
+  return { name: folder, file, resultsFile: textLogBeside(file), notes: [`read from ${file}${rest}`] }
+}
+
+/** Maelstrom leaves the results of final polls out of `history.edn`, and the marks of operations out of `history.txt`. */
+function textLogBeside(file: string): string | undefined {
+  if (!/^history\.edn(\.gz)?$/.test(basename(file))) return undefined
+  return jepsenHistoriesIn(dirname(file)).find((other) => basename(other).startsWith('history.txt'))
 }
 
 /** Skips files that are missing or empty. */

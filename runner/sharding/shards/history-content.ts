@@ -15,7 +15,11 @@ export async function historyContentOf([first, ...more]: readonly string[]): Pro
   let bytes = 0
   let isStream = false
   try {
-    const { file, logs = [file] } = historySourceOf(first!, ...more)
+    const {
+      file,
+      resultsFile,
+      logs = resultsFile === undefined ? [file] : [file, resultsFile],
+    } = historySourceOf(first!, ...more)
     isStream = logs.some((log) => !statSync(log).isFile())
     for (const log of isStream ? [] : logs) {
       for await (const chunk of createReadStream(log, { highWaterMark: 2 ** 20 })) digest.update(chunk as Buffer)

@@ -1,0 +1,75 @@
+/** Finds the successful operations whose result was not recorded, and takes such results from another log of the same run. */
+import { sameValue, type Value } from '../../kernel/base/index.js'
+import { ByProcess } from './paired.js'
+import { accessTypeOf, isLogStepList, isTransaction, type Step } from './steps.js'
+import { ABSENT, type EventTable } from './table.js'
+
+const [INVOKE, OK] = [0, 1]
+/** Unlike a read or a dequeue, these never return nil. */
+const ALWAYS_WITH_RESULT: readonly Value[] = ['drain', 'generate']
+
+const valueAt = (table: EventTable, position: number): Value =>
+  table.values[position] === ABSENT ? null : table.valueOf(table.values[position]!)
+
+const readsOf = (value: Value): readonly Step[] =>
+  isTransaction(value) ? value.filter((step) => accessTypeOf(step).endsWith('read')) : []
+
+/** An empty poll has an empty map. */
+export const hasPollWithoutResult = (steps: Value): boolean =>
+  isLogStepList(steps) &&
+  (steps as readonly (readonly Value[])[]).some(([name, result = null]) => name === 'poll' && result === null)
+
+/** The positions of the matching `ok` events. O(events). */
+function findCompletions(
+  table: EventTable,
+  matches: (input: Value, output: Value, position: number) => boolean,
+): number[] {
+  const { types, processes, length } = table
+  const invocations = new ByProcess(length, 0)
+  const positions: number[] = []
+  for (let at = 0; at < length; at += 1)
+    if (types[at] === INVOKE) invocations.set(processes[at]!, at)
+    else if (types[at] === OK && matches(valueAt(table, invocations.get(processes[at]!)), valueAt(table, at), at))
+      positions.push(at)
+  return positions
+}
+
+/** The positions at which a transaction commits without the results of its reads. */
+export function findUnrecordedReads(table: EventTable): number[] {
+  const positions = findCompletions(table, (input, output) => output === null && readsOf(input).length > 0)
+  // A log with one entry for each transaction may have all its results in the request, where nil is then a result too.
+  const hasResults = (input: Value): boolean => readsOf(input).some(([, , result]) => result !== null)
+  return positions.length > 0 && findCompletions(table, hasResults).length > 0 ? [] : positions
+}
+
+/** The positions of the `ok` events that may lack their result. That includes a final read of nil. */
+export const findMissingResults = (table: EventTable): number[] =>
+  findCompletions(table, (input, output, at) => {
+    if (hasPollWithoutResult(output ?? input)) return true
+    if (output !== null) return false
+    return (
+      table.finals.has(at) || readsOf(input).length > 0 || ALWAYS_WITH_RESULT.includes(table.valueOf(table.names[at]!))
+    )
+  })
+
+/** Whether both have the same events, apart from the results that `table` lacks. */
+export function isSameRun(table: EventTable, other: EventTable): boolean {
+  if (table.length !== other.length) return false
+  const agree = (column: 'processes' | 'names', at: number): boolean =>
+    table.valueOf(table[column][at]!) === other.valueOf(other[column][at]!)
+  for (let at = 0; at < table.length; at += 1)
+    if (table.types[at] !== other.types[at] || !agree('processes', at) || !agree('names', at)) return false
+  const contradicts = (input: Value, output: Value, at: number): boolean =>
+    output !== null &&
+    !hasPollWithoutResult(output) &&
+    !sameValue(input, output) &&
+    !sameValue(output, valueAt(other, at))
+  return findCompletions(table, contradicts).length === 0
+}
+
+/** Copies the values at `positions` from a log of the same run. Returns the number that have changed. */
+export function copyResults(table: EventTable, from: EventTable, positions: readonly number[]): number {
+  const differing = positions.filter((at) => !sameValue(valueAt(table, at), valueAt(from, at)))
+  for (const at of differing) table.replaceValue(at, valueAt(from, at))
+  return differing.length
+}
