@@ -101,7 +101,8 @@ class ScopeProver {
     const proved = this.#proved
       .filter((scope) => !this.#proved.some((larger) => covers(larger, scope)))
       .sort((a, b) => b.properties.length - a.properties.length || b.states - a.states)
-    const [next] = this.#order.next()
+    // The size of a scope with an unlimited budget cannot be estimated from the counted ones.
+    const next = this.#order.next().find(({ levels }) => !levels.includes(Infinity))
     const isSymbolic = proved.some((each) => each.isSymbolic && each.states > SUGGESTED_STATES_MAX)
     const mayFinish =
       next !== undefined && proved.length > 0 && (isSymbolic || next.expectedStates < SUGGESTED_STATES_MAX)

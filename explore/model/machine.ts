@@ -39,7 +39,8 @@ export const machineModel = (machine: AnyMachine): Model => ({
     if (trace.lasso === undefined) return { failsAt: undefined }
     const path = { states, start: trace.lasso.start, labelAt: (position: number) => events[position]! }
     const reason = flawForAll(validatorsOf(fairMachine(new MachineJudge(system)), own), path)
-    return reason === undefined ? { failsAt: events.length } : { failsAt: undefined, reason }
+    if (reason === undefined) return { failsAt: events.length }
+    return { failsAt: undefined, reason, lasso: { stem: path.start, cycle: events.length - path.start } }
   },
   adopt: (property) => propertyFor(machine, property),
   coverage: actionCoverage,

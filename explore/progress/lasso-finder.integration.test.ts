@@ -41,7 +41,7 @@ test('finds a lasso only where the exhaustive search finds one, and mostly does 
       if (stem === undefined) return
       expect(isViolated).toBe(true)
       // Recording the shrunk lasso validates it against the definition.
-      expect(extendedLassoTrace(stem, property, { seed: 1, run: 0, modelFile: null }).lasso).toBeDefined()
+      expect(extendedLassoTrace(stem, property, { seed: 1, run: null, modelFile: null }).lasso).toBeDefined()
     }),
     { numRuns: tries(300, 1_000), seed: 3 },
   )
@@ -66,14 +66,14 @@ const alternating = (timeout: number) =>
   )
 const reachesFive = eventually('five', ({ nodes }: AnyView) => (nodes.node![0] as ToyState).count === 5)
 
-test('the cycle may exceed the bound on timeouts, but the steps before it may not', () => {
+test('a lasso may exceed the bound on timeouts, unless that is zero', () => {
   const lassoWithin = (system: System) => new LassoFinder(system, reachesFive).extend(new Run(system))
-  expect(lassoWithin(alternating(2))).toBeUndefined()
-  const { run, start } = lassoWithin(alternating(3))!
+  expect(lassoWithin(alternating(0))).toBeUndefined()
+  const { run, start } = lassoWithin(alternating(2))!
   expect([start, run.choices.filter(({ event }) => kindOf(event) === EVENT.timeout).length]).toEqual([3, 5])
 })
 
-test('does not rely on a view, which it cannot verify', () => {
+test('does not rely on a view that further steps refute', () => {
   const view = { name: 'nothing matters', base: () => 0, node: () => 0, message: () => 0 }
   const reachesFour = eventually('four', ({ nodes }: AnyView) => (nodes.node![0] as ToyState).count === 4, { view })
   const system = alternating(9)

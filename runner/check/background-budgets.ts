@@ -5,7 +5,7 @@ import { wireTarget } from '../loading/wire-target.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import type { SamplingPlan } from './budgets.js'
+import type { SamplingPlan } from './sampling-plan.js'
 
 const RUNS_MIN = 10
 const BATCH_RUNS = 3

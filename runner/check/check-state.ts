@@ -19,11 +19,11 @@ import { reportPhase } from '../platform/activity/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { hasUnexpectedViolation } from './bail.js'
-import type { SamplingPlan } from './budgets.js'
 import type { ViolationListener } from './early-violations.js'
 import type { GuidedListener } from './guided/searches.js'
 import type { ShardFindings } from './options.js'
 import type { Round } from './rounds.js'
+import type { SamplingPlan } from './sampling-plan.js'
 import type { Rerun } from './saved-failures/rerun.js'
 import {
   allProperties,

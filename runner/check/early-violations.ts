@@ -1,7 +1,7 @@
 /** The violations that are reported while their target is still being checked. */
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { Target } from '../loading/targets.js'
-import type { SamplingPlan } from './budgets.js'
+import type { SamplingPlan } from './sampling-plan.js'
 import type { TargetOutcome } from './target-outcome.js'
 
 /** The violations of a target so far. */

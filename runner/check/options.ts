@@ -14,10 +14,11 @@ import {
 } from '../options/across-commands.js'
 import { type FlagsOf, flagOnly, inGroup, option } from '../options/declare.js'
 import { accepting, isLosslessJson, type OptionType, optionTypes, parseJsonOrText } from '../options/option-types.js'
+import { PHASE_BUDGETS } from './budgets.js'
 
 const { boolean, duration, file, folder, integer, oneOf, pathAs, text } = optionTypes
 
-export const RUNS_DEFAULT = 10_000
+export const RUNS_DEFAULT: number = PHASE_BUDGETS.runs.default
 const ONE_RUN = 'it executes a single run, which cannot be divided'
 
 /** One list per client, of objects with an `f`. */

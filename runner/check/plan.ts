@@ -6,9 +6,9 @@ import type { CheckFileOutput } from '../loading/project-result.js'
 import { allTargets, resolveTargetGroups, type Target, type TargetGroup } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
 import { expectWritableFolder } from '../platform/files.js'
-import { type GroupPlans, groupPlans, largestPlan, type SamplingPlan } from './budgets.js'
 import type { CheckFlags, ShardFindings } from './options.js'
 import { planDigest } from './plan-digest.js'
+import { type GroupPlans, groupPlans, largestPlan, type SamplingPlan } from './sampling-plan.js'
 
 /** Without budgets of its own, a group has those of the plan. */
 export interface PlannedGroup extends TargetGroup, Partial<GroupPlans> {}

@@ -1,9 +1,9 @@
 /** The settings and files that a report of `check` needs besides the outcomes. */
 
 import type { Target } from '../loading/targets.js'
-import type { SamplingPlan } from './budgets.js'
 import type { CheckFlags } from './options.js'
 import type { CheckPlan } from './plan.js'
+import type { SamplingPlan } from './sampling-plan.js'
 import type { TargetOutcome } from './target-outcome.js'
 
 export interface CheckContext

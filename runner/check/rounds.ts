@@ -4,7 +4,9 @@
  * Random runs continue from one round to the next. A search starts again with a higher limit, which repeats about a ninth of
  * its work. The limits are counts, so the rounds are the same on any number of workers.
  */
-import type { SamplingPlan } from './budgets.js'
+
+import { PHASE_BUDGETS } from './budgets.js'
+import type { SamplingPlan } from './sampling-plan.js'
 
 /** Cumulative limits of a round. */
 export interface RoundLimits {
@@ -20,7 +22,11 @@ export interface Round extends SamplingPlan {
 }
 
 /** For a pure handler. `npm run bench -- phases` measures what each phase finds within these limits. */
-export const FIRST_ROUND: RoundLimits = { runs: 100, states: 2_000, guidedSteps: 4_000 }
+export const FIRST_ROUND: RoundLimits = {
+  runs: PHASE_BUDGETS.runs.quick,
+  states: PHASE_BUDGETS.search.quick,
+  guidedSteps: 4_000,
+}
 /** With `--bail`, every target first gets this fraction of those runs, which find most bugs before any search starts. */
 const PROBE_DIVISOR = 5
 export const ROUND_GROWTH = 10

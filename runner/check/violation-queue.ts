@@ -1,8 +1,8 @@
 /** Passes on the early violations of concurrently checked targets, in the order of the targets. */
 import type { RemedyAdvice } from '../../explore/advice/index.js'
 import type { Trace } from '../../traces/index.js'
-import type { SamplingPlan } from './budgets.js'
 import { urgentViolations, type ViolationsSoFar } from './early-violations.js'
+import type { SamplingPlan } from './sampling-plan.js'
 
 /** The early violations of one target. They are held until all earlier targets have finished the round. */
 export class ViolationQueue {

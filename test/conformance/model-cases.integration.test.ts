@@ -6,6 +6,7 @@ const SUBJECTS = [
   'causes',
   'deep',
   'evidence',
+  'liveness',
   'models',
   'own-models',
   'projects',

@@ -10,8 +10,8 @@ export interface NaiveResult {
 }
 
 /** Stops after the level that exceeds `statesMax`, or before the level on which a handler throws. */
-export function searchNaively(protocol: AnyProtocol, statesMax: number): NaiveResult {
-  const reference = new Reference(protocol)
+export function searchNaively(protocol: AnyProtocol, statesMax: number, faults = {}): NaiveResult {
+  const reference = new Reference(protocol, undefined, faults)
   const isFifo = protocol.definition.network?.order === 'fifo'
   const seen = new Set([canonical(reference.initial, isFifo)])
   const levels = [[reference.initial]]

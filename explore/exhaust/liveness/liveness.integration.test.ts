@@ -69,7 +69,10 @@ describe('fairness', () => {
     const { shape, trace, flawAt } = lassoOf(persistent({ loss: Infinity }), arrives())
     expect(shape).toEqual([0, 2])
     expect(happens(trace)).toEqual(['timeout', 'lose'])
-    expect(trace.why.at(-1)).toBe("@1 to @2 repeat forever, and 'it arrives' is never satisfied.")
+    expect(trace.why.slice(-2)).toEqual([
+      "@1 to @2 repeat forever, and 'it arrives' is never satisfied.",
+      "A step that reaches the goal is possible only now and then, so weak fairness does not force it: 'deliver ping'.",
+    ])
     expect(flawAt(1)).toBe('the state after step 2 is not the one after step 1')
     const isEmpty = ({ inFlight }: { readonly inFlight: readonly object[] }) => inFlight.length === 0
     const isSent = leadsTo('it is sent', isEmpty, (view) => !isEmpty(view))
@@ -118,7 +121,7 @@ describe('bounds', () => {
     const { verdict } = judged(protocol, arrives({ weak: [...weak, 'restart'] }))
     expect(verdict).toMatchObject({
       verdict: 'valid',
-      upTo: expect.stringMatching(/^spent budgets, or the last tick of the clock; cut off while still waiting in/),
+      upTo: expect.stringMatching(/^restart ≤ 1; cut off while still waiting in/),
     })
     expect(lassoOf(protocol, arrives({ weak })).trace.steps.some(({ event }) => event.type === 'crash')).toBe(true)
   })

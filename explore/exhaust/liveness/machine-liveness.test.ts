@@ -36,12 +36,14 @@ const goesTo = (position: number, fairness?: Fairness): Property<View> =>
 test('without fairness a machine may stutter, and an unrelated fair action may repeat forever', () => {
   expect(verdictOf(goesTo(0, {}))).toMatchObject({
     verdict: 'invalid',
-    reason: 'In the last state, at = 2 (from the start). It stays in the last state forever.',
+    reason:
+      "In the last state, at = 2 (from the start). It stays in the last state forever. Always possible here, but left out of the property's fairness: 'Go(left)', 'Go(right)', 'Tick'.",
   })
   const ticking = verdictOf(goesTo(0, { weak: ['Tick'] }))
   expect(ticking).toMatchObject({
     verdict: 'invalid',
-    reason: 'In the last state, at = 2 (from the start). What follows state 0 repeats forever.',
+    reason:
+      "In the last state, at = 2 (from the start). What follows state 0 repeats forever. Always possible here, but left out of the property's fairness: 'Go(left)', 'Go(right)'.",
     lasso: { start: 0 },
   })
   const counterexample = 'counterexample' in ticking ? ticking.counterexample! : []

@@ -9,8 +9,8 @@ import { isShippedName, parseModelSpecifier } from '../../loading/model-specifie
 import { chosenConfig, suitesOf } from '../../loading/targets.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
 import { expectWritableFolder } from '../../platform/files.js'
-import { runsPlan } from '../budgets.js'
 import type { CheckFlags } from '../options.js'
+import { runsPlan } from '../sampling-plan.js'
 
 interface ComparedSide {
   readonly reference: ProtocolReference

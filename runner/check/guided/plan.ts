@@ -2,6 +2,7 @@
 import { mixA } from '../../../explore/coverage/index.js'
 import type { GuidedRequest, GuidedStrategyName } from '../../../explore/guided/index.js'
 import { UsageError } from '../../platform/errors.js'
+import { budgetPerRun } from '../budgets.js'
 import type { CheckFlags } from '../options.js'
 
 export interface GuidedPlan {
@@ -16,7 +17,7 @@ export interface GuidedPlan {
 }
 
 /** About half of the steps of the random runs of a typical protocol. The configurations of a protocol share them. */
-export const STEPS_PER_RUN = 30
+export const STEPS_PER_RUN = budgetPerRun('guided')
 /** The least that a configuration gets. */
 const STEPS_PER_RUN_MIN = 1
 /** Below this the budget would be too small to beat random runs, and the user has asked for a quick check. */

@@ -55,10 +55,10 @@ async function continueRuns(state: CheckState): Promise<void> {
       : [],
   )
   if (runs === 0 && untested.length === 0) return
-  const { min = 0, perContinuation = 0 } = round.walkSteps ?? {}
+  const { min = 0, perRun = 0 } = round.walkSteps ?? {}
   const request = {
     ...{ seed, depth, start: start + done, count: round.runs - done, continuations, untested },
-    walkSteps: continuations === 0 ? 0 : Math.ceil(Math.max(min, perContinuation * continuations)),
+    walkSteps: continuations === 0 ? 0 : Math.ceil(Math.max(min, perRun * RUNS_PER_CONTINUATION * continuations)),
     unjudgedFrom: start + (round.stepsMax === undefined ? state.runs.runs : round.runs),
   }
   state.announce('liveness in runs', { done, total: round.runs })

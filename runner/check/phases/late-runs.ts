@@ -4,13 +4,14 @@ import { errorFact, factsOfRuns } from '../../../explore/ledger/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import { consumeBatches } from '../../workers/deadline.js'
 import { hasUnexpectedViolation } from '../bail.js'
+import { budgetPerRun } from '../budgets.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { isSafetySettled } from '../proof.js'
 import { isCaught } from '../target-outcome.js'
 import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch } from './runs.js'
 
 /** For each whole batch of the other runs, so that a shard's range of those determines its range of these. */
-const LATE_RUNS_PER_BATCH = 200
+const LATE_RUNS_PER_BATCH = BATCH_RUNS * budgetPerRun('lateRuns')
 
 export const sampleLateRuns: CheckPhase = {
   async run(state) {

@@ -8,7 +8,7 @@ import { allTargets, type Target } from '../../loading/targets.js'
 import type { Job } from '../../workers/messages.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import type { SamplingPlan } from '../budgets.js'
+import type { SamplingPlan } from '../sampling-plan.js'
 import { TargetCheck } from '../target-check.js'
 import { sampleRuns } from './runs.js'
 

@@ -9,8 +9,8 @@ import { expected } from '../../loading/targets.js'
 import { awaitJob, consumeBatches } from '../../workers/deadline.js'
 import { WorkerLost } from '../../workers/pool.js'
 import { BAIL } from '../bail.js'
-import type { SamplingPlan } from '../budgets.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
+import type { SamplingPlan } from '../sampling-plan.js'
 import { earlyReporter } from './report.js'
 
 export const BATCH_RUNS = 500

@@ -14,8 +14,8 @@ import { awaitJob } from '../../workers/deadline.js'
 import type { Answers } from '../../workers/messages.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import type { SamplingPlan } from '../budgets.js'
 import type { SavedFailure } from '../result.js'
+import type { SamplingPlan } from '../sampling-plan.js'
 import {
   DATABASE_FOLDER,
   type DatabaseEntry,

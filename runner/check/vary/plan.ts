@@ -5,6 +5,7 @@ import { propertyTitle } from '../../../traces/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
 import type { Target } from '../../loading/targets.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
+import { THOROUGH_FACTOR } from '../budgets.js'
 import { type PlannedTarget, plannedTargets } from '../check-targets.js'
 import type { CheckFlags } from '../options.js'
 import { type CheckPlan, checkPlan } from '../plan.js'
@@ -29,7 +30,6 @@ export interface VaryPlan {
 
 const EFFORT = { scenarios: 100, runs: 200 }
 const OVERVIEW_EFFORT = { scenarios: 30, runs: 50 }
-const THOROUGH_FACTOR = 10
 const EXCLUDED_FLAGS = [
   'path',
   'workload',

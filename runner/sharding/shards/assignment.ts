@@ -2,9 +2,9 @@
  * Divides a check among shards. The division affects only speed: `merge` executes any job that no shard did.
  */
 
-import type { SamplingPlan } from '../../check/budgets.js'
 import type { PlannedTarget } from '../../check/check-targets.js'
 import { BATCH_RUNS } from '../../check/phases/runs.js'
+import type { SamplingPlan } from '../../check/sampling-plan.js'
 import type { Shard } from '../../options/shard.js'
 
 /** The approximate cost of a random run, in guided steps and in searched states. */

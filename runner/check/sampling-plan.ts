@@ -1,0 +1,291 @@
+/** The budgets of a check: those that flags give, and the defaults, which the configurations of a file share. */
+import { DEPTH_DEFAULT, schedulerDefault, schedulerNamed, schedulers } from '../../explore/index.js'
+import { isSampledConfig } from '../../properties/internal.js'
+import type { FaultBudgets } from '../loading/fault-budgets.js'
+import { isGeneral, type Target, type TargetGroup } from '../loading/targets.js'
+import { unknownName } from '../platform/errors.js'
+import { budgetPerRun, PHASE_BUDGETS, THOROUGH_FACTOR } from './budgets.js'
+import { type GuidedPlan, guidedPlan } from './guided/plan.js'
+import { type CheckFlags, RUNS_DEFAULT } from './options.js'
+import { FIRST_ROUND, type RoundLimits } from './rounds.js'
+
+export interface SamplingPlan {
+  readonly seed: number
+  readonly start: number
+  readonly runs: number
+  readonly depth: number
+  /** Name of the scheduler. */
+  readonly scheduler: string
+  /** Start no more batches after this many steps of a target, unless an expected witness is still missing. */
+  readonly stepsMax: number | undefined
+  readonly faults: FaultBudgets
+  /** Stop sampling a planted bug once it is caught, and shrink only what an overview shows. */
+  readonly untilCaught: boolean
+  /** See `CheckFlags`. */
+  readonly expectationsOnly?: boolean
+  /** Stop at the first unexpected violation. */
+  readonly bail?: boolean
+  /** With `bail`, the rest of the violating batch still runs, and may violate more properties. */
+  readonly finishesBatches?: boolean
+  /** State limit of the search for a shorter counterexample. */
+  readonly proofStates: number
+  /** State limit of the search for witnesses that the runs missed; 0 disables it. */
+  readonly searchStates: number
+  /** State limit of the searches of restrictions, together; 0 skips them. */
+  readonly restrictionStates: number
+  /** State limit of each search of a smaller scope. Default: 0, which skips them. */
+  readonly scopeStates?: number
+  /** Whether the breadth-first search is not followed by a symbolic one. */
+  readonly skipsSymbolic?: boolean
+  /**
+   * State limits of the liveness search, which grows from `initial` to `max` while a property is undecided. `shared` replaces
+   * `initial` in a configuration that is too large for a proof.
+   */
+  readonly livenessStates: { readonly initial: number; readonly max: number; readonly shared?: number | undefined }
+  /** The steps of the walks that avoid the goal of a liveness property, in each round. Absent if there are none. */
+  readonly walkSteps?: { readonly min: number; readonly perRun: number }
+  /** The fraction of the default budget of guided search that is spent again on liveness. Default: 1. */
+  readonly guidedLivenessShare?: number
+  /** Whether `searchStates` grows when other configurations are finished. */
+  readonly sharesSearch?: boolean
+  /** Whether runs with late messages follow those of the scheduler. */
+  readonly hasLateRuns?: boolean
+  /** Absent if guided search is disabled. */
+  readonly guided?: GuidedPlan | undefined
+  /** Absent if all work is done in one round. */
+  readonly firstRound: RoundLimits | undefined
+  /** Replaces the limits of the first round, after which a target ends unless its result would be unknown. */
+  readonly quick?: RoundLimits | undefined
+  /** Whether the runs end once the target is proved, or its planted bug is caught. */
+  readonly endsEarly: boolean
+  /** Which budgets no flag gave. Absent in a merge, since shards take their budgets as planned. */
+  readonly defaults?: { readonly runs: boolean; readonly states: boolean }
+  /** Runs in one batch, if they are so slow that a violation should not wait for a usual batch to end. */
+  readonly batchRuns?: number
+  /** Maximum number of concurrent batches per target. */
+  readonly window: number
+}
+
+/** Step budget that all configurations of the overview share, so protocols with long runs get fewer runs. */
+const OVERVIEW_STEPS = 1_400_000
+const OVERVIEW_STEPS_MIN = 2_000
+/** For the liveness of a configuration that the overview does not prove. */
+const OVERVIEW_UNPROVED_STATES = 25
+/** Only a search proves liveness, so a small number of runs must not starve it. */
+const LIVENESS_STATES_MIN = 5_000
+/** For a configuration that shares its budget and is too large for a proof. Its runs reach much deeper. */
+const SHARED_LIVENESS_STATES = 500
+/** A search of this size probes the ends of as many runs as a quick check makes. */
+const QUICK_LIVENESS_STATES = 250
+/** A smaller share would prove hardly any scope. */
+const SCOPE_STATES_MIN = 25_000
+const SHARED_GUIDED_LIVENESS = 0.2
+
+/** The configurations of a file share the default runs of this many, and each gets at least a twentieth of one's. */
+const SHARED_BUDGETS = 2
+const SHARE_MIN = 1 / 20
+/** Narrow configurations repeat their runs sooner than a general one, so beside one they get fewer, and the file needs fewer. */
+const WITH_GENERAL = { budgets: 1.2, weight: 4 }
+/** In a network that repeats, each new state is tried with every message ever sent, and in a general configuration most states are new. */
+const REPEATING_COST = 4
+/** With fewer runs, the user has asked for a short check. */
+const LATE_RUNS_FROM = 2_000
+/** With at most this many runs, the user has asked for a short check, which rounds would not shorten. */
+const ONE_ROUND_RUNS_MAX = 1_000
+
+/** An equal share per configuration, rounded down to thousands. */
+function overviewSteps(targets: readonly Target[]): number {
+  const share = OVERVIEW_STEPS / countUnplanted(targets)
+  return Math.max(OVERVIEW_STEPS_MIN, Math.floor(share / 1000) * 1000)
+}
+
+/** Selects the runs; `path` selects a single one. */
+export function runsPlan({ seed, path, runs = RUNS_DEFAULT, thorough, depth = DEPTH_DEFAULT, ...flags }: CheckFlags) {
+  const wanted = path === undefined ? runs * (thorough ? THOROUGH_FACTOR : 1) : 1
+  return { seed, start: path ?? 0, runs: wanted, depth, scheduler: schedulerOf(flags) }
+}
+
+const countUnplanted = (targets: readonly Target[]): number =>
+  targets.filter(({ caughtBy }) => caughtBy === null).length
+
+/**
+ * The number of configurations that share the default budget of guided search. A shipped protocol that is named without a
+ * configuration or fault budgets has no bug of the user's to find, so its first configuration gets only its share.
+ */
+function countSharingGuided({ targets, isWholeSuite }: TargetGroup, { config, faults = {} }: CheckFlags): number {
+  const isAsShipped = ({ reference, caughtBy }: Target): boolean =>
+    !isWholeSuite &&
+    reference.file === null &&
+    caughtBy === null &&
+    config === undefined &&
+    Object.keys(faults).length === 0
+  const declared = targets.filter(isAsShipped).map(({ protocol }) => Object.keys(protocol.definition.configs).length)
+  return Math.max(1, countUnplanted(targets), ...declared)
+}
+
+/** The cost of a step of the slowest target, relative to a pure handler's. */
+const stepCostOf = (targets: readonly Target[]): number =>
+  Math.max(1, ...targets.map(({ protocol }) => protocol.definition.runtime?.stepCost ?? 1))
+
+export interface GroupPlans {
+  /** The budgets that the group would have if it were checked alone. */
+  readonly sampling: SamplingPlan
+  /** For planted bugs. Each may need the whole budget, and leaves it unused once it is caught. */
+  readonly planted: SamplingPlan
+  /** The budgets of `target`, given all configurations that still need work. Absent if budgets are not shared. */
+  readonly shareOf?: (target: Target, open: readonly Target[]) => SamplingPlan
+}
+
+/** `all` are the targets of the whole check. */
+export function groupPlans(
+  flags: CheckFlags,
+  group: TargetGroup,
+  all: readonly Target[],
+  isOverview: boolean,
+): GroupPlans {
+  const hasCheapRuns = group.targets.every(({ protocol }) => protocol.definition.runtime?.servers === undefined)
+  const effort = {
+    isOverview,
+    hasCheapRuns,
+    cost: stepCostOf(group.targets),
+    sharingGuided: countSharingGuided(group, flags),
+  }
+  const whole = samplingPlan(flags, all, { ...effort, share: 1 })
+  // The report does not draw the planted bugs of a file, so a search for shorter counterexamples would be wasted.
+  const planted = group.isWholeSuite && flags.states === undefined ? { ...whole, proofStates: 0 } : whole
+  if (!group.isWholeSuite) return { sampling: whole, planted }
+  const shareOf = (target: Target, open: readonly Target[]): SamplingPlan => {
+    const isSampledOnly = isSampledConfig(target.protocol, target.config)
+    if (isOverview) return isSampledOnly && !flags.thorough ? withLeastWork(whole) : whole
+    const isCostly = isSampledOnly && target.protocol.definition.network?.delivery === 'repeated'
+    const share = Math.max(SHARE_MIN, Math.min(1, runShareOf(target, open)) / (isCostly ? REPEATING_COST : 1))
+    return samplingPlan(flags, all, { ...effort, share, isSampledOnly, sharingGuided: open.length })
+  }
+  return { sampling: whole, planted, shareOf }
+}
+
+/** Nearly every step of a general configuration calls a handler, and no search of the overview could prove one. */
+const withLeastWork = (plan: SamplingPlan): SamplingPlan => ({
+  ...plan,
+  stepsMax: plan.stepsMax && OVERVIEW_STEPS_MIN / 4,
+  searchStates: Math.min(plan.searchStates, OVERVIEW_UNPROVED_STATES),
+})
+
+function runShareOf(target: Target, open: readonly Target[]): number {
+  if (!open.some(isGeneral)) return SHARED_BUDGETS / open.length
+  const weightOf = (each: Target): number => (isGeneral(each) ? WITH_GENERAL.weight : 1)
+  return (WITH_GENERAL.budgets * weightOf(target)) / open.reduce((sum, each) => sum + weightOf(each), 0)
+}
+
+/** The largest budgets of any group. */
+export function largestPlan(flags: CheckFlags, groups: readonly TargetGroup[], isOverview: boolean): SamplingPlan {
+  const costs = groups.map(({ targets }) => stepCostOf(targets))
+  const effort = { isOverview, cost: costs.length === 0 ? 1 : Math.min(...costs), share: 1, sharingGuided: 1 }
+  return samplingPlan(
+    flags,
+    groups.flatMap(({ targets }) => targets),
+    effort,
+  )
+}
+
+interface Effort {
+  readonly isOverview: boolean
+  /** Divides every default budget. */
+  readonly cost: number
+  /** The fraction of the default runs and restrictions that one configuration gets. Its own search stays whole, since it may prove. */
+  readonly share: number
+  /** Whether the configuration is meant to be sampled, so that its search is shared too. */
+  readonly isSampledOnly?: boolean
+  readonly sharingGuided: number
+  /** Whether the runs of a quick check cost little beside starting it, as they do without real servers. */
+  readonly hasCheapRuns?: boolean
+}
+
+function samplingPlan(flags: CheckFlags, targets: readonly Target[], effort: Effort): SamplingPlan {
+  const { isOverview, cost } = effort
+  const factor = flags.thorough ? THOROUGH_FACTOR : 1
+  // Explicit budgets are taken as they are.
+  const share = flags.runs === undefined ? effort.share : 1
+  const { runs = Math.ceil(RUNS_DEFAULT / cost) } = flags
+  const unshared = runsPlan({ ...flags, runs })
+  // A quick check has the default budgets, and ends after its first round if it can.
+  const statesOf = (phase: keyof typeof PHASE_BUDGETS): number => {
+    const budget = PHASE_BUDGETS[phase][isOverview ? 'catalogue' : 'default']
+    return budget === 0 ? 0 : (flags.states ?? Math.ceil(budget / cost))
+  }
+  const limitOf = (phase: keyof typeof PHASE_BUDGETS, min = 0): number => {
+    const byRuns = flags.states === undefined ? Math.max(min, unshared.runs * budgetPerRun(phase)) : Infinity
+    // `path` means exactly one run, and no search.
+    return flags.path === undefined ? Math.min(statesOf(phase) * factor, byRuns) : 0
+  }
+  const statesShare = flags.states === undefined ? share : 1
+  const isOneRound = flags.path !== undefined || (flags.runs !== undefined && unshared.runs <= ONE_ROUND_RUNS_MAX)
+  const scopeStates = flags.quick ? PHASE_BUDGETS.scopes.quick : Math.ceil(limitOf('scopes') * statesShare ** 2)
+  // A sampled configuration is too large even without faults.
+  const skipsScopes = effort.isSampledOnly || (flags.states === undefined && scopeStates * cost < SCOPE_STATES_MIN)
+  const sharedLiveness = Math.max(
+    flags.quick ? QUICK_LIVENESS_STATES : SHARED_LIVENESS_STATES,
+    Math.ceil(LIVENESS_STATES_MIN * statesShare ** 2),
+  )
+  return {
+    ...unshared,
+    runs: shareOfRuns(unshared.runs, share),
+    // An explicit number of runs overrides the step budget.
+    stepsMax: isOverview && flags.runs === undefined ? overviewSteps(targets) * factor : undefined,
+    faults: flags.faults,
+    untilCaught: isOverview,
+    proofStates: statesOf('shortening'),
+    searchStates: Math.ceil(limitOf('search') * (effort.isSampledOnly ? statesShare ** 2 : 1)),
+    restrictionStates: Math.ceil(limitOf('restrictions') * statesShare),
+    scopeStates: skipsScopes ? 0 : scopeStates,
+    skipsSymbolic: isOverview && !flags.thorough,
+    livenessStates: {
+      initial: limitOf('liveness', LIVENESS_STATES_MIN),
+      max: flags.path === undefined ? (flags.states ?? Math.ceil(PHASE_BUDGETS.liveness.default / cost)) * factor : 0,
+      shared: isOverview ? OVERVIEW_UNPROVED_STATES * factor : statesShare < 1 ? sharedLiveness * factor : undefined,
+    },
+    walkSteps: { min: (PHASE_BUDGETS.walks.quick * share) / cost, perRun: budgetPerRun('walks') * Math.sqrt(share) },
+    guidedLivenessShare: statesShare < 1 ? SHARED_GUIDED_LIVENESS : 1,
+    sharesSearch: effort.isSampledOnly === true && statesShare < 1,
+    hasLateRuns: !isOverview && flags.scheduler === undefined && unshared.runs * cost >= LATE_RUNS_FROM,
+    guided: guidedPlan(flags, {
+      runs: unshared.runs,
+      isOverview,
+      targets: countUnplanted(targets) || targets.length,
+      configurations: effort.sharingGuided,
+      factor,
+      cost,
+    }),
+    quick: flags.quick ? quickLimits(flags, cost, effort.hasCheapRuns ? 1 : cost) : undefined,
+    firstRound: isOneRound ? undefined : firstRoundAt(cost, flags.guided === undefined ? effort.sharingGuided : 1),
+    endsEarly: flags.runs === undefined,
+    ...(flags.merged === undefined && {
+      defaults: { runs: flags.runs === undefined, states: flags.states === undefined },
+    }),
+    expectationsOnly: flags.expectationsOnly === true,
+    bail: flags.bail === true,
+    window: targets.length === 1 ? flags.workers : 1,
+  }
+}
+
+/** Rounded up to a hundredth of the whole, so that the report shows a round number. */
+const shareOfRuns = (runs: number, share: number): number => Math.ceil((runs * Math.ceil(share * 100)) / 100)
+
+/** Guided search starts again in each round, so configurations that share its budget also share that of each round. */
+const firstRoundAt = (cost: number, sharingGuided: number): RoundLimits => ({
+  runs: Math.ceil(FIRST_ROUND.runs / cost),
+  states: Math.ceil(FIRST_ROUND.states / cost),
+  guidedSteps: Math.ceil(FIRST_ROUND.guidedSteps / cost / sharingGuided),
+})
+
+const quickLimits = ({ runs, states, guided }: CheckFlags, cost: number, runCost: number): RoundLimits => ({
+  runs: runs ?? Math.ceil(FIRST_ROUND.runs / runCost),
+  states: states ?? Math.ceil(FIRST_ROUND.states / cost),
+  guidedSteps: guided ?? Math.ceil(PHASE_BUDGETS.guided.quick / cost),
+})
+
+function schedulerOf({ scheduler = schedulerDefault.name }: Pick<CheckFlags, 'scheduler'>): string {
+  if (schedulerNamed(scheduler)) return scheduler
+  const names = schedulers.map(({ name }) => name)
+  throw unknownName('scheduler', scheduler, names)
+}

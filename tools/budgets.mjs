@@ -1,0 +1,18 @@
+// Prints docs/reference/searches.md, with its table of budgets generated from runner/check/budgets.ts.
+import { readFileSync } from 'node:fs'
+import { transformSync } from 'esbuild'
+
+const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8')
+const { code } = transformSync(read('runner/check/budgets.ts'), { loader: 'ts' })
+const { PHASE_BUDGETS, THOROUGH_FACTOR } = await import(`data:text/javascript,${encodeURIComponent(code)}`)
+
+const HEADING = '| phase | unit | `--quick` | default | `--thorough` | no target | changed by |'
+const rows = Object.values(PHASE_BUDGETS).map(({ phase, unit, flag, isFixed, ...budgets }) => {
+  const numbers = [budgets.quick, budgets.default, budgets.default * (isFixed ? 1 : THOROUGH_FACTOR), budgets.catalogue]
+  return `| ${[phase, unit, ...numbers.map((number) => number.toLocaleString('en')), `\`--${flag}\``].join(' | ')} |`
+})
+const page = read('docs/reference/searches.md')
+const start = page.indexOf(HEADING)
+if (start < 0) throw new Error('expected the table of budgets in docs/reference/searches.md')
+const table = [HEADING, '|---|---|--:|--:|--:|--:|---|', ...rows].join('\n')
+process.stdout.write(page.slice(0, start) + table + page.slice(page.indexOf('\n\n', start)))
