@@ -95,7 +95,7 @@ const DRAW_OPTIONS = {
   verbose: SWITCH,
 }
 
-const SUMMARY = { hint: 'drawTrace(trace, { verbose: true }) adds more changes, all sends and the configuration' }
+const SUMMARY = { hint: 'drawTrace(trace, { verbose: true }) shows more' }
 
 /** Returns the diagram and explanation of a trace as text. Default: 100 columns, Unicode, no colour, steps summarised. */
 export function drawTrace(

@@ -29,7 +29,7 @@ import { PLAIN_RENDERING } from '../traces/render/index.js'
 
 export type SuiteSettings = CheckFlags & { readonly file?: string; readonly verbose?: boolean }
 
-const SUMMARY = { hint: 'testSuite(suite, { verbose: true }) adds more changes, all sends and the configuration' }
+const SUMMARY = { hint: 'testSuite(suite, { verbose: true }) shows more' }
 
 export async function assertAsExpected(outcome: TargetOutcome, name: string, settings: SuiteSettings): Promise<void> {
   const { error, target } = outcome

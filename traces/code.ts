@@ -1,5 +1,4 @@
 /** The user's code behind the steps of a trace. It describes the current source, so trace files do not store it. */
-import type { SentencePart } from './explanation/index.js'
 
 export interface CodeLine {
   /** Never absolute. */
@@ -45,7 +44,7 @@ export interface TraceEdit {
   /** 0 if the difference is in the initial state or the configuration. */
   readonly step: number
   /** What each of the two does there. */
-  readonly sentence: readonly SentencePart[]
+  readonly sentence: string
   /** The changed code, the likeliest cause first. Empty if it is not known. */
   readonly ranges: readonly CodeRange[]
 }
@@ -57,7 +56,7 @@ export interface TraceCode {
   readonly durable?: DurableFields | undefined
   /** The steps at which a message overtakes another, although the property fails without that too. */
   readonly incidentalOvertakes?: readonly number[]
-  /** Steps that a note refers to. They are marked like those that the explanation cites. */
+  /** The steps of the lines to look at. They are marked as likely causes. */
   readonly cited?: readonly number[]
 }
 

@@ -17,7 +17,7 @@ export interface Style {
   readonly render: RenderOptions
 }
 
-const SUMMARY = { hint: '--verbose adds more changes, all sends and the configuration' }
+const SUMMARY = { hint: '--verbose shows more' }
 
 const WIDTH_MIN = 80
 const WIDTH_MAX = 160

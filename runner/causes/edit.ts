@@ -174,6 +174,6 @@ function describeConfigChange(
   if (fields.length === 0) return undefined
   return {
     step: 0,
-    sentence: [`The configuration ${name} differs from that of the shipped ${original.name} in ${fields.join(', ')}`],
+    sentence: `The configuration ${name} differs from that of the shipped ${original.name} in ${fields.join(', ')}`,
   }
 }

@@ -1,4 +1,5 @@
 /** Structured explanations. */
+export { citationLead, partsToProse } from './prose.js'
 export { sentencesOf } from './read.js'
 export {
   type CausePhrase,

@@ -5,7 +5,7 @@
 
 import { commandLine } from '../command.js'
 import { citedSteps, isStepCitation, partToText, type SentencePart, sentencesOf } from '../explanation/index.js'
-import { withStartLabel } from '../headline.js'
+import { withStartLabel } from '../notes.js'
 import { isViolation } from '../render/lasso.js'
 import { escapeInvisible } from '../render/text.js'
 import { reportOf } from '../report/build.js'

@@ -4,18 +4,22 @@ import { ASSERTION_MARKER } from '../../kernel/assertions/index.js'
 import { isRecord } from '../../kernel/base/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
 import { codeLineText, type TraceCode } from '../code.js'
-import type { Note } from '../headline.js'
-import { explanationLines } from '../render/explanation.js'
+import { sentencesOf } from '../explanation/index.js'
+import type { Note } from '../notes.js'
+import { briefOrigin } from '../render/footer.js'
+import { framedLines } from '../render/frame.js'
+import { Gutter } from '../render/gutter.js'
 import { lengthWords, minimalityWords, originWords } from '../render/header.js'
-import { penFor } from '../render/pen.js'
+import { type Pen, penFor } from '../render/pen.js'
 import { joinedLines, type RenderOptions, WIDTH_MIN } from '../render/render.js'
-import { section } from '../render/section.js'
-import { escapeInvisible } from '../render/text.js'
+import { type Scene, sceneOf } from '../render/scene.js'
+import { widthOf } from '../render/text.js'
 import { changeWords, memberChangeWords } from '../render/words/change.js'
 import { valueWords } from '../render/words/value.js'
 import { WidthLimit } from '../render/words/width-limit.js'
-import { phrase } from '../render/wrap.js'
+import { phrase, wrapPhrases } from '../render/wrap.js'
 import { actionWords } from './action-words.js'
+import { traceOfMachine } from './convert.js'
 import type { MachineTraceFile, MachineTraceStep } from './machine-trace.js'
 
 /** Describes a lasso: `after which nothing changes`, or `of which the last 2 repeat forever`. */
@@ -44,32 +48,55 @@ export function originPhrases(
   ]
 }
 
-/** Renders a machine's trace for the terminal, one unwrapped line per state. The text ends with a newline. */
+/** Renders a machine's trace for the terminal. The text ends with a newline. */
 export function renderMachineTrace(
-  trace: MachineTraceFile,
+  file: MachineTraceFile,
   options: RenderOptions,
   notes: readonly Note[] = [],
   code?: TraceCode,
 ): string {
-  const { steps: states, lasso, machine: target } = trace
   const pen = penFor(options)
   const width = Math.max(WIDTH_MIN, options.width)
-  const steps = states.length - 1
-  const start = lasso?.start
-  const rows = stepRows(states).map((row, i) => {
-    const mark = i === steps && trace.verdict === undefined ? '✗' : code?.cited?.includes(i) ? pen.glyphs.cited : ' '
-    const location = code?.steps[i - 1]?.location
-    return `${mark} ${row}${location === undefined ? '' : ` · ${escapeInvisible(codeLineText(location))}`}`
+  const trace = { ...traceOfMachine(file), code }
+  const isSummary = options.summary !== undefined
+  const items = isSummary
+    ? briefOrigin(trace, new WidthLimit(width))
+    : originPhrases(file, true).map((text) => phrase(text))
+  const body = machineStepLines(sceneOf(trace), file.steps, width, pen)
+  const about = { target: file.machine, reasons: sentencesOf(file), notes }
+  return joinedLines(
+    framedLines({ ...file, ...about, above: [], body, below: [{ label: 'Found', items }], isSummary }, width, pen),
+  )
+}
+
+/** Maximum share of the line for the column of actions. A longer action has its changes below it. */
+const ACTION_SHARE = 0.35
+
+/** `states` is a prefix of the machine's states. */
+export function machineStepLines(scene: Scene, states: readonly MachineTraceStep[], width: number, pen: Pen): string[] {
+  const gutter = new Gutter(scene, width, pen)
+  const textWidth = width - gutter.width
+  const actions = states.map(({ action }) => pen.clean(actionWords(action ?? 'start')))
+  const fits = (action: string): boolean => widthOf(action) <= textWidth * ACTION_SHARE
+  const column = actions.filter(fits).reduce((widest, action) => Math.max(widest, widthOf(action)), 0) + 2
+  return states.flatMap(({ state, details = [] }, i) => {
+    const changes = variableChanges(states[i - 1]?.state, state)
+    const location = scene.trace.code?.steps[i - 1]?.location
+    const asides = [
+      ...(changes.length === 0 ? ['nothing changes'] : []),
+      ...details,
+      ...(location ? [codeLineText(location)] : []),
+    ]
+    const phrases = [...changes.map((text) => phrase(text)), ...asides.map((text) => phrase(text, 'dim'))]
+    const effects = wrapPhrases(phrases, textWidth - column, pen, { apart: 1 }).map(
+      ({ printed }) => ' '.repeat(column) + printed,
+    )
+    const action = actions[i]!
+    const lines = fits(action)
+      ? effects.with(0, pen.paint(action, 'message') + effects[0]!.slice(widthOf(action)))
+      : [...wrapPhrases([phrase(action, 'message')], textWidth, pen).map(({ printed }) => printed), ...effects]
+    return gutter.number({ first: i, last: i }, lines)
   })
-  const found = originPhrases(trace, true).map((text) => phrase(text))
-  return joinedLines([
-    ...explanationLines({ ...trace, target }, notes, width, pen),
-    ...(start === undefined || start === steps
-      ? rows
-      : [...rows.slice(0, start + 1), `      steps ${start + 1} to ${steps} repeat forever`, ...rows.slice(start + 1)]
-    ).map((row) => pen.clean(row)),
-    ...section('FOUND', [found], width, pen),
-  ])
 }
 
 /** Returns one row per state, with its changes: `  2  Add    n 0→1`. */

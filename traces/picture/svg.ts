@@ -1,7 +1,7 @@
 /** Renders a report as a standalone SVG image: the explanation, the page's diagram, and how the run was found. */
 
 import { citedSteps, partsToText, sentencesOf } from '../explanation/index.js'
-import { withStartLabel } from '../headline.js'
+import { withStartLabel } from '../notes.js'
 import { propertyTitle } from '../property.js'
 import { escapeInvisible } from '../render/text.js'
 import { notesLabelled, reportHeadline, reportReasons } from '../report/headline.js'

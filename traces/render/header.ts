@@ -2,8 +2,8 @@
 
 import { canonicalText, type Json } from '../../kernel/index.js'
 import { eventDefinitionOf } from '../../kernel/system/index.js'
-import { withStartLabel } from '../headline.js'
 import type { Trace, TraceNode } from '../trace.js'
+import { entryLines, type FrameEntry } from './frame.js'
 import { lassoWords } from './lasso.js'
 import { withCommas } from './numbers.js'
 import type { Pen } from './pen.js'
@@ -26,7 +26,7 @@ export function headerLines(
     ...wrapPhrases(title, width, pen, { separator: '', indent: 2 }).map(({ printed }) => printed),
     ...indentedLines(about, width, pen),
     ...indentedLines(budgetPhrases(trace), width, pen),
-    ...startLines(trace, width, limit, pen),
+    ...entryLines(startEntry(trace, limit, true), width, pen),
   ]
 }
 
@@ -34,24 +34,22 @@ export function headerLines(
 const START_LINES = 2
 
 /** Describes the initial state. Maps of records are omitted as bookkeeping unless the explanation names them. */
-export function startLines(trace: Trace, width: number, limit: WidthLimit, pen: Pen, isSummary = false): string[] {
+export function startEntry(trace: Trace, limit: WidthLimit, isSummary = false): FrameEntry {
+  const label = 'At the start'
   const mentioned = nodesMentionedIn(trace)
-  const linesWithout = (isLeftOut: (field: string, value: Json | undefined) => boolean): string[] => {
-    const texts = startPhrases(trace, limit.within(width - 4), isLeftOut).map(({ text }) => text)
-    return indentedLines(
-      withStartLabel(texts).map((text) => phrase(text)),
-      width,
-      pen,
-    )
-  }
   const isBookkeeping = (field: string, value: Json | undefined): boolean => {
     const shape = shapeOf(value)
     return !mentioned.has(field) && shape.kind === 'map' && shape.entries.some(([, entry]) => isComposite(entry))
   }
-  const lines = linesWithout(isBookkeeping)
-  if (!isSummary || lines.length <= START_LINES) return lines
-  const isRead = (field: string): boolean => trace.reads?.some((name) => name.endsWith(`.${field}`)) === true
-  return linesWithout((field, value) => isBookkeeping(field, value) || !(isRead(field) || mentioned.has(field)))
+  const items = startPhrases(trace, limit, isSummary ? isBookkeeping : undefined)
+  const width = items.reduce((sum, { text }) => sum + widthOf(text), 0)
+  if (!isSummary || width <= START_LINES * limit.width) return { label, items }
+  const isDeciding = (field: string): boolean =>
+    mentioned.has(field) || trace.reads?.some((name) => name.endsWith(`.${field}`)) === true
+  return {
+    label,
+    items: startPhrases(trace, limit, (field, value) => isBookkeeping(field, value) || !isDeciding(field)),
+  }
 }
 
 const indentedLines = (phrases: readonly Phrase[], width: number, pen: Pen): string[] =>
@@ -75,7 +73,7 @@ export function variantName({ protocol, variant }: Trace): string {
 }
 
 /** Fits the configuration on one line by dropping empty fields, then nested ones. `…` marks the latter. */
-function configWords({ config }: Trace, given: WidthLimit): string {
+export function configWords({ config }: Trace, given: WidthLimit): string {
   const name = config.name === null ? 'config ' : `config ${escapeInvisible(config.name)} `
   const limit = new WidthLimit(given.width - widthOf(name) - 2)
   const whole = valueWords(config.value, limit)
@@ -87,17 +85,21 @@ function configWords({ config }: Trace, given: WidthLimit): string {
 }
 
 /** Describes how shrinking changed the scenario: `reduced to participants 2 (from 3), 2 of 4 operations`. */
-function shrunkScenarioPhrases(
-  { config: { value, instead = {} }, workload, clients }: Trace,
-  limit: WidthLimit,
-): Phrase[] {
+function shrunkScenarioPhrases(trace: Trace, limit: WidthLimit): Phrase[] {
+  const { workload, clients } = trace
+  const parts = [
+    ...shrunkFieldWords(trace, limit),
+    ...(workload === undefined ? [] : workloadWords(workload, clients.length)),
+  ]
+  return parts.length === 0 ? [] : [phrase(`reduced to ${parts.join(', ')}`)]
+}
+
+export function shrunkFieldWords({ config: { value, instead = {} } }: Trace, limit: WidthLimit): string[] {
   const now = (value ?? {}) as { readonly [field: string]: Json }
-  const fields = Object.entries(instead).map(([field, before]) => {
+  return Object.entries(instead).map(([field, before]) => {
     const [is, was] = [now[field] ?? null, before].map((json) => valueWords(json, limit))
     return `${escapeInvisible(field)} ${is} (from ${was})`
   })
-  const parts = [...fields, ...(workload === undefined ? [] : workloadWords(workload, clients.length))]
-  return parts.length === 0 ? [] : [phrase(`reduced to ${parts.join(', ')}`)]
 }
 
 function workloadWords({ operations, of }: NonNullable<Trace['workload']>, clients: number): string[] {
@@ -114,7 +116,7 @@ function withoutRecordFields(config: Json): Json {
   return Object.fromEntries(shape.fields.filter(([, value]) => isFlat(value)))
 }
 
-/** @param hasFoundLabel whether the text follows the label FOUND, which it then does not repeat */
+/** @param hasFoundLabel whether the text follows the label `Found`, which it then does not repeat */
 export function originWords({ origin }: Pick<Trace, 'origin'>, hasFoundLabel = false): string {
   if (origin.by === 'hand') return 'taken by hand'
   if (origin.seed === null) return `${hasFoundLabel ? '' : 'found '}by exhaustive search`

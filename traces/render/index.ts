@@ -1,11 +1,11 @@
 /** Renders traces for the terminal. */
-export type { Note } from '../headline.js'
+export type { Note } from '../notes.js'
 export { CanvasLine } from './canvas.js'
 export { allOvertakes } from './ingredients.js'
 export { lanesOf } from './lanes.js'
 export { count, withCommas } from './numbers.js'
 export { type Pen, penFor, type Tone } from './pen.js'
-export { PLAIN_RENDERING, type RenderOptions, renderProtocolTrace, renderStepList, stepListLines } from './render.js'
+export { PLAIN_RENDERING, type RenderOptions, renderProtocolTrace, stepListLines } from './render.js'
 export { escapeInvisible, firstColumns, inAscii, truncateToWidth, widthOf } from './text.js'
 export { codeNotes, durableNote } from './words/code.js'
 export { shortValueWords, valueWords } from './words/value.js'

@@ -1,9 +1,11 @@
-/** What a counterexample takes besides faults and timeouts: the choices of handlers, and messages that overtake others. */
+/** What a counterexample takes besides faults and timeouts: the choices of handlers, and messages that arrive again or out of order. */
 import { getOrInsert } from '../../kernel/base/index.js'
+import { eventDefinitionOf } from '../../kernel/system/index.js'
 import type { Trace } from '../trace.js'
 import { actorOf, type Flight, type Scene, sceneOf } from './scene.js'
 import { escapeInvisible } from './text.js'
 import { isSegment } from './words/shape.js'
+import { messageType } from './words/value.js'
 
 export interface Ingredient {
   readonly what: string
@@ -13,6 +15,8 @@ export interface Ingredient {
 export interface Overtake extends Ingredient {
   readonly overtaken: Flight
 }
+
+export const sentWords = ({ sentAt }: Flight): string => (sentAt === 0 ? 'sent at the start' : `sent in step ${sentAt}`)
 
 /** A choice of real code is a fault or a detail of its schedule, which its own row explains. */
 export function choicesOf({ trace }: Scene): Ingredient[] {
@@ -41,7 +45,7 @@ export function overtakesOf({ flights }: Scene, isPending = false): Overtake[] {
     if (link.sentAt < sentAt) Object.assign(link, { sentAt, earlier: link.all })
     if (end?.how === 'delivered' && link.earlier !== undefined && dueAt(link.earlier) > end.step)
       found.push({
-        what: `${message.id} overtakes ${link.earlier.message.id}`,
+        what: `overtakes the ${messageType(link.earlier.message.body)} ${sentWords(link.earlier)}`,
         step: end.step,
         overtaken: link.earlier,
       })
@@ -54,4 +58,26 @@ export function overtakesOf({ flights }: Scene, isPending = false): Overtake[] {
 export function allOvertakes(trace: Trace): Overtake[] {
   const scene = sceneOf(trace)
   return [...overtakesOf(scene), ...overtakesOf(scene, true)]
+}
+
+const OVERTAKES_MAX = 3
+
+/** The first few reorderings that no recheck has shown to be incidental. */
+export function neededOvertakes(scene: Scene): Overtake[] {
+  const { code, steps, verdict } = scene.trace
+  const isNeeded = ({ step }: Ingredient): boolean => !code?.incidentalOvertakes?.includes(step)
+  const reordered = overtakesOf(scene).filter(isNeeded)
+  // A message that never arrives is worth naming only if nothing else explains the run.
+  const hasFault = steps.some(({ event }) => (eventDefinitionOf(event)?.spends ?? []).length > 0)
+  const isExplained = reordered.length > 0 || hasFault || verdict !== undefined || code?.edit !== undefined
+  return (isExplained ? reordered : overtakesOf(scene, true).filter(isNeeded)).slice(0, OVERTAKES_MAX)
+}
+
+/** The second arrivals that a redelivering network allows without a fault. */
+export function redeliveriesOf({ flights, trace }: Scene): Ingredient[] {
+  return [...flights.values()].flatMap(({ original, message, sentAt, end }) =>
+    original !== undefined && end?.how === 'delivered' && trace.steps[sentAt - 1]?.event.type === 'deliver'
+      ? [{ what: `redelivery of ${messageType(message.body)}`, step: end.step }]
+      : [],
+  )
 }

@@ -1,7 +1,6 @@
 /** Selects and orders the lanes of a diagram. */
 import type { ScheduledEvent } from '../../kernel/index.js'
 import type { Trace, TraceStep } from '../trace.js'
-import type { Pen } from './pen.js'
 import { actorOf } from './scene.js'
 
 export interface Lane {
@@ -10,10 +9,6 @@ export interface Lane {
   readonly name: string
   /** Rank of the node's role, rarest first. It selects the line style. */
   readonly rank: number
-}
-
-export function laneGlyph(rank: number, { glyphs: { roles } }: Pen): string {
-  return roles[Math.min(rank, roles.length - 1)] ?? '|'
 }
 
 export const nodeKey = (id: string): string => `node ${id}`
@@ -29,28 +24,20 @@ interface LaneOptions {
   readonly isGrowing?: boolean
   /** With `isGrowing`, the keys of the lanes that come first. */
   readonly order?: readonly string[]
-  /** Fold a node even if a message from or to it is in flight. Only for drawings that show a message where it ends. */
-  readonly foldsPendingMessages?: boolean
 }
 
 /** Returns the lanes from left to right, and the names of the idle ones. */
 export function lanesOf(
   trace: Trace,
-  { isGrowing = false, order = [], foldsPendingMessages = false }: LaneOptions = {},
+  { isGrowing = false, order = [] }: LaneOptions = {},
 ): { readonly lanes: readonly Lane[]; readonly folded: readonly string[] } {
-  const ranks = roleRanks(trace)
-  const all: Lane[] = [
-    ...trace.clients.map((name, i): Lane => ({ key: clientKey(i), kind: 'client', name, rank: 0 })),
-    ...trace.nodes.map(
-      ({ id, role }): Lane => ({ key: nodeKey(id), kind: 'node', name: id, rank: ranks.get(role) ?? 0 }),
-    ),
-  ]
+  const all = allLanes(trace)
   if (isGrowing) {
     const known = order.flatMap((key) => all.find((lane) => lane.key === key) ?? [])
     return { lanes: arrangeLanes([...known, ...all.filter((lane) => !known.includes(lane))], trace, []), folded: [] }
   }
-  const active = new Set([...activeKeys(trace), ...(foldsPendingMessages ? [] : endpointKeys(trace))])
-  const lanes = all.filter(({ key }) => active.has(key))
+  const lanes = declaredLanes(trace)
+  const active = new Set(lanes.map(({ key }) => key))
   const links = trace.steps.flatMap((step) => linksOf(step, trace))
   return {
     lanes: arrangeLanes(lanes, trace, links),
@@ -58,8 +45,24 @@ export function lanesOf(
   }
 }
 
+function allLanes(trace: Trace): Lane[] {
+  const ranks = roleRanks(trace)
+  return [
+    ...trace.clients.map((name, i): Lane => ({ key: clientKey(i), kind: 'client', name, rank: 0 })),
+    ...trace.nodes.map(
+      ({ id, role }): Lane => ({ key: nodeKey(id), kind: 'node', name: id, rank: ranks.get(role) ?? 0 }),
+    ),
+  ]
+}
+
+/** The clients and nodes that take a step or are sent a message, in declared order. */
+export function declaredLanes(trace: Trace): Lane[] {
+  const active = new Set([...activeKeys(trace), ...endpointKeys(trace)])
+  return allLanes(trace).filter(({ key }) => active.has(key))
+}
+
 /** Ranks roles by ascending node count, so that a coordinator gets the most prominent line. */
-export function roleRanks(trace: Trace): Map<string, number> {
+function roleRanks(trace: Trace): Map<string, number> {
   const sizes = new Map<string, number>()
   for (const { role } of trace.nodes) sizes.set(role, (sizes.get(role) ?? 0) + 1)
   return new Map([...sizes].sort((a, b) => a[1] - b[1]).map(([role], i) => [role, i]))

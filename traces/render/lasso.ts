@@ -25,10 +25,7 @@ export const isWitness = ({
 }: Pick<Trace, 'verdict' | 'property'> & Partial<Pick<Trace, 'origin'>>): boolean =>
   verdict === 'holds' && property.kind === 'sometimes' && origin?.by !== 'hand'
 
-export function endWords(trace: Trace): Phrase {
-  if (trace.verdict === 'holds') return phrase(endText(trace), 'good')
-  return phrase(trace.verdict === undefined ? `✗ ${endText(trace)}` : endText(trace), 'bad')
-}
+export const endWords = (trace: Trace): Phrase => phrase(endText(trace), isViolation(trace) ? 'bad' : 'good')
 
 export function endText(trace: Trace): string {
   const { lasso, steps, verdict } = trace

@@ -3,7 +3,7 @@ import { graphemes, widthOf } from './text.js'
 
 /** A stem is cut only if that saves more columns than this: `clie1` reads worse than either `client1` or `c1`. */
 const SAVING_MIN = 2
-/** Shorter stems are initials, which the legend explains. */
+/** Shorter stems are initials. */
 const WORD_WIDTH_MIN = 4
 
 /**
@@ -19,7 +19,7 @@ export function abbreviateNames(
   const widest = Math.max(0, ...whole.map(widthOf))
   const all = names.map(parts)
   for (let width = Math.max(1, stemWidth); width < widest; width += 1) {
-    const stems = all.map(({ stem }) => stemPrefix(stem, width, clean))
+    const stems = all.map(({ stem, number }) => stemPrefix(stem, number === '' ? Math.max(2, width) : width, clean))
     const short = all.map(({ number }, i) => `${stems[i]}${number}`)
     if (distinct(short) === distinct(names) && distinct(stems) === distinct(all.map(({ stem }) => stem))) return short
   }

@@ -15,8 +15,10 @@ export interface Pen {
 /** Each glyph is one column wide. */
 export interface Glyphs {
   readonly rule: string
-  /** Lane characters, indexed by role rank. */
-  readonly roles: readonly string[]
+  readonly acts: string
+  readonly crash: string
+  readonly sendsRight: string
+  readonly sendsLeft: string
   readonly paused: string
   readonly gray: string
   readonly idleClient: string
@@ -26,7 +28,6 @@ export interface Glyphs {
   readonly unknown: string
   readonly line: string
   readonly dash: string
-  readonly cross: string
   readonly right: string
   readonly left: string
   readonly lost: string
@@ -36,14 +37,17 @@ export interface Glyphs {
   readonly cited: string
   /** Marks a difference between two protocols. */
   readonly differs: string
-  /** Separates two text columns; `tee` is where it meets their rule. */
+  /** A lane, or the line between two text columns; `tee` is where it meets their rule. */
   readonly bar: string
   readonly tee: string
 }
 
 const UNICODE: Glyphs = {
   rule: '─',
-  roles: ['║', '│', '╎', '┆'],
+  acts: '●',
+  crash: '╳',
+  sendsRight: '├',
+  sendsLeft: '┤',
   paused: ':',
   gray: '▒',
   idleClient: '·',
@@ -53,7 +57,6 @@ const UNICODE: Glyphs = {
   unknown: '?',
   line: '─',
   dash: '┄',
-  cross: '┼',
   right: '►',
   left: '◄',
   lost: '×',
@@ -68,7 +71,10 @@ const UNICODE: Glyphs = {
 
 const ASCII: Glyphs = {
   rule: '-',
-  roles: ['|', ':', '!', ';'],
+  acts: 'o',
+  crash: 'X',
+  sendsRight: '+',
+  sendsLeft: '+',
   paused: '"',
   gray: '/',
   idleClient: '.',
@@ -78,7 +84,6 @@ const ASCII: Glyphs = {
   unknown: '?',
   line: '-',
   dash: '~',
-  cross: '+',
   right: '>',
   left: '<',
   lost: 'x',

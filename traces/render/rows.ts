@@ -1,10 +1,13 @@
 /** Groups steps into diagram rows: one per step, except that consecutive idle ticks share one. */
 import type { TraceLasso, TraceStep } from '../trace.js'
 
-export interface StepRow {
+export interface StepRange {
   /** One-based number of the row's first step. */
   readonly first: number
   readonly last: number
+}
+
+export interface StepRow extends StepRange {
   readonly step: TraceStep
 }
 
@@ -27,7 +30,7 @@ function isBareTick({ event, sent, lost, changes, observed, timers, client, deta
 }
 
 /** Formats a row's step numbers: `7`, `7–9`, or `9` if the range does not fit. */
-export function rowNumber({ first, last }: StepRow, width: number): string {
+export function rowNumber({ first, last }: StepRange, width: number): string {
   const range = `${first}–${last}`
   return first === last || range.length > width ? String(last) : range
 }

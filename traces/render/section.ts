@@ -1,4 +1,4 @@
-/** A labelled block of text, such as WHY or FOUND. */
+/** A labelled block of text, such as STEP or BOTH in a comparison. */
 import type { Pen } from './pen.js'
 import { padToWidth } from './text.js'
 import { type Phrase, wrapPhrases } from './wrap.js'

@@ -5,7 +5,7 @@ import stringWidth from 'string-width'
  * Matches printable ASCII and our own symbols, where each character is one grapheme of one column. This fast path
  * covers nearly all text; Unicode lookups otherwise take 90% of the time to render a long trace.
  */
-const SIMPLE = /^[ -~─-╿░▒►◄→∅…·×⇉−▸✗↺]*$/
+const SIMPLE = /^[ -~─-╿░▒►◄●←→∅…·×⇉−▸✗↺]*$/
 
 /** Returns the display width of a text, in terminal columns. */
 export function widthOf(text: string): number {

@@ -3,18 +3,18 @@
  * its source. The arrival of a reply gets a line only if another step came before it.
  */
 import type { SentMessage, TraceStep } from '../trace.js'
-import { describeCycleStart, endWords } from './lasso.js'
-import { rowLabel } from './list.js'
+import { Gutter } from './gutter.js'
 import type { Pen } from './pen.js'
 import { rowsOf, type StepRow } from './rows.js'
-import { isCited, type Scene } from './scene.js'
+import { actorOf, isMarked, type Scene } from './scene.js'
+import { remarkPhrases, type StepDescriber } from './step-describer.js'
 import { escapeInvisible, widthOf } from './text.js'
-import { rowPhrases } from './words/event.js'
+import { firstLinePhrases } from './words/first-line.js'
 import { responsePhrases } from './words/operation.js'
 import { isSegment } from './words/shape.js'
-import { detailPhrases, effectPhrases } from './words/step.js'
+import { detailPhrases } from './words/step.js'
 import type { WidthLimit } from './words/width-limit.js'
-import { type Phrase, phrase, wrapPhrases } from './wrap.js'
+import { type Phrase, phrase, withSemicolons, wrapPhrases } from './wrap.js'
 
 /** A narrower text takes its source on a line of its own. */
 const TEXT_WIDTH_MIN = 40
@@ -23,20 +23,25 @@ interface TranscriptLine {
   readonly connection?: string | undefined
   readonly phrases: readonly Phrase[]
   readonly source?: string | undefined
+  readonly margin?: number
 }
 
 const plain = (text: string, tone?: Phrase['tone']): Phrase => phrase(escapeInvisible(text), tone)
+
+const clauseLine = (phrases: readonly Phrase[]): TranscriptLine => ({ phrases: withSemicolons(phrases) })
 
 class Transcript {
   /** The sources of the requests that each connection has sent and its server has not started. */
   private readonly queued = new Map<string, (string | undefined)[]>()
   private readonly running = new Map<string, string | undefined>()
   private readonly hasSeveralServers: boolean
+  private readonly scene: Scene
+  private readonly limit: WidthLimit
 
-  constructor(
-    private readonly scene: Scene,
-    private readonly limit: WidthLimit,
-  ) {
+  constructor(private readonly describer: StepDescriber) {
+    const { scene, limit } = describer
+    this.scene = scene
+    this.limit = limit.wide
     this.hasSeveralServers = new Set(scene.trace.steps.flatMap(({ traffic }) => traffic?.server ?? [])).size > 1
   }
 
@@ -46,11 +51,12 @@ class Transcript {
     const { event, traffic } = row.step
     for (const { connection, source } of traffic?.requests ?? [])
       this.queued.set(connection, [...(this.queued.get(connection) ?? []), source])
-    const isEnd = row.last === scene.trace.steps.length
     const lines = traffic?.server === undefined ? this.programLines(row) : this.serverLines(row.step)
-    if (lines.length === 0 && (isEnd || isCited(scene, row)))
-      lines.push({ phrases: event.type === 'deliver' ? [this.arrivalOf(row.step)] : rowPhrases(scene, row, limit) })
-    return isEnd ? [...lines, { phrases: [endWords(scene.trace)] }] : lines
+    if (lines.length === 0 && (isMarked(scene, row) || scene.located.has(row.last)))
+      lines.push(
+        clauseLine(event.type === 'deliver' ? [this.arrivalOf(row.step)] : firstLinePhrases(scene, row, limit)),
+      )
+    return [...lines, ...remarkPhrases(scene, row).map((remark) => ({ phrases: [remark] }))]
   }
 
   private serverLines({ traffic }: TraceStep): TranscriptLine[] {
@@ -84,22 +90,21 @@ class Transcript {
       lost: step.lost.filter((id) => isShown(scene.flights.get(id)?.message ?? ({ body: null } as SentMessage))),
       details: isArrival || traffic !== undefined ? [] : (step.details ?? []),
     }
-    const named = 'node' in event && event.type !== 'invoke' ? event.node : undefined
-    const effects = [
-      effectPhrases(scene, rest, limit, named),
-      ...[...detailPhrases(rest), ...responsePhrases(scene, step, limit)].map((each) => [each]),
-    ]
-      .filter(({ length }) => length > 0)
-      .map((phrases) => ({
-        phrases: phrases.map((each, i) => (i < phrases.length - 1 ? { ...each, text: `${each.text};` } : each)),
-      }))
     const isImmediate = isArrival && this.sentAt(step) === row.first - 1
-    if (isImmediate || (event.type === 'proceed' && (sources.length > 0 || effects.length > 0))) return effects
+    const own = this.describer.effectsOf(rest)
+    const others = [...detailPhrases(rest), ...responsePhrases(scene, step, limit)]
+    const effects = [...(own.length === 0 ? [] : [own]), ...others.map((each) => [each])].map(clauseLine)
+    if (isImmediate || (event.type === 'proceed' && (sources.length > 0 || effects.length > 0))) {
+      // Without a line for the event, the effects must name their node.
+      const node = plain(`${actorOf(event)}:`)
+      return own.length === 0 ? effects : effects.with(0, { phrases: [node, ...effects[0]!.phrases] })
+    }
     if (event.type === 'lose' && isSegment(event.message)) {
       const text = `FAULT what ${event.from} sent to ${event.to} in step ${this.sentAt(step)} is LOST`
       return [{ phrases: [plain(text, 'fault')] }]
     }
-    return [{ phrases: isArrival ? [this.arrivalOf(step)] : rowPhrases(scene, row, limit) }, ...effects]
+    const first = clauseLine(isArrival ? [this.arrivalOf(step)] : firstLinePhrases(scene, row, limit))
+    return [first, ...effects.map((line) => ({ ...line, margin: 2 }))]
   }
 
   private sentAt({ message = '' }: TraceStep): number | undefined {
@@ -117,46 +122,38 @@ class Transcript {
   }
 }
 
-export function transcriptLegend({ trace }: Scene, width: number, pen: Pen): string[] {
-  const servers = Object.entries(trace.servers ?? {}).map(([role, version]) => `${role} is ${version}`)
-  const [first] = trace.steps.flatMap(({ traffic }) => traffic?.starts ?? [])
-  const naming = first === undefined ? [] : [`${first} is a connection: node/restarts.number`]
-  const phrases = [...servers, ...naming].map((text) => plain(text, 'dim'))
-  return wrapPhrases(phrases, width, pen, { separator: ' ·', apart: 1 }).map(({ printed }) => printed)
-}
-
 /** `steps` is a prefix of the trace. */
 export function transcriptLines(
-  scene: Scene,
+  describer: StepDescriber,
   steps: readonly TraceStep[],
   width: number,
-  limit: WidthLimit,
   pen: Pen,
 ): string[] {
-  const digits = Math.max(2, String(scene.trace.steps.length).length)
-  const gutter = digits + 3
-  const transcript = new Transcript(scene, limit)
+  const { scene } = describer
+  const gutter = new Gutter(scene, width, pen)
+  const transcript = new Transcript(describer)
   const rows = rowsOf(steps, scene.trace.lasso).map((row) => ({ row, lines: transcript.linesOf(row) }))
   const nameWidth = Math.max(
     0,
     ...rows.flatMap(({ lines }) => lines.map(({ connection = '' }) => widthOf(pen.clean(connection)))),
   )
-  return rows.flatMap(({ row, lines }) => {
-    const repeats = describeCycleStart(scene.trace, row)
-    const mark = repeats === undefined ? [] : wrapPhrases([repeats], width - gutter, pen)
-    return [
-      ...mark.map(({ printed }) => `${pen.paint(pen.glyphs.self, 'bad')}${' '.repeat(gutter - 1)}${printed}`),
-      ...lines
-        .flatMap((line) => layOut(line, width - gutter, nameWidth, pen))
-        .map((text, i) => (i === 0 ? rowLabel(scene, row, digits, pen) : ' '.repeat(gutter)) + text),
-    ]
-  })
+  return rows.flatMap(({ row, lines }) =>
+    gutter.number(
+      row,
+      lines.flatMap((line) => layOut(line, width - gutter.width, nameWidth, pen)),
+    ),
+  )
 }
 
 /** The source stands at the right edge of the first line that has room for it. */
-function layOut({ connection, phrases, source }: TranscriptLine, width: number, nameWidth: number, pen: Pen): string[] {
+function layOut(
+  { connection, phrases, source, margin = 0 }: TranscriptLine,
+  width: number,
+  nameWidth: number,
+  pen: Pen,
+): string[] {
   const hasColumn = connection !== undefined && width - nameWidth >= TEXT_WIDTH_MIN
-  const indent = hasColumn ? nameWidth + 2 : 0
+  const indent = hasColumn ? nameWidth + 2 : margin
   const name = pen.clean(connection ?? '')
   const words = hasColumn || !connection ? phrases : [phrase(name, 'client'), ...phrases]
   const lines = wrapPhrases(words, width - indent, pen, { separator: '', indent: 2 })

@@ -18,6 +18,9 @@ export const citingPhrase = (parts: readonly SentencePart[], tone: Tone): Phrase
   ...(parts.some(isStepCitation) ? { parts } : {}),
 })
 
+export const withSemicolons = (phrases: readonly Phrase[]): Phrase[] =>
+  phrases.map(({ text, tone }, i) => phrase(i < phrases.length - 1 ? `${text};` : text, tone))
+
 export interface TextLine {
   readonly printed: string
   readonly width: number
@@ -80,7 +83,7 @@ function splitAtBreaks(text: string): string[] {
   let before = ''
   for (const word of text.split(' ')) {
     const isJoined =
-      SIGNS.has(before) || SIGNS.has(word) || /.(→|->)./.test(word) || /^(…|\.\.\.|\+\d+|--[a-z]+)$/.test(before)
+      SIGNS.has(before) || SIGNS.has(word) || /.(→|->)./.test(word) || /^(…|\.\.\.|\+\d+|--[a-z]+|step)$/.test(before)
     const isTrailingEllipsis = /^(…|\.\.\.);?$/.test(word) && !/[,;]$/.test(before)
     const last = found.at(-1)
     if (

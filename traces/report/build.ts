@@ -8,7 +8,6 @@ import { aboutPhrases, budgetPhrases, startPhrases, variantName } from '../rende
 import { type Lane, lanesOf, nodeKey } from '../render/lanes.js'
 import { endText, isWitness } from '../render/lasso.js'
 import { needsPhrases } from '../render/needs.js'
-import { penFor } from '../render/pen.js'
 import { type Scene, sceneOf } from '../render/scene.js'
 import { escapeInvisible } from '../render/text.js'
 import { WidthLimit } from '../render/words/width-limit.js'
@@ -30,7 +29,7 @@ const PHRASE_WIDTH_MAX = 90
 export function reportOf(trace: Trace, memory?: StepTextCache, order: readonly string[] = []): Report {
   const scene = sceneOf(withSegmentLabels(trace))
   const { lanes, folded } = lanesOf(trace, { isGrowing: trace.origin.by === 'hand', order })
-  const context: ReportContext = { scene, lanes, laneIndices: new Map(lanes.map(({ key }, i) => [key, i])), pen: PEN }
+  const context: ReportContext = { scene, lanes, laneIndices: new Map(lanes.map(({ key }, i) => [key, i])) }
   const limit = new WidthLimit(PHRASE_WIDTH_MAX)
   const messages = messagesOf(context)
   const { name, title, kind } = trace.property
@@ -75,10 +74,7 @@ export interface ReportContext {
   readonly scene: Scene
   readonly lanes: readonly Lane[]
   readonly laneIndices: ReadonlyMap<string, number>
-  readonly pen: typeof PEN
 }
-
-const PEN = penFor({ ascii: false, color: false })
 
 const texts = (phrases: readonly Phrase[]): string[] => phrases.map(({ text }) => text)
 

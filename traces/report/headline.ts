@@ -1,6 +1,6 @@
 /** The headline and notes at the top of a page, image or Markdown report. */
 import { type SentencePart, sentencesOf, summaryOf } from '../explanation/index.js'
-import { capitaliseSentence, isHeadline, noteParts } from '../headline.js'
+import { capitaliseSentence, isHeadline, noteParts } from '../notes.js'
 import { propertyTitle } from '../property.js'
 import type { Report } from './report.js'
 

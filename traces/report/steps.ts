@@ -3,7 +3,6 @@
 import { overtakesOf } from '../render/ingredients.js'
 import { nodeKey } from '../render/lanes.js'
 import { actorOf, type Scene, timerKey } from '../render/scene.js'
-import { stepSketchOf } from '../render/sketch.js'
 import { escapeInvisible } from '../render/text.js'
 import { rowPhrases } from '../render/words/event.js'
 import { responsePhrases } from '../render/words/operation.js'
@@ -13,6 +12,7 @@ import { type Phrase, phrase } from '../render/wrap.js'
 import type { TraceStep } from '../trace.js'
 import type { ReportContext } from './build.js'
 import type { ReportStep, ReportTone } from './report.js'
+import { stepTagOf } from './tag.js'
 
 const VALUE_WIDTH_MAX = 72
 /** For a caption. The state beside it has the whole value. */
@@ -55,13 +55,13 @@ function cacheKeyOf({ flights, firedTimers }: Scene, { message, timers }: TraceS
   return `${isLate} ${timers.map(({ node, timer }) => firedTimers.has(timerKey(node, timer))).join()}`
 }
 
-function describeStep({ scene, pen }: ReportContext, step: TraceStep, number: number, overtake?: string): StepText {
+function describeStep({ scene }: ReportContext, step: TraceStep, number: number, overtake?: string): StepText {
   const limit = new WidthLimit(VALUE_WIDTH_MAX)
   const [event, ...more] = rowPhrases(scene, { first: number, last: number, step }, limit)
   const ends = texts(responsePhrases(scene, step, limit))
   const effects = texts([...effectPhrases(scene, step, limit), ...detailPhrases(step)])
   const idle = isIdle(step, effects.length + ends.length) ? ['changes nothing'] : []
-  const { tag } = stepSketchOf(scene, step, pen)
+  const tag = stepTagOf(step)
   const notes = [...more, ...notePhrases(scene, step), ...(overtake === undefined ? [] : [phrase(overtake)])]
   return {
     type: step.event.type,
@@ -77,7 +77,7 @@ function describeStep({ scene, pen }: ReportContext, step: TraceStep, number: nu
     ...omitIfEmpty('effects', [...effects, ...idle]),
     ...byRelevanceOf(scene, step, limit),
     ...omitIfEmpty('ends', ends),
-    ...(tag === undefined || step.event.type === 'deliver' ? {} : { tag: tag.text }),
+    ...(tag === undefined ? {} : { tag }),
   }
 }
 

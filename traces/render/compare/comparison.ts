@@ -40,7 +40,7 @@ export function renderDivergence(
   // The header shows both names in place of the protocol's.
   const pair: Trace = { ...scene.trace, protocol: `${names.base} against ${names.variant}`, variant: null }
   const titles = { base: `base: ${escapeInvisible(names.base)}`, variant: `variant: ${escapeInvisible(names.variant)}` }
-  const picture = prefix.body.length > 0 ? [...prefix.legend, rule, ...prefix.body] : []
+  const picture = prefix.body.length > 0 ? [rule, ...prefix.body] : []
   const stepLines = (): string[] => {
     if (divergence.kind === 'start') return section('START', [[phrase('before the first step')]], width, pen)
     const { event, both } = view.step(divergence, scenes, prefix.limit)

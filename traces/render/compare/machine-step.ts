@@ -1,13 +1,7 @@
 /** Describes the step at which two plain machines diverge. */
 import type { Divergence, SideName } from '../../compare/index.js'
-import {
-  actionLabelOf,
-  actionWords,
-  machineStatesOf,
-  machineTraceOf,
-  stepRows,
-  variableChanges,
-} from '../../machine/index.js'
+import { actionLabelOf, actionWords, machineStatesOf, machineTraceOf, variableChanges } from '../../machine/index.js'
+import { machineStepLines } from '../../machine/render.js'
 import { escapeInvisible } from '../text.js'
 import { WidthLimit } from '../words/width-limit.js'
 import { phrase } from '../wrap.js'
@@ -15,9 +9,9 @@ import type { DivergenceView } from './comparison.js'
 import { describeDisabledStep } from './contrast.js'
 
 export const machineView: DivergenceView = {
-  prefix({ step }, { trace }, width, pen) {
-    const rows = stepRows(machineTraceOf(trace).steps.slice(0, step))
-    return { legend: [], body: rows.map((row) => pen.clean(row)), folded: [], limit: new WidthLimit(width) }
+  prefix({ step }, scene, width, pen) {
+    const states = machineTraceOf(scene.trace).steps.slice(0, step)
+    return { body: machineStepLines(scene, states, width, pen), limit: new WidthLimit(width) }
   },
   step(divergence) {
     const { action, both } = machineStep(divergence)

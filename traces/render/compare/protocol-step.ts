@@ -5,9 +5,9 @@ import { type Divergence, lastStep, type SideName, type SplitEffects, splitEffec
 import type { StateChange, TraceStep } from '../../trace.js'
 import { renderSteps } from '../render.js'
 import type { Scene } from '../scene.js'
-import { rowPhrases } from '../words/event.js'
+import { StepDescriber } from '../step-describer.js'
+import { firstLinePhrases } from '../words/first-line.js'
 import { responsePhrases } from '../words/operation.js'
-import { effectPhrases, notePhrases } from '../words/step.js'
 import type { WidthLimit } from '../words/width-limit.js'
 import { type Phrase, phrase } from '../wrap.js'
 import type { DivergenceView } from './comparison.js'
@@ -17,14 +17,13 @@ import { protocolClause } from './sentence.js'
 export const protocolView: DivergenceView = {
   prefix({ step }, scene, width, pen) {
     const common = scene.trace.steps.slice(0, Math.max(0, step - 1))
-    const drawn = renderSteps(scene, common, width, pen)
-    return common.length > 0 ? drawn : { ...drawn, body: [] }
+    return renderSteps(scene, common, width, pen)
   },
   step(divergence, scenes, limit) {
     const { step, foundIn, kind } = divergence
     const [scene, taken] = [scenes[foundIn], lastStep(divergence, foundIn)!]
     return {
-      event: [...rowPhrases(scene, { first: step, last: step, step: taken }, limit), ...notePhrases(scene, taken)],
+      event: firstLinePhrases(scene, { first: step, last: step, step: taken }, limit),
       both: kind === 'effects' ? allPhrases(scenes.base, effectsOf(divergence).both, limit) : [],
     }
   },
@@ -48,7 +47,7 @@ const effectsOf = (divergence: Divergence): SplitEffects =>
   splitEffects(lastStep(divergence, 'base')!, lastStep(divergence, 'variant')!)
 
 const allPhrases = (scene: Scene, step: TraceStep, limit: WidthLimit): Phrase[] => [
-  ...effectPhrases(scene, step, limit),
+  ...new StepDescriber(scene, limit, false).effectsOf(step),
   ...responsePhrases(scene, step, limit),
 ]
 

@@ -9,7 +9,6 @@ import {
   type SplitEffects,
   splitEffects,
 } from '../../compare/index.js'
-import type { SentencePart } from '../../explanation/index.js'
 import { eventName } from '../../replay.js'
 import type { StateChange, Trace, TraceStep } from '../../trace.js'
 import { type Scene, sceneOf } from '../scene.js'
@@ -26,20 +25,14 @@ const ROOM = new WidthLimit(48)
 const WIDE = new WidthLimit(240)
 
 /**
- * Describes where a changed model leaves its base: `The runs diverge @7: when m8 reaches server1, raft leaves commitIndex of
- * server1 at 0; the variant changes commitIndex of server1 from 0 to 2`.
+ * Describes what a changed model and its base do in the step where they first differ: `raft leaves commitIndex of server1 at 0;
+ * the variant changes commitIndex of server1 from 0 to 2`.
  */
-export function differenceSentence(trace: Trace, difference: FirstDifference, names: BySide<string>): SentencePart[] {
+export function differenceSentence(trace: Trace, difference: FirstDifference, names: BySide<string>): string {
   const { step } = difference
   if (difference.type === 'start')
-    return [`${escapeInvisible(difference.node)} starts in another state than in ${names.base}`]
-  const own = trace.steps[step - 1]!
-  if (difference.type === 'enabled')
-    return [
-      'The runs diverge ',
-      { step },
-      `, where ${names.base} cannot take “${escapeInvisible(eventName(own.event))}”`,
-    ]
+    return `${escapeInvisible(difference.node)} starts in another state than in ${names.base}`
+  if (difference.type === 'enabled') return `${names.base} cannot take this step`
   const scenes = {
     base: sceneOf({ ...trace, steps: [...trace.steps.slice(0, step - 1), difference.base] }),
     variant: sceneOf(trace),
@@ -49,11 +42,7 @@ export function differenceSentence(trace: Trace, difference: FirstDifference, na
   const unsaid = effects.base.sent.length + effects.variant.sent.length > 0 && { changes: [], timers: [] }
   const sides = { base: { ...effects.base, ...unsaid }, variant: { ...effects.variant, ...unsaid } }
   const [base, variant] = describeSides({ ...effects, ...sides }, scenes)
-  return [
-    'The runs diverge ',
-    { step },
-    `: ${describeTrigger(own)}, ${names.base} ${base}; ${names.variant} ${variant}`,
-  ]
+  return `${names.base} ${base}; ${names.variant} ${variant}`
 }
 
 /** `when [decision] of participant2 fires, the base …, and the variant …`. Expects the same initial states. */

@@ -8,8 +8,7 @@ import {
   type TraceCode,
   type TraceEdit,
 } from '../../code.js'
-import { partsToText } from '../../explanation/index.js'
-import type { Note } from '../../headline.js'
+import type { Note } from '../../notes.js'
 import type { StepRow } from '../rows.js'
 import type { Scene } from '../scene.js'
 import { escapeInvisible, truncateToWidth, widthOf } from '../text.js'
@@ -33,22 +32,33 @@ function fittedLocation(location: CodeLine, width: number): string {
   return shortened.find((text) => widthOf(text) <= width - CONTINUATION_WIDTH) ?? parts.at(-1)!
 }
 
+/** A test of the configuration alone has the same outcome in every step, so it explains none. */
+const CONFIG_TEST = /^(?:\w+\.)*config(?:\??\.\w+)+(?: [!=<>]=* (?:undefined|null|true|false|\d+|'[^']*'|"[^"]*"))?$/
+
 /** The line that a step shows, if any. */
-function shownLine({ trace, marked }: Scene, at: number): CodeLine | undefined {
+function shownLine({ trace, located }: Scene, at: number, isSummary: boolean): CodeLine | undefined {
   const { location, decidedBy } = trace.code?.steps[at] ?? {}
   const edited = trace.code?.edit?.step === at + 1 ? trace.code.edit.ranges[0] : undefined
-  const isEdited = (each: CodeLine | undefined): boolean =>
-    each?.file === edited!.file && edited!.line <= each.line && each.line <= edited!.lastLine
-  if (edited !== undefined) return [decidedBy, location].find(isEdited) ?? edited
-  if (decidedBy !== undefined && trace.steps[at]!.changes.length === 0) return decidedBy
-  return marked.has(trace.steps[at]!) ? location : undefined
+  if (edited !== undefined) {
+    const isEdited = (each: CodeLine | undefined): boolean =>
+      each?.file === edited.file && edited.line <= each.line && each.line <= edited.lastLine
+    // The remark names the edited lines, so a location adds something only if there are several.
+    return [decidedBy, edited.line < edited.lastLine ? location : undefined].find(isEdited)
+  }
+  if (
+    decidedBy !== undefined &&
+    trace.steps[at]!.changes.length === 0 &&
+    !(isSummary && CONFIG_TEST.test(decidedBy.text))
+  )
+    return decidedBy
+  return located.has(at + 1) ? location : undefined
 }
 
 /** A file is named without its folders if it is the last of that name that the diagram has shown. */
-function abbreviated<Line extends CodeLine>(scene: Scene, at: number, line: Line): Line {
+function abbreviated<Line extends CodeLine>(scene: Scene, at: number, line: Line, isSummary: boolean): Line {
   const nameOf = ({ file }: CodeLine): string => file.slice(file.lastIndexOf('/') + 1)
   for (let earlier = at - 1; earlier >= 0; earlier--) {
-    const other = shownLine(scene, earlier)
+    const other = shownLine(scene, earlier, isSummary)
     if (other !== undefined && nameOf(other) === nameOf(line))
       return other.file === line.file ? { ...line, file: nameOf(line) } : line
   }
@@ -56,10 +66,10 @@ function abbreviated<Line extends CodeLine>(scene: Scene, at: number, line: Line
 }
 
 /** A step that changes no state gives the condition that decided that. Any other gives its line if it is marked. */
-export function codePhrases(scene: Scene, row: StepRow, width: number): CodePhrases {
-  const shown = shownLine(scene, row.last - 1)
+export function codePhrases(scene: Scene, row: StepRow, width: number, isSummary: boolean): CodePhrases {
+  const shown = shownLine(scene, row.last - 1, isSummary)
   if (shown === undefined) return { location: [], condition: [] }
-  const line = abbreviated(scene, row.last - 1, shown)
+  const line = abbreviated(scene, row.last - 1, shown, isSummary)
   if ('outcome' in line) return { location: [], condition: [conditionPhrase(line as CodeCondition, width)] }
   return { location: [phrase(escapeInvisible(fittedLocation(line, width)), 'dim')], condition: [] }
 }
@@ -71,16 +81,15 @@ function conditionPhrase(condition: CodeCondition, width: number): Phrase {
 
 export function durableNote({ role, fields, step, runs }: DurableFields): Note {
   const names = `${fields.length === 1 ? '' : `${fields.slice(0, -1).join(', ')} and `}${fields.at(-1)}`
-  const [it, is] = fields.length === 1 ? ['it', 'is'] : ['they', 'are']
-  const forgets = `The crash in step ${step} forgets ${names}.`
-  const text = `${forgets} If ${it} ${is} durable in ${role}, the property holds in this run and in ${runs} others.`
-  return { label: 'CRASH', text: escapeInvisible(text) }
+  const is = fields.length === 1 ? 'is' : 'are'
+  const text = `If ${names} ${is} durable in ${role}, the property holds in this run and in ${runs} others.`
+  return { label: 'CRASH', text: escapeInvisible(text), step }
 }
 
-function editNote({ sentence, ranges }: TraceEdit): Note {
+function editNote({ step, sentence, ranges }: TraceEdit): Note {
   const places = ranges.map((range) => codeLineText(range) + (range.lastLine > range.line ? `-${range.lastLine}` : ''))
-  const parts = [...sentence, places.length === 0 ? '.' : escapeInvisible(`. See ${places.join(', ')}.`)]
-  return { label: 'DIFFERS', text: partsToText(parts), parts }
+  const text = `${sentence}.${places.length === 0 ? '' : escapeInvisible(` See ${places.join(', ')}.`)}`
+  return { label: 'DIFFERS', text, ...(step > 0 && { step }) }
 }
 
 export const codeNotes = ({ edit, durable }: Pick<TraceCode, 'edit' | 'durable'> = {}): Note[] => [

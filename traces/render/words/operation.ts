@@ -38,20 +38,23 @@ export function resultWords(scene: Scene, event: ClientEvent, limit: WidthLimit)
 
 /** Describes the operations that complete in this step: `client1: read x → 0`. */
 export function responsePhrases(scene: Scene, step: TraceStep, limit: WidthLimit): Phrase[] {
-  return step.client.filter(({ type }) => type !== 'invoke').map((event) => completion(scene, event, limit))
+  return step.client.filter(({ type }) => type !== 'invoke').map((event) => responsePhrase(scene, event, limit))
 }
 
-function completion(scene: Scene, event: ClientEvent, limit: WidthLimit): Phrase {
+export function responsePhrase(scene: Scene, event: ClientEvent, limit: WidthLimit): Phrase {
   const call = scene.operations.get(event.operation)?.call ?? event
-  const what = `${clientName(scene.trace, event.client)}: ${operationWords(call, limit)}`
-  const error = event.error === undefined ? '' : ` (${escapeInvisible(event.error)})`
-  if (event.type === 'info') return phrase(`${what} → outcome unknown${error}`, 'fault')
-  const { value } = event
-  if (event.type === 'ok' && isMicroOperationList(value))
-    return phrase(
-      `${clientName(scene.trace, event.client)}: ${operationWords({ ...call, value }, limit)}: committed`,
-      'good',
-    )
-  const result = resultWords(scene, event, limit).replace(/^= /, '')
-  return phrase(`${what} → ${result}${error}`, event.type === 'ok' ? 'good' : 'fault')
+  const client = clientName(scene.trace, event.client)
+  const { type, value } = event
+  if (type === 'ok' && isMicroOperationList(value))
+    return phrase(`${client}: ${operationWords({ ...call, value }, limit)}: committed`, 'good')
+  return phrase(
+    `${client}: ${operationWords(call, limit)} → ${outcomeWords(scene, event, limit)}`,
+    type === 'ok' ? 'good' : 'fault',
+  )
+}
+
+/** `1`, `ok`, `failed (no quorum)`, `outcome unknown`. */
+export function outcomeWords(scene: Scene, event: ClientEvent, limit: WidthLimit): string {
+  const result = event.type === 'info' ? 'outcome unknown' : resultWords(scene, event, limit).replace(/^= /, '')
+  return event.error === undefined ? result : `${result} (${escapeInvisible(event.error)})`
 }

@@ -169,10 +169,13 @@ export function listEntries(part: TextPart, inside: readonly Entry[] = [], found
   return found
 }
 
+/** The JSON text of a string, as adapters of real code report their values. */
+const QUOTED = /^"(?:[^"\\]|\\.)*"$/
+
 /** Quotes a string only if it would otherwise be ambiguous. */
 function stringWords(text: string): string {
   const safe = escapeInvisible(text)
-  return safe === text && isName(text) ? text : `'${safe.replaceAll("'", "\\'")}'`
+  return safe === text && (isName(text) || QUOTED.test(text)) ? text : `'${safe.replaceAll("'", "\\'")}'`
 }
 
 function isName(text: string): boolean {

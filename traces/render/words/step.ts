@@ -12,24 +12,15 @@ import { valueAt, withoutShifts } from './tree.js'
 import { valueWords } from './value.js'
 import type { WidthLimit } from './width-limit.js'
 
-/**
- * Describes a step's effects on nodes, messages and observers; empty if it has none. `named` is a node that the
- * preceding text has already named, so its name is not repeated.
- */
-export function effectPhrases(
-  scene: Scene,
-  step: TraceStep,
-  limit: WidthLimit,
-  named?: string,
-  limitOf: (changes: readonly StateChange[]) => WidthLimit = () => limit,
-): Phrase[] {
+/** Describes a step's effects on nodes, messages and observers for a page; empty if it has none. */
+export function effectPhrases(scene: Scene, step: TraceStep, limit: WidthLimit): Phrase[] {
   return [
-    ...nodePhrases(scene, step, limit, named, limitOf),
+    ...nodePhrases(scene, step, limit),
     ...step.lost.map((id) => lostWords(step, scene.flights.get(id), id, limit)),
     ...groupByNode(step.observed).flatMap(([name, changes]) =>
       withPrefix(
         `observer ${escapeInvisible(name)}: `,
-        differenceWords(changes, diffContextOf(scene, step), limitOf(changes)),
+        differenceWords(changes, diffContextOf(scene, step), limit),
       ).map((text) => phrase(text, 'dim')),
     ),
   ]
@@ -54,23 +45,10 @@ function overwrittenLists({ trace }: Scene, step: TraceStep): string[] {
 }
 
 /** Returns a function that gives the field of a change, if it is a deciding one. */
-function decidingFields(scene: Scene, step: TraceStep): (change: StateChange) => string | undefined {
+export function decidingFields(scene: Scene, step: TraceStep): (change: StateChange) => string | undefined {
   const reads = [...(scene.trace.reads ?? []), ...overwrittenLists(scene, step)]
   return ({ node, path }) => reads.find((name) => name === node || name === `${node}.${path[0]}`)
 }
-
-/** All effects of a step, for the terminal. Deciding changes are not cut, nor are the changes of a node in a marked step. */
-export function fullEffectPhrases(scene: Scene, step: TraceStep, limit: WidthLimit, named?: string): Phrase[] {
-  const fieldOf = decidingFields(scene, step)
-  return effectPhrases(scene, step, limit, named, (changes) => {
-    if (changes.some((change) => fieldOf(change) !== undefined)) return limit.whole
-    return showsAllChanges(scene, step) && step.changes.includes(changes[0]!) ? limit.wide : limit
-  })
-}
-
-/** The state of real code is mostly the bookkeeping of its runtime. */
-export const showsAllChanges = (scene: Scene, step: TraceStep): boolean =>
-  scene.marked.has(step) && step.details === undefined
 
 /** The effects of a step, split into the deciding changes (one phrase or more per field, within `readLimit`) and the rest. */
 export function effectsByRelevance(
@@ -78,7 +56,6 @@ export function effectsByRelevance(
   step: TraceStep,
   limit: WidthLimit,
   readLimit: WidthLimit,
-  changesLimit = limit,
 ): { read: Phrase[]; other: Phrase[] } {
   const fieldOf = decidingFields(scene, step)
   const isOther = (change: StateChange) => fieldOf(change) === undefined
@@ -91,17 +68,11 @@ export function effectsByRelevance(
     }),
   )
   const rest = { ...step, changes: step.changes.filter(isOther), observed: step.observed.filter(isOther) }
-  return { read, other: effectPhrases(scene, rest, limit, undefined, () => changesLimit) }
+  return { read, other: effectPhrases(scene, rest, limit) }
 }
 
 /** Describes each node's changes, sends and timers: `coordinator: decision ∅→commit; sends …`. */
-function nodePhrases(
-  scene: Scene,
-  step: TraceStep,
-  limit: WidthLimit,
-  named: string | undefined,
-  limitOf: (changes: readonly StateChange[]) => WidthLimit,
-): Phrase[] {
+function nodePhrases(scene: Scene, step: TraceStep, limit: WidthLimit): Phrase[] {
   const changes = new Map(groupByNode(step.changes))
   const sends = new Map<string, SentMessage[]>()
   // A duplicate or forged message is not a send by the node, and the event text already describes it.
@@ -110,31 +81,28 @@ function nodePhrases(
     for (const message of step.sent.filter(({ copyOf }) => copyOf === undefined))
       sends.set(message.from, [...(sends.get(message.from) ?? []), message])
   }
-  const timers = step.timers.filter(
-    ({ node, timer }) => scene.firedTimers.has(timerKey(node, timer)) && !fires(step, node, timer),
-  )
   const actor = actorOf(step.event)
   const names = new Set([...(actor === undefined ? [] : [actor]), ...changes.keys(), ...sends.keys()])
-  for (const { node } of timers) names.add(node)
+  for (const { node } of step.timers) names.add(node)
   return [...names].flatMap((name) => {
     const parts = [
       ...withPrefix(
         isLoss(step) ? 'forgets ' : '',
-        differenceWords(changes.get(name) ?? [], diffContextOf(scene, step, name), limitOf(changes.get(name) ?? [])),
+        differenceWords(changes.get(name) ?? [], diffContextOf(scene, step, name), limit),
       ).map((text) => phrase(text)),
       ...sendWords(sends.get(name) ?? [], limit).map((text) => phrase(text, 'message')),
-      ...timers
-        .filter(({ node }) => node === name)
-        .map(({ timer, change }) =>
-          phrase(`${change === 'set' ? 'sets' : 'clears'} [${escapeInvisible(timer)}]`, 'dim'),
-        ),
+      ...timerPhrases(scene, step, name),
       ...(step.synced && name === actor ? [phrase('syncs to disk', 'dim')] : []),
     ]
-    return parts.map((part, i) =>
-      i === 0 && name !== named ? { ...part, text: `${escapeInvisible(name)}: ${part.text}` } : part,
-    )
+    return parts.map((part, i) => (i === 0 ? { ...part, text: `${escapeInvisible(name)}: ${part.text}` } : part))
   })
 }
+
+/** The changes to those timers of a node that fire somewhere in the trace. */
+export const timerPhrases = ({ firedTimers }: Scene, step: TraceStep, owner: string | undefined): Phrase[] =>
+  step.timers
+    .filter(({ node, timer }) => node === owner && firedTimers.has(timerKey(node, timer)) && !fires(step, node, timer))
+    .map(({ timer, change }) => phrase(`${change === 'set' ? 'sets' : 'clears'} [${escapeInvisible(timer)}]`, 'dim'))
 
 /** Whether the step fires this timer. Firing clears it, which is not worth reporting. */
 function fires({ event }: TraceStep, node: string, timer: string): boolean {
@@ -152,7 +120,7 @@ function withPrefix(lead: string, texts: readonly string[]): string[] {
   return texts.map((text, i) => (i === 0 ? lead + text : text))
 }
 
-function diffContextOf({ trace, mentioned }: Scene, step: TraceStep, node?: string): DiffContext {
+export function diffContextOf({ trace, mentioned }: Scene, step: TraceStep, node?: string): DiffContext {
   const initial = trace.nodes.find(({ id }) => id === node)?.initial
   return { initial, mentioned, isLoss: node !== undefined && isLoss(step) }
 }
@@ -160,7 +128,7 @@ function diffContextOf({ trace, mentioned }: Scene, step: TraceStep, node?: stri
 /** A state change without a handler is a loss of state. */
 const isLoss = ({ event }: TraceStep): boolean => actorOf(event) === undefined
 
-function groupByNode(changes: readonly StateChange[]): [string, StateChange[]][] {
+export function groupByNode(changes: readonly StateChange[]): [string, StateChange[]][] {
   const groups = new Map<string, StateChange[]>()
   for (const change of changes) groups.set(change.node, [...(groups.get(change.node) ?? []), change])
   return [...groups]
@@ -168,14 +136,17 @@ function groupByNode(changes: readonly StateChange[]): [string, StateChange[]][]
 
 /** Returns the caveats of a step: a late, duplicated or forged message, a skewed clock, or a receiver that drops it. */
 export function notePhrases(scene: Scene, step: TraceStep): Phrase[] {
+  const notes = step.swallowed === 'down' ? [] : messageNotes(scene, step)
+  return [...notes.map((parts) => citingPhrase(parts, 'fault')), ...receiverPhrases(step)]
+}
+
+/** Says if the acting node's clock is skewed, or if the node drops what it receives. */
+export function receiverPhrases(step: TraceStep): Phrase[] {
   const { event, swallowed } = step
   const actor = actorOf(event)
   if (swallowed === 'down') return [phrase(`lost in the crash of ${actor}, before it had any effect`, 'fault')]
   const inside = swallowed && actor !== undefined ? [`lost inside ${actor}, which is gray`] : []
-  return [
-    ...messageNotes(scene, step).map((parts) => citingPhrase(parts, 'fault')),
-    ...[...readingAt(step), ...inside].map((text) => phrase(text, 'fault')),
-  ]
+  return [...readingAt(step), ...inside].map((text) => phrase(text, 'fault'))
 }
 
 function messageNotes(scene: Scene, { event, message }: TraceStep): SentencePart[][] {

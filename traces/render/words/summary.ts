@@ -1,5 +1,5 @@
 /**
- * The summary of a step: its facts in order of importance, cut to the available space. Pages, SVG images and the terminal
+ * The summary of a step: its facts in order of importance, cut to the available space. Pages and SVG images
  * share this selection and differ only in how they measure space. Works on text alone, so the viewer can bundle it.
  */
 
@@ -35,10 +35,10 @@ export function summaryItems(facts: StepFacts, mentioned: ReadonlySet<string>): 
   ]
 }
 
-export const isSend = (effect: string): boolean => /^(?:[^ ]+: )?sends /.test(effect)
+const isSend = (effect: string): boolean => /^(?:[^ ]+: )?sends /.test(effect)
 
 /** Matches `… +2 more`, the count of changes that a phrase omits. */
-export const isOverflowCount = (text: string): boolean => /^… \+\d+ more$/.test(text)
+const isOverflowCount = (text: string): boolean => /^… \+\d+ more$/.test(text)
 
 /**
  * Returns the longest prefix of whole clauses that fits, and at least one clause. Each clause but the first starts with

@@ -1,20 +1,20 @@
 /** Describes time and clock skew. */
 
 import type { ScheduledEvent } from '../../../kernel/index.js'
-import { partsToText, type SentencePart } from '../../explanation/index.js'
+import { partsToProse, type SentencePart } from '../../explanation/index.js'
 import type { TraceStep } from '../../trace.js'
 import type { StepRow } from '../rows.js'
 import { actorOf } from '../scene.js'
 
-/** Formats `time 3→4`. Several ticks also name their steps: `time 2→5 (@4–@6)`. */
+/** Formats `time 3→4`. Several ticks also name their steps: `time 2→5 (step 4 to step 6)`. */
 export function tickParts({ first, last, step: { time } }: StepRow): SentencePart[] {
   const ticks = last - first + 1
-  const steps = ticks === 1 ? [] : [' (', { step: first }, '–', { step: last }, ')']
+  const steps = ticks === 1 ? [] : [' (', { step: first }, ' to ', { step: last }, ')']
   if (time === undefined) return [`time advances by ${ticks === 1 ? 'one tick' : `${ticks} ticks`}`, ...steps]
   return [`time ${time - ticks}→${time}`, ...steps]
 }
 
-export const tickWords = (row: StepRow): string => partsToText(tickParts(row))
+export const tickWords = (row: StepRow): string => partsToProse(tickParts(row))
 
 /** Describes each skewed clock: `node2's clock reads 5`. */
 export function clockWords({ time, skews = [] }: TraceStep): string[] {

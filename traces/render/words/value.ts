@@ -28,7 +28,7 @@ export function valueWords(value: Json | undefined, limit?: WidthLimit, absentTe
 export const shortValueWords = (value: Json, width: number): string => valueWords(value, new WidthLimit(width))
 
 /** Formats only the type of a message: `vote`. */
-export function messageType(body: Json, limit: WidthLimit): string {
+export function messageType(body: Json, limit: WidthLimit = new WidthLimit(Infinity)): string {
   const shape = shapeOf(body)
   if (shape.kind === 'reply') return `${escapeInvisible(shape.method)} reply`
   return shape.kind === 'message' ? escapeInvisible(shape.type) : valueWords(body, limit.within(8))

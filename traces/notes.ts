@@ -1,0 +1,50 @@
+/** The notes on a counterexample, and the steps that it marks. Text, pages and exports share these rules. */
+import { citedSteps, type SentencePart, sentencesOf, type TraceExplanation } from './explanation/index.js'
+
+/** Context that a trace does not hold itself, such as the description of a bug or its fix. */
+export interface Note {
+  /** The kind of note, such as `BUG`. Readers see its `noteTitle`. */
+  readonly label: string
+  readonly text: string
+  /** The text with its citations as data. Absent if it has none. */
+  readonly parts?: readonly SentencePart[]
+  /** The step that the note identifies as a likely cause. */
+  readonly step?: number
+}
+
+const TITLES: Readonly<Record<string, string>> = {
+  BUG: 'Planted bug',
+  // The suite gives this reason for the whole configuration. A particular run may fail for another.
+  EXPECTED: 'Expected of this configuration',
+  NEW: 'Not expected',
+  DIFFERS: 'First difference',
+  CRASH: 'Hint',
+  CHANGE: 'Change',
+  SETTINGS: 'Settings',
+  NOTE: 'Note',
+}
+
+export const noteTitle = ({ label }: Note): string => TITLES[label] ?? label
+
+export const isHeadline = ({ label }: Note): boolean => label === 'BUG'
+
+/** The steps that notes identify as likely causes or, if there are none, those that the explanation refers to. */
+export function markedSteps(explained: TraceExplanation & { readonly notes?: readonly Note[] }): number[] {
+  const causes = (explained.notes ?? []).flatMap(({ step }) => step ?? [])
+  if (causes.length > 0) return [...new Set(causes)].sort((a, b) => a - b)
+  // The last change to a field is often an innocent one, such as the write that survived.
+  return citedSteps(sentencesOf(explained).filter(({ kind }) => kind !== 'changes'))
+}
+
+/** Returns the note's text with its citations, capitalised. */
+export function noteParts({ text, parts = [text] }: Note): SentencePart[] {
+  return parts.map((part, i) => (i === 0 && typeof part === 'string' ? capitaliseSentence(part) : part))
+}
+
+/** Capitalises text that starts with an ordinary word, not an identifier. */
+export const capitaliseSentence = (text: string): string =>
+  /^[a-z]+(?: [a-z]|, )/.test(text) ? `${text[0]!.toUpperCase()}${text.slice(1)}` : text
+
+export function withStartLabel(texts: readonly string[]): string[] {
+  return texts.map((text, i) => (i === 0 ? `at the start: ${text}` : text))
+}

@@ -1,0 +1,34 @@
+/** Lays out the steps of a protocol: a number, narrow lanes, and the step in words. */
+import type { TraceStep } from '../trace.js'
+import { Gutter } from './gutter.js'
+import { LaneDrawing } from './lane-drawing.js'
+import { placeLanes } from './lane-layout.js'
+import type { Pen } from './pen.js'
+import { rowsOf } from './rows.js'
+import type { StepDescriber } from './step-describer.js'
+import { wrapPhrases } from './wrap.js'
+
+const EFFECT_INDENT = '  '
+/** Deeper than the effects, so that the rest of a payload is not mistaken for one. */
+const CONTINUATION_INDENT = 4
+
+/** `steps` is a prefix of the trace. */
+export function diagramLines(describer: StepDescriber, steps: readonly TraceStep[], width: number, pen: Pen): string[] {
+  if (steps.length === 0) return []
+  const { scene } = describer
+  const gutter = new Gutter(scene, width, pen)
+  const lanes = new LaneDrawing(scene.trace, placeLanes(scene.trace, width - gutter.width, pen), pen)
+  const textWidth = width - gutter.width - lanes.width
+  const rows = rowsOf(steps, scene.trace.lasso).flatMap((row) => {
+    const lines = describer.describe(row, textWidth - CONTINUATION_INDENT).flatMap(({ phrases, response }, index) => {
+      const margin = index === 0 ? '' : EFFECT_INDENT
+      const options = { indent: CONTINUATION_INDENT - margin.length, apart: 1 }
+      return wrapPhrases(phrases, textWidth - margin.length, pen, options).map(({ printed }, i) => {
+        if (i === 0 && index === 0) return lanes.event(row.step, response) + printed
+        return (i === 0 && response ? lanes.response(row.step, response) : lanes.idle()) + margin + printed
+      })
+    })
+    return gutter.number(row, lines)
+  })
+  return lanes.width === 0 ? rows : [gutter.blank + lanes.heading(), ...rows]
+}

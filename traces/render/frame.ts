@@ -1,0 +1,65 @@
+/** The text around the steps of a counterexample. Protocols, simulations and machines share it. */
+import { type ExplanationSentence, partsToProse } from '../explanation/index.js'
+import { isHeadline, type Note, noteParts, noteTitle } from '../notes.js'
+import { titleName } from '../picture/names.js'
+import { propertyTitle } from '../property.js'
+import type { Trace } from '../trace.js'
+import { isWitness } from './lasso.js'
+import type { Pen } from './pen.js'
+import { type Phrase, phrase, withSemicolons, wrapPhrases } from './wrap.js'
+
+/** A labelled paragraph, such as `Not delivered: …`. It is left out if it has no items. */
+export interface FrameEntry {
+  readonly label: string
+  readonly items: readonly Phrase[]
+}
+
+export interface CounterexampleFrame extends Pick<Trace, 'property' | 'verdict'>, Partial<Pick<Trace, 'origin'>> {
+  /** For example `raft/commits-earlier-terms`. */
+  readonly target: string
+  readonly reasons: readonly ExplanationSentence[]
+  /** Those with a step belong to `body`, and are skipped here. */
+  readonly notes: readonly Note[]
+  readonly above: readonly FrameEntry[]
+  readonly body: readonly string[]
+  /** Facts about the run. Advice follows them. */
+  readonly below: readonly FrameEntry[]
+  readonly isSummary: boolean
+}
+
+export function framedLines(frame: CounterexampleFrame, width: number, pen: Pen): string[] {
+  const { reasons, notes, above, body, below, isSummary } = frame
+  const entries = (some: readonly FrameEntry[]): string[] => some.flatMap((entry) => entryLines(entry, width, pen))
+  // The steps show every change, so a summary does not repeat which were the last.
+  const sentences = reasons.filter(({ kind }) => !isSummary || kind !== 'changes')
+  return [
+    ...wrapPhrases(titlePhrases(frame), width, pen, { separator: '', indent: 2 }).map(({ printed }) => printed),
+    ...sentences.flatMap(({ parts }) => paragraphLines([phrase(partsToProse(parts))], width, pen)),
+    ...entries([...notes.filter(isHeadline).map(noteEntry), ...above]),
+    ...(body.length === 0 ? [] : ['', ...body, '']),
+    ...entries([...below, ...notes.filter((note) => !isHeadline(note) && note.step === undefined).map(noteEntry)]),
+  ]
+}
+
+function titlePhrases(frame: CounterexampleFrame): Phrase[] {
+  const { property, verdict, target } = frame
+  const failure = verdict === 'unknown' ? '? NO PROGRESS' : '✗ VIOLATED'
+  const result = verdict !== 'holds' ? failure : isWitness(frame) ? 'REACHED' : 'HOLDS'
+  return [
+    phrase(`${result}: ${titleName(propertyTitle(property))}`, verdict === 'holds' ? 'good' : 'bad'),
+    phrase(`(${property.kind}) · ${titleName(target)}`, 'dim'),
+  ]
+}
+
+const noteEntry = (note: Note): FrameEntry => ({
+  label: noteTitle(note),
+  items: [phrase(partsToProse(noteParts(note)))],
+})
+
+export function entryLines({ label, items }: FrameEntry, width: number, pen: Pen): string[] {
+  if (items.length === 0) return []
+  return paragraphLines([phrase(`${label}:`, 'strong'), ...withSemicolons(items)], width, pen)
+}
+
+const paragraphLines = (phrases: readonly Phrase[], width: number, pen: Pen): string[] =>
+  wrapPhrases(phrases, width - 2, pen, { separator: '', indent: 2 }).map(({ printed }) => `  ${printed}`)

@@ -1,0 +1,94 @@
+/** Selects what the terminal says about a step: its event, then its changes, responses and remarks. */
+import { sentencesOf } from '../explanation/index.js'
+import { noteTitle } from '../notes.js'
+import type { ClientEvent, TraceStep } from '../trace.js'
+import { neededOvertakes, type Overtake } from './ingredients.js'
+import type { StepRow } from './rows.js'
+import { actorOf, isMarked, type Scene } from './scene.js'
+import { codePhrases } from './words/code.js'
+import { changePhrases, lostPhrases, observerPhrases, sendPhrases } from './words/effects.js'
+import { firstLinePhrases } from './words/first-line.js'
+import { isMicroOperationList, outcomeWords, responsePhrase } from './words/operation.js'
+import { RepeatedRecords } from './words/repeated-records.js'
+import { detailPhrases, isIdle, timerPhrases } from './words/step.js'
+import type { WidthLimit } from './words/width-limit.js'
+import { type Phrase, phrase } from './wrap.js'
+
+export interface StepParagraph {
+  readonly phrases: readonly Phrase[]
+  /** The end of an operation, if the paragraph states it. */
+  readonly response?: ClientEvent
+}
+
+export class StepDescriber {
+  private readonly overtakes: ReadonlyMap<number, Overtake>
+  private readonly records: RepeatedRecords | undefined
+  /** A written explanation states what the observers saw. A generated one has only their last values. */
+  private readonly showsReadObservers: boolean
+
+  constructor(
+    readonly scene: Scene,
+    readonly limit: WidthLimit,
+    private readonly isSummary: boolean,
+  ) {
+    const sentences = sentencesOf(scene.trace)
+    this.overtakes = new Map(neededOvertakes(scene).map((overtake) => [overtake.step, overtake]))
+    this.records = isSummary ? new RepeatedRecords(scene.trace, limit) : undefined
+    this.showsReadObservers = sentences.length === 0 || sentences.some(({ kind }) => kind === 'values')
+  }
+
+  /** The first paragraph is the event. Rows must be described in order, since a record is shown in full only at first. */
+  describe(row: StepRow, width: number): StepParagraph[] {
+    const { scene, records } = this
+    const { step } = row
+    const isDeciding = isMarked(scene, row) || row.last === scene.trace.steps.length
+    const limit = isDeciding || !this.isSummary ? this.limit.whole : this.limit.wide
+    if (isDeciding) records?.forget()
+    const shortened = (phrases: readonly Phrase[]): Phrase[] =>
+      phrases.map(({ text, tone }) => phrase(records?.shorten(text) ?? text, tone))
+    const event = shortened(firstLinePhrases(scene, row, limit, this.overtakes.get(row.last)))
+    const effects = shortened(this.effectsOf(step))
+    const responses = step.client.filter(({ type }) => type !== 'invoke')
+    const immediate = immediateResponseOf(step)
+    if (immediate !== undefined)
+      event[0] = phrase(`${event[0]!.text} → ${outcomeWords(scene, immediate, limit)}`, event[0]!.tone)
+    if (isIdle(step, effects.length + responses.length)) effects.push(phrase('changes nothing', 'dim'))
+    const { location, condition } = codePhrases(scene, row, width, this.isSummary)
+    // A location does not get a line to itself.
+    const [first, second] = effects.length === 0 ? [[...event, ...location], []] : [event, [...effects, ...location]]
+    return [
+      { phrases: first, ...(immediate && { response: immediate }) },
+      ...[second, condition, ...detailPhrases(step).map((each) => [each])].map((phrases) => ({ phrases })),
+      ...responses
+        .filter((response) => response !== immediate)
+        .map((response) => ({ phrases: [responsePhrase(scene, response, limit)], response })),
+      ...remarkPhrases(scene, row).map((remark) => ({ phrases: [remark] })),
+    ].filter(({ phrases }) => phrases.length > 0)
+  }
+
+  /** A summary has every change of a node. It has other effects only where the step would look idle without them. */
+  effectsOf(step: TraceStep): Phrase[] {
+    const { scene, isSummary } = this
+    const limit = isSummary ? this.limit.wide : this.limit.whole
+    const changes = changePhrases(scene, step, limit)
+    const synced = step.synced ? [phrase('syncs to disk', 'dim')] : []
+    const lost = lostPhrases(scene, step, limit)
+    // The details of real code locate its calls, so the calls must be named.
+    const showsSends = !isSummary || changes.length === 0 || step.details !== undefined
+    const main = [...changes, ...synced, ...(showsSends ? sendPhrases(scene, step, limit) : []), ...lost]
+    if (!isSummary || main.length + step.client.length === 0)
+      return [...main, ...timerPhrases(scene, step, actorOf(step.event)), ...observerPhrases(scene, step, limit, 'all')]
+    return [...main, ...(this.showsReadObservers ? observerPhrases(scene, step, limit, 'read') : [])]
+  }
+}
+
+/** The response to the operation that the step invokes. That of a transaction is too long to share its line. */
+function immediateResponseOf({ event, client }: TraceStep): ClientEvent | undefined {
+  const call = event.type === 'invoke' ? client.find(({ type }) => type === 'invoke') : undefined
+  return client.find((each) => each !== call && each.operation === call?.operation && !isMicroOperationList(each.value))
+}
+
+export const remarkPhrases = ({ remarks }: Scene, { first, last }: StepRow): Phrase[] =>
+  remarks
+    .filter(({ step = 0 }) => first <= step && step <= last)
+    .map((note) => phrase(`^ ${noteTitle(note)}: ${note.text}`, 'strong'))

@@ -1,0 +1,60 @@
+/** The effects of a step in the terminal. Unlike a page's caption, they leave out no change and use no message ids. */
+import { getOrInsert } from '../../../kernel/base/index.js'
+import type { StateChange, TraceStep } from '../../trace.js'
+import { actorOf, type Scene } from '../scene.js'
+import { type Phrase, phrase } from '../wrap.js'
+import { differenceWords } from './difference.js'
+import { REFUSED_VERB, shapeOf } from './shape.js'
+import { decidingFields, diffContextOf, groupByNode } from './step.js'
+import { messageType, valueWords } from './value.js'
+import type { WidthLimit } from './width-limit.js'
+
+/** One phrase for each changed field. The deciding fields come first, and are never cut. */
+export function changePhrases(scene: Scene, step: TraceStep, limit: WidthLimit): Phrase[] {
+  const { event } = step
+  const owner = actorOf(event) ?? ('node' in event ? event.node : undefined)
+  const fieldOf = decidingFields(scene, step)
+  const isDeciding = ([change]: readonly StateChange[]): boolean => fieldOf(change!) !== undefined
+  return groupByNode(step.changes).flatMap(([node, changes]) => {
+    const fields = new Map<string | undefined, StateChange[]>()
+    for (const change of changes) getOrInsert(fields, change.path[0], () => []).push(change)
+    const context = diffContextOf(scene, step, node)
+    const lead = `${node === owner ? '' : `${node}: `}${context.isLoss ? 'forgets ' : ''}`
+    return [...fields.values()]
+      .sort((a, b) => Number(isDeciding(b)) - Number(isDeciding(a)))
+      .flatMap((field) => differenceWords(field, context, isDeciding(field) ? limit.whole : limit))
+      .map((text, i) => phrase(i === 0 ? lead + text : text))
+  })
+}
+
+/** `sends vote to server1`. A payload is shown here only if no later step shows it. */
+export function sendPhrases({ flights }: Scene, { event, sent }: TraceStep, limit: WidthLimit): Phrase[] {
+  // Neither a forged message nor a copy is a send by the node.
+  const own = event.type === 'forge' ? [] : sent.filter(({ copyOf }) => copyOf === undefined)
+  const groups = new Map<string, typeof own>()
+  for (const message of own) getOrInsert(groups, JSON.stringify(message.body), () => []).push(message)
+  return [...groups.values()].map((group) => {
+    const { body } = group[0]!
+    const isShownLater = group.some(({ id }) => (flights.get(id)?.end?.how ?? 'undeliverable') !== 'undeliverable')
+    const receivers = group.map(({ to }) => to).join(', ')
+    const shape = shapeOf(body)
+    if (shape.kind !== 'reply')
+      return phrase(`sends ${(isShownLater ? messageType : valueWords)(body, limit)} to ${receivers}`)
+    if (shape.verb === REFUSED_VERB) return phrase(valueWords(body, limit))
+    return phrase(`replies to ${receivers}${isShownLater ? '' : `: ${valueWords(body, limit)}`}`)
+  })
+}
+
+export const lostPhrases = ({ flights }: Scene, { lost }: TraceStep, limit: WidthLimit): Phrase[] =>
+  lost
+    .flatMap((id) => flights.get(id)?.message ?? [])
+    .map(({ body, to }) => phrase(`${messageType(body, limit)} to ${to} can never arrive`, 'fault'))
+
+export function observerPhrases(scene: Scene, step: TraceStep, limit: WidthLimit, which: 'all' | 'read'): Phrase[] {
+  const fieldOf = decidingFields(scene, step)
+  const shown = step.observed.filter((change) => which === 'all' || fieldOf(change) !== undefined)
+  return groupByNode(shown).map(([name, changes]) => {
+    const words = differenceWords(changes, diffContextOf(scene, step), which === 'read' ? limit.whole : limit)
+    return phrase(`observer ${name}: ${words.join('; ')}`, 'dim')
+  })
+}
