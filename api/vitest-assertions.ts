@@ -2,8 +2,9 @@
 
 import { relative } from 'node:path'
 import { expect } from 'vitest'
+import { declarationOf } from '../kernel/guards/index.js'
 import { isAssertionsProperty } from '../properties/internal.js'
-import { editOfTrace } from '../runner/causes/index.js'
+import { codeOfTrace } from '../runner/causes/index.js'
 import {
   CHECK_OPTIONS,
   type CheckedProperty,
@@ -21,10 +22,10 @@ import {
 import { passText } from '../runner/check/wording/index.js'
 import { counterexampleNotes } from '../runner/counterexamples/index.js'
 import { configName, expectedViolationReason, isShippedSuite, type Target } from '../runner/loading/index.js'
-import { flagOf, type OptionTable } from '../runner/options/index.js'
+import { flagOf, libraryCall, type OptionTable } from '../runner/options/index.js'
 import { shellCommand } from '../runner/platform/index.js'
 import { propertyStatus } from '../runner/summary/index.js'
-import { renderTrace } from '../traces/index.js'
+import { renderTrace, type Trace, type TraceCode } from '../traces/index.js'
 import { PLAIN_RENDERING } from '../traces/render/index.js'
 
 export type SuiteSettings = CheckFlags & { readonly file?: string; readonly verbose?: boolean }
@@ -39,7 +40,11 @@ export async function assertAsExpected(outcome: TargetOutcome, name: string, set
   if (trace !== undefined && wanted === 'valid') {
     const diagram = await diagramOf(outcome, name, settings)
     const later = error === undefined ? '' : `\nA later error stopped the check: ${error.message}\n`
-    expect.fail(`\n${diagram}\nagain: ${await reproduceCommand(outcome, property, settings)}\n${later}`)
+    failAtProperty(
+      target,
+      name,
+      `\n${diagram}\nagain: ${await reproduceCommand(outcome, property, settings)}\n${later}`,
+    )
   }
   // A suite has no test of its own for assertions, so each test of the configuration reports a failed one.
   const assertion = outcome.properties.find((each) => isAssertionsProperty(target.suite, each.name))
@@ -50,8 +55,24 @@ export async function assertAsExpected(outcome: TargetOutcome, name: string, set
   const why = because === undefined ? '' : `, but the suite expects a violation: ${because}`
   const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${name}' ${passText(outcome, property)}${why}`
   const message = property.reason ?? (wanted === 'invalid' ? missed : `'${name}' is violated`)
-  expect(propertyStatus(property, 'expectation'), message).toBe('passed')
+  atProperty(target, name, () => expect(propertyStatus(property, 'expectation'), message).toBe('passed'))
 }
+
+/** Points the stack of a failed assertion at the user's property or, if the property is a shipped one, at the user's protocol. */
+function atProperty({ suite, protocol }: Target, name: string | undefined, assert: () => void): void {
+  try {
+    assert()
+  } catch (error) {
+    const declared = [...suite.properties.filter((each) => each.name === name), protocol]
+    const [location] = declared.flatMap((each) => declarationOf(each)?.location ?? [])
+    if (location !== undefined && error instanceof Error)
+      error.stack = `${error.name}: ${error.message.split('\n')[0]}\n    at ${location.file}:${location.line}:${location.column}`
+    throw error
+  }
+}
+
+const failAtProperty = (target: Target, name: string | undefined, message: string): void =>
+  atProperty(target, name, () => expect.fail(message))
 
 export async function assertScenarios(run: VaryRun, settings: SuiteSettings): Promise<void> {
   const { target, summary, failure } = run.outcomes[0]!
@@ -62,7 +83,12 @@ export async function assertScenarios(run: VaryRun, settings: SuiteSettings): Pr
     )
     const command = await checkCommandOn(target, scenarioFlags(failure, run.context))
     const scenario = `scenario: ${JSON.stringify(failure.result.scenario)}`
-    expect.fail(['', ...diagrams, scenarioFailureText(failure), scenario, `again: ${command}`, ''].join('\n'))
+    const [violated] = outcome?.counterexamples.keys() ?? []
+    failAtProperty(
+      target,
+      violated,
+      ['', ...diagrams, scenarioFailureText(failure), scenario, `again: ${command}`, ''].join('\n'),
+    )
   }
   for (const line of scenarioWarningLines(target.name, summary)) console.warn(line)
   const rejection = summary.firstRejection === undefined ? '' : `; first rejection: ${summary.firstRejection}`
@@ -76,8 +102,18 @@ async function diagramOf(
 ): Promise<string> {
   const trace = counterexamples.get(name)!
   const rendering = { ...PLAIN_RENDERING, summary: verbose ? undefined : SUMMARY }
-  const code = { steps: [], edit: await editOfTrace(target, trace) }
+  const code = await codeOf(target, trace)
   return renderTrace({ ...trace, code }, rendering, counterexampleNotes(target, trace, advice?.get(name)))
+}
+
+/** Source lines come from evaluating an instrumented copy of the model's file. A test file cannot be evaluated again. */
+function codeOf({ suite, protocol, reference }: Target, trace: Trace): Promise<TraceCode | undefined> {
+  const { testPath } = expect.getState()
+  const file = reference.file === testPath ? (declarationOf(protocol)?.location?.file ?? testPath) : reference.file
+  const inMemory = file === testPath ? { suite, file } : undefined
+  return libraryCall({ table: {}, given: {}, inMemory }, () =>
+    codeOfTrace({ suite, protocol, file, key: reference.suite }, trace),
+  )
 }
 
 function reproduceCommand(

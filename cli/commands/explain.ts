@@ -22,7 +22,7 @@ export async function explainCommand(
       code && output.reason === undefined
         ? { ...code, durable: undefined, cited: shownSuspects(output).map(({ step }) => step) }
         : code
-    const diagram = flags.quiet ? '' : renderTrace({ ...source.trace, code: shown }, style.render)
+    const diagram = flags.quiet ? '' : `${renderTrace({ ...source.trace, code: shown }, style.render)}\n`
     print(diagram + suspectsText(output, style), flags)
   }
   return output.reason === undefined ? 0 : EXIT.unknown

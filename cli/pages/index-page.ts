@@ -1,6 +1,6 @@
 /**
  * The index page of `check --report`: the headline and the problems first, then each protocol with its properties and planted
- * bugs.
+ * bugs. Protocols with violations come first.
  */
 
 import { modelKind } from '../../kernel/index.js'
@@ -47,8 +47,12 @@ export function indexPage(run: CheckRun, runs: RunLinks, embedded?: ReadonlyMap<
       id: free(fileNamePart(name)),
       own,
       isFlagged: own.some((outcome) => flagged.includes(outcome)),
+      hasViolation: own.some(
+        ({ target, properties }) => target.caughtBy === null && properties.some(({ verdict }) => verdict === 'invalid'),
+      ),
     }
   })
+  protocols.sort((a, b) => Number(b.isFlagged) - Number(a.isFlagged) || Number(b.hasViolation) - Number(a.hasViolation))
   const links = protocols.map(
     ({ name, file, id, isFlagged }) =>
       `<li><a href="#${id}">${isolatedHtml(name)}</a>${fileHtml(file)}${isFlagged ? ' <span class="bad">(needs attention)</span>' : ''}</li>`,

@@ -40,7 +40,7 @@ export const verdictLine = (tone: VerdictTone, word: string, html: string): stri
 export const linkTo = ({ file }: RunLink, text: string): string =>
   `<a href="${escaped(encodeURI(file))}">${isolatedHtml(text)}</a>`
 
-/** Renders the properties of one protocol in three groups: safety and liveness, levels, and `sometimes`. */
+/** Renders the properties of one protocol in three groups: safety and liveness, levels, and `sometimes`. Passes are folded. */
 export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLinks): string {
   const levels = new Set(outcomes.flatMap(({ properties }) => levelsAmong(properties)).map(({ name }) => name))
   const byName = new Map<string, PropertyInConfig[]>()
@@ -51,31 +51,40 @@ export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLink
       cases.push({ outcome, property, run: findRunLink(outcome, property, runs) })
     }
   const only = outcomes.length === 1 ? outcomes[0] : undefined
-  const rows = (isWanted: (first: PropertyOutcome) => boolean) =>
-    [...byName].flatMap(([name, cases]) =>
-      isWanted(cases[0]!.property)
-        ? [
-            row(
-              isolatedHtml(cases[0]!.property.title ?? name),
-              verdictLines(cases, levels.has(name), only !== undefined),
-            ),
-          ]
-        : [],
-    )
-  const isSometimes = ({ kind }: PropertyOutcome) => kind === 'sometimes'
+  const lattice = outcomes.map(({ properties }) => strongestHolding(properties)?.lattice).find(Boolean)
+  const titles = ['Promises', `Levels of ${lattice}`, 'What can happen'] as const
+  const rows = [...byName].map(([name, cases]) => {
+    const { kind, title = name } = cases[0]!.property
+    return {
+      group: titles[kind === 'sometimes' ? 2 : levels.has(name) ? 1 : 0],
+      isPass: cases.every(({ property }) => property.verdict === 'valid' && property.expected !== 'refuted'),
+      word:
+        kind === 'sometimes' ? 'reached' : cases.every((one) => extentOf(one)[0] === 'proved') ? 'proved' : 'passed',
+      html: row(isolatedHtml(title), verdictLines(cases, levels.has(name), only !== undefined)),
+    }
+  })
+  const groupsHtml = (some: typeof rows): string =>
+    titles
+      .map((title) =>
+        propertyGroupHtml(
+          title,
+          some.flatMap(({ group, html }) => (group === title ? html : [])),
+        ),
+      )
+      .join('\n')
+  const passes = rows.filter(({ isPass }) => isPass)
+  const counts = ['proved', 'passed', 'reached'].flatMap((word) => {
+    const { length } = passes.filter((each) => each.word === word)
+    return length === 0 ? [] : `${length} ${word}`
+  })
   return [
     only === undefined
       ? ''
       : `<p class="soft">Checked in <code>${isolatedHtml(configName(only.target))}</code>, with ${count(only.runs, 'run')}.</p>`,
-    propertyGroupHtml(
-      'Promises',
-      rows((property) => !isSometimes(property) && !levels.has(property.name)),
-    ),
-    propertyGroupHtml(
-      `Levels of ${outcomes.map(({ properties }) => strongestHolding(properties)?.lattice).find(Boolean)}`,
-      rows(({ name }) => levels.has(name)),
-    ),
-    propertyGroupHtml('What can happen', rows(isSometimes)),
+    groupsHtml(rows.filter(({ isPass }) => !isPass)),
+    passes.length === 0
+      ? ''
+      : `<details class="passes"><summary><span aria-hidden="true">✓</span> ${counts.join(', ')}</summary>\n${groupsHtml(passes)}</details>`,
   ].join('\n')
 }
 
@@ -104,7 +113,7 @@ function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean, isOn
     html: (some: readonly PropertyInConfig[]) => string,
   ) => (some.length === 0 ? [] : [verdictLine(tone, word, html(some))])
   return [
-    ...lineFor('bad', 'violated', violated, (some) => `in ${configLinks(some)}${inheritedNotes(some)}`),
+    ...lineFor('bad', 'violated', violated, (some) => `with config ${configLinks(some)}${inheritedNotes(some)}`),
     ...passLines('bad', held, (some) => `, but the suite expects a violation${reasonsOf(some)}`),
     ...(cases[0]!.property.kind === 'sometimes'
       ? lineFor('good', 'reached', valid, (some) => reachedIn(some, cases))
@@ -112,8 +121,8 @@ function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean, isOn
     ...[...groupRefutedByReason(refuted, isLevel)].map(([because, some]) =>
       verdictLine(
         'known',
-        'violated',
-        `in ${configLinks(some)}, as expected${inheritedNotes(some)}${because === '' ? '' : `: ${isolatedHtml(because)}`}`,
+        'violated, expected',
+        `with config ${configLinks(some)}${inheritedNotes(some)}${because === '' ? '' : `: ${isolatedHtml(because)}`}`,
       ),
     ),
     ...[...groupUnknownByReason(cases)].map(([reason, some]) =>
@@ -158,7 +167,9 @@ const configLinks = (cases: readonly PropertyInConfig[]): string =>
   cases
     .map(({ outcome, run }) => {
       const config = configName(outcome.target)
-      return run === undefined ? isolatedHtml(config) : `${linkTo(run, config)} (${count(run.steps, 'step')})`
+      return run === undefined
+        ? `<code>${isolatedHtml(config)}</code>`
+        : `<code>${linkTo(run, config)}</code> (${count(run.steps, 'step')})`
     })
     .join(', ')
 

@@ -80,7 +80,7 @@ export async function annotationsOfFile(
 /** Returns the notes on a trace's violation, or none if its model is unavailable. */
 export async function notesOfFile(trace: Trace, file: string): Promise<readonly Note[]> {
   const { notes, code } = await annotationsOfFile(trace, file)
-  return [...notes, ...codeNotes({ edit: code?.edit })]
+  return [...notes, ...codeNotes(code)]
 }
 
 async function buildReport(trace: Trace, file: string, modelFile: string | undefined) {

@@ -15,11 +15,11 @@ import { brokenFiles, configName, expectedViolationReason } from '../../runner/l
 import { relativeTo } from '../../runner/platform/index.js'
 import { propertyStatus, type TargetSummary } from '../../runner/summary/index.js'
 import { propertyTitle, renderTrace } from '../../traces/index.js'
+import { PLAIN_RENDERING } from '../../traces/render/index.js'
 import { replayHint } from './counterexample-text.js'
 import { inheritedNote } from './expectations.js'
 import { type JunitCase, type JunitProblem, type JunitSuite, junitXml } from './junit-xml.js'
-
-const RENDER_OPTIONS = { width: 100, ascii: false, color: false }
+import { summaryOption } from './style.js'
 
 export function checkJunit({ outcomes, context, summary }: CheckRun): string {
   return junitXml([
@@ -103,7 +103,7 @@ function problemOf(property: CheckedProperty, outcome: TargetOutcome, context: C
     trace &&
     renderTrace(
       { ...trace, code: outcome.code?.get(name) },
-      RENDER_OPTIONS,
+      { ...PLAIN_RENDERING, summary: summaryOption() },
       counterexampleNotes(outcome.target, trace, outcome.advice?.get(name)),
     )
   const details = `${diagram ?? `${message}\n`}${replay === undefined ? '' : `again: ${replay}\n`}`

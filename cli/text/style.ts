@@ -17,7 +17,8 @@ export interface Style {
   readonly render: RenderOptions
 }
 
-const SUMMARY = { hint: '--verbose shows more' }
+export const summaryOption = (): RenderOptions['summary'] =>
+  isVerbose() ? undefined : { hint: '--verbose shows more' }
 
 const WIDTH_MIN = 80
 const WIDTH_MAX = 160
@@ -43,7 +44,7 @@ export function styleOf(flags: OutputFlags): Style {
       width: Math.min(WIDTH_MAX, Math.max(WIDTH_MIN, columns)),
       ascii,
       color,
-      summary: isVerbose() ? undefined : SUMMARY,
+      summary: summaryOption(),
     },
   }
 }

@@ -7,7 +7,7 @@ import type { Style } from './style.js'
 import { wrapWords } from './wrap.js'
 
 const SHOWN_MAX = 3
-const LABEL = 'LOOK AT   '
+const INDENT = '  '
 const EXPRESSION_WIDTH_MAX = 60
 
 export const shownSuspects = ({ suspects }: ExplainOutput): ExplainOutput['suspects'] =>
@@ -17,7 +17,7 @@ export function suspectsText(output: ExplainOutput, style: Style): string {
   const { durable, reason } = output
   const { clean } = penFor(style.render)
   if (reason !== undefined) return `${style.mark('unknown')} No lines were ranked: ${clean(escapeInvisible(reason))}.\n`
-  const width = style.render.width - LABEL.length
+  const width = style.render.width - INDENT.length
   const wrapped = (text: string, indent: string): string[] =>
     wrapWords(clean(escapeInvisible(text)), width - indent.length).map((line) => indent + line)
   const lines = shownSuspects(output).flatMap((suspect, i) => {
@@ -36,9 +36,8 @@ export function suspectsText(output: ExplainOutput, style: Style): string {
       ...evidence.filter((text) => text !== '').flatMap((text) => wrapped(text, '  ')),
     ]
   })
-  return [...lines, ...wrapped(basisText(output), '').map(style.colors.dim)]
-    .map((line, i) => `${i === 0 ? style.colors.bold(LABEL) : ' '.repeat(LABEL.length)}${line}\n`)
-    .join('')
+  const body = [...lines, ...wrapped(basisText(output), '').map(style.colors.dim)].map((line) => `${INDENT}${line}\n`)
+  return `${style.colors.bold('Lines to look at:')}\n${body.join('')}`
 }
 
 function changeText({ change }: ExplainOutput['suspects'][number]): string {

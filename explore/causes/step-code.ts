@@ -178,12 +178,13 @@ function operandsText({ site, operands = [] }: Evaluation): string {
 
 function valueText(value: unknown): string {
   if (value === undefined || value === null || typeof value === 'number') return String(value)
+  if (typeof value === 'function') return '…'
   // The view of a machine's function or set keeps its content out of reach.
   if (typeof value === 'object' && !hasPlainPrototype(value) && !Array.isArray(value) && !isImmutable(value)) return '…'
   try {
     return shortValueWords(toJson(value), VALUE_WIDTH_MAX)
   } catch {
-    // A function, or another value that no state can hold.
+    // A value that no state can hold.
     return '…'
   }
 }

@@ -1,6 +1,6 @@
 /** Points out that a property has read a node that is down, whose state is a common cause of false alarms. */
 import { is } from 'immutable'
-import { type AnyView, isShipped, predicateOf, type Run, viewOf } from '../../kernel/index.js'
+import { type AnyView, catchModelError, isShipped, predicateOf, type Run, viewOf } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { ExplanationSentence } from '../../traces/explanation/index.js'
 import { type StateRead, trackReads } from './tracked-reads.js'
@@ -27,7 +27,22 @@ export function downNodeSentences(
     return own.length === 0 || own.some(({ source }) => source === 'isUp') ? [] : [{ id, own }]
   })
   if (cited.length === 0) return []
-  return [...cited.map(({ id, own }) => describeCrash(run, id, own)), { parts: [adviceFor(property, cited[0]!.id)] }]
+  const advised = cited.find(({ id, own }) => property.kind !== 'always' || !outlastsRestart(run, id, own))
+  const advice = advised === undefined ? [] : [{ parts: [adviceFor(property, advised.id)] }]
+  return [...cited.map(({ id, own }) => describeCrash(run, id, own)), ...advice]
+}
+
+/** Whether the node can restart with the same values. A test of `isUp` would then only delay the violation by one step. */
+function outlastsRestart(run: Run, node: string, reads: readonly StateRead[]): boolean {
+  const outcome = catchModelError(() => {
+    const restarted = run.prefix(run.length)
+    const restart = restarted.resolve({ type: 'restart', node })
+    if (restart === undefined) return false
+    restarted.take(restart)
+    const [down, up] = [viewOf(run.system, run.last), viewOf(run.system, restarted.last)]
+    return reads.every(({ value }) => is(value(down), value(up)))
+  })
+  return outcome === true
 }
 
 /** A property may throw because of a field that the crash has reset. What it read until then still counts. */

@@ -131,7 +131,7 @@ const writeWinsOverRead = finallyHolds<View>(
       'last-write-wins orders writes by wall clocks, which can contradict the order in which clients saw them',
     refuted: (config) =>
       clockGoesBack(config)
-        ? "the second leader's clock is behind the first's, so the value that was read has the newer timestamp"
+        ? "a leader's clock need not be ahead of the timestamp of the value that was read, so that value can win"
         : winsTies(config)
           ? undefined
           : null,

@@ -57,7 +57,10 @@ export async function instrumentedModel(
     const copy = await loadCopy(file, detail)
     if (copy === undefined) continue
     const { suites, values } = findExportedSuites(copy.exported)
-    const suite = model.file === null ? shippedCopy(model.suite, values, isSame) : suites.get(model.key)
+    // A suite that was passed as an object has no export name, and its file may export only the protocol.
+    const exported =
+      suites.get(model.key) ?? [...suites.values()].find(({ protocol }) => protocolName(protocol) === model.key)
+    const suite = (model.file === null ? undefined : exported) ?? shippedCopy(model.suite, values, isSame)
     const protocol = suite && [suite.protocol, ...suite.variants.map((bug) => bug.protocol)].find(isSame)
     if (suite === undefined || protocol === undefined) continue
     // The instrumented code must be trusted exactly as far as the original.

@@ -4,7 +4,9 @@
  */
 import {
   type AnyProtocol,
+  type ChosenEvent,
   canonicalText,
+  describe,
   type Json,
   localJson,
   Run,
@@ -53,6 +55,29 @@ function differingFields(changed: Run, base: Run): (readonly [node: string, fiel
     const fields = Object.keys(other!).filter((name) => name in own! && !extendsValue(own![name], other![name]!))
     return fields.map((field) => [id, field] as const)
   })
+}
+
+/** A change may remove or rename the choices of a handler. That is no difference if one of the base's has the same result. */
+function equivalentChoice(wanted: ScheduledEvent, changed: Run, base: Run): ChosenEvent | undefined {
+  const { system, last } = base
+  const keyOf = (event: ScheduledEvent): string => canonicalText({ ...event, choice: null } as Json)
+  const enabled: number[] = []
+  system.enabled(last, enabled, enabled)
+  const event = enabled.find(
+    (each) => keyOf(describe(system, last, { event: each, alternative: 0 }, false)) === keyOf(wanted),
+  )
+  if (event === undefined) return undefined
+  const choices = Array.from({ length: system.alternativeCount(last, event) }, (_, alternative) => ({
+    event,
+    alternative,
+  }))
+  if (choices.length === 1) return choices[0]
+  const matching = choices.filter((choice) => {
+    const trial = base.prefix(base.length)
+    trial.take(choice)
+    return differingFields(changed, trial).length === 0
+  })
+  return matching.length === 1 ? matching[0] : undefined
 }
 
 /** Translates the messages of the changed model into those that the base sent in their place. */
@@ -105,7 +130,8 @@ export function findFirstDifference(
   const [initial] = differingFields(run, other)
   if (initial !== undefined) return { type: 'start', step: 0, node: initial[0] }
   for (const [i, own] of trace.steps.entries()) {
-    const choice = other.resolve(messages.translate(own.event))
+    const event = messages.translate(own.event)
+    const choice = other.resolve(event) ?? equivalentChoice(event, run, other)
     if (!choice) return { type: 'enabled', step: i + 1 }
     other.take(choice)
     const [theirs, fields] = [recorder.next(other, i), differingFields(run, other)]

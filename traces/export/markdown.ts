@@ -4,11 +4,12 @@
  */
 
 import { commandLine } from '../command.js'
-import { citedSteps, isStepCitation, partToText, type SentencePart, sentencesOf } from '../explanation/index.js'
+import { citedSteps, partsToProse, sentencesOf } from '../explanation/index.js'
 import { withStartLabel } from '../notes.js'
 import { isViolation } from '../render/lasso.js'
 import { escapeInvisible } from '../render/text.js'
 import { reportOf } from '../report/build.js'
+import { remarkSentences } from '../report/headline.js'
 import { inFlightTexts } from '../report/in-flight.js'
 import type { Report, ReportStep } from '../report/report.js'
 import type { Trace } from '../trace.js'
@@ -25,7 +26,7 @@ export function toMarkdown(trace: Trace, { notes = [], file = 'trace.json' }: Ex
   const report = reportOf(trace)
   const rows = selectRows(report)
   const note = (wanted: string) =>
-    notes.flatMap(({ label, text, parts = [text] }) => (label === wanted ? [markdownText(spellSteps(parts))] : []))
+    notes.flatMap(({ label, text, parts = [text] }) => (label === wanted ? [markdownText(partsToProse(parts))] : []))
   const losses = lossPhrases([
     [
       hasStep(trace, 'deliver', 'lose'),
@@ -36,13 +37,18 @@ export function toMarkdown(trace: Trace, { notes = [], file = 'trace.json' }: Ex
     [true, 'the states needed for replay: they are in the trace file'],
   ])
   const sections: readonly (readonly [title: string, lines: readonly string[]])[] = [
-    ['What went wrong', [...note('BUG'), ...note('EXPECTED')]],
-    ['Why', sentencesOf(report).map(({ parts }) => sentence(spellSteps(parts)))],
+    ['What went wrong', note('BUG')],
+    [
+      'Why',
+      [...sentencesOf(report).map(({ parts }) => parts), ...remarkSentences(notes)].map((parts) =>
+        sentence(partsToProse(parts)),
+      ),
+    ],
     ['What to change', note('CHANGE')],
     ['Settings', note('SETTINGS')],
     ['Steps', [table(report, rows)]],
     ['Still in flight', [list(inFlightTexts(report, IN_FLIGHT_MAX))]],
-    ['What it needed', [formatNeeds(report.needParts?.map(spellSteps) ?? report.needs)]],
+    ['What it needed', [formatNeeds(report.needParts?.map(partsToProse) ?? report.needs)]],
     ['How it was found', [list([...report.about, report.budgets.join(', '), withStartLabel(report.start).join('; ')])]],
     ['Replay', ['With the trace file:', fenceCode(commandLine(['npx', 'faultline', 'replay', file]))]],
   ]
@@ -72,18 +78,6 @@ export function markdownText(text: string): string {
     .replace(LINKED, '$&\u2060')
     .replace(BLOCK, (_, blanks: string, sign: string) => `${blanks}${/\d/.test(sign) ? `${sign}\\` : `\\${sign}`}`)
     .trim()
-}
-
-/** Text after which `step 7` reads well without parentheses. */
-const LEADS_TO_STEP = /(?:^|\(|–|, |\b(?:after|and|before|by|from|in|of|or|since|steps|to|until) )$/i
-
-/** Spells out the citations, since `@7` would be a mention. */
-export function spellSteps(parts: readonly SentencePart[]): string {
-  return parts.reduce<string>((before, part) => {
-    if (!isStepCitation(part)) return before + partToText(part)
-    if (/\bstep $/.test(before)) return `${before}${part.step}`
-    return before + (LEADS_TO_STEP.test(before) ? `step ${part.step}` : `(step ${part.step})`)
-  }, '')
 }
 
 /** Wraps code in a fence longer than any run of backticks in it. */
@@ -132,7 +126,7 @@ function table({ lanes, steps, ending }: Report, rows: readonly Row[]): string {
     const effect = [...own, ...ends, ...(number === steps.length ? [ending] : [])]
     return [
       ...(skipped === 0 ? [] : [['…', '', `${skipped} steps`, '']]),
-      [`${number}`, who, [words, ...(noteParts?.map(spellSteps) ?? notes)].join('; '), effect.join('; ')],
+      [`${number}`, who, [words, ...(noteParts?.map(partsToProse) ?? notes)].join('; '), effect.join('; ')],
     ]
   })
   return [

@@ -30,10 +30,15 @@ export function messageMarks(
   // A stacked arrow is nearly horizontal, so its label goes below it, as it does beside a response.
   const isCrowded = emphasis.isCrowded || geometry.isStacked
   const isLoop = message.from === message.to
+  const bend = isLoop ? undefined : bendOf(message, geometry, start, end)
+  const shaft =
+    bend === undefined
+      ? line(start.x, start.y, end.x, end.y, stroke)
+      : path(`M${start.x},${start.y} Q${bend.x},${bend.y} ${end.x},${end.y}`, stroke)
   const arrow = group(`message ${how}`, message.id, [
-    ...(isLoop ? loop(message, start, end, stroke) : [line(start.x, start.y, end.x, end.y, stroke)]),
+    ...(isLoop ? loop(message, start, end, stroke) : [shaft]),
     ...(original === undefined ? [] : [dot(start, 4, 'fault')]),
-    ...((how === 'delivered' && !isLoop) || how === 'swallowed' ? [arrowhead(start, end, 'message')] : []),
+    ...((how === 'delivered' && !isLoop) || how === 'swallowed' ? [arrowhead(bend ?? start, end, 'message')] : []),
     ...(isLost || how === 'swallowed' ? [cross(end)] : []),
     ...(how === 'flying' ? [openEnd(end)] : []),
   ])
@@ -43,6 +48,36 @@ export function messageMarks(
       ? stubLabelOf(message, geometry, end, isChosen, ink)
       : labelOf(message, start, end, { ...emphasis, isCrowded }, ink)
   return { arrow, label: { ...text, class: `message-label ${how}`, key: `label ${message.id}` } }
+}
+
+/** The distance in pixels within which a line seems to touch an event. */
+const CLEARANCE = 8
+/** Only so many steps are searched for such an event, so that drawing stays linear in the number of messages. */
+const BEND_STEPS_MAX = 40
+
+/**
+ * Returns the control point of a curve, if the straight line would pass through an event on another lane. A broadcast would then
+ * look as if that node had relayed it.
+ */
+function bendOf(message: ReportMessage, geometry: Geometry, start: Point, end: Point): Point | undefined {
+  const { from, to, sentAt, end: arrival } = message
+  if (arrival === undefined || geometry.isStacked) return undefined
+  const [dx, dy] = [end.x - start.x, end.y - start.y]
+  const length = Math.hypot(dx, dy)
+  const between = geometry.report.steps.slice(sentAt, Math.min(arrival.step - 1, sentAt + BEND_STEPS_MAX))
+  // A copy branches off the straight line.
+  if (between.some((step) => step.type === 'duplicate' && geometry.report.messages[step.message ?? -1] === message))
+    return undefined
+  const isTouching = between.some(({ lane }, i) => {
+    if (lane === undefined || (lane - from) * (lane - to) >= 0 || !geometry.folding.isDrawn(lane)) return false
+    return (
+      Math.abs((geometry.x(lane) - start.x) * dy - (geometry.y(sentAt + i + 1) - start.y) * dx) < CLEARANCE * length
+    )
+  })
+  if (!isTouching) return undefined
+  // Upwards, because labels are below their lines. A curve deviates half as far as its control point.
+  const scale = (4 * CLEARANCE * Math.sign(dx)) / length
+  return { x: Math.round(start.x + dx / 2 + dy * scale), y: Math.round(start.y + dy / 2 - dx * scale) }
 }
 
 export const dot = ({ x, y }: Point, r: number, fill: Ink): Mark => ({

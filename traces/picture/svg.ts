@@ -1,7 +1,7 @@
 /** Renders a report as a standalone SVG image: the explanation, the page's diagram, and how the run was found. */
 
-import { citedSteps, partsToText, sentencesOf } from '../explanation/index.js'
-import { withStartLabel } from '../notes.js'
+import { partsToProse } from '../explanation/index.js'
+import { markedSteps, withStartLabel } from '../notes.js'
 import { propertyTitle } from '../property.js'
 import { escapeInvisible } from '../render/text.js'
 import { notesLabelled, reportHeadline, reportReasons } from '../report/headline.js'
@@ -52,7 +52,7 @@ export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPictur
   const index = indexOf(report)
   const isViolated = report.verdict !== 'holds'
   const violatedAt = isViolated ? (shown.violatedAt ?? report.steps.length) : undefined
-  const cited = new Set(citedSteps(sentencesOf(report)))
+  const cited = new Set(markedSteps(report))
   const emphasis: Emphasis = {
     ...(cited.size === 0 || violatedAt === undefined ? {} : { named: cited.add(violatedAt) }),
     branchedAt,
@@ -81,9 +81,9 @@ export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPictur
   const count = `${report.steps.length} ${report.steps.length === 1 ? 'step' : 'steps'}`
   const facts = [isViolated && headline !== undefined ? verdict : undefined, report.target, count, origin]
   sheet.put(facts.filter((fact) => fact !== undefined).join(' · '), { fill: 'soft' })
-  sheet.section('WHY', reportReasons(report).map(partsToText))
+  sheet.section('WHY', reportReasons(report).map(partsToProse))
   for (const label of ['CHANGE', 'SETTINGS'] as const)
-    sheet.section(label, notesLabelled(report, label).map(partsToText))
+    sheet.section(label, notesLabelled(report, label).map(partsToProse))
   sheet.y += 12
   drawDiagram(sheet, geometry, index, emphasis, rows, violatedAt)
   drawLegend(sheet, report, index, cited.size > 0)
@@ -186,8 +186,7 @@ const IN_FLIGHT_MAX = 12
 function lossesOf(report: Report, folding: Folding, rows: readonly (readonly CaptionLine[])[]): string[] {
   const hidden = [...report.folded, ...folding.hidden.map((lane) => report.lanes[lane]!.name)].map(escapeInvisible)
   const isShort =
-    rows.length > 1 &&
-    (citedSteps(sentencesOf(report)).length > 0 || rows.flat().some(({ text }) => text.includes('…')))
+    rows.length > 1 && (markedSteps(report).length > 0 || rows.flat().some(({ text }) => text.includes('…')))
   return [
     ...(report.steps.some(({ changes }) => changes !== undefined)
       ? ['node states: only the changes of each step are described']

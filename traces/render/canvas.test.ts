@@ -31,12 +31,6 @@ describe('CanvasLine', () => {
     line.put(1, 'x', 'plain')
     expect(line.print(pen)).toBe(' x单')
   })
-
-  it('lets two strokes share the column where one ends and the other begins', () => {
-    const line = new CanvasLine(20)
-    line.take(3, 8)
-    expect([line.isFree(8, 12), line.isFree(0, 3), line.isFree(7, 9)]).toEqual([true, true, false])
-  })
 })
 
 describe('flow', () => {

@@ -12,19 +12,9 @@ const BLANK: Cell = { text: ' ', tone: 'plain' }
 
 export class CanvasLine {
   private readonly cells: Cell[]
-  /** Reserved column ranges, end points excluded, so that two arrows may meet at a lane. */
-  private readonly taken: (readonly [number, number])[] = []
 
   constructor(width: number) {
     this.cells = Array.from({ length: width }, () => BLANK)
-  }
-
-  isFree(from: number, to: number): boolean {
-    return this.taken.every(([a, b]) => to <= a || b <= from)
-  }
-
-  take(from: number, to: number): void {
-    this.taken.push([from, to])
   }
 
   /** Writes text starting at a column, clipped to the line. */

@@ -15,7 +15,7 @@ export const LANE_WIDTH = 3
 
 /** The width of a heading's stem, and the share of the line that lanes may take with it. The first that fits is used. */
 const HEADINGS: readonly (readonly [stemWidth: number, share: number])[] = [
-  [Infinity, 0.2],
+  [Infinity, 0.23],
   [4, 0.15],
   [1, 0.4],
 ]

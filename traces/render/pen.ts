@@ -21,7 +21,6 @@ export interface Glyphs {
   readonly sendsLeft: string
   readonly paused: string
   readonly gray: string
-  readonly idleClient: string
   readonly opens: string
   readonly open: string
   readonly closes: string
@@ -50,7 +49,6 @@ const UNICODE: Glyphs = {
   sendsLeft: '┤',
   paused: ':',
   gray: '▒',
-  idleClient: '·',
   opens: '┏',
   open: '┃',
   closes: '┗',
@@ -77,7 +75,6 @@ const ASCII: Glyphs = {
   sendsLeft: '+',
   paused: '"',
   gray: '/',
-  idleClient: '.',
   opens: '+',
   open: '#',
   closes: '+',

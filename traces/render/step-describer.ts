@@ -5,6 +5,7 @@ import type { ClientEvent, TraceStep } from '../trace.js'
 import { neededOvertakes, type Overtake } from './ingredients.js'
 import type { StepRow } from './rows.js'
 import { actorOf, isMarked, type Scene } from './scene.js'
+import { widthOf } from './text.js'
 import { codePhrases } from './words/code.js'
 import { changePhrases, lostPhrases, observerPhrases, sendPhrases } from './words/effects.js'
 import { firstLinePhrases } from './words/first-line.js'
@@ -33,7 +34,7 @@ export class StepDescriber {
   ) {
     const sentences = sentencesOf(scene.trace)
     this.overtakes = new Map(neededOvertakes(scene).map((overtake) => [overtake.step, overtake]))
-    this.records = isSummary ? new RepeatedRecords(scene.trace, limit) : undefined
+    this.records = isSummary ? new RepeatedRecords(scene.trace) : undefined
     this.showsReadObservers = sentences.length === 0 || sentences.some(({ kind }) => kind === 'values')
   }
 
@@ -44,8 +45,10 @@ export class StepDescriber {
     const isDeciding = isMarked(scene, row) || row.last === scene.trace.steps.length
     const limit = isDeciding || !this.isSummary ? this.limit.whole : this.limit.wide
     if (isDeciding) records?.forget()
-    const shortened = (phrases: readonly Phrase[]): Phrase[] =>
-      phrases.map(({ text, tone }) => phrase(records?.shorten(text) ?? text, tone))
+    const shortened = (phrases: Phrase[]): Phrase[] => {
+      const short = phrases.map(({ text, tone }) => phrase(records?.shorten(text) ?? text, tone))
+      return fitsOneLine(phrases, width) ? phrases : short
+    }
     const event = shortened(firstLinePhrases(scene, row, limit, this.overtakes.get(row.last)))
     const effects = shortened(this.effectsOf(step))
     const responses = step.client.filter(({ type }) => type !== 'invoke')
@@ -54,8 +57,10 @@ export class StepDescriber {
       event[0] = phrase(`${event[0]!.text} → ${outcomeWords(scene, immediate, limit)}`, event[0]!.tone)
     if (isIdle(step, effects.length + responses.length)) effects.push(phrase('changes nothing', 'dim'))
     const { location, condition } = codePhrases(scene, row, width, this.isSummary)
-    // A location does not get a line to itself.
-    const [first, second] = effects.length === 0 ? [[...event, ...location], []] : [event, [...effects, ...location]]
+    // The second line is for changes. What else there is to say about a step joins the first, if it fits.
+    const all = [...event, ...effects, ...location]
+    const isOneLine = step.changes.length === 0 && fitsOneLine(all, width)
+    const [first, second] = isOneLine ? [all, []] : [event, all.slice(event.length)]
     return [
       { phrases: first, ...(immediate && { response: immediate }) },
       ...[second, condition, ...detailPhrases(step).map((each) => [each])].map((phrases) => ({ phrases })),
@@ -81,6 +86,9 @@ export class StepDescriber {
     return [...main, ...(this.showsReadObservers ? observerPhrases(scene, step, limit, 'read') : [])]
   }
 }
+
+const fitsOneLine = (phrases: readonly Phrase[], width: number): boolean =>
+  widthOf(phrases.map(({ text }) => text).join('; ')) <= width
 
 /** The response to the operation that the step invokes. That of a transaction is too long to share its line. */
 function immediateResponseOf({ event, client }: TraceStep): ClientEvent | undefined {

@@ -1,6 +1,6 @@
 /** The headline and notes at the top of a page, image or Markdown report. */
 import { type SentencePart, sentencesOf, summaryOf } from '../explanation/index.js'
-import { capitaliseSentence, isHeadline, noteParts } from '../notes.js'
+import { capitaliseSentence, isHeadline, type Note, noteParts, noteTitle } from '../notes.js'
 import { propertyTitle } from '../property.js'
 import type { Report } from './report.js'
 
@@ -13,12 +13,24 @@ export function reportHeadline(report: Report): string | undefined {
   return found === undefined || found.length > LENGTH_MAX ? undefined : capitaliseSentence(found)
 }
 
-/** Returns the explanation, preceded by the suite's description if that is too long for a headline. */
+/** Returns the explanation, preceded by the suite's description if that is too long for a headline, and followed by the remarks. */
 export function reportReasons(report: Report): readonly (readonly SentencePart[])[] {
   const note = noteOf(report) ?? ''
-  const sentences = sentencesOf(report).map(({ parts }) => parts)
+  const sentences = [...sentencesOf(report).map(({ parts }) => parts), ...remarkSentences(report.notes)]
   return note.length > LENGTH_MAX ? [[capitaliseSentence(note)], ...sentences] : sentences
 }
+
+/** The notes that have no section of their own, with the titles that they have in the terminal. Likely causes come first. */
+export const remarkSentences = (notes: readonly Note[] = []): SentencePart[][] =>
+  notes
+    .filter((note) => !isHeadline(note) && !['CHANGE', 'SETTINGS'].includes(note.label))
+    .sort((a, b) => Number(a.step === undefined) - Number(b.step === undefined))
+    .map((note) => [
+      noteTitle(note),
+      ...(note.step === undefined ? [] : [' (', { step: note.step }, ')']),
+      ': ',
+      note.text,
+    ])
 
 export const notesLabelled = ({ notes = [] }: Report, wanted: 'CHANGE' | 'SETTINGS'): SentencePart[][] =>
   notes.filter(({ label }) => label === wanted).map(noteParts)

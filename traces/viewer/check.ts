@@ -12,8 +12,8 @@ interface Row {
   readonly text: string
 }
 
-/** Containers that are hidden when all their rows are: groups, then protocols. */
-const FRAMES = '.group, main > section:not(.surprises)'
+/** Containers that are hidden when all their rows are: groups, folded passes, then protocols. */
+const FRAMES = '.group, .passes, main > section:not(.surprises)'
 
 export function filterIn(page: Document): void {
   const field = page.querySelector<HTMLInputElement>('input[type=search]')
@@ -28,6 +28,7 @@ export function filterIn(page: Document): void {
     for (const { element, text } of rows) element.hidden = !words.every((word) => text.includes(word))
     for (const frame of page.querySelectorAll<HTMLElement>(FRAMES))
       frame.hidden = frame.querySelector('.group li:not([hidden])') === null
+    if (field.value !== '') for (const fold of page.querySelectorAll<HTMLDetailsElement>('.passes')) fold.open = true
     const left = rows.filter(({ element }) => !element.hidden).length
     counter.textContent = left === rows.length ? '' : `${left} of ${rows.length}`
   }

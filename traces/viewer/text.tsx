@@ -1,5 +1,5 @@
 /** Renders model text safely: as text nodes only, with bounded length and isolated direction. */
-import { isStepCitation, partToText, type SentencePart } from '../explanation/index.js'
+import { citationLead, isStepCitation, partToText, type SentencePart } from '../explanation/index.js'
 import { escapeControls } from './state/words.js'
 import { goTo, type TraceView } from './view.js'
 
@@ -16,7 +16,7 @@ export function Linked({ view, parts }: { view: TraceView; parts: readonly Sente
     <>
       {parts.map((part, i) =>
         isStepCitation(part) ? (
-          <StepLink key={i} view={view} step={part.step} />
+          <StepLink key={i} view={view} step={part.step} lead={citationLead(parts, i)} />
         ) : (
           <span key={i}>{isolatedText(partToText(part))}</span>
         ),
@@ -25,7 +25,7 @@ export function Linked({ view, parts }: { view: TraceView; parts: readonly Sente
   )
 }
 
-export function StepLink({ view, step }: { view: TraceView; step: number }) {
+export function StepLink({ view, step, lead = '@' }: { view: TraceView; step: number; lead?: string }) {
   const words = view.report.steps[step - 1]?.words ?? 'the start'
   const isSelected = view.step.value === step
   return (
@@ -38,7 +38,8 @@ export function StepLink({ view, step }: { view: TraceView; step: number }) {
         goTo(view, step)
       }}
     >
-      @{step}
+      {lead}
+      {step}
     </a>
   )
 }

@@ -1,7 +1,7 @@
 /** The view state of a trace page: the current branch's report and the user's selections. */
 
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals'
-import { citedSteps, sentencesOf } from '../explanation/index.js'
+import { markedSteps } from '../notes.js'
 import { type DiagramIndex, indexOf } from '../picture/index.js'
 import { findTitle } from '../property.js'
 import type { Report } from '../report/index.js'
@@ -132,7 +132,7 @@ export function reportFacts(report: Report): ReportFacts {
   const facts: ReportFacts = {
     states: new StateTrees(report),
     lines: indexOf(report),
-    cited: citedSteps(sentencesOf(report)),
+    cited: markedSteps(report),
     faults: report.steps.flatMap(({ tone }, i) => (tone === 'fault' ? [i + 1] : [])),
   }
   known.set(report, facts)

@@ -13,7 +13,7 @@ import { eventName } from '../../replay.js'
 import type { StateChange, Trace, TraceStep } from '../../trace.js'
 import { type Scene, sceneOf } from '../scene.js'
 import { escapeInvisible } from '../text.js'
-import { pathWords } from '../words/change.js'
+import { isMember, pathWords } from '../words/change.js'
 import { operationWords, responsePhrases } from '../words/operation.js'
 import { shapeOf } from '../words/shape.js'
 import { valueWords } from '../words/value.js'
@@ -25,8 +25,8 @@ const ROOM = new WidthLimit(48)
 const WIDE = new WidthLimit(240)
 
 /**
- * Describes what a changed model and its base do in the step where they first differ: `raft leaves commitIndex of server1 at 0;
- * the variant changes commitIndex of server1 from 0 to 2`.
+ * Describes what a changed model and its base do in the step where they first differ: `raft leaves commitIndex at 0;
+ * the variant changes commitIndex from 0 to 2`.
  */
 export function differenceSentence(trace: Trace, difference: FirstDifference, names: BySide<string>): string {
   const { step } = difference
@@ -41,7 +41,7 @@ export function differenceSentence(trace: Trace, difference: FirstDifference, na
   // A message that only one side sends is clearest beside the silence of the other.
   const unsaid = effects.base.sent.length + effects.variant.sent.length > 0 && { changes: [], timers: [] }
   const sides = { base: { ...effects.base, ...unsaid }, variant: { ...effects.variant, ...unsaid } }
-  const [base, variant] = describeSides({ ...effects, ...sides }, scenes)
+  const [base, variant] = describeSides({ ...effects, ...sides }, scenes, false)
   return `${names.base} ${base}; ${names.variant} ${variant}`
 }
 
@@ -80,10 +80,14 @@ type Part = 'client' | 'sent' | 'changes' | 'timers' | 'observed'
 /** Effects by priority: those visible to clients and other nodes come before local state. */
 const PARTS: readonly Part[] = ['client', 'sent', 'changes', 'timers', 'observed']
 
-/** Describes each side's highest-priority effect. A side with no comparable effect is described by what it omits. */
+/**
+ * Describes each side's highest-priority effect. A side with no comparable effect is described by what it omits.
+ * @param namesNode False for a remark at the step, which has named its node.
+ */
 function describeSides(
   { both, ...steps }: SplitEffects,
   scenes: BySide<Scene>,
+  namesNode = true,
 ): readonly [base: string, variant: string] {
   const parts = { base: firstPart(steps.base), variant: firstPart(steps.variant) }
   const side = (mine: SideName, theirs: SideName): string => {
@@ -96,7 +100,7 @@ function describeSides(
       case 'sent':
         return sendVerb(own.sent, other.sent, both.sent.length > 0)
       case 'changes':
-        return changeVerb(own.changes, other.changes)
+        return changeVerb(own.changes, other.changes, namesNode)
       case 'timers':
         return timerVerb(own, other)
       case 'observed':
@@ -125,12 +129,16 @@ function sendVerb(sent: TraceStep['sent'], theirs: TraceStep['sent'], isMore: bo
 }
 
 /** Describes one change, preferring a field that the other side also changes. */
-function changeVerb(mine: readonly StateChange[], theirs: readonly StateChange[]): string {
+function changeVerb(mine: readonly StateChange[], theirs: readonly StateChange[], namesNode: boolean): string {
   const shared = mine.find((change) => theirs.some((other) => isSame(change, other)))
   const change =
     shared === undefined ? mine[0] : narrowChange(shared, theirs.find((other) => isSame(shared, other))!.after)
-  if (change === undefined) return leaveVerb(theirs[0])
-  const name = `${pathWords(change.path)} of ${escapeInvisible(change.node)}`
+  if (change === undefined) return leaveVerb(theirs[0], namesNode)
+  const name = fieldWords(change, namesNode)
+  if (isMember(change, false))
+    return change.after === undefined
+      ? `removes ${valueWords(change.before, WIDE)} from ${name}`
+      : `adds ${valueWords(change.after, WIDE)} to ${name}`
   if (change.after === undefined) return `removes ${name}`
   const from = change.before === undefined ? '' : ` from ${valueWords(change.before, ROOM)}`
   return `${from === '' ? 'sets' : 'changes'} ${name}${from} to ${valueWords(change.after, ROOM)}`
@@ -152,11 +160,19 @@ function fieldsOf(value: Json | undefined): ReadonlyMap<string, Json> {
   return new Map('fields' in shape ? shape.fields : [])
 }
 
-function leaveVerb(change: StateChange | undefined): string {
+function leaveVerb(change: StateChange | undefined, namesNode: boolean): string {
   if (change === undefined) return 'changes nothing else'
-  const name = `${pathWords(change.path)} of ${escapeInvisible(change.node)}`
+  const name = fieldWords(change, namesNode)
+  if (isMember(change, false))
+    return change.before === undefined ? `does not add to ${name}` : `does not remove from ${name}`
   if (change.before === undefined) return `does not set ${name}`
   return `leaves ${name} at ${valueWords(change.before, ROOM)}`
+}
+
+/** The path of a set's member ends in the member itself, which the sentence states separately. */
+function fieldWords(change: StateChange, namesNode: boolean): string {
+  const field = pathWords(isMember(change, false) ? change.path.slice(0, -1) : change.path)
+  return namesNode ? `${field} of ${escapeInvisible(change.node)}` : field
 }
 
 const isSame = (a: StateChange, b: StateChange): boolean => a.node === b.node && a.path.join('\0') === b.path.join('\0')

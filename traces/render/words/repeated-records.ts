@@ -3,7 +3,6 @@ import type { Json } from '../../../kernel/index.js'
 import type { Trace } from '../../trace.js'
 import { isComposite, shapeOf } from './shape.js'
 import { valueWords } from './value.js'
-import type { WidthLimit } from './width-limit.js'
 
 /** If fewer columns are saved, the record is easier to read again than to look up. */
 const SAVING_MIN = 20
@@ -15,10 +14,7 @@ export class RepeatedRecords {
   private readonly abbreviations: readonly (readonly [full: string, short: string])[]
   private readonly shown = new Set<string>()
 
-  constructor(
-    { steps }: Trace,
-    private readonly limit: WidthLimit,
-  ) {
+  constructor({ steps }: Trace) {
     const records = new Map<string, Fields>()
     for (const { event, sent, changes } of steps) {
       if ('message' in event) collectRecords(event.message, records)
@@ -30,6 +26,13 @@ export class RepeatedRecords {
       const fields = records.get(full)!
       const prefix = fields
         .map((_, i) => `${valueWords(Object.fromEntries(fields.slice(0, i + 1))).slice(0, -1)}, `)
+        // Explanations name a record by its value.
+        .slice(
+          Math.max(
+            0,
+            fields.findIndex(([name]) => name === 'value'),
+          ),
+        )
         .find((start) => texts.every((other) => other.startsWith(start) === (other === full)))
       return prefix !== undefined && full.length - prefix.length >= SAVING_MIN ? [[full, `${prefix}…}`] as const] : []
     })
@@ -42,7 +45,6 @@ export class RepeatedRecords {
         shortened.replaceAll(full, () => {
           const isRepeated = this.shown.has(full)
           this.shown.add(full)
-          if (isRepeated) this.limit.noteCut()
           return isRepeated ? short : full
         }),
       text,

@@ -1,5 +1,5 @@
 /** The top panel: why the property is violated, and what to change. */
-import { partsToText, sentencesOf } from '../../explanation/index.js'
+import { citedSteps, partsToText, sentencesOf } from '../../explanation/index.js'
 import { notesLabelled, reportReasons } from '../../report/headline.js'
 import { isolatedText, Linked, StepLink } from '../text.js'
 import { isLivenessReport, type TraceView, titleOfProperty } from '../view.js'
@@ -29,9 +29,9 @@ function Why({ view }: { view: TraceView }) {
               </p>
             )
           })}
-          {(lasso !== undefined || !view.cited.includes(last)) && (
+          {(lasso !== undefined || !citedSteps(sentencesOf(view.report)).includes(last)) && (
             <p class="ending bad">
-              ✗ {isolatedText(ending)} <StepLink view={view} step={last} />
+              ✗ {isolatedText(ending)} (<StepLink view={view} step={last} lead="step " />)
             </p>
           )}
         </div>

@@ -1,5 +1,7 @@
 /** Computes the causal past of a violation: the steps that happen before the last step or a cited one. */
+
 import { citedSteps, sentencesOf } from '../../explanation/index.js'
+import { markedSteps } from '../../notes.js'
 import type { Report } from '../../report/index.js'
 
 /**
@@ -42,7 +44,7 @@ function citedStepsOf(report: Report): number[] {
   const { steps, lasso, evidence, operations } = report
   const last = steps.length
   const repeating = lasso === undefined ? [] : Array.from({ length: last - lasso.start }, (_, i) => lasso.start + 1 + i)
-  const cited = citedSteps(sentencesOf(report))
+  const cited = [...citedSteps(sentencesOf(report)), ...markedSteps(report)]
   const involved = [
     ...(evidence?.cycle?.nodes.flatMap(({ operation }) => operation ?? []) ?? []),
     ...(evidence?.stuck?.map(({ operation }) => operation) ?? []),
