@@ -22,7 +22,7 @@ test('a violation is drawn with its reason, and names the step', () => {
   const { run, error } = found()
   expect(error).toBeInstanceOf(Violation)
   expect((error as Violation).message).toContain(`VIOLATED: ${agreement.name}`)
-  expect((error as Violation).message).toMatch(/^WHY {7}\S/m)
+  expect((error as Violation).message).toMatch(/^✗ VIOLATED: .*\n {2}\S/m)
   expect((error as Violation).step).toBe(run.length)
 })
 

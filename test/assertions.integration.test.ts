@@ -256,7 +256,9 @@ describe('a failed assertion in a machine', () => {
     expect(verdictsOf(searched)).toEqual([`${ASSERTIONS}: invalid`, 'small: unknown', 'full: unknown'])
     for (const result of [searched, await exhaust(failing, { workers: 1 }), await check(failing, FEW)]) {
       const trace = assertionTrace(result)
-      expect(drawTrace(trace)).toMatch(/failed @4: still in use \(test.*:\d+\).* 4 {2}Drop\([ab]\) +assertion failed/s)
+      expect(drawTrace(trace)).toMatch(
+        /failed in step 4: still in use \(test.*:\d+\).* 4 Drop\([ab]\) +assertion failed/s,
+      )
       expect(await replay(trace, { suite: failing })).toMatchObject({ verdict: 'invalid', failsAt: 4 })
       expect(await replay(trace, { suite: counterSuite(5) })).toMatchObject({ verdict: 'valid' })
     }

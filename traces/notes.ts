@@ -32,8 +32,8 @@ export const isHeadline = ({ label }: Note): boolean => label === 'BUG'
 export function markedSteps(explained: TraceExplanation & { readonly notes?: readonly Note[] }): number[] {
   const causes = (explained.notes ?? []).flatMap(({ step }) => step ?? [])
   if (causes.length > 0) return [...new Set(causes)].sort((a, b) => a - b)
-  // The last change to a field is often an innocent one, such as the write that survived.
-  return citedSteps(sentencesOf(explained).filter(({ kind }) => kind !== 'changes'))
+  // Generated sentences cite the last change to a field. That is often an innocent one, such as the write that survived.
+  return citedSteps(sentencesOf(explained).filter(({ kind }) => kind === undefined))
 }
 
 /** Returns the note's text with its citations, capitalised. */

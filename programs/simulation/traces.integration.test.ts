@@ -64,7 +64,7 @@ test('a request that is lost in a crash is shown as such, and survives the trace
   const trace = parseTrace(JSON.stringify(searchSimulation(protocol, [isStored]).traces.stored), 'trace.json')
   const text = drawTrace(trace, { width: 160 })
   expect(text).toContain('lost in the crash of db, before it had any effect')
-  expect(text).toContain('loss of m1 in the crash (step 2)')
+  expect(drawTrace(trace, { width: 160, verbose: true })).toContain('loss of put in the crash (step 2)')
   expect(captionsOf(trace)).toEqual(['db crashes', 'lost: put() from app to db', 'db restarts'])
 })
 

@@ -1,19 +1,22 @@
 /** The notes above a diagram: planted bugs, witnesses, and GitHub Actions annotations. */
 import { relative } from 'node:path'
 import { expect, test } from 'vitest'
+import { flowed } from '../traces/flowed.js'
 import { expectRefused, filesIn, fileWith, folder, model, quickly, shell } from './run.js'
 
 test("a planted bug's report starts with the bug, its cause, and the divergence from the correct protocol", async () => {
   const { stdout } = await quickly('check raft/commits-earlier-terms')
   const answer = stdout.split('\n').slice(0, 15).join('\n')
   expect(answer).toMatch(
-    /^✗ A leader commits an entry of an earlier term .*\n {2}VIOLATED: leader completeness \(always\) · raft\/commits-earlier-terms\nWHY {7}server1, leader of term 4, committed entry 2/,
+    /^✗ VIOLATED: leader completeness \(always\) · raft\/commits-earlier-terms\n {2}server1, leader of term 4, committed entry 2/,
   )
-  expect(answer).toMatch(/^CHANGE {4}Count replicas only for entries of the leader's own term/m)
-  expect(answer.replace(/\s+/g, ' ')).toMatch(
-    /The runs diverge @7: when appended\(.*\) of server2 reaches server1,\s+raft\s+leaves commitIndex/m,
+  expect(answer).toMatch(/^ {2}Planted bug: A leader commits an entry of an earlier term /m)
+  expect(flowed(stdout)).toMatch(
+    /▸ 7 [^←]*server1 ← server2: appended\([^←]*\^ First difference: raft leaves commitIndex/,
   )
-  expect(stdout.indexOf('\nFOUND ')).toBeGreaterThan(stdout.indexOf('✗ violated here'))
+  expect(stdout).toMatch(
+    /^✗ +\d+ .*^ {2}Found: .*^ {2}Change: Count replicas only for entries of the leader's own term/ms,
+  )
   // Only one run is drawn; the others get one line each.
   expect(stdout.match(/VIOLATED/g)).toHaveLength(1)
   expect(stdout.match(/^Also violated, in \d+ steps: /gm)).toHaveLength(2)
@@ -23,34 +26,33 @@ test("Raft's figure 8 fits in 84 lines with every payload and every field that t
   const cwd = folder()
   const { stdout } = await quickly('check raft/commits-earlier-terms', { cwd })
   expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(84)
-  for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'committed: [0] = '])
+  for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'votes + server3'])
     expect(stdout).toContain(change)
-  expect(stdout).toMatch(/^SHORTENED --verbose adds /m)
   expect(stdout).toContain('✓ 20 more: 14 passed ')
-  expect(stdout).not.toContain('votes + server3')
+  expect(stdout).not.toContain('committed: [0] = ')
   const [, file] = /^again: faultline replay (\S+)/m.exec(stdout)!
   for (const command of ['show', 'replay']) {
-    expect((await quickly([command, file!], { cwd })).stdout).not.toContain('votes + server3')
-    expect((await quickly([command, file!, '--verbose'], { cwd })).stdout).toContain('votes + server3')
+    expect((await quickly([command, file!], { cwd })).stdout).not.toContain('committed: [0] = ')
+    expect(flowed((await quickly([command, file!, '--verbose'], { cwd })).stdout)).toContain('committed: [0] = ')
   }
 })
 
 test('a violation caused by a setting is explained within ten lines, with the setting that fixes it', async () => {
   const { stdout } = await quickly('check snapshot-isolation --runs 100')
-  expect(stdout.split('\n').slice(0, 10).join('\n')).toMatch(/^WHY {7}T1 is client1's transaction/m)
+  expect(stdout.split('\n').slice(0, 10).join('\n')).toMatch(/^ {2}T1 is client1's transaction/m)
   expect(stdout).toMatch(
-    /^CHANGE {4}Set isolation=serializable \(now snapshot\), as in\s+--config\s+serializable-write-skew\.\s+Rechecked/m,
+    /^ {2}Change: Set isolation=serializable \(now snapshot\), as in\s+--config\s+serializable-write-skew\.\s+Rechecked/m,
   )
 })
 
 test('a model of a real system reports its settings under their real names', async () => {
   const { stdout } = await quickly('check kafka-replication --config acks-1 --runs 500')
-  expect(stdout).toMatch(/^SETTINGS {2}default\.replication\.factor=2, min\.insync\.replicas=1, acks=1,/m)
+  expect(stdout).toMatch(/^ {2}Settings: default\.replication\.factor=2, min\.insync\.replicas=1, acks=1,/m)
 })
 
 test('the two sides of a divergence are described differently', async () => {
   const { stdout } = await quickly('check cassandra-store/no-grace --runs 20')
-  const [, right, wrong] = /, cassandra-store (.*); the bug (.*)/.exec(stdout.replace(/\n +/g, ' '))!
+  const [, right, wrong] = /: cassandra-store (.*); the bug (.*?) See /.exec(flowed(stdout))!
   expect(right).toContain('tombstone')
   expect(wrong).not.toContain('tombstone')
 })
@@ -60,17 +62,15 @@ test('replay prints the same notes', async () => {
   await quickly('check two-phase-commit/impatient-participant --runs 50', { cwd })
   const [file] = Object.keys(filesIn(cwd))
   const { stdout } = await quickly(`replay ${file}`, { cwd })
-  expect(stdout).toMatch(/^✗ A participant that voted yes aborts unilaterally/m)
-  expect(stdout.replace(/\n +/g, ' ')).toMatch(
-    /^CHANGE .*\nDIFFERS .*two-phase-commit\s+sends ask to\s+coordinator; the bug/m,
-  )
+  expect(stdout).toMatch(/^ {2}Planted bug: A participant that voted yes aborts unilaterally/m)
+  expect(flowed(stdout)).toMatch(/First difference: two-phase-commit sends ask to coordinator; the bug.* Change: /)
 })
 
 test('--show draws a shortest witness and exits with 0', async () => {
   const cwd = folder()
   const { code, stdout } = await quickly(['check', 'raft', '--show', 'a leader is replaced'], { cwd })
   expect(code).toBe(0)
-  expect(stdout).toMatch(/^REACHED: a leader is replaced \(sometimes\) · raft\nWHY {7}\S+ = .* \(since @\d+\)/)
+  expect(stdout).toMatch(/^REACHED: a leader is replaced \(sometimes\) · raft\n {2}\S+ = .* \(since step \d+\)/)
   const [file, ...others] = Object.keys(filesIn(cwd))
   expect(others).toEqual([])
   expect(file).toMatch(/^faultline-traces\/raft\..*a-leader-is-replaced\.json$/)
@@ -148,8 +148,8 @@ export const spins = suite(base, [still], { variants: [{ variant: variant(base, 
   )
   const { stdout, code } = await quickly(`check ${file}/stops --runs 10 --no-database`)
   expect(code).toBe(1)
-  expect(stdout).toMatch(/^✗ It stops\n {2}VIOLATED: still \(always\) · spins\/stops\nWHY /)
-  expect(stdout).not.toContain('CHANGE')
+  expect(stdout).toMatch(/^✗ VIOLATED: still \(always\) · spins\/stops\n.*\n {2}Planted bug: It stops\n/)
+  expect(stdout).not.toContain('Change:')
 })
 
 test('the search for a witness stops at the first one', async () => {

@@ -31,7 +31,7 @@ test('a failed assertion is saved, fails again, and is removed once it is fixed'
   const check = 'check grid.ts --runs 5 --states 1000 --guided 0 --workers 1'
   const first = await faultline(`${check} --report pages`, { cwd })
   expect(first.code).toBe(1)
-  expect(first.stdout).toContain('An assertion failed @6: too far (grid.ts:10)')
+  expect(first.stdout).toContain('An assertion failed in step 6: too far (grid.ts:10)')
   expect(readFileSync(join(cwd, 'pages/index.html'), 'utf8')).toContain('grid.one.assertions-hold.html')
   expect((await faultline(check, { cwd })).stdout).toContain('(again, from .faultline/')
   writeFileSync(join(cwd, 'grid.ts'), grid(1000))

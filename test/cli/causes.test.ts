@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { ExplainOutput } from '../../runner/causes/index.js'
+import { flowed } from '../traces/flowed.js'
 import { folder, model, quickly } from './run.js'
 
 const SWALLOWING = readFileSync(model('transfers.ts'), 'utf8')
@@ -13,9 +14,6 @@ const OFF_BY_ONE = FIXED.replace('state.balance + amount', 'state.balance + amou
 
 const lineWith = (source: string, text: string): number =>
   source.split('\n').findIndex((line) => line.includes(text)) + 1
-
-/** Removes the lanes and the line breaks of a diagram. */
-const flowed = (report: string): string => report.replace(/^ +[·┃┗].*?[│║] {2,}(?=\w)/gm, '').replace(/\s+/g, ' ')
 
 async function check(files: Readonly<Record<string, string>>) {
   const cwd = folder()
@@ -39,8 +37,8 @@ describe('a report', () => {
     const condition = `model.ts:${lineWith(SWALLOWING, CONDITION)} ${CONDITION} is true: 1 <= 2`
     expect(flowed(stdout)).toContain(condition)
     expect(stdout).toContain(`model.ts:${lineWith(SWALLOWING, 'state.balance + amount')}\n`)
-    expect(stdout).toMatch(/^NEEDS +m2 overtakes m1 \(step 3\) · no fault/m)
-    expect(stdout).not.toContain('CRASH')
+    expect(flowed(stdout)).toContain('serial 2); overtakes the credit sent in step 1')
+    expect(stdout).not.toContain('Hint:')
     expect(stdout.match(/faultline explain/g)).toHaveLength(1)
     expect(flowed((await quickly(['replay', trace], { cwd })).stdout)).toContain(condition)
     expect(readFileSync(join(cwd, trace), 'utf8')).not.toContain(CONDITION)
@@ -48,7 +46,9 @@ describe('a report', () => {
 
   test('names the field that a crash must not forget, and explain its declaration', async () => {
     const { stdout, ranked } = await check({ 'model.ts': FORGETFUL })
-    expect(flowed(stdout)).toContain('CRASH The crash in step 2 forgets serial. If it is durable in payer, the')
+    expect(flowed(stdout)).toMatch(
+      /▸ 2 \W+FAULT payer crashes forgets serial 1 \^ Hint: If serial is durable in payer, the/,
+    )
     const { suspects, durable } = await ranked()
     expect(durable).toEqual({ role: 'payer', fields: ['serial'], step: 2, runs: 120 })
     expect(suspects[0]).toMatchObject({ file: 'model.ts', line: lineWith(FORGETFUL, "['balance', 'open']") })
@@ -62,8 +62,15 @@ describe('a report', () => {
     const { cwd, trace } = await check({ 'model.ts': FORGETFUL })
     writeFileSync(join(cwd, 'both.ts'), source)
     const { stdout } = await quickly(['replay', trace, '--model-file', 'both.ts'], { cwd })
-    expect(stdout).toContain('FAULT payer crashes; forgets serial')
-    expect(stdout).not.toContain('CRASH')
+    expect(flowed(stdout)).toContain('FAULT payer crashes forgets serial')
+    expect(stdout).not.toContain('Hint:')
+  })
+
+  test('prints no built-in function among the values of a condition', async () => {
+    const condition = `Array.isArray(${CONDITION} ? [] : 0)`
+    const { stdout } = await check({ 'model.ts': SWALLOWING.replace(CONDITION, condition) })
+    expect(flowed(stdout)).toContain(`${condition} is true`)
+    expect(stdout).not.toContain('function')
   })
 
   test('follows a handler into the files that the model imports', async () => {
@@ -95,7 +102,7 @@ describe('explain', () => {
     const { code, stdout } = await explain()
     expect(code).toBe(0)
     expect(stdout).toMatch(/^▸ {2}4 /m)
-    expect(stdout).toContain(`LOOK AT   model.ts:${line}, at step 4\n`)
+    expect(stdout).toContain(`Lines to look at:\n  model.ts:${line}, at step 4\n`)
     expect(flowed(stdout)).toContain('These are hints, not fixes.')
   })
 
@@ -127,7 +134,7 @@ describe('explain', () => {
     const command = /^lines to look at: (?:npx )?faultline (.*)/m.exec(stdout)![1]!
     expect(await quickly(`${command} --quiet`, { cwd })).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining('LOOK AT'),
+      stdout: expect.stringContaining('Lines to look at'),
     })
   })
 

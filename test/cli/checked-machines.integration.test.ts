@@ -19,7 +19,7 @@ test("a machine's violation is shrunk to a shortest run and described by its act
   expect(code).toBe(1)
   // The search may take either fruit first.
   expect(stdout).toMatch(
-    /^✗ Nothing was paid, and 2 kinds of fruit were seen\n {2}VIOLATED: .* · basket\nWHY {7}Last changed: seen @2\.\n {4}0 {2}start +paid 0, held \{\}, seen \{\}\n {4}1 {2}Take\((apple|pear)\) +held \+ \1, seen \+ \1 · \S*basket\.ts:21\n✗ {3}2 .*\nFOUND {5}seed 1, run \d+ · 2 steps \(shrunk from \d+\) · shortest possible \(\d+ states searched\)\n/,
+    /^✗ VIOLATED: .* · basket\n {2}Nothing was paid, and 2 kinds of fruit were seen\.?\n\n {3}0 start +paid 0; held \{\}; seen \{\}\n {3}1 Take\((apple|pear)\) +held \+ \1; seen \+ \1;\s+\S*basket\.ts:21\n✗ {2}2 .*\n\n {2}Found: config \S+; 2 steps \(shrunk from \d+\), the shortest\n/,
   )
   expect(stdout).toMatch(/eventually +proved/)
   // Protocol terms must not appear.

@@ -29,7 +29,7 @@ test.each(['check', 'exhaust'] as const)('%s of a protocol marks only the cited 
   expect(saved.why).toEqual([sentence])
   expect(saved.explanation).toEqual([{ parts: ['job@2 was tagged ', { step: 1 }, ' and sent to b@2.org at rate @2.'] }])
   for (const text of [stdout, (await quickly(['replay', file])).stdout, (await quickly(['show', file])).stdout]) {
-    expect(text).toContain(sentence)
+    expect(text).toContain('job@2 was tagged in step 1 and sent to b@2.org at rate @2.')
     expect(markedSteps(text)).toEqual(['1'])
   }
 })
@@ -40,7 +40,7 @@ test('exports and pages keep values as text', async () => {
   const markdown = await exported('markdown')
   expect(markdown).toContain('tag none→job@2')
   // The word joiner keeps GitHub from making a link or a mention.
-  expect(markdown).toContain('job@2 was tagged (step 1) and sent to b@\u20602.org at rate @\u20602.')
+  expect(markdown).toContain('job@2 was tagged in step 1 and sent to b@\u20602.org at rate @\u20602.')
   expect((await exported('svg')).match(/▸ \d+/g)).toEqual(['▸ 1'])
   const report = reportOf(parseTraceOfAny(readFileSync(file, 'utf8'), file))
   expect(reportHeadline(report)).toBe('job@2 was tagged and sent to b@2.org at rate @2')
@@ -51,7 +51,7 @@ test('a trace without structure keeps its marks', async () => {
   const why = ['job@2 was tagged (@1)', 'Last changed: mailer.tag @1.']
   writeFileSync(file, JSON.stringify({ ...saved, why, explanation: undefined }))
   const { stdout } = await quickly(['show', file])
-  expect(stdout).toMatch(/^✗ job@2 was tagged \(@1\)\n.*\nWHY +Last changed/)
+  expect(stdout).toMatch(/^✗ VIOLATED: .*\n {2}job@2 was tagged \(step 1\)\n\n/)
   expect(markedSteps(stdout)).toEqual(['1'])
 })
 
@@ -64,7 +64,7 @@ test.each([{}, { step: 0 }, { cause: 'x' }, 7])('a trace with the sentence part 
 
 test.each(['check', 'exhaust'] as const)('%s of a machine renumbers no value', async (command) => {
   const { stdout, file, saved } = await counterexample(command, 'images', 'explained')
-  const sentence = 'app@1 follows app@2, deployed @1 (step 1).'
+  const sentence = 'app@1 follows app@2, deployed in step 1 (step 1).'
   expect(saved.explanation).toEqual([{ parts: ['app@1 follows app@2, deployed ', { step: 1 }, ' (step 1).'] }])
   expect(stdout).toContain(sentence)
   expect((await quickly(['replay', file])).stdout).toContain(sentence)

@@ -6,6 +6,7 @@ import { catalogue } from '../../properties/index.js'
 import type { TargetOutput } from '../../runner/check/result.js'
 import { readSnapshot, unpack } from '../compatibility/calls.js'
 import { isThorough, some } from '../thorough.js'
+import { flowed } from '../traces/flowed.js'
 import { REPOSITORY, tool } from './docs-project.js'
 import { expectRefused, faultline, folder, LONG, quickly } from './run.js'
 
@@ -122,8 +123,8 @@ test('new fields and another layout are not the edit that a report names', { tag
   )
   const line = readFileSync(file, 'utf8').split('yes.size > 0')[0]!.split('\n').length
   const { stdout } = await quickly('check . --config one-unwilling --bail', { cwd })
-  expect(stdout.replace(/\s+/g, ' ')).toMatch(
-    new RegExp(`diverge @3: .* reaches coordinator.* See \\S*model.ts:${line}\\.`),
+  expect(flowed(stdout)).toMatch(
+    new RegExp(`[▸✗] 3 [^←]*coordinator ← [^←]*First difference: .* See \\S*model.ts:${line}\\.`),
   )
   const explained = await quickly(`explain ${/explain (\S+)/.exec(stdout)![1]} --json`, { cwd })
   expect(JSON.parse(explained.stdout).suspects[0]).toMatchObject({ line, step: 3, isEdit: true })

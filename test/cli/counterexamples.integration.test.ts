@@ -20,7 +20,7 @@ test.each(pages)('%s matches the real output', async (page) => {
     const { code, stdout } = await quickly(command!)
     expect(code).toBe(1)
     expect(stdout).toMatch(/VIOLATED/)
-    expect(output).toMatch(/✗ violated here/)
+    expect(output).toMatch(/^✗ +\d+ /m)
     for (const excerpt of output!.split(/^…\n/m)) expect(stdout).toContain(excerpt.trimEnd())
   }
 })

@@ -36,7 +36,7 @@ test(
     expect(replayed.stdout).toContain('the state after step 6 is like that after step 2')
     expect(JSON.parse(json.stdout)).toMatchObject({ verdict: 'invalid', failsAt: 2, lasso: { stem: 2, cycle: 4 } })
     expect(shown.stdout).toMatch(/↺ .*steps 3 to 6 repeat forever/)
-    expect(shown.stdout).toContain('6 steps · the last 4 of them repeat forever')
+    expect(shown.stdout).toContain('↺    and again from step 3')
     expect(shown.stdout).toContain('✗ and again from step 3')
     await expectRefused(['shrink', file], /expected a finite trace, got a lasso in /, { cwd })
     await expectRefused(['replay', file, '--against', 'raft'], /expected a finite trace with --against/, { cwd })

@@ -149,7 +149,7 @@ test("a machine's lasso reproduces while its cycle closes and never satisfies th
   const [property] = contract<Exhausted>(ended, 'exhaust').properties
   const file = property!.counterexample!.trace!
   const [shown, replayed] = await Promise.all([quickly(['show', file], { cwd }), quickly(['replay', file], { cwd })])
-  expect(shown!.stdout).toMatch(/steps \d+ to \d+ repeat forever|after which nothing changes/)
+  expect(shown!.stdout).toMatch(/steps \d+ to \d+ repeat forever|it stays in this state forever/)
   expect(replayed!.code).toBe(1)
   expect(replayed!.stdout).toContain('is violated for as long as its cycle is repeated')
   const kept = LAZY.replace('n === 3', 'n >= 0')

@@ -34,7 +34,7 @@ test('reports survivors with a run, a neighbour and an entry to copy, the same o
     "drop setTimer retry (line)\n      'the client is answered' catches it in default with loss: 2",
     "volatile total (line)\n      'acknowledged means stored' catches it in default with crash: 1, restart: 1",
     'broke\n  gateway.receive.added: drop cancelTimer retry (line)',
-    'total 0→1; sends m2 added → gateway',
+    'total 0→1\n',
     "{ mutants: ['gateway.receive.added: skip op'], differs: ['gateway.op'], because: '' },",
     'counter: 17 mutants\n  11 caught by a property\n  1 caught only by an unreached `sometimes`\n  5 survived',
     'Finished: 5 mutants survived. With --strict, that fails the command.',

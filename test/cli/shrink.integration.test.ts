@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { flowed } from '../traces/flowed.js'
 import { contract, targetOf } from './contract.js'
 import { expectRefused, faultline, filesIn, fileWith, folder, model, quickly } from './run.js'
 
@@ -88,9 +89,11 @@ test('writes a shorter trace next to the input, which is unchanged', async () =>
   expect(written.workload).toEqual({ operations: [[{ f: 'go', value: 1 }]], of: { clients: 2, operations: 10 } })
   expect(written).toMatchObject({ modelFile: '../wandering.ts', needs: [1, 2] })
   expect(written.origin).toEqual((JSON.parse(text) as Editable).origin)
-  const replayed = await quickly(['replay', basename(result.trace!)], { cwd: join(at, dirname(result.trace!)) })
+  const replayed = await quickly(['replay', basename(result.trace!), '--verbose'], {
+    cwd: join(at, dirname(result.trace!)),
+  })
   expect(replayed.code).toBe(1)
-  expect(replayed.stdout).toContain('reduced to 1 of 2 clients, 1 of 10 operations')
+  expect(flowed(replayed.stdout)).toContain('reduced to 1 of 2 clients, 1 of 10 operations')
 })
 
 test('a shrunk trace is a fixed point, and is not overwritten', async () => {

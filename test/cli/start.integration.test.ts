@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { folder, LONG, run } from './run.js'
+import { folder, LONG, quickly, run } from './run.js'
 
 const START = fileURLToPath(new URL('../../tools/start.mjs', import.meta.url))
 const DEMO = new URL('../../dist/cli/demo.js', import.meta.url).href
@@ -11,12 +11,16 @@ const DEMO = new URL('../../dist/cli/demo.js', import.meta.url).href
 test('prints seven summary lines, one short counterexample and the path of a complete report', async () => {
   const { code, stdout, stderr } = await run(process.execPath, [START], LONG)
   expect({ code, stderr }, stdout).toEqual({ code: 0, stderr: '' })
-  const protocols = [...stdout.matchAll(/^✓ (\S+) .*; as expected$/gm)].map(([, name]) => name!)
+  const protocols = [...stdout.matchAll(/^✓ (\S+) +\d+ passed.*$/gm)].map(([, name]) => name!)
   expect(protocols.join(' ')).toBe(
     'raft quorum-store multi-leader crdt-state order-saga two-phase-commit idempotent-sink',
   )
   expect(stdout.match(/VIOLATED/g)).toHaveLength(1)
-  expect(stdout.split('\n').length).toBeLessThan(60)
+  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(40)
+  // The base has a choice in step 3, which the bug lacks. That is not where they differ.
+  expect(stdout).toMatch(/^✗ {2}4 .*AGAIN, as in step 3.*\^ First difference: /ms)
+  const [, counterexample, command] = /^(✗ VIOLATED.*)^Run it yourself: npx faultline ([^\n]*)/ms.exec(stdout)!
+  expect((await quickly(command!, { cwd: folder() })).stdout).toContain(counterexample)
 
   const report = /^HTML report: (.*)$/m.exec(stdout)![1]!
   const html = readFileSync(report, 'utf8')

@@ -142,7 +142,7 @@ test('the search finds a violation that needs one exact order, and reports it li
   const { code, stdout } = await quickly(['check', `${SAFE}/small`, '--runs', '50'], { cwd })
   expect(code).toBe(1)
   expect(stdout).toMatch(/✗ the safe stays shut {2}always {5}violated in 8 steps \(found by search\)\n/)
-  expect(stdout).toContain('shortest possible')
+  expect(stdout).toContain('8 steps, the shortest')
   const saved = Object.keys(filesIn(cwd))
   expect(saved).toEqual(['.faultline/small-safe.only.the-safe-stays-shut.json'])
   // The next check replays it first.

@@ -20,10 +20,9 @@ const blocksOf = (page: string) =>
 
 /** Returns the first counterexample, from its heading to the end of its diagram. */
 function diagramIn(output: string): string {
-  const diagram = /VIOLATED: [\s\S]*?✗ violated here/.exec(output)?.[0]
+  const diagram = /VIOLATED: [\s\S]*?\n {2}Found: [^;]*; \d+ steps/.exec(output)?.[0]
   expect(diagram, output).toBeDefined()
-  // Only the command line rechecks remedies.
-  return diagram!.replace(/^CHANGE .*\n(?: {10}.*\n)*/m, '')
+  return diagram!
 }
 
 export function describeAsyncGuide({ app, sh, install }: Installation): void {

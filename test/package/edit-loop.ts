@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
 import { FIRST_EDITS } from '../../cli/init/first-edits.js'
 import { LONG } from '../cli/run.js'
+import { flowed } from '../traces/flowed.js'
 import type { Installation } from './async-guide.js'
 import { succeeds } from './npm.js'
 
@@ -39,8 +40,6 @@ const mine = vocabularyOf(base).variant(base, 'mine', (original) => ({
 export const checks = suite(mine, propertiesOf(base))
 `
 
-const unwrapped = (text: string): string => text.replace(/\s+/g, ' ')
-
 /** The projects are made inside `app`, whose installation they share. */
 export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): void {
   function projectFolder(): string {
@@ -68,10 +67,10 @@ export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): vo
         writeFileSync(join(cwd, file), source.replace(from, to))
         const { code, stdout, stderr } = await sh(cwd, 'npm run check -- --bail --workers 1')
         expect(code, stdout + stderr).toBe(1)
-        expect(unwrapped(stdout)).toContain(`See ${file}:${source.split(from)[0]!.split('\n').length}.`)
+        expect(flowed(stdout)).toContain(`See ${file}:${source.split(from)[0]!.split('\n').length}.`)
 
         writeFileSync(join(cwd, file), source)
-        const config = /FOUND config (\S+)/.exec(unwrapped(stdout))![1]
+        const config = /Found: config ([^\s,;]+)/.exec(flowed(stdout))![1]
         expect((await succeeds(sh(cwd, `${check} --config ${config}`))).stdout).toContain('no longer fails')
       },
     )
@@ -90,8 +89,8 @@ export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): vo
         write(handler.broken)
         const failed = await sh(cwd, `${check} --bail --html page.html`)
         const [, report] = /id="report-gzip">([^<]*)/.exec(readFileSync(join(cwd, 'page.html'), 'utf8'))!
-        expect(gunzipSync(Buffer.from(report!, 'base64')).toString()).toContain('The runs diverge')
-        const property = /VIOLATED: (.*?) \((always|step|finally|history)\)/.exec(unwrapped(failed.stdout))![1]!
+        expect(gunzipSync(Buffer.from(report!, 'base64')).toString()).toMatch(/"label":"DIFFERS".*?"step":\d/)
+        const property = /VIOLATED: (.*?) \((always|step|finally|history)\)/.exec(flowed(failed.stdout))![1]!
         writeFileSync(
           join(cwd, 'mine.test.ts'),
           "import { testSuite } from 'faultline/vitest'\nimport { checks } from './mine.js'\ntestSuite(checks, { runs: 100, states: 0 })",
@@ -100,7 +99,7 @@ export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): vo
         const tested = await sh(cwd, `npx vitest run mine -t ' ${handler.config}:'`)
         for (const { code, stdout, stderr } of [failed, searched, tested]) {
           expect(code, stdout + stderr).toBe(1)
-          expect(unwrapped(stdout + stderr)).toMatch(/DIFFERS The runs diverge @\d+.*? See \S*mine\.ts:5\./)
+          expect(flowed(stdout + stderr)).toMatch(/\^ First difference: .*? See \S*mine\.ts:5\./)
         }
 
         write('state, message')

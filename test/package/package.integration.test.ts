@@ -22,6 +22,7 @@ import { blocks } from '../cli/docs-project.js'
 import { type Ended, filesIn, LONG, run } from '../cli/run.js'
 import { describeReleases, expectReleasedTypes } from '../compatibility/releases.js'
 import { Declarations } from '../compatibility/types.js'
+import { flowed } from '../traces/flowed.js'
 import { describeAsyncGuide } from './async-guide.js'
 import { findGapInCopiedModel } from './copied-model.js'
 import { testEditLoops } from './edit-loop.js'
@@ -231,15 +232,16 @@ test(
     // The last line says how to get the long form, which differs between the three.
     const diagram = (await succeeds(sh(cwd, `node '${TSX}' votes-api.ts`))).stdout
       .trim()
-      .replace(/\nSHORTENED .*$/s, '')
+      .replace(/(?<= 7 steps).*$/s, '')
     expect(diagram).toMatch(/VIOLATED: [\s\S]* 7 steps/)
     for (const command of ['faultline check votes.ts/broken --out by-cli', 'vitest run votes']) {
       const { code, stdout, stderr } = await sh(cwd, `npx ${command}`)
       expect(code, command).toBe(1)
       // `drawTrace` has only the trace, and so neither the base protocol nor the source.
-      const fromModel = /^DIFFERS .*\n( {12}.*\n)*|; votes\.ts:\d+$/gm
-      expect(stdout + stderr, command).toContain('DIFFERS   The runs diverge @4')
-      expect((stdout + stderr).replace(fromModel, ''), command).toContain(diagram)
+      const steps = (text: string): string =>
+        flowed(text.replaceAll('▸', ' ')).replace(/ \^ First difference: .*? See \S+|; \S+\.ts:\d+/g, '')
+      expect(flowed(stdout + stderr), command).toMatch(/▸ 4 [^^]*\^ First difference: /)
+      expect(steps(stdout + stderr), command).toContain(steps(diagram))
     }
     const written = filesIn(join(cwd, 'by-cli'))
     expect(Object.keys(written)).toHaveLength(1)
@@ -315,15 +317,15 @@ describe('the project that init makes', () => {
     const failed = await sh(app, fails!)
     expect(failed.code).toBe(1)
     expect(failed.stdout).toMatch(/Tests +2 failed \| 3 passed/)
-    const picture = /VIOLATED: no write is carried out twice[\s\S]*?\nFOUND [\s\S]*?\(shrunk from \d+\)/.exec(
+    const picture = /VIOLATED: no write is carried out twice[\s\S]*?\n {2}Found: [\s\S]*?\(shrunk from \d+\)/.exec(
       `${failed.stdout}${failed.stderr}`,
     )?.[0]
     expect(picture).toMatch(/\d+ steps \(shrunk from \d+\)/)
     const drawn = await sh(app, draws!)
     expect(drawn.code).toBe(1)
-    // The CLI adds source locations to steps; Vitest's report has none.
-    expect(drawn.stdout).toMatch(/; model\.ts:\d+\n/)
-    expect(drawn.stdout.replace(/; model\.ts:\d+$|\n.* {4}model\.ts:\d+ .*/gm, '')).toContain(picture)
+    expect(picture).toMatch(/ model\.ts:\d+\n/)
+    expect(drawn.stdout).toContain(picture)
+    expect(failed.stderr).toMatch(/❯ model\.ts:\d+:\d+\n[\s\S]*?\d+\| .*always/)
     const replayed = await sh(app, replays!)
     expect(replayed.code).toBe(1)
     expect(replayed.stdout).toContain("reproduced: 'no write is carried out twice' is violated")
@@ -363,9 +365,8 @@ describe('the project that init makes', () => {
     expect(copied).toContain('--depth 40')
     const again = await sh(app, copied)
     expect(again.code, again.stderr).toBe(1)
-    const seen = again.stdout.match(/seed 7, run \d+|\d+ steps \(shrunk from \d+\)/g) ?? []
-    expect(seen).toHaveLength(2)
-    for (const phrase of seen) expect(printed).toContain(phrase)
+    expect(copied).toMatch(/--seed 7 --path \d+/)
+    expect(printed).toContain(/VIOLATED: [\s\S]*?\d+ steps \(shrunk from \d+\)/.exec(again.stdout)![0])
 
     const local = commands.find((command) => command.includes('vitest run local.test.ts') && command.includes('HOME'))!
     expect(printed).toContain('testSuite(suite, { file })')

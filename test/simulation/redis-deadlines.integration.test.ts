@@ -155,7 +155,7 @@ describe('a transcript', () => {
     expect(text).toContain('→ OK · new key n: 1, expires: 1000 ms')
     expect(text).toContain('→ 2 · key n: 1 → 2')
     expect(text).toMatch(/ the key n expires\n/)
-    expect(text).toMatch(/NEEDS +the key n expires at cache \(step \d/)
+    expect(text).toMatch(/^[ ▸] +\d+ +the key n expires$/m)
   })
 
   test('says that the server notices a crash', async () => {

@@ -18,7 +18,7 @@ export function expectSameMessages(trace: Trace): void {
   const inFlight = sent.filter((id) => !ended.includes(id))
   const exported = (format: ExportName): string => exportTrace(trace, format).text
 
-  const { messages } = reportOf(trace)
+  const { messages, lanes } = reportOf(trace)
   expect(
     messages.map(({ id }) => id),
     'page',
@@ -33,10 +33,22 @@ export function expectSameMessages(trace: Trace): void {
     'ITF',
   ).toEqual(inFlight)
 
-  const text = renderTrace(trace, { width: 160, ascii: false, color: false })
+  // The terminal identifies a message by its receiver and the step that sent it.
+  const text = renderTrace(trace, { width: 2_000, ascii: false, color: false })
+  const undelivered = /^ {2}Not delivered: (.*)/m.exec(text)?.[1]!.split('; ') ?? []
+  expect(undelivered.length > 0, 'in flight in text').toBe(inFlight.length > 0)
+  for (const { to, sentAt } of messages.filter(({ end }) => end === undefined).slice(0, LISTED_MIN)) {
+    const when = sentAt === 0 ? '(from the start)' : `(step ${sentAt})`
+    expect(undelivered.filter((each) => each.endsWith(when)).join(), 'in flight in text').toContain(lanes[to]!.name)
+  }
+  for (const [i, { event }] of trace.steps.entries()) {
+    const line = new RegExp(`^[ ▸✗] *${i + 1} .*`, 'm').exec(text.slice(text.indexOf('\n\n')))?.[0]
+    if (event.type === 'deliver') expect(line).toContain(`${event.to} ← ${event.from}: `)
+    if (event.type === 'lose') expect(line).toContain(`from ${event.from} to ${event.to} is LOST`)
+  }
+
   const [svg, mermaid, markdown] = [exported('svg'), exported('mermaid'), exported('markdown')]
   const lists = {
-    text: /^IN FLIGHT.*(\n .*)*/m.exec(text)?.[0],
     svg: />IN FLIGHT<([\s\S]*?)>FOUND</.exec(svg)?.[1],
     mermaid: /: in flight#58; .*/.exec(mermaid)?.[0],
     markdown: /### Still in flight\n(\n-.*)*/.exec(markdown)?.[0],
@@ -45,7 +57,7 @@ export function expectSameMessages(trace: Trace): void {
     expect(idsIn(list), `in flight in ${name}`).toEqual(expect.arrayContaining(inFlight.slice(0, LISTED_MIN)))
     expect(list !== undefined, `in flight in ${name}`).toBe(inFlight.length > 0)
   }
-  for (const [name, rendering] of Object.entries({ text, mermaid, markdown, shiviz: exported('shiviz') }))
+  for (const [name, rendering] of Object.entries({ mermaid, markdown, shiviz: exported('shiviz') }))
     expect(idsIn(rendering), `received in ${name}`).toEqual(expect.arrayContaining(received))
   // `paint-order` distinguishes arrow labels from captions and the legend.
   const arrowLabels = svg.match(/^<text[^>]*paint-order.*/gm)?.join('\n')

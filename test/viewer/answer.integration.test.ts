@@ -45,7 +45,7 @@ describe('the page', () => {
     expect(await page.locator('h1').textContent()).toBe(
       '✓ This can happen: two servers both believe they are the leader',
     )
-    await page.locator('.why').getByRole('link', { name: '@3' }).click()
+    await page.locator('.why').getByRole('link', { name: 'step 3' }).click()
     expect(await page.locator('.position b').textContent()).toBe('3')
   })
 })

@@ -9,8 +9,8 @@ test('only citations are links', async () => {
   const explained = explanationFields([{ parts: ['job@2 ran ', { step: 1 }, ' at rate @3.'] }])
   const { page } = await opened(await pageOf({ ...failoverLosesWrite, ...explained }))
   const sentence = page.locator('.why .prose p').first()
-  expect((await sentence.textContent())!.trim()).toBe('job@2 ran @1 at rate @3.')
-  expect(await sentence.locator('a').allTextContents()).toEqual(['@1'])
+  expect((await sentence.textContent())!.trim()).toBe('job@2 ran in step 1 at rate @3.')
+  expect(await sentence.locator('a').allTextContents()).toEqual(['in step 1'])
   expect(await page.locator('.row.cited .number').allTextContents()).toEqual(['▸ 1'])
 })
 

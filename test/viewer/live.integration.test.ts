@@ -67,7 +67,7 @@ describe('the page of an explorer', () => {
         await soon(async () => (await tree(page))[0]).toMatch(/^main ✗ monotonic-reads @\d+$/)
         // The first violation is explained by default, and any other on request.
         await page.locator('.standing').getByRole('button', { name: 'linearizable' }).click()
-        await soon(() => page.locator('.facts').textContent()).toMatch(/^linearizable does not hold/)
+        await soon(() => page.locator('.facts').textContent()).toMatch(/^linearizable is violated/)
         expect(await page.locator('h1').textContent()).toMatch(/^✗ client\d: read .* contradicts what happened before$/)
         expect(await page.locator('.why .prose').textContent()).toContain('contradict each other')
         await page.getByRole('tab', { name: 'History' }).click()

@@ -51,9 +51,9 @@ test('splits the changes of a diverging action into common and one-sided ones', 
       counter against other · config only {} · seed 1, run 0 · 3 steps ·
         1-minimal (no step can be removed)
     ────────────────────────────────────────────────────────────────────────────────────────────────────
-      0  start  n 0, seen {}
-      1  Add    n 0→1, seen added 0
-      2  Add    n 1→2, seen added 1
+       0 start  n 0; seen {}
+       1 Add    n 0→1; seen added 0
+       2 Add    n 1→2; seen added 1
     ────────────────────────────────────────────────────────────────────────────────────────────────────
     STEP 3    Add
     BOTH      seen added 2
@@ -77,8 +77,8 @@ test('reports an action or a successor state that only one machine has', () => {
       counter against other · config only {} · seed 1, run 3 · 2 steps ·
         1-minimal (no step can be removed)
     ────────────────────────────────────────────────────────────────────────────────────────────────────
-      0  start  n 0, seen {}
-      1  Add    n 0→1
+       0 start  n 0; seen {}
+       1 Add    n 0→1
     ────────────────────────────────────────────────────────────────────────────────────────────────────
     STEP 2    Cheat
     ─────────────────────────────────────────────────┬──────────────────────────────────────────────────
@@ -96,7 +96,7 @@ test('reports an action or a successor state that only one machine has', () => {
       counter against other · config only {} · seed 1, run 11 · 1 step ·
         1-minimal (no step can be removed)
     ────────────────────────────────────────────────────────────────────────────────────────────────────
-      0  start  n 0, seen {}
+       0 start  n 0; seen {}
     ────────────────────────────────────────────────────────────────────────────────────────────────────
     STEP 1    Jump
     ─────────────────────────────────────────────────┬──────────────────────────────────────────────────

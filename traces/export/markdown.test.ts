@@ -7,9 +7,9 @@ import { tries } from '../../test/thorough.js'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
 import { failoverLosesWrite, impatientParticipant } from '../../test/traces/fixtures.js'
 import { HOSTILE, hostile } from '../../test/traces/hostile.js'
-import { sentencesOf } from '../explanation/index.js'
+import { partsToProse, sentencesOf } from '../explanation/index.js'
 import { escapeInvisible } from '../render/text.js'
-import { markdownText, spellSteps, toMarkdown } from './markdown.js'
+import { markdownText, toMarkdown } from './markdown.js'
 
 /** Removes the word joiners that prevent autolinking. */
 const plain = (text: string) => text.replaceAll('\u2060', '')
@@ -56,7 +56,7 @@ describe('a report in Markdown', () => {
       'How it was found',
       'Replay',
     ])
-    expect(text).toContain('participant1 committed (step 7)')
+    expect(text).toContain('participant1 committed in step 7')
     expect(text).toContain('\nstep 4: wait for the decision\n')
     const { header, rows } = tableIn(text)
     expect(header.map((cell) => cell.text)).toEqual(['step', 'who', 'what', 'effect'])
@@ -86,12 +86,12 @@ describe('a report in Markdown', () => {
   })
 
   it.each([
-    ['lost @7', 'lost (step 7)'],
+    ['lost @7', 'lost in step 7'],
     ['after @7, @8 and @9', 'after step 7, step 8 and step 9'],
-    ['@1 to @4 repeat (@2–@3)', 'step 1 to step 4 repeat (step 2–step 3)'],
+    ['@1 to @4 repeat (@2–@3)', 'Steps 1 to 4 repeat (steps 2–3)'],
     ['after step @4', 'after step 4'],
   ])('writes out references to steps: %s', (text, expected) => {
-    expect(spellSteps(sentencesOf({ why: [text] })[0]!.parts)).toBe(expected)
+    expect(partsToProse(sentencesOf({ why: [text] })[0]!.parts)).toBe(expected)
   })
 
   it.each([

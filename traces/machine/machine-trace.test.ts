@@ -65,10 +65,12 @@ test('renders the first state in full, then the changes of each action', () => {
     renderMachineTrace(trace, { width: 100, ascii, color: false }).split('\n')
   expect(lines(false)).toEqual([
     '✗ VIOLATED: the big jug stays empty (always) · specs/die-hard',
-    'WHY       The big jug holds 5 gallons.',
-    '    0  start       small 0, big 0',
-    '✗   1  FillBigJug  big 0→5',
-    'FOUND     by exhaustive search · 1 step · shortest possible',
+    '  The big jug holds 5 gallons.',
+    '',
+    '   0 start       small 0; big 0',
+    '✗  1 FillBigJug  big 0→5',
+    '',
+    '  Found: by exhaustive search; 1 step; shortest possible',
     '',
   ])
   const odd = { ...filled, why: ['a “quoted” \u001b[31m escape'], lasso: { start: 1 } }
@@ -86,6 +88,6 @@ test('shows added and removed entries of sets, functions and lists, even if they
   const drawn = renderMachineTrace({ ...filled, steps } as never, { width: 100, ascii: false, color: false }).split(
     '\n',
   )
-  expect(drawn[2]).toContain("seen {'1', a}, of {p→{x}}, log [a]")
-  expect(drawn[3]).toContain("seen added 1, seen − '1', of.p + y, log + b")
+  expect(drawn[3]).toContain("seen {'1', a}; of {p→{x}}; log [a]")
+  expect(drawn[4]).toContain("seen added 1; seen − '1'; of.p + y; log + b")
 })

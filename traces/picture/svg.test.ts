@@ -97,7 +97,7 @@ describe('the picture of a counterexample', () => {
     expectProper(elements)
     const described = texts(elements)
     expect(described[0]).toBe('✗ A participant commits too early')
-    expect(described[1]).toMatch(/ does not hold · /)
+    expect(described[1]).toMatch(/ is violated · /)
     const order = ['WHY', 'CHANGE', 'Wait for all votes', 'coordinator', 'NEEDS']
     expect(order.map((text) => described.indexOf(text))).toEqual(
       order.map((text) => described.indexOf(text)).sort((a, b) => a - b),

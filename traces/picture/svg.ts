@@ -97,7 +97,7 @@ export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPictur
 const joinPhrases = (phrases: readonly string[]): string[] => (phrases.length === 0 ? [] : [phrases.join(' · ')])
 
 const VERDICT_WORDS = {
-  violated: 'does not hold',
+  violated: 'is violated',
   holds: 'is not violated in these steps',
   unknown: 'makes no progress',
 }

@@ -28,9 +28,9 @@ const changes = ['a', 'b', 'c'].map((key) => ({ node, path: ['rows', key], after
 const occurrences = (text: string): number => text.split(RECORD_TEXT).length - 1
 
 describe('with and without --verbose', () => {
-  test('changes to a field that the property reads are shown in full, unlike others', () => {
+  test('changes are shown in full, whether or not the property reads them', () => {
     expect(drawings(withStep({ changes }, { reads: [`${node}.rows`] })).map(occurrences)).toEqual([3, 3])
-    expect(drawings(withStep({ changes }, { reads: [`${node}.other`] })).map(occurrences)).toEqual([0, 0])
+    expect(drawings(withStep({ changes }, { reads: [`${node}.other`] })).map(occurrences)).toEqual([3, 3])
   })
 
   test('a cited step shows all changes of its node', () => {
@@ -45,17 +45,8 @@ describe('with and without --verbose', () => {
 
 test('NEEDS names a choice, which does not look like a timer', () => {
   const [text] = drawings(withStep({ event: { ...delivery.event, choice: 'declined' } as TraceStep['event'] }))
-  expect(text).toMatch(new RegExp(`^NEEDS .*${node} choosing declined \\(step ${at + 1}\\)`, 'm'))
+  expect(text).toMatch(new RegExp(`^  Needs: .*${node} choosing declined \\(step ${at + 1}\\)`, 'm'))
   expect(text).toContain('(choice: declined)')
-})
-
-test('the legend has the notation that is in use, and no other', () => {
-  const legend = (trace: Trace): string => drawings(trace)[0]!.split('────')[0]!
-  const path = ['tasks', 'client1#1']
-  expect(legend(withStep({ changes: [{ node, path, after: null }] }))).toMatch(
-    /client1#1 operation 1 of client1 +∅ no value/,
-  )
-  expect(legend(uncited)).not.toMatch(/@|▸|nil/)
 })
 
 test('a composite key in a path is formatted as a value', () => {

@@ -5,12 +5,8 @@ import { LaneDrawing } from './lane-drawing.js'
 import { placeLanes } from './lane-layout.js'
 import type { Pen } from './pen.js'
 import { rowsOf } from './rows.js'
-import type { StepDescriber } from './step-describer.js'
+import { CONTINUATION_INDENT, EFFECT_INDENT, type StepDescriber } from './step-describer.js'
 import { wrapPhrases } from './wrap.js'
-
-const EFFECT_INDENT = '  '
-/** Deeper than the effects, so that the rest of a payload is not mistaken for one. */
-const CONTINUATION_INDENT = 4
 
 /** `steps` is a prefix of the trace. */
 export function diagramLines(describer: StepDescriber, steps: readonly TraceStep[], width: number, pen: Pen): string[] {
@@ -20,8 +16,8 @@ export function diagramLines(describer: StepDescriber, steps: readonly TraceStep
   const lanes = new LaneDrawing(scene.trace, placeLanes(scene.trace, width - gutter.width, pen), pen)
   const textWidth = width - gutter.width - lanes.width
   const rows = rowsOf(steps, scene.trace.lasso).flatMap((row) => {
-    const lines = describer.describe(row, textWidth - CONTINUATION_INDENT).flatMap(({ phrases, response }, index) => {
-      const margin = index === 0 ? '' : EFFECT_INDENT
+    const lines = describer.describe(row, textWidth).flatMap(({ phrases, response }, index) => {
+      const margin = ' '.repeat(index === 0 ? 0 : EFFECT_INDENT)
       const options = { indent: CONTINUATION_INDENT - margin.length, apart: 1 }
       return wrapPhrases(phrases, textWidth - margin.length, pen, options).map(({ printed }, i) => {
         if (i === 0 && index === 0) return lanes.event(row.step, response) + printed

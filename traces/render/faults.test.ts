@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { type AnyProtocol, type Faults, replayExactly, type ScheduledEvent, System } from '../../kernel/index.js'
 import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../test/fault-protocols.js'
 import { formatTrace, parseTrace, recordTrace, replayTrace, systemOf, type Trace } from '../index.js'
-import { renderProtocolTrace, renderStepList } from './index.js'
+import { renderProtocolTrace } from './index.js'
 
 interface Story {
   readonly protocol: AnyProtocol
@@ -206,6 +206,6 @@ describe.each(Object.entries(stories))('a trace of %s', (name, story) => {
   it('is drawn in 7-bit characters', () => {
     const options = { width: 80, ascii: true, color: false }
     expect(renderProtocolTrace(trace, options)).toMatch(/^[ -~\n]*$/)
-    expect(renderStepList(trace, options)).toMatch(/^[ -~\n]*$/)
+    expect(renderProtocolTrace(trace, { ...options, summary: { hint: '' } })).toMatch(/^[ -~\n]*$/)
   })
 })

@@ -2,9 +2,8 @@
 import { getOrInsert } from '../../kernel/base/index.js'
 import type { Trace } from '../trace.js'
 import type { FrameEntry } from './frame.js'
-import { aboutPhrases, budgetPhrases, configWords, shrunkFieldWords } from './header.js'
+import { aboutPhrases, budgetPhrases, configWords, lengthWords, shrunkFieldWords } from './header.js'
 import { needsPhrases } from './needs.js'
-import { count } from './numbers.js'
 import { type Flight, isForged, type Scene } from './scene.js'
 import { isSegment } from './words/shape.js'
 import { messageType } from './words/value.js'
@@ -31,17 +30,18 @@ export function footerEntries(scene: Scene, limit: WidthLimit, hint: string | un
   ]
 }
 
-/** `config willing with participants 2 (from 3); 7 steps, the shortest`. */
+/** `config willing, reduced to participants 2 (from 3); 7 steps, the shortest`. */
 export function briefOrigin(trace: Trace, limit: WidthLimit): Phrase[] {
   const { config, steps, verdict, minimality, searched, origin } = trace
   const name = config.name === null ? configWords(trace, limit) : `config ${config.name}`
   const fields = shrunkFieldWords(trace, limit)
   const isShortest = minimality === 'shortest' && (searched?.among ?? 'all') === 'all'
-  const isShrunk = minimality !== 'unshrunk' || origin.steps > steps.length
-  const grade = isShortest ? 'the shortest' : isShrunk ? 'shrunk' : 'not shrunk'
+  // The length already says by how much a run was shrunk.
+  const isSilent = verdict !== undefined || (!isShortest && origin.steps > steps.length)
+  const grade = isShortest ? 'the shortest' : minimality === 'unshrunk' ? 'not shrunk' : 'shrunk'
   return [
     phrase(fields.length === 0 ? name : `${name}, reduced to ${fields.join(', ')}`),
-    phrase(`${count(steps.length, 'step')}${verdict === undefined ? `, ${grade}` : ''}`),
+    phrase(`${lengthWords(trace)}${isSilent ? '' : `, ${grade}`}`),
   ]
 }
 

@@ -13,12 +13,11 @@ describe('lanesOf', () => {
     expect(order(replayedEffect)).not.toContain('standby')
   })
 
-  it('keeps the receiver of a message in flight, unless the drawing shows only where messages end', () => {
+  it('keeps the receiver of a message in flight', () => {
     const [first, ...rest] = replayedEffect.steps
     const message = { id: 'm99', from: replayedEffect.nodes[0]!.id, to: 'standby', body: { type: 'copy' } }
     const trace = { ...replayedEffect, steps: [{ ...first!, sent: [...first!.sent, message] }, ...rest] }
     expect(order(trace)).toContain('standby')
-    expect(lanesOf(trace, { foldsPendingMessages: true }).folded).toEqual(['standby'])
   })
 
   it('draws all lanes of a manual run, in an order that its steps do not change', () => {

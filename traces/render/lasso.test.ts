@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { Story } from '../../test/traces/story.js'
 import type { Trace } from '../trace.js'
-import { renderProtocolTrace, renderStepList } from './render.js'
+import { renderProtocolTrace } from './render.js'
 
 const HELLO = { type: 'hello' }
 
@@ -34,10 +34,9 @@ const lassoAt = (start: number, minimality: Trace['minimality'] = 'unshrunk'): T
 const plain = (ascii = false) => ({ width: 100, ascii, color: false })
 
 describe('a lasso', () => {
-  it('is drawn as a picture, in ASCII, and as a list', async () => {
+  it('is drawn in Unicode and in ASCII', async () => {
     await expect(renderProtocolTrace(lassoAt(1), plain())).toMatchFileSnapshot('golden/lasso.100.txt')
     await expect(renderProtocolTrace(lassoAt(1), plain(true))).toMatchFileSnapshot('golden/lasso.ascii.txt')
-    await expect(renderStepList(lassoAt(1), plain())).toMatchFileSnapshot('golden/lasso.list.txt')
   })
 
   it('marks the first step that repeats, and says what comes after the last', () => {
@@ -45,17 +44,17 @@ describe('a lasso', () => {
     const mark = lines.findIndex((line) => line.includes('steps 4 to 5 repeat forever'))
     expect(lines[mark]).toMatch(/^↺/)
     expect(lines[mark + 1]).toMatch(/^ +4 /)
-    expect(lines.join()).toContain('✗ and again from step 4')
+    expect(lines.join()).toContain('↺    and again from step 4')
     expect(renderProtocolTrace(lassoAt(4), plain())).toContain('step 5 repeats forever')
     expect(renderProtocolTrace(lassoAt(4), plain()).replaceAll(/\s+/g, ' ')).toContain(
-      '5 steps · the last of them repeats forever',
+      '5 steps; the last of them repeats forever',
     )
   })
 
   it('that stutters in its last state has no cycle marker', () => {
     const text = renderProtocolTrace(lassoAt(5, 'shortest'), plain())
     expect(text).not.toContain('from here on')
-    expect(text).toContain('✗ it stays in this state forever')
-    expect(text.replaceAll(/\s+/g, ' ')).toContain('5 steps · then nothing more happens · shortest possible')
+    expect(text).toContain('↺    it stays in this state forever')
+    expect(text.replaceAll(/\s+/g, ' ')).toContain('5 steps; then nothing more happens; shortest possible')
   })
 })

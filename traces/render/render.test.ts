@@ -12,9 +12,10 @@ import {
 } from '../../test/traces/fixtures.js'
 import { formatProtocolTrace, parseTrace } from '../file/index.js'
 import type { Trace } from '../trace.js'
-import { type RenderOptions, renderProtocolTrace, renderStepList } from './index.js'
+import { type RenderOptions, renderProtocolTrace } from './index.js'
 
 const plain = (width: number): RenderOptions => ({ width, ascii: false, color: false })
+const summary = { hint: 'see --verbose' }
 const lines = (text: string): string[] => text.split('\n')
 const tooWide = (text: string, width: number): string[] => lines(text).filter((line) => stringWidth(line) > width)
 const without = (text: string): string => text.replaceAll(new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g'), '')
@@ -30,8 +31,10 @@ describe('golden transcripts', () => {
       const text = renderProtocolTrace(trace, { width: 100, ascii: true, color: false })
       await expect(text).toMatchFileSnapshot(`golden/${name}.ascii.txt`)
     })
-    it(`${name} as a list`, async () => {
-      await expect(renderStepList(trace, plain(80))).toMatchFileSnapshot(`golden/${name}.list.txt`)
+    it(`${name} as a summary`, async () => {
+      await expect(renderProtocolTrace(trace, { ...plain(80), summary })).toMatchFileSnapshot(
+        `golden/${name}.summary.txt`,
+      )
     })
     it(`${name} is a trace that can be written and read`, () => {
       expect(parseTrace(formatProtocolTrace(trace), name)).toEqual(trace)
@@ -48,11 +51,13 @@ describe('renderTrace', () => {
     const withCopy = (copyOf: { readonly copyOf?: string }): Trace => ({
       ...newThenOldRead,
       steps: newThenOldRead.steps.map((step, i) =>
-        i === arrives ? { ...step, sent: [{ ...arrived, id: 'm99', ...copyOf }, ...step.sent] } : step,
+        i === arrives
+          ? { ...step, sent: [{ ...arrived, id: 'm99', body: { type: 'echo' }, ...copyOf }, ...step.sent] }
+          : step,
       ),
     })
-    expect(renderProtocolTrace(withCopy({}), plain(100))).toMatch(/sends m99/)
-    expect(renderProtocolTrace(withCopy({ copyOf: arrived.id }), plain(100))).not.toMatch(/sends m99/)
+    expect(renderProtocolTrace(withCopy({}), plain(100))).toMatch(/sends echo/)
+    expect(renderProtocolTrace(withCopy({ copyOf: arrived.id }), plain(100))).not.toMatch(/sends echo/)
   })
 
   const options = fc.record({ width: fc.integer({ min: 40, max: 200 }), ascii: fc.boolean(), color: fc.boolean() })
@@ -61,7 +66,7 @@ describe('renderTrace', () => {
     fc.assert(
       fc.property(arbitraryTrace, options, (trace, chosen) => {
         expect(tooWide(renderProtocolTrace(trace, chosen), chosen.width)).toEqual([])
-        expect(tooWide(renderStepList(trace, chosen), chosen.width)).toEqual([])
+        expect(tooWide(renderProtocolTrace(trace, { ...chosen, summary }), chosen.width)).toEqual([])
       }),
       { numRuns: tries(50, 300) },
     )
@@ -89,10 +94,10 @@ describe('renderTrace', () => {
     }
   })
 
-  it('falls back to the list when the lanes do not fit', () => {
-    const text = renderProtocolTrace(newThenOldRead, plain(60))
-    expect(text).toContain('client1 → proxy1')
-    expect(text).not.toContain('what changes')
+  it('leaves out the lanes when they do not fit', () => {
+    const text = renderProtocolTrace(newThenOldRead, plain(40))
+    expect(text).toContain('   1 proxy1 ← client1')
+    expect(text).not.toContain('│')
   })
 
   it('escapes terminal control sequences from the model', () => {
@@ -114,8 +119,7 @@ describe('renderTrace', () => {
 })
 
 describe('NEEDS', () => {
-  const needs = (trace: Trace): string =>
-    /NEEDS {5}.*(\n {10}.*)*/.exec(renderProtocolTrace(trace, plain(160)))?.[0] ?? ''
+  const needs = (trace: Trace): string => /Needs: .*/.exec(renderProtocolTrace(trace, plain(600)))?.[0] ?? ''
 
   it('claims that every fault is necessary only when the shrinker proved it', () => {
     expect(needs(replayedEffect)).toContain('without any one of these faults and timeouts the property holds')

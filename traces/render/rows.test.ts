@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Story, type TraceHead } from '../../test/traces/story.js'
 import type { Trace } from '../trace.js'
-import { renderProtocolTrace, renderStepList } from './index.js'
+import { renderProtocolTrace } from './index.js'
 import { rowNumber, rowsOf } from './rows.js'
 
 const setting: TraceHead = {
@@ -30,9 +30,8 @@ describe('rows', () => {
       [4, 4],
       [5, 5],
     ])
-    expect(row('1–3', draw(ticking))).toContain('time 0→3 (@1–@3)')
+    expect(row('1–3', draw(ticking))).toContain('time 0→3 (steps 1 to 3)')
     expect(row('5', draw(ticking))).toMatch(/time 3→4$/)
-    expect(renderStepList(ticking, { width: 80, ascii: false, color: false })).toContain('time 0→3 (@1–@3)')
   })
 
   it('carry the marker of any of their steps', () => {
@@ -41,8 +40,8 @@ describe('rows', () => {
   })
 
   it('show the last number if the range does not fit', () => {
-    expect(rowNumber({ first: 9, last: 11, step: ticking.steps[0]! }, 3)).toBe('11')
-    expect(rowNumber({ first: 9, last: 11, step: ticking.steps[0]! }, 4)).toBe('9–11')
+    expect(rowNumber({ first: 9, last: 11 }, 3)).toBe('11')
+    expect(rowNumber({ first: 9, last: 11 }, 4)).toBe('9–11')
   })
 
   it('keep a tick with effects separate', () => {
@@ -53,14 +52,14 @@ describe('rows', () => {
 })
 
 describe('NEEDS', () => {
-  const needs = (trace: Trace): string => draw(trace, 160).split('NEEDS')[1] ?? ''
+  const needs = (trace: Trace): string => draw(trace, 160).split('Needs: ')[1] ?? ''
 
   it('claims that each tick is needed, not only all of them together', () => {
     expect(needs(new Story(setting).tick().tick().trace())).toContain(
-      'each tick of time 0→2 (step 1 to step 2) · without any one of these faults and timeouts the property holds',
+      'each tick of time 0→2 (step 1 to step 2); without any one of these faults and timeouts the property holds',
     )
     expect(needs(new Story(setting).tick().trace())).toContain(
-      'time 0→1 (step 1) · without this fault or timeout the property holds',
+      'time 0→1 (step 1); without this fault or timeout the property holds',
     )
   })
 })
@@ -82,12 +81,11 @@ describe('a node condition', () => {
         .timeout('node1', 'look')
         .trace(),
     )
-    const glyphs = ['1', '3', '6', '8', '10'].map((number) =>
-      row(number, text)
-        .slice(5, 24)
-        .replaceAll(/[^║▒:]/g, ''),
-    )
-    expect(glyphs).toEqual(['║', '▒', '║', ':', '║'])
+    const column = text
+      .split('\n')
+      .find((line) => line.endsWith('node1 node2'))!
+      .indexOf('node2')
+    expect(['1', '3', '4', '6', '8', '10'].map((number) => row(number, text)[column]).join('')).toBe('│▒╳│:│')
   })
 
   it.each([
@@ -118,10 +116,10 @@ describe('forged messages', () => {
     const vote = { type: 'vote', yes: true }
     const lying = new Story(setting).forge('node1', 'node2', vote).duplicate('m1').deliver('m2')
     const text = draw(lying.trace())
-    expect(text).toContain('FAULT node1 lies: m1 vote(yes true) → node2')
-    expect(text).toContain('FAULT m1 vote(yes true) FORGED')
-    expect(row('3', text)).toContain('m2 vote(yes true) FORGED')
-    expect(row('3', text)).toContain('m2 is a copy of m1')
-    expect(text).toContain('IN FLIGHT m1 vote(yes true) FORGED node1 → node2')
+    expect(text).toContain('FAULT node1 lies to node2: vote(yes true)')
+    expect(text).toContain('FAULT vote FORGED from node1 to node2 is DUPLICATED')
+    expect(row('3', text)).toContain('node2 ← node1: vote(yes true) FORGED')
+    expect(row('3', text)).toContain('sent in step 1')
+    expect(text).toContain('Not delivered: vote FORGED to node2 (step 1)')
   })
 })

@@ -13,7 +13,7 @@ const all = impatientParticipant.steps.map((_, i) => i + 1)
 
 test('a shrunk configuration keeps its name and shows its original values', () => {
   const config = { name: 'willing', value: { participants: 2, unwilling: [] }, instead: { participants: 3 } }
-  expect(drawn({ ...impatientParticipant, config })).toContain('reduced to participants 2 (from 3) ·')
+  expect(drawn({ ...impatientParticipant, config })).toContain('reduced to participants 2 (from 3);')
 })
 
 test('a shrunk workload shows the remaining clients and operations, or that they are simpler', () => {
@@ -22,19 +22,19 @@ test('a shrunk workload shows the remaining clients and operations, or that they
     ...newThenOldRead,
     workload: { operations, of: { clients, operations: count } },
   })
-  expect(drawn(workload(2, 5))).toContain('reduced to 3 of 5 operations ·')
-  expect(drawn(workload(4, 5))).toContain('reduced to 2 of 4 clients, 3 of 5 operations ·')
-  expect(drawn(workload(2, 3))).toContain('reduced to simpler operations ·')
+  expect(drawn(workload(2, 5))).toContain('reduced to 3 of 5 operations;')
+  expect(drawn(workload(4, 5))).toContain('reduced to 2 of 4 clients, 3 of 5 operations;')
+  expect(drawn(workload(2, 3))).toContain('reduced to simpler operations;')
   expect(drawn(newThenOldRead)).not.toContain('reduced to ')
 })
 
 test('calls a step necessary only if that was proved', () => {
   const proved = drawn({ ...impatientParticipant, needs: all })
   expect(proved).toContain(
-    '(step 4) · without this fault or timeout the property holds · each of the 5 messages that arrive is needed',
+    '(step 4); without this fault or timeout the property holds; each of the 5 messages that arrive is needed',
   )
   const partly = drawn({ ...impatientParticipant, needs: all.filter((step) => step !== 4) })
-  expect(partly).toContain('(step 4) (not needed by itself) · each of the 5 messages that arrive is needed')
+  expect(partly).toContain('(step 4) (not needed by itself); each of the 5 messages that arrive is needed')
   expect(partly).not.toContain('without this fault or timeout the property holds')
   const unchecked = drawn({ ...impatientParticipant, minimality: 'unshrunk' })
   expect(unchecked).toContain('not shrunk: some of this may not be needed')

@@ -15,6 +15,10 @@ import { detailPhrases, isIdle, timerPhrases } from './words/step.js'
 import type { WidthLimit } from './words/width-limit.js'
 import { type Phrase, phrase } from './wrap.js'
 
+export const EFFECT_INDENT = 2
+/** Deeper than the effects, so that the rest of a payload is not mistaken for one. */
+export const CONTINUATION_INDENT = 4
+
 export interface StepParagraph {
   readonly phrases: readonly Phrase[]
   /** The end of an operation, if the paragraph states it. */
@@ -45,18 +49,18 @@ export class StepDescriber {
     const isDeciding = isMarked(scene, row) || row.last === scene.trace.steps.length
     const limit = isDeciding || !this.isSummary ? this.limit.whole : this.limit.wide
     if (isDeciding) records?.forget()
-    const shortened = (phrases: Phrase[]): Phrase[] => {
+    const shortened = (phrases: Phrase[], indent = 0): Phrase[] => {
       const short = phrases.map(({ text, tone }) => phrase(records?.shorten(text) ?? text, tone))
-      return fitsOneLine(phrases, width) ? phrases : short
+      return fitsOneLine(phrases, width - indent) ? phrases : short
     }
     const event = shortened(firstLinePhrases(scene, row, limit, this.overtakes.get(row.last)))
-    const effects = shortened(this.effectsOf(step))
+    const effects = shortened(this.effectsOf(step), EFFECT_INDENT)
     const responses = step.client.filter(({ type }) => type !== 'invoke')
     const immediate = immediateResponseOf(step)
     if (immediate !== undefined)
       event[0] = phrase(`${event[0]!.text} → ${outcomeWords(scene, immediate, limit)}`, event[0]!.tone)
     if (isIdle(step, effects.length + responses.length)) effects.push(phrase('changes nothing', 'dim'))
-    const { location, condition } = codePhrases(scene, row, width, this.isSummary)
+    const { location, condition } = codePhrases(scene, row, width - CONTINUATION_INDENT, this.isSummary)
     // The second line is for changes. What else there is to say about a step joins the first, if it fits.
     const all = [...event, ...effects, ...location]
     const isOneLine = step.changes.length === 0 && fitsOneLine(all, width)

@@ -3,6 +3,7 @@ import stringWidth from 'string-width'
 import { expect, test } from 'vitest'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
 import { failoverLosesWrite, fixtures } from '../../test/traces/fixtures.js'
+import { explanationFields } from '../explanation/index.js'
 import { captionOf, indexOf } from '../picture/index.js'
 import { reportOf } from '../report/index.js'
 import type { Trace } from '../trace.js'
@@ -24,13 +25,13 @@ const crowded: Trace = {
 }
 const crowdedNode = crowded.steps[6]!.changes[0]!.node
 
-test.each([60, 80, 100, 160])('a summary in %i columns keeps every field that the property reads', (width) => {
-  const fields = Array.from({ length: 15 }, (_, n) => `f${n + 15}`)
-  expect(summary(crowded, width)).not.toContain('f29 0→1')
-  const text = summary({ ...crowded, reads: fields.map((field) => `${crowdedNode}.${field}`) }, width)
-  for (const field of fields) expect(text).toContain(`${field} 0→1`)
-  expect(text).toMatch(/ 0→1\s[^\w]*…/)
-})
+test.each([60, 80, 100, 160])(
+  'a summary in %i columns has every change, first those that the property reads',
+  (width) => {
+    const text = summary({ ...crowded, reads: [`${crowdedNode}.f29`] }, width)
+    expect(text.match(/f\d+(?= 0→1)/g)).toEqual(['f29', ...Array.from({ length: 29 }, (_, n) => `f${n}`)])
+  },
+)
 
 test('a summary keeps an overwritten log entry, although the property does not read the log', () => {
   const overwrite = { node: crowdedNode, path: ['journal', '0', 'term'], before: 1, after: 2 }
@@ -53,7 +54,9 @@ test('an observer that the property reads does not push the node changes out of 
   const trace = { ...crowded, steps, reads: ['ledger.total'] }
   const report = reportOf(trace)
   expect(captionOf(report, indexOf(report), 7, undefined).summary[0]!.text).toMatch(/^f0 0→1/)
-  expect(summary(trace, 160)).toContain('total 0→1')
+  const generated = explanationFields([{ kind: 'values', parts: ['ledger.total = 1.'] }])
+  expect(summary({ ...trace, ...generated }, 160)).toContain('total 0→1')
+  expect(full(trace, 160)).toContain('total 0→1')
 })
 
 test('a summary is shorter, keeps every fault, and says how to get the rest', () => {
@@ -61,8 +64,11 @@ test('a summary is shorter, keeps every fault, and says how to get the rest', ()
     const [short, long] = [summary(trace, 100), full(trace, 100)]
     expect(occurrences(short, '\n')).toBeLessThan(occurrences(long, '\n'))
     expect(occurrences(short, 'FAULT')).toBe(occurrences(long, 'FAULT'))
-    expect(short).toMatch(/^SHORTENED see --verbose\n$/m)
   }
+  const changes = [{ node: crowdedNode, path: ['blob'], after: 'x'.repeat(300) }]
+  expect(summary({ ...crowded, steps: crowded.steps.with(6, { ...crowded.steps[6]!, changes }) }, 160)).toMatch(
+    /; see --verbose\n$/,
+  )
 })
 
 test('a summary fits the width, and calls a step idle only if it is', () => {

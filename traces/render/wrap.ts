@@ -1,5 +1,5 @@
 /** Word wrapping for coloured phrases. */
-import { isStepCitation, partsToText, type SentencePart } from '../explanation/index.js'
+import { isStepCitation, partsToProse, type SentencePart } from '../explanation/index.js'
 import type { Pen, Tone } from './pen.js'
 import { graphemes, widthOf } from './text.js'
 
@@ -13,7 +13,7 @@ export interface Phrase {
 export const phrase = (text: string, tone: Tone = 'plain'): Phrase => ({ text, tone })
 
 export const citingPhrase = (parts: readonly SentencePart[], tone: Tone): Phrase => ({
-  text: partsToText(parts),
+  text: partsToProse(parts),
   tone,
   ...(parts.some(isStepCitation) ? { parts } : {}),
 })

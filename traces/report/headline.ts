@@ -16,7 +16,10 @@ export function reportHeadline(report: Report): string | undefined {
 /** Returns the explanation, preceded by the suite's description if that is too long for a headline, and followed by the remarks. */
 export function reportReasons(report: Report): readonly (readonly SentencePart[])[] {
   const note = noteOf(report) ?? ''
-  const sentences = [...sentencesOf(report).map(({ parts }) => parts), ...remarkSentences(report.notes)]
+  const sentences = [
+    ...sentencesOf(report).flatMap(({ kind, parts }) => (kind === 'changes' ? [] : [parts])),
+    ...remarkSentences(report.notes),
+  ]
   return note.length > LENGTH_MAX ? [[capitaliseSentence(note)], ...sentences] : sentences
 }
 

@@ -30,7 +30,7 @@ export function PageHeader({ view }: { view: TraceView }) {
   const property = titleName(propertyTitle(report.property))
   // Quote a multi-word name, or it would read as part of the sentence.
   const name = property.includes(' ') ? <>‘{isolatedText(property)}’</> : isolatedText(property)
-  const failure = report.verdict === 'unknown' ? 'makes no progress' : 'does not hold'
+  const failure = report.verdict === 'unknown' ? 'makes no progress' : 'is violated'
   const verdict = isViolated ? failure : describeUnviolated(report)
   const isOpen = isLivenessReport(report) || (report.property.kind === 'sometimes' && !report.isWitness)
   const length = report.steps.length

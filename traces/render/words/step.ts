@@ -1,5 +1,5 @@
 /** Describes the effects of a step. */
-import type { SentencePart } from '../../explanation/index.js'
+import { citeStep, type SentencePart } from '../../explanation/index.js'
 import type { SentMessage, StateChange, TraceStep } from '../../trace.js'
 import { actorOf, type Flight, type Scene, timerKey } from '../scene.js'
 import { escapeInvisible } from '../text.js'
@@ -153,14 +153,11 @@ function messageNotes(scene: Scene, { event, message }: TraceStep): SentencePart
   if (event.type !== 'deliver' || message === undefined) return []
   const flight = scene.flights.get(message)
   if (flight === undefined) return []
-  const { sentAt, late } = flight
-  const { copyOf, forged, id, from } = flight.message
-  const when = sentAt === 0 ? 'initially' : { step: sentAt }
-  return [
-    ...(copyOf === undefined ? [] : [[`${id} is a copy of ${copyOf}`]]),
-    ...(forged ? [[`${id} was forged by ${from} `, when]] : []),
-    ...(late && !forged ? [[`late: ${id} was sent `, when]] : []),
-  ]
+  const { sentAt, firstArrival } = flight.original ?? flight
+  const when = citeStep(sentAt)
+  if (firstArrival !== undefined && firstArrival !== flight.end?.step) return [['AGAIN, as ', { step: firstArrival }]]
+  if (flight.message.forged) return [[`forged by ${flight.message.from} `, when]]
+  return flight.late ? [['sent ', when]] : []
 }
 
 /** Whether a handler ran without effect. Restarts are exempt, since that is normal for them. */

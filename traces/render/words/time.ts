@@ -6,7 +6,7 @@ import type { TraceStep } from '../../trace.js'
 import type { StepRow } from '../rows.js'
 import { actorOf } from '../scene.js'
 
-/** Formats `time 3→4`. Several ticks also name their steps: `time 2→5 (step 4 to step 6)`. */
+/** Formats `time 3→4`. Several ticks also name their steps: `time 2→5 (steps 4 to 6)`. */
 export function tickParts({ first, last, step: { time } }: StepRow): SentencePart[] {
   const ticks = last - first + 1
   const steps = ticks === 1 ? [] : [' (', { step: first }, ' to ', { step: last }, ')']

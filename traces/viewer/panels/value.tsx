@@ -48,13 +48,15 @@ export function ChangeList({ found }: { found: readonly Difference[] }) {
 }
 
 /**
- * Formats a difference's path and sign, as in `log[1] + `. A set member's name is omitted, since it equals the value.
+ * Formats a difference's path and sign, as in `log[1] = `. A set member's name is omitted, since it equals the value.
  */
 function pathOf(difference: Difference): string {
   const { path, type } = difference
   const member = type === 'added' ? difference.after : difference.before
   const isMember = type !== 'changed' && member.kind === 'leaf' && String(member.value) === path.at(-1)
   const shown = treePathWords(isMember ? path.slice(0, -1) : path)
-  const sign = type === 'added' ? '+ ' : type === 'removed' ? '− ' : ''
+  // After a key, a sign would read as arithmetic.
+  const signs = isMember || shown === '' ? { added: '+ ', removed: '− ' } : { added: '= ', removed: 'was ' }
+  const sign = type === 'changed' ? '' : signs[type]
   return `${shown}${shown === '' ? '' : ' '}${sign}`
 }

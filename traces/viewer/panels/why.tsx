@@ -15,13 +15,14 @@ function Why({ view }: { view: TraceView }) {
   const { evidence, ending, steps, lasso } = view.report
   const [change] = notesLabelled(view.report, 'CHANGE')
   const [settings] = notesLabelled(view.report, 'SETTINGS')
+  const reasons = reportReasons(view.report)
   const last = view.violatedAt ?? steps.length
   return (
     <section class="answer" aria-labelledby="why-title">
       <div class="why">
         <h2 id="why-title">Why</h2>
         <div class="prose">
-          {reportReasons(view.report).map((parts, i) => {
+          {reasons.map((parts, i) => {
             const text = partsToText(parts)
             return (
               <p key={i} class={/^\s*\d+\. /.test(text) ? 'numbered' : /^\s/.test(text) ? 'indented' : ''}>
@@ -29,7 +30,7 @@ function Why({ view }: { view: TraceView }) {
               </p>
             )
           })}
-          {(lasso !== undefined || !citedSteps(sentencesOf(view.report)).includes(last)) && (
+          {(lasso !== undefined || !citedSteps(reasons.map((parts) => ({ parts }))).includes(last)) && (
             <p class="ending bad">
               ✗ {isolatedText(ending)} (<StepLink view={view} step={last} lead="step " />)
             </p>

@@ -39,7 +39,7 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
           'Trace of states'
         ) : (
           <>
-            {isolatedText(property.name)} <small>({isolatedText(property.kind)}) does not hold</small>
+            {isolatedText(property.name)} <small>({isolatedText(property.kind)}) is violated</small>
           </>
         )
       }
