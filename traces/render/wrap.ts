@@ -1,5 +1,5 @@
 /** Word wrapping for coloured phrases. */
-import { isStepCitation, partsToText, type SentencePart } from '../explanation/index.js'
+import { isStepCitation, partsToProse, type SentencePart } from '../explanation/index.js'
 import type { Pen, Tone } from './pen.js'
 import { graphemes, widthOf } from './text.js'
 
@@ -13,10 +13,13 @@ export interface Phrase {
 export const phrase = (text: string, tone: Tone = 'plain'): Phrase => ({ text, tone })
 
 export const citingPhrase = (parts: readonly SentencePart[], tone: Tone): Phrase => ({
-  text: partsToText(parts),
+  text: partsToProse(parts),
   tone,
   ...(parts.some(isStepCitation) ? { parts } : {}),
 })
+
+export const withSemicolons = (phrases: readonly Phrase[]): Phrase[] =>
+  phrases.map(({ text, tone }, i) => phrase(i < phrases.length - 1 ? `${text};` : text, tone))
 
 export interface TextLine {
   readonly printed: string
@@ -80,7 +83,7 @@ function splitAtBreaks(text: string): string[] {
   let before = ''
   for (const word of text.split(' ')) {
     const isJoined =
-      SIGNS.has(before) || SIGNS.has(word) || /.(→|->)./.test(word) || /^(…|\.\.\.|\+\d+|--[a-z]+)$/.test(before)
+      SIGNS.has(before) || SIGNS.has(word) || /.(→|->)./.test(word) || /^(…|\.\.\.|\+\d+|--[a-z]+|step)$/.test(before)
     const isTrailingEllipsis = /^(…|\.\.\.);?$/.test(word) && !/[,;]$/.test(before)
     const last = found.at(-1)
     if (
