@@ -27,7 +27,7 @@ import {
 import { findTitle } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
 import { summariseExpectations } from '../text/expectations.js'
-import { uncheckedLead, uncheckedSettings } from '../text/scope-text.js'
+import { assumesText, provedScopeTexts, uncheckedLead, uncheckedSettings } from '../text/scope-text.js'
 import { asset, isolatedHtml, page } from './html.js'
 import { linkTo, propertiesHtml, propertyGroupHtml, type RunLinks, row, verdictLine } from './index-properties.js'
 
@@ -174,6 +174,7 @@ function section(
     own.filter(({ target }) => target.caughtBy !== null),
     own.filter(({ target }) => target.caughtBy === null),
   ]
+  const assumes = assumesText(configs)
   const reliance = proofRelianceText(configs)
   return [
     `<section id="${id}" aria-labelledby="${id}-">`,
@@ -182,6 +183,9 @@ function section(
     source === undefined ? '' : `<p class="soft">${isolatedHtml(source)}</p>`,
     propertiesHtml(configs, runs),
     reliance === undefined ? '' : `<p class="soft">Proved ${isolatedHtml(reliance)}.</p>`,
+    ...[assumes && `Assumes ${assumes}.`, ...provedScopeTexts(configs)].map(
+      (text) => text && `<p class="soft">${isolatedHtml(text)}</p>`,
+    ),
     ...uncheckedHtml(configs, context),
     propertyGroupHtml(
       'Planted bugs',

@@ -71,23 +71,25 @@ let lastCall: Promise<unknown> | undefined
  */
 export function quickly(
   args: string | readonly string[],
-  { cwd = folder() }: Pick<RunOptions, 'cwd'> = {},
+  { cwd = folder(), columns }: Pick<RunOptions, 'cwd'> & { readonly columns?: number } = {},
 ): Promise<Ended> {
   // esbuild keeps the working directory in which it was loaded, so load it in one that is never removed.
   lastCall ??= import('esbuild')
   // Calls are serialised because they change the working directory.
-  const call = lastCall.then(() => callMain(words(args), cwd)).then(rejectInternalError)
+  const call = lastCall.then(() => callMain(words(args), cwd, columns)).then(rejectInternalError)
   lastCall = call.catch(() => {})
   return call
 }
 
-async function callMain(argv: readonly string[], cwd: string): Promise<Ended> {
+/** With `columns`, standard output is a terminal. */
+async function callMain(argv: readonly string[], cwd: string, columns?: number): Promise<Ended> {
   // Loaded by Node rather than Vitest, so that it shares its modules with the model files that it imports.
   const { main } = createRequire(import.meta.url)(
     join(dirname(MAIN), 'program.js'),
   ) as typeof import('../../cli/program.js')
   const output = { stdout: '', stderr: '' }
   const capture = (stream: keyof typeof output) => ({
+    ...(stream === 'stdout' && columns !== undefined && { isTTY: true, columns }),
     write: (text: string) => {
       output[stream] += text
     },
