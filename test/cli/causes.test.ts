@@ -175,7 +175,7 @@ export const checks = machineSuite(vault, [
 
   test('names the line of each action, and explain finds the guard', async () => {
     const { stdout, ranked, explain } = await check({ 'model.ts': VAULT })
-    expect(stdout).toMatch(/^✗ +1 +Withdraw\(3\) .* · model\.ts:15$/m)
+    expect(stdout).toMatch(/^✗ +1 +Withdraw\(3\) .*; model\.ts:15$/m)
     const guard = (await ranked()).suspects.slice(0, 3).find(({ line }) => line === 11)
     expect(guard).toMatchObject({ step: 1, condition: { values: '3 < 3' }, change: { runs: 120 } })
     expect((await explain()).stdout).toContain('model.ts:11, at step 1')

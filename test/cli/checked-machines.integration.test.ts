@@ -136,7 +136,7 @@ test('shrink minimises a depth-first counterexample', async () => {
   expect(shrunk).toMatchObject({ before: 8, after: 6, minimality: 'shortest' })
   expect(read(join(cwd, trace)).steps).toHaveLength(7)
   for (const command of ['replay', 'show'])
-    expect((await quickly([command, trace], { cwd })).stdout).toContain('✗   6  BigToSmall     big 5→4, small 2→3')
+    expect((await quickly([command, trace], { cwd })).stdout).toContain('✗  6 BigToSmall     big 5→4; small 2→3')
 })
 
 test('each counterexample has its page', async () => {

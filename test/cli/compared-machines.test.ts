@@ -51,7 +51,7 @@ test('the first divergence of two machines is reported, saved, and reproduced fr
   ])
   expect(again).toMatchObject({ code: 1, stdout: expect.stringContaining('counter and hasty differ in step 3 of 3') })
   expect(same).toMatchObject({ code: 0, stdout: expect.stringContaining('do the same in all 3 steps') })
-  expect(shown.stdout).toMatch(/ 3 {2}Add +n 2→3\n/)
+  expect(shown.stdout).toMatch(/ 3 Add +n 2→3\n/)
   await expectRefused(
     ['replay', trace!],
     /expected --against with .*, which shows where two machines differ, got none/,

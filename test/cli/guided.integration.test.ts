@@ -4,7 +4,6 @@ import { expect, test } from 'vitest'
 import { guidedPlan, nthSearchPlan } from '../../runner/check/guided/plan.js'
 import { checkPlan } from '../../runner/check/plan.js'
 import type { CheckOutput } from '../../runner/check/result.js'
-import { flowed } from '../traces/flowed.js'
 import { faultline, folder, model, quickly } from './run.js'
 
 const LOCK = ['check', model('lock.ts'), '--states', '0', '--no-database']
@@ -109,15 +108,15 @@ test('only a shipped protocol without further choices gets a reduced budget', as
 test.each([
   [
     "raft/forgotten-vote --config crashes --property 'election safety' --seed 1 --runs 1 --guided 1908",
-    /guided search; 8 steps \(shrunk from 28\).*Guided search: 1,922 steps in 58 rollouts, 732 coverage/s,
+    /8 steps \(shrunk from 28\).*found by guided search.*Guided search: 1,922 steps in 58 rollouts, 732 coverage/s,
   ],
   [
     "raft/votes-for-old-logs --config three-nodes --property 'leader completeness' --seed 1 --path 5",
-    /VIOLATED: leader completeness .*run 5; 8 steps \(shrunk from 64\)/s,
+    /VIOLATED: leader completeness .*8 steps \(shrunk from 64\).*\(run 5\)/s,
   ],
 ])('an earlier release printed: check %s', async (command, report) => {
-  const words = ['check', ...(parse(command) as string[]), '--states', '0', '--verbose']
-  expect(flowed((await quickly(words, { cwd: folder() })).stdout)).toMatch(report)
+  const words = ['check', ...(parse(command) as string[]), '--states', '0']
+  expect((await quickly(words, { cwd: folder() })).stdout).toMatch(report)
 })
 
 test('without a liveness search, a fair cycle is found at the end of a run, and replays', async () => {

@@ -37,7 +37,6 @@ test(
     expect(JSON.parse(json.stdout)).toMatchObject({ verdict: 'invalid', failsAt: 2, lasso: { stem: 2, cycle: 4 } })
     expect(shown.stdout).toMatch(/↺ .*steps 3 to 6 repeat forever/)
     expect(shown.stdout).toContain('↺    and again from step 3')
-    expect(shown.stdout).toContain('✗ and again from step 3')
     await expectRefused(['shrink', file], /expected a finite trace, got a lasso in /, { cwd })
     await expectRefused(['replay', file, '--against', 'raft'], /expected a finite trace with --against/, { cwd })
     const moved = formatTrace({ ...trace, lasso: { ...trace.lasso!, start: 3 } })

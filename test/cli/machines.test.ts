@@ -40,7 +40,7 @@ test('a puzzle is solved by its shortest counterexample, drawn action by action'
   expect(solution).toMatchObject({ expected: 'refuted', counterexample: { length: 6 } })
   expect(solution.counterexample!.steps.map(({ action }) => action)).toHaveLength(7)
   const { stdout } = await quickly(['exhaust', 'specs/die-hard', '--property', solution.name])
-  expect(stdout).toContain('✗   6  BigToSmall     big 5→4, small 2→3')
+  expect(stdout).toContain('✗  6 BigToSmall     big 5→4; small 2→3')
   expect(stdout).not.toContain('no jug exceeds its capacity')
 })
 
@@ -130,7 +130,7 @@ test('a counterexample can be shown without its machine and replayed on it, but 
     quickly(['replay', trace, '--model-file', fileWith(COUNTER.replace('n < 3', 'n < 4'), 'counter.ts')]),
   ])
   expect(shown!.code).toBe(0)
-  expect(shown!.stdout).toMatch(/^X VIOLATED: it stays below three \(always\) \| .*\n(.*\n)+X {3}3 {2}Add {4}n 2->3\n/)
+  expect(shown!.stdout).toMatch(/^X VIOLATED: it stays below three \(always\) \| .*\n(.*\n)+X {2}3 Add {4}n 2->3\n/)
   expect(replayed).toMatchObject({ code: 1, stderr: '' })
   expect(replayed!.stdout).toContain("reproduced: 'it stays below three' is violated after step 3 of 3")
   expect(shrunk!.stdout).toContain("'it stays below three' is violated in 3 of 3 steps")

@@ -191,7 +191,10 @@ describe('the page of a history', () => {
     const trace = join('traces', 'snapshot-isolation.write-skew.serializable.json')
     expect((await quickly(['show', trace, '--html', 'page.html'], { cwd })).code).toBe(0)
     const { page, complaints } = await opened(join(cwd, 'page.html'), { hash: '#tab=history' })
-    expect(await textOf(page, 'h1')).toContain('Each of two transactions reads what the other writes')
+    expect(await textOf(page, 'h1')).toContain('Write skew: no order of T1 and T2')
+    expect(await textOf(page, '.why')).toContain(
+      'Expected of this configuration: each of two transactions reads what the other writes',
+    )
     expect(await textOf(page, '.change')).toContain('Set isolation=serializable (now snapshot)')
     expect(await page.locator('.ring-node text').allTextContents()).toEqual(['T1', 'T2'])
     expect(await page.locator('.ring-edge text').allTextContents()).toEqual(['rw', 'rw'])

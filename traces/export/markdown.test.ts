@@ -57,7 +57,7 @@ describe('a report in Markdown', () => {
       'Replay',
     ])
     expect(text).toContain('participant1 committed in step 7')
-    expect(text).toContain('\nstep 4: wait for the decision\n')
+    expect(text).toContain('\nStep 4: wait for the decision\n')
     const { header, rows } = tableIn(text)
     expect(header.map((cell) => cell.text)).toEqual(['step', 'who', 'what', 'effect'])
     expect(rows.map(([number]) => number!.text)).toEqual(impatientParticipant.steps.map((_, i) => `${i + 1}`))
