@@ -77,5 +77,5 @@ test('a refused call is shown as never sent', () => {
   const text = drawTrace(trace, { width: 200 })
   expect(text).toContain('is about to call db.put()')
   expect(text).toContain('calls db.put(), which is refused and never sent')
-  expect(drawTrace(trace, { width: 200, verbose: true })).toMatch(/put not sent: .*refused.*, reported as m1/)
+  expect(drawTrace(trace, { width: 200, verbose: true })).toMatch(/app continues; put not sent: .*refused/)
 })

@@ -37,7 +37,7 @@ const timeToCounterexample: Measure = (main, args, cwd) =>
     let seconds: number | undefined
     child.stdout.setEncoding('utf8').on('data', (text: string) => {
       output += text
-      if (seconds !== undefined || !/^(FOUND|  Found:) /m.test(output)) return
+      if (seconds !== undefined || !/^(FOUND| {2}Found:) /m.test(output)) return
       seconds = (performance.now() - begin) / 1000
       child.kill('SIGKILL')
     })

@@ -34,7 +34,7 @@ import {
   type MachineTraceFile,
   type MachineTraceStep,
 } from './machine-trace.js'
-import { stateChanges } from './render.js'
+import { stateChanges } from './state-changes.js'
 
 export const actionLabelOf = (event: ScheduledEvent): string =>
   event.type === 'deliver' ? (event.message as unknown as ActionMessage).label : event.type

@@ -19,12 +19,6 @@ export {
   type MachineTraceFile,
   parseMachineTrace,
 } from './machine-trace.js'
-export {
-  describeMachineLasso,
-  originPhrases,
-  renderMachineTrace,
-  stateChanges,
-  stepRows,
-  variableChanges,
-} from './render.js'
+export { describeMachineLasso, originPhrases, renderMachineTrace } from './render.js'
 export { replayMachine } from './replay.js'
+export { stateChanges, stepRows, variableChanges } from './state-changes.js'

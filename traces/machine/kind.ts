@@ -8,8 +8,8 @@ import type { TraceKind } from '../trace-kind.js'
 import { actionWords } from './action-words.js'
 import { actionLabelOf, machineStatesOf, machineTraceOf, runOfMachineTrace } from './convert.js'
 import { formatMachineTrace } from './machine-trace.js'
-import { stateChanges } from './render.js'
 import { replayAsRun } from './replay.js'
+import { stateChanges } from './state-changes.js'
 
 export const MACHINE_TRACE_KIND: TraceKind = {
   // A getter has no effect at load time, so a page can drop this object.

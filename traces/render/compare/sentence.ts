@@ -164,7 +164,9 @@ function leaveVerb(change: StateChange | undefined, namesNode: boolean): string 
   if (change === undefined) return 'changes nothing else'
   const name = fieldWords(change, namesNode)
   if (isMember(change, false))
-    return change.before === undefined ? `does not add to ${name}` : `does not remove from ${name}`
+    return change.before === undefined
+      ? `does not add ${valueWords(change.after, WIDE)} to ${name}`
+      : `keeps ${valueWords(change.before, WIDE)} in ${name}`
   if (change.before === undefined) return `does not set ${name}`
   return `leaves ${name} at ${valueWords(change.before, ROOM)}`
 }

@@ -275,6 +275,8 @@ function FoldedSteps({ view, row: { from, to }, geometry }: { view: TraceView; r
 
 /** Font sizes in pixels: the event, and a highlighted event. */
 const [SIZE, BOLD_SIZE] = [13, 14]
+/** The padding, border and margin of a remark, in pixels. */
+const CHIP_PADDING = 20
 
 /** The event, with its summary below. Without a summary, the event may use both lines. */
 function StepText({ view, number, geometry, isStrong }: RowProps) {
@@ -283,7 +285,10 @@ function StepText({ view, number, geometry, isStrong }: RowProps) {
   const summary = fitSummaryItems(words, SUMMARY.size, width * geometry.summaryLines)
   const isAlone = summary.length === 0
   const remarks = remarksOn(view).filter(({ step }) => step === number)
-  const limit = remarks.reduce((left, { text }) => left - proseWidth(text, BOLD_SIZE), isAlone ? 1.8 * width : width)
+  const limit = remarks.reduce(
+    (left, { text }) => left - proseWidth(text, BOLD_SIZE) - CHIP_PADDING,
+    isAlone ? 1.8 * width : width,
+  )
   return (
     <>
       <span class={`event ${isAlone ? 'alone' : ''}`}>
