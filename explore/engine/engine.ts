@@ -343,6 +343,13 @@ export class Engine {
     return this.#words.subarray(at, at + count)
   }
 
+  /** Returns the keys of a state's successors that are not in memory, or `undefined` if one has no key. Adds no state. */
+  absentSuccessors(state: number): Iterable<bigint> | undefined {
+    const count = this.wasm.absentSuccessors(state) >>> 0
+    if (count === NO_NUMBER) return undefined
+    return count === 0 ? [] : new BigUint64Array(this.#keys(count, this.wasm.successorsAddress()).slice().buffer)
+  }
+
   /** Reads the word at a byte address. */
   at(address: number): number {
     return this.#words[address / 4]!

@@ -7,6 +7,7 @@ import { type Disk, NO_NUMBER, type SearchWorkers } from '../engine/engine.js'
 import type { EngineImage } from '../engine/image.js'
 import { ModelMismatch } from '../engine/query-log.js'
 import type { RowModel } from '../engine/rows.js'
+import type { Expansions } from './audit.js'
 import type { GrowthLog } from './growth.js'
 import type { ReductionDeclaration } from './reduction/index.js'
 import { FoundStates, type States } from './states.js'
@@ -84,6 +85,8 @@ interface SearchProgress {
   readonly levels: readonly number[]
   readonly judged: number
   readonly expanded: number
+  /** The engine's own count of `expanded`. Absent from the checkpoints of releases without an audit. */
+  readonly expansions?: number
   readonly initial: number
   /** The stored name of `decidedAt` is `enough`. */
   readonly level: Omit<Level, 'decidedAt'> & { readonly enough: number }
@@ -112,6 +115,8 @@ export class BreadthFirst implements SearchState {
   #heldAfterDeduplication = 0
   /** The states before this one were judged by other properties; 0 once they have been judged again. */
   #rejudgeEnd = 0
+  /** Expansions before the checkpoint that the restored engine has not counted. */
+  #uncountedExpansions = 0
 
   constructor(
     readonly model: RowModel,
@@ -126,6 +131,12 @@ export class BreadthFirst implements SearchState {
 
   get generated(): number {
     return this.#initial + this.model.engine.wasm.steps()
+  }
+
+  get expansions(): Expansions {
+    const due = this.cut === undefined ? this.set.size : this.expanded
+    const counted = this.#uncountedExpansions + (this.model.engine.wasm.expansions() >>> 0)
+    return { due, counted, end: due, isDue: () => true }
   }
 
   /** Length of the longest shortest path, in steps. */
@@ -266,15 +277,16 @@ export class BreadthFirst implements SearchState {
     const { levels, judged, expanded, cut } = this
     const { decidedAt, ...rest } = this.#level!
     const level = { ...rest, enough: decidedAt }
+    const counts = { judged, expanded, expansions: this.expansions.counted, initial: this.#initial }
     return {
-      progress: { levels: [...levels], judged, expanded, initial: this.#initial, level, ...(cut ? { cut } : {}) },
+      progress: { levels: [...levels], ...counts, level, ...(cut ? { cut } : {}) },
       image: this.model.engine.image,
     }
   }
 
   /** Restores a checkpoint, from which `run` continues. See `Engine.restore`. */
   resume({ progress, image }: Omit<Checkpoint, 'growth'>, rejudges: boolean): void {
-    const { levels, judged, expanded, initial, level, cut } = progress
+    const { levels, judged, expanded, expansions = expanded, initial, level, cut } = progress
     this.model.initial(() => this.model.engine.wasm.addInitial())
     const initialStates = this.#statesBefore(this.set.size)
     this.model.engine.restore(image, rejudges)
@@ -288,6 +300,7 @@ export class BreadthFirst implements SearchState {
     this.judged = rejudges ? 0 : judged
     this.#rejudgeEnd = rejudges ? judged : 0
     this.expanded = expanded
+    this.#uncountedExpansions = expansions - (this.model.engine.wasm.expansions() >>> 0)
     this.#initial = initial
     const { enough: decidedAt, ...rest } = level
     this.#level = { ...rest, decidedAt }

@@ -9,6 +9,7 @@
 import { Int32Vector } from '../../kernel/base/integers/index.js'
 import { isLiveness } from '../../properties/index.js'
 import type { RowModel } from '../engine/rows.js'
+import type { Expansions } from './audit.js'
 import type { RangeJudge, SearchCutoff, SearchLimits, SearchState } from './breadth-first.js'
 import { FoundStates, type States } from './states.js'
 
@@ -58,6 +59,7 @@ export class DepthFirst implements SearchState {
   /** Path length at each state's last visit, or `UNSEEN`. Kept only under a depth limit. */
   readonly #visitedDepths: Int32Vector | undefined
   #initial = 0
+  #repeatedExpansions = 0
 
   constructor(
     readonly model: RowModel,
@@ -77,6 +79,18 @@ export class DepthFirst implements SearchState {
 
   get expanded(): number {
     return this.judged
+  }
+
+  /** `undefined` at the state limit, where the result claims nothing about successors. */
+  get expansions(): Expansions | undefined {
+    if (this.cut?.by === 'states') return undefined
+    const depthMax = this.limits.depth ?? Infinity
+    return {
+      due: this.set.size - (this.levels[depthMax] ?? 0),
+      counted: (this.model.engine.wasm.expansions() - this.#repeatedExpansions) >>> 0,
+      end: this.set.size,
+      isDue: (state) => this.#depths === undefined || this.#depths.at(state) < depthMax,
+    }
   }
 
   /** Length of the longest path, in steps. */
@@ -113,7 +127,11 @@ export class DepthFirst implements SearchState {
       if (before === UNSEEN && judge(index, index + 1) === index) break
       if (path >= depthMax) continue
       if (set.size >= (limits.states ?? Infinity)) this.cut = { by: 'states' }
-      else if (this.#expand(index, path) === 0 && (before === UNSEEN || before >= depthMax)) this.deadEnds++
+      else {
+        const outDegree = this.#expand(index, path)
+        if (before !== UNSEEN && before < depthMax) this.#repeatedExpansions++
+        else if (outDegree === 0) this.deadEnds++
+      }
     }
     if (this.cut === undefined && this.depth >= depthMax) this.cut = { by: 'depth' }
     return this

@@ -11,6 +11,7 @@ import { ModelMismatch, QueryLog } from '../engine/query-log.js'
 import type { ModelInstance } from '../model/model.js'
 import type { ProgressFinding } from '../progress/index.js'
 import { type SearchError, toSearchError } from '../search-error.js'
+import { auditSearch } from './audit.js'
 import {
   BreadthFirst,
   type Checkpoints,
@@ -185,6 +186,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
         },
       )
       this.model.monitor.endSteps()
+      auditSearch(search, this.#isDecided)
       // Progress reports must not say `complete` before this has passed.
       if (search.cut?.by !== 'stop' && this.model.declarations().length > 0)
         this.model.verifyDeclarations(this.#searchedStates(shouldStop), search.set)

@@ -100,6 +100,8 @@ export const STEP_WATCH_LIST: usize = OPEN_STEP_WATCHES + 4
 /** The key bits that step watches have read, and the number of builds of the action index (see `step-cache.ts`). */
 export const STEP_BITS: usize = STEP_WATCH_LIST + 8
 export const INDEX_BUILDS: usize = STEP_BITS + 8
+/** Set once a rehash has met the same key twice (see `audit.ts`). */
+export const HAS_DUPLICATE: usize = INDEX_BUILDS + 4
 
 /** Thread-local storage. `PARENT` to `MAPPED` are offsets into it. */
 export const THREAD_STORAGE: usize = 0x20000
@@ -120,7 +122,7 @@ export const HEAD: usize = 12
 export const PENDING: usize = HEADS + HEAD * NODES_MAX
 /** Sink for prefetching loads, so that the optimiser keeps them. */
 export const PREFETCH_SINK: usize = PENDING + 24 * PENDING_MAX
-/** Statistics: transitions, dead ends, largest out-degree, most messages in flight. */
+/** Statistics: transitions, dead ends, largest out-degree, most messages in flight, expansions. */
 export const COUNTS: usize = PREFETCH_SINK + 8
 /** State count per value of the environment word. */
 export const ENVIRONMENTS: usize = COUNTS + 24

@@ -2,7 +2,7 @@
 
 import { groupCount, refreshActionIndex } from './action-index'
 import { expandCluster } from './cluster'
-import { clearMiss, hasMissed, isFrozen, NO_NUMBER, queryCanonical, recordMiss } from './host'
+import { clearMiss, freeze, hasMissed, isFrozen, NO_NUMBER, queryCanonical, recordMiss } from './host'
 import { expandIndexed, expandMachine, expandNarrow } from './machine'
 import { reserve } from './memory'
 import { ACTIONS, COUNTS, OPEN_STEP_WATCHES, PARENT, PENDING_MAX, RENAMINGS, SIZE, SUCCESSORS } from './memory-map'
@@ -13,6 +13,7 @@ import {
   clearPending,
   enqueue,
   enqueueAll,
+  find,
   flush,
   INSERT_BATCH,
   indexOf,
@@ -30,10 +31,11 @@ import { expandParallel, shouldRunParallel, workerCount } from './worker-pool'
 
 /** The state being evaluated or expanded. The host reads it to locate errors. */
 export let at: u32 = 0
-/** Successor modes: insert; insert and list the id; or queue as a parallel candidate. */
+/** Successor modes: insert; insert and list the id; queue as a parallel candidate; or list the key if it is not in memory. */
 const INSERT: u32 = 0
 const LIST: u32 = 1
 const QUEUE: u32 = 2
+const LOOK_UP: u32 = 3
 let mode: u32 = 0
 let count: u32 = 0
 /** Index of the current state in the parallel batch. */
@@ -53,8 +55,26 @@ export function emitRow(row: usize): void {
     }
     queryCanonical(row)
   }
+  if (mode === LOOK_UP) {
+    lookUpRow(row)
+    return
+  }
   const key = pack(row, threadBase + PARENT)
   if (!hasMissed) emitKey(key)
+}
+
+/** A row that does not fit the key layout cannot be stored. Freezing makes it a miss instead of changing the layout. */
+function lookUpRow(row: usize): void {
+  freeze(true)
+  const key = pack(row, threadBase + PARENT)
+  freeze(false)
+  if (!hasMissed) lookUpKey(key)
+}
+
+function lookUpKey(key: u64): void {
+  if (find(key) !== NO_NUMBER) return
+  store<u64>(reserve(SUCCESSORS, (<usize>count) << 3, 8), key)
+  count++
 }
 
 export function emitKey(key: u64): void {
@@ -65,7 +85,8 @@ export function emitKey(key: u64): void {
   if (mode === LIST) {
     store<u32>(reserve(SUCCESSORS, (<usize>count) << 2, 4), indexOf(key))
     count++
-  } else if (pendingCount() === PENDING_MAX) recordMiss()
+  } else if (mode === LOOK_UP) lookUpKey(key)
+  else if (pendingCount() === PENDING_MAX) recordMiss()
   else enqueue(key, origin)
 }
 
@@ -115,14 +136,36 @@ export function successors(state: u32): u32 {
   mode = LIST
   at = state
   count = 0
-  const steps = expandCurrent()
-  store<f64>(threadBase + COUNTS, load<f64>(threadBase + COUNTS) + <f64>steps)
+  countExpansion(expandCurrent())
   return count
+}
+
+/**
+ * Lists the keys of a state's successors that are not in memory, without adding or counting anything. Returns their count, or
+ * `NO_NUMBER` if a successor has no key.
+ */
+export function absentSuccessors(state: u32): u32 {
+  const current = at
+  mode = LOOK_UP
+  at = state
+  count = 0
+  expandCurrent()
+  mode = INSERT
+  at = current
+  if (!hasMissed) return count
+  clearMiss()
+  return NO_NUMBER
+}
+
+function countExpansion(steps: u32): void {
+  const counts = threadBase + COUNTS
+  store<f64>(counts, load<f64>(counts) + <f64>steps)
+  store<u32>(counts, load<u32>(counts, 20) + 1, 20)
 }
 
 export function countSteps(steps: u32): void {
   const counts = threadBase + COUNTS
-  store<f64>(counts, load<f64>(counts) + <f64>steps)
+  inline.always(countExpansion(steps))
   if (steps === 0) store<u32>(counts, load<u32>(counts, 8) + 1, 8)
   if (steps > load<u32>(counts, 12)) store<u32>(counts, steps, 12)
 }
@@ -151,6 +194,7 @@ function expandCurrent(): u32 {
   const key = keyOf(at)
   if (!has(NARROW)) unpack(key, threadBase + PARENT)
   beginSteps()
-  if (has(NARROW)) return mode === LIST || groupCount() === 0 ? expandNarrow(key) : expandIndexed(key)
+  if (has(NARROW))
+    return mode === LIST || mode === LOOK_UP || groupCount() === 0 ? expandNarrow(key) : expandIndexed(key)
   return load<u32>(ACTIONS) === 0 ? expandCluster() : expandMachine()
 }

@@ -3,7 +3,17 @@
  * tag that avoids most key comparisons.
  */
 import { reportOutOfMemory } from './host'
-import { INDEX_BITS, PREFETCH_SINK, SIZE, SIZE_MAX, SLOT_COUNT, SLOTS, STATES, STORED } from './memory-map'
+import {
+  HAS_DUPLICATE,
+  INDEX_BITS,
+  PREFETCH_SINK,
+  SIZE,
+  SIZE_MAX,
+  SLOT_COUNT,
+  SLOTS,
+  STATES,
+  STORED,
+} from './memory-map'
 import { threadBase } from './thread-local'
 
 const SLOTS_MIN: u32 = 1024
@@ -107,6 +117,7 @@ export function fillSlots(part: u32, parts: u32): void {
   const size = <u64>held()
   const last = <u32>((size * (part + 1)) / parts)
   const end = endOfSlots()
+  const mask = indexMask()
   let sink: u32 = 0
   for (let from = <u32>((size * part) / parts); from < last; from += PREFETCH_COUNT) {
     const to = min(last, from + PREFETCH_COUNT)
@@ -116,6 +127,9 @@ export function fillSlots(part: u32, parts: u32): void {
       const value = tagOf(hash) | (i + 1)
       let slot = firstSlot(hash)
       while (!tryStore(slot, value, parts === 1)) {
+        // The new table gives each copy of a key its own slot, which would hide the duplicate from the audit's checksum.
+        const other = load<u32>(slot)
+        if ((other ^ value) <= mask && heldKey((other & mask) - 1) === heldKey(i)) store<u32>(HAS_DUPLICATE, 1)
         slot += 4
         if (slot === end) slot = SLOTS
       }
