@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { KernelBug } from '../../kernel/index.js'
 import { oneOf, range, variables } from '../../kernel/machine/index.js'
+import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
 import { copyCheckpoint } from '../../test/checkpoints.js'
 import { diskInMemory } from '../../test/disk.js'
 import { pingPong } from '../../test/protocols.js'
@@ -186,4 +187,18 @@ test.each([
     if (isRehashed) engine.wasm.finishRestore()
   })
   expectFlaw(checker, flaw)
+})
+
+test('a duplicate that arises while several threads search is found', () => {
+  const checker = gridChecker(40, { searchWorkers: { ...createSearchWorkers(2)!, from: 0, isForced: true } })
+  replaceExports(checker, (wasm) => ({
+    expand(from, to, statesMax) {
+      if (from === 10) {
+        keysOf(checker.model.rows.engine).copyWithin(7, 6, 7)
+        expect(wasm.workerCount()).toBe(1)
+      }
+      return wasm.expand(from, to, statesMax)
+    },
+  }))
+  expectFlaw(checker, /hash table does not match/)
 })
