@@ -149,6 +149,8 @@ export interface ProtocolRuntime {
   readonly startCost?: number
   /** @internal Replaces `startCost` in the budgets of these configurations. */
   readonly startCosts?: ReadonlyMap<unknown, number>
+  /** @internal Divides the default runs of these configurations. */
+  readonly runCosts?: ReadonlyMap<unknown, number>
   /** Whether default budgets also shrink with the background work of the programs. */
   readonly adaptsBudgets?: boolean
 }

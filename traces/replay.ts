@@ -180,6 +180,8 @@ export function eventName(event: ScheduledEvent): string {
       const groups = event.groups.map((group) => group.join(',')).join(event.oneWay ? ' |> ' : ' | ')
       return `partition ${groups}${event.bridge === undefined ? '' : ` with ${event.bridge} as bridge`}`
     }
+    case 'act':
+      return event.choice === undefined ? `act ${event.node}` : `${event.node}: ${event.choice}`
     case 'giveUp':
       return `${event.client} gives up`
     default:

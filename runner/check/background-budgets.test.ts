@@ -48,3 +48,8 @@ test('a large service keeps its runs, and its searches shrink in proportion', ()
     window: 4,
   })
 })
+
+test('costly runs divide the default number of runs, but not one that the user gave', () => {
+  expect(scaleToStart(plan(), 10, 3).runs).toBe(34)
+  expect(scaleToStart(plan({ defaults: { runs: false, states: true } }), 10, 3).runs).toBe(100)
+})

@@ -16,10 +16,10 @@ export async function withBackgroundBudgets(
   plan: SamplingPlan,
   stop: Stop,
 ): Promise<SamplingPlan> {
-  const { adaptsBudgets, startCosts, startCost: usualCost = 1 } = target.protocol.definition.runtime ?? {}
+  const { adaptsBudgets, runCosts, startCosts, startCost: usualCost = 1 } = target.protocol.definition.runtime ?? {}
   const startCost = startCosts?.get(target.config) ?? usualCost
   if (plan.defaults === undefined) return plan
-  if (!adaptsBudgets) return scaleToStart(plan, startCost)
+  if (!adaptsBudgets) return scaleToStart(plan, startCost, runCosts?.get(target.config))
   // The first batch reports the same error.
   const job = pool.run({ type: 'cost', target: wireTarget(target, plan.faults, plan.scheduler) }).catch(() => 1)
   const result = await awaitJob(pool, job, stop)
@@ -29,10 +29,10 @@ export async function withBackgroundBudgets(
     : scaleBudgets(plan, Math.max(cost, Math.ceil(Math.sqrt(startCost))))
 }
 
-/** A run starts each process at most once, but a search does so for every branch. So only the searches shrink. */
-export function scaleToStart(plan: SamplingPlan, cost: number): SamplingPlan {
+/** A run starts each process at most once, but a search does so for every branch. So `cost` shrinks only the searches. */
+export function scaleToStart(plan: SamplingPlan, cost: number, runCost = 1): SamplingPlan {
   if (cost === 1) return plan
-  const smaller = scaled(plan, plan.runs, (budget) => Math.ceil(budget / cost))
+  const smaller = scaled(plan, Math.ceil(plan.runs / runCost), (budget) => Math.ceil(budget / cost))
   return plan.defaults?.runs ? smaller : { ...smaller, window: plan.window }
 }
 

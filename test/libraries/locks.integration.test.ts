@@ -39,7 +39,7 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['remembers-holding', SHARED, /app1 holds the lock, but a new process acquires it too/],
   ['counts-retries', LEAK, /released.*a new process is refused.*breaks/],
   ['renewal-extends', DISTURBED, /extends or retakes the lock/],
-  ['renewal-retakes', DISTURBED, /Once it resumes/],
+  ['renewal-retakes --config pause', DISTURBED, /Once it resumes/],
   ['renewal-is-silent', UNAWARE, /still not called lost/],
   ['renewal-goes-on', LEAK, /released.*a new process is refused/],
   ['semaphore-counts-first', 'at most 2 processes hold the lock', /hold the lock at once/],
@@ -66,4 +66,10 @@ test.each(some(BUGS, 5))('%s violates "%s"', async (name, property, evidence) =>
 test.runIf(isThorough).each(['correct', 'renewal-correct', 'semaphore-correct'])('%s passes', async (name) => {
   const { code, text } = await check(name)
   expect(code, text).toBe(0)
+})
+
+test('a resent release that frees the next holder is found, and its command is shown', async () => {
+  const { code, text } = await check('clock-token')
+  expect(code, text).toBe(1)
+  expect(text).toMatch(/it runs again, and a further process acquires the lock too. The late command of app: EVAL/)
 })

@@ -6,6 +6,7 @@ import { project } from './project.js'
 
 const LEAK = 'a lock that nobody holds is free'
 const DIVERGENCE = 'the same updates give the same value'
+const EXCEPTION = 'the implementation raises no exception'
 const SAMPLED = '--states 0 --guided 0'
 
 const check = (target: string) => project()(`check ${target} --workers 1 --no-database`)
@@ -27,6 +28,16 @@ test.each([
     /app1 and app2 hold the lock at once.*breaks/,
   ],
 ])('%s violates "%s"', (target, property, evidence) => expectViolation(`${target} ${SAMPLED}`, property, evidence))
+
+test.each([
+  ['ywasm.check.ts', DIVERGENCE, /With the updates/],
+  ['yjs-orderedtree.check.ts', EXCEPTION, /reading 'children'/],
+  ['valtio-yjs.check.ts', EXCEPTION, /then at once/],
+  ['immer-yjs.check.ts', 'every value satisfies the invariant', /invariant returns false/],
+  ['redis-lock.check.ts --config pause', "a late process leaves its successor's lock alone", /DEL lock\.job → 1/],
+])('a kit finds that %s violates "%s"', { tags: ['slow'] }, (target, property, evidence) =>
+  expectViolation(`${target} ${SAMPLED}`, property, evidence),
+)
 
 test('a correct lease passes, and its known limit is stated', async () => {
   const { code, text } = await check(`correct-lease.check.ts --runs 10 ${SAMPLED}`)

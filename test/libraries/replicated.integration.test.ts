@@ -27,6 +27,11 @@ test('each planted bug is found, and no correct type is blamed', async () => {
     'drops-early': [diverges],
     'reopening-blocks-early': [diverges],
     'shares-labels': [diverges],
+    'turn-correct': [],
+    'turn-loses': [diverges],
+    'turn-loses-enabled-update': [diverges],
+    'invariant-holds': [],
+    'invariant-fails': ['invalid: every value satisfies the invariant'],
     'constant-read': ['unknown: replicas show different values'],
     'never-emits': raises,
     'random-ids': [],
@@ -42,7 +47,7 @@ test('a counterexample of an asynchronous type has the labels and values, replay
   const [one, two] = [await run(`${command} 1`), await run(`${command} 2`)]
   expect(two.stdout).toBe(one.stdout)
   expect(one.text).toMatch(/shows \{"\w"\}, but replica\d showed \{"\w", "\w"\}.*go offline.*catch up/)
-  expect(one.text).toMatch(/replica\d: add \w;/)
+  expect(one.text).toMatch(/replica\d: add \w\b/)
   const replayed = await run(`replay ${/faultline replay (\S+)/.exec(one.text)![1]}`)
   expect(replayed.code, replayed.text).toBe(1)
 })
@@ -56,6 +61,36 @@ test('an asynchronous type is not replaced by a later one of the same name', asy
   const { code, text: report } = await run(`check twins.check.ts ${QUICK} --workers 1`)
   expect(code, report).toBeGreaterThan(1)
   expect(report).toContain('declares the name twin twice')
+})
+
+test.each([
+  ['ids from a pool are refused with advice', 'pooledId()', '', 254, 'the id that create receives'],
+  ['ids that follow this advice pass', 'id + fresh', '', 0, 'needs invariant'],
+  [
+    'an invariant without a result is refused',
+    'fresh',
+    'invariant() {}',
+    254,
+    'expected invariant to return true or false',
+  ],
+])('%s', async (_, newId, more, code, evidence) => {
+  const text = `import { replicated } from 'faultline/implementation'
+    const pool = []
+    const pooledId = () => pool.pop() ?? (pool.push(...crypto.getRandomValues(new Uint32Array(64))), pool.pop())
+    export const ids = replicated({
+      name: 'ids',
+      create: (id) => ({ id, ids: new Set() }),
+      updates: ({ id, ids }, fresh) => ({ add: () => ids.add(${newId}) }),
+      read: ({ ids }) => ids,
+      save: ({ ids }) => ids,
+      merge: ({ ids }, others) => others.forEach((id) => ids.add(id)),
+      ${more}
+    })`
+  const run = project({ needsPackages: false, files: { 'ids.check.ts': text } })
+  expect(await run(`check ids.check.ts ${QUICK} --workers 1`)).toMatchObject({
+    code,
+    text: expect.stringContaining(evidence),
+  })
 })
 
 test('the report names the scenarios that the options rule out', async () => {

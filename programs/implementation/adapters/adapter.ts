@@ -17,6 +17,8 @@ export interface Driver {
   readonly name: string
   /** A digest of the implementation's files, as far as they are known. */
   readonly digest: string
+  /** The likeliest reason why a replay differs, and its fix. */
+  readonly nondeterminismAdvice?: string | undefined
   /** Starts nothing before the first exchange. */
   connect(): Connection
 }

@@ -6,7 +6,14 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from '
 import { programUrl } from '../../../runner/platform/index.js'
 import { awaitSignal } from '../../shared/index.js'
 import type { AdapterEvent, AdapterReply } from '../wire.js'
-import { AdapterFailure, adapterOf, type Connection, type ImplementationAdapter, InstancesLost } from './adapter.js'
+import {
+  AdapterFailure,
+  adapterOf,
+  type Connection,
+  type Driver,
+  type ImplementationAdapter,
+  InstancesLost,
+} from './adapter.js'
 import { AWAITING_ADAPTERS, type AwaitingAdapters, type CreateAwaiting, serveEvents } from './awaiting-nodes.js'
 import { LocalConnection } from './in-process.js'
 
@@ -32,13 +39,22 @@ export interface ThreadAnswer {
 const TIMEOUT_MS = 30_000
 
 /** `name` identifies the adapter among those that loading `file` declares. */
-export function awaitingAdapter(name: string, file: string | undefined, create: CreateAwaiting): ImplementationAdapter {
+export function awaitingAdapter(
+  { name, nondeterminismAdvice }: Pick<Driver, 'name' | 'nondeterminismAdvice'>,
+  file: string | undefined,
+  create: CreateAwaiting,
+): ImplementationAdapter {
   const declared = (globalThis as { [AWAITING_ADAPTERS]?: AwaitingAdapters })[AWAITING_ADAPTERS]
   // The thread could not tell which of the two is meant, and would check one in place of the other.
   const problem = `is asynchronous, and its file declares the name ${name} twice. Give each type a name of its own`
   declared?.set(name, declared.has(name) ? async () => ({ replies: [], problem }) : serveEvents(create))
   const thread = new AdapterThread(name, file)
-  return adapterOf('inProcess', { name, digest: '', connect: () => new MovingConnection(create, thread) })
+  return adapterOf('inProcess', {
+    name,
+    nondeterminismAdvice,
+    digest: '',
+    connect: () => new MovingConnection(create, thread),
+  })
 }
 
 /** Returns the first promise that the step yields, which `LocalConnection` refuses. */
@@ -105,7 +121,7 @@ class AdapterThread {
     this.port.postMessage(job)
     if (!awaitSignal(this.signal, TIMEOUT_MS)) {
       void this.worker!.terminate()
-      const problem = `did not finish a step within ${TIMEOUT_MS / 1000} s; look for a promise that never settles`
+      const problem = `did not finish a step within ${TIMEOUT_MS / 1000} s; look for a promise that never settles, or an endless loop in the library. To check the rest, leave out the update that causes it`
       this.timeout = new AdapterFailure(problem, [], true)
       throw this.timeout
     }

@@ -146,7 +146,8 @@ export class Replayer {
       if (difference === undefined) continue
       const { field, first, second } = difference
       const problem = `is not deterministic: after the same events, its ${field} was\n  ${first}\nand in a replay\n  ${second}`
-      throw this.errorAt(step, `${problem}\n${NONDETERMINISM_CAUSES}`, true)
+      const advice = [NONDETERMINISM_CAUSES, this.driver.nondeterminismAdvice ?? []].flat().join('.\n')
+      throw this.errorAt(step, `${problem}\n${advice}`, true)
     }
   }
 

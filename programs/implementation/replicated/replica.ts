@@ -1,6 +1,7 @@
 /** One replica of a data type as an adapter: it offers the user's updates and the ways to exchange them as actions. */
 import { describeValue } from '../../../kernel/value/index.js'
 import type { AdapterActionEvent, AdapterEvent, AdapterReply, InitEvent } from '../wire.js'
+import { doubleTurns, type Steps, singleTurns, type Turn } from './turns.js'
 import { type AnyReplicatedType, LETTERS, UPDATES_DEFAULT } from './type.js'
 import { type Carried, UpdateSet } from './update-set.js'
 import { comparableText, pack, unpack } from './values.js'
@@ -15,13 +16,20 @@ export type ReplicaStatus = {
   readonly early: string
   /** The value that the replica had when it was saved, if it has just reopened with another. */
   readonly savedAs: string
+  /** Present if the type has an invariant. */
+  readonly breaksInvariant?: boolean
 }
 
-/** Yields each value that may be a promise. */
-type Steps<Result = void> = Generator<unknown, Result, unknown>
-
 /** How often a replica may take each of these actions in a run. */
-const LIMITS = { 'send state': 2, 'save and reopen': 1, 'ask for a diff': 2, 'go offline': 1, 'catch up': 1 }
+const LIMITS = {
+  'send state': 2,
+  'save and reopen': 1,
+  'ask for a diff': 2,
+  'go offline': 1,
+  'catch up': 1,
+  // Offering all pairs at every step would leave random runs few single updates and exchanges.
+  'prepare two updates': Infinity,
+}
 type Exchange = keyof typeof LIMITS
 const EXCHANGES = Object.keys(LIMITS) as Exchange[]
 
@@ -34,7 +42,8 @@ export class Replica {
   private readonly left = { ...LIMITS }
   private updateCount = 0
   private idCount = 0
-  private offered = new Map<string, () => unknown>()
+  private offered = new Map<string, Turn>()
+  private isPairNext = false
   private readonly emitted: string[] = []
   private sent: { to: string; message: Packet }[] = []
   /** The changes that causal delivery holds back. */
@@ -58,15 +67,18 @@ export class Replica {
     this.sent = []
     const label = event.type === 'action' ? event.label : ''
     const update = event.type === 'action' ? this.offered.get(label) : undefined
+    let log: string[] = []
     if (event.type === 'init') this.doc = yield type.create(event.node, this.emit)
     else if (event.type === 'receive') yield* this.receive(event.message, event.from)
     else if (update === undefined) yield* this.exchange(label as Exchange)
     else {
-      this.updateCount++
-      yield update()
+      log = yield* update.run()
+      this.updateCount += update.updateCount
+      this.isPairNext = false
     }
     yield this.idle()
-    this.value = comparableText(yield type.read(this.doc))
+    const value = yield type.read(this.doc)
+    this.value = comparableText(value)
     const changes = this.emitted.splice(0)
     if (type.apply === undefined) {
       if (update !== undefined) seen.addOwn(this.newId())
@@ -86,8 +98,15 @@ export class Replica {
       updates: ids.join(' '),
       early: perhaps.join(' '),
       savedAs: isAltered ? before : '',
+      ...(type.invariant && { breaksInvariant: !(yield* this.satisfiesInvariant(value)) }),
     }
-    return { state, sent: this.sent, actions: yield* this.actions() }
+    return { state, sent: this.sent, actions: yield* this.actions(), ...(log.length > 0 && { log }) }
+  }
+
+  private *satisfiesInvariant(value: unknown): Steps<boolean> {
+    const result = yield this.type.invariant!(value)
+    if (typeof result === 'boolean') return result
+    throw new TypeError(`expected invariant to return true or false, got ${describeValue(result)}`)
   }
 
   private readonly emit = (change: unknown): void => void this.emitted.push(pack(change))
@@ -103,22 +122,21 @@ export class Replica {
   private *actions(): Steps<string[]> {
     const { type, seen, missed } = this
     const { updatesEach = UPDATES_DEFAULT } = type
-    const fresh = LETTERS[this.rank * updatesEach + this.updateCount]!
-    const updates = (this.updateCount < updatesEach ? yield type.updates(this.doc, fresh) : {}) as object
-    this.offered = new Map()
-    for (const [label, update] of Object.entries(updates)) {
-      if (!update) continue
-      if (typeof update !== 'function')
-        throw new TypeError(`expected updates to give a function as '${label}', got ${describeValue(update)}`)
-      // An update with the label of an exchange would take its place, and that scenario would go unchecked.
-      this.offered.set(Object.hasOwn(LIMITS, label) ? `${label} (update)` : label, update)
-    }
+    const updatesLeft = updatesEach - this.updateCount
+    const list = (position: number) =>
+      updatesLeft > 0 ? type.updates(this.doc, LETTERS[this.rank * updatesEach + this.updateCount + position]!) : {}
+    const turns = yield* this.isPairNext ? doubleTurns(list, this.rank + this.updateCount) : singleTurns(list)
+    // An update with the label of an exchange would take its place, and that scenario would go unchecked.
+    this.offered = new Map(
+      turns.map(([label, turn]) => [Object.hasOwn(LIMITS, label) ? `${label} (update)` : label, turn]),
+    )
     const isPossible: Record<Exchange, unknown> = {
       'send state': type.save && type.merge && !seen.isEmpty,
       'save and reopen': type.save && !seen.isEmpty,
       'ask for a diff': type.diff,
       'go offline': type.combine,
       'catch up': missed?.length,
+      'prepare two updates': !this.isPairNext && updatesLeft > 1 && turns.length > 0,
     }
     return [...this.offered.keys(), ...EXCHANGES.filter((label) => this.left[label] > 0 && isPossible[label])]
   }
@@ -131,6 +149,7 @@ export class Replica {
     else if (label === 'ask for a diff')
       this.broadcast({ type: 'version', ids: [], after: [], perhaps: [], body: pack(yield type.version!(this.doc)) })
     else if (label === 'go offline') this.missed = []
+    else if (label === 'prepare two updates') this.isPairNext = true
     else yield* label === 'catch up' ? this.catchUp() : this.reopen()
   }
 

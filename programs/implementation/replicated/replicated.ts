@@ -17,11 +17,12 @@ import { type AnyReplicatedType, LETTERS, REPLICAS_DEFAULT, type ReplicatedType,
 // biome-ignore format: a list of names
 const OPTIONS = optionNames<AnyReplicatedType>({
   name: 0, create: 0, updates: 0, read: 0, apply: 0, delivery: 0, combine: 0, save: 0, merge: 0, load: 0, version: 0, diff: 0,
-  replicas: 0, updatesEach: 0,
+  invariant: 0, replicas: 0, updatesEach: 0,
 })
 const REQUIRED = ['create', 'updates', 'read'] as const
 /** A method would never be called without one of these others. */
 const NEEDS = {
+  invariant: [],
   apply: [],
   combine: ['apply'],
   save: ['merge', 'load'],
@@ -34,10 +35,19 @@ const NEEDS = {
 /** A step runs a library, and a search replays a replica for every branch. Long random runs find the bugs. */
 const COSTS = { stepCost: 20, startCost: 5 }
 
-const Status = Record<ReplicaStatus>({ value: '', updates: '', early: '', savedAs: '' })
+const NONDETERMINISM_ADVICE =
+  'Random ids cannot be seeded if they come from native code, or from a pool that outlives a replica. ' +
+  'Give the library the id that create receives, and build other ids from it or from fresh'
 
 /** The replicas without their behaviour, and the first value that each set of updates gave. */
-function modelOf({ name, replicas = REPLICAS_DEFAULT }: AnyReplicatedType) {
+function modelOf({ name, replicas = REPLICAS_DEFAULT, invariant }: AnyReplicatedType) {
+  const Status = Record<ReplicaStatus>({
+    value: '',
+    updates: '',
+    early: '',
+    savedAs: '',
+    ...(invariant && { breaksInvariant: false }),
+  })
   const { role, protocol } = vocabulary<{ role: 'replica' }>()
   return protocol({
     name,
@@ -67,7 +77,10 @@ const findDivergent = (view: View): NodeId | undefined =>
 
 const findAltered = (view: View): NodeId | undefined => findReplica(view, ({ savedAs }) => savedAs !== '')
 
-function propertiesOf({ save }: AnyReplicatedType): Property<View>[] {
+const findInvalid = (view: View): NodeId | undefined =>
+  findReplica(view, ({ breaksInvariant }) => breaksInvariant === true)
+
+function propertiesOf({ save, invariant }: AnyReplicatedType): Property<View>[] {
   const converges = always<View>('the same updates give the same value', (view) => !findDivergent(view), {
     explain(view, past) {
       const id = findDivergent(view)!
@@ -84,8 +97,13 @@ function propertiesOf({ save }: AnyReplicatedType): Property<View>[] {
       return `${findAltered(view)} showed ${savedAs} when it was saved, and reopened with ${value}.`
     },
   })
+  const isValid = always<View>('every value satisfies the invariant', (view) => !findInvalid(view), {
+    explain: (view) =>
+      `${findInvalid(view)} shows ${view.stateOf(findInvalid(view)!).value}, for which invariant returns false.`,
+  })
   return [
     converges,
+    ...(invariant ? [isValid] : []),
     ...(save ? [reopens] : []),
     // If `read` were constant, or no update arrived, the others could not fail.
     sometimes<View>('replicas show different values', ({ nodes }) =>
@@ -120,8 +138,10 @@ function gapsOf(type: AnyReplicatedType): string[] {
     [!(save && merge), 'relayed states (needs save and merge)'],
     [!save, 'reopening (needs save)'],
     [!diff, 'sync by version (needs version and diff)'],
+    [!type.invariant, 'whether the value on which replicas agree is right (needs invariant)'],
     [true, `more than ${replicas} replicas with ${updatesEach} updates each`],
-    [apply && delivery === 'any', 'the value of a replica while it lacks an earlier update'],
+    [apply && delivery === 'any', 'the agreement of a replica while it lacks an earlier update'],
+    [true, `more than ${updatesEach > 1 ? 'two updates' : 'one update'} in one turn of the event loop`],
     [true, 'overlapping calls to one replica'],
     [true, 'callbacks of setInterval'],
   ]
@@ -167,17 +187,22 @@ function checkType(type: AnyReplicatedType, declaration: Declaration): void {
  *     })
  * @throws ModelError if a method is missing, or could never be called
  */
-export function replicated<Doc, Saved = unknown, Change = unknown, Version = unknown>(
-  options: ReplicatedType<Doc, Saved, Change, Version>,
+export function replicated<Doc, Saved = unknown, Change = unknown, Version = unknown, Value = unknown>(
+  options: ReplicatedType<Doc, Saved, Change, Version, Value>,
 ): Suite {
   const type = options as AnyReplicatedType
   const declaration = new Declaration(replicated)
   checkType(type, declaration)
   const model = modelOf(type)
-  const adapter = awaitingAdapter(type.name, findOutermostCaller(captureStack(replicated))?.file, (init, idle) => {
-    const replica = new Replica(type, init, idle)
-    return (event) => replica.handle(event as never) as never
-  })
+  const file = findOutermostCaller(captureStack(replicated))?.file
+  const adapter = awaitingAdapter(
+    { name: type.name, nondeterminismAdvice: NONDETERMINISM_ADVICE },
+    file,
+    (init, idle) => {
+      const replica = new Replica(type, init, idle)
+      return (event) => replica.handle(event as never) as never
+    },
+  )
   const label = (message: AdapterMessage) => {
     const { ids } = message as Packet
     return ids.length === 0 ? {} : { updates: ids.join(' ') }

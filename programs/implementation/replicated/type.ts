@@ -6,7 +6,7 @@ type Awaitable<T> = T | PromiseLike<T>
  * Every method may return a promise. Changes, saved states and versions are copied as they travel, so they must be data:
  * JSON, bytes, Maps, Sets, Dates or bigints. The type needs `apply`, or `merge` with `save` or `diff`.
  */
-export interface ReplicatedType<Doc, Saved = unknown, Change = unknown, Version = unknown> {
+export interface ReplicatedType<Doc, Saved = unknown, Change = unknown, Version = unknown, Value = unknown> {
   /** Lower-case words joined by hyphens. */
   readonly name: string
   /** Makes an empty replica. If the type has `apply`, the replica passes each of its own changes to `emit`. */
@@ -14,7 +14,9 @@ export interface ReplicatedType<Doc, Saved = unknown, Change = unknown, Version 
   /** The updates that are possible now, by label. `fresh` is a letter that no other update of the run gets. */
   updates(doc: Doc, fresh: string): Awaitable<{ readonly [label: string]: (() => unknown) | undefined }>
   /** The value that an application sees, as data: an instance of a class needs `toJSON` or an iterator. The order of an object's keys, of a Map and of a Set does not count. */
-  read(doc: Doc): unknown
+  read(doc: Doc): Awaitable<Value>
+  /** Must hold for every result of `read`, at every replica. Without it, replicas that agree on a wrong value pass. */
+  invariant?(value: Value): Awaitable<boolean>
   /** Applies a change of another replica. */
   apply?(doc: Doc, change: Change): unknown
   /**

@@ -88,6 +88,22 @@ function configsOf({ leaseMs, renews }: LockSettings): Record<string, LockConfig
   return { ...untimed, pause, expiry, takeover, ...(renews && { renewal, 'second-term': secondTerm }) }
 }
 
+/**
+ * Several servers share the budget of one. Each adds steps to a run, and a connection to every process that a look-ahead or a
+ * search starts, so the cost grows with the square of their number. `holding` keeps its runs: they are short, and they split
+ * the servers between the contenders. A configuration with faults keeps more than the rest, since only some runs have a fault.
+ */
+function costsOf(configs: Record<string, LockConfig>, servers: number) {
+  const entries = Object.entries(configs)
+  const cost = servers ** 2
+  const runCostOf = ({ brokenConnections, crashes }: LockConfig): number =>
+    brokenConnections + crashes > 0 ? servers : cost
+  return {
+    startCosts: new Map(entries.map(([name, { isAlone }]) => [name, cost * (isAlone ? LONE_START_COST : START_COST)])),
+    runCosts: new Map(entries.map(([name, config]) => [name, name === 'holding' ? 1 : runCostOf(config)])),
+  }
+}
+
 function workloadOf({ releases, contendsAtMs, startsHeld }: LockConfig, processes: number): object[][] {
   const clients = startsHeld ? 0 : contendsAtMs === undefined ? processes : processes - 1
   const round = releases > 0 ? ['acquire', 'release'] : ['acquire']
@@ -144,9 +160,7 @@ export function distributedLock(options: DistributedLockOptions): Suite {
   }
   const protocol = simulate(given as unknown as ErasedOptions, declaration, {
     startCost: START_COST,
-    startCosts: new Map(
-      Object.keys(configs).flatMap((each) => (configs[each]!.isAlone ? [[each, LONE_START_COST]] : [])),
-    ),
+    ...costsOf(configs, servers),
     selectMethods(methods) {
       settings.hasToken = methods.includes('token')
       return methods.filter((method) => method !== 'token')

@@ -2,11 +2,15 @@
 import { guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, type RestingNode } from '../../../kernel/index.js'
 import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
-import { IdleProbe, type Send } from '../nodes/idle-probe.js'
+import { type Handler, IdleProbe, type Send } from '../nodes/idle-probe.js'
 import { ProgramState } from '../nodes/node-state.js'
 import type { NodeContext } from '../nodes/program.js'
 import { ProgramHandlers } from '../nodes/program-role.js'
 import { type SimulatedPrograms, simulatedPrograms } from '../serial/simulated-programs.js'
+import { splitConnectionName } from '../servers/connections.js'
+import type { ServerActivity } from '../servers/driver.js'
+import { isServerState, type ServerState } from '../servers/server-transition.js'
+import { activityOf } from '../servers/step-results.js'
 import type { LockShow } from './types.js'
 
 /** Enough for the retries of a library, and few enough that a process that polls does not wait out a leaked lease. */
@@ -19,6 +23,7 @@ export const showOf = (state: unknown): LockShow => (state as ProgramState).show
 /** Times are ticks after the state from which the probe began. */
 export class LockProbe extends IdleProbe {
   private readonly handlers: ProgramHandlers
+  private readonly serverSteps: Parameters<typeof activityOf>[] = []
   private newcomerCount = 0
   private delayedLink: { readonly from: string; readonly to: string } | undefined
 
@@ -63,6 +68,19 @@ export class LockProbe extends IdleProbe {
 
   protected override deliver(send: Send): void {
     if (send.from !== this.delayedLink?.from || send.to !== this.delayedLink.to) super.deliver(send)
+  }
+
+  protected override run(node: RestingNode, handler: Handler, ...args: unknown[]): void {
+    const before = this.states.get(node.id)
+    super.run(node, handler, ...args)
+    if (isServerState(before)) this.serverSteps.push([before, args[0], this.states.get(node.id) as ServerState])
+  }
+
+  /** What the servers have run for a process since the probe began. */
+  commandsOf(id: string): ServerActivity[] {
+    return this.serverSteps
+      .flatMap((step) => activityOf(...step))
+      .filter(({ connection }) => splitConnectionName(connection).node === id)
   }
 
   /** Fires the timers of one process that are due by `tick`, while the time of the servers stands still. */

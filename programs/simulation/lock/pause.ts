@@ -5,6 +5,7 @@
  */
 import type { AnyView } from '../../../kernel/index.js'
 import type { CrashNotice } from '../servers/server-transition.js'
+import type { Facts } from './facts.js'
 import { type LockProbe, lookPastMessages, showOf } from './look-ahead.js'
 import { type LockSettings, ticksPastLease } from './types.js'
 
@@ -13,6 +14,16 @@ const PAUSED = 'app'
 const LATER_HOLDERS_TICK = 1.5
 /** Servers see only the start of a tick, so a whole further tick could end a lease that was renewed in time. */
 const TICKS_JUST_PAST_LEASE = 2.25
+const COMMANDS_MAX = 4
+
+/** The trace ends where the look-ahead begins, so only this sentence shows what the late process does. */
+function withCommands(text: string, probe: LockProbe): string {
+  const all = probe.commandsOf(PAUSED).map(({ text, outcome }) => (outcome ? `${text} → ${outcome}` : text))
+  const distinct = [...new Set(all)]
+  if (distinct.length === 0) return text
+  const shown = distinct.length > COMMANDS_MAX ? ['…', ...distinct.slice(-COMMANDS_MAX)] : distinct
+  return `${text} The late ${distinct.length === 1 ? 'command' : 'commands'} of ${PAUSED}: ${shown.join('; ')}.`
+}
 
 export class PauseRules {
   constructor(private readonly settings: LockSettings) {}
@@ -105,9 +116,10 @@ export class PauseRules {
       const { status } = probe.showOf(PAUSED)
       const releases = status === 'holds' || status === 'lost'
       if (releases) probe.release(PAUSED)
-      return probe.admitsNewcomer() && `it resumes${releases ? ' and releases' : ''}`
+      const ending = `Once it resumes${releases ? ' and releases' : ''}, a further process acquires the lock too.`
+      return probe.admitsNewcomer() && withCommands(this.story(ending), probe)
     })
-    if (freed) return this.story(`Once ${freed}, a further process acquires the lock too.`)
+    if (freed) return freed
     // The comparison keeps a lease that is a little longer than `leaseMs` from counting as extended.
     const endsOnTime = (resumes: boolean) =>
       this.afterPause(view, (probe) => {
@@ -116,7 +128,29 @@ export class PauseRules {
         return probe.admitsNewcomer()
       })
     if (!this.holds(view) || endsOnTime(true) !== false || !endsOnTime(false)) return undefined
-    return this.story('Once it resumes, it extends or retakes the lock, which then outlasts the new lease.')
+    return this.afterPause(view, (probe) => {
+      this.resume(probe, inFlight)
+      return withCommands(
+        this.story('Once it resumes, it extends or retakes the lock, which then outlasts the new lease.'),
+        probe,
+      )
+    })
+  }
+
+  /** After a broken connection, a release can run twice. Successors need no expiry to get the lock in between. */
+  resentRelease(view: AnyView): string | undefined {
+    const { inFlight } = view
+    const { status } = showOf(view.stateOf(PAUSED))
+    const mayRunAgain = status === 'releasing' || (status === 'released' && inFlight.length > 0)
+    if (!mayRunAgain || !(view.observers.lock as Facts).disconnected.has(PAUSED)) return undefined
+    return lookPastMessages(view, (probe) => {
+      const successors = Array.from({ length: this.settings.limit }, () => probe.startNewcomer())
+      if (!successors.every((id) => probe.admitsNewcomer(id))) return undefined
+      this.resume(probe, inFlight)
+      if (!probe.admitsNewcomer() || successors.some((id) => probe.showOf(id).status !== 'holds')) return undefined
+      const story = `The release of ${PAUSED} has run, and ${this.succession()}. Because a connection broke, it runs again, and a further process acquires the lock too.`
+      return withCommands(story, probe)
+    })
   }
 
   unnoticedLoss(view: AnyView): string | undefined {
@@ -168,7 +202,10 @@ export class PauseRules {
       this.resume(probe, inFlight)
       const [late, present] = [probe.showOf(PAUSED).token, probe.showOf(successor!).token!]
       if (late === undefined || BigInt(late) < BigInt(present)) return undefined
-      return this.story(`Once it resumes, it has the token ${late}, and the new holder has ${present}.`)
+      return withCommands(
+        this.story(`Once it resumes, it has the token ${late}, and the new holder has ${present}.`),
+        probe,
+      )
     })
   }
 
@@ -176,10 +213,13 @@ export class PauseRules {
     return showOf(view.stateOf(PAUSED)).status === 'holds'
   }
 
-  private story(ending: string): string {
+  private succession(): string {
     const { limit } = this.settings
-    const successors = limit === 1 ? 'another process acquires' : `${limit} other processes acquire`
-    return `${PAUSED} stalls here, with any requests in flight, until its lease ends and ${successors} the lock. ${ending}`
+    return `${limit === 1 ? 'another process acquires' : `${limit} other processes acquire`} the lock`
+  }
+
+  private story(ending: string): string {
+    return `${PAUSED} stalls here, with any requests in flight, until its lease ends and ${this.succession()}. ${ending}`
   }
 
   private resume(probe: LockProbe, requests: AnyView['inFlight']): void {

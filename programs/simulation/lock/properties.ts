@@ -15,6 +15,7 @@ function noteGaps({ limit, leaseMs, renews, hasToken }: LockSettings): void {
     ...(hasToken ? [] : ['fencing tokens (needs token)']),
     ...(leaseMs === undefined ? ['expiry (needs leaseMs)'] : []),
     ...(renews ? [] : ['renewal (needs renews)']),
+    'extending the lease by a call of your own, such as extend',
     `more than ${limit + (leaseMs === undefined ? 1 : 2)} processes, or concurrent calls in one`,
     ...(leaseMs === undefined ? [] : ['most runs that take more than two leases']),
     'servers that fail',
@@ -64,7 +65,7 @@ class LockRules {
     if (holders.length < limit || (view.config as LockConfig).releases === 0) return undefined
     const isShared = (probe: LockProbe) => probe.admitsNewcomer() && holders.every(({ id }) => holds(probe.showOf(id)))
     if (!lookAhead(view, isShared)) return undefined
-    return `${namesOf(holders)} ${limit === 1 ? 'holds' : 'hold'} the lock, but a new process acquires it too${view.time > 0 ? '. Is leaseMs longer than the real lease?' : '.'}`
+    return `${namesOf(holders)} ${limit === 1 ? 'holds' : 'hold'} the lock, but a new process acquires it too${view.time > 0 ? '. Either a late request has freed the lock, or leaseMs is longer than the real lease.' : '.'}`
   }
 
   private lapse(view: AnyView, holder: string, ticks: number): string | undefined {
@@ -181,8 +182,11 @@ export function lockProperties(
       orAfterPause('leak'),
       where(({ releases, time, renewalTicks }) => releases > 0 && time !== 'late' && renewalTicks === undefined),
     ),
-    leaseMs !== undefined &&
-      never("a late process leaves its successor's lock alone", (view) => pauses.disturbance(view), when('paused')),
+    never(
+      "a late process leaves its successor's lock alone",
+      (view) => ((view.config as LockConfig).time === 'paused' ? pauses.disturbance(view) : pauses.resentRelease(view)),
+      where(({ time, isAlone = false, brokenConnections }) => time === 'paused' || (isAlone && brokenConnections > 0)),
+    ),
     renews && never('a late holder learns that the lock is lost', (view) => pauses.unnoticedLoss(view), when('paused')),
     never('acquire and release end', (view) => rules.hang(view), when('still')),
     sometimes<AnyView>('the lock is acquired', (view) => processesOf(view).some(holds)),

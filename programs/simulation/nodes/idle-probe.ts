@@ -27,7 +27,7 @@ export const MS_PER_ADVANCE = 1000
 const CODE_PER_STEP = 50_000
 
 export type Send = Extract<ErasedEffect, { effect: 'send' }> & { readonly from: string }
-type Handler = (...args: unknown[]) => Transition<unknown> | Choice<unknown>
+export type Handler = (...args: unknown[]) => Transition<unknown> | Choice<unknown>
 
 export function areTimersIdle(
   program: LoadedProgram,

@@ -22,3 +22,11 @@ export function resultsOf(
   const edge = stepsFrom.get(before)?.find(([each, { to }]) => each === input && to.key === after.vertex)?.[1]
   return edge && { results: edge.step.results, hasChanged: edge.step.hasChanged || edge.to.data !== edge.from.data }
 }
+
+/** The statements of a step. Without `message`, it is one that the server took by itself. */
+export function activityOf(before: ServerState, message: unknown, after: ServerState): ServerStep['activity'] {
+  const matches = (input: StepInput): boolean => (message === undefined ? typeof input === 'string' : input === message)
+  return (
+    stepsFrom.get(before)?.find(([input, { to }]) => matches(input) && to.key === after.vertex)?.[1].step.activity ?? []
+  )
+}

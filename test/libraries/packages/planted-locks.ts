@@ -76,6 +76,7 @@ export function connect({ hosts: [host], self, lost }: LockContext): LockClient 
   return {
     async acquire() {
       owner = planted === 'constant-token' ? 'locked' : `${self} ${++attempts}`
+      if (planted === 'clock-token') owner = `${Date.now()} ${attempts}`
       const handle = await commands.take()
       results.push(handle)
       if (handle && commands.renew) renewal = setInterval(renewOrDemote, LEASE_MS / 3)

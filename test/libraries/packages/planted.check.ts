@@ -50,6 +50,15 @@ const dependent = (keepsEarly: boolean): Partial<Type> => ({
   load: (saved, id, emit) => Object.assign(dependent(true).create!(id, emit), { items: new Set(saved) }),
 })
 
+/** Publishes the additions of a turn together, in a microtask. */
+const batching = (select: (batch: string[]) => string[]): Partial<Type> => ({
+  create(_, emit) {
+    const batch: string[] = []
+    const publish = () => emit(select(batch.splice(0)))
+    return { items: new Set(), own: [], emit: (items) => batch.push(...items) === 1 && queueMicrotask(publish) }
+  },
+})
+
 const changes: Record<string, Partial<Type>> = {
   correct: {},
   'order-matters': { ...withoutStates, read: ({ items }) => [...items] },
@@ -89,6 +98,17 @@ const changes: Record<string, Partial<Type>> = {
     combine: (all) => all.at(-1)!,
     updates: (doc, fresh) => ({ 'go offline': () => add(doc, fresh) }),
   },
+  'turn-correct': batching((batch) => batch),
+  'turn-loses': batching((batch) => batch.slice(-1)),
+  'turn-loses-enabled-update': {
+    ...batching((batch) => batch.filter((item) => item !== `${batch[0]} marked`)),
+    updates: (doc, fresh) => ({
+      add: () => add(doc, fresh),
+      ...Object.fromEntries(doc.own.map((item) => [`mark ${item}`, () => add(doc, `${item} marked`)])),
+    }),
+  },
+  'invariant-holds': { invariant: (items: Set<string>) => items.size <= 6 },
+  'invariant-fails': { invariant: (items: Set<string>) => items.size <= 2 },
   'constant-read': { read: () => 0 },
   'never-emits': { create: () => ({ items: new Set(), own: [], emit() {} }) },
   'random-ids': { updates: (doc) => ({ add: () => add(doc, `${crypto.randomUUID()} ${Date.now()}`) }) },
