@@ -99,11 +99,12 @@ export class SourceLocator {
     return requests.length === 0 ? undefined : { requests }
   }
 
-  /** The lines at which an operation is suspended. */
-  describeWait(step: InputStep, slot: number): string[] {
+  /** The lines at which an operation is suspended, or without `slot` the start of the node. */
+  describeWait(step: InputStep, slot?: number): string[] {
     const history = step.history()
     const inputs = history.map(({ input }) => JSON.parse(input) as NodeInput)
-    const origin = inputs.findLastIndex((input) => input.kind === 'invoke' && input.id === slot)
+    const origin =
+      slot === undefined ? 0 : inputs.findLastIndex((input) => input.kind === 'invoke' && input.id === slot)
     const own = this.openPromisesAfter(history).filter((open) => open.origin === origin && open.site !== undefined)
     const reactions = own.filter(({ isReaction }) => isReaction)
     const sites = new Set((reactions.length > 0 ? reactions : own.slice(-1)).map(({ site }) => site!))

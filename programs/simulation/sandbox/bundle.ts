@@ -6,6 +6,7 @@ import { type BuildInputs, buildOnce, ProjectBundler, storedBundle } from '../..
 import { recordProgram } from '../../../runner/loading/index.js'
 import { reportActivity } from '../../../runner/platform/activity/index.js'
 import { type Aliases, isFilePath } from './aliases.js'
+import { bundleFactsOf } from './commonjs-modules.js'
 import {
   type ComputedImports,
   entryWithImports,
@@ -21,6 +22,7 @@ import { LOCATION_MARKERS, ModulePaths, moduleStartsOf } from './module-paths.js
 import { requestedNameOf } from './requested-files.js'
 import { buildResolving, completeGlobLookup, type ExternalImport, ImportResolution } from './resolution.js'
 import { findScannedModules } from './scanned-modules.js'
+import { STRICT_BANNER } from './sloppy-mode.js'
 import { needsModuleFormat, toAsyncScript } from './top-level-await.js'
 
 export interface ProgramBundle extends InstrumentedCode {
@@ -174,8 +176,7 @@ class ProgramBuilder {
         // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
         supported: { 'for-await': false, 'dynamic-import': false },
         define: LOCATION_MARKERS,
-        // ES modules are strict, and the bundle cannot mix the two modes.
-        banner: { js: "'use strict';" },
+        banner: { js: STRICT_BANNER },
         sourcemap: 'external',
         sourcesContent: false,
       })
@@ -217,10 +218,12 @@ function buildProgram(
     expectInitialisedImports(plain.text, plain.map, plain.metafile.inputs, folder)
     const { text, map, metafile, externals, isAsync } = builder.complete(plain, isMain, requested)
     const names = Object.keys(metafile.inputs)
-    const located = new ModulePaths(folder, names, alias).locateModules(completeGlobLookup(text))
+    const paths = new ModulePaths(folder, names, alias)
+    const facts = bundleFactsOf(metafile.inputs, { folder, entry, isMain }, paths)
+    const located = paths.locateModules(completeGlobLookup(text))
     const code = isMain ? withMainModule(located, names, entry) : located
     const moduleStarts = moduleStartsOf(code, names)
-    const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }))
+    const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }), facts)
     const files = names.flatMap((input) => (input.startsWith('<') ? [] : resolve(folder, input)))
     return {
       ...instrumented,
@@ -234,7 +237,7 @@ function buildProgram(
     }
   } catch (error) {
     if (error instanceof SyntaxError)
-      throw new SandboxError(`${entry} and its dependencies must be valid in strict mode: ${error.message}`)
+      throw new SandboxError(`${entry} or one of its dependencies has a syntax error: ${error.message}`)
     const { errors } = error as Partial<BuildFailure>
     if (errors === undefined) throw error
     throw new SandboxError(`${entry} cannot be bundled:\n${errors.slice(0, 5).map(describeBuildError).join('\n')}`)

@@ -4,11 +4,12 @@
  */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { type AnyNode, type Identifier, parse } from 'acorn'
+import type { AnyNode, Identifier } from 'acorn'
 import type { Metafile } from 'esbuild'
 import { packageTypeOf } from '../../../runner/loading/compiler/index.js'
 import { SandboxError } from './errors.js'
 import { isNode } from './mutable-names.js'
+import { parseBundle } from './sloppy-mode.js'
 import { createLocator } from './source-lines.js'
 import { moduleBodyOf } from './top-level-await.js'
 
@@ -59,7 +60,7 @@ const staticValueOf = (member: AnyNode): AnyNode | null | undefined =>
 /** Throws `SandboxError` if Node could not load the program. */
 export function expectInitialisedImports(code: string, map: string, modules: Metafile['inputs'], folder: string): void {
   if (!hasOwnCycle(modules)) return
-  const body = moduleBodyOf(parse(code, { ecmaVersion: 'latest', sourceType: 'commonjs', locations: true }))
+  const body = moduleBodyOf(parseBundle(code, { locations: true }))
   const locate = createLocator(map)
   const sourceOf = ({ loc }: AnyNode) => locate(loc!.start.line, loc!.start.column + 1)
   const declarators = body.flatMap((node) => (node.type === 'VariableDeclaration' ? node.declarations : []))

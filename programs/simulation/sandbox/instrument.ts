@@ -6,10 +6,12 @@
  */
 import { hash } from 'node:crypto'
 import { decode, encode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
-import { type AnyNode, type Class, parse } from 'acorn'
+import type { AnyNode, Class } from 'acorn'
 import { cachedPerBuild } from '../../../runner/loading/compiler/index.js'
 import { CAUGHT_GLOBAL, DELEGATE_GLOBAL } from '../guest/environment/boundary.js'
+import { type BundleFacts, commonJsModulesOf, moduleFieldInsertions } from './commonjs-modules.js'
 import { isNode, mutableNamesOf } from './mutable-names.js'
+import { hasStrictDirective, isSloppyModule, moveSloppyModules, parseBundle, STRICT_BANNER } from './sloppy-mode.js'
 
 /** Declares the countdown and the function that renews it, for all scripts of a context. */
 export const COUNTDOWN_DECLARATION =
@@ -81,22 +83,26 @@ function redirectHiddenImport(node: AnyNode): Insertion[] {
 /** Smaller bundles are instrumented too quickly to be worth a file in the cache. */
 const CACHED_LENGTH_MIN = 100_000
 
-/** Throws a `SyntaxError` if `original` is not valid in strict mode. Every worker thread needs the same result. */
-export function instrument(original: string, sourceMap: string): InstrumentedCode {
-  if (original.length < CACHED_LENGTH_MIN) return addInstrumentation(original, sourceMap)
-  const cached = cachedPerBuild(['instrumented', original, sourceMap], () => {
-    const result = addInstrumentation(original, sourceMap)
+/** Throws a `SyntaxError` if `original` is not valid. Every worker thread needs the same result. */
+export function instrument(original: string, sourceMap: string, facts: BundleFacts = {}): InstrumentedCode {
+  if (original.length < CACHED_LENGTH_MIN) return addInstrumentation(original, sourceMap, facts)
+  const cached = cachedPerBuild(['instrumented', original, sourceMap, JSON.stringify(facts)], () => {
+    const result = addInstrumentation(original, sourceMap, facts)
     return { ...result, mutableNames: [...result.mutableNames] }
   })
   return { ...cached, mutableNames: new Set(cached.mutableNames) }
 }
 
-function addInstrumentation(original: string, sourceMap: string): InstrumentedCode {
-  const map = JSON.parse(sourceMap) as { mappings: string; names: string[] }
+function addInstrumentation(original: string, sourceMap: string, facts: BundleFacts): InstrumentedCode {
+  const map = JSON.parse(sourceMap) as { mappings: string; names: string[]; moduleStarts?: [number, string][] }
   const lines = decode(map.mappings)
   const lineStarts = [0, ...Array.from(original.matchAll(/\n/g), ({ index }) => index + 1)]
   const insertions: Insertion[] = []
   let hasOpaqueCode = false
+  const program = parseBundle(original, { preserveParens: true })
+  const modules = commonJsModulesOf(program)
+  const sloppy = modules.filter((each) => isSloppyModule(each, facts))
+  const moduleBodies = new Set(modules.map(({ body }) => body))
 
   function sourceNameAt(offset: number): string | undefined {
     const line = lineStarts.findLastIndex((start) => start <= offset)
@@ -110,6 +116,9 @@ function addInstrumentation(original: string, sourceMap: string): InstrumentedCo
     const isLoop = /^(For|While|DoWhile)/.test(parent.type)
     const isBody = (isLoop || parent.type.includes('Function')) && (parent as { body?: unknown }).body === node
     const isWrapped = isBody && node.type !== 'BlockStatement'
+    // A directive counts only at the start of a function, where the countdown goes.
+    if (node.type === 'BlockStatement' && !moduleBodies.has(node) && hasStrictDirective(node))
+      insertions.push({ offset: node.start + 1, text: STRICT_BANNER, isOutsideDigest: true })
     if (isWrapped) insertions.push({ offset: node.start, text: isLoop ? `{${CHECK};` : `(${CHECK},` })
     else if (isBody) insertions.push({ offset: node.start + 1, text: `${CHECK};` })
     const isDelegate = isInAsync && parent.type === 'YieldExpression' && parent.delegate
@@ -126,17 +135,20 @@ function addInstrumentation(original: string, sourceMap: string): InstrumentedCo
     if (isWrapped) insertions.push({ offset: node.end, text: isLoop ? '}' : ')' })
   }
 
-  const program = parse(original, { ecmaVersion: 'latest', sourceType: 'commonjs', preserveParens: true })
   visit(program, program, false)
+  for (const each of moduleFieldInsertions(original, modules, facts))
+    insertions.push({ ...each, isOutsideDigest: true })
   insertions.sort((a, b) => a.offset - b.offset)
   const digested = insertions.filter(({ isOutsideDigest }) => !isOutsideDigest)
   shiftColumns(lines, lineStarts, insertions)
+  const inPlace = { code: withInsertions(original, insertions), mappings: lines, moduleStarts: map.moduleStarts ?? [] }
+  const { code, mappings, moduleStarts } = moveSloppyModules(inPlace, sloppy, program, lineStarts)
   return {
-    code: withInsertions(original, insertions),
+    code,
     digest: hash('sha256', withInsertions(original, digested)),
     hasOpaqueCode,
     mutableNames: mutableNamesOf(program),
-    sourceMap: JSON.stringify({ ...map, mappings: encode(lines.map(withoutColumnDetail)) }),
+    sourceMap: JSON.stringify({ ...map, moduleStarts, mappings: encode(mappings.map(withoutColumnDetail)) }),
   }
 }
 

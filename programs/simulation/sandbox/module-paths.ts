@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname, join, posix, relative, resolve, sep } from 'node:path'
+import { PROJECT_MOUNT } from '../guest/environment/boundary.js'
 import { type Aliases, fsAliasOf } from './aliases.js'
 
 /** The bundler writes these in place of a module's location, and may join them to other text. `locateModules` replaces them. */
@@ -15,8 +16,6 @@ export const LOCATION_MARKERS = {
   __dirname: '"__faultline_dirname__"',
 }
 
-/** The project's folder. Its ancestors stand for the real ones, so that `..` reaches the other packages of a workspace. */
-const PROJECT_MOUNT = '/_/_/_/_/_'
 /** The path of every module if `fs` is replaced. A fake file system holds its files under this fixed folder. */
 const FLAT_PATH = '/program.js'
 /** pnpm and similar tools keep each package in a folder such as `node_modules/.pnpm/pg@8.0.0/node_modules/pg`. */
@@ -93,7 +92,7 @@ export class ModulePaths {
 /** The head of the function in which the bundler wraps a CommonJS module, its name for `module`, and its body. */
 const COMMONJS_MODULE = /^( {2}".+"\(\w+, (\w+)\) \{(?:\n +"use strict";)?)$([\s\S]*?^\}\);$)/gm
 
-/** The bundler's `module` has only `exports`. */
+/** `commonjs-modules.ts` adds all fields. These two are also part of the digest that stored checkpoints hold. */
 function withModuleLocation(text: string, head: string, name: string, body: string): string {
   if (!new RegExp(`\\b${name}\\.(filename|path)\\b`).test(body)) return text
   return `${head} ${name}.filename = ${LOCATION_MARKERS.__filename}; ${name}.path = ${LOCATION_MARKERS.__dirname};${body}`

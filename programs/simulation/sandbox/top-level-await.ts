@@ -4,7 +4,6 @@
  */
 import {
   type ArrowFunctionExpression,
-  type AssignmentExpression,
   type BlockStatement,
   type CallExpression,
   type ExportNamedDeclaration,
@@ -62,9 +61,11 @@ function withoutModuleSyntax(code: string): string {
 export const toAsyncScript = (code: string): string =>
   `module.loading = (async () => {${cachedPerBuild(['async script', code], () => withoutModuleSyntax(code))}\n})()`
 
-/** The top-level statements of the modules in a bundle of either kind. Any other bundle has more than one statement. */
+/** The top-level statements of the modules in a bundle of either kind. Any other bundle starts with its banner. */
 export function moduleBodyOf({ body }: Program): Program['body'] {
-  if (body.length > 1) return body
-  const { right } = (body[0] as ExpressionStatement).expression as AssignmentExpression
-  return (((right as CallExpression).callee as ArrowFunctionExpression).body as BlockStatement).body
+  const { expression } = body[0] as ExpressionStatement
+  if (expression.type !== 'AssignmentExpression') return body
+  const { callee } = expression.right as CallExpression
+  const loader = (callee.type === 'ParenthesizedExpression' ? callee.expression : callee) as ArrowFunctionExpression
+  return (loader.body as BlockStatement).body
 }

@@ -1,4 +1,5 @@
 /** The part of the environment that the library imports. It is evaluated once, and shared by all nodes. */
+export { PROJECT_MOUNT } from './boundary.js'
 export { isReadByUser } from './caller-log.js'
 export { markConstructed } from './engine-errors.js'
 export { fillRandom, viewBytes } from './random.js'

@@ -182,6 +182,14 @@ requireModule.resolve = (id: string) => {
   if (kind === 'computed' && /^[@\w]/.test(id)) return `/node_modules/${id}`
   return kind === 'missing' ? requireModule(id) : refuseUse('require.resolve is not simulated', id)
 }
+Object.defineProperty(requireModule, 'main', {
+  get() {
+    const { mainPath: filename } = running.host
+    if (filename === undefined) return undefined
+    const path = (running.host.builtin('path') as typeof NodePath).posix.dirname(filename)
+    return { id: '.', path, filename, children: [], paths: ['/node_modules'], parent: null }
+  },
+})
 Object.freeze(requireModule)
 
 function defineLazyGlobal(name: string, create: () => unknown): void {

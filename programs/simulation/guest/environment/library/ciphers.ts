@@ -1,4 +1,4 @@
-/** The keys and ciphers of `node:crypto`. Generating keys and signing draw on the host's randomness, and are refused. */
+/** The keys and ciphers of `node:crypto`. Generating keys draws on the host's randomness, and is refused. */
 import type * as NodeCrypto from 'node:crypto'
 import { hostModule } from './bridge.js'
 import { bridgeClass } from './bridged-class.js'

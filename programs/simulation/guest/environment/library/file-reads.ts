@@ -18,6 +18,7 @@ type Read = (entry: Existing, path: string, options: Options) => unknown
 const ERRORS = {
   ENOENT: [-2, 'no such file or directory'],
   EACCES: [-13, 'permission denied'],
+  EEXIST: [-17, 'file already exists'],
   ENOTDIR: [-20, 'not a directory'],
   EISDIR: [-21, 'illegal operation on a directory'],
 } as const

@@ -1,6 +1,6 @@
 /**
  * `node:fs` for reading the files of packages and of the project. A look for another file fails with `ENOENT` if it does
- * not exist, as in Node, and is refused if it does. So is any change, except to a log.
+ * not exist, as in Node, and is refused if it does. So is any change, except to a log, and a new folder.
  */
 import type { FileEntry } from '../boundary.js'
 import {
@@ -16,6 +16,7 @@ import {
 import { hostModule } from './bridge.js'
 import { FILE_READS, throwFileError } from './file-reads.js'
 import { Dirent, Stats } from './file-stats.js'
+import { createFolder, findCreatedFolder } from './folders.js'
 import { LOG_NAME, logMembers, logPromises, noteFileUse, openLog } from './log-files.js'
 import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
@@ -48,7 +49,8 @@ function isInPackage(path: unknown): boolean {
 /** Refuses a file that exists and cannot be read. */
 function lookUp(api: string, path: unknown): { text: string; entry: FileEntry } {
   const text = textOf(path) ?? refuseApi(api, 'fs')
-  const entry = running.host.readFile(text)
+  const stored = running.host.readFile(text)
+  const entry = stored === undefined || stored.kind === 'missing' ? (findCreatedFolder(text) ?? stored) : stored
   const obstacle = entry === undefined ? running.host.probeFile(text, captureFrames()) : undefined
   if (obstacle?.isNative) refuseNative(obstacle.reason)
   if (obstacle?.advice !== undefined) refuseUse(`${obstacle.reason}. ${obstacle.advice}`)
@@ -102,11 +104,19 @@ function watch(path: unknown): object {
 /** Packages read their own files while they start, and look at their logs. A step for each would only multiply the states. */
 const finisherFor = (path: unknown) => (isInPackage(path) || LOG_NAME.test(String(path)) ? finishInStep : finishInPool)
 
-const promises: Record<string, unknown> = { ...logPromises }
+const mkdirSync = (path: unknown, options?: object) =>
+  createFolder(textOf(path) ?? refuseApi('fs.mkdir', 'fs'), options)
+
+const promises: Record<string, unknown> = {
+  ...logPromises,
+  mkdir: (path: unknown, options?: object) => settleLater(() => mkdirSync(path, options), finishInStep),
+}
 const members: Record<string, unknown> = {
   Dirent,
   Stats,
   existsSync: (path: unknown) => exists('fs.existsSync', path),
+  mkdir: withCallback(mkdirSync, finishInStep),
+  mkdirSync,
   watch,
   ...logMembers,
 }

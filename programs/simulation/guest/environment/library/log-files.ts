@@ -13,7 +13,6 @@ type Options =
 type Operation = (api: string, ...args: never[]) => unknown
 
 export const LOG_NAME = /\.log\b[^/]*$|(^|\/)logs?\/[^/]*$|^\/dev\/(null|stdout|stderr)$/
-const LOG_FOLDER = /(^|[/._-])logs?([/._-]|$)|^\.?\/?$/
 /** All logs share one descriptor. */
 const LOG_FD = 3
 
@@ -56,9 +55,6 @@ const ignoreForOutput = (api: string, fd: unknown) => void (isOutput(fd) || refu
 const OPERATIONS: Readonly<Record<string, Operation>> = {
   appendFile: writingFile('a'),
   writeFile: writingFile('w'),
-  // Without `recursive`, creating a folder may be a way to take a lock.
-  mkdir: (api, path: unknown, options?: { recursive?: boolean }) =>
-    void (options?.recursive || LOG_FOLDER.test(String(path)) || refuseApi(api, 'fs')),
   write,
   close: ignoreForOutput,
   fsync: ignoreForOutput,
@@ -88,6 +84,6 @@ export const logPromises: Record<string, unknown> = {}
 for (const [name, operation] of Object.entries(OPERATIONS)) {
   logMembers[`${name}Sync`] = operation.bind(undefined, `fs.${name}Sync`)
   logMembers[name] = withCallback(operation.bind(undefined, `fs.${name}`), finishInStep)
-  if (/File$|mkdir/.test(name))
+  if (name.endsWith('File'))
     logPromises[name] = (...args: never[]) => settleLater(() => operation(`fs.promises.${name}`, ...args), finishInStep)
 }

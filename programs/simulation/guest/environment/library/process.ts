@@ -109,6 +109,8 @@ export const process = {
   argv: ['node', running.host.mainPath ?? 'faultline'],
   argv0: 'node',
   execArgv: [],
+  // Packages detect the features of newer versions in it, and the sandbox takes no flags.
+  allowedNodeEnvironmentFlags: new Set<string>(),
   execPath: '/usr/bin/node',
   exitCode: undefined,
   ppid: 1,
@@ -164,7 +166,7 @@ Object.defineProperty(process, 'config', lazyMember('config', 'process.config', 
 // The host's `process` cannot serve as the list: its members depend on how it was started.
 const REFUSED_FUNCTIONS = `assert chdir dlopen initgroups kill loadEnvFile openStdin reallyExit setegid seteuid setgid
   setgroups setuid setUncaughtExceptionCaptureCallback`
-const REFUSED_VALUES = 'allowedNodeEnvironmentFlags debugPort moduleLoadList report stdin'
+const REFUSED_VALUES = 'debugPort moduleLoadList report stdin'
 
 for (const name of REFUSED_FUNCTIONS.split(/\s+/)) Reflect.set(process, name, createRefusingStub(`process.${name}`))
 for (const name of REFUSED_VALUES.split(' '))
