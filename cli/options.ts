@@ -1,5 +1,5 @@
 /** The options of the commands that only the command line has. */
-import { described, flagOnly, optionTypes, TARGET_OPTIONS } from '../runner/options/index.js'
+import { described, flagOnly, inGroup, optionTypes, SOURCE_OPTION, TARGET_OPTIONS } from '../runner/options/index.js'
 import { exportNames } from '../traces/export/index.js'
 
 const { boolean, duration, file, folder, integer, path, textAs } = optionTypes
@@ -24,6 +24,7 @@ export const LIST_OPTIONS = {
 
 export const SHOW_OPTIONS = {
   html: flagOnly(file, 'write one HTML page instead'),
+  ...inGroup('Options', SOURCE_OPTION),
   export: flagOnly(textAs('format'), `write it as ${exportNames.join(', ')}`, { see: 'results/exports.md' }),
   out: flagOnly(file, 'the file of the export', { defaultText: 'standard output' }),
 }

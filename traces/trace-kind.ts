@@ -1,6 +1,7 @@
 /** The operations that differ between the traces of protocols and those of plain machines. */
 
 import { explainOrElse } from '../kernel/base/index.js'
+import { maskData } from '../kernel/base/secrets/index.js'
 import { type ModelTerms, PROTOCOL_KIND, Run, type System } from '../kernel/index.js'
 import { formatProtocolTrace, parseTrace } from './file/index.js'
 import {
@@ -17,6 +18,7 @@ import type { RenderOptions } from './render/render.js'
 import { replayTrace } from './replay.js'
 import { describeProtocolEvents, type EventDescriber } from './report/choices.js'
 import type { Report } from './report/report.js'
+import { maskTrace } from './secrets.js'
 import type { Trace } from './trace.js'
 
 export interface TraceKind {
@@ -72,7 +74,8 @@ export const parseTraceOfAny = (text: string, fileName: string): Trace =>
 export const formatTrace = (trace: Trace): string => traceKind(trace).format(trace)
 
 /** Renders a trace for the terminal, with a final newline. Not in `TraceKind`, so that pages do not bundle it. */
-export function renderTrace(trace: Trace, options: RenderOptions, notes: readonly Note[] = []): string {
+export function renderTrace(given: Trace, options: RenderOptions, givenNotes: readonly Note[] = []): string {
+  const [trace, notes] = [maskTrace(given), maskData(givenNotes)]
   const draw = (): string =>
     trace.machine
       ? renderMachineTrace(machineTraceOf(trace), options, notes, trace.code)

@@ -27,7 +27,8 @@ export function convert(file: string, flags: ConvertFlags & OutputFlags): number
     )
   const { lines, losses } = convertHistory(recorded, to, { pairs: flags.pairs === true })
   try {
-    if (flags.out === undefined) for (const text of inBatches(lines)) print(text, { json: to === 'jsonl' })
+    if (flags.out === undefined)
+      for (const text of inBatches(lines)) print(text, { json: to === 'jsonl', isExact: true })
     else writePieces(flags.out, lines)
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error

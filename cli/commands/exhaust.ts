@@ -33,7 +33,7 @@ export async function exhaustCommand(
   const { outcome, context, summary } = await running.finally(() => progress.clear())
   if (flags.html !== undefined) {
     const { writeSpacePages } = await import('../pages/space-page.js')
-    await writeSpacePages(flags.html, outcome, context, summary)
+    await writeSpacePages(flags.html, outcome, context, summary, flags.hasSource)
   }
   const style = styleOf(flags)
   const pageLine = flags.html === undefined || flags.quiet ? '' : `page: ${flags.html}\n`

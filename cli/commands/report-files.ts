@@ -8,7 +8,7 @@ import { expectWritableFolder, UsageError, writeText } from '../../runner/platfo
 import { print } from '../print.js'
 import type { DrawnProperties } from '../text/counterexample-text.js'
 
-type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit'>
+type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit'> & { readonly hasSource?: boolean }
 
 export async function writeReportFiles(
   run: CheckRun,
@@ -16,7 +16,7 @@ export async function writeReportFiles(
   isOverview: boolean,
   drawn: DrawnProperties = new Map(),
 ): Promise<void> {
-  const { report, html, junit } = flags
+  const { report, html, junit, hasSource } = flags
   const lines: string[] = []
   if (junit !== undefined) {
     writeText(junit, (await import('../text/check-junit.js')).checkJunit(run))
@@ -24,11 +24,11 @@ export async function writeReportFiles(
   }
   if (report !== undefined) {
     const { writePages } = await import('../pages/check-pages.js')
-    lines.push(`pages: ${await writePages(report, run, isOverview)}`)
+    lines.push(`pages: ${await writePages(report, run, isOverview, hasSource)}`)
   }
   if (html !== undefined) {
     const { singlePage } = await import('../pages/check-pages.js')
-    writeText(html, await singlePage(dirname(html), run, isOverview, drawn))
+    writeText(html, await singlePage(dirname(html), run, isOverview, drawn, hasSource))
     lines.push(`page: ${html}`)
   }
   if (lines.length > 0 && !flags.json && !flags.quiet) print(`\n${lines.join('\n')}\n`, flags)

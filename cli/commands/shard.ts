@@ -33,7 +33,7 @@ export async function historyShardCommand(
 function reportShard(output: ShardOutput, flags: OutputFlags): number {
   const { command, verdict, errors, interrupted } = output
   // Escaped, because PowerShell decodes redirected output with a legacy code page.
-  if (flags.json) printJson(output, { ascii: true })
+  if (flags.json) printJson(output, { ascii: true, isExact: true })
   if (!flags.json) print(`${summaryText(output, flags)}\n`, flags)
   else if (!flags.quiet) printError(summaryText(output, flags))
   for (const error of errors) printError(`error: ${error}`)

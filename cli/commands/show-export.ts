@@ -1,5 +1,6 @@
 /** `faultline show --export`: converts a trace to another tool's format, and reports the information that is lost. */
 import { basename } from 'node:path'
+import { maskData } from '../../kernel/base/secrets/index.js'
 import { parseForeignTrace } from '../../runner/counterexamples/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { EXIT, UsageError, unknownName, writeText } from '../../runner/platform/index.js'
@@ -11,8 +12,8 @@ import {
   exportNames,
   exportTrace,
 } from '../../traces/export/index.js'
-import { parseTrace } from '../../traces/index.js'
-import { isMachineTrace, parseMachineTrace } from '../../traces/machine/index.js'
+import { maskTrace, parseTraceOfAny } from '../../traces/index.js'
+import { parseMachineTrace } from '../../traces/machine/index.js'
 import { print, printError, printJson } from '../print.js'
 
 export interface ExportFlags {
@@ -52,11 +53,14 @@ async function convertTrace(text: string, file: string, to: (typeof exportNames)
     )
   }
   try {
-    if (isMachineTrace(text)) return exportMachineTrace(parseMachineTrace(text, file), to)
-    const trace = parseTrace(text, file)
-    if (to !== 'markdown' && to !== 'svg') return exportTrace(trace, to)
+    const trace = parseTraceOfAny(text, file)
+    const masked = maskTrace(trace)
+    if (trace.machine) return exportMachineTrace(maskData(parseMachineTrace(text, file)), to)
+    if (to !== 'markdown' && to !== 'svg') return exportTrace(masked, to)
     const { notesOfFile } = await import('../pages/trace-report.js')
-    return exportTrace(trace, to, { notes: await notesOfFile(trace, file), file: basename(file) })
+    // Loading the model can reveal further secrets.
+    const notes = maskData(await notesOfFile(trace, file))
+    return exportTrace(maskData(masked), to, { notes, file: basename(file) })
   } catch (error) {
     throw error instanceof ExportError ? new UsageError(`cannot export ${file} as ${to}: ${error.message}`) : error
   }

@@ -23,7 +23,7 @@ export async function showCommand(
   if (flags.out !== undefined) throw new UsageError('expected --export <format> with --out, got no format to write')
   if (html !== undefined) return showPage(text, file, html, flags)
   const trace = parseForeignTrace(text, file) ?? parseTraceOfAny(text, file)
-  if (flags.json) printJson('states' in trace ? trace : traceKind(trace).toFile(trace), flags)
+  if (flags.json) printJson('states' in trace ? trace : traceKind(trace).toFile(trace), { ...flags, isExact: true })
   else {
     const { render } = styleOf(flags)
     print('states' in trace ? renderItfTrace(trace, render) : await traceText(trace, file, render), flags)
@@ -39,15 +39,24 @@ async function traceText(trace: Trace, file: string, options: RenderOptions): Pr
   return renderTrace({ ...trace, code }, options, notes)
 }
 
-async function showPage(text: string, file: string, html: string, flags: OutputFlags): Promise<number> {
-  const { page, trace } = await pageOf(text, file)
+async function showPage(
+  text: string,
+  file: string,
+  html: string,
+  flags: OutputFlags & { readonly hasSource?: boolean },
+): Promise<number> {
+  const { page, trace } = await pageOf(text, file, flags.hasSource)
   writeText(html, page)
-  if (flags.json) printJson(trace, flags)
+  if (flags.json) printJson(trace, { ...flags, isExact: true })
   else if (!flags.quiet) print(`${html}\n`, flags)
   return 0
 }
 
-async function pageOf(text: string, file: string): Promise<{ readonly page: string; readonly trace: object }> {
+async function pageOf(
+  text: string,
+  file: string,
+  hasSource = true,
+): Promise<{ readonly page: string; readonly trace: object }> {
   const states = parseForeignTrace(text, file)
   if (states !== undefined) return { page: await statesPage(states, file), trace: states }
   const trace = parseTraceOfAny(text, file)
@@ -55,7 +64,11 @@ async function pageOf(text: string, file: string): Promise<{ readonly page: stri
     import('../pages/trace-page.js'),
     import('../pages/trace-report.js'),
   ])
-  const load = { parts: () => partsOfFile(trace, file), sources: () => sourcesOfFile(trace, file) }
+  const load = {
+    hasSource,
+    parts: () => partsOfFile(trace, file, hasSource),
+    sources: () => sourcesOfFile(trace, file),
+  }
   return { page: await tracePage(trace, load), trace: traceKind(trace).toFile(trace) }
 }
 

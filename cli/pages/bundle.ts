@@ -1,10 +1,11 @@
 /** Bundles a stepper and one suite into a self-contained script for pages. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { BuildFailure, Message, OnResolveArgs, PluginBuild, TransformOptions } from 'esbuild'
+import type { BuildFailure, Message, Metafile, OnResolveArgs, PluginBuild, TransformOptions } from 'esbuild'
+import { maskSource } from '../../kernel/base/secrets/index.js'
 import { exportPathOf, type ProtocolReference } from '../../runner/loading/index.js'
-import { OWN_FOLDER, PACKAGE, PARTS } from '../../runner/platform/index.js'
+import { OWN_FOLDER, PACKAGE, PARTS, warn } from '../../runner/platform/index.js'
 
 /** The script, or the reason why there is none. The reason completes the sentence in `NO_MODEL_NOTICE`. */
 export type ModelScript =
@@ -44,7 +45,7 @@ async function bundle(file: string | null, suite: string, { hasSteps, hasNetwork
   const { build, transform } = await import('esbuild')
   const { projectPlugin } = await import('../../runner/loading/compiler/index.js')
   try {
-    const { outputFiles } = await build({
+    const { outputFiles, metafile } = await build({
       stdin: { contents: entrySource(file, suite), resolveDir: ROOT, loader: 'js' },
       absWorkingDir: ROOT,
       bundle: true,
@@ -59,11 +60,18 @@ async function bundle(file: string | null, suite: string, { hasSteps, hasNetwork
         __filename: '"/model.js"',
       },
       write: false,
+      metafile: true,
       format: file === null ? 'esm' : 'iife',
       platform: 'browser',
       logLevel: 'silent',
       plugins: [{ name: 'parts', setup: (build) => setUpResolution(build, file === null) }, projectPlugin],
     })
+    const secretFile = file === null ? undefined : findFileWithSecret(metafile)
+    if (secretFile !== undefined) {
+      const lacking = `${basename(secretFile)} holds what looks like a secret`
+      warn(`the page is written without the model, because ${lacking}`)
+      return { lacking }
+    }
     const { text } = outputFiles[0]!
     // The constants make code unreachable, and only a second pass drops what that code referred to.
     const script = file === null ? (await transform(text, { ...OUTPUT, format: 'iife', treeShaking: true })).code : text
@@ -76,6 +84,18 @@ async function bundle(file: string | null, suite: string, { hasSteps, hasNetwork
 }
 
 const ROOT = dirname(fileURLToPath(PACKAGE))
+
+/** A bundle has imported objects whole, including the fields that the model never reads. */
+function findFileWithSecret({ outputs }: Metafile): string | undefined {
+  const bundled = Object.entries(Object.values(outputs)[0]!.inputs).filter(([, { bytesInOutput }]) => bytesInOutput > 0)
+  return bundled
+    .map(([input]) => resolve(ROOT, input.replace(/ with \{.*\}$/, '')))
+    .filter((path) => !isOwnCode(path) && !/[\\/]node_modules[\\/]/.test(path) && existsSync(path))
+    .find((path) => {
+      const text = readFileSync(path, 'utf8')
+      return maskSource(text) !== text
+    })
+}
 
 const prebuiltPartPath = (path: string): string => fileURLToPath(new URL(path, PARTS))
 

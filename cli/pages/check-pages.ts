@@ -19,6 +19,12 @@ import { type PageParts, sourcesWithCode, withModel } from './trace-report.js'
 
 type PageSource = Pick<TargetOutcome, 'target' | 'counterexamples' | 'advice'>
 
+interface PageContent {
+  readonly isOverview: boolean
+  /** False with `--no-source`. */
+  readonly hasSource: boolean
+}
+
 /**
  * Builds a page without alternative steps, which would take too long to compute. Pages of named targets embed the
  * model; those of an overview omit it, because it would make them ten times larger.
@@ -27,15 +33,16 @@ async function pagePartsWithoutAlternatives(
   trace: Trace,
   property: AnyProperty,
   { target, advice }: PageSource,
-  isOverview: boolean,
+  { isOverview, hasSource }: PageContent,
 ): Promise<PageParts> {
   const { suite, reference } = target
   const isSkipped = isOverview && (property.remedies ?? property.limitation) !== undefined
   const skipped = isSkipped ? uncheckedAdvice(`check ${target.name} by name to get advice`) : undefined
   // Any other page gets this note with its source.
-  const edit = isOverview ? await editOfTrace(target, trace) : undefined
+  const edit = isOverview && hasSource ? await editOfTrace(target, trace) : undefined
   const notes = [...counterexampleNotes(target, trace, advice?.get(property.name) ?? skipped), ...codeNotes({ edit })]
-  const report = { ...fullReport(trace, property), ...(notes.length === 0 ? {} : { notes }) }
+  const report = { ...fullReport(trace, property, hasSource), ...(notes.length === 0 ? {} : { notes }) }
+  if (!hasSource) return { report }
   if (!isOverview) return withModel(trace, report, { suite, file: reference.file, key: reference.suite })
   const lacking = 'No alternatives are shown here: `faultline show --html` computes them with the model of the trace.'
   return { report: { ...report, missing: [...report.missing, lacking] } }
@@ -45,11 +52,11 @@ async function pagePartsWithoutAlternatives(
 export async function writeCounterexamples(
   source: PageSource,
   folder: string,
-  isOverview: boolean,
+  content: PageContent,
   nameOf: (property: string) => string,
 ): Promise<Map<string, string>> {
   const pages = new Map<string, string>()
-  for await (const [name, html] of counterexamplePages(source, folder, isOverview)) {
+  for await (const [name, html] of counterexamplePages(source, folder, content)) {
     const page = `${nameOf(name)}.html`
     pages.set(name, page)
     writeText(join(folder, page), html)
@@ -61,10 +68,10 @@ export async function writeCounterexamples(
 async function* counterexamplePages(
   source: PageSource,
   folder: string,
-  isOverview: boolean,
+  content: PageContent,
 ): AsyncGenerator<readonly [string, string]> {
   for (const name of source.counterexamples.keys()) {
-    const html = await counterexamplePage(source, name, folder, isOverview)
+    const html = await counterexamplePage(source, name, folder, content)
     if (html !== undefined) yield [name, html]
   }
 }
@@ -74,7 +81,7 @@ async function counterexamplePage(
   source: PageSource,
   name: string,
   folder: string,
-  isOverview: boolean,
+  content: PageContent,
   index?: string,
 ): Promise<string | undefined> {
   const { target, counterexamples } = source
@@ -82,10 +89,10 @@ async function counterexamplePage(
   const trace = counterexamples.get(name)
   if (property === undefined || trace === undefined) return undefined
   const relocated = { ...trace, modelFile: relativeTo(folder, trace.modelFile) }
-  const parts = () => pagePartsWithoutAlternatives(relocated, property, source, isOverview)
+  const parts = () => pagePartsWithoutAlternatives(relocated, property, source, content)
   const model = { suite: target.suite, file: target.reference.file, key: target.reference.suite }
-  const sources = async () => (isOverview ? undefined : (await sourcesWithCode(relocated, model)).sources)
-  return tracePage(relocated, { parts, sources }, index)
+  const sources = async () => (content.isOverview ? undefined : (await sourcesWithCode(relocated, model)).sources)
+  return tracePage(relocated, { parts, sources, hasSource: content.hasSource }, index)
 }
 
 /**
@@ -97,16 +104,18 @@ export async function singlePage(
   run: CheckRun,
   isOverview: boolean,
   drawn: DrawnProperties,
+  hasSource = true,
 ): Promise<string> {
+  const content = { isOverview, hasSource }
   const culprit = onlyCulprit(run)
-  if (culprit === undefined) return selfContainedIndex(folder, run, isOverview)
+  if (culprit === undefined) return selfContainedIndex(folder, run, content)
   const runs = run.summary.basis === 'expectation' ? unexpectedRuns(culprit) : runsToDraw(culprit)
   const name = drawn.get(culprit.target) ?? runs[0]?.names[0]
   const hasMore =
     run.outcomes.length > 1 || culprit.properties.some((each) => each.name !== name && each.verdict !== 'valid')
-  const index = hasMore ? await selfContainedIndex(folder, run, isOverview) : undefined
-  const page = name === undefined ? undefined : await counterexamplePage(culprit, name, folder, isOverview, index)
-  return page ?? index ?? selfContainedIndex(folder, run, isOverview)
+  const index = hasMore ? await selfContainedIndex(folder, run, content) : undefined
+  const page = name === undefined ? undefined : await counterexamplePage(culprit, name, folder, content, index)
+  return page ?? index ?? selfContainedIndex(folder, run, content)
 }
 
 /** Returns the one target that did not pass, provided that there is one suite and no error to report. */
@@ -120,13 +129,13 @@ function onlyCulprit({ outcomes, summary }: CheckRun): TargetOutcome | undefined
   return isOneSuite && others.length === 0 && !hasError ? first : undefined
 }
 
-async function selfContainedIndex(folder: string, run: CheckRun, isOverview: boolean): Promise<string> {
+async function selfContainedIndex(folder: string, run: CheckRun, content: PageContent): Promise<string> {
   const embedded = new Map<string, string>()
   const runs = new Map<TargetOutcome, Map<string, RunLink>>()
   for (const outcome of run.outcomes) {
     const drawn = new Map<string, RunLink>()
     runs.set(outcome, drawn)
-    for await (const [name, html] of counterexamplePages(outcome, folder, isOverview)) {
+    for await (const [name, html] of counterexamplePages(outcome, folder, content)) {
       // The id of a protocol's section never starts with a hyphen.
       const id = `-run-${embedded.size + 1}`
       embedded.set(id, html)
@@ -137,7 +146,13 @@ async function selfContainedIndex(folder: string, run: CheckRun, isOverview: boo
 }
 
 /** Writes the pages, then the index. Returns the path of the index. */
-export async function writePages(folder: string, run: CheckRun, isOverview: boolean): Promise<string> {
+export async function writePages(
+  folder: string,
+  run: CheckRun,
+  isOverview: boolean,
+  hasSource = true,
+): Promise<string> {
+  const content = { isOverview, hasSource }
   const { outcomes, witnesses } = run
   const free = uniqueNamer()
   const runs = new Map<TargetOutcome, ReadonlyMap<string, RunLink>>()
@@ -145,7 +160,7 @@ export async function writePages(folder: string, run: CheckRun, isOverview: bool
     const { target } = outcome
     const nameOf = (property: string) => free(traceName(target.name, configName(target), property))
     const counterexamples = new Map([...outcome.counterexamples, ...(witnesses.get(outcome) ?? [])])
-    const files = await writeCounterexamples({ ...outcome, counterexamples }, folder, isOverview, nameOf)
+    const files = await writeCounterexamples({ ...outcome, counterexamples }, folder, content, nameOf)
     const drawn = [...files].map(
       ([name, file]) => [name, { file, steps: counterexamples.get(name)!.steps.length }] as const,
     )

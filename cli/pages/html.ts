@@ -4,6 +4,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type { HistoryPage } from '../../checkers/history/page/index.js'
+import { maskData, maskText } from '../../kernel/base/secrets/index.js'
 import { VIEWER } from '../../runner/platform/index.js'
 import type { PageExport } from '../../traces/export/index.js'
 import { propertyTitle } from '../../traces/index.js'
@@ -49,9 +50,9 @@ function buildReportPage(
     ...(model === undefined ? {} : { allowed: [script, model.script], injectsStyle: true }),
     body: [
       APP,
-      model === undefined ? jsonScript(JSON.stringify(report)) : compressedData('report-gzip', JSON.stringify(report)),
+      model === undefined ? jsonScript(maskedJson(report)) : compressedData('report-gzip', maskedJson(report)),
       ...sourceScripts(sources),
-      ...(exports.length === 0 ? [] : [compressedData('exports-gzip', JSON.stringify(exports))]),
+      ...(exports.length === 0 ? [] : [compressedData('exports-gzip', maskedJson(exports))]),
       ...(model === undefined
         ? []
         : [
@@ -68,6 +69,8 @@ function buildReportPage(
 const embeddedOverview = (html: string | undefined): ReadonlyMap<string, string> =>
   new Map(html === undefined ? [] : [['overview', html]])
 
+const maskedJson = (data: unknown): string => JSON.stringify(maskData(data))
+
 const compressedData = (id: string, text: string): string =>
   `<script type="text/plain" id="${id}">${gzipBase64(text)}</script>`
 
@@ -81,7 +84,7 @@ function compressedScript(id: string, script: string): string {
 
 /** The sources are decompressed on demand, because most are never viewed. */
 const sourceScripts = (sources: ReportSources | undefined): readonly string[] =>
-  sources === undefined ? [] : [compressedData('sources-gzip', JSON.stringify(sources))]
+  sources === undefined ? [] : [compressedData('sources-gzip', maskedJson(sources))]
 
 /** The explorer's page. It calls the model on the server, authenticated by `token`. */
 export function livePage({ sources, ...report }: Report, token: string): string {
@@ -90,7 +93,7 @@ export function livePage({ sources, ...report }: Report, token: string): string 
     scripts: [asset('remote.js'), asset('page.js')],
     connect: "'self'",
     head: [`<meta name="faultline-token" content="${escaped(token)}">`],
-    body: [APP, jsonScript(JSON.stringify(report)), ...sourceScripts(sources)].join('\n'),
+    body: [APP, jsonScript(maskedJson(report)), ...sourceScripts(sources)].join('\n'),
   })
 }
 
@@ -113,7 +116,7 @@ export function recordedPage(
     style: asset('recorded.css'),
     body: [
       '<div id="app"><noscript>This page draws the results; it needs JavaScript, but no network.</noscript></div>',
-      jsonScript(JSON.stringify(shown)),
+      jsonScript(maskedJson(shown)),
       ...sourceScripts(sources),
     ].join('\n'),
   })
@@ -194,8 +197,9 @@ function cspSources(html: string, directive: string): string[] {
   return sources
 }
 
+/** All text of a page passes through here or through `maskedJson`, so this also masks secrets. */
 export function escaped(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)
+  return maskText(text).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)
 }
 
 /** Escapes user text and isolates its direction, so that it cannot reorder the text around it. */

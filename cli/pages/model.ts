@@ -6,7 +6,7 @@ import { implementationOf, modelKind } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import type { ProtocolReference } from '../../runner/loading/index.js'
-import type { Trace } from '../../traces/index.js'
+import { maskTrace, type Trace } from '../../traces/index.js'
 import type { Stepper, StepperOffer } from '../../traces/report/index.js'
 import { bundleModel } from './bundle.js'
 
@@ -30,6 +30,7 @@ export async function embedModel(
     hasNetwork: modelKind(suite.protocol).hasNetwork,
   })
   if (script === undefined) return { lacking }
+  if (maskTrace(trace) !== trace) return { lacking: 'its run holds what looks like a secret' }
   const begin = {
     setting: settingOfTrace(suite, trace),
     path: trace.steps.map(({ event }) => event),

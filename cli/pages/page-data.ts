@@ -3,7 +3,7 @@ import { evidenceOf } from '../../explore/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { assertionsPlaceholder } from '../../properties/internal.js'
 import type { Target } from '../../runner/loading/index.js'
-import type { Trace } from '../../traces/index.js'
+import { maskTrace, type Trace } from '../../traces/index.js'
 import { describeMachineLasso, type MachineTraceFile, originPhrases } from '../../traces/machine/index.js'
 import { count } from '../../traces/render/index.js'
 import { type MachinePage, type Report, reportOf, SPACE_PAGE_VERSION } from '../../traces/report/index.js'
@@ -12,8 +12,22 @@ import { type MachinePage, type Report, reportOf, SPACE_PAGE_VERSION } from '../
 export const violatedProperty = (target: Target, name: string): AnyProperty | undefined =>
   [...target.properties, ...(target.notSampled ?? []), assertionsPlaceholder].find((each) => each.name === name)
 
-export function fullReport(trace: Trace, property: AnyProperty): Report {
-  const report = reportOf(trace)
+/** Matches the line of a simulated program that a step quotes after its location. */
+const QUOTED_LINE = /(?<=\bat .+?:\d+): .*/
+
+/** The trace as a page shows it. It may no longer replay. */
+export function shownTrace(trace: Trace, hasSource: boolean): Trace {
+  const masked = maskTrace(trace)
+  if (hasSource) return masked
+  const unquoted = (line: string): string => line.replace(QUOTED_LINE, '')
+  const steps = masked.steps.map((step) => (step.details ? { ...step, details: step.details.map(unquoted) } : step))
+  if (!masked.why.some((line) => QUOTED_LINE.test(line))) return { ...masked, steps }
+  const { explanation: _, why, ...rest } = masked
+  return { ...rest, steps, why: why.map(unquoted) }
+}
+
+export function fullReport(trace: Trace, property: AnyProperty, hasSource = true): Report {
+  const report = reportOf(shownTrace(trace, hasSource))
   const evidence = property.kind === 'history' ? evidenceOf(trace, report, property.checker) : undefined
   return evidence === undefined ? report : { ...report, evidence }
 }

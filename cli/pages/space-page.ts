@@ -21,6 +21,7 @@ export async function writeSpacePages(
   outcome: ExhaustOutcome,
   context: ExhaustContext,
   { verdict }: RunSummary,
+  hasSource = true,
 ): Promise<void> {
   const { target, report, properties, outline } = outcome
   const style = styleOf({ color: false })
@@ -28,7 +29,7 @@ export async function writeSpacePages(
   const stem = basename(html).replace(/\.html?$/i, '')
   // Counterexample pages share the main page's name as a prefix.
   const nameOf = (property: string) => free(`${stem}.${fileNamePart(property)}`)
-  const pages = await writeCounterexamples(outcome, dirname(html), false, nameOf)
+  const pages = await writeCounterexamples(outcome, dirname(html), { isOverview: false, hasSource }, nameOf)
   const unexercised = unexercisedWarnings(outcome).map((message) => ['warning', message] as const)
   const page: SpacePage = {
     kind: 'space',

@@ -4,21 +4,30 @@ import { aboutTexts, type ItfTrace, itfSteps } from '../../traces/itf/index.js'
 import { type MachineTraceFile, machineTraceOf } from '../../traces/machine/index.js'
 import { type MachinePage, type ReportSources, SPACE_PAGE_VERSION } from '../../traces/report/index.js'
 import { pageExports } from './exports.js'
-import { recordedPage, reportPage } from './html.js'
-import { machinePageOf } from './page-data.js'
+import { NO_MODEL_NOTICE, recordedPage, reportPage } from './html.js'
+import { machinePageOf, shownTrace } from './page-data.js'
 import type { PageParts } from './trace-report.js'
 
 /** Loads the parts of a page that need the model. Only those that the page shows are loaded. */
 interface PageLoader {
+  /** False with `--no-source`. */
+  readonly hasSource: boolean
   parts(): Promise<PageParts>
   sources(): Promise<ReportSources | undefined>
 }
 
 /** `overview` is the HTML of a check's index, which the page embeds and links to. */
 export async function tracePage(trace: Trace, load: PageLoader, overview?: string): Promise<string> {
-  if (trace.machine) return machineTracePage(machineTraceOf(trace), await load.sources(), overview)
+  const { hasSource } = load
+  if (trace.machine) {
+    const sources = hasSource ? await load.sources() : undefined
+    return machineTracePage(machineTraceOf(shownTrace(trace, hasSource)), sources, overview)
+  }
   const { report, model } = await load.parts()
-  return reportPage(report, model, pageExports(trace, report.notes), overview)
+  const missing = hasSource
+    ? report.missing
+    : [...report.missing, `${NO_MODEL_NOTICE}: it was written with --no-source.`]
+  return reportPage({ ...report, missing }, model, pageExports(shownTrace(trace, hasSource), report.notes), overview)
 }
 
 function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined, overview?: string): string {

@@ -11,7 +11,7 @@ import { codeNotes, type Note } from '../../traces/render/index.js'
 import { createEventDescriber, type Report, type ReportSources, reportOf } from '../../traces/report/index.js'
 import { NO_MODEL_NOTICE } from './html.js'
 import { embedModel, type PageModel } from './model.js'
-import { fullReport } from './page-data.js'
+import { fullReport, shownTrace } from './page-data.js'
 import { protocolOfVariant, sourcesOfTrace } from './source/sources.js'
 
 /** Budget of model steps for computing a page, beyond those of the trace. */
@@ -56,9 +56,9 @@ export interface PageParts {
 }
 
 /** `file` is the path of the trace. Embeds the model if it still matches the trace and can run in a browser. */
-export async function partsOfFile(trace: Trace, file: string): Promise<PageParts> {
-  const { report, model } = await buildReport(trace, file, undefined)
-  return model === undefined ? { report } : withModel(trace, report, model)
+export async function partsOfFile(trace: Trace, file: string, hasSource = true): Promise<PageParts> {
+  const { report, model } = await buildReport(trace, file, undefined, hasSource)
+  return model === undefined || !hasSource ? { report } : withModel(trace, report, model)
 }
 
 /** If the model is missing or has changed, the report lists what it cannot show. */
@@ -83,9 +83,11 @@ export async function notesOfFile(trace: Trace, file: string): Promise<readonly 
   return [...notes, ...codeNotes({ edit: code?.edit })]
 }
 
-async function buildReport(trace: Trace, file: string, modelFile: string | undefined) {
+async function buildReport(trace: Trace, file: string, modelFile: string | undefined, hasSource = true) {
   const model = await tryWithModel(() => modelOf(trace, file, modelFile))
-  const report = await tryWithModel(() => (model === undefined ? undefined : fullReport(trace, model.property)))
+  const report = await tryWithModel(() =>
+    model === undefined ? undefined : fullReport(trace, model.property, hasSource),
+  )
   const alternatives = await tryWithModel(() => (model === undefined ? undefined : alternativesIn(trace, model, file)))
   const lacking = [
     ...(report === undefined && trace.property.kind === 'history' ? [NO_EVIDENCE] : []),
@@ -93,7 +95,7 @@ async function buildReport(trace: Trace, file: string, modelFile: string | undef
   ]
   const notes = model === undefined ? [] : notesOnTrace(model, trace)
   const full = {
-    ...(report ?? reportOf(trace)),
+    ...(report ?? reportOf(shownTrace(trace, hasSource))),
     ...(notes.length === 0 ? {} : { notes }),
     ...(alternatives === undefined ? {} : { alternatives }),
     missing: lacking,

@@ -2,6 +2,7 @@
  * Writes JUnit XML, in the dialect of Maven Surefire that CI servers read. Jenkins' xUnit plug-in rejects a file with any
  * attribute that its `junit-10.xsd` lacks, such as `skipped` of `testsuites` or `file` of `testcase`.
  */
+import { maskText } from '../../kernel/base/secrets/index.js'
 
 export interface JunitProblem {
   readonly element: 'failure' | 'error' | 'skipped'
@@ -82,6 +83,6 @@ const attributesText = (attributes: Attributes): string =>
 const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu
 
 const escapeXml = (text: string, special: RegExp): string =>
-  text
+  maskText(text)
     .replace(NOT_XML, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)
     .replace(special, (character) => `&#${character.charCodeAt(0)};`)

@@ -1,4 +1,6 @@
 /** Finds the line that says which fields of a role are durable. */
+
+import { maskSource } from '../../kernel/base/secrets/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
 import {
   findKeyInCall,
@@ -45,4 +47,4 @@ export function findDurableLine(
 }
 
 export const lineTextOf = ({ source, line }: LineInSource): string =>
-  (source.text?.split(/\r\n|[\n\r\u2028\u2029]/)[line - 1] ?? '').trim()
+  maskSource(source.text?.split(/\r\n|[\n\r\u2028\u2029]/)[line - 1] ?? '').trim()

@@ -1,12 +1,14 @@
 /** Describes an execution for a reader: the line of its result, its conditions with their values, and its lines. */
 import { type Record as ImmutableRecord, isImmutable, isRecord } from 'immutable'
 import { hasPlainPrototype } from '../../kernel/base/index.js'
+import { isSecretSetting, MASK, maskData, maskSource, rememberSecretsIn } from '../../kernel/base/secrets/index.js'
 import { bindingOf, type SyntaxNode } from '../../kernel/guards/source/index.js'
 import { Transition, toJson } from '../../kernel/index.js'
 import type { CodeCondition, CodeLine, StepCode, Trace } from '../../traces/index.js'
 import { shortValueWords } from '../../traces/render/index.js'
 import type { Evaluation, Execution } from './executions.js'
 import { isComparison, isNegation, type Site, siteLine, textOf } from './instrument.js'
+import { fieldsReadBy, isSettingsObject, readsSettings } from './settings-fields.js'
 
 /** Returns the name under which a report shows a file. */
 export type FileNamer = (file: string) => string
@@ -78,10 +80,10 @@ function stepCodeOf(execution: Execution | undefined, fields: readonly string[],
   const conditions = log
     .filter(isCondition)
     .slice(-CONDITIONS_MAX)
-    .map((each) => describeCondition(each, nameOf))
+    .map((each) => describeCondition(each, log, nameOf))
   return {
     location: codeLineOf(fields.flatMap((field) => writerOf(log, field) ?? [])[0] ?? returned, nameOf),
-    ...(decision && { decidedBy: describeCondition(decision, nameOf) }),
+    ...(decision && { decidedBy: describeCondition(decision, log, nameOf) }),
     lines: Object.fromEntries([...lines].map(([file, own]) => [file, [...own].sort((a, b) => a - b)])),
     conditions: [...new Map(conditions.map((each) => [JSON.stringify(each), each])).values()],
   }
@@ -142,10 +144,16 @@ function decisionOf(log: readonly Evaluation[], returned: Site): Evaluation | un
   return log.slice(0, log.indexOf(last)).findLast(isPart) ?? last
 }
 
-export function describeCondition(evaluation: Evaluation, nameOf: FileNamer): CodeCondition {
+/** `log` is that of the whole step. */
+export function describeCondition(
+  evaluation: Evaluation,
+  log: readonly Evaluation[],
+  nameOf: FileNamer,
+): CodeCondition {
   const { site, value } = evaluation
-  const values = typeof value === 'boolean' ? operandsText(evaluation) : ''
-  return { ...codeLineOf(site, nameOf), text: textOf(site), outcome: valueText(value), ...(values && { values }) }
+  const text = maskSource(textOf(site))
+  const values = typeof value === 'boolean' ? operandsText(evaluation, log) : ''
+  return { ...codeLineOf(site, nameOf), text, outcome: valueTextAt(site, value), ...(values && { values }) }
 }
 
 const VALUES_MAX = 6
@@ -156,13 +164,14 @@ export function namedValues(evaluations: readonly Evaluation[]): string[] {
     kind === 'value' &&
     (node.type === 'MemberExpression' || bindingOf(node) !== undefined) &&
     (node.role !== 'MemberExpression.object' || node.parent.role === 'CallExpression.callee')
-  const values = new Map(evaluations.filter(isRead).map(({ site, value }) => [textOf(site), valueText(value)]))
+  const values = new Map(evaluations.filter(isRead).map(({ site, value }) => [textOf(site), valueTextAt(site, value)]))
   return [...values].flatMap(([name, text]) => (text.includes('…') ? [] : `${name} = ${text}`)).slice(0, VALUES_MAX)
 }
 
-function operandsText({ site, operands = [] }: Evaluation): string {
+function operandsText(evaluation: Evaluation, log: readonly Evaluation[]): string {
+  const { site, operands = [] } = evaluation
   if (isComparison(site.node)) {
-    const [left, right] = operands.map(valueText)
+    const [left, right] = operands.map((value, i) => valueTextAt(site.operands[i]!, value))
     // `x === null is true` has already given the value.
     const isKnown = left === right && site.node.operator!.includes('==') && isConstant(site.operands.at(-1)?.node)
     return isKnown ? '' : `${left} ${site.node.operator} ${right}`
@@ -170,18 +179,38 @@ function operandsText({ site, operands = [] }: Evaluation): string {
   if (site.node.callee === undefined) return ''
   // Constants say nothing new, and a whole state would be cut.
   const named = site.operands.flatMap((operand, i) => {
-    const [name, text] = [textOf(operand), valueText(operands[i])]
-    return operand.node.type === 'Literal' || text.includes('…') ? [] : [`${name} = ${text}`]
+    const [name, value] = [textOf(operand), operands[i]]
+    if (operand.node.type === 'Literal') return []
+    const fields = isSettingsObject(operand, value)
+      ? fieldsReadBy(evaluation, log, name, value)
+      : [[name, value] as const]
+    return fields.flatMap(([path, field]) => {
+      const text = valueTextAt(operand, field, path)
+      return text.includes('…') ? [] : `${path} = ${text}`
+    })
   })
   return named.join(', ')
 }
 
-function valueText(value: unknown): string {
+/** `path` names the value, if it is only a field of the expression. */
+function valueTextAt(site: Site, value: unknown, path = textOf(site)): string {
+  if (isSettingsObject(site, value)) return '…'
+  const [name, isSetting] = [/([\w$]*)\W*$/.exec(path)![1]!, readsSettings(site)]
+  if (typeof value === 'string' && site.node.type !== 'Literal') {
+    rememberSecretsIn({ [name]: value }, isSetting)
+    if (isSetting && isSecretSetting(name, value)) return MASK
+  }
+  return valueText(value, isSetting)
+}
+
+function valueText(value: unknown, isSetting: boolean): string {
   if (value === undefined || value === null || typeof value === 'number') return String(value)
   // The view of a machine's function or set keeps its content out of reach.
   if (typeof value === 'object' && !hasPlainPrototype(value) && !Array.isArray(value) && !isImmutable(value)) return '…'
   try {
-    return shortValueWords(toJson(value), VALUE_WIDTH_MAX)
+    const json = toJson(value)
+    rememberSecretsIn(json, isSetting)
+    return shortValueWords(maskData(json), VALUE_WIDTH_MAX)
   } catch {
     // A function, or another value that no state can hold.
     return '…'

@@ -81,7 +81,7 @@ export function rankSuspects(explained: ExplainedRun, nameOf: FileNamer, edit?: 
       ...codeLineOf(site, nameOf),
       step: at,
       source: lineTextOf({ source: site.source, line: siteLine(site) }),
-      ...(condition && { condition: describeCondition(condition, nameOf) }),
+      ...(condition && { condition: describeCondition(condition, logs[at - 1]!, nameOf) }),
       ...(values.length > 0 && { values }),
       ...(change && {
         change: { ...editOf(change), runs: RECHECK_RUNS },

@@ -8,6 +8,7 @@ import {
   PAGE_OPTION,
   SEED_OPTION,
   SHARD_OPTION,
+  SOURCE_OPTION,
   TARGET_OPTIONS,
   TRACE_FILE_OPTIONS,
   WRITTEN_BY_MERGE,
@@ -103,6 +104,7 @@ export const CHECK_OPTIONS = {
   }),
   ...inGroup('Files', {
     ...PAGE_OPTION,
+    ...SOURCE_OPTION,
     report: flagOnly(folder, 'write an HTML index, and one page per counterexample', { notInShard: WRITTEN_BY_MERGE }),
     junit: flagOnly(file, 'write JUnit XML', { notInShard: WRITTEN_BY_MERGE, see: 'start/projects.md#junit' }),
     ...TRACE_FILE_OPTIONS,

@@ -1,7 +1,7 @@
 /** Decides which counterexamples are written, to which folder, and under which names. */
 
 import { dirname, join, relative } from 'node:path'
-import { formatTrace, type Trace } from '../../traces/index.js'
+import { formatTrace, maskTrace, type Trace } from '../../traces/index.js'
 import { DATABASE_FOLDER, saveEntry } from '../check/saved-failures/entries.js'
 import { savedFailureFile, type TargetOutcome } from '../check/target-outcome.js'
 import { configName } from '../loading/targets.js'
@@ -47,11 +47,17 @@ export function traceSaver(
       if (out === undefined && known !== undefined) saved.set(property, known)
       if ((isOverview && isExpected && out === undefined) || saved.has(property)) continue
       const name = traceName(outcome.target.name, configName(outcome.target), property)
+      // Even if no file is written, this makes the secrets known to the reports.
+      const hasSecret = maskTrace(trace) !== trace
       try {
         // The database replays finite violations only.
         if (out === undefined && !isExpected && database && trace.lasso === undefined && trace.verdict === undefined)
           saved.set(property, saveEntry({ ...trace, modelFile: relativeTo(DATABASE_FOLDER, trace.modelFile) }, name))
         else if (folder !== undefined) saved.set(property, writeTrace(join(folder, `${free(name)}.json`), trace))
+        if (hasSecret && saved.has(property))
+          warn(
+            `${saved.get(property)} holds what looks like a secret, because a replay needs the exact values. If it is a real one, do not share or commit this file`,
+          )
       } catch (error) {
         // An unwritable default folder must not cost the counterexample.
         if (out !== undefined || !(error instanceof UsageError)) throw error

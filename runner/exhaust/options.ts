@@ -1,6 +1,12 @@
 /** The options of `exhaust`. */
 import type { Reductions } from '../../explore/exhaust/index.js'
-import { LIMIT_OPTIONS, PAGE_OPTION, TARGET_OPTIONS, TRACE_FILE_OPTIONS } from '../options/across-commands.js'
+import {
+  LIMIT_OPTIONS,
+  PAGE_OPTION,
+  SOURCE_OPTION,
+  TARGET_OPTIONS,
+  TRACE_FILE_OPTIONS,
+} from '../options/across-commands.js'
 import { described, type FlagsOf, inGroup, option } from '../options/declare.js'
 import { type OptionType, optionTypes } from '../options/option-types.js'
 
@@ -70,6 +76,7 @@ export const EXHAUST_OPTIONS = {
     disk: option(folder, 'move states to this folder when memory is full'),
   }),
   html: described(PAGE_OPTION.html, 'also write an HTML page of charts, and one page per counterexample next to it'),
+  ...SOURCE_OPTION,
   ...TRACE_FILE_OPTIONS,
   /** Save unexpected failures in `.faultline/`, where `check` replays them first. Default: false. */
   database: described(TRACE_FILE_OPTIONS.database, 'do not save unexpected failures in .faultline/'),

@@ -3,6 +3,7 @@
 import { resolve } from 'node:path'
 import { inspect } from 'node:util'
 import { getOrInsert, shownNames } from '../../kernel/base/index.js'
+import { rememberEnvironment } from '../../kernel/base/secrets/index.js'
 import { formatWarning, installGuards, type ModelWarning } from '../../kernel/guards/index.js'
 import type { Suite } from '../../properties/index.js'
 import { currentHost } from '../host/index.js'
@@ -30,7 +31,7 @@ export async function importFile(file: string, what: string): Promise<Record<str
   const start = performance.now()
   if (!loaded.has(path)) loaded.set(path, Date.now())
   try {
-    const exported = await files.import(path)
+    const exported = await files.import(path).finally(rememberEnvironment)
     logVerbose(
       () =>
         `loaded ${path} in ${Math.round(performance.now() - start)} ms: exports ${Object.keys(exported).join(', ')}`,

@@ -88,6 +88,15 @@ export const PAGE_OPTION = inGroup('Files', {
   html: flagOnly(file, 'also write the report as one HTML page', { notInShard: WRITTEN_BY_MERGE }),
 })
 
+export const SOURCE_OPTION = inGroup('Files', {
+  /** The flag makes it false. */
+  hasSource: flagOnly(boolean, 'leave the model and its source code out of pages', {
+    flagName: 'no-source',
+    perShard: true,
+    see: 'reference/reports.md#secrets',
+  }),
+})
+
 export const TRACE_FILE_OPTIONS = inGroup('Files', {
   /** Write counterexamples to this folder. Default: no files are written. */
   out: option(folder, 'where to write traces', { defaultText: 'faultline-traces', notInShard: WRITTEN_BY_MERGE }),

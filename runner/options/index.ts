@@ -9,6 +9,7 @@ export {
   SEED_DEFAULT,
   SEED_MAX,
   SEED_OPTION,
+  SOURCE_OPTION,
   TARGET_OPTIONS,
   type TargetFlags,
   TIME_OPTION,

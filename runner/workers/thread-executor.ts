@@ -1,6 +1,7 @@
 /** Runs jobs in a worker thread, which can be terminated even if user code never returns. */
 import { Worker } from 'node:worker_threads'
 import { HistoryError } from '../../checkers/history/index.js'
+import { declareSecrets } from '../../kernel/base/secrets/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { UsageError } from '../platform/errors.js'
 import { programUrl } from '../platform/package-paths.js'
@@ -34,7 +35,11 @@ export class ThreadExecutor implements Executor {
       // A worker that inherits this flag (from `node --input-type=module -e …`) refuses to load a file.
       ...(process.execArgv.some((flag) => flag.startsWith('--input-type')) && { execArgv: [] }),
     })
-    this.#worker.on('message', (message: AnswerMessage) => this.#receive(message))
+    this.#worker.on('message', (message: AnswerMessage & { readonly secrets?: readonly string[] }) => {
+      // Some commands load the model only in a worker, and write the report in this thread.
+      declareSecrets(message.secrets ?? [])
+      this.#receive(message)
+    })
     this.#worker.on('error', (error) => this.#fail(error))
     this.#worker.on('exit', () => this.#fail(new Error('it exited without an error')))
     this.#worker.on(

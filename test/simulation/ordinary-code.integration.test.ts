@@ -70,8 +70,10 @@ test('a new folder exists for the program, and not on the disk', () => {
   expectSameAsNode(programOf(body))
 })
 
+const KEY_OPTIONS = { modulusLength: 1024, namedCurve: 'P-256' }
+
 const signing = (type: string, body: string): string => {
-  const { privateKey } = generateKeyPairSync(type as 'ec', { modulusLength: 1024, namedCurve: 'P-256' } as never)
+  const { privateKey } = generateKeyPairSync(type as 'ec', KEY_OPTIONS)
   const pem = JSON.stringify(privateKey.export({ type: 'pkcs8', format: 'pem' }))
   return programOf(
     `const c = require('crypto'), pem = ${pem}, key = c.createPrivateKey(pem), data = Buffer.from('a')\n${body}`,

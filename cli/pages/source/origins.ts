@@ -4,6 +4,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { decode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
+import { maskSource } from '../../../kernel/base/secrets/index.js'
 import { loadedAt } from '../../../runner/loading/index.js'
 import { DIGESTS, OWN_FOLDER, PACKAGE } from '../../../runner/platform/index.js'
 import type { MissingSource, SourceFunction } from '../../../traces/report/index.js'
@@ -135,7 +136,8 @@ export class FunctionOrigins {
     const lines = this.#linesOf(path, () => content ?? read(path, name, isFaultlineCode, this.modelFile))
     if ('lacking' in lines) return lines
     const called = functionNameAt(lines[start.line]!, start.column, isArrow)
-    return { ...(called === undefined ? {} : { name: called }), file: name, ...excerptOf(lines, start, end) }
+    const excerpt = excerptOf(lines, start, end)
+    return { ...(called === undefined ? {} : { name: called }), file: name, ...excerpt, text: maskSource(excerpt.text) }
   }
 
   #linesOf(path: string, textOf: () => string | MissingSource): readonly string[] | MissingSource {

@@ -1,6 +1,7 @@
 /** Collects the source around the lines that the steps of a simulated program name. Its handlers are only adapters. */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { maskSource } from '../../../kernel/base/secrets/index.js'
 import type { Run } from '../../../kernel/index.js'
 import { recordSteps } from '../../../traces/index.js'
 import type { MissingSource, ReportSources, SourceFunction } from '../../../traces/report/index.js'
@@ -32,7 +33,7 @@ function excerptAt(site: string, folder: string): SourceFunction | MissingSource
   const [file, line] = [site.slice(0, colon), Number(site.slice(colon + 1))]
   const from = Math.max(1, line - CONTEXT_LINES)
   try {
-    const lines = readFileSync(resolve(folder, file), 'utf8')
+    const lines = maskSource(readFileSync(resolve(folder, file), 'utf8'))
       .trimEnd()
       .split(/\r\n?|\n/)
     const shown = lines.slice(from - 1, line + CONTEXT_LINES).map((text) => text.slice(0, LINE_LENGTH_MAX))

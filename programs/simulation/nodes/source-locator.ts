@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { relative, resolve, sep } from 'node:path'
 import v8 from 'node:v8'
+import { maskSource } from '../../../kernel/base/secrets/index.js'
 import type { ServerTraffic } from '../../../kernel/index.js'
 import { PROGRAM_FILE } from '../guest/environment/boundary.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
@@ -152,7 +153,7 @@ export class SourceLocator {
   /** Prefers the line with the `await` to that of a helper which only passes the call on. */
   private quote({ frames = [] }: Located): string {
     const site = frames.find((frame) => /\bawait\b/.test(this.lineAt(frame))) ?? frames[0]!
-    const text = this.lineAt(site)
+    const text = maskSource(this.lineAt(site))
     if (text === '') return this.shown(site)
     const continues = text.length > LINE_WIDTH_MAX || /[([{,]$/.test(text)
     return `${this.shown(site)}: ${text.slice(0, LINE_WIDTH_MAX)}${continues ? '…' : ''}`

@@ -1,6 +1,6 @@
 /** The options of `merge`, and those that all shards of a run share and that `merge` takes from them. */
 import { CHECK_OPTIONS } from '../../check/options.js'
-import { LIMIT_OPTIONS, PAGE_OPTION } from '../../options/across-commands.js'
+import { LIMIT_OPTIONS, PAGE_OPTION, SOURCE_OPTION } from '../../options/across-commands.js'
 import {
   described,
   type FlagsOf,
@@ -23,6 +23,7 @@ export const MERGE_OPTIONS = {
   ...LIMIT_OPTIONS,
   ...inGroup('Files', {
     ...PAGE_OPTION,
+    ...SOURCE_OPTION,
     report: described(CHECK_OPTIONS.report, 'for check: write an HTML index, and one page per counterexample'),
     junit: described(CHECK_OPTIONS.junit, 'for check: write JUnit XML'),
     /** Write counterexamples, or the invalid parts of histories, to this folder. Default: no files are written. */

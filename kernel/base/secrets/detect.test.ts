@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest'
+import { secretsInData, secretsInSource } from './detect.js'
+
+test.each([
+  `{ "db": { "password": "made-up" } }`,
+  `{ "dbPass": "made-up" }`,
+  `{ "secrets": { "stripe": "made-up" } }`,
+  `{ "url": "postgres://app:made-up@db/app", "mail": "a@b" }`,
+  `{"url":"postgres://app:made-up@db/app","mail":"a@b"}`,
+  `{ "connection": "Server=db;Password=made-up;" }`,
+  `const apiKey: string = 'made-up'`,
+  `const key = process.env.GITHUB_TOKEN ?? 'made-up'`,
+  `headers['x-api-key'] = 'made-up'`,
+  `({ authorization: 'Bearer made-up' })`,
+])('finds the secret in %s', (text) => expect(secretsInSource(text)).toEqual(['made-up']))
+
+test.each([
+  `({ token: 3, pass: 'prepare', type: 'token' })`,
+  `({ tokenLifetime: '15m', password: '', secret: 'v1' })`,
+  `({ token: 'the highest fencing token' })`,
+  `fetch('http://api:3000/users/ann@example.com')`,
+  `({ authorization: 'Bearer {{token}}' })`,
+])('finds none in %s', (text) => expect(secretsInSource(text)).toEqual([]))
+
+test('a token is a secret in settings, but not in a run', () => {
+  const data = { token: 'client1-7', headers: [['authorization', 'Bearer made-up']] }
+  expect(secretsInData(data, true)).toEqual(['client1-7', 'made-up'])
+  expect(secretsInData(data, false)).toEqual(['made-up'])
+})

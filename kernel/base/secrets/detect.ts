@@ -1,0 +1,68 @@
+/**
+ * Recognises the secrets in data and source code, by the names that they have. Protocols use some of these names for ordinary
+ * values, such as fencing tokens, and masking those would make a counterexample unreadable.
+ */
+import { MASK, PLAIN_VALUE, SECRET_VARIABLE, URL_PASSWORD } from './redactor.js'
+
+/** The shortest value that is masked wherever it occurs. */
+export const DISTINCTIVE_LENGTH_MIN = 6
+const PASSWORD_NAME = /(pass(word|wd|phrase)|pwd)$/i
+const CREDENTIAL_NAME =
+  /(secret|credential|authorization|(api|access|private|secret|signing|encryption)_?key|(api|access|auth|bearer|refresh)_?token)s?$/i
+const AUTHORIZATION_SCHEME = /^(Bearer|Basic|Token) /i
+/** A port before a path with an `@`, or a placeholder. */
+const NOT_A_PASSWORD = /^\d{1,5}\/|\$\{|\{\{/
+const CONNECTION_PASSWORD = /\b(?:password|pwd|(?<=[?&])(?:api_?key|access_token|secret))=([^\s&;'"`]+)/gi
+const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----([^-]+)/g
+/** `name: 'value'` or `name = 'value'`; also as a comparison, as a default after `??` or `||`, and at the start of a list or an object. */
+const NAMED_LITERAL =
+  /(?<![\w$-])([\w$-]+)(?=["']?\]?(?:\s*:\s*string)?\s*(?::|[!=]?==?|\?\?|\|\|)\s*(\[\s*|\{\s*["']?[\w-]+["']?\s*:\s*)?(["'`])((?:\\.|(?!\3)[^\\\n])*)\3)/g
+
+const isValue = (text: string): boolean => text !== '' && text !== MASK && !NOT_A_PASSWORD.test(text)
+const inSnakeCase = (name: string): string => name.replace(/(?<=[a-z\d])(?=[A-Z])|-/g, '_')
+
+/** A test password such as `postgres` is also an ordinary word, and cannot be masked everywhere. */
+export const isDistinctive = (value: string): boolean =>
+  value.length >= DISTINCTIVE_LENGTH_MIN && !PLAIN_VALUE.test(value) && !/^[a-z]{1,11}$/.test(value)
+
+const isCredential = (name: string, value: string): boolean =>
+  isValue(value) && (PASSWORD_NAME.test(name) || (CREDENTIAL_NAME.test(inSnakeCase(name)) && isDistinctive(value)))
+
+/** For a setting, every name counts that would count for an environment variable. */
+export const isSecretSetting = (name: string, value: string): boolean =>
+  isCredential(name, value) ||
+  (SECRET_VARIABLE.test(inSnakeCase(name)) && isValue(value) && isDistinctive(value) && !/\s/.test(value))
+
+/** The passwords of URLs and connection strings, and the lines of private keys. */
+const secretsWithin = (text: string): string[] =>
+  [
+    // A URL ends with its string.
+    ...Array.from(text.replace(/["'`]/g, ' ').matchAll(URL_PASSWORD), (match) => match[2]!),
+    ...Array.from(text.matchAll(CONNECTION_PASSWORD), (match) => match[1]!),
+    ...[...text.matchAll(PRIVATE_KEY)].flatMap((match) => match[1]!.split(/\\n|[^\w+/=]/).filter(isDistinctive)),
+  ].filter(isValue)
+
+/** `isSettings` is false for the states and messages of a run. */
+export function secretsInData(data: unknown, isSettings: boolean, name = ''): string[] {
+  if (typeof data === 'string') {
+    const value = data.replace(AUTHORIZATION_SCHEME, '')
+    if ((isSettings ? isSecretSetting : isCredential)(name, value)) return [value]
+    return /[:=-]/.test(data) ? secretsWithin(data) : []
+  }
+  if (typeof data !== 'object' || data === null) return []
+  if (!Array.isArray(data)) return Object.entries(data).flatMap(([key, field]) => secretsInData(field, isSettings, key))
+  // Headers and the entries of maps are pairs.
+  const isPair = data.length === 2 && typeof data[0] === 'string' && /^(headers|\W.*)$/.test(name)
+  return isPair
+    ? secretsInData(data[1], isSettings, data[0])
+    : data.flatMap((item) => secretsInData(item, isSettings, name))
+}
+
+/** Takes JavaScript, TypeScript or JSON, and returns the secrets as they are spelled there. */
+export function secretsInSource(text: string): string[] {
+  const named = [...text.matchAll(NAMED_LITERAL)].flatMap(([, name, opening, , literal]) => {
+    const value = literal!.replace(AUTHORIZATION_SCHEME, '')
+    return (opening === undefined ? isSecretSetting : isCredential)(name!, value) ? value : []
+  })
+  return [...named, ...secretsWithin(text)]
+}

@@ -1,0 +1,54 @@
+/** Finds the secrets of an environment, and masks them in text. */
+
+export const MASK = '***'
+/** Shorter secrets are masked only as whole words, because they occur inside ordinary ones. */
+export const SUBSTRING_LENGTH_MIN = 4
+export const SECRET_VARIABLE = /PASS(WORD|WD|PHRASE)?($|_)|_PWD$|SECRET|TOKEN|_AUTH$|(API|ACCESS|PRIVATE)_?KEY/i
+/** From the first colon after the user name to the last `@`, so that unescaped delimiters are covered. */
+export const URL_PASSWORD = /(:\/\/[^\s:/]*:)(\S+)(?=@)/g
+const PASSWORD_FIELD = /((?:password|passwd|pwd|secret|token)["']?\s*=\s*|"password"\s*:\s*)("[^"]*"|'[^']*'|[^\s&]+)/gi
+
+/** Numbers, sizes, durations and switches. Masking these everywhere would garble a message. */
+export const PLAIN_VALUE = /^(true|false|[\d.]{1,7}[a-z]{0,3})$/i
+
+export type Redactor = (text: string) => string
+
+/** Returns the text unchanged if it is not valid percent-encoding. */
+export function percentDecoded(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
+}
+
+/** Masks the given secrets in their usual encodings. */
+export function createValueRedactor(secrets: readonly string[]): Redactor {
+  const spellings = secrets
+    .flatMap((secret) => [secret, percentDecoded(secret)])
+    .flatMap((secret) => [secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1)])
+    .filter((secret) => secret !== '')
+  const patterns = [...new Set(spellings)]
+    .sort((a, b) => b.length - a.length)
+    .map((secret) => {
+      const literal = secret.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+      return secret.length < SUBSTRING_LENGTH_MIN ? `(?<!\\w)${literal}(?!\\w)` : literal
+    })
+  const known = patterns.length === 0 ? undefined : new RegExp(patterns.join('|'), 'g')
+  return (text) => (known === undefined ? text : text.replace(known, MASK))
+}
+
+/** Also masks anything that is written like a password. */
+export function createRedactor(secrets: readonly string[]): Redactor {
+  const maskKnown = createValueRedactor(secrets)
+  return (text) => maskKnown(text).replace(URL_PASSWORD, `$1${MASK}`).replace(PASSWORD_FIELD, `$1${MASK}`)
+}
+
+/** The values of variables that are named like secrets, and the passwords of URLs in any variable. */
+export function secretsInEnvironment(env: Readonly<Record<string, string | undefined>>): string[] {
+  return Object.entries(env).flatMap(([name, value = '']) => [
+    // Values such as `1` and `true` are switches.
+    ...(SECRET_VARIABLE.test(name) && !/^(\d|true|false)$/i.test(value) ? [value] : []),
+    ...[...value.matchAll(URL_PASSWORD)].map((match) => match[2]!),
+  ])
+}

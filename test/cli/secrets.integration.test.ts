@@ -1,0 +1,128 @@
+/** No report holds a secret of the model, of its settings or of a simulated program, even in a compressed part. */
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { faultline, folder, LONG } from './run.js'
+
+/** Every secret starts with this, so that one that was cut short is found too. */
+const SECRET = /.{0,60}s3cr3t.{0,20}/g
+const CHECK = 'check model.ts --workers 1 --no-database --runs 20 --out traces'
+const FILES = '--html out/page.html --report out/pages --junit out/junit.xml'
+
+const unpacked = (text: string): string =>
+  text.replace(/(?<=>)H4sI[^<]+/g, (part) => unpacked(gunzipSync(Buffer.from(part, 'base64')).toString()))
+
+function project(files: Record<string, string>) {
+  const cwd = folder()
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text)
+  const pathsIn = (name: string): string[] =>
+    readdirSync(join(cwd, name), { recursive: true, encoding: 'utf8' })
+      .map((file) => join(cwd, name, file))
+      .filter((path) => statSync(path).isFile())
+  return {
+    textIn: (name: string): string =>
+      pathsIn(name)
+        .map((path) => unpacked(readFileSync(path, 'utf8')))
+        .join('\n'),
+    /** Also expects the output to be free of secrets. */
+    async run(command: string, code: number) {
+      const line = command.replace('TRACE', () => pathsIn('traces')[0]!)
+      const ended = await faultline(line, { cwd, ...LONG, env: { OUTER_TOKEN: 's3cr3t-outer' } })
+      expect(ended.code, ended.stderr).toBe(code)
+      expect((ended.stdout + ended.stderr).match(SECRET), command).toBeNull()
+      return ended
+    },
+  }
+}
+
+const model = (head: string, condition = 'isOld(settings, state.count)', fields = ''): string => `
+  import { always, suite, vocabulary } from 'faultline'
+  import { Record } from 'immutable'
+  ${head}
+  const { role, next, send, protocol } = vocabulary()
+  const Bank = Record({ count: 0 })
+  const isOld = ({ limits }, age) => age > limits.slack
+  const shop = role({ init: () => next(Bank(), send('bank', { type: 'charge', ${fields} })) })
+  const bank = role({ init: () => Bank(), receive: { charge: (state) => {
+    if (${condition}) return next(state) // MARK
+    return next(state.set('count', 1))
+  } } })
+  const payments = protocol({
+    name: 'payments', roles: { shop, bank }, cluster: () => ({ shop: 1, bank: 1 }), configs: { default: {} }, workload: () => [],
+  })
+  export const checks = suite(payments, [always('never charged', ({ nodes }) => nodes.bank[0].count === 0)])`
+
+const importing = (settings: object): Record<string, string> => ({
+  'model.ts': model("import settings from './settings.json'"),
+  'settings.json': JSON.stringify({ limits: { slack: 0, unread: 7 }, ...settings }),
+})
+
+test('imported settings stay out of every output, and a condition shows the fields that it read', async () => {
+  const { run, textIn } = project(importing({ db: { password: 's3cr3t-1' }, unnamed: 's3cr3t-2' }))
+  expect((await run(`${CHECK} ${FILES}`, 1)).stderr).toContain('settings.json holds what looks like a secret')
+  await run('show TRACE --html out/shown.html', 0)
+  await run('exhaust model.ts --workers 1 --no-database --html out/space.html', 1)
+  const { suspects } = JSON.parse((await run('explain TRACE --json', 0)).stdout)
+  expect(suspects).toContainEqual(
+    expect.objectContaining({
+      condition: expect.objectContaining({ values: 'settings.limits.slack = 0, state.count = 0' }),
+    }),
+  )
+  expect((textIn('out') + textIn('traces')).match(SECRET)).toBeNull()
+  expect(textIn('out').includes('settings.json holds what looks like a secret')).toBe(true)
+})
+
+test('a secret that the model loads, tests and sends is masked, and its trace still replays', async () => {
+  const head = `process.env.BANK_SECRET = ['s3', 'cr3t-', 'long'.repeat(30)].join('')
+    const { BANK_SECRET: key, OUTER_TOKEN: outer } = process.env`
+  const condition = `key === '' || { password: 's3cr3t-literal' }.password === key`
+  const { run, textIn } = project({ 'model.ts': model(head, condition, 'key, outer') })
+  expect((await run(`${CHECK} ${FILES} --verbose`, 1)).stderr).toContain('do not share or commit this file')
+  await run('replay TRACE --verbose', 1)
+  await run('shrink TRACE', 1)
+  await run('explain TRACE --verbose', 0)
+  expect(textIn('out').match(SECRET)).toBeNull()
+})
+
+const SERVICE = {
+  'api.cjs': `const mail = { password: 's3cr3t-source' }
+    require('http').createServer(async (request, response) => {
+      await fetch('http://other/' + process.env.API_TOKEN, { headers: { authorization: 'Bearer s3cr3t-line' } }) // MARK
+      response.end()
+      throw new Error('cannot reach ' + process.env.DATABASE_URL)
+    }).listen(80)`,
+  'other.cjs': `require('http').createServer((_, response) => response.end()).listen(80)`,
+  'model.ts': `import { suite } from 'faultline'
+    import { httpService, request, simulation } from 'faultline/simulation'
+    const env = { API_TOKEN: 's3cr3t-env', DATABASE_URL: 'postgres://app:s3cr3t-url@db/app' }
+    export const checks = suite(simulation({
+      name: 'service',
+      roles: { api: httpService({ entry: 'api.cjs', env }), other: httpService({ entry: 'other.cjs' }) },
+      workload: [[request('POST /', { at: 'api', headers: { authorization: 'Bearer s3cr3t-header' } })]],
+    }), [])`,
+}
+
+test('the variables, requests and source of a simulation are masked', async () => {
+  const { run, textIn } = project(SERVICE)
+  expect((await run(`${CHECK} ${FILES} --verbose`, 1)).stdout).toContain('postgres://app:***@db')
+  await run(`${CHECK} --json`, 1)
+  await run('replay TRACE --verbose', 1)
+  await run('show TRACE --html out/shown.html', 0)
+  await run('show TRACE --export markdown', 0)
+  expect(textIn('out').match(SECRET)).toBeNull()
+})
+
+test.each([
+  ['a model', importing({}), ['// MARK', 'id="sources-gzip"', 'id="model-gzip"']],
+  ['a simulation', SERVICE, ['// MARK', 'id="sources-gzip"']],
+])('--no-source leaves the code of %s out of its pages', async (_, files, parts) => {
+  const { run, textIn } = project(files)
+  await run(`${CHECK} --html out/page.html --report out/pages --no-source`, 1)
+  await run('exhaust model.ts --workers 1 --no-database --html out/space.html --no-source', 1)
+  await run('show TRACE --html out/shown.html --no-source', 0)
+  await run('show TRACE --html whole/shown.html', 0)
+  const [bare, whole] = [textIn('out'), textIn('whole')]
+  expect(parts.filter((part) => bare.includes(part))).toEqual([])
+  expect(parts.filter((part) => whole.includes(part))).toEqual(parts)
+})
