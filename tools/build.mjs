@@ -1,4 +1,5 @@
-// Builds dist/. Run by `npm run build`, and by `npm ci`, `npm pack` and git installs through `prepare`.
+// Builds dist/. Run by `npm run build`, and by `npm ci`, `npm pack` and git installs through `prepare`. That skips it in
+// an installed copy, which lacks this file, and on whose folder a project of `faultline init` may depend.
 //   --no-types  skip the declarations, which take most of the time
 //   --bench     also build the benchmarks
 import { chmodSync, cpSync, existsSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'

@@ -13,7 +13,9 @@ export async function compileEngine(root) {
   const folder = join(root, 'explore/engine/wasm')
   const target = join(root, 'explore/engine/code.ts')
   const digest = createHash('sha256').update(OPTIONS.join())
-  for (const file of readdirSync(folder).sort()) digest.update(readFileSync(join(folder, file)))
+  // The result is part of the digest of the build, which must not depend on the line endings of a checkout.
+  for (const file of readdirSync(folder).sort())
+    digest.update(readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n'))
   const sources = digest.digest('hex').slice(0, 16)
   const beginning = `/** The engine, compiled. */\nexport const SOURCES = '${sources}'`
   if (existsSync(target) && readFileSync(target, 'utf8').startsWith(beginning)) return

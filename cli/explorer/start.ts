@@ -21,7 +21,7 @@ export interface ExplorerStart {
   /** The report of the trace. Absent for a target, whose initial report comes from the model. */
   readonly report?: Report
   /** The model's source code. */
-  readonly sources?: ReportSources
+  readonly sources?: ReportSources | undefined
 }
 
 /** Throws `UsageError` if `word` is neither a target nor a trace. */

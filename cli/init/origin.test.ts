@@ -26,12 +26,9 @@ function installed(wanted: string | undefined, resolved?: string, below = 'node_
   return home
 }
 
-const inNew = (home: string) => originFor(join(home, '../../..', 'deep/new'), home, '1.2.3')
+const inNew = (home: string) => originFor(join(home, '../../..', 'deep/new'), home)
 
 test.each([
-  ['^1.0.0', '^1.2.3'],
-  ['latest', '^1.2.3'],
-  ['catalog:', '^1.2.3'],
   ['file:../faultline-1.2.3.tgz', 'file:../../faultline-1.2.3.tgz'],
   ['file:faultline-1.2.3.tgz', 'file:../../project/faultline-1.2.3.tgz'],
   ['./faultline-1.2.3.tgz', 'file:../../project/faultline-1.2.3.tgz'],
@@ -43,16 +40,29 @@ test.each([
   expect(inNew(installed(asked))).toEqual({ specifier, isFolder: false })
 })
 
-test('without a declared dependency, uses the source that npm recorded, or else the registry', () => {
+test('without a declared dependency, uses the source that npm recorded', () => {
   const found = (resolved: string | undefined) => inNew(installed(undefined, resolved)).specifier
   expect(found('file:../faultline-1.2.3.tgz')).toBe('file:../../faultline-1.2.3.tgz')
-  expect(found('https://example.com/faultline/-/faultline-1.2.3.tgz')).toBe('^1.2.3')
-  expect(found(undefined)).toBe('^1.2.3')
+  expect(found('https://example.com/faultline/-/faultline-1.2.3.tgz')).toBe(
+    'https://example.com/faultline/-/faultline-1.2.3.tgz',
+  )
+})
+
+test.each([undefined, '^1.0.0', 'latest', 'catalog:', 'npm:faultline@1'])(
+  'a dependency on %s becomes the installed folder, and never a name in a registry',
+  (asked) => {
+    expect(inNew(installed(asked))).toEqual({ specifier: 'file:../../project/node_modules/faultline', isFolder: true })
+  },
+)
+
+test("finds the project from inside Yarn's unplugged packages", () => {
+  const home = installed('../x.tgz', undefined, '.yarn/unplugged/faultline-1/node_modules')
+  expect(originFor(join(home, '../../../../..', 'new'), home).specifier).toBe('file:../../x.tgz')
 })
 
 test("finds the project from inside pnpm's store", () => {
   const home = installed('file:../x.tgz', undefined, 'node_modules/.pnpm/faultline@1.2.3/node_modules')
-  expect(originFor(join(home, '../../../../..', 'new'), home, '1.2.3').specifier).toBe('file:../../x.tgz')
+  expect(originFor(join(home, '../../../../..', 'new'), home).specifier).toBe('file:../../x.tgz')
 })
 
 test('a folder dependency is relative to the real path of the new project', () => {
@@ -60,7 +70,7 @@ test('a folder dependency is relative to the real path of the new project', () =
   mkdirSync(join(top, 'faultline'))
   mkdirSync(join(elsewhere, 'a/b'), { recursive: true })
   symlinkSync(join(elsewhere, 'a/b'), join(top, 'link'))
-  const { specifier, isFolder } = originFor(join(top, 'link/new'), join(top, 'faultline'), '1.2.3')
+  const { specifier, isFolder } = originFor(join(top, 'link/new'), join(top, 'faultline'))
   expect(isFolder).toBe(true)
   expect(join(elsewhere, 'a/b/new', specifier.replace('file:', ''))).toBe(join(top, 'faultline'))
 })

@@ -1,4 +1,7 @@
-/** Chooses the Faultline dependency of a new project: the same source that the running copy was installed from. */
+/**
+ * Chooses the Faultline dependency of a new project: the same source that the running copy was installed from. It is never a
+ * version range, because the name in a public registry is not ours.
+ */
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 
@@ -9,37 +12,35 @@ export interface PackageOrigin {
 }
 
 /** `folder` is the new project, which need not exist yet. `home` is the root of the running copy. */
-export function originFor(folder: string, home: string, version: string): PackageOrigin {
+export function originFor(folder: string, home: string): PackageOrigin {
   const target = realPath(resolve(folder))
   const fromPath = (path: string): PackageOrigin => ({
     specifier: `file:${relative(target, path).replaceAll('\\', '/')}`,
     isFolder: statSync(path, { throwIfNoEntry: false })?.isDirectory() === true,
   })
   if (!home.split(sep).includes('node_modules')) return fromPath(home)
-  const { specifier, from } = installedSpecifier(home) ?? { specifier: version, from: home }
-  if (isFromRegistry(specifier)) return { specifier: `^${version}`, isFolder: false }
+  const { specifier, from } = installedSpecifier(home) ?? { specifier: `file:${home}`, from: home }
   const path = /^(?:file:(?:\/\/(?=\/))?|(?=[./]))(.*)$/.exec(specifier)?.[1]
   return path === undefined ? { specifier, isFolder: false } : fromPath(resolve(from, path))
 }
 
-/** Matches a version range or tag, a workspace or catalog reference, or a registry tarball URL. */
-const isFromRegistry = (specifier: string): boolean =>
-  !/[:/]/.test(specifier) || /^(workspace|catalog):|\/-\//.test(specifier)
+/** False for a version range or tag, and for a reference that only its own workspace can resolve. */
+const namesSource = (specifier: string | undefined): boolean =>
+  specifier !== undefined &&
+  /[:/]/.test(specifier) &&
+  !/^(workspace:|catalog:|npm:(faultline(@|$)|[^@a-z]))/.test(specifier)
 
-/**
- * Returns the specifier in the enclosing project's package.json, or else in npm's hidden lockfile (`npm install
- * --no-save`).
- */
+/** Returns the source in the enclosing project's package.json, or else in npm's hidden lockfile (`npm install --no-save`). */
 function installedSpecifier(home: string): { readonly specifier: string; readonly from: string } | undefined {
   for (let folder = dirname(home); folder !== dirname(folder); folder = dirname(folder)) {
-    if (basename(folder) !== 'node_modules') continue
+    if (!['node_modules', '.yarn'].includes(basename(folder))) continue
     const from = dirname(folder)
     const { dependencies, devDependencies } = readJson(join(from, 'package.json'))
     const locked = readJson(join(folder, '.package-lock.json')).packages?.['node_modules/faultline']
-    const specifier = dependencies?.faultline ?? devDependencies?.faultline ?? locked?.resolved
+    const specifier = [dependencies?.faultline, devDependencies?.faultline, locked?.resolved].find(namesSource)
     if (specifier !== undefined) return { specifier, from }
   }
-  return undefined // a global installation
+  return undefined // as for a global installation
 }
 
 interface PackageFile {

@@ -6,7 +6,6 @@ import { PACKAGE, TEMPLATE } from '../../runner/platform/index.js'
 import { originFor } from './origin.js'
 
 interface Manifest {
-  readonly version: string
   readonly dependencies: Readonly<Record<string, string>>
   readonly devDependencies: Readonly<Record<string, string>>
 }
@@ -79,7 +78,7 @@ export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async' | 'postgres
 /** Returns the contents of a project in `folder`, by file name. */
 export function scaffold(folder: string, starter: ProjectTemplate): Map<string, string> {
   const manifest = JSON.parse(readFileSync(PACKAGE, 'utf8')) as Manifest
-  const { specifier, isFolder } = originFor(folder, dirname(fileURLToPath(PACKAGE)), manifest.version)
+  const { specifier, isFolder } = originFor(folder, dirname(fileURLToPath(PACKAGE)))
   return new Map([
     ...starter.files(),
     ['.gitignore', readFileSync(new URL(GITIGNORE, TEMPLATE), 'utf8')],

@@ -12,7 +12,7 @@ import { createEventDescriber, type Report, type ReportSources, reportOf } from 
 import { NO_MODEL_NOTICE } from './html.js'
 import { embedModel, type PageModel } from './model.js'
 import { fullReport, shownTrace } from './page-data.js'
-import { protocolOfVariant, sourcesOfTrace } from './source/sources.js'
+import { CAN_LOCATE_SOURCE, protocolOfVariant, sourcesOfTrace } from './source/sources.js'
 
 /** Budget of model steps for computing a page, beyond those of the trace. */
 const STEPS_MAX = 60_000
@@ -114,7 +114,7 @@ export async function withModel(
   const { sources, notes = [] } = await sourcesWithCode(trace, { suite, file, key })
   const report: Report = {
     ...unsourced,
-    ...(sources && { sources }),
+    ...(sources ? { sources } : !CAN_LOCATE_SOURCE && { missing: [...unsourced.missing, NO_SOURCE] }),
     ...(notes.length > 0 && { notes: [...(unsourced.notes ?? []), ...notes] }),
   }
   const model = await embedModel(trace, suite, { file, suite: key })
@@ -143,6 +143,8 @@ export const sourcesOfFile = (
 ): Promise<ReportSources | undefined> =>
   tryWithModel(async () => (await sourcesWithCode(trace, await modelOf(trace, file, modelFile))).sources)
 
+const NO_SOURCE =
+  'The source of the model is not shown, because Bun cannot locate it. Write the page with Node to see it.'
 const NO_EVIDENCE =
   'The history is drawn without linearization points and cycles: the checker of the trace is missing, or does not fit it.'
 const NO_ALTERNATIVES =

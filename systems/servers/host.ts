@@ -16,11 +16,20 @@ const [PORT_MIN, PORT_MAX] = [20_000, 32_000]
 const PORT_ATTEMPTS = 200
 const POLL_TIMEOUT_MS = 180_000
 
+export function expectPosixSystem(): void {
+  if (process.platform === 'win32')
+    throw new ClusterError(
+      'real servers and local clusters need POSIX signals, which Windows lacks: run Faultline in WSL',
+    )
+}
+
 /**
  * Searches PATH, then `fallbacks`.
  * @param hint how to install the program
  */
 export function findProgram(name: string, fallbacks: readonly string[] = [], hint = 'Install it'): string {
+  // Installing the program would not help there.
+  expectPosixSystem()
   const folders = [...(process.env.PATH ?? '').split(delimiter).filter(Boolean), ...fallbacks, '/usr/sbin']
   const path = findExecutable(name, folders)
   if (path === undefined) throw new ClusterError(`${name} was not found on PATH. ${hint}, or add its folder to PATH`)

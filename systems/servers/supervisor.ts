@@ -6,6 +6,7 @@ import { basename, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { programUrl } from '../../runner/platform/index.js'
 import { ClusterError, withLogTail } from './errors.js'
+import { expectPosixSystem } from './host.js'
 import type {
   ProgramAction,
   ProgramExit,
@@ -33,8 +34,7 @@ export class Supervisor {
   #endReason: string | undefined
 
   constructor(parentFolder = tmpdir()) {
-    if (process.platform === 'win32')
-      throw new ClusterError('local clusters need POSIX signals, which Windows lacks: run Faultline in WSL')
+    expectPosixSystem()
     try {
       this.folder = mkdtempSync(join(resolve(parentFolder), 'faultline-cluster-'))
     } catch (error) {

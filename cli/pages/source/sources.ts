@@ -33,10 +33,14 @@ const LENGTH_MAX = 160_000
 /** Maximum number of calls to profile. Each takes a few milliseconds. */
 const CALLS_MAX = 300
 
+/** Functions are located with V8's inspector, and Bun has another engine. */
+export const CAN_LOCATE_SOURCE = !('bun' in process.versions)
+
 /** `run` is a run of the protocol. Without one, only the handlers are collected. */
-export function sourcesOf(model: ModelWithFile, config: object, run?: Run): ReportSources {
+export function sourcesOf(model: ModelWithFile, config: object, run?: Run): ReportSources | undefined {
   const { runtime } = model.protocol.definition
   if (runtime !== undefined && run !== undefined) return programExcerptsOf(run, runtime.sourceFolder)
+  if (!CAN_LOCATE_SOURCE) return undefined
   return withInspector((inspector) =>
     new SourceCollector(inspector, new FunctionOrigins(model.file)).of(model, config, run),
   )
@@ -45,7 +49,10 @@ export function sourcesOf(model: ModelWithFile, config: object, run?: Run): Repo
 export const protocolOfVariant = ({ protocol, variants }: Suite, variant: string | null): AnyProtocol =>
   [protocol, ...variants.map((bug) => bug.protocol)].find((each) => each.variant === variant) ?? protocol
 
-export function sourcesOfTrace(trace: Trace, { suite, file }: Pick<ModelWithFile, 'suite' | 'file'>): ReportSources {
+export function sourcesOfTrace(
+  trace: Trace,
+  { suite, file }: Pick<ModelWithFile, 'suite' | 'file'>,
+): ReportSources | undefined {
   const protocol = protocolOfVariant(suite, trace.variant)
   const system = systemOf(trace, protocol)
   return sourcesOf({ file, suite, protocol }, system.cluster.config, replayOnModel(system, trace, 'the trace'))

@@ -6,9 +6,10 @@ import { SERVER_EPOCH_MS, ServerRefusal } from './driver.js'
 const LIBRARY = 'faketime/libfaketime.so.1'
 
 function findLibrary(): string | undefined {
+  // Other systems ignore LD_PRELOAD, so the server would silently keep the real time.
+  if (process.platform !== 'linux') return undefined
   const given = process.env.FAULTLINE_LIBFAKETIME
   if (given !== undefined) return existsSync(given) ? given : undefined
-  if (process.platform !== 'linux') return undefined
   const architectures = readdirSync('/usr/lib').filter((name) => name.includes('-linux-'))
   return [...architectures.map((name) => `/usr/lib/${name}`), '/usr/lib64', '/usr/lib', '/usr/local/lib']
     .flatMap((folder) => [join(folder, LIBRARY), join(folder, `lib${LIBRARY}`)])
@@ -16,11 +17,16 @@ function findLibrary(): string | undefined {
 }
 
 /** `use` is what depends on the clock, such as `now()`. */
-export const missingClock = (use: string): ServerRefusal =>
-  new ServerRefusal(
-    `${use} depends on the server's clock, which Faultline can control only with libfaketime, on Linux. Install it (Debian and Ubuntu: apt install libfaketime), or set FAULTLINE_LIBFAKETIME to the path of libfaketime.so.1`,
+export function missingClock(use: string): ServerRefusal {
+  const advice =
+    process.platform === 'linux'
+      ? 'Install it (Debian and Ubuntu: apt install libfaketime), or set FAULTLINE_LIBFAKETIME to the path of libfaketime.so.1'
+      : 'Run this check in a Linux container or virtual machine'
+  return new ServerRefusal(
+    `${use} depends on the server's clock, which Faultline can control only with libfaketime, on Linux. ${advice}`,
     { isMissingTool: true },
   )
+}
 
 export class ServerClock {
   /** The environment of the server's process. */

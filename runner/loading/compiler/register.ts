@@ -27,6 +27,8 @@ function hasSynchronousHooks(): boolean {
 }
 
 let lacksImportHooks = false
+/** Jest loads the modules of a test itself, with its own transforms, and refuses hooks. */
+let isLoadedByJest = false
 
 export function registerLoader(): void {
   if (registerBunPlugin()) return
@@ -40,11 +42,16 @@ function registerImportHooks(): void {
   if (!lacksImportHooks) return
   lacksImportHooks = false
   const hasImage = ownImage !== undefined
-  // Node 26 warns about `register`.
-  if (hasSynchronousHooks()) {
-    initialize(hasImage)
-    ;(Module as unknown as { registerHooks(hooks: object): void }).registerHooks(synchronousHooks)
-  } else Module.register(programUrl('runner/loading/compiler/hooks'), { data: hasImage })
+  try {
+    // Node 26 warns about `register`.
+    if (hasSynchronousHooks()) {
+      initialize(hasImage)
+      ;(Module as unknown as { registerHooks(hooks: object): void }).registerHooks(synchronousHooks)
+    } else Module.register(programUrl('runner/loading/compiler/hooks'), { data: hasImage })
+  } catch (error) {
+    isLoadedByJest = /\bJest\b/.test(String(error))
+    if (!isLoadedByJest) throw error
+  }
 }
 
 export async function importSource(path: string): Promise<ModuleExports> {
@@ -66,10 +73,16 @@ export async function importSource(path: string): Promise<ModuleExports> {
     exports = await import(pathToFileURL(file).href)
   } catch (error) {
     if (error instanceof SyntaxError && error.message.includes("'immutable'")) expectSupportedImmutable(file)
+    if (isLoadedByJest && (error as Error).name === 'SyntaxError')
+      throw new Error(
+        `Jest loads this file, and must compile it as it would a test: for TypeScript, add @babel/preset-typescript and "extensionsToTreatAsEsm": [".ts"]. ${(error as Error).message}`,
+        { cause: error },
+      )
     throw error
   }
   // Only running a CommonJS file tells all the names that it exports.
-  const isRequired = !('bun' in process.versions) && isCompiled(file) && file in createRequire(file).cache
+  const isRequired =
+    !isLoadedByJest && !('bun' in process.versions) && isCompiled(file) && file in createRequire(file).cache
   return isRequired ? requireEntry(file) : exports
 }
 

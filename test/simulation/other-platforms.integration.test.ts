@@ -1,0 +1,29 @@
+/** What a check says where a real server, or the control of its clock, is not available. */
+
+import { fileURLToPath } from 'node:url'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { missingClock } from '../../programs/simulation/servers/clock.js'
+import { findProgram } from '../../systems/servers/host.js'
+import { faultline, LONG } from '../cli/run.js'
+
+function pretendPlatform(name: NodeJS.Platform): void {
+  const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue(name)
+  onTestFinished(() => platform.mockRestore())
+}
+
+test('on Windows, the advice is WSL, and not to install a server', () => {
+  pretendPlatform('win32')
+  expect(() => findProgram('postgres')).toThrow(/run Faultline in WSL$/)
+})
+
+test('on macOS, the advice is Linux, and not to install libfaketime', () => {
+  pretendPlatform('darwin')
+  expect(missingClock('now()').message).toMatch(/on Linux\. Run this check in a Linux container/)
+})
+
+test('a lock with a lease is unknown without the control of the clock', async () => {
+  const file = fileURLToPath(new URL('../libraries/packages/correct-lease.check.ts', import.meta.url))
+  const args = ['check', file, '--config', 'takeover', '--workers', '1', '--json']
+  const { code, stdout } = await faultline(args, { ...LONG, env: { FAULTLINE_LIBFAKETIME: 'missing' } })
+  expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("depends on the server's clock") })
+})
