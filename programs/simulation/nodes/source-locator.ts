@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { relative, resolve, sep } from 'node:path'
 import v8 from 'node:v8'
+import { maskSource } from '../../../kernel/base/secrets/index.js'
 import type { ServerTraffic } from '../../../kernel/index.js'
 import { PROGRAM_FILE } from '../guest/environment/boundary.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
@@ -99,11 +100,12 @@ export class SourceLocator {
     return requests.length === 0 ? undefined : { requests }
   }
 
-  /** The lines at which an operation is suspended. */
-  describeWait(step: InputStep, slot: number): string[] {
+  /** The lines at which an operation is suspended, or without `slot` the start of the node. */
+  describeWait(step: InputStep, slot?: number): string[] {
     const history = step.history()
     const inputs = history.map(({ input }) => JSON.parse(input) as NodeInput)
-    const origin = inputs.findLastIndex((input) => input.kind === 'invoke' && input.id === slot)
+    const origin =
+      slot === undefined ? 0 : inputs.findLastIndex((input) => input.kind === 'invoke' && input.id === slot)
     const own = this.openPromisesAfter(history).filter((open) => open.origin === origin && open.site !== undefined)
     const reactions = own.filter(({ isReaction }) => isReaction)
     const sites = new Set((reactions.length > 0 ? reactions : own.slice(-1)).map(({ site }) => site!))
@@ -151,7 +153,7 @@ export class SourceLocator {
   /** Prefers the line with the `await` to that of a helper which only passes the call on. */
   private quote({ frames = [] }: Located): string {
     const site = frames.find((frame) => /\bawait\b/.test(this.lineAt(frame))) ?? frames[0]!
-    const text = this.lineAt(site)
+    const text = maskSource(this.lineAt(site))
     if (text === '') return this.shown(site)
     const continues = text.length > LINE_WIDTH_MAX || /[([{,]$/.test(text)
     return `${this.shown(site)}: ${text.slice(0, LINE_WIDTH_MAX)}${continues ? '…' : ''}`
