@@ -22,7 +22,7 @@ export type { Past } from './kinds/past.js'
 export type { Expectation, PropertyKind, StateProperty } from './kinds/property.js'
 export type { Remedies, Remedy, RemedyOptions } from './kinds/remedy.js'
 export type { AnyStepProperty, GeneralStepRule, NodeStepRule, RefinementRule } from './kinds/step.js'
-export { instancesOf, type SubjectScope } from './kinds/subjects.js'
+export { type ForEachScope, instancesOf } from './kinds/subjects.js'
 export {
   exhaustiveExpectation,
   exhaustiveProperties,

@@ -43,7 +43,7 @@ import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './covera
 import { missingViolationText } from './expectations.js'
 import { type Extent, extentLines } from './extent-text.js'
 import { neverRanLine } from './never-ran-text.js'
-import { stepsOf } from './next-commands.js'
+import { stepsThatCheck } from './next-commands.js'
 import { scopeSentence } from './scope-sentence.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
@@ -95,7 +95,7 @@ function searchExtent(
   advises: boolean,
 ): Extent {
   const { report, target, properties } = outcome
-  const time = report === undefined ? '' : ` (${outcome.seconds.toFixed(1)} s)`
+  const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
   const checked = [extentPhrases(outcome, false).join(', ') + time]
   if (report === undefined || isRefused(report)) return { scope: [], assumes: [], checked, notChecked: [], next: [] }
   const setting = { target, budgets: report.budgets, hasMessages: report.activity?.hasMessages === true }
@@ -114,7 +114,7 @@ function searchExtent(
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],
     checked,
     notChecked: [gaps.join('; '), ...neverRan],
-    next: stepsOf(settings),
+    next: stepsThatCheck(settings),
   }
 }
 
@@ -137,7 +137,7 @@ function findingText(property: Property, outcome: ExhaustOutcome): string {
 
 function violatedText(property: Property, { report, counterexamples }: ExhaustOutcome): string {
   const { name, kind, verdict, reason, length } = property
-  if (kind === 'sometimes') return `violated: ${reason}`
+  if (kind === 'sometimes') return `violated, ${reason}`
   const trace = counterexamples.get(name)
   if (isLiveness({ kind }) || trace?.lasso !== undefined) return `violated in ${lassoText(trace, length!)}`
   const threw = thrownText({ verdict, ...(reason === undefined ? {} : { reason }) })

@@ -23,7 +23,7 @@ export function extentLines({ scope, assumes, checked, notChecked, hints = [], n
   const labelled = (label: string, lines: readonly string[]): string[] =>
     lines.map((line, i) => (i === 0 ? style.colors.dim(label.padEnd(LABEL_COLUMNS)) : ' '.repeat(LABEL_COLUMNS)) + line)
   const wrap = (entries: readonly string[]): string[] =>
-    entries
+    [...new Set(entries)]
       .filter((entry) => entry !== '')
       .flatMap((entry) => wrapWords(escapeInvisible(entry), style.render.width - LABEL_COLUMNS))
   const distinct = next.filter(({ command }, i) => next.findIndex((each) => each.command === command) === i)

@@ -3,6 +3,7 @@ import { schedulerDefault } from '../../explore/index.js'
 import type { CheckContext, CheckedProperty, TargetOutcome } from '../../runner/check/index.js'
 import {
   commandForTarget,
+  effortStep,
   livenessStep,
   type NextStep,
   proofStep,
@@ -16,7 +17,7 @@ import { SEED_DEFAULT } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { count } from '../../traces/render/index.js'
 
-export const stepsOf = (unchecked: readonly Unchecked[]): NextStep[] =>
+export const stepsThatCheck = (unchecked: readonly Unchecked[]): NextStep[] =>
   unchecked.flatMap(({ purpose, command }) => (purpose && command ? { purpose, command } : []))
 
 /** Of several configurations, the first stands for all. `undrawn` are the targets whose expected violations the report only counts. */
@@ -28,7 +29,7 @@ export function nextSteps(
 ): NextStep[] {
   const first = (stepOf: typeof proofStep): NextStep[] =>
     configs.flatMap((each) => stepOf(each, context) ?? []).slice(0, 1)
-  const wider = stepsOf(settings)
+  const wider = stepsThatCheck(settings)
   const repetitions = (isVerbose() ? configs : []).flatMap((outcome) =>
     provedScopesOf(outcome).map((scope) => ({
       purpose: 'repeat a proof',
@@ -42,6 +43,7 @@ export function nextSteps(
     ...first(livenessStep),
     ...(configs.length > 1 ? first(wholeBudgetStep) : []),
     ...wider.slice(1),
+    ...first(effortStep),
     ...repetitions,
   ]
 }

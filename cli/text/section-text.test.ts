@@ -57,7 +57,7 @@ function outcomeOf(config: string, properties: TargetOutcome['properties'] = [])
 const overview = (...configs: string[]): string => reported(configs.map((config) => outcomeOf(config)))
 
 test('reports a handler as never run only if no configuration ran it', () => {
-  expect(overview('majority', 'weak')).toContain('\nNever ran: replica.receive.repair\n')
+  expect(overview('majority', 'weak')).toContain(' Never ran: replica.receive.repair\n')
   expect(overview('majority', 'majority-read-repair')).not.toContain('Never ran')
 })
 
@@ -74,7 +74,7 @@ const linesOf = (...properties: TargetOutcome['properties']) =>
 test('summarises levels that are as expected by the strongest that holds', () => {
   const [causal, sequential] = [level('causal', 'valid', 'holds'), level('sequential', 'invalid', 'refuted')]
   const text = linesOf(causal, sequential, level('linearizable', 'invalid', 'refuted'))
-  expect(text).toContain('1 property passed 100 runs; 2 known violations; consistency: causal')
+  expect(text).toContain('1 property passed (100 runs); 2 violated, expected; consistency: causal')
   expect(text).not.toContain("'linearizable'")
 })
 
@@ -84,14 +84,14 @@ test('lists levels individually if one is not as expected', () => {
   expect(text).not.toContain('consistency:')
 })
 
-test('in a suite of very many configurations, only the proved ones share a line', () => {
+test('in a suite of many configurations, those with equal passes share a line', () => {
   const property = { name: 'ends', kind: 'eventually', verdict: 'valid', expected: 'holds' }
   const proved = outcomeOf('majority', [property] as never)
   const bounded = outcomeOf('weak', [{ ...property, upTo: { states: 10 } }] as never)
   const rowsOf = (length: number) => reported([bounded, ...Array(length).fill(proved)]).match(/^ {2}\S .*/gm)
-  expect(rowsOf(39)).toHaveLength(40)
-  expect(rowsOf(40)).toEqual([
-    expect.stringMatching(/weak +1 property passed within bounds$/),
-    expect.stringMatching(/ 40 configurations proved \(--verbose lists them\)$/),
+  expect(rowsOf(11)).toHaveLength(12)
+  expect(rowsOf(12)).toEqual([
+    expect.stringMatching(/1 configuration passed \(--verbose lists them\)$/),
+    expect.stringMatching(/ 12 configurations proved \(--verbose lists them\)$/),
   ])
 })

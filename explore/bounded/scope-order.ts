@@ -3,7 +3,7 @@ import type { Budgets } from '../../kernel/index.js'
 import type { BudgetName } from '../../kernel/system/index.js'
 import { FAULT_GROUPS } from './restrictions.js'
 
-export interface Scope {
+export interface SmallerScope {
   /** For each kind of fault and bound that is declared, how often it may occur. */
   readonly levels: readonly number[]
   readonly budgets: Budgets
@@ -16,7 +16,7 @@ const COUNTED_MAX = 2
 /** The factor by which one more event is assumed to multiply the states, until a search has measured it. */
 const GROWTH_DEFAULT = 4
 
-export const isWithin = (scope: Pick<Scope, 'levels'>, other: Pick<Scope, 'levels'>): boolean =>
+export const isWithinScope = (scope: Pick<SmallerScope, 'levels'>, other: Pick<SmallerScope, 'levels'>): boolean =>
   scope.levels.every((level, i) => level <= other.levels[i]!)
 
 export class ScopeOrder {
@@ -30,7 +30,7 @@ export class ScopeOrder {
   }
 
   /** Records the size of a scope whose search finished. */
-  add({ levels }: Scope, states: number): void {
+  add({ levels }: SmallerScope, states: number): void {
     for (const smaller of this.#searched) {
       const kind = levels.findIndex((_, i) => String(this.#raised(smaller.levels, i)) === String(levels))
       if (kind >= 0) this.#growth[kind] = states / smaller.states
@@ -39,7 +39,7 @@ export class ScopeOrder {
   }
 
   /** The scopes just above those that were searched, the smallest first. The declared one may be among them. */
-  next(): Scope[] {
+  next(): SmallerScope[] {
     if (this.#searched.length === 0)
       return [
         this.#scopeOf(
@@ -47,7 +47,7 @@ export class ScopeOrder {
           0,
         ),
       ]
-    const estimates = new Map<string, Scope>()
+    const estimates = new Map<string, SmallerScope>()
     for (const { levels, states } of this.#searched)
       for (const kind of levels.keys()) {
         const scope = this.#scopeOf(this.#raised(levels, kind), states * (this.#growth[kind] ?? GROWTH_DEFAULT))
@@ -55,16 +55,16 @@ export class ScopeOrder {
         if (scope.expectedStates > known) estimates.set(String(scope.levels), scope)
       }
     return [...estimates.values()]
-      .filter((scope) => !this.#searched.some((searched) => isWithin(scope, searched)))
+      .filter((scope) => !this.#searched.some((searched) => isWithinScope(scope, searched)))
       .sort((a, b) => a.expectedStates - b.expectedStates)
   }
 
-  isDeclared({ levels }: Scope): boolean {
+  isDeclared({ levels }: SmallerScope): boolean {
     return this.#kinds.every(([name], i) => levels[i] === this.declared[name!])
   }
 
   /** The faults and bounds that the scope allows. */
-  eventsOf({ levels }: Scope): BudgetName[] {
+  eventsOf({ levels }: SmallerScope): BudgetName[] {
     return this.#kinds.flatMap(([name], i) => (levels[i]! > 0 ? name! : []))
   }
 
@@ -73,7 +73,7 @@ export class ScopeOrder {
     return levels.with(kind, limit === Infinity && level > COUNTED_MAX ? limit : Math.min(limit, level))
   }
 
-  #scopeOf(levels: readonly number[], expectedStates: number): Scope {
+  #scopeOf(levels: readonly number[], expectedStates: number): SmallerScope {
     const { declared } = this
     const lowered = this.#kinds.flatMap((names, i) =>
       levels[i] === declared[names[0]!] ? [] : names.map((name) => [name, Math.min(declared[name], levels[i]!)]),

@@ -23,7 +23,7 @@ import { type LedgerFact, undecidedFacts } from '../ledger/index.js'
 import { endsInStall, noProgressVerdict, stallTrace } from '../progress/index.js'
 import { shrunkTrace } from '../sample/counterexample.js'
 import { findUnexercised, withoutVacuousPasses } from '../unexercised/index.js'
-import { isWithin, type Scope, ScopeOrder } from './scope-order.js'
+import { isWithinScope, ScopeOrder, type SmallerScope } from './scope-order.js'
 
 export interface ScopeSearch {
   readonly budgets: Budgets
@@ -72,7 +72,7 @@ export const proveScopes = (
 class ScopeProver {
   readonly #judge: Judge
   readonly #order: ScopeOrder
-  readonly #proved: (ProvedScope & Scope)[] = []
+  readonly #proved: (ProvedScope & SmallerScope)[] = []
   readonly #facts: LedgerFact[] = []
   #statesLeft: number
   #workLeft: number
@@ -96,8 +96,10 @@ class ScopeProver {
     // The two budgets pay for the same time, so what the explicit searches have proved leaves less for the others.
     if (this.#proved.length > 1) this.#workLeft /= 3
     this.#climb(true, () => this.#workLeft > this.#lastWork)
-    const covers = (larger: ProvedScope & Scope, scope: ProvedScope & Scope): boolean =>
-      larger !== scope && isWithin(scope, larger) && scope.properties.every((name) => larger.properties.includes(name))
+    const covers = (larger: ProvedScope & SmallerScope, scope: ProvedScope & SmallerScope): boolean =>
+      larger !== scope &&
+      isWithinScope(scope, larger) &&
+      scope.properties.every((name) => larger.properties.includes(name))
     const proved = this.#proved
       .filter((scope) => !this.#proved.some((larger) => covers(larger, scope)))
       .sort((a, b) => b.properties.length - a.properties.length || b.states - a.states)
@@ -109,10 +111,10 @@ class ScopeProver {
     return { proved, next: mayFinish ? { budgets: next.budgets, isSymbolic } : undefined, facts: this.#facts }
   }
 
-  #climb(isSymbolic: boolean, isAffordable: (scope: Scope) => boolean): void {
-    const tooLarge: Scope[] = []
-    const isOpen = (scope: Scope): boolean =>
-      isAffordable(scope) && !this.#order.isDeclared(scope) && !tooLarge.some((failed) => isWithin(failed, scope))
+  #climb(isSymbolic: boolean, isAffordable: (scope: SmallerScope) => boolean): void {
+    const tooLarge: SmallerScope[] = []
+    const isOpen = (scope: SmallerScope): boolean =>
+      isAffordable(scope) && !this.#order.isDeclared(scope) && !tooLarge.some((failed) => isWithinScope(failed, scope))
     while (this.#facts.length === 0 && !this.options.shouldStop()) {
       const scope = this.#order.next().find(isOpen)
       if (scope === undefined) return
@@ -124,7 +126,7 @@ class ScopeProver {
     }
   }
 
-  #search({ budgets }: Scope, isSymbolic: boolean): SearchReport {
+  #search({ budgets }: SmallerScope, isSymbolic: boolean): SearchReport {
     const { states, shouldStop } = this.options
     const work = this.#workLeft
     const onWork = (spent: number): void => {
@@ -178,7 +180,7 @@ class ScopeProver {
     )
   }
 
-  #accept(scope: Scope, report: SearchReport): void {
+  #accept(scope: SmallerScope, report: SearchReport): void {
     const { distinct: states, declarations, order } = report
     const activity = report.activity!
     this.#order.add(scope, states)

@@ -14,7 +14,7 @@ import {
   toJson,
 } from '../../kernel/index.js'
 import { instancesOf, type LivenessProperty } from '../../properties/internal.js'
-import { subjectScopeOf } from '../exhaust/liveness/cluster-steps.js'
+import { forEachScopeOf } from '../exhaust/liveness/cluster-steps.js'
 import { type LassoRun, withoutTimeoutBound } from '../exhaust/liveness/concretise.js'
 import { isForced } from '../exhaust/liveness/labels.js'
 import { lassoPathOf, type RunValidator, runValidatorsOf } from '../exhaust/liveness/lasso-run.js'
@@ -72,7 +72,7 @@ export class LassoFinder {
 
   /** One for each instance of the property. */
   static allOf(system: System, property: Property, tables = cycleTablesFor(system)): LassoFinder[] {
-    return instancesOf(property, subjectScopeOf(system)).map((instance) => new LassoFinder(system, instance, tables))
+    return instancesOf(property, forEachScopeOf(system)).map((instance) => new LassoFinder(system, instance, tables))
   }
 
   get #validator(): RunValidator {

@@ -5,7 +5,7 @@ import { instancesOf } from '../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../traces/explanation/index.js'
 import { propertyTitle, recordTrace, type Trace, traceProperty } from '../../traces/index.js'
 import type { ShortestOptions } from '../exhaust/counterexample.js'
-import { subjectScopeOf } from '../exhaust/liveness/cluster-steps.js'
+import { forEachScopeOf } from '../exhaust/liveness/cluster-steps.js'
 import { fairnessLabelOf } from '../exhaust/liveness/labels.js'
 import { lassoTrace } from '../exhaust/liveness/lasso-trace.js'
 import { downNodeSentences, guardedFields, traceReads, valueSentences, valuesRead } from '../explanation/index.js'
@@ -49,7 +49,7 @@ export function stallTrace(
 /** Judges the replayed run of an endless `finally` trace, or of a trace whose verdict is `unknown`. */
 export function replayStall(run: Run, { lasso }: Trace, property: AnyProperty, judge: Judge): ReplayVerdict {
   if (lasso === undefined) {
-    const instances = isLiveness(property) ? instancesOf(property, subjectScopeOf(run.system)) : [property]
+    const instances = isLiveness(property) ? instancesOf(property, forEachScopeOf(run.system)) : [property]
     return { failsAt: undefined, ...(instances.some((each) => endsInStall(run, each, judge)) && { isStalled: true }) }
   }
   const lengths = { stem: lasso.start, cycle: run.length - lasso.start }

@@ -3,7 +3,7 @@
 import { conditionsOf } from './conditions.js'
 import { declareProperty } from './options.js'
 import type { Common, Predicate, PropertyOptions } from './property.js'
-import { quantified, type SubjectBinding, type SubjectPredicate, type SubjectScope } from './subjects.js'
+import { type ForEachScope, quantified, type SubjectBinding, type SubjectPredicate } from './subjects.js'
 
 export type LivenessKind = 'eventually' | 'leadsTo' | 'eventuallyAlways'
 
@@ -68,7 +68,7 @@ export interface LivenessProperty<View> extends Common<View> {
   readonly fairness?: Fairness
   readonly view?: RelativeView<View>
   /** @internal With `forEach`: the predicates for each value, which are checked in place of the property's own. */
-  readonly bindings?: ((scope: SubjectScope) => readonly SubjectBinding<View>[]) | undefined
+  readonly bindings?: ((scope: ForEachScope) => readonly SubjectBinding<View>[]) | undefined
   /** @internal In an instance of a property with `forEach`: its value, as text. */
   readonly subject?: string
 }

@@ -7,7 +7,7 @@ import { isLiveness } from './liveness.js'
 import type { MachineProperty, MachineSuite } from './machine-suite.js'
 import type { Past } from './past.js'
 import type { AnyProperty, Predicate } from './property.js'
-import type { SubjectScope } from './subjects.js'
+import type { ForEachScope } from './subjects.js'
 import type { Suite } from './suite.js'
 
 const suites = new WeakMap<MachineSuite, Suite>()
@@ -57,7 +57,7 @@ export function adaptProperty(machine: AnyMachine, property: MachineProperty<nev
     holds: kind === 'step' ? holds : asked(holds),
     ...('from' in property ? { from: property.from === null ? null : asked(property.from) } : {}),
     ...(bindings && {
-      bindings: ({ config }: SubjectScope) =>
+      bindings: ({ config }: ForEachScope) =>
         bindings({ config }).map((each) => ({
           ...each,
           from: each.from && asked(each.from),

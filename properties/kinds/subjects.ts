@@ -9,7 +9,7 @@ import type { Predicate } from './property.js'
 export type SubjectPredicate<View> = (view: View, subject?: any) => boolean
 
 /** A machine has no `ids`. */
-export interface SubjectScope {
+export interface ForEachScope {
   readonly config: object
   readonly ids?: object
 }
@@ -21,7 +21,7 @@ export interface SubjectBinding<View> {
 }
 
 /** A property without `forEach` is its own only instance. */
-export const instancesOf = <View>(property: LivenessProperty<View>, scope: SubjectScope): LivenessProperty<View>[] =>
+export const instancesOf = <View>(property: LivenessProperty<View>, scope: ForEachScope): LivenessProperty<View>[] =>
   property.bindings?.(scope).map((binding) => ({ ...property, ...binding, bindings: undefined })) ?? [property]
 
 /** The returned `from` and `holds` describe a state for all subjects at once, as on a page. They decide no verdict. */
@@ -30,8 +30,8 @@ export function quantified<View>(
   forEach: (scope: never) => Iterable<unknown>,
   from: SubjectPredicate<View> | null,
   holds: SubjectPredicate<View>,
-): Omit<SubjectBinding<View>, 'subject'> & { bindings(scope: SubjectScope): SubjectBinding<View>[] } {
-  const bindings = (scope: SubjectScope): SubjectBinding<View>[] =>
+): Omit<SubjectBinding<View>, 'subject'> & { bindings(scope: ForEachScope): SubjectBinding<View>[] } {
+  const bindings = (scope: ForEachScope): SubjectBinding<View>[] =>
     listSubjects(`property '${name}'`, forEach, scope).map((subject) => ({
       subject: typeof subject === 'string' ? subject : canonicalText(toJson(subject)),
       from: from && ((view) => from(view, subject)),
@@ -44,13 +44,13 @@ export function quantified<View>(
   }
 }
 
-function listSubjects(place: string, forEach: (scope: never) => unknown, scope: SubjectScope): unknown[] {
+function listSubjects(place: string, forEach: (scope: never) => unknown, scope: ForEachScope): unknown[] {
   const example = scope.ids ? '({ ids }) => ids.server' : '({ config }) => range(1, config.processes)'
   const refusal = (problem: string): ModelError =>
     new ModelError(place, `${problem}; write it like forEach: ${example}`)
   if (typeof forEach !== 'function') throw refusal(`expected forEach to be a function, got ${describeValue(forEach)}`)
   // A list that followed the state would be fixed in the initial one, and the later subjects would go unchecked.
-  const get = (target: SubjectScope, field: string | symbol): unknown => {
+  const get = (target: ForEachScope, field: string | symbol): unknown => {
     if (field in target) return Reflect.get(target, field)
     throw refusal(`expected forEach to read only ${Object.keys(scope).join(' and ')}, got ${String(field)}`)
   }

@@ -2,7 +2,7 @@
 import {
   type Assumption,
   assumptionsOf,
-  type Evidence,
+  type PassEvidence,
   type RunSummary,
   summarise,
   type TargetResult,
@@ -29,7 +29,7 @@ export function summariseCheck(
   return summariseIn(context, results)
 }
 
-function evidenceOf(outcome: TargetOutcome): Evidence {
+function evidenceOf(outcome: TargetOutcome): PassEvidence {
   const passes = outcome.properties.filter(({ kind, verdict }) => verdict === 'valid' && kind !== 'sometimes')
   const search = outcome.searched?.requested
   return {

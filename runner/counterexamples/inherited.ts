@@ -95,7 +95,7 @@ function withinTimeLimit(compare: () => OriginComparison): OriginComparison {
 /** One clause for a report. Example: `inherited from quorum-store`. */
 export function inheritedText({ from, status, rules }: InheritedExpectation): string {
   if (status === 'applies') return `inherited from ${from}`
-  if (status === 'not-violated') return `the known violation of ${from} was not found`
+  if (status === 'not-violated') return `the expected violation of ${from} was not found`
   const cause =
     rules === undefined
       ? `this counterexample was not reproduced in ${from}`

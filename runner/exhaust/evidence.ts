@@ -1,7 +1,7 @@
 /** What the passes of a search rest on. */
 import { isLiveness } from '../../properties/index.js'
 import { proofConditionOf } from '../check/proof.js'
-import { type Assumption, assumptionsOf, type Evidence } from '../summary/index.js'
+import { type Assumption, assumptionsOf, type PassEvidence } from '../summary/index.js'
 import type { SearchPlan } from './plan.js'
 import type { ExhaustOutcome } from './search.js'
 
@@ -14,7 +14,7 @@ export const isProvedBySearch = (
 export function searchEvidence(
   outcome: ExhaustOutcome,
   { notInCheckpoint = [], leftToCheck = [] }: SearchPlan,
-): Evidence {
+): PassEvidence {
   const { target, report, properties } = outcome
   const passes = properties.filter(({ kind, verdict }) => verdict === 'valid' && kind !== 'sometimes')
   return {

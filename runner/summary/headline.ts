@@ -2,7 +2,7 @@
 
 import { isLiveness } from '../../properties/index.js'
 import { count } from '../../traces/render/index.js'
-import type { Evidence, RunSummary, Status, TargetSummary } from './summary.js'
+import type { PassEvidence, RunSummary, Status, TargetSummary } from './summary.js'
 
 interface Headline {
   /** Starts with `Passed` if and only if the exit code is 0. */
@@ -97,7 +97,7 @@ function passedText({ knownViolations, caughtBugs, targets, evidence, isQuick }:
 
 const CONDITIONS = { constraint: ', within the constraint', declarations: ', if its assumed declarations hold' }
 
-function proofText(evidence: readonly Evidence[]): string {
+function proofText(evidence: readonly PassEvidence[]): string {
   const passing = evidence.filter(({ passes }) => passes > 0)
   const proving = passing.filter(({ proofs }) => proofs > 0)
   if (passing.length === 0) return ''
@@ -109,7 +109,7 @@ function proofText(evidence: readonly Evidence[]): string {
   if (evidence.length > 1) {
     const partly = proving.length - whole
     const all = count(evidence.length, 'configuration')
-    if (whole === evidence.length) return `${lead}: all ${all}.`
+    if (whole === evidence.length) return `${lead}: ${whole === 2 ? 'both configurations' : `all ${all}`}.`
     if (whole === 0) return `Partly proved in ${partly} of ${all}${condition}.`
     return `Proved in ${whole} of ${all}${partly === 0 ? '' : `, and partly in ${partly} more`}${condition}.`
   }

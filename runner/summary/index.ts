@@ -4,7 +4,7 @@ export { type Assumption, assumptionsOf } from './assumptions.js'
 export { isBadInput } from './error-exit-code.js'
 export { expectedFlagNotes, summaryHeadline } from './headline.js'
 export {
-  type Evidence,
+  type PassEvidence,
   propertyStatus,
   type RunSummary,
   type Status,

@@ -23,7 +23,7 @@ interface PropertyResult {
 }
 
 /** What the passes of a target rest on. */
-export interface Evidence {
+export interface PassEvidence {
   /** The properties that passed, apart from `sometimes`, and those of them that are proved. */
   readonly passes: number
   readonly proofs: number
@@ -46,7 +46,7 @@ export interface TargetResult {
   readonly asExpected: boolean | null
   readonly properties: readonly (PropertyResult & { readonly name: string; readonly title?: string })[]
   readonly error?: Error | undefined
-  readonly evidence?: Evidence | undefined
+  readonly evidence?: PassEvidence | undefined
   /** Leaves the target out of the overall verdict, as the planted bugs of a whole file are. */
   readonly isExemptFromVerdict?: boolean
   /** Whether `--bail` ended the check before this target had a result. */
@@ -89,7 +89,7 @@ export interface RunSummary {
   readonly knownViolations: number
   readonly caughtBugs: number
   /** For each target other than a planted bug. */
-  readonly evidence: readonly Evidence[]
+  readonly evidence: readonly PassEvidence[]
   /** One clause for each target that fails beyond its declared bounds. They do not affect the status. */
   readonly beyondBounds: readonly string[]
   /** Set by `--quick`. */

@@ -137,7 +137,7 @@ describe('liveness', () => {
     },
   )
 
-  test('a planted bug that a small search leaves unchecked is not as expected', async () => {
+  test('a planted bug is caught by runs after a small search, and is not as expected without either', async () => {
     // The goal stays within reach of this livelock, so only a search that contains its cycle finds it.
     const { variant, choose, next, send } = vocabulary<Ping>()
     const base = pingWith('prompt')
@@ -156,7 +156,8 @@ describe('liveness', () => {
       variants: [{ variant: postpones, caughtBy: 'counted' }],
     })
     const options = { ...FEW, variant: 'postpones', faults: { loss: 0 } }
-    expect((await check(counted, { ...options, states: 3 })).asExpected).toBeNull()
+    expect((await check(counted, { ...options, states: 0 })).asExpected).toBeNull()
+    expect((await check(counted, { ...options, states: 3 })).asExpected).toBe(true)
     expect((await check(counted, options)).asExpected).toBe(true)
   })
 

@@ -31,7 +31,7 @@ test.each([
   const cwd = projectWith({ 'a.check.ts': source, 'out/r.xml': 'stale', 'r.html': 'Passed.</h1>' })
   const ended = await quickly(`check . --runs 20 --junit out/r.xml --html r.html ${flags}`, { cwd })
   expect([ended.code, casesIn(join(cwd, 'out/r.xml'))]).toEqual([code, cases])
-  expect(readFileSync(join(cwd, 'r.html'), 'utf8').search(/Passed\.[^<]*<\/h1>/) >= 0).toBe(code === 0)
+  expect(readFileSync(join(cwd, 'r.html'), 'utf8').search(/Passed[^<]*<\/h1>/) >= 0).toBe(code === 0)
 })
 
 test('JUnit is well-formed for any name', async () => {

@@ -87,7 +87,7 @@ test('a pass within a constraint says so', async () => {
     '--runs',
     '200',
   ])
-  expect(stdout).toMatch(/always +proved within the constraint/)
+  expect(stdout).toMatch(/always +proved\n.*no state outside the machine's constraint/s)
   expect(stdout).toContain('Never changed anything: Haggle')
 })
 

@@ -25,12 +25,12 @@ test('the report states the effort and unused handlers; --verbose adds the rest,
     check('partly', '--quiet'),
   ])
   for (const { stdout } of [text, quiet]) {
-    expect(stdout).toContain('Checked 1,200 random runs (seed 1, scheduler uniform)')
-    expect(stdout.replaceAll('\n', ' ')).toContain(
-      'at most 1 lost message and 1 duplicated message, and any number of timeouts.',
+    expect(stdout).toContain('Checked      1,200 runs (seed 1, scheduler uniform)')
+    expect(stdout.replace(/\s+/g, ' ')).toContain(
+      'at most 1 lost message and 1 duplicated message, and any number of timeouts ',
     )
   }
-  expect(passing.stdout).toContain('\nNever ran: a.timeout.patience, b.receive.stop, b.recover\n')
+  expect(passing.stdout).toContain(' Never ran: a.timeout.patience, b.receive.stop, b.recover\n')
   expect(verbose.stdout).toContain(PARTLY)
   expect(quiet.stdout).not.toMatch(/Never ran|Not checked/)
 })
@@ -87,8 +87,8 @@ test('zero budgets are accepted and reported as no faults', async () => {
     ...['--model-file', model('ping.ts'), '--runs', '100', '--faults', '{"loss":0}'],
   ])
   expect(none.code).toBe(0)
-  expect(none.stdout).toMatch(/Each\srun\shad\s[^.]*,\swith\sno\sfaults\./)
-  expect(none.stdout).toContain('Not checked: crashes, lost messages')
+  expect(none.stdout).toMatch(/^Scope .*; no faults$/m)
+  expect(none.stdout).toContain('Not checked  crashes, lost messages')
 })
 
 test('rejects a fractional budget, a workload for a missing node, and a role without nodes', async () => {

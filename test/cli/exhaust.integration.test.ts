@@ -26,8 +26,8 @@ test('a complete search is valid without bounds, and reports its counts', async 
   expect(found.statesPerDepth).toHaveLength(found.depth)
   expect(found).toMatchObject({ distinct: 66, generated: 170, depth: 8 })
   expect(text.stdout).toMatch(/always +proved\n/)
-  expect(text.stdout).toMatch(/66 states · 170 counting repeats · depth 8 · every reachable state/)
-  expect(text.stdout).toMatch(/\nEach run had [^.]*, with at most 1 lost message\.\nNot checked: crashes, /)
+  expect(text.stdout).toMatch(/Checked +66 states, every reachable state/)
+  expect(text.stdout).toMatch(/\nScope .*; at most 1 lost message\n[\s\S]*\nNot checked +crashes, /)
 })
 
 test('a violation has a shortest trace that replays; --all decides the other properties too', async () => {
@@ -54,7 +54,7 @@ test('a violation has a shortest trace that replays; --all decides the other pro
     exhaust('violated --all --out elsewhere', 'verdicts.ts', { cwd }),
   ])
   expect(replayed.code).toBe(1)
-  expect(all.stdout).toContain('violated in 3 steps, and in no fewer')
+  expect(all.stdout).toContain('violated in 3 steps (the shortest)')
   expect(all.stdout).toMatch(/✓ fewer than nine pings arrive +always +proved/)
   expect(Object.keys(filesIn(join(cwd, 'elsewhere')))).toHaveLength(1)
 })
@@ -87,10 +87,10 @@ test('a bounded pass states its bounds', async () => {
     at('--depth', '4', '--ascii', '--quiet'),
   ])
   expect([depth.code, states.code]).toEqual([0, 0])
-  expect(depth.stdout).toMatch(/passed up to 4 steps\n/)
-  expect(states.stdout).toMatch(/passed up to \d+ states \(all within \d+ steps?\)\n/)
+  expect(depth.stdout).toMatch(/passed\n.*every state within 4 steps.*Passed up to the limits/s)
+  expect(states.stdout).toMatch(/passed\n.*\d+ states, every state within \d+ steps?, and some beyond/s)
   expect(ascii.stdout).toMatch(/^[\n -~]*$/)
-  expect(ascii.stdout).not.toContain('Not checked')
+  expect(ascii.stdout).not.toContain('Next')
 })
 
 test('the time limit and Ctrl-C stop an endless search, and the report gives the reason and the coverage', async () => {
@@ -215,9 +215,9 @@ test('depth-first search finds the same states, and does not claim shortest coun
   expect(output(all!).depth).toBeGreaterThanOrEqual(8)
   const { counterexample } = output(violated!).properties[0]!
   expect(counterexample).toMatchObject({ length: 3, minimality: '1-minimal' })
-  expect(text!.stdout).toMatch(/violated in 3 steps \(first found(?: in \d+)?, not shortest\)/)
+  expect(text!.stdout).toMatch(/violated in 3 steps\n/)
   expect(text!.stdout).toMatch(/stopped at the first violation, depth first/)
-  expect(stopped!.stdout).toMatch(/passed up to \d+ states, depth first\n/)
+  expect(stopped!.stdout).toMatch(/passed\n.*\d+ states, some states, depth first.*Passed up to the limits/s)
   await expectRefused('exhaust two-phase-commit --search sideways', /Allowed choices are breadth-first, depth-first/)
 })
 

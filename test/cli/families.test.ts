@@ -10,7 +10,7 @@ test.each(['raft', 'quorum-store', 'multi-leader', 'crdt-state', 'order-saga', '
   async (name) => {
     const { stdout } = await quickly(`check ${name} --runs 10 --states 0 --expected --no-database`)
     // So few runs may miss a known violation, so the exit code says little.
-    expect(stdout).toContain('passed 10 runs')
+    expect(stdout).toMatch(/ passed\b.*Checked +10 runs/s)
     expect(stdout).not.toMatch(/VIOLATED|violates/)
   },
 )

@@ -68,18 +68,16 @@ test('a run that stutters forever is a counterexample with an empty cycle', asyn
 })
 
 test('check searches for lassos, and states the bounds of a pass', async () => {
-  const bounded = await quickly('check two-phase-commit --runs 200')
+  const bounded = await quickly('check two-phase-commit --runs 200 --verbose')
   expect(bounded.stdout).toMatch(
     /eventually decides.* leadsTo\s+passed up to 5,000 states .*cut off while still waiting in/,
   )
-  expect(bounded.stdout).toContain(
-    'liveness in all states. Try: faultline exhaust two-phase-commit --config willing --all',
+  expect(bounded.stdout.replace(/\s+/g, ' ')).toMatch(
+    /Not checked .*liveness beyond 5,000 states .*where runs still wait/,
   )
   const violated = await quickly(['check', ...DUEL.slice(1), '--runs', '1'])
   expect(violated.code).toBe(1)
-  expect(violated.stdout).toMatch(
-    /steps 3 to 6 repeat forever[\s\S]*violated in 6 steps \(found by search\), as expected/,
-  )
+  expect(violated.stdout).toMatch(/steps 3 to 6 repeat forever[\s\S]*violated in 6 steps \(found by search\), expected/)
 })
 
 test.each([

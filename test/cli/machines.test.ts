@@ -47,7 +47,7 @@ test('a puzzle is solved by its shortest counterexample, drawn action by action'
 test('reports depth, state and time limits', async () => {
   const deep = await quickly(['exhaust', 'specs/paxos', '--depth', '3'])
   expect(deep.code).toBe(2)
-  expect(deep.stdout).toContain('passed up to 3 steps')
+  expect(deep.stdout).toMatch(/passed\n.*every state within 3 steps/s)
   const few = await exhausted([
     'specs/two-phase-commit',
     '--states',
@@ -68,7 +68,7 @@ test('depth-first search of a machine finds the same states, and a solution that
   expect(solution).toMatchObject({ minimality: 'unshrunk' })
   expect(solution.steps.at(-1)!.state).toMatchObject({ big: 4 })
   const { stdout } = await quickly(['exhaust', 'specs/die-hard', '--search', 'depth-first'])
-  expect(stdout).toContain(`violated in ${solution.length} steps (first found, not shortest)`)
+  expect(stdout).toContain(`violated in ${solution.length} steps, expected`)
 })
 
 const COUNTER = `
@@ -114,7 +114,7 @@ test('a machine with a constraint is valid within it, and the report says so', a
   const bounded = COUNTER.replace('init:', 'constraint: () => ({ n }) => n < 3,\n    init:')
   const { code, stdout } = await quickly(['exhaust', fileWith(bounded, 'bounded.ts')])
   expect(code).toBe(0)
-  expect(stdout).toContain('proved within the constraint')
+  expect(stdout).toContain('Proved for this scope, within the constraint')
   expect(stdout).toContain('3 states')
 })
 

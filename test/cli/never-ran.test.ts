@@ -44,7 +44,7 @@ async function neverRan(command: string, source = SOURCE): Promise<string | unde
   writeFileSync(join(cwd, 'model.ts'), source)
   const { code, stdout, stderr } = await quickly(command, { cwd })
   expect(code, stdout + stderr).toBe(0)
-  return /^Never ran: (.*)/m.exec(stdout)?.[1]
+  return /Never ran: (.*)/m.exec(stdout)?.[1]
 }
 
 test('over all configurations, a branch is listed only if none reaches it', async () => {
@@ -103,5 +103,5 @@ export const more = suite(other, checks.properties)`
   const cwd = folder()
   writeFileSync(join(cwd, 'model.ts'), source)
   const { stdout } = await quickly('check model.ts', { cwd })
-  expect(stdout.match(/^Never ran.*/gm)).toEqual(['Never ran in payments: model.ts:19-20, part of 22'])
+  expect(stdout.match(/Never ran.*/gm)).toEqual(['Never ran in payments: model.ts:19-20, part of 22'])
 })

@@ -57,7 +57,7 @@ test('a design that is too large gets its proved scopes, each with a command tha
 test('the commands and the hint below a partial proof do what they say', async () => {
   const where = project()
   const { stdout } = await quickly(`${LARGE} --verbose`, where)
-  expect(stdout).toMatch(/Proved only with 1 lost message and \d timeout/)
+  expect(stdout).toMatch(/Proved only .*with 1 lost message and \d timeout/)
   expect(stdout).toMatch(/Hint +\d+% of the deliveries of tell to reader/)
   expect(stdout).not.toContain('all states: ')
   const larger = await jsonOf(suggested(stdout, 'a larger proof'), where)

@@ -52,7 +52,7 @@ describe('expectation', () => {
     const cwd = project({ options: expecting('noisy', 'may-be-violated') })
     const { configs } = JSON.parse((await quickly('list model.ts --json', { cwd })).stdout).protocols[0]
     expect(configs).toMatchObject([{ expected: { bounded: 'holds' } }, { expected: { bounded: 'may-be-violated' } }])
-    expect((await quickly(CHECK, { cwd })).stdout).toContain('Passed. 1 known violation')
+    expect((await quickly(CHECK, { cwd })).stdout).toContain('Passed, with 1 expected violation')
   })
 })
 
@@ -61,7 +61,7 @@ test('a stored witness counts only while the model and the budgets confirm it', 
   const cwd = project({ options })
   const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1 ${flags}`, { cwd })
   expect((await check()).stdout).not.toContain('stored run')
-  expect((await check()).stdout.match(/stored run/g)).toHaveLength(2)
+  expect((await check()).stdout).toMatch(/violated in a stored run, expected.*reached\n/s)
   expect((await check('--faults {"duplication":0}')).code).toBe(1)
   project({ options, step: '1' }, cwd)
   const mended = await check()

@@ -12,7 +12,7 @@ test('a folder gets one summary and one exit code', async () => {
   const cwd = projectWith({ 'a.check.ts': PASSING, 'sub/b.check.ts': PASSING, 'dist/a.check.js': FAILING })
   const { code, stdout } = await quickly(`check . ${QUICK}`, { cwd })
   expect(stdout).toMatch(/^a\.check\.ts\n[\s\S]*\nsub\/b\.check\.ts\n[\s\S]*3 check files: 2 loaded, 1 skipped/)
-  expect(stdout).toMatch(/Checked 2 configurations[\s\S]*\n✓ Passed\. No violation was found in what was checked\.\n$/)
+  expect(stdout).toMatch(/Checked +2 configurations[\s\S]*\n✓ Passed\. Proved for this scope: both configurations\.\n$/)
   expect(code).toBe(0)
 })
 

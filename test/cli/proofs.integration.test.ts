@@ -17,12 +17,10 @@ test('a configuration that is too large for breadth-first search is searched sym
   expect(search.settings[0].states).toBeGreaterThan(30_000)
   expect(guided.end).toBe('skipped')
   // The search cannot judge a general step property, and leaves it to a breadth-first one.
-  const { stdout } = await faultline(command)
+  const { stdout } = await faultline(`${command} --verbose`)
   expect(stdout).toMatch(/charged at most once +always +proved\n/)
   expect(stdout).toMatch(/has not reached its pivot\s+step +proved\n/)
-  expect(stdout.replaceAll('\n', ' ')).toMatch(
-    /Checked 1,500 random runs \(seed 1\).* and all [\d,]+ reachable states\./,
-  )
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/Checked 1,500 runs \(seed 1.*, all [\d,]+ reachable states/)
 })
 
 test('a restriction that is searched completely proves nothing', async () => {
@@ -37,8 +35,8 @@ test('a restriction that is searched completely proves nothing', async () => {
   expect(search.settings.at(-1)).toMatchObject({ requested: true, complete: false })
   expect(proved).toBe(false)
   const { stdout } = await faultline(command)
-  expect(stdout).toContain('passed 100 runs')
-  expect(stdout).not.toMatch(/proved|reachable state/)
+  expect(stdout).toMatch(/\d+ passed.*Checked +100 runs/s)
+  expect(stdout).not.toMatch(/\d proved|Proved for this scope|reachable state/)
 })
 
 test('a vacuous pass is not a proof, although the search is complete', async () => {

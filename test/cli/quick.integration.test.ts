@@ -32,7 +32,7 @@ test('a pass ends after the quick budgets, and says so', async () => {
   expect(result.guided.steps).toBeGreaterThanOrEqual(2_000)
   expect(result.guided.steps).toBeLessThan(2_100)
   const { stdout } = await quickly(`check ${modelWith('')} --quick --no-database`)
-  expect(stdout.trimEnd().split('\n').at(-1)).toMatch(/^ {2}This was a quick check/)
+  expect(stdout.trimEnd().split('\n').at(-1)).toBe('✓ Passed a quick check. Nothing is proved.')
 })
 
 test('an explicit budget replaces the quick one', async () => {

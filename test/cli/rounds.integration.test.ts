@@ -37,10 +37,10 @@ test('proved configurations leave their share to the open one', async () => {
 test('a report says when the runs were shared, with the command that gives all of them to one configuration', async () => {
   const flags = ['--states', '0', '--guided', '0', '--depth', '3', '--no-database']
   const { stdout } = await quickly(['check', `${MANY}/allOpen`, ...flags])
-  expect(stdout.match(/passed 5,000 runs/g)).toHaveLength(4)
-  expect(stdout).toContain('Not checked: all states of 4 configurations.')
-  const command = wordsOf(/To give one 10,000 runs: faultline (.*)/.exec(stdout)![1]!)
-  expect((await quickly([...command, ...flags])).stdout).toContain('passed 10,000 runs')
+  expect(stdout.match(/passed \(5,000 runs\)/g)).toHaveLength(4)
+  expect(stdout).toContain('Not checked  all states of 4 configurations\n')
+  const command = wordsOf(/10,000 runs for one: faultline (.*)/.exec(stdout)![1]!)
+  expect((await quickly([...command, ...flags])).stdout).toContain('Checked      10,000 runs')
 })
 
 test('an early error does not hide the violation of a configuration before it', async () => {
@@ -61,7 +61,7 @@ test('a stop during the searches is stated in JSON', async () => {
 test.each(['', '--config large0'])('a stop during the searches is reported, also with --quiet: %s', async (config) => {
   const flags = `--runs 1 --states 0 --guided 1000000000 --time-limit 10s --quiet --no-database ${config}`
   const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`.trim())
-  expect(stdout).toContain('\nThe check was stopped early.')
+  expect(stdout).toContain(' The check was stopped early.')
 })
 
 test('the error of an early search does not hide a violation that later runs find', async () => {
@@ -76,24 +76,27 @@ test.each(['', '--runs 5000'])(
   'runs continue after the last property is decided, and find an error: %s',
   async (flags) => {
     const check = (more: string) => quickly(`check ${MANY}/decidedAtOnce --no-database ${more}`.trim())
-    expect((await check('--runs 20')).code).toBe(0)
-    expect(await check(flags)).toMatchObject({ code: 254, stderr: expect.stringContaining('rare hash') })
+    expect((await check('--runs 20 --states 0')).code).toBe(0)
+    expect(await check(`--states 0 ${flags}`)).toMatchObject({
+      code: 254,
+      stderr: expect.stringContaining('rare hash'),
+    })
   },
 )
 
 test('a configuration without properties is named', async () => {
   const { stdout } = await quickly(`check ${MANY}/partlyCovered --no-database`)
-  expect(stdout).toContain('Not checked: 1 configuration to which no property applies (tiny1).\n')
+  expect(stdout).toContain('Not checked  1 configuration to which no property applies (tiny1)\n')
 })
 
 test('a symbolic proof does not cover a property that it cannot judge', async () => {
   // It has too many states for the breadth-first search that would otherwise complete the proof.
   const { stdout } = await quickly(
-    'check two-phase-commit --config three-willing --runs 3000 --states 60000 --guided 0',
+    'check two-phase-commit --config three-willing --runs 3000 --states 60000 --guided 0 --verbose',
   )
   expect(stdout).toMatch(/refines .* passed 3,000 runs/)
   expect(stdout.replace(/\s+/g, ' ')).toContain('reachable states (except for 1 property)')
-  expect(stdout).toContain('Not checked: all states for 1 property. Try: faultline exhaust')
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/Not checked .*all states for 1 property.* all states: faultline exhaust/)
 })
 
 test('a named configuration gets the whole budget, and --runs is taken as it is', async () => {
@@ -139,15 +142,17 @@ test('after Ctrl-C, the runs of every configuration count, and the violation of 
       }),
   })
   expect(stdout).toMatch(/\? large +unknown: 'bounded': interrupted, after [1-9][\d,]+ runs/)
-  expect(stdout).toMatch(/\nFinished \d of 4 configurations[\s\S]*\nThe check was stopped early\./)
+  expect(stdout).toMatch(/\nChecked +\d of 4 configurations[\s\S]* The check was stopped early\./)
   expect(stdout).toContain("✗ Failed: counters (duplicating) violates 'bounded'.")
   expect(code).toBe(1)
 })
 
 test.each(['check', 'exhaust'])('the commands that %s suggests run, and add what was not checked', async (verb) => {
   const { stdout } = await quickly(`${verb} ${FILE} --config small --no-database`)
-  const [faults, others] = [...stdout.matchAll(/^Not checked: .* faultline (.*)$/gm)].map((match) => wordsOf(match[1]!))
-  expect(stdout).toContain('Not checked: crashes, lost messages, duplicated messages and partitions.')
+  const [faults, others] = [...stdout.matchAll(/^(?:Next)? +[a-z ]+: faultline (.*)$/gm)].map((match) =>
+    wordsOf(match[1]!),
+  )
+  expect(stdout).toContain('Not checked  crashes, lost messages, duplicated messages and partitions;')
   const withFaults = await quickly([...faults!, '--runs', '100', '--states', '0', '--no-database'])
   expect(withFaults.stdout.replace(/\s+/g, ' ')).toMatch(
     /at most 1 crash, .*1 lost message, 1 duplicated message.*1 partition/,

@@ -16,9 +16,9 @@ describe('beyond the declared bounds', () => {
     expect(code).toBe(0)
     expect(stdout).toContain('VIOLATED: charged at most once')
     expect(oneLine(stdout)).toMatch(
-      /Passed\. The model passes, but fails beyond the declared bounds: with 2 timeouts, [^.]*\. $/,
+      /Passed\. Proved for this scope: all 5 states\. The model passes, but fails beyond the declared bounds: with 2 timeouts, [^.]*\. $/,
     )
-    expect(oneLine(stdout)).toContain('Each run had 1 shop and 1 bank, with no faults and at most 1 timeout.')
+    expect(oneLine(stdout)).toContain('Scope 1 shop, 1 bank; no faults, at most 1 timeout ')
     const [, target, faults] = /^To check it there: faultline check (\S+) --config default --faults '(.*)'$/m.exec(
       stdout,
     )!
@@ -89,8 +89,8 @@ describe('a suite that lists its expected violations by name', () => {
       /· general +violated, with no expectation: 'never aborts'|· general\n +violated, with no expectation/,
     )
     expect(oneLine(stdout)).toContain('No expectation, so not counted: two-phase-commit (general) and')
-    expect(stdout).toContain('Passed, where the suite has an expectation.')
-    expect(stdout).toMatch(/^To see a violation with no expectation: faultline check \S+ --config general$/m)
+    expect(stdout).toContain('Passed, with 5 expected violations, where the suite has an expectation.')
+    expect(stdout).toMatch(/^Next +see a violation with no expectation: faultline check \S+ --config general$/m)
   })
 
   test('still expects the property to hold in its own configuration of that name', async () => {
@@ -102,7 +102,7 @@ describe('a suite that lists its expected violations by name', () => {
   test('gets its known violations and its new ones in separate sentences, the general one first', async () => {
     const { stdout } = await check(`${file}/own`, '--runs 100 --states 0')
     expect(oneLine(stdout)).toContain(
-      "Failed: own (general) violates 'never aborts'. Known, as the suite expects: own (willing) violates 'never aborts'.",
+      "Failed: own (general) violates 'never aborts'. Expected: own (willing) violates 'never aborts'.",
     )
     const bailed = await check(`${file}/unaware`, '--bail')
     expect(bailed.stdout).toContain("Failed: two-phase-commit (general) violates 'never aborts'.")

@@ -24,15 +24,15 @@ async function uncheckedLines(verb: string, guard: string, run: typeof quickly =
   const cwd = dirname(fileWith(echo(guard), 'echo.mjs'))
   const { stdout, code } = await run(`${verb} echo.mjs --workers 1`, { cwd })
   expect(code).toBe(0)
-  return { cwd, lines: stdout.split('\n').filter((line) => line.startsWith('Not checked')) }
+  return { cwd, lines: /Not checked (.*) Next (.*) ✓ Passed/.exec(stdout.replace(/\s+/g, ' '))!.slice(1) }
 }
 
 test.each(['check', 'exhaust'])('%s suggests only the faults that the handlers survive', async (verb) => {
   const { cwd, lines } = await uncheckedLines(verb, '')
   const faults = '{"crash":1,"restart":1,"loss":1,"partition":1,"heal":1}'
   expect(lines).toEqual([
-    `Not checked: crashes, lost messages and partitions. Try: faultline check echo.mjs/checks --config only --faults '${faults}'`,
-    'Not checked: duplicated messages, which the model does not handle: they end in an error in echo: proxy.receive.pong.',
+    'crashes, lost messages and partitions; duplicated messages, which the model does not handle: they end in an error in echo: proxy.receive.pong',
+    `with faults: faultline check echo.mjs/checks --config only --faults '${faults}'`,
   ])
   expect((await quickly(`check echo.mjs/checks --config only --faults ${faults}`, { cwd })).code).toBe(0)
 })
@@ -43,5 +43,8 @@ test.each([
   ['their trial does not end', 'while (state.op === null);', faultline],
 ])('suggests all faults if %s', async (_, guard, run) => {
   const { lines } = await uncheckedLines('check', guard, run)
-  expect(lines).toEqual([expect.stringMatching(/crashes, lost messages, duplicated messages and partitions\. Try: /)])
+  expect(lines).toEqual([
+    expect.stringMatching(/crashes, lost messages, duplicated messages and partitions/),
+    expect.stringMatching(/^with faults: .*"duplication":1/),
+  ])
 })

@@ -10,7 +10,7 @@ test('a proof reports the states, and names the declaration that it verified', a
   const command = `exhaust quorum-store --config write-and-read ${SYMBOLIC}`
   const text = await quickly(command)
   expect(text.code).toBe(0)
-  expect(text.stdout).toMatch(/14,179 states . symbolic . every reachable state, using .*obsolete \(verified\)/)
+  expect(text.stdout).toMatch(/14,179 states, symbolic, every reachable state, using .*obsolete \(verified\)/)
   expect(text.stdout).not.toMatch(/generated|depth/)
   const json = contract<ExhaustOutput>(await quickly(`${command} --json`), 'exhaust')
   expect(json).toMatchObject({ verdict: 'valid', complete: true, search: 'symbolic', distinct: 14_179 })
@@ -21,8 +21,8 @@ test('a counterexample is saved, replays, and does not claim to be shortest', as
   const command = `exhaust two-phase-commit/decision-not-logged ${SYMBOLIC} --out here`
   const { code, stdout } = await quickly(command, { cwd })
   expect(code).toBe(1)
-  expect(stdout).toMatch(/violated in \d+ steps \(not proved shortest\)/)
-  expect(stdout).not.toMatch(/no fewer|no shorter/)
+  expect(stdout).toMatch(/violated in \d+ steps, expected/)
+  expect(stdout).not.toMatch(/the shortest/)
   const { properties } = contract<ExhaustOutput>(await quickly(`${command} --json`, { cwd }), 'exhaust')
   const { counterexample } = properties.find(({ verdict }) => verdict === 'invalid')!
   expect(counterexample).toMatchObject({ minimality: '1-minimal' })

@@ -43,7 +43,7 @@ test.skipIf(!hasScript)(
     ])
     expect(plain.stdout).toContain(`${ESCAPE}32m✓`)
     expect(plain.stdout.replaceAll(ESCAPE, 'ESC')).toMatch(
-      /\rESCK0\/1 targets · [\d,]+ runs · [\d,]+ steps · [\d,]+ steps\/s · \d+ MB/,
+      /\rESCK0\/1 targets · random runs \d+\/300 · round 1 of two-phase-commit \(willing\)/,
     )
     // The last progress line is erased before the results are printed.
     expect(plain.stdout).toContain(`\r${ESCAPE}K${ESCAPE}1mtwo-phase-commit`)
@@ -52,7 +52,7 @@ test.skipIf(!hasScript)(
       // Erasing the progress line is an escape sequence, but not a colour.
       expect(stdout.replaceAll(`\r${ESCAPE}K`, '')).not.toContain(ESCAPE)
     }
-    expect(quiet.stdout).not.toContain('steps/s')
+    expect(quiet.stdout).not.toContain('targets')
     expect(quiet.stdout).toContain('two-phase-commit')
   },
 )

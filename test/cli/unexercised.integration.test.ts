@@ -18,7 +18,7 @@ describe.each(COMMANDS)('%s', (command) => {
     const { code, stdout } = await run(`${command} --quiet`, 'crashless')
     expect(code).toBe(2)
     expect(stdout).toContain('unknown: vacuous: faults restart and unsynced cannot occur: a crash must come first')
-    expect(stdout).toMatch(/Each\srun\shad\s[^.]*,\swith\sno\sfaults\./)
+    expect(stdout).toMatch(/^Scope .*; no faults$/m)
     expect(await jsonOf('crashless')).toMatchObject({
       verdict: 'unknown',
       asExpected: null,
@@ -36,7 +36,7 @@ describe.each(COMMANDS)('%s', (command) => {
     const { code, stdout } = await run(`${command} --quiet`, 'offline')
     expect(code).toBe(0)
     expect(stdout).toContain('warning: offline (one): faults loss and duplication cannot occur: no message is sent')
-    expect(stdout.replaceAll('\n', ' ')).toMatch(/Each run had [^.]*, with at most 1 crash and 1 restart(\.|, and any)/)
+    expect(stdout).toMatch(/^Scope .*; at most 1 crash and 1 restart($|, and any)/m)
     const { bounds, unexercised } = await jsonOf('offline')
     expect(bounds).toMatchObject({ crash: 1, restart: 1, loss: 1 })
     expect(unexercised).toMatchObject([{ kind: 'fault', names: ['loss', 'duplication'], status: 'impossible' }])

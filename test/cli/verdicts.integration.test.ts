@@ -10,8 +10,8 @@ const named = (...targets: string[]) => quickly(['check', ...targets, '--model-f
 test('a protocol whose properties all hold exits with 0, and reports the number of runs', async () => {
   const { code, stdout, stderr } = await faultline(['check', model('ping.ts'), '--config', 'three', ...few])
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-  expect(stdout).toContain('Checked 200 random runs')
-  expect(stdout).toContain('reached in run')
+  expect(stdout).toContain('Checked      200 runs')
+  expect(stdout).toContain('sometimes  reached\n')
 })
 
 test('a violation gives 1, a `sometimes` that was never reached 2; a property that throws counts as violated', async () => {

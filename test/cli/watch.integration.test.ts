@@ -107,9 +107,9 @@ test(
         watching = reader(child)('press Ctrl-C to stop\n').finally(() => child.kill('SIGINT'))
       },
     })
-    const [quick, full] = (await watching).split('This was a quick check')
-    expect(quick).toContain('passed 100 runs')
-    expect(full).toMatch(/passed 10,000 runs[\s\S]*Passed/)
+    const [quick, full] = (await watching).split('Passed a quick check')
+    expect(quick).toContain('Checked      100 runs')
+    expect(full).toMatch(/Checked +10,000 runs[\s\S]*Passed/)
   },
   LONG.testMs,
 )

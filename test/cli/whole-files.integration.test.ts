@@ -42,20 +42,20 @@ test('a planted liveness bug that is not searched is undecided, with a command t
   expect(ended.code).toBe(2)
   const { code, stdout } = await quickly(notTried![0]!.command.split(' ').slice(1).concat('--no-database'))
   expect(code).toBe(1)
-  expect(stdout).toMatch(/✗ the first server counts both +eventually\s+violated by/)
+  expect(stdout).toMatch(/✗ the first server counts both +eventually\s+violated in/)
 })
 
 test('an unexpected violation is drawn once; other results get one line each, and --verbose adds the reasons', async () => {
   const { stdout } = await check(FILE)
   expect(stdout.match(/VIOLATED: /g)).toHaveLength(1)
   expect(stdout).toMatch(/VIOLATED: .* · counting\n[\s\S]*\nFOUND {5}config repeated /)
-  expect(stdout).toMatch(/repeated-twice .*1 known violation\n/)
+  expect(stdout).toMatch(/repeated-twice .*1 violated, expected\n/)
   expect(stdout).toContain('✓ 2 of 2 planted bugs caught')
   expect(stdout).toContain(
-    "✗ Failed: counting (repeated) violates 'nothing is counted twice'.\n  Known, as the suite expects: counting (repeated-twice) violates",
+    "✗ Failed: counting (repeated) violates 'nothing is counted twice'.\n  Expected: counting (repeated-twice) violates",
   )
   const { stdout: verbose } = await check(FILE, '--verbose')
-  expect(verbose).toMatch(/known violation: .*: nobody looks whether a message came before\n/)
+  expect(verbose).toMatch(/violated, expected: .*: nobody looks whether a message came before\n/)
   expect(verbose).toMatch(/✓ counts-double\s+planted bug caught by 'nothing is counted twice'/)
   expect(verbose).toMatch(/✓ never-counts\s+planted bug caught by 'the first server counts both' .*found by search/)
   expect(verbose).toContain("'the first server counts both' proved")
@@ -65,11 +65,11 @@ test('a violation is drawn before the results; expected ones are counted, with a
   const { stdout } = await check(FILE, '--expected')
   const at = (text: string) => stdout.indexOf(text)
   expect(at('VIOLATED: ')).toBeGreaterThan(-1)
-  expect(at('✓ once ')).toBeGreaterThan(at('VIOLATED: '))
-  expect(at('✗ repeated ')).toBeGreaterThan(at('✓ once '))
+  expect(at('✗ repeated ')).toBeGreaterThan(at('VIOLATED: '))
+  expect(at('✓ once ')).toBeGreaterThan(at('✗ repeated '))
   const asExpected = await check(`${FILE}/counts-double`, '--expected')
   expect(asExpected.stdout).not.toContain('VIOLATED: ')
-  const [, command] = /\nTo see a planted bug: faultline (.*)\n/.exec(asExpected.stdout)!
+  const [, command] = / see a planted bug: faultline (.*)\n/.exec(asExpected.stdout)!
   const shown = await quickly([...command!.split(' '), ...few])
   expect(shown.stdout).toMatch(/^✗ .*\n? *VIOLATED: nothing is counted twice/)
 })
@@ -89,7 +89,7 @@ test('the exit code is the verdict on the unmodified protocols, or with --expect
   )
   expect(codes).toEqual([0, 1, 0, 1, 0, 1])
   const { stdout } = await check(suiteOf('counts-double'), '--expected')
-  expect(stdout).toContain('✓ Passed. 1 planted bug was found, as the suite expects.')
+  expect(stdout).toContain('✓ Passed, with 1 expected violation.')
 })
 
 test('file.ts/name selects a suite or variant in every command, and an ambiguous file lists the names', async () => {
@@ -150,14 +150,18 @@ test('the search finds a violation that needs one exact order, and reports it li
   expect(again.stdout).toContain(`(again, from ${saved[0]})`)
   const none = await searched('small', '--states', '0')
   expect(none.code).toBe(0)
-  expect(none.stdout).not.toMatch(/every state within|reachable state/)
+  expect(none.stdout).not.toMatch(/all states within|reachable state/)
 })
 
 test('a truncated search reports its extent, independent of the workers, and the command that finds the bug', async () => {
   const [one, three] = await Promise.all(['1', '3'].map((workers) => searched('large', '--workers', workers)))
   expect(one!.code).toBe(0)
   expect(three!.stdout).toBe(one!.stdout)
-  const command = /Not checked: states beyond 3 steps\. Try: faultline (exhaust .*)\n/.exec(one!.stdout)![1]!
+  expect(one!.stdout).toMatch(/all states within 3 steps\n.*deeper\s+states/s)
+  const command = JSON.parse((await searched('large', '--json')).stdout).targets[0].search.command.replace(
+    'faultline ',
+    '',
+  )
   const exhausted = await quickly([...command.split(' '), '--no-database', '--quiet'], { cwd: folder() })
-  expect(exhausted.stdout).toContain('violated in 14 steps, and in no fewer')
+  expect(exhausted.stdout).toContain('violated in 14 steps (the shortest)')
 })

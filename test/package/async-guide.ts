@@ -82,7 +82,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       expect(proofs).toHaveLength(3)
       for (const [command, output] of proofs) {
         expect(output, command).toMatch(/ · every reachable state · /)
-        expect(output.match(/ sometimes +reached in /g), command).toHaveLength(2)
+        expect(output.match(/ sometimes +reached\b/g), command).toHaveLength(2)
       }
     })
 

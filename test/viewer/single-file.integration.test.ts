@@ -12,7 +12,7 @@ async function reportOf(files: Record<string, string>) {
 }
 
 test.each([
-  ['the overview if nothing is violated', PASSING, 'Passed.'],
+  ['the overview if nothing is violated', PASSING, 'Passed'],
   ['the counterexample if there is one', FAILING, 'stays small'],
 ])('is %s', async (_, source, heading) => {
   const { page, complaints } = await reportOf({ 'a.check.ts': source })

@@ -13,7 +13,7 @@ import {
   viewOf,
 } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import type { RelativeView, SubjectScope } from '../../../properties/internal.js'
+import type { ForEachScope, RelativeView } from '../../../properties/internal.js'
 import type { Judge } from '../../judge.js'
 import type { ClusterSpace } from '../cluster-space.js'
 import type { FairnessLabel } from './fairness.js'
@@ -109,7 +109,7 @@ export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {
   const { system } = space
   return {
     name: protocolName(system.cluster.protocol),
-    scope: subjectScopeOf(system),
+    scope: forEachScopeOf(system),
     fairness: fairnessOf({}, system.cluster),
     fairnessFlaw: (fairness) => fairnessFlaw(fairness, system),
     stepsUnder: (view) => new ClusterSteps(space, new StateEquivalence(system, view as RelativeView<AnyView>)),
@@ -120,7 +120,7 @@ export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {
   }
 }
 
-export const subjectScopeOf = (system: System): SubjectScope => ({
+export const forEachScopeOf = (system: System): ForEachScope => ({
   config: system.cluster.config,
   ids: viewOf(system, system.initial).ids,
 })

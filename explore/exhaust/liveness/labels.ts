@@ -36,7 +36,7 @@ export function fairnessOf(
 const actionNameOf = (label: string): string => label.replace(/\(.*$/s, '')
 
 /** `label` is an action with its arguments. */
-export const labelOfAction = (label: string): FairnessLabel => ({
+export const actionFairnessLabel = (label: string): FairnessLabel => ({
   kinds: [...new Set([actionNameOf(label), label, actionWords(label)])],
   name: actionWords(label),
   isBounded: false,
@@ -44,7 +44,7 @@ export const labelOfAction = (label: string): FairnessLabel => ({
 })
 
 function describeEvent({ messages, cluster, native }: System, event: number): FairnessLabel {
-  if (native !== undefined) return labelOfAction((messages.bodyOf(operandOf(event)) as ActionMessage).label)
+  if (native !== undefined) return actionFairnessLabel((messages.bodyOf(operandOf(event)) as ActionMessage).label)
   const kind = NAMES.get(kindOf(event))!
   // A step that has begun goes on under the fairness of any kind of step.
   if (kind === 'proceed') return { kinds: [kind, ...STEPS], name: kind, isBounded: false }

@@ -1,11 +1,11 @@
 import type { MachineJudge } from '../machine-judge.js'
-import { labelOfAction, machineFairness } from './labels.js'
+import { actionFairnessLabel, machineFairness } from './labels.js'
 import type { FairModel, Steps } from './steps.js'
 
 export function fairMachine(judge: MachineJudge): FairModel {
   const { system } = judge
   const fairness = machineFairness(system)
-  const labels = system.actions.map(({ label }) => labelOfAction(label))
+  const labels = system.actions.map(({ label }) => actionFairnessLabel(label))
   // `forSome` over a list with repeats gives several instances, which a trace cannot tell apart.
   const firstIndices = new Map(system.actions.map(({ label }, i) => [label, i] as const).reverse())
   const labelIds = system.actions.map(({ label }) => firstIndices.get(label)!)

@@ -1,5 +1,5 @@
 /** The interface through which liveness checking sees a model: labelled transitions and state predicates. */
-import type { Fairness, LivenessProperty, SubjectScope } from '../../../properties/internal.js'
+import type { Fairness, ForEachScope, LivenessProperty } from '../../../properties/internal.js'
 import type { FairnessLabel } from './fairness.js'
 import type { StateEquivalence } from './state-equivalence.js'
 
@@ -23,7 +23,7 @@ export interface Steps {
 export interface FairModel {
   readonly name: string
   /** What the `forEach` of a property reads. */
-  readonly scope: SubjectScope
+  readonly scope: ForEachScope
   /** The default for properties that declare no fairness. */
   readonly fairness: Fairness
   /** The reason why no liveness property of this model can be judged, if there is one. */

@@ -5,7 +5,7 @@ export { beyondBoundsCommand, beyondBoundsText } from './beyond-bounds-text.js'
 export { commandForTarget, guidedCommand } from './commands.js'
 export { budgetsText, limitsText, listText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'
-export { livenessStep, type NextStep, obsoleteHint, proofStep } from './next-steps.js'
+export { effortStep, livenessStep, type NextStep, obsoleteHint, proofStep } from './next-steps.js'
 export { provedScopesOf, provedScopesText, scopeCommand } from './scopes.js'
 export {
   constraintQualifier,

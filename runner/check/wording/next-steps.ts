@@ -1,11 +1,12 @@
 /** The commands that would prove more than a check did. A search that was still growing fast is never one of them. */
 import { applicableFaults } from '../../loading/fault-budgets.js'
+import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
 import { furtherLivenessSearch } from './liveness-text.js'
 import { scopeCommand } from './scopes.js'
-import { exhaustCommand, unprovedPasses } from './searched-text.js'
+import { allStatesCommand, unprovedPasses } from './searched-text.js'
 
 export interface NextStep {
   /** A few words that say what the command adds. */
@@ -20,7 +21,7 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
   if (!searched?.requested.isGrowing) {
     const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
-    return { purpose: 'all states', command: exhaustCommand(outcome, context) + all }
+    return { purpose: 'all states', command: allStatesCommand(outcome, context) + all }
   }
   if (scopes?.next !== undefined)
     return { purpose: 'a larger proof', command: scopeCommand(scopes.next, outcome, context.faults) }
@@ -29,9 +30,17 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   )
   if (declared !== undefined)
     return { purpose: 'a proof', command: commandForTarget('exhaust', target, { config: declared.name }) }
-  if (!outcome.hasEndedQuickly) return undefined
-  const setting = { config: target.config, faults: applicableFaults(target, context.faults) }
-  return { purpose: 'a full check', command: commandForTarget('check', target, setting) }
+  return undefined
+}
+
+/** More runs and larger searches, for a configuration that no command is likely to prove. */
+export function effortStep(outcome: TargetOutcome, { faults, runs }: CheckContext): NextStep | undefined {
+  const { target, hasEndedQuickly } = outcome
+  const isUnproved = unprovedPasses(outcome).length > 0 || Boolean(outcome.unfinishedLiveness?.length)
+  if (target.caughtBy !== null || !isUnproved || runs > RUNS_DEFAULT) return undefined
+  const command = commandForTarget('check', target, { config: target.config, faults: applicableFaults(target, faults) })
+  if (hasEndedQuickly) return { purpose: 'a full check', command }
+  return runs === RUNS_DEFAULT ? { purpose: 'ten times the effort', command: `${command} --thorough` } : undefined
 }
 
 /** Liveness is searched explicitly and without reductions, so the command is given only where the states are known to be few enough. */

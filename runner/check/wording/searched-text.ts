@@ -65,14 +65,14 @@ export function furtherSearch(outcome: TargetOutcome, context: CheckContext): st
   const { searched, properties, ledger } = outcome
   const hasFinding = properties.some((each) => isSafety(each) && ledger.finding(each)?.source === 'search')
   if (searched === undefined || hasFinding || searched.requested.isComplete) return undefined
-  return exhaustCommand(outcome, context)
+  return allStatesCommand(outcome, context)
 }
 
 /** The safety properties that passed without a proof. Even a complete search may leave some: a symbolic one does not judge every kind. */
 export const unprovedPasses = (outcome: TargetOutcome): CheckedProperty[] =>
   outcome.properties.filter((each) => isSafety(each) && each.verdict === 'valid' && !holdsInAllStates(outcome, each))
 
-export function exhaustCommand({ target }: TargetOutcome, { faults }: CheckContext): string {
+export function allStatesCommand({ target }: TargetOutcome, { faults }: CheckContext): string {
   const { config } = target
   const { configs } = target.protocol.definition
   const isOnly = Object.keys(configs).length === 1 && typeof config === 'string' && target.suite.exhaustive.length === 0

@@ -13,7 +13,7 @@ test.each([
   ['graphile-worker', 1, /addJob returns a job +always +violated/, UNTIL_FOUND],
   ['knex', 1, /there is one lock row +always +violated/, []],
   ['pg-boss-old', 1, /a queued job can be fetched +always +violated/, UNTIL_FOUND],
-  ['pg-boss-fixed', 0, /a queued job can be fetched +always +passed 100 runs/, []],
+  ['pg-boss-fixed', 0, /a queued job can be fetched +always +passed\n.*Checked +100 runs/s, []],
 ] as const)('%s exits with %i', async (name, code, verdict, flags) => {
   const ended = await faultline(['check', programPath(`published/${name}.check.mjs`), ...flags], SLOW)
   expect(ended.stdout, ended.stderr).toMatch(verdict)
