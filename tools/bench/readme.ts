@@ -39,7 +39,11 @@ const FIGURES: readonly (readonly [spread: Spread, work: string, peer: string])[
   [summaryRow('random-runs', 'fast-check'), 'a step of random runs, in # models', 'plain fast-check'],
   [summaryRow('random-runs', 'Stateright'), 'the same', 'Stateright'],
   [summaryRow('porcupine', 'verdict only'), 'linearizability of # public logs, warm, verdict only', 'Porcupine'],
-  [summaryRow('porcupine', 'with evidence'), 'the same, with Faultline also computing its evidence', 'Porcupine'],
+  [
+    summaryRow('porcupine-command', 'ratio'),
+    'a whole command with an HTML report for each of # logs, where start-up dominates',
+    'Porcupine',
+  ],
 ]
 
 /** Replaces the rows of the table. A figure that is not recorded has no row. */

@@ -1,6 +1,9 @@
 // Checks logs with Porcupine and reports the time of the check alone. Reads one request per line from standard input,
 // "<model>\t<file>\t<seconds>", and writes one JSON answer per line to standard output.
 //
+// With the arguments "<model> <file> <page> <time limit>", it checks one log, writes Porcupine's visualization, and reports the CPU time
+// of the whole process.
+//
 // The models match Faultline's specifications for the same logs, written as Porcupine's documentation suggests: values
 // are compared and hashed directly, and the key-value store is partitioned by key or, on request, kept as one map.
 package main
@@ -28,6 +31,10 @@ type answer struct {
 }
 
 func main() {
+	if len(os.Args) > 1 {
+		printAnswer(visualize(os.Args[1], os.Args[2], os.Args[3], os.Args[4]))
+		return
+	}
 	requests := bufio.NewScanner(os.Stdin)
 	for requests.Scan() {
 		words := strings.Split(requests.Text(), "\t")
@@ -35,12 +42,32 @@ func main() {
 		if err != nil {
 			panic(err)
 		}
-		line, err := json.Marshal(measure(words[0], words[1], budget))
-		if err != nil {
-			panic(err)
-		}
-		fmt.Println(string(line))
+		printAnswer(measure(words[0], words[1], budget))
 	}
+}
+
+func printAnswer(given answer) {
+	line, err := json.Marshal(given)
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(string(line))
+}
+
+var verdicts = map[bool]string{true: "valid", false: "invalid"}
+
+func visualize(modelName, file, page, limit string) answer {
+	timeout, err := time.ParseDuration(limit)
+	if err != nil {
+		panic(err)
+	}
+	begin := time.Now()
+	model, events := load(modelName, file)
+	outcome, info := porcupine.CheckEventsVerbose(model, events, timeout)
+	if err := porcupine.VisualizePath(model, info, page); err != nil {
+		panic(err)
+	}
+	return answer{Verdict: verdicts[outcome == porcupine.Ok], Wall: time.Since(begin).Seconds(), CPU: cpuSeconds()}
 }
 
 // Minimum duration of a round. Faster checks are repeated, so that reading the clock is negligible.
@@ -62,8 +89,7 @@ func measure(modelName, file string, budget float64) answer {
 		walls = append(walls, time.Since(wall).Seconds()/float64(runs))
 		cpus = append(cpus, (cpuSeconds()-cpu)/float64(runs))
 	}
-	verdict := map[bool]string{true: "valid", false: "invalid"}[legal]
-	return answer{Verdict: verdict, Wall: median(walls), CPU: median(cpus)}
+	return answer{Verdict: verdicts[legal], Wall: median(walls), CPU: median(cpus)}
 }
 
 func median(numbers []float64) float64 {

@@ -1,18 +1,12 @@
-/** Compares with Porcupine (Go), which is fetched as a module and built with the driver in porcupine.go. */
-import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process'
-import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+/** Compares the linearizability checker with Porcupine's, in process and after warm-up. */
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import { loadHistory, type PublicHistory, porcupineLogs } from '../histories.js'
+import { loadHistory, type PublicHistory } from '../histories.js'
 import { measure, minTimes, type Times } from '../measure.js'
-import { peerSource } from '../paths.js'
 import { markdown, writeSection } from '../results.js'
 import { formatSignificant, SPREAD_HEADER, spreadCells } from '../spread.js'
 import { formatCount, milliseconds, table } from '../text.js'
-
-const VERSION = 'v1.3.1'
-const MODULE = 'github.com/anishathalye/porcupine'
+import { preparePorcupine } from './porcupine-setup.js'
 
 /** Both checkers alternate on each log, so that they see the same load. The best pass counts. */
 const PASSES = 5
@@ -37,19 +31,13 @@ export async function comparePorcupine(): Promise<void> {
     title: 'Linearizability compared with Porcupine',
     command: 'npm run bench -- peers porcupine',
   }
-  const built = build()
-  const logs = porcupineLogs()
-  const missing =
-    typeof built === 'string' ? built : logs.length === 0 ? 'no public histories to compare with' : undefined
-  if (missing !== undefined) {
-    process.stdout.write(`\nPorcupine: absent (${missing})\n`)
-    return
-  }
-  const { binary, go } = built as Exclude<typeof built, string>
+  const setup = preparePorcupine()
+  if (setup === undefined) return
+  const { binary, versions, logs } = setup
   const driver = new Driver(binary)
   const compared = await compareAlternately(logs, driver)
   driver.close()
-  writeSection({ ...section, versions: [`Porcupine ${VERSION}`, go], body: report(compared) })
+  writeSection({ ...section, versions, body: report(compared) })
 }
 
 async function compareAlternately(logs: readonly PublicHistory[], driver: Driver): Promise<readonly Compared[]> {
@@ -78,20 +66,6 @@ async function compareAlternately(logs: readonly PublicHistory[], driver: Driver
 
 /** Seconds for one measurement. The unpartitioned log takes seconds per call, so it gets the minimum of rounds. */
 const budgetOf = ({ model }: PublicHistory): number => (model === 'cas-register' ? 0.03 : model === 'kv' ? 0.3 : 0)
-
-/** Builds the driver in a temporary folder, or returns the reason why it cannot. */
-function build(): { readonly binary: string; readonly go: string } | string {
-  const version = spawnSync('go', ['version'], { encoding: 'utf8' })
-  if (version.status !== 0) return 'no Go compiler'
-  const folder = join(tmpdir(), 'faultline-peers', `porcupine-${VERSION}`)
-  mkdirSync(folder, { recursive: true })
-  copyFileSync(peerSource('porcupine.go'), join(folder, 'main.go'))
-  writeFileSync(join(folder, 'go.mod'), `module faultline.invalid/peers\n\ngo 1.21\n\nrequire ${MODULE} ${VERSION}\n`)
-  const binary = join(folder, 'driver')
-  const made = spawnSync('go', ['build', '-mod=mod', '-o', binary, '.'], { cwd: folder, encoding: 'utf8' })
-  if (made.status !== 0) return `it could not be built: ${made.stderr.trim().split('\n').at(-1)}`
-  return { binary, go: version.stdout.trim().split(' ').slice(2, 3).join('') }
-}
 
 /** The driver process, which answers one line per request line. */
 class Driver {
