@@ -1,8 +1,10 @@
 /** Runs the command line in a copy of `packages/`, whose libraries are installed apart from Faultline's own. */
+
 import { cpSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { faultline, folder, LONG } from '../cli/run.js'
+import { flowed } from '../traces/flowed.js'
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
@@ -13,6 +15,6 @@ export function project({ needsPackages = true, files = {} as Record<string, str
   if (needsPackages) symlinkSync(realpathSync(at('packages/node_modules')), join(cwd, 'node_modules'))
   return async (command: string) => {
     const { code, stdout, stderr } = await faultline(command, { cwd, ...LONG })
-    return { code, stdout, text: (stdout + stderr).replace(/\s+/g, ' ') }
+    return { code, stdout, text: flowed(stdout + stderr) }
   }
 }

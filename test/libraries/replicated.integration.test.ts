@@ -42,7 +42,7 @@ test('a counterexample of an asynchronous type has the labels and values, replay
   const [one, two] = [await run(`${command} 1`), await run(`${command} 2`)]
   expect(two.stdout).toBe(one.stdout)
   expect(one.text).toMatch(/shows \{"\w"\}, but replica\d showed \{"\w", "\w"\}.*go offline.*catch up/)
-  expect(one.text).toMatch(/replica\d: add \w;/)
+  expect(one.text).toMatch(/replica\d: add \w value /)
   const replayed = await run(`replay ${/faultline replay (\S+)/.exec(one.text)![1]}`)
   expect(replayed.code, replayed.text).toBe(1)
 })

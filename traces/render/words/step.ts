@@ -168,6 +168,8 @@ export function isIdle({ event, swallowed, details }: TraceStep, effects: number
     !swallowed &&
     event.type !== 'restart' &&
     event.type !== 'callFailure' &&
+    // An action of real code may change state that the trace does not record.
+    event.type !== 'act' &&
     actorOf(event) !== undefined
   )
 }
