@@ -63,7 +63,7 @@ export function explainRefinement(judge: RefinementJudge, path: StepPath, offset
   const before = sentence(
     `Before it, ${name} had ${changesOf(judge, undefined, judge.states[failing.from] as MachineState)}.`,
   )
-  if (typeof mapped === 'string') return [sentence('After the step ', at, `, ${mapped}.`), before]
+  if (typeof mapped === 'string') return [sentence('After step ', at, `, ${mapped}.`), before]
   const allowed = [...judge.successorsOf(failing.from)].filter(([to]) => to !== failing.from)
   const shown = allowed.slice(0, allowed.length > ALLOWED_MAX + 1 ? ALLOWED_MAX : undefined)
   const rest = allowed.length - shown.length
@@ -75,7 +75,7 @@ export function explainRefinement(judge: RefinementJudge, path: StepPath, offset
     { state: judge.states[failing.from] as MachineState, name: 'the one before the step' },
   ])
   const change = describeChange(judge, failing) || 'the same values'
-  const claim = sentence('The step ', at, ` maps to ${change}, which no action of ${name} does.`)
+  const claim = sentence('Step ', at, ` maps to ${change}, which no action of ${name} does.`)
   if (lookAlike.length > 0) return [claim, ...lookAlike]
   return [
     claim,

@@ -39,20 +39,20 @@ const PER_CLIENT = { senders: 'each', receivers: 'each' } as const
 const delivery = [
   history<KafkaReplicationView>('at most once', deliveryCheckers['at-most-once']({ receivers: 'each' }), {
     title: 'records are delivered at most once',
-    only: hasLibrary,
+    only: (config) => hasLibrary(config) && reads(config),
     remedies: [{ idempotent: true, acks: 'all' }],
     refuted: (config) =>
-      resends(config) && reads(config) && !config.idempotent
+      resends(config) && !config.idempotent
         ? 'a record is appended again if its acknowledgement is delayed, or lost with the leader'
         : undefined,
   }),
   history<KafkaReplicationView>('in order', deliveryCheckers['ordered-delivery'](PER_CLIENT), {
     title: 'records are delivered in order',
-    only: waitsForAnswers,
+    only: (config) => waitsForAnswers(config) && reads(config),
   }),
   history<KafkaReplicationView>('without gaps', deliveryCheckers['no-gaps'](PER_CLIENT), {
     title: 'records are delivered without gaps',
-    only: waitsForAnswers,
+    only: (config) => waitsForAnswers(config) && reads(config),
     refuted: (config) => (recordLostBecause(config) === undefined ? undefined : null),
   }),
 ]

@@ -11,6 +11,7 @@ const SUBJECTS = [
   'own-models',
   'projects',
   'raft',
+  'reports',
   'scenarios',
   'steps',
   'variants',

@@ -202,6 +202,6 @@ test('adding a true property never removes a violation', async () => {
     violated++
     expect(await verdictWith(more)).toBe('invalid')
   })
-  await fc.assert(law, runsOf(20))
+  await fc.assert(law, runsOf(40))
   expect(violated).toBeGreaterThan(5)
 })

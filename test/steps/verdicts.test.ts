@@ -179,7 +179,7 @@ describe('WHY', () => {
   test('of a refinement says what the machine allowed, beside its run', () => {
     expect(search(counts, 'crash')).toMatchObject({
       why: [
-        'The step @2 maps to n 1→0, which no action of counter does.',
+        'Step @2 maps to n 1→0, which no action of counter does.',
         'Before it, counter had n 1.',
         'It allowed Add: n 1→2.',
         ...DOWN,
