@@ -61,6 +61,16 @@ test('a module has its fields, whichever file reads them', () => {
   expectSameAsNode(programOf(body, files))
 })
 
+test('a search for a manifest passes the folders that have none', () => {
+  const body = `return ['/lib', ''].map((folder) => {
+    try { return require(module.path + folder + '/package.json').name } catch (error) { return error.code }
+  })`
+  expectSameAsNode(programOf(body, { 'package.json': '{ "name": "shop" }' }))
+})
+
+test('an entry file may start with a hashbang', () =>
+  expectSameAsNode(write({ 'main.mjs': `#!/usr/bin/env node\nexport const main = () => ({ run: () => ${MODE} })` })))
+
 test('a new folder exists for the program, and not on the disk', () => {
   const body = `const fs = require('fs'), path = __dirname + '/uploads', before = fs.existsSync(path)
     fs.mkdirSync(path)

@@ -182,7 +182,9 @@ class ProgramBuilder {
       })
     })
     const textOf = (ending: string) => outputFiles.find((output) => output.path.endsWith(ending))!.text
-    const text = isAsync ? toAsyncScript(textOf('.js')) : textOf('.js')
+    // A hashbang is valid only at the very start, and other code goes before it.
+    const script = textOf('.js').replace(/^#!/, '//')
+    const text = isAsync ? toAsyncScript(script) : script
     return { text, map: textOf('.js.map'), metafile, externals, isAsync, resolution }
   }
 }

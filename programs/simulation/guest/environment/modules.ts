@@ -119,12 +119,21 @@ function createModule(name: string): unknown {
   return COMPLETE.has(name) ? members : addStandIns(members, running.host.builtin(name) as object, name, name)
 }
 
+const moduleNotFound = (id: string): Error =>
+  Object.assign(new Error(`Cannot find module '${id}'`), { code: 'MODULE_NOT_FOUND' })
+
 /** A JSON file, such as the manifest in which one package looks up the version of another. */
 function packageDataOf(id: string): unknown {
   if (!id.endsWith('.json') || id.startsWith('.')) return undefined
   const { host, scope } = running
   const path = id.startsWith('/') ? id : `/node_modules/${id}`
   const entry = host.readFile(path)
+  // Packages find the manifest of a module by trying each folder above it.
+  if (
+    path === id &&
+    (entry === undefined ? host.probeFile(path, captureFrames()) === undefined : entry.kind === 'missing')
+  )
+    throw moduleNotFound(id)
   if (entry?.kind !== 'file') return undefined
   if (!scope.modules.has(path)) scope.modules.set(path, JSON.parse(Buffer.from(entry.bytes, 'latin1').toString()))
   return scope.modules.get(path)
@@ -153,7 +162,7 @@ export function requireModule(id: string): unknown {
   if (own !== undefined && Object.hasOwn(imports, own)) return imports[own]!()
   switch (kind) {
     case 'missing':
-      throw Object.assign(new Error(`Cannot find module '${id}'`), { code: 'MODULE_NOT_FOUND' })
+      throw moduleNotFound(id)
     case 'missing-esm':
       throw Object.assign(new Error(`Cannot find package '${id}'`), { code: 'ERR_MODULE_NOT_FOUND' })
     case 'ambiguous':
