@@ -1,7 +1,7 @@
 /** The operations that differ between the traces of protocols and those of plain machines. */
 
 import { explainOrElse } from '../kernel/base/index.js'
-import { maskData } from '../kernel/base/secrets/index.js'
+import { maskData, maskText } from '../kernel/base/secrets/index.js'
 import { type ModelTerms, PROTOCOL_KIND, Run, type System } from '../kernel/index.js'
 import { formatProtocolTrace, parseTrace } from './file/index.js'
 import {
@@ -75,12 +75,13 @@ export const formatTrace = (trace: Trace): string => traceKind(trace).format(tra
 
 /** Renders a trace for the terminal, with a final newline. Not in `TraceKind`, so that pages do not bundle it. */
 export function renderTrace(given: Trace, options: RenderOptions, givenNotes: readonly Note[] = []): string {
-  const [trace, notes] = [maskTrace(given), maskData(givenNotes)]
-  const draw = (): string =>
-    trace.machine
+  const draw = (): string => {
+    const [trace, notes] = [maskTrace(given), maskData(givenNotes)]
+    return trace.machine
       ? renderMachineTrace(machineTraceOf(trace), options, notes, trace.code)
       : renderProtocolTrace(trace, options, notes)
-  return explainOrElse('the diagram', draw, (warning) => renderRawEvents(trace, warning))
+  }
+  return explainOrElse('the diagram', draw, (warning) => maskText(renderRawEvents(given, warning)))
 }
 
 function renderRawEvents({ property, verdict, why, steps }: Trace, warning: string): string {

@@ -1,8 +1,10 @@
 /** No report holds a secret of the model, of its settings or of a simulated program, even in a compressed part. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { secretsInSource } from '../../kernel/base/secrets/index.js'
 import { faultline, folder, LONG } from './run.js'
 
 /** Every secret starts with this, so that one that was cut short is found too. */
@@ -125,4 +127,10 @@ test.each([
   const [bare, whole] = [textIn('out'), textIn('whole')]
   expect(parts.filter((part) => bare.includes(part))).toEqual([])
   expect(parts.filter((part) => whole.includes(part))).toEqual(parts)
+})
+
+test('nothing in a shipped model is taken for a secret', () => {
+  const root = fileURLToPath(new URL('../../models', import.meta.url))
+  const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'))
+  expect(files.flatMap((file) => secretsInSource(readFileSync(join(root, file), 'utf8')))).toEqual([])
 })

@@ -18,6 +18,7 @@ test.each([
   `({ token: 3, pass: 'prepare', type: 'token' })`,
   `({ tokenLifetime: '15m', password: '', secret: 'v1' })`,
   `({ token: 'the highest fencing token' })`,
+  `({ token: 'timeline-and-lsn' })`,
   `fetch('http://api:3000/users/ann@example.com')`,
   `({ authorization: 'Bearer {{token}}' })`,
 ])('finds none in %s', (text) => expect(secretsInSource(text)).toEqual([]))

@@ -28,10 +28,16 @@ export const isDistinctive = (value: string): boolean =>
 const isCredential = (name: string, value: string): boolean =>
   isValue(value) && (PASSWORD_NAME.test(name) || (CREDENTIAL_NAME.test(inSnakeCase(name)) && isDistinctive(value)))
 
-/** For a setting, every name counts that would count for an environment variable. */
-export const isSecretSetting = (name: string, value: string): boolean =>
-  isCredential(name, value) ||
-  (SECRET_VARIABLE.test(inSnakeCase(name)) && isValue(value) && isDistinctive(value) && !/\s/.test(value))
+/** Such as `token: 'timeline-and-lsn'`, which selects a kind of token. */
+const isKindOfToken = (name: string, value: string): boolean =>
+  /[tT]oken/.test(name) && /^[a-z]+(-[a-z]+)+$/.test(value)
+
+/** For a setting, the names count that would count for an environment variable. */
+export function isSecretSetting(name: string, value: string): boolean {
+  if (isCredential(name, value)) return true
+  const isOpaque = isValue(value) && isDistinctive(value) && !/\s/.test(value) && !isKindOfToken(name, value)
+  return isOpaque && SECRET_VARIABLE.test(inSnakeCase(name))
+}
 
 /** The passwords of URLs and connection strings, and the lines of private keys. */
 const secretsWithin = (text: string): string[] =>

@@ -58,7 +58,7 @@ export const maskText = (text: string): string => currentRedactor()?.(text) ?? t
 export function maskSource(text: string): string {
   const secrets = secretsInSource(text)
   declareSecrets(secrets)
-  const maskLiteral = (literal: string): string => createValueRedactor(secrets)(literal)
+  const maskLiteral = createValueRedactor(secrets)
   // A password that is an ordinary word may also be the name of a variable.
   return maskText(secrets.length === 0 ? text : text.replace(/(["'`])(?:\\.|(?!\1)[^\\\n])*\1/g, maskLiteral))
 }
