@@ -14,8 +14,13 @@ interface CaseOptions {
   readonly tags?: string[]
 }
 
-/** Variants that call their original handler, as most of a user's do. */
-const IN_EVERY_RUN = ['abort-taken-back', 'variant-calls-original', 'variant-of-shipped-model']
+/** Variants that call their original handler, as most of a user's do, and a migration that must not reach the user's database. */
+const IN_EVERY_RUN = [
+  'abort-taken-back',
+  'variant-calls-original',
+  'variant-of-shipped-model',
+  'migration-uses-app-connection',
+]
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 

@@ -7,6 +7,7 @@ const SUBJECTS = [
   'hermitage',
   'http',
   'libraries',
+  'outside',
   'predicates',
   'recordings',
   'serial',
@@ -16,4 +17,3 @@ const SUBJECTS = [
 
 for (const inputs of ['inputs', ...SUBJECTS.map((subject) => `inputs-${subject}`)])
   testCases(inputs, { tags: ['slow'] })
-testCases('inputs-outside', { only: ['migration-uses-app-connection'], tags: ['commit'] })

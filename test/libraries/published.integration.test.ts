@@ -30,6 +30,7 @@ test.each([
 ])('%s violates "%s"', (target, property, evidence) => expectViolation(`${target} ${SAMPLED}`, property, evidence))
 
 test.each([
+  // The WebAssembly binding of Yrs.
   ['ywasm.check.ts', DIVERGENCE, /With the updates/],
   ['yjs-orderedtree.check.ts', EXCEPTION, /reading 'children'/],
   ['valtio-yjs.check.ts', EXCEPTION, /then at once/],
