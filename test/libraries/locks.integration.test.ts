@@ -28,10 +28,10 @@ function check(target: string) {
 }
 
 const BUGS: [name: string, property: string, evidence: RegExp][] = [
-  // Without the flag, these two would stop at `retry`, where a repeated release frees the process's own next acquisition.
+  // Without the flag, these three would stop at `retry`, where a repeated release frees the next acquisition.
   ['plain-del --config pause', DISTURBED, /resumes and releases, a further process acquires/],
   ['constant-token --config pause', DISTURBED, /resumes and releases, a further process acquires/],
-  ['get-then-del', DISTURBED, /resumes, a further process acquires/],
+  ['get-then-del --config pause', DISTURBED, /resumes, a further process acquires/],
   ['no-lease', LEAK, /even after the lease/],
   ['setnx-then-expire', LEAK, /even after the lease/],
   ['single-use', LEAK, /another attempt of app1 is refused/],

@@ -1,7 +1,7 @@
 /** One replica of a data type as an adapter: it offers the user's updates and the ways to exchange them as actions. */
 import { describeValue } from '../../../kernel/value/index.js'
 import type { AdapterActionEvent, AdapterEvent, AdapterReply, InitEvent } from '../wire.js'
-import { doubleTurns, type Steps, singleTurns, type Turn } from './turns.js'
+import { type AwaitingSteps, doubleTurns, type ReplicaTurn, singleTurns } from './turns.js'
 import { type AnyReplicatedType, LETTERS, UPDATES_DEFAULT } from './type.js'
 import { type Carried, UpdateSet } from './update-set.js'
 import { comparableText, pack, unpack } from './values.js'
@@ -42,7 +42,7 @@ export class Replica {
   private readonly left = { ...LIMITS }
   private updateCount = 0
   private idCount = 0
-  private offered = new Map<string, Turn>()
+  private offered = new Map<string, ReplicaTurn>()
   private isPairNext = false
   private readonly emitted: string[] = []
   private sent: { to: string; message: Packet }[] = []
@@ -62,7 +62,7 @@ export class Replica {
     this.rank = init.nodes.replica!.indexOf(init.node)
   }
 
-  *handle(event: AdapterEvent<Packet> | AdapterActionEvent): Steps<AdapterReply<ReplicaStatus, Packet>> {
+  *handle(event: AdapterEvent<Packet> | AdapterActionEvent): AwaitingSteps<AdapterReply<ReplicaStatus, Packet>> {
     const { type, seen, value: before } = this
     this.sent = []
     const label = event.type === 'action' ? event.label : ''
@@ -103,7 +103,7 @@ export class Replica {
     return { state, sent: this.sent, actions: yield* this.actions(), ...(log.length > 0 && { log }) }
   }
 
-  private *satisfiesInvariant(value: unknown): Steps<boolean> {
+  private *satisfiesInvariant(value: unknown): AwaitingSteps<boolean> {
     const result = yield this.type.invariant!(value)
     if (typeof result === 'boolean') return result
     throw new TypeError(`expected invariant to return true or false, got ${describeValue(result)}`)
@@ -119,7 +119,7 @@ export class Replica {
     for (const to of this.peers) this.sent.push({ to, message })
   }
 
-  private *actions(): Steps<string[]> {
+  private *actions(): AwaitingSteps<string[]> {
     const { type, seen, missed } = this
     const { updatesEach = UPDATES_DEFAULT } = type
     const updatesLeft = updatesEach - this.updateCount
@@ -141,7 +141,7 @@ export class Replica {
     return [...this.offered.keys(), ...EXCHANGES.filter((label) => this.left[label] > 0 && isPossible[label])]
   }
 
-  private *exchange(label: Exchange): Steps {
+  private *exchange(label: Exchange): AwaitingSteps {
     const { type, seen } = this
     this.left[label]--
     if (label === 'send state')
@@ -153,7 +153,7 @@ export class Replica {
     else yield* label === 'catch up' ? this.catchUp() : this.reopen()
   }
 
-  private *reopen(): Steps {
+  private *reopen(): AwaitingSteps {
     const { type } = this
     const [saved, id] = [unpack(pack(yield type.save!(this.doc))), `${this.init.node}-1`]
     this.doc = yield type.load ? type.load(saved, id, this.emit) : type.create(id, this.emit)
@@ -163,7 +163,7 @@ export class Replica {
   }
 
   /** Applies the missed changes as one batch. Those that causal delivery would hold back follow singly. */
-  private *catchUp(): Steps {
+  private *catchUp(): AwaitingSteps {
     this.held.push(...this.missed!)
     this.missed = undefined
     const batch: unknown[] = []
@@ -171,7 +171,7 @@ export class Replica {
     if (batch.length > 0) yield this.type.apply!(this.doc, unpack(pack(yield this.type.combine!(batch))))
   }
 
-  private *receive(packet: Packet, from: string): Steps {
+  private *receive(packet: Packet, from: string): AwaitingSteps {
     const { type, seen } = this
     if (packet.type === 'version') {
       const body = pack(yield type.diff!(this.doc, unpack(packet.body)))

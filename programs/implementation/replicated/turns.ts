@@ -5,12 +5,12 @@
 import { describeValue } from '../../../kernel/value/index.js'
 
 /** Yields each value that may be a promise. */
-export type Steps<Result = void> = Generator<unknown, Result, unknown>
+export type AwaitingSteps<Result = void> = Generator<unknown, Result, unknown>
 
-export interface Turn {
+export interface ReplicaTurn {
   readonly updateCount: number
   /** Returns lines for the log of the step. */
-  run(): Steps<string[]>
+  run(): AwaitingSteps<string[]>
 }
 
 /** Calls the user's `updates` for the first or the second update of the turn. */
@@ -18,11 +18,11 @@ type ListUpdates = (position: 0 | 1) => unknown
 type Updates = ReadonlyMap<string, () => unknown>
 
 /** Yielding any other value would also let the library's microtasks run, and so end the turn. */
-function* awaitIfPromise(value: unknown): Steps<unknown> {
+function* awaitIfPromise(value: unknown): AwaitingSteps<unknown> {
   return typeof (value as Partial<PromiseLike<unknown>> | undefined)?.then === 'function' ? yield value : value
 }
 
-function* updatesOf(listed: unknown): Steps<Updates> {
+function* updatesOf(listed: unknown): AwaitingSteps<Updates> {
   const entries = Object.entries((yield* awaitIfPromise(listed)) as object).filter(([, update]) => update)
   for (const [label, update] of entries)
     if (typeof update !== 'function')
@@ -30,9 +30,9 @@ function* updatesOf(listed: unknown): Steps<Updates> {
   return new Map(entries)
 }
 
-export function* singleTurns(list: ListUpdates): Steps<[label: string, Turn][]> {
+export function* singleTurns(list: ListUpdates): AwaitingSteps<[label: string, ReplicaTurn][]> {
   return Array.from(yield* updatesOf(list(0)), ([label, update]) => {
-    function* run(): Steps<string[]> {
+    function* run(): AwaitingSteps<string[]> {
       yield update()
       return []
     }
@@ -44,11 +44,11 @@ export function* singleTurns(list: ListUpdates): Steps<[label: string, Turn][]> 
  * The updates that the first one makes possible, such as the removal of what it adds, have no label until it has run. They
  * share one turn, in which `rotation` selects among them.
  */
-export function* doubleTurns(list: ListUpdates, rotation: number): Steps<[label: string, Turn][]> {
+export function* doubleTurns(list: ListUpdates, rotation: number): AwaitingSteps<[label: string, ReplicaTurn][]> {
   const known = [...(yield* updatesOf(list(1))).keys()]
   return [...(yield* updatesOf(list(0)))].flatMap(([first, update]) =>
-    [...known, undefined].map((second): [string, Turn] => {
-      function* run(): Steps<string[]> {
+    [...known, undefined].map((second): [string, ReplicaTurn] => {
+      function* run(): AwaitingSteps<string[]> {
         yield* awaitIfPromise(update())
         const possible = yield* updatesOf(list(1))
         const enabled = [...possible.keys()].filter((label) => !known.includes(label))

@@ -2,7 +2,7 @@
 import { guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, type RestingNode } from '../../../kernel/index.js'
 import { VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
-import { type Handler, IdleProbe, type Send } from '../nodes/idle-probe.js'
+import { IdleProbe, type ProbedHandler, type Send } from '../nodes/idle-probe.js'
 import { ProgramState } from '../nodes/node-state.js'
 import type { NodeContext } from '../nodes/program.js'
 import { ProgramHandlers } from '../nodes/program-role.js'
@@ -10,7 +10,7 @@ import { type SimulatedPrograms, simulatedPrograms } from '../serial/simulated-p
 import { splitConnectionName } from '../servers/connections.js'
 import type { ServerActivity } from '../servers/driver.js'
 import { isServerState, type ServerState } from '../servers/server-transition.js'
-import { activityOf } from '../servers/step-results.js'
+import { serverActivityOf } from '../servers/step-results.js'
 import type { LockShow } from './types.js'
 
 /** Enough for the retries of a library, and few enough that a process that polls does not wait out a leaked lease. */
@@ -23,7 +23,7 @@ export const showOf = (state: unknown): LockShow => (state as ProgramState).show
 /** Times are ticks after the state from which the probe began. */
 export class LockProbe extends IdleProbe {
   private readonly handlers: ProgramHandlers
-  private readonly serverSteps: Parameters<typeof activityOf>[] = []
+  private readonly serverSteps: Parameters<typeof serverActivityOf>[] = []
   private newcomerCount = 0
   private delayedLink: { readonly from: string; readonly to: string } | undefined
 
@@ -70,7 +70,7 @@ export class LockProbe extends IdleProbe {
     if (send.from !== this.delayedLink?.from || send.to !== this.delayedLink.to) super.deliver(send)
   }
 
-  protected override run(node: RestingNode, handler: Handler, ...args: unknown[]): void {
+  protected override run(node: RestingNode, handler: ProbedHandler, ...args: unknown[]): void {
     const before = this.states.get(node.id)
     super.run(node, handler, ...args)
     if (isServerState(before)) this.serverSteps.push([before, args[0], this.states.get(node.id) as ServerState])
@@ -79,7 +79,7 @@ export class LockProbe extends IdleProbe {
   /** What the servers have run for a process since the probe began. */
   commandsOf(id: string): ServerActivity[] {
     return this.serverSteps
-      .flatMap((step) => activityOf(...step))
+      .flatMap((step) => serverActivityOf(...step))
       .filter(({ connection }) => splitConnectionName(connection).node === id)
   }
 

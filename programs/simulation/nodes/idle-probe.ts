@@ -27,7 +27,7 @@ export const MS_PER_ADVANCE = 1000
 const CODE_PER_STEP = 50_000
 
 export type Send = Extract<ErasedEffect, { effect: 'send' }> & { readonly from: string }
-export type Handler = (...args: unknown[]) => Transition<unknown> | Choice<unknown>
+export type ProbedHandler = (...args: unknown[]) => Transition<unknown> | Choice<unknown>
 
 export function areTimersIdle(
   program: LoadedProgram,
@@ -186,7 +186,7 @@ export class IdleProbe {
     return this.servers().every((node) => {
       if (!this.firesServerTimeouts || !this.isTimeoutDue(node, node.now + this.advance)) return true
       this.lastTimer = `a timeout of ${node.id}`
-      this.run(node, this.program.roles.get(node.role)!.timeout![SERVER_TIMER] as Handler)
+      this.run(node, this.program.roles.get(node.role)!.timeout![SERVER_TIMER] as ProbedHandler)
       return this.settle()
     })
   }
@@ -209,7 +209,7 @@ export class IdleProbe {
       if (busy === undefined && this.network.length === 0) break
       if (count === DELIVERIES_MAX) return false
       if (busy === undefined) this.deliver(this.network.shift()!)
-      else this.run(busy, runtimeOf(busy).proceed as Handler)
+      else this.run(busy, runtimeOf(busy).proceed as ProbedHandler)
     }
     return !this.hasCompleted && this.changedNodes().length === 0
   }
@@ -237,11 +237,11 @@ export class IdleProbe {
     const node = this.nodes.find(({ id, role, isUp }) => id === to || (role === to && isUp))
     // A node that is down in a resting state never restarts.
     if (!node?.isUp) return
-    const handler = this.program.roles.get(node.role)!.receive![message.type] as Handler
+    const handler = this.program.roles.get(node.role)!.receive![message.type] as ProbedHandler
     this.run(node, handler, { ...message, from })
   }
 
-  protected run(node: RestingNode, handler: Handler, ...args: unknown[]): void {
+  protected run(node: RestingNode, handler: ProbedHandler, ...args: unknown[]): void {
     const outcome = handler(this.states.get(node.id), ...args, this.contextOf(node))
     this.take(node, outcome instanceof Choice ? outcome.options[0]![1] : outcome)
   }

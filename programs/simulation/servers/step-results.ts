@@ -24,7 +24,7 @@ export function resultsOf(
 }
 
 /** The statements of a step. Without `message`, it is one that the server took by itself. */
-export function activityOf(before: ServerState, message: unknown, after: ServerState): ServerStep['activity'] {
+export function serverActivityOf(before: ServerState, message: unknown, after: ServerState): ServerStep['activity'] {
   const matches = (input: StepInput): boolean => (message === undefined ? typeof input === 'string' : input === message)
   return (
     stepsFrom.get(before)?.find(([input, { to }]) => matches(input) && to.key === after.vertex)?.[1].step.activity ?? []
