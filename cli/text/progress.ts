@@ -77,7 +77,7 @@ export class Progress extends ProgressLine {
       this.clear()
       printError(finding.text)
     }
-    if (this.#counts === undefined) this.#showActivity('starting')
+    if (this.#counts === undefined) this.#showActivity(this.#phase === undefined ? 'starting' : phaseText(this.#phase))
     else this.show(this.#counts)
   }
 

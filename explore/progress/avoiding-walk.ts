@@ -134,7 +134,9 @@ export class AvoidingWalk {
       for (let i = 0; i < count && avoiding === undefined; i++) {
         const choice = { event, alternative: (first + i) % count }
         const after = system.successor(last, event, choice.alternative)
-        if (isStuttering(vertex, this.#graph.vertexOf(after))) stutters = true
+        const stays = isStuttering(vertex, this.#graph.vertexOf(after))
+        // A hidden step is worth taking only in place of another outcome.
+        if (stays && (count === 1 || !this.#graph.isHiddenStep(last, after))) stutters = true
         else if (isGoal(after)) reaching ??= choice
         else avoiding = choice
       }

@@ -4,6 +4,7 @@ import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import { instancesOf } from '../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../traces/explanation/index.js'
 import { propertyTitle, recordTrace, type Trace, traceProperty } from '../../traces/index.js'
+import { count } from '../../traces/render/index.js'
 import type { ShortestOptions } from '../exhaust/counterexample.js'
 import { forEachScopeOf } from '../exhaust/liveness/cluster-steps.js'
 import { fairnessLabelOf } from '../exhaust/liveness/labels.js'
@@ -63,7 +64,7 @@ export function replayStall(run: Run, { lasso }: Trace, property: AnyProperty, j
 function explainDeadEnd(run: Run, property: AnyProperty, bounded: System): Required<TraceExplanation> {
   const timeouts = run.choices.filter(({ event }) => kindOf(event) === EVENT.timeout).length
   const { timeout } = bounded.cluster.budgets
-  const note = `The run takes ${timeouts} timeouts, which exceeds the bound timeout ≤ ${timeout}. It is reported because a run within the bound reaches a state from which no way to satisfy '${propertyTitle(property)}' was found, even with fresh timeouts and no more faults.`
+  const note = `The run takes ${count(timeouts, 'timeout')}, which exceeds the bound timeout ≤ ${timeout}. It is reported because a run within the bound reaches a state from which no way to satisfy '${propertyTitle(property)}' was found, even with fresh timeouts and no more faults.`
   return explanationFields([
     ...violationSentences(run, property, new Judge(run.system)),
     ...(timeouts > timeout ? [{ parts: [note] }] : []),
@@ -88,9 +89,11 @@ function describeObstacle(run: Run, property: AnyProperty): string {
     return `The property's fairness does not force ${unfair.join(' or ')}, so that may never happen.`
   if (property.kind === 'finally' && judge.answer(property, run.last) === true)
     return `'${propertyTitle(property)}' holds meanwhile, but the messages never stop, so it is never judged.`
-  return result === 'unreachable'
-    ? 'There is none, but no run was found that shows the violation within the other bounds.'
-    : 'That is short of a proof, as when a counter keeps the states from repeating.'
+  if (result === 'unreachable')
+    return 'There is none, but no run was found that shows the violation within the other bounds.'
+  return run.system.cluster.clock === null
+    ? 'That is short of a proof, as when a counter keeps the states from repeating.'
+    : "That is short of a proof, because no run can be followed beyond the clock's horizon."
 }
 
 function explainStall({ run, stalledAt, cycleStart }: Stall, property: PredicateProperty): Required<TraceExplanation> {

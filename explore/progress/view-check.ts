@@ -16,8 +16,13 @@ export function repeatsUnderView(validator: RunValidator, path: LassoPath): bool
   const cycle = path.states.slice(path.start)
   const isLike = (state: State, position: number): boolean =>
     graph.vertexOf(cycle[position]!) === graph.vertexOf(state) && isGoal(state) === isGoal(cycle[position]!)
-  const follow = (state: State | undefined, label: number, position: number): State | undefined =>
-    state && graph.successorsOf(state).find((next) => next.label === label && isLike(next.state, position))?.state
+  const follow = (state: State | undefined, label: number, position: number): State | undefined => {
+    if (state === undefined) return undefined
+    const outcomes = graph.successorsOf(state).filter((next) => next.label === label && isLike(next.state, position))
+    return (outcomes.find((next) => graph.isHiddenStep(state, next.state)) ?? outcomes[0])?.state
+  }
+  const labelAt = (position: number): number => path.labelAt(path.start + position)
+  const taken = new Set(cycle.slice(1).map((_, position) => labelAt(position)))
   // Fair steps that change only what the view leaves out would still be taken.
   const hiddenLabels = cycle.map((state, position) =>
     graph
@@ -26,9 +31,8 @@ export function repeatsUnderView(validator: RunValidator, path: LassoPath): bool
         (next) =>
           strengthAt(next.label) !== STRENGTH.none && graph.vertexOf(next.state) === graph.vertexOf(cycle[position]!),
       )
-      .map(({ label }) => label),
+      .flatMap(({ label }) => (taken.has(label) ? [] : label)),
   )
-  const labelAt = (position: number): number => path.labelAt(path.start + position)
   let state = cycle.at(-1)
   for (let turn = 0; turn < TURNS; turn++) {
     const states: State[] = []

@@ -18,7 +18,7 @@ import type { BatchRequest, Sampler } from './sampler.js'
 export interface LassoRequest extends Pick<BatchRequest, 'seed' | 'start' | 'count' | 'depth'> {
   /** This many of the runs are continued fairly, and more for a property that is still untested. */
   readonly continuations: number
-  /** The budget of the walks that avoid the goal, for each instance of a property. */
+  /** The budget of the walks that avoid the goal, for one instance of a property. */
   readonly walkSteps: number
   /** The first run that no batch has examined for a state without a fair step. */
   readonly unjudgedFrom: number
@@ -45,6 +45,8 @@ export interface LassoResult {
 
 /** A sampler frees its tables only between batches. */
 const BATCH_RUNS = 500
+/** More instances of a property than this share its budgets, and take turns at the runs. */
+const FULLY_FUNDED_INSTANCES = 4
 
 export function findLassoRuns(
   sampler: Sampler,
@@ -102,7 +104,7 @@ class LassoTally {
     this.#instances = finders.map((finder, i) => ({
       finder,
       validator: validators[i]!,
-      walkStepsLeft: request.walkSteps,
+      walkStepsLeft: request.walkSteps * Math.min(1, FULLY_FUNDED_INSTANCES / finders.length),
     }))
     this.#stuck = new StuckRunDetector(validators)
   }
@@ -122,7 +124,9 @@ class LassoTally {
     const continues = this.#continues
     if (continues) this.#runs++
     const isStuck = index >= this.request.unjudgedFrom && this.#stuck.find(run) !== undefined
-    if (isStuck || this.#instances.some((instance) => this.#violates(instance, run, index, continues)))
+    const hasTurn = (i: number): boolean =>
+      (i + index * FULLY_FUNDED_INSTANCES) % this.#instances.length < FULLY_FUNDED_INSTANCES
+    if (isStuck || this.#instances.some((instance, i) => this.#violates(instance, run, index, continues && hasTurn(i))))
       this.violatedIn = index
   }
 

@@ -11,10 +11,11 @@ type Variables = ReadonlyMap<string | undefined, CollectionKind>
 export function findComparedCollections(source: SourceFile, variables: Variables): ModelWarning[] {
   if (variables.size === 0) return []
   return source.nodes.flatMap((node) => {
-    const operator = operatorOn(node)
+    const operator = operatorOn(node) ?? collectionAround(node) ?? foreignMethod(node, variables)
     const kind = operator && kindOf(node, variables, new Set())
     if (!kind) return []
-    const [what, fix] = kind === 'set' ? ['set', 'a.equals(b)'] : ['function', 'their values, key by key']
+    const [what, fix] =
+      kind === 'set' ? ['set', 'a.equals(b) on the set of the machine'] : ['function', 'their values, key by key']
     const message = `${operator} compares a ${what} by identity, not by its contents; use ${fix}`
     return makeWarning('compared-by-identity', message, source.locate(node.parent))
   })
@@ -27,6 +28,25 @@ function operatorOn(node: SyntaxNode): string | undefined {
     return other.type === 'Literal' || other.name === 'undefined' ? undefined : node.parent.operator
   const callee = node.role === 'CallExpression.arguments' ? calleeNameOf(node.parent) : ''
   return /^(is|includes|indexOf|lastIndexOf)$/.test(callee) ? `${callee}(…)` : undefined
+}
+
+/** Names the constructor, if the node becomes an element of a `Set`, as in `new Set([a, b])` or `Set(keys.map((key) => a))`. */
+function collectionAround(node: SyntaxNode): string | undefined {
+  const isMapped = node.role === 'ArrowFunctionExpression.body' && calleeNameOf(node.parent.parent) === 'map'
+  const list = isMapped ? node.parent.parent : node.role === 'ArrayExpression.elements' ? node.parent : undefined
+  const callee = list?.role.endsWith('.arguments') ? list.parent.callee : undefined
+  return /Set\d*$/.test(callee?.name ?? keyName(callee) ?? '') ? 'a Set' : undefined
+}
+
+/** Other collections do not know a machine's sets, so their `equals` and `has` are false for an equal one. */
+function foreignMethod(node: SyntaxNode, variables: Variables): string | undefined {
+  const method = node.role === 'CallExpression.arguments' && calleeNameOf(node.parent)
+  if (method !== 'equals' && method !== 'has') return undefined
+  const { object } = node.parent.callee!
+  const isForeign = /Set|Map|List|^of$/.test(calleeNameOf(initialValueOf(bindingOf(object)) ?? object))
+  return isForeign && kindOf(object, variables, new Set()) === undefined
+    ? `another collection's ${method}(…)`
+    : undefined
 }
 
 /** `seen` has the declarations that have been followed, since a helper may be recursive. */

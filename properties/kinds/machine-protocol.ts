@@ -11,12 +11,12 @@ import type { ForEachScope } from './subjects.js'
 import type { Suite } from './suite.js'
 
 const suites = new WeakMap<MachineSuite, Suite>()
-const originals = new WeakMap<AnyProperty, MachineProperty<never>>([
-  [assertionsPlaceholder, machineAssertionsPlaceholder],
-])
+/** By adapted property or, for an instance of a `forEach`, by its adapted predicate. */
+const originals = new WeakMap<object, MachineProperty<never>>([[assertionsPlaceholder, machineAssertionsPlaceholder]])
 
 /** Returns the machine property from which an adapted property was derived. */
-export const ofMachine = (property: AnyProperty): MachineProperty<never> => originals.get(property)!
+export const ofMachine = (property: AnyProperty): MachineProperty<never> =>
+  originals.get(property) ?? originals.get((property as { holds: object }).holds)!
 
 /** Rebinds an adapted property to another machine with the same variables. */
 export const propertyFor = (machine: AnyMachine, property: AnyProperty): AnyProperty =>
@@ -58,11 +58,11 @@ export function adaptProperty(machine: AnyMachine, property: MachineProperty<nev
     ...('from' in property ? { from: property.from === null ? null : asked(property.from) } : {}),
     ...(bindings && {
       bindings: ({ config }: ForEachScope) =>
-        bindings({ config }).map((each) => ({
-          ...each,
-          from: each.from && asked(each.from),
-          holds: asked(each.holds),
-        })),
+        bindings({ config }).map((each) => {
+          const adapted = { ...each, from: each.from && asked(each.from), holds: asked(each.holds) }
+          originals.set(adapted.holds, { ...property, ...each, bindings: undefined } as MachineProperty<never>)
+          return adapted
+        }),
     }),
     ...(explain === undefined
       ? {}

@@ -5,11 +5,9 @@ import type { Ledger } from '../../explore/ledger/index.js'
 import { toModel } from '../../explore/model/index.js'
 import { isShipped } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
+import { isSafety } from '../loading/property-selection.js'
 import type { Target } from '../loading/targets.js'
 import type { TargetOutcome } from './target-outcome.js'
-
-export const isSafety = ({ kind }: Pick<PropertyVerdict, 'kind'>): boolean =>
-  kind !== 'sometimes' && !isLiveness({ kind })
 
 /** Whether the property holds, not vacuously, in every state of a search that finished. */
 export const holdsInAllStates = ({ ledger }: TargetOutcome, property: PropertyVerdict): boolean =>

@@ -57,8 +57,9 @@ export class TargetCheck {
     work.seconds += (performance.now() - begin) / 1000
 
     const outcome = state.outcome()
-    if (this.inputs.stop.reason() !== undefined && !isCaught(outcome) && !isSafetySettled(outcome))
-      work.isCutShort = true
+    const isSettled =
+      isSafetySettled(outcome) && (work.unfinishedLiveness ?? []).every((name) => ledger.hasWitness(name))
+    if (this.inputs.stop.reason() !== undefined && !isCaught(outcome) && !isSettled) work.isCutShort = true
     const isDone = round.isLast || needsNoMoreWork(state, outcome)
     if (!isDone && hasQuickAnswer(state, outcome)) work.hasEndedQuickly = true
     const isSpent = isDone || work.hasEndedQuickly === true

@@ -5,6 +5,7 @@ import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } f
 import { isSearchedIn } from '../../properties/internal.js'
 import { currentHost } from '../host/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
+import { selectsAllSafety } from '../loading/property-selection.js'
 import { namedTarget, type Target } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
 import { expectWritableFolder } from '../platform/files.js'
@@ -94,7 +95,10 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
       `expected a sometimes property with --show, got ${shown.kind} '${shown.name}', whose violation is drawn without it`,
     )
   expectApplicableFaults([target], flags.faults)
-  const leftToCheck = flags.property === undefined ? propertiesLeftToCheck(target, flags) : []
+  const leftToCheck =
+    flags.property === undefined || selectsAllSafety(target.suite, flags.property)
+      ? propertiesLeftToCheck(target, flags)
+      : []
   const searched = target.properties.filter((property) => !leftToCheck.includes(property))
   const added = await propertiesAddedSinceCheckpoint({ ...target, properties: searched }, flags)
   const properties = searched.filter((property) => !added.includes(property))

@@ -28,6 +28,7 @@ import { UsageError, unknownName } from '../platform/errors.js'
 import { findByName, listCommand, type ProtocolReference, protocolIn } from './find-protocol.js'
 import { loadSuites } from './load-model.js'
 import { parseModelSpecifier } from './model-specifier.js'
+import { selectorFor } from './property-selection.js'
 import { loadCatalogue, shippedSuites } from './shipped.js'
 
 /** One protocol in one configuration. */
@@ -107,9 +108,14 @@ function targetsOfSuite(reference: ProtocolReference, suite: Suite, given: Targe
   const options = resolveTitle(suite, given)
   const { property } = options
   const configs = Object.keys(suite.protocol.definition.configs).filter((config) =>
-    propertiesFor(suite, config).some(({ name }) => property === undefined || name === property),
+    propertiesFor(suite, config).some(selectorFor(suite, property)),
   )
-  const bugs = suite.variants.filter(({ caughtBy }) => property === undefined || caughtBy === property)
+  const bugs = suite.variants.filter(
+    ({ caughtBy }) =>
+      property === undefined ||
+      caughtBy === property ||
+      suite.properties.filter(selectorFor(suite, property)).some(({ name }) => name === caughtBy),
+  )
   return [
     ...configs.map((config) => makeTarget(reference, suite, suite.protocol, config, options)),
     ...bugs.map(({ protocol, config }) =>
@@ -237,7 +243,7 @@ function exhaustiveConfigsOf(suite: Suite, variant: string | null) {
 }
 
 const checksProperty = (suite: Suite, exhaustive: Exhaustive, property: string | undefined): boolean =>
-  property === undefined || exhaustiveProperties(suite, exhaustive).some(({ name }) => name === property)
+  property === undefined || exhaustiveProperties(suite, exhaustive).some(selectorFor(suite, property))
 
 /** Returns the configuration given by name or as JSON; else the one that catches the planted bug; else the first. */
 export function chosenConfig(
@@ -280,7 +286,7 @@ function makeTarget(
   exhaustive?: Exhaustive,
 ): Target {
   const applicable = exhaustive === undefined ? propertiesFor(suite, config) : exhaustiveProperties(suite, exhaustive)
-  const properties = property === undefined ? applicable : applicable.filter(({ name }) => name === property)
+  const properties = property === undefined ? applicable : applicable.filter(selectorFor(suite, property))
   if (applicable.length === 0)
     throw new UsageError(
       [

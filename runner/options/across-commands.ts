@@ -47,7 +47,7 @@ export const TARGET_OPTIONS = inGroup('What to check', {
   /** Run this planted bug of the suite instead of its protocol. */
   variant: libraryOnly(text),
   /** Check only the property with this name or title. */
-  property: option(text, 'check only this property'),
+  property: option(text, 'check only this property; safety selects all of that kind'),
   /** Budgets that replace those of the protocol. */
   faults: option(optionTypes.faults, 'fault budgets to replace, such as {"crash":1,"loss":0}; null lifts a limit'),
   /** Bounds that replace those of the protocol: `timeout` and `giveUp`. */

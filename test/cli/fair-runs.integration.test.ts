@@ -33,6 +33,7 @@ const strong = "{ weak: ['Leave'], strong: ['Enter'] }"
 test.each([
   [3, 'exhaust'],
   [16, 'check --config a --quick'],
+  [3, 'check --config a --states 2 --runs 100'],
 ])('with %i processes, %s names the one that starves and the step that is not forced', async (size, command) => {
   const { code, text, cwd } = await results(turnstile(size, unfairToThird), command)
   expect(code).toBe(1)
@@ -144,6 +145,7 @@ test('a result states its clock, reliable roles and network', async () => {
 })
 
 const sets = (predicate: string) => `
+import * as Immutable from 'immutable'
 import { always } from 'faultline'
 import { each, subsetOf, variables } from 'faultline/machine'
 import { machineSuite } from 'faultline/properties'
@@ -167,10 +169,50 @@ test.each([
   ["a !== b.get('k')", '!== compares a set by identity'],
   ["!same(b.get('k'), b.get('k').add(1))", '=== compares a set by identity'],
   ["![a].includes(b.get('k'))", 'includes(…) compares a set by identity'],
+  ["new Set([a, b.get('k')]).size === 2", 'a Set compares a set by identity'],
+  ['Immutable.Set([1, 2].map((n) => a.add(n))).size === 2', 'a Set compares a set by identity'],
+  ['!Immutable.Set([1, 2]).equals(a)', 'equals(…) compares a set by identity'],
+  ["!new Map([[a, 1]]).has(b.get('k'))", 'has(…) compares a set by identity'],
 ])('the false invariant %s does not pass quietly', async (predicate, message) => {
   expect((await results(sets(predicate), 'exhaust')).text).toContain(message)
 })
 
 test('a comparison of sizes gets no warning', async () => {
   expect((await results(sets("a.size === b.get('k').size"), 'exhaust')).text).not.toContain('warning')
+})
+
+/** A retry whose failure changes only the counter that the view leaves out. */
+const retry = (failure: string, fairness = 'weak') => `
+import { eventually, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, setTimer, choose, protocol } = vocabulary()
+const Client = Record({ n: 0, ok: false })
+const client = role({
+  init: () => next(Client(), setTimer('retry')),
+  timeout: { retry: (state) => choose({ good: next(state.set('ok', true)), bad: next(state.update('n', (n) => ${failure}), setTimer('retry')) }) },
+})
+const model = protocol({ name: 'retry', roles: { client }, cluster: () => ({ client: 1 }), configs: { only: {} }, workload: () => [], bounds: { timeout: 6 } })
+const view = { name: 'attempts', base: ({ nodes }) => nodes.client[0].n, node: (state) => state.set('n', 0), message: (body) => body }
+export const checks = suite(model, [eventually('succeeds', ({ nodes }) => nodes.client[0].ok, { view, fairness: { ${fairness}: ['timeout'] } })])`
+
+test.each([
+  ['n + 1', 'weak', 1],
+  ['1 - n', 'strong', 1],
+  ['n', 'weak', 0],
+  ['Math.min(n + 1, 3)', 'weak', 0],
+])('a view does not change whether a retry that fails with %s may do so forever', async (failure, fairness, code) => {
+  for (const command of ['exhaust', 'check --states 0 --guided 10 --runs 100']) {
+    const ended = await results(retry(failure, fairness), command)
+    expect(ended.code === 1, `${command}: ${ended.text}`).toBe(code === 1)
+    if (command === 'exhaust')
+      expect(ended.text).toContain(code ? 'step 1 repeats forever' : 'fairness forces the outcome')
+  }
+})
+
+test('a check says if its time limit cut the runs for liveness short', async () => {
+  const { stdout } = await results(
+    turnstile(16, strong),
+    'check --config a --states 100 --runs 10000000 --time-limit 3s --json',
+  )
+  expect(JSON.parse(stdout).targets[0].stoppedEarly).toBe(true)
 })

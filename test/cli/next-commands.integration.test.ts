@@ -5,7 +5,7 @@ import { fileWith, quickly } from './run.js'
 
 /** A reader polls three servers, and starts a new round on each timeout. */
 const poll = (obsolete = '') => `
-import { always, eventually, finallyHolds, suite, vocabulary } from 'faultline'
+import { always, eventually, finallyHolds, sometimes, suite, vocabulary } from 'faultline'
 import { Record, Set } from 'immutable'
 const { role, next, send, setTimer, cancelTimer, protocol } = vocabulary()
 const Reader = Record({ round: 0, heard: Set() })
@@ -52,6 +52,14 @@ test('a design that is too large gets its proved scopes, each with a command tha
     expect((await jsonOf(`check model.ts --config large ${flags}`, where)).targets[0].proved).toBe(true)
   }
   expect((await jsonOf('check model.ts --config large --quick', where)).targets[0].provedScopes).toEqual([])
+})
+
+test('the command for a scope passes although the scope is too small for a sometimes', async () => {
+  const late = "sometimes('retries often', ({ nodes }) => nodes.reader[0].round > 5), finallyHolds("
+  const where = project(poll().replace('finallyHolds(', late))
+  const [{ command, bounds }] = (await jsonOf(LARGE, where)).targets[0].provedScopes
+  expect(bounds.timeout).toBeLessThan(5)
+  expect(await jsonOf(command, where)).toMatchObject({ verdict: 'valid', properties: [{ name: 'has a quorum' }] })
 })
 
 test('the commands and the hint below a partial proof do what they say', async () => {

@@ -56,11 +56,13 @@ export function withoutTimeoutBound(system: System): System {
 
 function findStep(system: System, graph: StateGraph, state: readonly number[], { label, target }: GraphStep) {
   let found: { readonly event: ScheduledEvent; readonly after: readonly number[] } | undefined
+  const isHidden = graph.vertexOf(state, state.length) === target
   graph.steps.of(state, {
     step: (candidate, words, length, event, alternative) => {
       if (found !== undefined || candidate !== label) return
       const after = Array.from(words.subarray(0, length))
       if (graph.vertexOf(after, length) !== target) return
+      if (isHidden && !graph.steps.equivalence!.hidesDifference(state, after)) return
       const choice: ChosenEvent = { event, alternative }
       found = { event: describe(system, state, choice), after }
     },

@@ -17,9 +17,9 @@ export class CycleFinder {
     public edgeBudget: number,
   ) {}
 
-  /** Returns a shortest cycle through a vertex. */
+  /** Returns a shortest cycle through a vertex that has at least two steps. */
   shortest(at: number, inside: ReadonlySet<number>): GraphStep[] | undefined {
-    return this.#shortestPath(at, inside, (_, target) => target === at)
+    return this.#shortestPath(at, inside, (_, target, source) => target === at && source !== at)
   }
 
   /**
@@ -62,7 +62,7 @@ export class CycleFinder {
   #shortestPath(
     from: number,
     inside: ReadonlySet<number>,
-    isWanted: (label: number, target: number) => boolean,
+    isWanted: (label: number, target: number, source: number) => boolean,
   ): GraphStep[] | undefined {
     const { offsets, labels, targets } = this.graph
     const before = new Map<number, { readonly vertex: number; readonly step: GraphStep }>()
@@ -73,7 +73,7 @@ export class CycleFinder {
         const target = targets[edge]!
         if (target === BEYOND_BOUND || !inside.has(target)) continue
         const step = { label: labels[edge]!, target }
-        if (isWanted(step.label, target)) return [...pathBack(before, from, vertex), step]
+        if (isWanted(step.label, target, vertex)) return [...pathBack(before, from, vertex), step]
         if (before.has(target) || target === from) continue
         before.set(target, { vertex, step })
         queue.push(target)

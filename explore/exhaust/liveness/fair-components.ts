@@ -10,10 +10,14 @@ import { RecurrentSet, STRENGTH, type Strengths } from './fairness.js'
 import type { TransitionGraph } from './graph.js'
 
 /** Whether a fair behaviour may stutter at the vertex forever: it is expanded, and no fair label is enabled. */
-export function canStutter({ offsets, labels, open }: TransitionGraph, vertex: number, strengths: Strengths): boolean {
+export function canStutter(
+  { offsets, labels, targets, open }: TransitionGraph,
+  vertex: number,
+  strengths: Strengths,
+): boolean {
   if (open[vertex] === 1) return false
   for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++)
-    if (strengths[labels[edge]!] !== STRENGTH.none) return false
+    if (strengths[labels[edge]!] !== STRENGTH.none && targets[edge] !== vertex) return false
   return true
 }
 
@@ -27,7 +31,7 @@ export function fairComponents(graph: TransitionGraph, vertices: readonly number
   for (let candidates = work.pop(); candidates !== undefined; candidates = work.pop()) {
     part++
     for (const vertex of candidates) region[vertex] = part
-    for (const component of components.of(candidates, region, part)) {
+    for (const component of withSelfLoops(graph, candidates, components.of(candidates, region, part))) {
       part++
       for (const vertex of component) region[vertex] = part
       const starved = recurrentSetOf(graph, component, region).starvedLabels((label) => strengths[label]!)
@@ -36,12 +40,27 @@ export function fairComponents(graph: TransitionGraph, vertices: readonly number
       else if (starved.every((label) => strengths[label] === STRENGTH.strong)) {
         // A fair behaviour cannot revisit a state that enables an untaken, strongly fair label.
         const avoided = new Set(starved)
-        const rest = component.filter((vertex) => !isAnyEnabled(graph, vertex, avoided))
-        if (rest.length > 1) work.push(rest)
+        const rest = component.filter((vertex) => !enabledLabelsAt(graph, vertex).some((label) => avoided.has(label)))
+        if (rest.length > 0) work.push(rest)
       }
     }
   }
   return fair
+}
+
+/** A vertex with a hidden step is a component by itself, unless it lies in a larger one. */
+function withSelfLoops(graph: TransitionGraph, vertices: readonly number[], components: number[][]): number[][] {
+  const alone = new Set(vertices.filter((vertex) => hiddenLabelsAt(graph, vertex).length > 0))
+  if (alone.size === 0) return components
+  for (const vertex of components.flat()) alone.delete(vertex)
+  return [...components, ...Array.from(alone, (vertex) => [vertex])]
+}
+
+export function hiddenLabelsAt({ offsets, labels, targets }: TransitionGraph, vertex: number): number[] {
+  const hidden: number[] = []
+  for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++)
+    if (targets[edge] === vertex) hidden.push(labels[edge]!)
+  return hidden
 }
 
 function recurrentSetOf(graph: TransitionGraph, component: readonly number[], region: Int32Array): RecurrentSet {
@@ -51,25 +70,21 @@ function recurrentSetOf(graph: TransitionGraph, component: readonly number[], re
     recurrent.addState(enabledLabelsAt(graph, vertex))
     for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) {
       const target = targets[edge]!
-      if (target >= 0 && region[target] === region[vertex]) recurrent.addStep(vertex, labels[edge]!, target)
+      if (target >= 0 && region[target] === region[vertex]) recurrent.addStep(labels[edge]!)
     }
   }
   return recurrent
 }
 
-export function enabledLabelsAt({ offsets, labels }: TransitionGraph, vertex: number): number[] {
+export function enabledLabelsAt({ offsets, labels, targets }: TransitionGraph, vertex: number): number[] {
   const enabled: number[] = []
   for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++)
-    if (labels[edge] !== enabled.at(-1)) enabled.push(labels[edge]!)
+    if (labels[edge] !== enabled.at(-1) && targets[edge] !== vertex) enabled.push(labels[edge]!)
   return enabled
 }
 
-function isAnyEnabled({ offsets, labels }: TransitionGraph, vertex: number, wanted: ReadonlySet<number>): boolean {
-  for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) if (wanted.has(labels[edge]!)) return true
-  return false
-}
-
-export function isEnabledAt({ offsets, labels }: TransitionGraph, vertex: number, wanted: number): boolean {
-  for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) if (labels[edge] === wanted) return true
+export function isEnabledAt({ offsets, labels, targets }: TransitionGraph, vertex: number, wanted: number): boolean {
+  for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++)
+    if (labels[edge] === wanted && targets[edge] !== vertex) return true
   return false
 }

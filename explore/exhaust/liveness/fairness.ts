@@ -5,6 +5,9 @@
  * A step that changes nothing is a stuttering step: it neither enables its label nor counts as taking it. An infinite run stays in
  * one state, or repeats some states and steps forever. It is fair if every weakly fair label is taken in those steps or disabled
  * in one of those states, and every strongly fair label is taken or disabled in all of them.
+ *
+ * A view must not change which runs are fair. So a hidden step, which changes only what the view leaves out, counts as taking its
+ * label. It does not enable the label: it could be inserted into any cycle through its state, so no cycle needs to show it.
  */
 import type { Fairness } from '../../../properties/internal.js'
 
@@ -34,7 +37,7 @@ export function strengthOf({ weak = [], strong = [] }: Fairness, { kinds, isInev
 export const strengthsOf = (fairness: Fairness, labels: readonly FairnessLabel[]): Strengths =>
   Uint8Array.from(labels, (label) => strengthOf(fairness, label))
 
-/** A vertex stands for the states that a property does not tell apart. */
+/** A vertex stands for the states that a property does not tell apart, so this holds for hidden steps too. */
 export const isStuttering = (source: number, target: number): boolean => source === target
 
 /** The states and steps that a run repeats forever. */
@@ -44,14 +47,15 @@ export class RecurrentSet {
   readonly #enabledIn = new Map<number, number>()
   readonly #taken = new Set<number>()
 
-  /** `enabled` has the label of every step that is not a stuttering step, once. */
+  /** `enabled` has the label of every step that leaves the vertex, once. */
   addState(enabled: Iterable<number>): void {
     this.#states++
     for (const label of enabled) this.#enabledIn.set(label, (this.#enabledIn.get(label) ?? 0) + 1)
   }
 
-  addStep(source: number, label: number, target: number): void {
-    if (!isStuttering(source, target)) this.#taken.add(label)
+  /** For a step that changes the state. */
+  addStep(label: number): void {
+    this.#taken.add(label)
   }
 
   /** The labels that make the run unfair. It is fair if there are none. */

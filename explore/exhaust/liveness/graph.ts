@@ -1,6 +1,6 @@
 /**
- * The labelled transition graph on which liveness is checked. It has no self-loops: stuttering is implicitly possible
- * in every state, as far as fairness allows.
+ * The labelled transition graph on which liveness is checked. Its only self-loops are steps that a view hides:
+ * stuttering is implicitly possible in every state, as far as fairness allows.
  */
 import { groupItems, Int32Vector as Ints } from '../../../kernel/base/integers/index.js'
 import { isStuttering } from './fairness.js'
@@ -36,7 +36,14 @@ export class GraphBuilder {
   }
 
   add(source: number, label: number, target: number): void {
-    if (isStuttering(source, target)) return
+    if (!isStuttering(source, target)) this.#push(source, label, target)
+  }
+
+  addHidden(vertex: number, label: number): void {
+    this.#push(vertex, label, vertex)
+  }
+
+  #push(source: number, label: number, target: number): void {
     this.#sources.push(source)
     this.#labels.push(label)
     this.#targets.push(target)

@@ -1,7 +1,7 @@
 /** Finds a short lasso: a shortest stem to a fair cycle or a stuttering state, and one pass around the cycle. */
 
 import { CycleFinder } from './cycle-finder.js'
-import { canStutter, enabledLabelsAt, fairComponents } from './fair-components.js'
+import { canStutter, enabledLabelsAt, fairComponents, hiddenLabelsAt } from './fair-components.js'
 import { RecurrentSet, STRENGTH, type Strengths } from './fairness.js'
 import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
 import type { GraphStep, ProductGraph } from './product-graph.js'
@@ -47,17 +47,20 @@ export function fairLasso(
       best = { at, cycle }
       length = product.distance(at) + cycle.length
     }
+    for (const target of entries)
+      for (const label of hiddenLabelsAt(graph, target))
+        if (isFairCycle(graph, [{ label, target }], strengths)) take(target, [{ label, target }])
     for (const at of entries.slice(0, ENTRIES_MAX)) {
       if (product.distance(at) + 2 >= length || finder.edgeBudget <= 0) break
       const cycle = finder.shortest(at, inside)
-      if (cycle !== undefined && isFairCycle(graph, at, cycle, strengths)) take(at, cycle)
+      if (cycle !== undefined && isFairCycle(graph, cycle, strengths)) take(at, cycle)
     }
     const [first] = entries
     if (best === undefined || product.distance(first!) + 2 < length)
       take(first!, finder.cycleThrough(first!, inside, requirementsOf(graph, component, inside, strengths)))
   }
   if (best === undefined) return undefined
-  // The graph has no self-loops, so a cycle has at least two steps.
+  // Every cycle of one step was tried.
   const isShortest = sorted.every(({ entries: [first] }) => length <= product.distance(first!) + 2)
   const { start, steps } = product.pathTo(best.at)
   return { start, stem: steps, cycle: best.cycle, isShortest }
@@ -75,23 +78,18 @@ function requirementsOf(
   const taken = new Set<number>()
   for (const vertex of component)
     for (let edge = offsets[vertex]!; edge < offsets[vertex + 1]!; edge++) {
-      if (strengths[labels[edge]!] !== STRENGTH.none) required.add(labels[edge]!)
+      if (strengths[labels[edge]!] !== STRENGTH.none && targets[edge] !== vertex) required.add(labels[edge]!)
       if (targets[edge] !== BEYOND_BOUND && inside.has(targets[edge]!)) taken.add(labels[edge]!)
     }
   // A strongly fair label must be taken; passing through a state that disables it is not enough.
   return { required, mustTake: (label: number) => strengths[label] === STRENGTH.strong && taken.has(label) }
 }
 
-export function isFairCycle(
-  graph: TransitionGraph,
-  at: number,
-  cycle: readonly GraphStep[],
-  strengths: Strengths,
-): boolean {
+export function isFairCycle(graph: TransitionGraph, cycle: readonly GraphStep[], strengths: Strengths): boolean {
   const recurrent = new RecurrentSet()
-  for (const [i, { label, target }] of cycle.entries()) {
+  for (const { label, target } of cycle) {
     recurrent.addState(enabledLabelsAt(graph, target))
-    recurrent.addStep(cycle[i - 1]?.target ?? at, label, target)
+    recurrent.addStep(label)
   }
   return recurrent.starvedLabels((label) => strengths[label]!).length === 0
 }

@@ -50,10 +50,22 @@ export class LazyGraph {
       const vertex = this.vertexOf(states[position]!)
       this.#enabled[vertex] ??= this.#enabledLabels(states[position]!, vertex)
       recurrent.addState(this.#enabled[vertex])
-      if (position > start) recurrent.addStep(previous, labelAt(position - 1), vertex)
+      if (
+        position > start &&
+        (!isStuttering(previous, vertex) || this.isHiddenStep(states[position - 1]!, states[position]!))
+      )
+        recurrent.addStep(labelAt(position - 1))
       previous = vertex
     }
     return recurrent
+  }
+
+  /** For two states of one vertex. */
+  isHiddenStep(before: State, after: State): boolean {
+    const { equivalence } = this.steps
+    if (equivalence?.view === undefined) return false
+    const normal = stateFrom(this.#normalised(before, before.length), before.length)
+    return equivalence.hidesDifference(normal, this.#normalised(after, after.length))
   }
 
   #enabledLabels(state: State, vertex: number): number[] {

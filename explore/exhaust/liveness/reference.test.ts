@@ -78,7 +78,7 @@ describe('fair lasso detection', () => {
           seen.cycles++
           expect(cycle.at(-1)!.target).toBe(end)
           expect(cycle.some(({ target }) => obligation.isFulfilled(target))).toBe(false)
-          expect(isFairCycle(graph, end, cycle, strengths)).toBe(true)
+          expect(isFairCycle(graph, cycle, strengths)).toBe(true)
         }
       }),
       { numRuns: tries(3_000, 6_000), seed: 1 },

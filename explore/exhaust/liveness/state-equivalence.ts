@@ -68,6 +68,14 @@ export class StateEquivalence {
     if (!cluster.fifo) sortInFlight(words, at.network, length)
   }
 
+  /** Whether two equivalent states, both in normal form, differ in something that the view leaves out. */
+  hidesDifference(before: ArrayLike<number>, after: ArrayLike<number>): boolean {
+    if (this.view === undefined) return false
+    for (let i = 0; i < before.length; i++)
+      if (before[i] !== after[i] && i !== this.system.at.budgets.timeout) return true
+    return false
+  }
+
   /**
    * Creates the error for two states that the view identifies, although the step with this label distinguishes them.
    */

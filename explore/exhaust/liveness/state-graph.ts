@@ -18,6 +18,8 @@ export class StateGraph {
   readonly #builder = new GraphBuilder()
   /** Under a view, per vertex: the first state expanded, and its target vertices by label. */
   readonly #firstExpanded = new Map<number, { readonly state: number; readonly steps: ReadonlyMap<number, string> }>()
+  /** Under a view, per vertex: the labels that have a hidden step in each of its states, and so can be taken forever. */
+  readonly #hiddenLabels = new Map<number, readonly number[]>()
   graph: TransitionGraph | undefined
   /** By label, the vertices at which one of its outcomes changes the state, and another does not. */
   readonly partlyStuttering = new Map<number, number[]>()
@@ -55,6 +57,8 @@ export class StateGraph {
       set.load(index, state)
       this.#expand(index, state, this.vertexAt(index))
     }
+    for (const [vertex, labels] of this.#hiddenLabels)
+      for (const label of labels) this.#builder.addHidden(vertex, label)
     this.graph = this.#builder.build(
       this.#vertices.size,
       [...Array(initial).keys()].map((index) => this.vertexAt(index)),
@@ -78,21 +82,27 @@ export class StateGraph {
     const builder = this.#builder
     const taken = this.steps.equivalence?.view === undefined ? undefined : new Map<number, string>()
     builder.markExpanded(vertex)
+    const hidden: number[] = []
     let [lastLabel, wasStuttering] = [-1, false]
     this.steps.of(state, {
       step: (label, words, length) => {
         const target = this.vertexOf(words, length)
         builder.add(vertex, label, target)
+        const isHidden = target === vertex && this.steps.equivalence?.hidesDifference(state, words)
+        if (isHidden) hidden.push(label)
+        const stutters = isStuttering(vertex, target) && !isHidden
         // The outcomes of one step follow each other.
-        if (label === lastLabel && wasStuttering !== isStuttering(vertex, target))
+        if (label === lastLabel && wasStuttering !== stutters)
           getOrInsert(this.partlyStuttering, label, () => []).push(vertex)
         lastLabel = label
-        wasStuttering = isStuttering(vertex, target)
+        wasStuttering = stutters
         taken?.set(label, `${taken.get(label) ?? ''} ${target}`)
       },
       blocked: (label) => builder.add(vertex, label, BLOCKED),
     })
-    if (taken !== undefined) this.#expectBisimilar(vertex, index, taken)
+    if (taken === undefined) return
+    this.#expectBisimilar(vertex, index, taken)
+    this.#hiddenLabels.set(vertex, this.#hiddenLabels.get(vertex)?.filter((label) => hidden.includes(label)) ?? hidden)
   }
 
   /** Checks that equivalent states have equivalent successors. Labels with a target beyond the bound are skipped. */

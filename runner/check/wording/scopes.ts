@@ -3,6 +3,7 @@ import type { ProvedScope, ScopeSearch } from '../../../explore/bounded/index.js
 import { BUDGETS, type Budgets } from '../../../kernel/index.js'
 import { isBound } from '../../../kernel/system/index.js'
 import { count } from '../../../traces/render/index.js'
+import { ALL_SAFETY, isSafety, selectsAllSafety } from '../../loading/property-selection.js'
 import { shellCommand } from '../../platform/shell-command.js'
 import type { ProvedScopeOutput } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
@@ -43,6 +44,9 @@ export function scopeCommand(
   const flags = Object.entries(scopeLimits(budgets, named)).flatMap(([flag, limits]) =>
     Object.keys(limits).length === 0 ? [] : [`--${flag}`, JSON.stringify(limits)],
   )
+  // A smaller scope may be too small to reach a `sometimes`, or the goal of a liveness property.
+  if (!target.suite.properties.every(isSafety) && selectsAllSafety(target.suite, ALL_SAFETY))
+    flags.push('--property', ALL_SAFETY)
   if (isSymbolic) flags.push('--search', 'symbolic')
   if (properties.some(({ verdict }) => verdict === 'invalid')) flags.push('--all')
   return `${commandForTarget('exhaust', target, { config: target.config })} ${shellCommand(flags)}`.trimEnd()
