@@ -7,6 +7,14 @@ import { listEntryPoints } from './entry-points.mjs'
 
 /** Inferred types of constants can run to hundreds of lines. Longer ones than this, in characters, are abbreviated. */
 const CONSTANT_LENGTH_MAX = 500
+/** Signatures mention these, but users only pass their values on, or never see one. */
+const OPAQUE_TYPES = new Set(
+  `ActionInstance AnswerWithReads AnyValue Campaign CampaignFile ChosenEvent Common Conditions Domain Each EachSubset EmitWords
+  ErasedMachine HistoryProperty LivenessProperty MachineLayout MatcherResult Nodes NodeStepRule OneOf PackedField
+  ReservedNames RoleOf ServiceRole ShardWork SimulatedVocabulary State StateProperty StepProperty SubsetOf UntypedRoles`.split(
+    /\s+/,
+  ),
+)
 const NOTE =
   'Part of the [API reference](../api-reference.md), which starts with the core names. `npm run docs` generates this page.'
 
@@ -53,21 +61,64 @@ function renderCode({ node, code }) {
   return isLong ? plain.replace(/^(const \w+: \w+)<[\s\S]*>$/, '$1<…>') : plain
 }
 
-const codeOf = ({ parts }) =>
-  parts
-    .map(renderCode)
-    .join('\n')
-    .replace(/\/\*\*[\s\S]*?\*\//g, '')
+const typesIn = (code, file) =>
+  (code.replace(/\/\*\*[\s\S]*?\*\//g, '').match(/\b[A-Z]\w+/g) ?? []).flatMap((name) => resolveName(file, name) ?? [])
 
-const typesIn = (code, file) => (code.match(/\b[A-Z]\w+/g) ?? []).flatMap((name) => resolveName(file, name) ?? [])
+/** Finds a member of an interface or its bases: its text with the doc comment, and its type. */
+function memberOf(owner, name) {
+  const { node, code } = owner?.parts[0] ?? {}
+  if (node?.type !== 'TSInterfaceDeclaration' || node.typeParameters) return undefined
+  const members = node.body.body
+  const index = members.findIndex(({ key }) => key?.name === name)
+  if (index < 0)
+    return node.extends.map(({ expression }) => memberOf(resolveName(owner.file, expression.name), name)).find(Boolean)
+  const slice = (start, end) => renderCode({ node, code: code.slice(start - node.start, end - node.start) })
+  const { end, optional, typeAnnotation } = members[index]
+  if (!typeAnnotation) return undefined
+  const type = slice(typeAnnotation.typeAnnotation.start, typeAnnotation.end) + (optional ? ' | undefined' : '')
+  return { file: owner.file, text: slice(members[index - 1]?.end ?? node.body.start + 1, end), type }
+}
+
+/**
+ * Writes out the members that code borrows with `Owner['field']` or `extends Pick<Owner, …>`, so that the reader does not need the
+ * whole owner. Returns the new code and the types that it mentions.
+ */
+function inlineMembers(original, file) {
+  const types = []
+  let own = original
+  const borrow = (reference, member, text) => {
+    const inlined = inlineMembers(text, member.file)
+    types.push(...inlined.types)
+    own = own.replace(reference, '')
+    return inlined.code
+  }
+  let code = original.replace(/(?<=: )(\w+)\['(\w+)'\](?=;)/g, (reference, owner, name) => {
+    const member = memberOf(resolveName(file, owner), name)
+    return member ? borrow(reference, member, member.type) : reference
+  })
+  const bases = /^interface \w+ extends (.*) \{/.exec(code)?.[1] ?? ''
+  for (const [reference, owner, names] of [...bases.matchAll(/Pick<(\w+), ([\w' |]+)>/g)].reverse()) {
+    const members = names.match(/\w+/g).map((name) => memberOf(resolveName(file, owner), name))
+    if (members.includes(undefined)) continue
+    const text = members.map((member) => borrow(reference, member, member.text)).join('')
+    code = code.replace(
+      /.*/,
+      (head) =>
+        head.replace(`${reference}, `, '').replace(`, ${reference}`, '').replace(` extends ${reference}`, '') + text,
+    )
+  }
+  return { code, types: [...typesIn(own, file), ...types] }
+}
+
+const typesOf = ({ parts, file }) => parts.flatMap((part) => inlineMembers(renderCode(part), file).types)
 
 function renderDeclaration(name, declaration) {
   const parts = declaration.parts.flatMap((part) => [
     renderDoc(part.doc),
-    `\`\`\`typescript\n${renderCode(part).replace(new RegExp(`\\b${declaration.name}\\b`), name)}\n\`\`\``,
+    `\`\`\`typescript\n${inlineMembers(renderCode(part), declaration.file).code.replace(new RegExp(`\\b${declaration.name}\\b`), name)}\n\`\`\``,
   ])
   const isAlias = name !== declaration.name && /^[A-Z]/.test(name)
-  const links = [...new Set(typesIn(codeOf(declaration), declaration.file))]
+  const links = [...new Set(typesOf(declaration))]
     .filter((type) => type !== declaration && sections.has(type))
     .map((type) => sections.get(type).link)
   return [
@@ -86,6 +137,16 @@ function renderExports({ title, exports }) {
   })
 }
 
+/** Whether a user writes or reads values of this type. A type that only computes another one is for the compiler, unless it documents members. */
+const isUserFacing = ({ name, parts }) =>
+  !OPAQUE_TYPES.has(name) &&
+  parts.every(({ node, code }) =>
+    node.type === 'TSTypeAliasDeclaration'
+      ? code.includes('/**') ||
+        !(node.typeParameters && /^TS(Conditional|Mapped|IndexedAccess)Type/.test(node.typeAnnotation.type))
+      : node.type === 'TSInterfaceDeclaration',
+  )
+
 /** Lists the types that exports mention. Base interfaces, and the options and results of commands, are followed transitively. */
 function listSupportingTypes() {
   const found = new Set(sections.keys())
@@ -94,9 +155,8 @@ function listSupportingTypes() {
     const followsAll =
       sections.has(declaration) ||
       ['api', 'runner', 'systems', 'programs'].some((folder) => file.startsWith(join(dist, folder)))
-    const code = codeOf(declaration)
-    for (const type of typesIn(followsAll ? code : (/^interface .* extends (.*)/.exec(code)?.[1] ?? ''), file))
-      if (type.parts.every(({ node }) => /^TS(Interface|TypeAlias)/.test(node.type))) found.add(type)
+    const bases = /^interface .* extends (.*)/.exec(renderCode(declaration.parts[0]))?.[1] ?? ''
+    for (const type of followsAll ? typesOf(declaration) : typesIn(bases, file)) if (isUserFacing(type)) found.add(type)
   }
   return [...found].filter((type) => !sections.has(type)).sort((a, b) => a.name.localeCompare(b.name, 'en'))
 }
@@ -123,7 +183,9 @@ for (const library of libraries) addSections(library)
 const supporting = {
   title: 'Supporting types',
   file: 'supporting-types.md',
-  summary: 'These types appear in the signatures of the entry points, which do not export them by name.',
+  summary:
+    'These are the options, results and other types that you meet in signatures, but cannot import by name. Types that only serve\n' +
+    'inference, or whose members only Faultline uses, are left out.',
   exports: listSupportingTypes().map((type) => [type.name, type]),
 }
 addSections(supporting)

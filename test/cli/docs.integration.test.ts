@@ -1,10 +1,12 @@
 /**
  * Runs the examples in docs/. Each TypeScript block is a file, named in its first line, or else continues the block
- * before it. Each text block is expected output.
+ * before it. Each text block is part of the output of the last command.
  */
-import { existsSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parse } from 'shell-quote'
 import { expect, test } from 'vitest'
+import { applyHunk, fencesOf } from '../tour/pages.js'
 import { blocks, createProject, REPOSITORY, read, tool, vitest } from './docs-project.js'
 import { folder, LONG, quickly } from './run.js'
 
@@ -14,6 +16,8 @@ const pages = readdirSync(join(REPOSITORY, 'docs'), { recursive: true, encoding:
 
 const withCode = [...pages, 'README.md'].filter((page) => blocks(page, 'ts').length > 0)
 
+const MISTAKES = 'docs/modelling/mistakes.md'
+const NOTATIONS = 'docs/modelling/notations.md'
 const VITEST = 'docs/start/vitest.md'
 const FAST_CHECK = 'docs/start/fast-check.md'
 /** The model that the pages on Vitest and fast-check build on. */
@@ -70,36 +74,50 @@ test(
   LONG.testMs,
 )
 
-test(
-  'liveness: the violation is drawn as the page shows, and the other property holds',
-  async () => {
-    const page = 'docs/modelling/liveness.md'
-    const cwd = project(page)
-    const { code, stdout } = await quickly(['exhaust', 'beacon.ts', '--ascii'], { cwd })
-    expect(code).toBe(1)
-    expect(stdout).toContain(blocks(page, 'text')[0]!.trimEnd())
-    expect(stdout).toMatch(/it is heard, unless all is lost +eventually +proved$/m)
-  },
-  LONG.testMs,
-)
-
-/** Runs the commands of a page in order, and returns their combined output. */
-async function printedBy(page: string, cwd: string): Promise<string> {
-  const commands = blocks(page, 'sh').flatMap((block) => block.trim().split('\n'))
-  expect(commands.length).toBeGreaterThan(0)
-  let printed = ''
-  for (const command of commands) {
-    expect(command).toMatch(/^npx faultline (exhaust|check) /)
-    const words = command.replace('npx faultline ', '').replaceAll("'", '')
-    const { code, stdout, stderr } = await quickly(words, { cwd })
-    // Valid, violated as expected, or unknown because `--states` leaves a `sometimes` open.
-    expect([0, 1, 2], `${command}: ${stderr}`).toContain(code)
-    printed += stdout
+/** Applies the edits of a page and runs its commands, in order. */
+async function follow(page: string): Promise<void> {
+  const cwd = project(page)
+  let [file, printed] = ['', '']
+  let commands: string[] = []
+  for (const { lang, text } of fencesOf(page)) {
+    if (lang === 'ts') file = /^\/\/ (\S+\.ts)\n/.exec(text)?.[1] ?? file
+    else if (lang === 'diff') writeFileSync(join(cwd, file), applyHunk(readFileSync(join(cwd, file), 'utf8'), text))
+    else if (lang === 'text') {
+      expect(commands, text).toHaveLength(1)
+      for (const excerpt of text.split('\n…\n')) expect(printed, commands[0]).toContain(excerpt)
+    } else if (lang === 'sh' && !text.includes('stryker')) {
+      commands = text.split('\n')
+      for (const command of commands) {
+        expect(command).toMatch(/^npx faultline /)
+        const { code, stdout, stderr } = await quickly(parse(command).slice(2) as string[], { cwd })
+        expect(page === MISTAKES ? [254] : [0, 1, 2], `${command}: ${stderr}`).toContain(code)
+        printed = page === MISTAKES ? stderr : stdout
+      }
+    }
   }
-  return printed
+  expect(commands).not.toEqual([])
 }
 
+test('the table of notations has the lines and states of its listings', () => {
+  const [roles, machine, program, suite] = blocks(NOTATIONS, 'ts').map((code) => code.match(/^(?!\/\/).+/gm)!.length)
+  const states = blocks(NOTATIONS, 'text').map((text) => /all ([\d,]+) states/.exec(text)![1])
+  expect(read(NOTATIONS)).toContain(
+    `| lines | ${roles} | ${machine} | ${program! + suite!} |\n| states | ${states.join(' | ')} |`,
+  )
+})
+
 test.each([
+  MISTAKES,
+  NOTATIONS,
+  'docs/modelling/liveness.md',
+  'docs/modelling/non-terminating-protocols.md',
+  'docs/searching/getting-a-proof.md',
+  'docs/searching/how-check-searches.md',
+  'docs/searching/guided.md',
+  'docs/searching/mutation.md',
+  'docs/results/verdicts.md',
+  'docs/results/counterexamples.md',
+  'docs/results/causes.md',
   'docs/searching/exhaustive.md',
   'docs/modelling/machines.md',
   'docs/start/checking-a-model.md',
@@ -109,20 +127,10 @@ test.each([
   'docs/searching/scenarios.md',
   'docs/real-code/simulation.md',
   'docs/modelling/suites.md',
-  'docs/searching/symbolic.md',
   'docs/modelling/variants.md',
   'docs/modelling/steps.md',
   'docs/reference/api-reference.md',
-])(
-  '%s: each command runs, and together they print what the page shows',
-  async (page) => {
-    const cwd = project(page)
-    const printed = await printedBy(page, cwd)
-    for (const line of blocks(page, 'text').flatMap((text) => text.trimEnd().split('\n')))
-      expect(printed).toContain(line)
-  },
-  LONG.testMs,
-)
+])('%s: each command prints what the page shows after it', follow, LONG.testMs)
 
 const STALE_READ = `{"process":0,"type":"invoke","f":"write","value":1,"time":0}
 {"process":0,"type":"ok","f":"write","value":1,"time":14}
@@ -247,9 +255,6 @@ test("each command's section lists the options of its help, and examples use no 
   }
 })
 
-/** The fields that `StateSpaceOutput` picks from another interface, and that every search reports. */
-const SEARCH_FIELDS = ['end', 'reductions', 'declarations', 'statesPerDepth']
-
 test('the JSON output has the fields that the API reference names', async () => {
   const reference = read('docs/reference/api/api.md') + read('docs/reference/api/supporting-types.md')
   /** Returns the required fields of an interface. */
@@ -265,7 +270,7 @@ test('the JSON output has the fields that the API reference names', async () => 
   expect(Object.keys(checked.targets[0])).toEqual(expect.arrayContaining(named('TargetOutput')))
   const searched = await printed('exhaust idempotent-sink --json')
   expect(Object.keys(searched)).toEqual(
-    expect.arrayContaining([...named('ExhaustOutput'), ...named('StateSpaceOutput'), ...SEARCH_FIELDS]),
+    expect.arrayContaining([...named('ExhaustOutput'), ...named('StateSpaceOutput')]),
   )
 })
 

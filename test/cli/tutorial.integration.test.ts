@@ -13,17 +13,16 @@ import { blocks, createProject, read, vitest } from './docs-project.js'
 import { type Ended, faultline, folder, LONG, quickly } from './run.js'
 
 /** These build or install the package, as the tests in test/package/ and start.integration.test.ts do. */
-const INSTALLS = /^(npm ci( && npm start)?|npm test|npm pack|(npm install|pnpm add|yarn add) .*)$/
+const INSTALLS = /^(npm ci( && npm start)?|npm test|npm pack|npm install|(npm install|pnpm add|yarn add) .*)$/
 /** These need a checkout. The tests of the site and of examples/ run them. */
 const IN_CHECKOUT = /^(npm run site|npx tsx examples\/\S+)$/
 /** These take minutes. A time limit shortens them, and changes nothing else. */
 const LENGTHY = /^faultline (check|claims.*|systems .*|check .* --runs 50000)$/
-/** What the reader is assumed to have. */
+/** What the placeholders `<file>` and `<folder>` stand for. */
 const READERS_FILES = {
   'history.jsonl':
     '{"process":0,"type":"invoke","f":"write","value":1}\n{"process":0,"type":"ok","f":"write","value":1}\n',
   'redis.conf': 'appendonly yes\nappendfsync always\n',
-  'own.check.ts': "export * from './payments.js'\n",
 }
 
 type Step = { readonly command: string; output?: string } | { readonly diff: string }
@@ -61,8 +60,16 @@ function serviceProject(entry: string): string {
   return cwd
 }
 
+function readersFolder(): string {
+  const path = folder()
+  for (const [name, text] of Object.entries(READERS_FILES)) writeFileSync(join(path, name), text)
+  return path
+}
+
 function runCommand(command: string, cwd: string): Promise<Ended> {
-  const line = command.replace(/^(npx|pnpm exec) /, '').replace('<file>', 'history.jsonl')
+  const line = command
+    .replace(/^(npx|pnpm exec) /, '')
+    .replace(/<(file|folder)>/, (_, kind) => join(readersFolder(), kind === 'file' ? 'history.jsonl' : ''))
   if (line === 'vitest run') return vitest(cwd)
   const [program, ...args] = parse(LENGTHY.test(line) ? `${line} --time-limit 5s` : line) as string[]
   expect(program, command).toBe('faultline')
@@ -96,13 +103,11 @@ test('the page of the tutorial shows the copy in flight', async () => {
 
 test.each([
   ['docs/start/tutorial.md', 5],
-  ['README.md', 1],
+  ['README.md', 3],
 ])(
   'every command of %s runs, and prints what the page shows',
   async (page, outputCount) => {
-    const cwd = createProject(page)
-    if (page === 'README.md')
-      for (const [name, text] of Object.entries(READERS_FILES)) writeFileSync(join(cwd, name), text)
+    let cwd = createProject(page)
     const model = join(cwd, /^\/\/ (\S+)/.exec(blocks(page, 'ts')[0]!)![1]!)
     const steps = stepsOf(read(page), await subcommands())
     expect(steps.filter((step) => 'output' in step)).toHaveLength(outputCount)
@@ -114,10 +119,13 @@ test.each([
         expect(source).toContain(before)
         writeFileSync(model, source.replace(before!, after!))
         isFixed = true
-      } else if (!INSTALLS.test(step.command) && !IN_CHECKOUT.test(step.command)) {
+      } else if (step.command.startsWith('cd ')) cwd = join(cwd, step.command.slice('cd '.length))
+      else if (!INSTALLS.test(step.command) && !IN_CHECKOUT.test(step.command)) {
         const { command, output = '' } = step
         const { code, stdout, stderr } = await runCommand(command, cwd)
-        const codes = output.includes('✗') ? [1] : isFixed ? [0] : [0, 1, 2]
+        // The starter that `init` writes is correct.
+        const mustPass = isFixed || command.endsWith(' model.ts')
+        const codes = output.includes('✗') ? [1] : mustPass ? [0] : [0, 1, 2]
         expect(codes, `${command}\n${stderr}`).toContain(code)
         expect(stdout, command).toContain(output)
         for (const [, file] of command.matchAll(/--(?:html|junit) (\S+)/g))

@@ -81,8 +81,8 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       const proofs = [...outputs].filter(([command]) => command.includes(' exhaust '))
       expect(proofs).toHaveLength(3)
       for (const [command, output] of proofs) {
-        expect(output, command).toMatch(/ · every reachable state · /)
-        expect(output.match(/ sometimes +reached\b/g), command).toHaveLength(2)
+        expect(output, command).toMatch(/Proved for this scope: all [\d,]+ states/)
+        expect(output, command).toMatch(/ \d proved, 2 reached /
       }
     })
 

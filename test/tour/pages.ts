@@ -33,10 +33,11 @@ export function applyHunk(source: string, hunk: string): string {
   return target.toSpliced(starts[0]!, before.length, ...after).join('\n')
 }
 
+export const fencesOf = (page: string): Tokens.Code[] =>
+  marked.lexer(readFileSync(new URL(page, ROOT), 'utf8')).filter((token): token is Tokens.Code => token.type === 'code')
+
 function modelOf(page: string): TourModel {
-  const fences = marked
-    .lexer(readFileSync(new URL(page, ROOT), 'utf8'))
-    .filter((token): token is Tokens.Code => token.type === 'code')
+  const fences = fencesOf(page)
   const languages = fences.map(({ lang }) => lang).join(', ')
   if (!/^ts playground, text, (diff, )+text$/.test(languages))
     throw new Error(`${page}: expected a model, its counterexample, diffs and a proof, got ${languages}`)
