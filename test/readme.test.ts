@@ -40,7 +40,7 @@ const bugs = bugsIn(read('docs/start/bugs-found.md'))
 test('each bug found links to a test of that software', () => {
   expect(bugs.length).toBeGreaterThan(5)
   for (const row of bugs) {
-    const [, name, file] = /^\| \[(?:@[\w-]+\/)?([\w-]+).*? [\d.]+\]\((.*?)\)/.exec(row)!
+    const [, name, file] = /^\| \[(?:@[\w-]+\/)?([\w-]+).*? \d[\w.-]*\)?\]\((.*?)\)/.exec(row)!
     expect(read(file!).toLowerCase(), file).toContain(name!.toLowerCase())
   }
 })

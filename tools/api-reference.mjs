@@ -15,6 +15,8 @@ const OPAQUE_TYPES = new Set(
     /\s+/,
   ),
 )
+/** These are written as computed types, but describe values that users read. */
+const COMPUTED_DATA_TYPES = new Set(['Observation'])
 const NOTE =
   'Part of the [API reference](../api-reference.md), which starts with the core names. `npm run docs` generates this page.'
 
@@ -137,12 +139,12 @@ function renderExports({ title, exports }) {
   })
 }
 
-/** Whether a user writes or reads values of this type. A type that only computes another one is for the compiler, unless it documents members. */
+/** Whether a user writes or reads values of this type. A type that only computes another one is for the compiler. */
 const isUserFacing = ({ name, parts }) =>
   !OPAQUE_TYPES.has(name) &&
-  parts.every(({ node, code }) =>
+  parts.every(({ node }) =>
     node.type === 'TSTypeAliasDeclaration'
-      ? code.includes('/**') ||
+      ? COMPUTED_DATA_TYPES.has(name) ||
         !(node.typeParameters && /^TS(Conditional|Mapped|IndexedAccess)Type/.test(node.typeAnnotation.type))
       : node.type === 'TSInterfaceDeclaration',
   )

@@ -82,7 +82,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       expect(proofs).toHaveLength(3)
       for (const [command, output] of proofs) {
         expect(output, command).toMatch(/Proved for this scope: all [\d,]+ states/)
-        expect(output, command).toMatch(/ \d proved, 2 reached /
+        expect(output, command).toMatch(/ \d proved, 2 reached /)
       }
     })
 

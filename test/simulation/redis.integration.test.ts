@@ -284,7 +284,7 @@ test(
     const cwd = createProject(page)
     symlinkSync(join(REPOSITORY, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'))
     for (const block of blocks(page, 'typescript')) writeFileSync(join(cwd, /^\/\/ (\S+)/.exec(block)![1]!), block)
-    const commands = blocks(page, 'sh')[0]!.trim().split('\n')
+    const commands = blocks(page, 'sh').map((block) => block.trim())
     const run = (line: string) => faultline([...line.split(' ').slice(2), '--workers', '1'], { cwd, ...LONG })
     const found = await run(commands[0]!)
     expect(found.code).toBe(1)
