@@ -8,7 +8,7 @@ import { parse } from 'shell-quote'
 import { expect, test } from 'vitest'
 import { applyHunk, fencesOf } from '../tour/pages.js'
 import { blocks, createProject, REPOSITORY, read, tool, vitest } from './docs-project.js'
-import { folder, LONG, quickly } from './run.js'
+import { faultline, folder, LONG, quickly } from './run.js'
 
 const pages = readdirSync(join(REPOSITORY, 'docs'), { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
@@ -77,6 +77,8 @@ test(
 /** Applies the edits of a page and runs its commands, in order. */
 async function follow(page: string): Promise<void> {
   const cwd = project(page)
+  // A process loads each model once, so it would not see an edit.
+  const run = blocks(page, 'diff').length > 0 ? faultline : quickly
   let [file, printed] = ['', '']
   let commands: string[] = []
   for (const { lang, text } of fencesOf(page)) {
@@ -89,7 +91,7 @@ async function follow(page: string): Promise<void> {
       commands = text.split('\n')
       for (const command of commands) {
         expect(command).toMatch(/^npx faultline /)
-        const { code, stdout, stderr } = await quickly(parse(command).slice(2) as string[], { cwd })
+        const { code, stdout, stderr } = await run(parse(command).slice(2) as string[], { cwd, ...LONG })
         expect(page === MISTAKES ? [254] : [0, 1, 2], `${command}: ${stderr}`).toContain(code)
         printed = page === MISTAKES ? stderr : stdout
       }
