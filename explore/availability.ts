@@ -19,7 +19,7 @@ import {
   type State,
   System,
 } from '../kernel/index.js'
-import { isPending } from '../kernel/system/index.js'
+import { clientWord } from '../kernel/system/index.js'
 import { citeStep, explanationFields } from '../traces/explanation/index.js'
 import { recordTrace, type Trace } from '../traces/index.js'
 import { count } from '../traces/render/index.js'
@@ -228,7 +228,7 @@ function deadEnd(system: System, graph: readonly Vertex[], scenario: Scenario): 
   const most = graph.reduce((max, { successes }) => Math.max(max, successes), 0)
   const reached = graph.filter(
     ({ state, successes, hasFailed }) =>
-      successes === most && (hasFailed || isPending(state[system.at.clients + scenario.client]!)),
+      successes === most && (hasFailed || clientWord.isPending(state[system.at.clients + scenario.client]!)),
   )
   const isIdle = ({ state }: Vertex): boolean =>
     !choicesOf(system, state, scenario).some(({ event }) => isDelivery(event))

@@ -6,7 +6,7 @@
  * messages.
  */
 import { clientOf, EVENT, kindOf, nodeOf, operandOf, type State, type System } from '../kernel/index.js'
-import { isPending, type StepLog } from '../kernel/system/index.js'
+import { clientWord, type StepLog } from '../kernel/system/index.js'
 
 /** Latency in message delays, by operation name. */
 export type Latencies = Readonly<Record<string, number>>
@@ -43,7 +43,7 @@ export function latenciesOf(system: System): Latencies {
 
 /** Runs the client's next operation with the fewest timeouts that let it succeed, or else returns its first failure. */
 function completeNext(system: System, before: State, client: number): { state: State; chain: number } | undefined {
-  const isAnswered = (state: State): boolean => !isPending(state[system.at.clients + client]!)
+  const isAnswered = (state: State): boolean => !clientWord.isPending(state[system.at.clients + client]!)
   const start = withEmptyChains(system, before)
   const attempts = stepsOf(system, before, EVENT.invoke)
     .filter((event) => clientOf(event) === client)

@@ -1,6 +1,6 @@
 /** The strategies of guided search: where a rollout starts, how it is scheduled, and which further states are saved. */
 import { modelKind, type State, type System } from '../../kernel/index.js'
-import { isPending, workloadPosition } from '../../kernel/system/index.js'
+import { clientWord } from '../../kernel/system/index.js'
 import { type RandomSource, schedulerDefault } from '../sample/schedulers/index.js'
 import type { Policy } from '../sample/schedulers/scheduler.js'
 import { burst } from './burst.js'
@@ -135,7 +135,7 @@ class PhaseStrategy implements GuidedStrategy {
     const { clients, history } = this.system.at
     let begun = 0
     for (let slot = clients; slot < history; slot++)
-      begun += workloadPosition(state[slot]!) + (isPending(state[slot]!) ? 1 : 0)
+      begun += clientWord.workloadPosition(state[slot]!) + (clientWord.isPending(state[slot]!) ? 1 : 0)
     return sumOfBudgets(this.system, state) + 1 / (2 + begun)
   }
 

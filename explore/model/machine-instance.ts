@@ -253,7 +253,7 @@ export class MachineInstance implements ModelInstance {
       modelFile,
       config: { name: configName, value: toJson(config) },
       property: traceProperty(property),
-      minimality: order === 'breadth-first' && lasso === undefined ? 'shortest' : 'unshrunk',
+      minimality: order === 'breadth-first' && (violation?.lasso.isShortest ?? true) ? 'shortest' : 'unshrunk',
       searched: { states: set.size },
       ...(property.kind === 'sometimes' ? { verdict: 'holds' } : {}),
       ...(lasso ?? this.#shortest(name, set)),

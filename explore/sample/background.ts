@@ -13,7 +13,7 @@ import {
   type State,
   type System,
 } from '../../kernel/index.js'
-import { isPending, restingNodesOf } from '../../kernel/system/index.js'
+import { clientWord, restingNodesOf } from '../../kernel/system/index.js'
 import { isTimeEvent } from '../progress/continuation.js'
 import type { RandomSource } from './schedulers/index.js'
 
@@ -69,7 +69,7 @@ function countPilotSteps(system: System): number {
 
 /** A pending operation makes the idle probe much longer, and usually ends by itself. */
 function isFinished(system: System, state: State): boolean {
-  const isWaiting = system.cluster.clients.some((_, client) => isPending(state[system.at.clients + client]!))
+  const isWaiting = system.cluster.clients.some((_, client) => clientWord.isPending(state[system.at.clients + client]!))
   return !isWaiting && isQuiescent(system, state)
 }
 

@@ -4,7 +4,7 @@
  */
 import { PairTable, Sequences } from '../../kernel/base/integers/index.js'
 import { EVENT, kindOf, type State, type System } from '../../kernel/index.js'
-import { FLAG, isPending, KINDS, workloadPosition } from '../../kernel/system/index.js'
+import { clientWord, FLAG, KINDS } from '../../kernel/system/index.js'
 import { NO_WORDS, type WordSet } from './diagram/index.js'
 
 export class StateContext {
@@ -92,7 +92,7 @@ export class ContextTable {
     let progress = at.time < 0 ? 0 : state[at.time]!
     for (const slot of this.#budgetSlots) progress += initial[slot]! - state[slot]!
     for (let slot = at.clients; slot < at.history; slot++)
-      progress += 2 * workloadPosition(state[slot]!) + Number(isPending(state[slot]!))
+      progress += 2 * clientWord.workloadPosition(state[slot]!) + Number(clientWord.isPending(state[slot]!))
     const context = new StateContext(this.all.length, state, scene, environment, progress)
     this.all.push(context)
     return context

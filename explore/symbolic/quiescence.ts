@@ -1,14 +1,7 @@
 /** Selects the quiescent states of a set of words. The kernel's `isQuiescent` decides all that does not depend on the network. */
 import { PairTable } from '../../kernel/base/integers/index.js'
 import { catchModelError, isQuiescent, type State, type System } from '../../kernel/index.js'
-import {
-  isPending,
-  type Reaction,
-  STIMULUS,
-  sendsNewMessage,
-  stimulusOf,
-  workloadPosition,
-} from '../../kernel/system/index.js'
+import { clientWord, type Reaction, STIMULUS, sendsNewMessage, stimulusOf } from '../../kernel/system/index.js'
 import { LETTER } from './alphabet.js'
 import type { StateContext } from './contexts.js'
 import { ACCEPT_WORDS, NO_WORDS, REJECT_WORDS, type WordFilter, type WordSet } from './diagram/index.js'
@@ -62,8 +55,8 @@ export class QuiescenceFilter {
     const { cluster, at } = this.#system
     return cluster.clients.every((operations, client) => {
       const word = state[at.clients + client]!
-      if (isPending(word)) return cluster.budgets.giveUp === 0
-      return cluster.budgets.crash > 0 || (operations[workloadPosition(word)]?.nodes.length ?? 0) === 0
+      if (clientWord.isPending(word)) return cluster.budgets.giveUp === 0
+      return cluster.budgets.crash > 0 || (operations[clientWord.workloadPosition(word)]?.nodes.length ?? 0) === 0
     })
   }
 

@@ -1,7 +1,7 @@
 /** Computes the reachable states of a cluster: saturates each context, and follows its external steps to other contexts. */
 import { MinHeap } from '../../kernel/base/index.js'
 import { EVENT, kindOf, type State, type System } from '../../kernel/index.js'
-import { ClientLog, isPending, KINDS, workloadPosition } from '../../kernel/system/index.js'
+import { ClientLog, clientWord, KINDS } from '../../kernel/system/index.js'
 import { Alphabet } from './alphabet.js'
 import { ContextTable, type StateContext } from './contexts.js'
 import { NO_WORDS, type WordSet, WordSets } from './diagram/index.js'
@@ -140,7 +140,7 @@ export class SymbolicSpace {
     const groups = this.#groups.filter(isAffordable)
     for (const [client, operations] of system.cluster.clients.entries()) {
       const word = state[system.at.clients + client]!
-      if (!isPending(word) && workloadPosition(word) < operations.length)
+      if (!clientWord.isPending(word) && clientWord.workloadPosition(word) < operations.length)
         groups.push(this.#invocations[system.operationAt(client, word)]!)
     }
     return groups

@@ -1,7 +1,7 @@
 /** Liveness beyond the bounded search, for each process, and with its assumptions, as a user's files meet them. */
 import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
-import { fileWith, quickly } from './run.js'
+import { faultline, fileWith, quickly } from './run.js'
 
 async function results(source: string, command: string) {
   const cwd = dirname(fileWith(source, 'model.ts'))
@@ -210,9 +210,10 @@ test.each([
 })
 
 test('a check says if its time limit cut the runs for liveness short', async () => {
-  const { stdout } = await results(
-    turnstile(16, strong),
-    'check --config a --states 100 --runs 10000000 --time-limit 3s --json',
+  const cwd = dirname(fileWith(turnstile(16, strong), 'model.ts'))
+  const { stdout } = await faultline(
+    'check model.ts --config a --states 100 --runs 10000000 --time-limit 3s --workers 1 --json',
+    { cwd },
   )
   expect(JSON.parse(stdout).targets[0].stoppedEarly).toBe(true)
 })

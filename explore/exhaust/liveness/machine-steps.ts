@@ -1,3 +1,4 @@
+/** Labelled transitions of a plain machine. */
 import type { MachineJudge } from '../machine-judge.js'
 import { actionFairnessLabel, machineFairness } from './labels.js'
 import type { FairModel, Steps } from './steps.js'

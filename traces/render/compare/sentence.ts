@@ -42,7 +42,10 @@ export function differenceSentence(trace: Trace, difference: FirstDifference, na
   const unsaid = effects.base.sent.length + effects.variant.sent.length > 0 && { changes: [], timers: [] }
   const sides = { base: { ...effects.base, ...unsaid }, variant: { ...effects.variant, ...unsaid } }
   const [base, variant] = describeSides({ ...effects, ...sides }, scenes, false)
-  return `${names.base} ${base}; ${names.variant} ${variant}`
+  const { sent, client, changes } = effects.variant
+  const hasOnlyChanges = unsaid && sent.length + client.length === 0 && changes.length > 0
+  const instead = hasOnlyChanges ? `, and ${changeVerb(changes, effects.base.changes, false)}` : ''
+  return `${names.base} ${base}; ${names.variant} ${variant}${instead}`
 }
 
 /** `when [decision] of participant2 fires, the base …, and the variant …`. Expects the same initial states. */
