@@ -42,13 +42,33 @@ export function findUnrecordedReads(table: EventTable): number[] {
   return positions.length > 0 && findCompletions(table, hasResults).length > 0 ? [] : positions
 }
 
+/**
+ * The reads of a set or a counter that succeed without a result, after an addition has. A register is different: many encoders
+ * leave out a nil, which it can hold.
+ */
+export function findBlankReads(table: EventTable): { readonly absent: number[]; readonly isLastNil: boolean } {
+  let hasAddition = false
+  const reads = findCompletions(table, (_input, _output, at) => {
+    const name = table.valueOf(table.names[at]!)
+    hasAddition ||= name === 'add' || name === 'broadcast'
+    return hasAddition && name === 'read'
+  })
+  return {
+    absent: reads.filter((at) => table.values[at] === ABSENT),
+    isLastNil: reads.length > 0 && valueAt(table, reads.at(-1)!) === null,
+  }
+}
+
 /** The positions of the `ok` events that may lack their result. That includes a final read of nil. */
 export const findMissingResults = (table: EventTable): number[] =>
   findCompletions(table, (input, output, at) => {
     if (hasPollWithoutResult(output ?? input)) return true
     if (output !== null) return false
     return (
-      table.finals.has(at) || readsOf(input).length > 0 || ALWAYS_WITH_RESULT.includes(table.valueOf(table.names[at]!))
+      table.finals.has(at) ||
+      (table.values[at] === ABSENT && table.valueOf(table.names[at]!) === 'read') ||
+      readsOf(input).length > 0 ||
+      ALWAYS_WITH_RESULT.includes(table.valueOf(table.names[at]!))
     )
   })
 

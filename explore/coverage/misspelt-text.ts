@@ -11,6 +11,7 @@ import {
   stringOf,
 } from '../../kernel/guards/index.js'
 import type { Json } from '../../kernel/index.js'
+import { EVENT_TYPES } from '../../kernel/system/index.js'
 
 const SEARCH = /^(has|get|includes|contains|indexOf|startsWith|endsWith)$/
 const SUBSTRING_SEARCH = /^(includes|indexOf|startsWith|endsWith)$/
@@ -46,7 +47,7 @@ export class MisspeltTextDetector {
             mayBePart: SUBSTRING_SEARCH.test(methodTaking(node)),
           })
       }
-    for (const text of produced) this.#candidates.delete(text)
+    for (const text of [...produced, ...EVENT_TYPES]) this.#candidates.delete(text)
     this.add(produced)
   }
 

@@ -135,8 +135,11 @@ export class AvoidingWalk {
         const choice = { event, alternative: (first + i) % count }
         const after = system.successor(last, event, choice.alternative)
         const stays = isStuttering(vertex, this.#graph.vertexOf(after))
-        // A hidden step is worth taking only in place of another outcome.
-        if (stays && (count === 1 || !this.#graph.isHiddenStep(last, after))) stutters = true
+        // A hidden step is worth taking only in place of another outcome, or if it shifts a waiting message.
+        const isUseful = (): boolean =>
+          (count > 1 && this.#graph.isHiddenStep(last, after)) ||
+          steps.equivalence!.shiftedDeliveries(last, after).length > 0
+        if (stays && !isUseful()) stutters = true
         else if (isGoal(after)) reaching ??= choice
         else avoiding = choice
       }

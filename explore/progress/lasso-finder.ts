@@ -19,6 +19,7 @@ import { type LassoRun, withoutTimeoutBound } from '../exhaust/liveness/concreti
 import { isForced } from '../exhaust/liveness/labels.js'
 import { lassoPathOf, type RunValidator, runValidatorsOf } from '../exhaust/liveness/lasso-run.js'
 import { LazyGraph } from '../exhaust/liveness/lazy-graph.js'
+import { repeatsUnderView } from '../exhaust/liveness/view-check.js'
 import { Judge } from '../judge.js'
 import { AvoidingWalk } from './avoiding-walk.js'
 import { isTimeEvent } from './continuation.js'
@@ -27,7 +28,6 @@ import { fairEvents, LassoRepair } from './lasso-repair.js'
 import { shrinkLasso } from './lasso-shrinker.js'
 import { StateSet } from './state-set.js'
 import { StuckRunDetector } from './stuck-runs.js'
-import { repeatsUnderView } from './view-check.js'
 
 /** Maximum steps of a continuation, and of a walk that avoids the goal. */
 const STEPS_MAX = 200

@@ -6,8 +6,8 @@ import { shrinkRun } from '../../traces/index.js'
 import type { LassoRun } from '../exhaust/liveness/concretise.js'
 import { lassoPathOf, type RunValidator } from '../exhaust/liveness/lasso-run.js'
 import { LazyGraph } from '../exhaust/liveness/lazy-graph.js'
+import { repeatsUnderView } from '../exhaust/liveness/view-check.js'
 import { AvoidingWalk } from './avoiding-walk.js'
-import { repeatsUnderView } from './view-check.js'
 
 /** The budget of the walks that look for a shorter lasso, in steps for each step of the best one, and at most. */
 const WALK_STEPS_PER_STEP = 200

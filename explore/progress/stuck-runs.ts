@@ -5,7 +5,7 @@ import { isStuttering, STRENGTH } from '../exhaust/liveness/fairness.js'
 import { isForced } from '../exhaust/liveness/labels.js'
 import { lassoPathOf, type RunValidator } from '../exhaust/liveness/lasso-run.js'
 import { LazyGraph } from '../exhaust/liveness/lazy-graph.js'
-import { repeatsUnderView } from './view-check.js'
+import { repeatsUnderView } from '../exhaust/liveness/view-check.js'
 
 /** Whether one of `events` is fair, and changes the state. */
 export function hasFairStep(

@@ -1,13 +1,25 @@
 /** Selects the core's options from a configuration, and adds timers and leases to its handlers. */
 import { Map } from 'immutable'
 import type { OpId } from '../../kernel/index.js'
+import { sequence } from '../shared/sequence.js'
 import * as election from './core/election.js'
 import type { AppendEntries, From, PreVoted, RequestVote } from './core/messages.js'
 import * as replication from './core/replication.js'
 import type { Core } from './core/state.js'
 import { hearLeader, isBound, isEarly, restartTimer, timestamp } from './lease.js'
 import { registerCluster } from './register.js'
-import { type Context, cancelTimer, fail, next, type Server, type Step, send, setTimer } from './state.js'
+import {
+  type Context,
+  cancelTimer,
+  fail,
+  isAlone,
+  isMajority,
+  next,
+  type Server,
+  type Step,
+  send,
+  setTimer,
+} from './state.js'
 
 /** `confirms` are the reads that each AppendEntries asks the follower to confirm. */
 export function coreOf(context: Context, confirms: readonly OpId[] = []): Core<Server> {
@@ -49,6 +61,9 @@ function restartAfterVoting(before: Server, { state, effects }: Step, context: C
 /** Handles an election timeout: a follower becomes a candidate, and a candidate starts a new election. */
 export function electionTimeout(state: Server, context: Context): Step {
   if (isEarly(state, context)) return next(state, setTimer('election'))
+  // Under a variant's rule, its own vote may be a majority.
+  if (!isAlone(context) && isMajority(1, context))
+    return sequence(election.startElection(state, coreOf(context)), (winner) => election.lead(winner, coreOf(context)))
   const campaign = context.config.preVote ? election.startPreVote : election.startElection
   return restartAfterVoting(state, campaign(state, coreOf(context)), context)
 }

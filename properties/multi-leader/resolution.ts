@@ -47,7 +47,7 @@ export const winnersAreKept = always<View>(
         const [dropped] = view.nodes.leader.flatMap((witness) => wronglyDropped(leader, witness, view))
         if (dropped === undefined) return []
         const kept = [...(leader.rows.get(dropped.key) ?? [])].map(writeText).join(' and ') || 'nothing'
-        return `${view.ids.leader[i]} has applied ${dropped.key} = ${writeText(dropped.write)}, but holds ${kept}.`
+        return `${view.ids.leader[i]} counts ${dropped.key} = ${writeText(dropped.write)} as applied, but holds ${kept}.`
       }),
   },
 )

@@ -6,7 +6,7 @@ import {
   showValue,
   valueKey,
 } from '../../checkers/history/index.js'
-import { findUnrecordedReads, type Recorded } from '../../checkers/history/internal.js'
+import { findBlankReads, findUnrecordedReads, type Recorded } from '../../checkers/history/internal.js'
 import { isMarkedFinal, isTallyEvidence, plural } from '../../checkers/tally/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
 import type { HistoryJudgement, HistoryTask } from './outcome.js'
@@ -33,6 +33,9 @@ export function judgeUnmodelled(
 
 /** The checkers would take the placeholders of the request for reads of nil. */
 function describeUnrecordedReads({ table, lines }: RecordedHistory): string | undefined {
+  const { absent } = findBlankReads(table)
+  if (absent.length > 0)
+    return `${plural(absent.length, 'successful read', 'has')} no recorded result (first on line ${lines[absent[0]!]})`
   const positions = findUnrecordedReads(table)
   if (positions.length === 0) return undefined
   return `${plural(positions.length, 'committed transaction', 'has')} reads, but no recorded result (first on line ${lines[positions[0]!]})`
@@ -95,6 +98,8 @@ const REPLICA_CHECKS: readonly string[] = ['replicas-agree', 'no-lost-updates', 
 
 /** An earlier read does not replace a final one, so an object whose final reads all failed was not checked. */
 function findUnansweredFinalRead(recorded: RecordedHistory, checker: string): string | undefined {
+  if (checker.startsWith('set') && recorded.table.finals.size === 0 && findBlankReads(recorded.table).isLastNil)
+    return 'the last read has no recorded result'
   if (recorded.table.finals.size === 0 || recorded.defaults.recording !== undefined) return undefined
   const { history } = recorded
   const finals = pairOperations(history).filter((operation) => isMarkedFinal(operation, history))

@@ -106,7 +106,10 @@ async function describeLoadError(error: unknown, path: string): Promise<string> 
   if (!(error instanceof Error)) return String(error)
   const location = await currentHost().files.locateError(error, path)
   // A compiler error already has the file, line and column in its message.
-  const where = error.name === 'CompileError' || location === undefined ? '' : `\n  ${location.trim()}`
+  const where =
+    error.name === 'CompileError' || location === undefined || location.includes(error.message)
+      ? ''
+      : `\n  ${location.trim()}`
   const hint = MISSING_PACKAGE.test(error.message)
     ? ' (install it beside the file; faultline and immutable need not be installed)'
     : ''

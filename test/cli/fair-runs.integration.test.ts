@@ -199,13 +199,15 @@ test.each([
   ['n + 1', 'weak', 1],
   ['1 - n', 'strong', 1],
   ['n', 'weak', 0],
-  ['Math.min(n + 1, 3)', 'weak', 0],
-])('a view does not change whether a retry that fails with %s may do so forever', async (failure, fairness, code) => {
+  ['Math.min(n + 1, 3)', 'weak', 2],
+])('a view neither hides nor invents an endless retry that fails with %s', async (failure, fairness, code) => {
   for (const command of ['exhaust', 'check --states 0 --guided 10 --runs 100']) {
     const ended = await results(retry(failure, fairness), command)
     expect(ended.code === 1, `${command}: ${ended.text}`).toBe(code === 1)
     if (command === 'exhaust')
-      expect(ended.text).toContain(code ? 'step 1 repeats forever' : 'fairness forces the outcome')
+      expect(ended.text).toContain(
+        ['fairness forces the outcome', 'step 1 repeats forever', 'do not repeat fairly'][code],
+      )
   }
 })
 
@@ -217,3 +219,27 @@ test('a check says if its time limit cut the runs for liveness short', async () 
   )
   expect(JSON.parse(stdout).targets[0].stoppedEarly).toBe(true)
 })
+
+/** One node numbers its messages, and the view shows each number relative to its own. */
+const numbered = (handlers: string) => `
+import { eventually, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, send, setTimer, protocol } = vocabulary()
+const start = Record({ n: 0, done: false })()
+const post = (n) => send('node', { type: 'item', n })
+const finish = (state) => next(state.set('done', true))
+const model = protocol({ name: 'numbered', roles: { node: role({ ${handlers} }) }, cluster: () => ({ node: 1 }), configs: { only: {} }, workload: () => [] })
+const view = { name: 'relative', base: ({ nodes }) => nodes.node[0].n, node: (state) => state.set('n', 0), message: (body, base) => ({ ...body, n: body.n - base }) }
+export const checks = suite(model, [eventually('finishes', ({ nodes }) => nodes.node[0].done, { view })])`
+
+test.each(['exhaust --states 50', 'check --states 0 --guided 10 --runs 100'])(
+  'under a view, %s follows each message while its base shifts',
+  async (command) => {
+    const window = `init: () => next(start, post(0), post(1)),
+    receive: { item: (state, { n }) => !state.done && n === state.n ? next(state.set('n', n + 1), post(n + 2)) : finish(state) }`
+    expect((await results(numbered(window), command)).code).toBe(1)
+    const waiting = `init: () => next(start, post(0), setTimer('flip')), receive: { item: finish },
+    timeout: { flip: (state) => next(state.set('n', 1 - state.n), setTimer('flip')) }`
+    expect([0, 2]).toContain((await results(numbered(waiting), command)).code)
+  },
+)

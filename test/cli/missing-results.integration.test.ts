@@ -10,7 +10,7 @@ const ednOf = (calls: readonly Call[]): string =>
   calls
     .flatMap(([f, input, output, marks = '']) => [
       `{:process 0, :type :invoke, :f :${f}, :value ${input} ${marks}}\n`,
-      `{:process 0, :type :ok, :f :${f}, :value ${output} ${marks}}\n`,
+      `{:process 0, :type :ok, :f :${f}, ${output && `:value ${output}`} ${marks}}\n`,
     ])
     .join('')
 
@@ -33,6 +33,11 @@ const poll = (...offsets: number[]): Call => [
 const UNRECORDED: Call = ['poll', '[[:poll]]', '[[:poll]]']
 const SEEK: Call = ['assign', '["k"]', '["k"]', ':seek-to-beginning? true']
 const SENT = [send(0), send(1), send(2)]
+const ADDED: Call[] = [
+  ['add', '1', '1'],
+  ['read', 'nil', '[1]'],
+  ['add', '2', '2'],
+]
 const DRAINED: Call[] = [
   ['enqueue', '1', '1'],
   ['drain', 'nil', 'nil'],
@@ -43,6 +48,12 @@ test.each<[string, string, Call[]]>([
   ['a poll between two others', 'kafka', [...SENT, poll(0), UNRECORDED, poll(2)]],
   ['a poll after a seek', 'kafka', [...SENT, poll(0, 1, 2), SEEK, poll(0), UNRECORDED]],
   ['a poll of nil', 'kafka', [...SENT, poll(0, 1, 2), ['poll', '[[:poll]]', 'nil']]],
+  ...['set', 'set-full', 'no-lost-updates', 'linearizable'].map((check): [string, string, Call[]] => [
+    'a read of a set',
+    check,
+    [...ADDED, ['read', 'nil', '']],
+  ]),
+  ['a last read', 'set', [...ADDED, ['read', 'nil', 'nil']]],
   ['a drain', 'total-queue', DRAINED],
   ['a drain', 'at-least-once', DRAINED],
   [

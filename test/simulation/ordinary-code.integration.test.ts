@@ -61,6 +61,10 @@ test('a module has its fields, whichever file reads them', () => {
   expectSameAsNode(programOf(body, files))
 })
 
+test('the fields of a module exist for typeof', () => {
+  expectSameAsNode(programOf('return [typeof module.id, typeof module.require]'))
+})
+
 test('a search for a manifest passes the folders that have none', () => {
   const body = `return ['/lib', ''].map((folder) => {
     try { return require(module.path + folder + '/package.json').name } catch (error) { return error.code }

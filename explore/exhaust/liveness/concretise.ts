@@ -7,11 +7,12 @@ import {
   ModelError,
   protocolName,
   Run,
-  type ScheduledEvent,
+  type State,
   System,
 } from '../../../kernel/index.js'
 import type { RelativeView } from '../../../properties/internal.js'
 import type { Lasso } from './lasso.js'
+import type { LassoPath } from './lazy-graph.js'
 import type { GraphStep } from './product-graph.js'
 import type { StateGraph } from './state-graph.js'
 
@@ -33,12 +34,12 @@ export function concretiseLasso(system: System, { stem, cycle, isShortest }: Las
   const run = new Run(withoutTimeoutBound(system))
   let state: readonly number[] = [...graph.set.read(0)]
   for (const [i, step] of [...stem, ...cycle].entries()) {
-    const found = findStep(system, graph, state, step)
+    const found = findStep(graph, state, step)
     if (found === undefined) throw missingStep(system, i + 1, graph.steps.equivalence?.view)
+    const event = describe(system, state, found.choice)
     state = found.after
-    const choice = run.resolve(found.event)
-    if (choice === undefined)
-      throw new KernelBug(`step ${i + 1} of a lasso cannot be taken: ${JSON.stringify(found.event)}`)
+    const choice = run.resolve(event)
+    if (choice === undefined) throw new KernelBug(`step ${i + 1} of a lasso cannot be taken: ${JSON.stringify(event)}`)
     run.take(choice)
   }
   return { run, start: stem.length, isShortest }
@@ -54,21 +55,42 @@ export function withoutTimeoutBound(system: System): System {
   })
 }
 
-function findStep(system: System, graph: StateGraph, state: readonly number[], { label, target }: GraphStep) {
-  let found: { readonly event: ScheduledEvent; readonly after: readonly number[] } | undefined
-  const isHidden = graph.vertexOf(state, state.length) === target
+/** The states of the same run, or `undefined` if a step is possible only in other states of its vertex. */
+export function concretePath({ stem, cycle }: Lasso, graph: StateGraph): LassoPath | undefined {
+  const states: State[] = [[...graph.set.read(0)]]
+  const labels: number[] = []
+  for (const step of [...stem, ...cycle]) {
+    const found = findStep(graph, states.at(-1)!, step)
+    if (found === undefined) return undefined
+    states.push(found.after)
+    labels.push(found.label)
+  }
+  return { states, start: stem.length, labelAt: (position) => labels[position]! }
+}
+
+interface ConcreteStep {
+  readonly label: number
+  readonly choice: ChosenEvent
+  readonly after: State
+}
+
+function findStep(graph: StateGraph, state: State, wanted: GraphStep): ConcreteStep | undefined {
+  const equivalence = graph.steps.equivalence!
+  const isHidden = graph.vertexOf(state, state.length) === wanted.target
+  const candidates: ConcreteStep[] = []
   graph.steps.of(state, {
-    step: (candidate, words, length, event, alternative) => {
-      if (found !== undefined || candidate !== label) return
+    step: (label, words, length, event, alternative) => {
+      if (label !== wanted.label && equivalence.view === undefined) return
       const after = Array.from(words.subarray(0, length))
-      if (graph.vertexOf(after, length) !== target) return
-      if (isHidden && !graph.steps.equivalence!.hidesDifference(state, after)) return
-      const choice: ChosenEvent = { event, alternative }
-      found = { event: describe(system, state, choice), after }
+      if (graph.vertexOf(after, length) === wanted.target && (!isHidden || equivalence.hidesDifference(state, after)))
+        candidates.push({ label, choice: { event, alternative }, after })
     },
     blocked: () => {},
   })
-  return found
+  return (
+    candidates.find(({ label }) => label === wanted.label) ??
+    candidates.find(({ after }) => equivalence.shiftedLabels(state, after).includes(wanted.label))
+  )
 }
 
 /** Only an unsound view can identify states that have different steps; otherwise this is a bug. */

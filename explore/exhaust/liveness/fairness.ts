@@ -8,6 +8,8 @@
  *
  * A view must not change which runs are fair. So a hidden step, which changes only what the view leaves out, counts as taking its
  * label. It does not enable the label: it could be inserted into any cycle through its state, so no cycle needs to show it.
+ * A step that gives a waiting message another label, by shifting the view's base, satisfies weak fairness for the old label, since
+ * the next message to have that label is another one. Both rules may admit an unfair cycle, which `view-check.ts` rejects.
  */
 import type { Fairness } from '../../../properties/internal.js'
 
@@ -46,6 +48,7 @@ export class RecurrentSet {
   /** By label, the number of states that enable it. */
   readonly #enabledIn = new Map<number, number>()
   readonly #taken = new Set<number>()
+  readonly #shifted = new Set<number>()
 
   /** `enabled` has the label of every step that leaves the vertex, once. */
   addState(enabled: Iterable<number>): void {
@@ -58,12 +61,20 @@ export class RecurrentSet {
     this.#taken.add(label)
   }
 
+  addShift(label: number): void {
+    this.#shifted.add(label)
+  }
+
   /** The labels that make the run unfair. It is fair if there are none. */
   starvedLabels(strengthAt: (label: number) => number): number[] {
     const starved: number[] = []
     for (const [label, states] of this.#enabledIn) {
       const strength = this.#taken.has(label) ? STRENGTH.none : strengthAt(label)
-      if (strength === STRENGTH.strong || (strength === STRENGTH.weak && states === this.#states)) starved.push(label)
+      if (
+        strength === STRENGTH.strong ||
+        (strength === STRENGTH.weak && states === this.#states && !this.#shifted.has(label))
+      )
+        starved.push(label)
     }
     return starved
   }

@@ -3,7 +3,7 @@
  * stuttering is implicitly possible in every state, as far as fairness allows.
  */
 import { groupItems, Int32Vector as Ints } from '../../../kernel/base/integers/index.js'
-import { isStuttering } from './fairness.js'
+import { isStuttering, STRENGTH, type Strengths } from './fairness.js'
 
 /** The target of an edge that a bound kept from being explored. */
 export const BEYOND_BOUND = -1
@@ -28,6 +28,7 @@ export class GraphBuilder {
   readonly #labels = new Ints()
   readonly #targets = new Ints()
   readonly #isExpanded = new Ints()
+  readonly #shifts = new Set<number>()
 
   /** Marks a vertex whose edges are known. Several equivalent states may add edges to the same vertex. */
   markExpanded(vertex: number): void {
@@ -36,23 +37,32 @@ export class GraphBuilder {
   }
 
   add(source: number, label: number, target: number): void {
-    if (!isStuttering(source, target)) this.#push(source, label, target)
+    if (!isStuttering(source, target)) this.addChange(source, label, target)
   }
 
-  addHidden(vertex: number, label: number): void {
-    this.#push(vertex, label, vertex)
-  }
-
-  #push(source: number, label: number, target: number): void {
+  /** For a step that changes the state, even if a view hides that. */
+  addChange(source: number, label: number, target: number): void {
     this.#sources.push(source)
     this.#labels.push(label)
     this.#targets.push(target)
   }
 
+  /** A second edge for a step, with the label of a message that it shifts. It counts only if that label is weakly fair. */
+  addShift(source: number, label: number, target: number): void {
+    this.#shifts.add(this.#sources.length)
+    this.addChange(source, label, target)
+  }
+
+  get hasShifts(): boolean {
+    return this.#shifts.size > 0
+  }
+
   /** Builds the graph. A `BLOCKED` edge is dropped if its label has another target, and otherwise leads beyond the bound. */
-  build(size: number, initial: readonly number[]): TransitionGraph {
+  build(size: number, initial: readonly number[], strengths?: Strengths): TransitionGraph {
+    const counts = (edge: number): boolean =>
+      !this.hasShifts || !this.#shifts.has(edge) || strengths?.[this.#labels.at(edge)] === STRENGTH.weak
     const { start: starts, items: order } = groupItems(size, (put) => {
-      for (let i = 0; i < this.#sources.length; i++) put(this.#sources.at(i), i)
+      for (let i = 0; i < this.#sources.length; i++) if (counts(i)) put(this.#sources.at(i), i)
     })
     const [labels, targets] = [new Int32Array(order.length), new Int32Array(order.length)]
     const offsets = new Int32Array(size + 1)

@@ -16,6 +16,7 @@ export interface LassoPath {
 
 export interface LabelledSuccessor {
   readonly label: number
+  readonly event: number
   readonly state: State
 }
 
@@ -38,7 +39,7 @@ export class LazyGraph {
   successorsOf(state: State, onBlocked: (label: number) => void = () => {}): LabelledSuccessor[] {
     const successors: LabelledSuccessor[] = []
     this.steps.of(stateFrom(this.#normalised(state, state.length), state.length), {
-      step: (label, words, length) => successors.push({ label, state: stateFrom(words, length) }),
+      step: (label, words, length, event) => successors.push({ label, event, state: stateFrom(words, length) }),
       blocked: onBlocked,
     })
     return successors
@@ -55,6 +56,9 @@ export class LazyGraph {
         (!isStuttering(previous, vertex) || this.isHiddenStep(states[position - 1]!, states[position]!))
       )
         recurrent.addStep(labelAt(position - 1))
+      if (position > start && this.steps.equivalence?.view !== undefined)
+        for (const label of this.steps.equivalence.shiftedLabels(states[position - 1]!, states[position]!))
+          recurrent.addShift(label)
       previous = vertex
     }
     return recurrent

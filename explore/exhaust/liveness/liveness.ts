@@ -2,8 +2,10 @@
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { instancesOf, type LivenessProperty } from '../../../properties/internal.js'
 import type { States } from '../states.js'
+import { concretePath } from './concretise.js'
 import { strengthsOf } from './fairness.js'
 import type { Lasso } from './lasso.js'
+import { LassoValidator } from './lasso-validator.js'
 import type { Obligation } from './product-graph.js'
 import {
   type LivenessFinding,
@@ -14,6 +16,7 @@ import {
 } from './result.js'
 import { StateGraph } from './state-graph.js'
 import type { FairModel } from './steps.js'
+import { repeatsUnderView } from './view-check.js'
 
 type Property = LivenessProperty<never>
 
@@ -122,7 +125,19 @@ export class LivenessChecker {
     const instances = instancesOf(property, this.model.scope).map((instance) =>
       livenessResult(instance, graph, this.#obligation(instance, graph), strengths),
     )
-    return { finding: livenessFinding(instances), instances, graph }
+    const confirmed = instances.filter((each) => this.#isConfirmed(each, graph))
+    if (confirmed.length < instances.length && shortestViolation(confirmed) === undefined) {
+      const undecided = `the view '${property.view!.name}' has a violating cycle that the real states do not repeat fairly; leave less out of the view`
+      return { finding: { property: property.name, nonVacuousStates: 0, undecided } }
+    }
+    return { finding: livenessFinding(confirmed), instances: confirmed, graph }
+  }
+
+  /** The graph of a view has every fair cycle, and may have more. */
+  #isConfirmed({ property, lasso }: LivenessResult, graph: StateGraph): boolean {
+    if (lasso === undefined || property.view === undefined) return true
+    const [validator, path] = [new LassoValidator(this.model, property, graph.steps), concretePath(lasso, graph)]
+    return path !== undefined && validator.flawOf(path) === undefined && repeatsUnderView(validator, path)
   }
 
   /** Evaluates the property at each vertex. Throws `ModelError` if it depends on something that its view omits. */

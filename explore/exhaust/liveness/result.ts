@@ -45,7 +45,7 @@ export function livenessResult(
   obligation: Obligation,
   strengths: Strengths,
 ): LivenessResult {
-  const [graph, { labels }] = [states.graph!, states.steps]
+  const [graph, { labels }] = [states.graphUnder(strengths), states.steps]
   const { product, ...analysis } = analyse(property.kind, graph, obligation, strengths)
   const vertices = product.truncatedVertices(strengths, (label) => labels[label]!.isBounded)
   const cutBy = new Set<string>()

@@ -76,6 +76,27 @@ export class StateEquivalence {
     return false
   }
 
+  /** The deliveries of the messages that stay in flight during a step, but look different in the view after it. */
+  shiftedDeliveries(before: readonly number[], after: readonly number[]): number[] {
+    if (this.view === undefined) return []
+    const { at, messages } = this.system
+    const [from, to] = [this.#base!.of(before), this.#base!.of(after)]
+    const shifted: number[] = []
+    for (let i = at.network; i < before.length; i++) {
+      const envelope = before[i]!
+      const receiver = messages.receiverOf(envelope)
+      if ((from === to && before[receiver] === after[receiver]) || !after.includes(envelope, at.network)) continue
+      if (this.#envelopeKey(before, envelope, from) !== this.#envelopeKey(after, envelope, to))
+        shifted.push(eventOf(EVENT.deliver, envelope))
+    }
+    return shifted
+  }
+
+  /** The labels that `shiftedDeliveries` have before the step. */
+  shiftedLabels(before: readonly number[], after: readonly number[]): number[] {
+    return this.shiftedDeliveries(before, after).map((event) => this.label(before, event))
+  }
+
   /**
    * Creates the error for two states that the view identifies, although the step with this label distinguishes them.
    */

@@ -2,12 +2,20 @@
 
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { Int32Vector as Ints, Sequences } from '../../../kernel/base/integers/index.js'
+import { stateFrom } from '../../../kernel/system/index.js'
 import type { States } from '../states.js'
-import { isStuttering } from './fairness.js'
+import { isStuttering, type Strengths } from './fairness.js'
 import { BEYOND_BOUND, BLOCKED, GraphBuilder, type TransitionGraph } from './graph.js'
 import type { Steps } from './steps.js'
 
 const POLL_INTERVAL = 1024
+
+interface ViewedStep {
+  readonly label: number
+  readonly event: number
+  readonly target: number
+  readonly after: readonly number[]
+}
 
 export class StateGraph {
   /** Maps equivalence keys to vertices. */
@@ -18,8 +26,6 @@ export class StateGraph {
   readonly #builder = new GraphBuilder()
   /** Under a view, per vertex: the first state expanded, and its target vertices by label. */
   readonly #firstExpanded = new Map<number, { readonly state: number; readonly steps: ReadonlyMap<number, string> }>()
-  /** Under a view, per vertex: the labels that have a hidden step in each of its states, and so can be taken forever. */
-  readonly #hiddenLabels = new Map<number, readonly number[]>()
   graph: TransitionGraph | undefined
   /** By label, the vertices at which one of its outcomes changes the state, and another does not. */
   readonly partlyStuttering = new Map<number, number[]>()
@@ -57,13 +63,17 @@ export class StateGraph {
       set.load(index, state)
       this.#expand(index, state, this.vertexAt(index))
     }
-    for (const [vertex, labels] of this.#hiddenLabels)
-      for (const label of labels) this.#builder.addHidden(vertex, label)
     this.graph = this.#builder.build(
       this.#vertices.size,
       [...Array(initial).keys()].map((index) => this.vertexAt(index)),
     )
     return undefined
+  }
+
+  /** `graph`, with the edges that depend on the fairness. */
+  graphUnder(strengths: Strengths): TransitionGraph {
+    const graph = this.graph!
+    return this.#builder.hasShifts ? this.#builder.build(graph.size, graph.initial, strengths) : graph
   }
 
   vertexAt(index: number): number {
@@ -82,14 +92,15 @@ export class StateGraph {
     const builder = this.#builder
     const taken = this.steps.equivalence?.view === undefined ? undefined : new Map<number, string>()
     builder.markExpanded(vertex)
-    const hidden: number[] = []
+    const viewed: ViewedStep[] = []
     let [lastLabel, wasStuttering] = [-1, false]
     this.steps.of(state, {
-      step: (label, words, length) => {
+      step: (label, words, length, event) => {
         const target = this.vertexOf(words, length)
         builder.add(vertex, label, target)
         const isHidden = target === vertex && this.steps.equivalence?.hidesDifference(state, words)
-        if (isHidden) hidden.push(label)
+        if (isHidden) builder.addChange(vertex, label, vertex)
+        if (taken !== undefined) viewed.push({ label, event, target, after: stateFrom(words, length) })
         const stutters = isStuttering(vertex, target) && !isHidden
         // The outcomes of one step follow each other.
         if (label === lastLabel && wasStuttering !== stutters)
@@ -102,7 +113,15 @@ export class StateGraph {
     })
     if (taken === undefined) return
     this.#expectBisimilar(vertex, index, taken)
-    this.#hiddenLabels.set(vertex, this.#hiddenLabels.get(vertex)?.filter((label) => hidden.includes(label)) ?? hidden)
+    this.#addShifts(state, vertex, viewed)
+  }
+
+  #addShifts(state: readonly number[], vertex: number, steps: readonly ViewedStep[]): void {
+    for (const { target, after } of steps)
+      for (const event of target === BEYOND_BOUND ? [] : this.steps.equivalence!.shiftedDeliveries(state, after)) {
+        const delivery = steps.find((each) => each.event === event && each.target !== vertex)
+        if (delivery !== undefined) this.#builder.addShift(vertex, delivery.label, target)
+      }
   }
 
   /** Checks that equivalent states have equivalent successors. Labels with a target beyond the bound are skipped. */

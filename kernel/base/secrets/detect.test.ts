@@ -15,6 +15,14 @@ test.each([
 ])('finds the secret in %s', (text) => expect(secretsInSource(text)).toEqual(['made-up']))
 
 test.each([
+  `({ password: isLive ? 'made4up5' : '', region: 'eu-west-1' })`,
+  `({ password: env('DB2_PASSWORD', 'made4up5') })`,
+  `const jwtSecret = new TextEncoder().encode('made4up5')`,
+])('finds the secret within the expression of %s', (text) => expect(secretsInSource(text)).toEqual(['made4up5']))
+
+test.each([
+  `({ token: 'lease-0001', fencingToken: 'a1b2c3d4', tokenHolder: 'replica2' })`,
+  `const secret = bytes.toString('base64url')`,
   `({ token: 3, pass: 'prepare', type: 'token' })`,
   `({ tokenLifetime: '15m', password: '', secret: 'v1' })`,
   `({ token: 'the highest fencing token' })`,

@@ -17,6 +17,12 @@ const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----([^-]+)/g
 /** `name: 'value'` or `name = 'value'`; also as a comparison, as a default after `??` or `||`, and at the start of a list or an object. */
 const NAMED_LITERAL =
   /(?<![\w$-])([\w$-]+)(?=["']?\]?(?:\s*:\s*string)?\s*(?::|[!=]?==?|\?\?|\|\|)\s*(\[\s*|\{\s*["']?[\w-]+["']?\s*:\s*)?(["'`])((?:\\.|(?!\3)[^\\\n])*)\3)/g
+/** `name: expression`, up to the end of the line or a comma outside parentheses. */
+const NAMED_EXPRESSION =
+  /(?<![\w$-])([\w$-]+)(?=["']?\s*[:=]\s*(?![\s"'`=>{[])((?:\([^()\n]{0,200}\)|[^,;(){}\n]){1,200}))/g
+/** Unlike the name of a variable, a header or a file, it mixes lower-case letters and digits. */
+const OPAQUE_LITERAL = /(["'`])(?!base64|[./])(?=[^\s"'`]*[a-z])(?=[^\s"'`]*\d)([^\s"'`]{8,})\1/g
+const PROTOCOL_TOKEN_NAME = /(fenc(e|ing)|lock|lease)_token|token_(holder|owner)/i
 
 const isValue = (text: string): boolean => text !== '' && text !== MASK && !NOT_A_PASSWORD.test(text)
 const inSnakeCase = (name: string): string => name.replace(/(?<=[a-z\d])(?=[A-Z])|-/g, '_')
@@ -28,14 +34,14 @@ export const isDistinctive = (value: string): boolean =>
 const isCredential = (name: string, value: string): boolean =>
   isValue(value) && (PASSWORD_NAME.test(name) || (CREDENTIAL_NAME.test(inSnakeCase(name)) && isDistinctive(value)))
 
-/** Such as `token: 'timeline-and-lsn'`, which selects a kind of token. */
-const isKindOfToken = (name: string, value: string): boolean =>
-  /[tT]oken/.test(name) && /^[a-z]+(-[a-z]+)+$/.test(value)
+/** Such as a fencing token, `token: 'lease-7'`, or `token: 'timeline-and-lsn'`, which selects a kind of token. */
+const isProtocolToken = (name: string, value: string): boolean =>
+  PROTOCOL_TOKEN_NAME.test(inSnakeCase(name)) || (/[tT]oken/.test(name) && /^[a-z]+((-[a-z]+)+|-\d{1,4})$/.test(value))
 
 /** For a setting, the names count that would count for an environment variable. */
 export function isSecretSetting(name: string, value: string): boolean {
   if (isCredential(name, value)) return true
-  const isOpaque = isValue(value) && isDistinctive(value) && !/\s/.test(value) && !isKindOfToken(name, value)
+  const isOpaque = isValue(value) && isDistinctive(value) && !/\s/.test(value) && !isProtocolToken(name, value)
   return isOpaque && SECRET_VARIABLE.test(inSnakeCase(name))
 }
 
@@ -70,5 +76,10 @@ export function secretsInSource(text: string): string[] {
     const value = literal!.replace(AUTHORIZATION_SCHEME, '')
     return (opening === undefined ? isSecretSetting : isCredential)(name!, value) ? value : []
   })
-  return [...named, ...secretsWithin(text)]
+  const computed = [...text.matchAll(NAMED_EXPRESSION)].flatMap(([, name, expression]) =>
+    Array.from(expression!.matchAll(OPAQUE_LITERAL), (match) => match[2]!).filter(
+      (value) => isCredential(name!, value) && !named.includes(value),
+    ),
+  )
+  return [...named, ...computed, ...secretsWithin(text)]
 }

@@ -111,7 +111,12 @@ export function moduleFieldInsertions(
   return modules.flatMap(({ file, body, variable }) => {
     const own = facts[file]
     if (own === undefined || variable === undefined) return []
-    if (!new RegExp(`(?<!typeof )\\b${variable}\\b(?!\\.exports\\b)`).test(code.slice(body.start, body.end))) return []
+    if (
+      !new RegExp(`((?<!typeof )\\b${variable}\\b|\\b${variable}(?=\\??\\.))(?!\\.exports\\b)`).test(
+        code.slice(body.start, body.end),
+      )
+    )
+      return []
     return [
       {
         offset: body.start + 1,

@@ -27,6 +27,6 @@ test.each([
   const file = join(REPOSITORY, `examples/databases/${name}.check.ts`)
   expect((await faultline(['check', file, '--config', 'buggy', '--bail'], SLOW)).stdout).toMatch(counterexample)
   const proof = await faultline(['exhaust', file, '--config', 'fixed'], SLOW)
-  expect(proof.stdout).toContain(' · every reachable state · ')
+  expect(proof.stdout).toContain('Proved for this scope')
   expect(proof.code).toBe(0)
 })

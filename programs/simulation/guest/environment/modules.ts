@@ -193,8 +193,8 @@ requireModule.resolve = (id: string) => {
 }
 Object.defineProperty(requireModule, 'main', {
   get() {
-    const { mainPath: filename } = running.host
-    if (filename === undefined) return undefined
+    // Roles have no main module, but code still reads its path to find the root of the project.
+    const filename = running.host.mainPath ?? `${process.cwd().replace(/\/$/, '')}/faultline`
     const path = (running.host.builtin('path') as typeof NodePath).posix.dirname(filename)
     return { id: '.', path, filename, children: [], paths: ['/node_modules'], parent: null }
   },

@@ -1,24 +1,34 @@
 /**
- * A cycle that closes only under a view is a violation if the view is a bisimulation. A search verifies that in all its states. A run
- * has no such states, so its cycle is followed for many more turns, each of which must be a violation too.
+ * A cycle that closes only under a view is a violation if the real states can repeat it, fairly. So it is followed for many more
+ * turns, each of which must be a violation too.
  */
-import type { State } from '../../kernel/index.js'
-import { STRENGTH } from '../exhaust/liveness/fairness.js'
-import type { RunValidator } from '../exhaust/liveness/lasso-run.js'
-import { type LassoPath, LazyGraph } from '../exhaust/liveness/lazy-graph.js'
+import type { State } from '../../../kernel/index.js'
+import { STRENGTH } from './fairness.js'
+import type { LassoValidator } from './lasso-validator.js'
+import { type LassoPath, LazyGraph } from './lazy-graph.js'
 
 const TURNS = 128
 
-export function repeatsUnderView(validator: RunValidator, path: LassoPath): boolean {
+export function repeatsUnderView<View>(validator: LassoValidator<View>, path: LassoPath): boolean {
   const { property, steps, isGoal, strengthAt } = validator
   if (property.view === undefined) return true
   const graph = new LazyGraph(steps)
   const cycle = path.states.slice(path.start)
   const isLike = (state: State, position: number): boolean =>
     graph.vertexOf(cycle[position]!) === graph.vertexOf(state) && isGoal(state) === isGoal(cycle[position]!)
+  /** By event, the number of steps for which it has been fair, enabled and passed over. */
+  let waits = new Map<number, number>()
+  let followed = 0
   const follow = (state: State | undefined, label: number, position: number): State | undefined => {
     if (state === undefined) return undefined
-    const outcomes = graph.successorsOf(state).filter((next) => next.label === label && isLike(next.state, position))
+    const [vertex, successors] = [graph.vertexOf(state), graph.successorsOf(state)]
+    const passedOver = successors.filter(
+      (next) =>
+        next.label !== label && strengthAt(next.label) !== STRENGTH.none && graph.vertexOf(next.state) !== vertex,
+    )
+    waits = new Map(passedOver.map(({ event }) => [event, (waits.get(event) ?? 0) + 1]))
+    followed++
+    const outcomes = successors.filter((next) => next.label === label && isLike(next.state, position))
     return (outcomes.find((next) => graph.isHiddenStep(state, next.state)) ?? outcomes[0])?.state
   }
   const labelAt = (position: number): number => path.labelAt(path.start + position)
@@ -45,5 +55,6 @@ export function repeatsUnderView(validator: RunValidator, path: LassoPath): bool
     // A new graph, because a graph assumes that equivalent states enable the same steps.
     if (validator.starvedLabels({ states, start: 0, labelAt }, new LazyGraph(steps)).length > 0) return false
   }
-  return true
+  // The label of a waiting message may keep changing, so that no label is starved.
+  return [...waits.values()].every((wait) => wait <= followed / 2)
 }
