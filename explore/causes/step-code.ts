@@ -3,7 +3,7 @@ import { type Record as ImmutableRecord, isImmutable, isRecord } from 'immutable
 import { hasPlainPrototype } from '../../kernel/base/index.js'
 import { isSecretSetting, MASK, maskData, maskSource, rememberSecretsIn } from '../../kernel/base/secrets/index.js'
 import { bindingOf, type SyntaxNode } from '../../kernel/guards/source/index.js'
-import { Transition, toJson } from '../../kernel/index.js'
+import { Choice, Transition, toJson } from '../../kernel/index.js'
 import type { CodeCondition, CodeLine, StepCode, Trace } from '../../traces/index.js'
 import { shortValueWords } from '../../traces/render/index.js'
 import type { Evaluation, Execution } from './executions.js'
@@ -55,20 +55,28 @@ export function stepCodesOf(
   executions: readonly (Execution | undefined)[],
   nameOf: FileNamer,
 ): (StepCode | null)[] {
-  return steps.slice(steps.length - executions.length).map(({ changes }, i) => {
+  return steps.slice(steps.length - executions.length).map(({ changes, event }, i) => {
     const read = changes.filter(({ node, path }) => reads.includes(`${node}.${path[0]}`))
     return stepCodeOf(
       executions[i],
       [...read, ...changes].flatMap(({ path }) => path.slice(0, 1)),
+      'choice' in event ? event.choice : undefined,
       nameOf,
     )
   })
 }
 
 /** `fields` are those that the step changed, the most relevant first. */
-function stepCodeOf(execution: Execution | undefined, fields: readonly string[], nameOf: FileNamer): StepCode | null {
+function stepCodeOf(
+  execution: Execution | undefined,
+  fields: readonly string[],
+  choice: string | undefined,
+  nameOf: FileNamer,
+): StepCode | null {
   if (execution === undefined || execution.log.length === 0) return null
   const { log, result } = execution
+  // A handler computes all alternatives of a `choose`, also those that the step did not take.
+  const chosen = result instanceof Choice ? result.options.find(([label]) => label === choice)?.[1].state : undefined
   const returnedAt = returnIndex(log, result)
   const returned = log[Math.max(0, returnedAt)]!.site
   const decision = decisionOf(log.slice(0, returnedAt + 1), returned)
@@ -82,7 +90,7 @@ function stepCodeOf(execution: Execution | undefined, fields: readonly string[],
     .slice(-CONDITIONS_MAX)
     .map((each) => describeCondition(each, log, nameOf))
   return {
-    location: codeLineOf(fields.flatMap((field) => writerOf(log, field) ?? [])[0] ?? returned, nameOf),
+    location: codeLineOf(fields.flatMap((field) => writerOf(log, field, chosen) ?? [])[0] ?? returned, nameOf),
     ...(decision && { decidedBy: describeCondition(decision, log, nameOf) }),
     lines: Object.fromEntries([...lines].map(([file, own]) => [file, [...own].sort((a, b) => a - b)])),
     conditions: [...new Map(conditions.map((each) => [JSON.stringify(each), each])).values()],
@@ -93,10 +101,12 @@ function stepCodeOf(execution: Execution | undefined, fields: readonly string[],
 const isStateRecord = (value: unknown): value is ImmutableRecord<object> =>
   typeof value === 'object' && value !== null && !hasPlainPrototype(value) && isRecord(value)
 
-/** The last method call that gave a record another value for the field. */
-function writerOf(log: readonly Evaluation[], field: string): Site | undefined {
+/** The last method call that gave a record another value for the field: that of `chosen`, if this is a state. */
+function writerOf(log: readonly Evaluation[], field: string, chosen: unknown): Site | undefined {
   return log.findLast(({ site, value, operands: [before] = [] }) => {
     if (site.node.callee?.object === undefined || !isStateRecord(before) || !isStateRecord(value)) return false
+    if (isStateRecord(chosen) && chosen.has(field) && value.has(field) && chosen.get(field) !== value.get(field))
+      return false
     return before.has(field) && value.has(field) && before.get(field) !== value.get(field)
   })?.site
 }

@@ -141,7 +141,10 @@ function explainVoters(leaders: Elections): string {
   const [first, ...others] = [...leaders.values()]
   const twice = others.reduce((common, voters) => common.intersect(voters), first!)
   if (!twice.isEmpty()) return `Both counted a vote from ${nodeList(twice)}.`
-  const each = [...leaders].map(([leader, voters]) => `${leader} had the votes of ${nodeList(voters)}`)
+  const each = [...leaders].map(
+    ([leader, voters]) =>
+      `${leader} had ${voters.isEmpty() ? 'only its own vote' : `the votes of ${nodeList(voters)}`}`,
+  )
   return `No server voted for both: ${each.sort().join(', ')}.`
 }
 
