@@ -7,6 +7,8 @@ import { ABSENT, type EventTable } from './table.js'
 const [INVOKE, OK] = [0, 1]
 /** Unlike a read or a dequeue, these never return nil. */
 const ALWAYS_WITH_RESULT: readonly Value[] = ['drain', 'generate']
+const ADDITIONS: readonly Value[] = ['add', 'broadcast', 'append']
+const READS: readonly Value[] = ['read', 'get', 'final-read', 'contains']
 
 const valueAt = (table: EventTable, position: number): Value =>
   table.values[position] === ABSENT ? null : table.valueOf(table.values[position]!)
@@ -42,20 +44,32 @@ export function findUnrecordedReads(table: EventTable): number[] {
   return positions.length > 0 && findCompletions(table, hasResults).length > 0 ? [] : positions
 }
 
+interface BlankReads {
+  /** The positions of those without a value. */
+  readonly absent: readonly number[]
+  /** Also of those with nil, as which an empty cell or a missing field of a timed operation is read. */
+  readonly nil: readonly number[]
+  /** Whether the last read of some key is among them. */
+  readonly isLastNil: boolean
+}
+
 /**
- * The reads of a set or a counter that succeed without a result, after an addition has. A register is different: many encoders
- * leave out a nil, which it can hold.
+ * The reads of a set, a list or a counter that succeed without a result, after an addition to it has. A register is different: many
+ * encoders leave out a nil, which it can hold.
  */
-export function findBlankReads(table: EventTable): { readonly absent: number[]; readonly isLastNil: boolean } {
-  let hasAddition = false
+export function findBlankReads(table: EventTable): BlankReads {
+  const keyAt = (at: number): number | undefined => table.keys?.[at]
+  const added = new Set<number | undefined>()
   const reads = findCompletions(table, (_input, _output, at) => {
     const name = table.valueOf(table.names[at]!)
-    hasAddition ||= name === 'add' || name === 'broadcast'
-    return hasAddition && name === 'read'
+    if (ADDITIONS.includes(name)) added.add(keyAt(at))
+    return READS.includes(name) && added.has(keyAt(at))
   })
+  const isNil = (at: number): boolean => valueAt(table, at) === null
   return {
     absent: reads.filter((at) => table.values[at] === ABSENT),
-    isLastNil: reads.length > 0 && valueAt(table, reads.at(-1)!) === null,
+    nil: reads.filter(isNil),
+    isLastNil: [...new Map(reads.map((at) => [keyAt(at), at])).values()].some(isNil),
   }
 }
 
@@ -66,7 +80,7 @@ export const findMissingResults = (table: EventTable): number[] =>
     if (output !== null) return false
     return (
       table.finals.has(at) ||
-      (table.values[at] === ABSENT && table.valueOf(table.names[at]!) === 'read') ||
+      (table.values[at] === ABSENT && READS.includes(table.valueOf(table.names[at]!))) ||
       readsOf(input).length > 0 ||
       ALWAYS_WITH_RESULT.includes(table.valueOf(table.names[at]!))
     )

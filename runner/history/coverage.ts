@@ -54,6 +54,7 @@ export function limitToCoverage(
     ...health.notes,
     ...(judged.notes ?? []),
     ...finalReadNotes(recorded, checker),
+    ...nilReadNotes(recorded, judged),
     ...blindSpotNotes(judged),
   ]
   const unknown = (reason: string): HistoryJudgement => ({
@@ -64,7 +65,9 @@ export function limitToCoverage(
     result: { verdict: 'unknown', reason },
   })
   const problem =
-    result.verdict === 'valid' ? (health.problem ?? findUnansweredFinalRead(recorded, checker)) : undefined
+    result.verdict === 'valid'
+      ? (health.problem ?? findSkippedRead(recorded, checker) ?? findUnansweredFinalRead(recorded, checker))
+      : undefined
   if (problem !== undefined) return unknown(`no violation was found, but ${problem}`)
   if (result.verdict === 'valid' && recorded.defaults.splitClients && !REAL_TIME_CHECKS.includes(checker))
     return unknown(
@@ -96,10 +99,24 @@ export const REAL_TIME_CHECKS: readonly string[] = [
 /** Checks that make a claim about each replica. */
 const REPLICA_CHECKS: readonly string[] = ['replicas-agree', 'no-lost-updates', 'no-resurrections']
 
+/** The checkers of sets pass over a read of nil, unless it is marked as final. */
+function findSkippedRead({ table }: RecordedHistory, checker: string): string | undefined {
+  if (checker !== 'set' && checker !== 'set-full') return undefined
+  const { nil, isLastNil } = findBlankReads(table)
+  if (checker === 'set')
+    return isLastNil && table.finals.size === 0 ? 'the last read has no recorded result' : undefined
+  const skipped = nil.filter((at) => !table.finals.has(at))
+  return skipped.length === 0 ? undefined : `${plural(skipped.length, 'read', 'has')} no recorded result`
+}
+
+function nilReadNotes({ table }: RecordedHistory, { checker, result }: HistoryJudgement): readonly string[] {
+  if (result.verdict !== 'valid' || checker.startsWith('set')) return []
+  const { length } = findBlankReads(table).nil.filter((at) => !table.finals.has(at))
+  return length === 0 ? [] : [`${plural(length, 'read')} after an addition had nil or no result, which counts as empty`]
+}
+
 /** An earlier read does not replace a final one, so an object whose final reads all failed was not checked. */
 function findUnansweredFinalRead(recorded: RecordedHistory, checker: string): string | undefined {
-  if (checker.startsWith('set') && recorded.table.finals.size === 0 && findBlankReads(recorded.table).isLastNil)
-    return 'the last read has no recorded result'
   if (recorded.table.finals.size === 0 || recorded.defaults.recording !== undefined) return undefined
   const { history } = recorded
   const finals = pairOperations(history).filter((operation) => isMarkedFinal(operation, history))

@@ -243,3 +243,18 @@ test.each(['exhaust --states 50', 'check --states 0 --guided 10 --runs 100'])(
     expect([0, 2]).toContain((await results(numbered(waiting), command)).code)
   },
 )
+
+test('a view holds for lost and duplicated messages too', async () => {
+  const resending = `init: () => next(start, setTimer('again')), receive: { item: finish },
+    timeout: { again: (state) => next(state.set('n', state.n + 1), post(state.n + 1), setTimer('again')) }`
+  const { text } = await results(
+    numbered(resending),
+    'exhaust --faults {"loss":null,"duplication":1} --bounds {"timeout":3}',
+  )
+  expect(text).toMatch(/VIOLATED.*is LOST/)
+})
+
+test('a proof that may rest on redelivery says so', async () => {
+  const source = timers("next(state, send(self, { type: 'go' }))", allDone(), "network: { delivery: 'repeated' }")
+  expect((await results(source, 'exhaust')).text).toContain('sent once arrives again and again')
+})

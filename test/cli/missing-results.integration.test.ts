@@ -53,6 +53,8 @@ test.each<[string, string, Call[]]>([
     check,
     [...ADDED, ['read', 'nil', '']],
   ]),
+  ['a final-read', 'replicas-agree', [...ADDED, ['final-read', 'nil', '']]],
+  ['an earlier read', 'set-full', [...ADDED, ['read', 'nil', 'nil'], ['read', 'nil', '[1 2]']]],
   ['a last read', 'set', [...ADDED, ['read', 'nil', 'nil']]],
   ['a drain', 'total-queue', DRAINED],
   ['a drain', 'at-least-once', DRAINED],

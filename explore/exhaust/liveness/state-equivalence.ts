@@ -17,7 +17,7 @@ import {
   type System,
   toJson,
 } from '../../../kernel/index.js'
-import { losingNodeOf, sortInFlight } from '../../../kernel/system/index.js'
+import { KINDS, losingNodeOf, sortInFlight } from '../../../kernel/system/index.js'
 import type { RelativeView } from '../../../properties/internal.js'
 import { ClusterSpace } from '../cluster-space.js'
 import { runTo } from '../path.js'
@@ -120,7 +120,7 @@ export class StateEquivalence {
     if (losing >= 0) return this.label(state, eventOf(EVENT.crash, losing))
     const kind = kindOf(event)
     if (kind === EVENT.invoke) return this.#labelId(eventOf(kind, clientOf(event)), event)
-    if (kind !== EVENT.deliver || this.view === undefined) return this.#labelId(event, event)
+    if (this.view === undefined || KINDS[kind]!.of !== 'message') return this.#labelId(event, event)
     return this.#labelId(eventOf(kind, this.#envelopeKey(state, operandOf(event), this.#base!.of(state))), event)
   }
 

@@ -9,6 +9,7 @@ const PHRASES: Readonly<Record<Assumption['kind'], (of: readonly string[]) => st
   'weak-fairness': (of) => `weak fairness of ${of.join(', ')}`,
   'strong-fairness': (of) => `strong fairness of ${of.join(', ')}`,
   'forced-outcome': (of) => `fairness forces the outcome of ${listText(of)} that changes the state`,
+  redelivery: () => 'a message that was sent once arrives again and again (delivery: repeated)',
   view: (of) => `states compared by the view ${listText(of.map((name) => `'${name}'`))}`,
   horizon: (of) => `time ends at tick ${orList(of)} (horizon)`,
   clock: (of) => of.join(', '),
