@@ -55,10 +55,15 @@ export function verdictLines<Property extends PropertyVerdict>(
   }
   const counts = PASS_WORDS.map((word) => [passed.filter((each) => wordOf(each) === word).length, word] as const)
   const passes = counts.flatMap(([number, word]) => (number === 0 ? [] : `${number} ${word}`))
+  // The title of a refinement states this limit, which folding must not lose.
+  const hasRefinement = target.properties.some(
+    (each) => each.kind === 'step' && each.step.form === 'refinement' && passed.some(({ name }) => name === each.name),
+  )
+  const limit = hasRefinement ? '; refines covers safety only' : ''
   return [
     ...listed.sort((a, b) => urgencyOf(a) - urgencyOf(b)).map(rowOf),
     ...unknownGroups.flatMap((group) => unknownLine(group, style)),
-    ...(passed.length === 0 ? [] : [`${style.mark('valid')} ${passes.join(', ')} (--verbose lists them)`]),
+    ...(passed.length === 0 ? [] : [`${style.mark('valid')} ${passes.join(', ')} (--verbose lists them)${limit}`]),
   ].map((line) => `  ${line}`)
 }
 

@@ -137,7 +137,7 @@ test('after Ctrl-C, the runs of every configuration count, and the violation of 
   const { code, stdout } = await faultline(`check ${FILE} --runs 100000000 --workers 1 --no-database`, {
     meanwhile: (child) =>
       child.stdout!.on('data', (text: string) => {
-        if (!output.includes('\nFOUND') && (output + text).includes('\nFOUND')) child.kill('SIGINT')
+        if (!output.includes('\n  Found:') && (output + text).includes('\n  Found:')) child.kill('SIGINT')
         output += text
       }),
   })

@@ -48,7 +48,7 @@ test('a planted liveness bug that is not searched is undecided, with a command t
 test('an unexpected violation is drawn once; other results get one line each, and --verbose adds the reasons', async () => {
   const { stdout } = await check(FILE)
   expect(stdout.match(/VIOLATED: /g)).toHaveLength(1)
-  expect(stdout).toMatch(/VIOLATED: .* · counting\n[\s\S]*\nFOUND {5}config repeated /)
+  expect(stdout).toMatch(/VIOLATED: .* · counting\n[\s\S]*\n {2}Found: config repeated\b/)
   expect(stdout).toMatch(/repeated-twice .*1 violated, expected\n/)
   expect(stdout).toContain('✓ 2 of 2 planted bugs caught')
   expect(stdout).toContain(
