@@ -217,7 +217,7 @@ test('depth-first search finds the same states, and does not claim shortest coun
   expect(counterexample).toMatchObject({ length: 3, minimality: '1-minimal' })
   expect(text!.stdout).toMatch(/violated in 3 steps\n/)
   expect(text!.stdout).toMatch(/stopped at the first violation, depth first/)
-  expect(stopped!.stdout).toMatch(/passed\n.*\d+ states, some states, depth first.*Passed up to the limits/s)
+  expect(stopped!.stdout).toMatch(/passed\n.*\d+ states, some states, depth first.*the states beyond\s+--states/s)
   await expectRefused('exhaust two-phase-commit --search sideways', /Allowed choices are breadth-first, depth-first/)
 })
 

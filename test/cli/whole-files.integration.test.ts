@@ -128,7 +128,7 @@ export const spins = suite(base, [always('small', ({ nodes }) => nodes.node[0].n
     file,
     ...'--runs 10 --workers 1 --no-database --time-limit 10s'.split(' '),
   ])
-  expect(stdout).toMatch(/^spins\n {2}✓ ends /)
+  expect(stdout).toMatch(/\n {2}✓ ends +1 property proved/)
   expect(stdout).toMatch(/\n {2}\? never\s+unknown: .*time limit/)
   expect(code).toBe(2)
 })
