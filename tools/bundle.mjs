@@ -1,8 +1,9 @@
 // Bundles the library, the command line and the browser code with esbuild.
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { decode, encode } from '@jridgewell/sourcemap-codec'
 import { build } from 'esbuild'
+import { minifySync } from 'rolldown/utils'
 import { collectLicences } from './licences.mjs'
 import { linkOwnImports } from './own-imports.mjs'
 import { resolveReExports } from './re-exports.mjs'
@@ -95,6 +96,11 @@ export async function bundleViewer(root, outdir) {
     // The first versions with DecompressionStream.
     target: ['chrome111', 'firefox113', 'safari16.4'],
   })
+  // Every page embeds this script, and the names that this minifier chooses compress better than esbuild's.
+  const page = join(outdir, 'viewer/page.js')
+  const { code, errors } = minifySync(page, readFileSync(page, 'utf8'), { compress: false })
+  if (errors.length > 0) throw new Error(errors[0].message)
+  writeFileSync(page, code)
 }
 
 /** Bundles the replacement for `node:crypto` in pages, including its development dependency. */

@@ -43,7 +43,7 @@ export class Progress extends ProgressLine {
 
   /** Also reports while no count changes, once `work` has become long. */
   async during<T>(work: () => Promise<T>): Promise<T> {
-    if (this.logIntervalMs === Infinity) return work().finally(() => this.clear())
+    if (this.logIntervalMs === Infinity && !this.isTerminal) return work().finally(() => this.clear())
     const timer = setInterval(() => this.#tick(), Math.min(TICK_MS, this.logIntervalMs)).unref()
     setActivityListener({
       onPhase: (phase) => {

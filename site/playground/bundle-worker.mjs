@@ -18,7 +18,7 @@ export const BROWSER = { charset: 'utf8', target: ['chrome123', 'firefox128', 's
 /** The guards recognise their own stack frames by name. esbuild would drop names, or keep them with a call for every closure. */
 function minify(code) {
   const keepNames = { function: true, class: true }
-  const result = minifySync('script.js', code, { compress: false, mangle: { keepNames } })
+  const result = minifySync('script.js', code, { compress: { keepNames }, mangle: { keepNames } })
   if (result.errors.length > 0) throw new Error(result.errors[0].message)
   return result.code
 }

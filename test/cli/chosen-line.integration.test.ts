@@ -1,3 +1,4 @@
+/** A handler computes every alternative of a `choose`, but a step takes only one. */
 import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
 import { fileWith, quickly } from './run.js'

@@ -148,7 +148,7 @@ test('the exit code, text, JSON, JUnit, page and Vitest agree', async () => {
     const [, failures, errors] = /<testsuites .*failures="(\d+)" errors="(\d+)"/.exec(checkJunit(run))!.map(Number)
     expect([failures! > 0, failures! + errors! > 0]).toEqual([code === 1, code !== 0])
 
-    expect(headingHtml(run.summary).replace(/<.*?>/g, '').split(/[.:]/)[0]).toBe(HEADLINES[code])
+    expect(headingHtml(run.summary).replace(/<.*?>/g, '').slice(0, HEADLINES[code]!.length)).toBe(HEADLINES[code])
 
     if (mix.expected && mix.project !== 'broken') expect(await passesInVitest(run)).toBe(code === 0)
   }

@@ -13,7 +13,7 @@ beforeAll(async () => void (await builtSite()), 900_000)
 
 /** The playground writes no files, and takes its own time. */
 const comparable = (report: string): string =>
-  report.replace(/^(again|lines to look at): .*\n/gm, '').replace(/ · [\d.]+ s\b/g, '')
+  report.replace(/^(again|lines to look at): .*\n/gm, '').replace(/, in [\d.]+ s\b/g, '')
 
 async function commandLine(command: string, file: string, source: string) {
   const cwd = folder()
