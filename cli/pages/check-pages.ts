@@ -2,6 +2,7 @@
 
 import { join } from 'node:path'
 import { uncheckedAdvice } from '../../explore/advice/index.js'
+import { findDurableFields } from '../../explore/causes/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { editOfTrace } from '../../runner/causes/index.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
@@ -38,9 +39,13 @@ async function pagePartsWithoutAlternatives(
   const { suite, reference } = target
   const isSkipped = isOverview && (property.remedies ?? property.limitation) !== undefined
   const skipped = isSkipped ? uncheckedAdvice(`check ${target.name} by name to get advice`) : undefined
-  // Any other page gets this note with its source.
+  // Any other page gets these notes with its source.
   const edit = isOverview && hasSource ? await editOfTrace(target, trace) : undefined
-  const notes = [...counterexampleNotes(target, trace, advice?.get(property.name) ?? skipped), ...codeNotes({ edit })]
+  const durable = isOverview ? findDurableFields(trace, target.protocol, property) : undefined
+  const notes = [
+    ...counterexampleNotes(target, trace, advice?.get(property.name) ?? skipped),
+    ...codeNotes({ edit, durable }),
+  ]
   const report = { ...fullReport(trace, property, hasSource), ...(notes.length === 0 ? {} : { notes }) }
   if (!hasSource) return { report }
   if (!isOverview) return withModel(trace, report, { suite, file: reference.file, key: reference.suite })

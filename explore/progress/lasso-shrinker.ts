@@ -2,7 +2,7 @@
 import seedrandom from 'seedrandom'
 import { getOrInsert } from '../../kernel/base/index.js'
 import { catchModelError, ModelError, type Run } from '../../kernel/index.js'
-import { shrinkRun } from '../../traces/index.js'
+import { shrinkRun, withoutDetours } from '../../traces/index.js'
 import type { LassoRun } from '../exhaust/liveness/concretise.js'
 import { lassoPathOf, type RunValidator } from '../exhaust/liveness/lasso-run.js'
 import { LazyGraph } from '../exhaust/liveness/lazy-graph.js'
@@ -12,6 +12,8 @@ import { AvoidingWalk } from './avoiding-walk.js'
 /** The budget of the walks that look for a shorter lasso, in steps for each step of the best one, and at most. */
 const WALK_STEPS_PER_STEP = 200
 const WALK_STEPS_MAX = 40_000
+/** Each candidate costs a test of fairness, so a longer lasso is spared the passes that try quadratically many. */
+const ALL_PASSES_LENGTH_MAX = 30
 
 export function shrinkLasso(found: LassoRun, validator: RunValidator, shouldStop: () => boolean): LassoRun {
   const graph = new LazyGraph(validator.steps)
@@ -19,7 +21,10 @@ export function shrinkLasso(found: LassoRun, validator: RunValidator, shouldStop
   const shrunk = catchModelError(() => {
     const lasso = withShorterWalks(found, validator, shouldStop)
     if (failsAt(lasso.run) === undefined) return found
-    const { run, isMinimal } = shrinkRun(lasso.run, failsAt, { shouldStop })
+    const direct = withoutDetours(lasso.run, failsAt, shouldStop)
+    const quick = shrinkRun(direct, failsAt, { shouldStop, isQuick: true })
+    const { run, isMinimal } =
+      quick.run.length > ALL_PASSES_LENGTH_MAX ? quick : shrinkRun(quick.run, failsAt, { shouldStop })
     const best = { ...firstLassoIn(run, validator, graph)!, isMinimal }
     const path = lassoPathOf(best, validator.steps)
     return validator.flawOf(path) === undefined && repeatsUnderView(validator, path) ? best : found
@@ -54,7 +59,9 @@ function firstLassoIn(run: Run, validator: RunValidator, graph: LazyGraph): Lass
     const earlier = getOrInsert(visits, graph.vertexOf(state), () => [])
     for (const start of length === run.length ? [length, ...earlier] : earlier) {
       const lasso = { run: run.prefix(length), start }
-      if (validator.flawOf(lassoPathOf(lasso, validator.steps), graph) === undefined) return lasso
+      const path = lassoPathOf(lasso, validator.steps)
+      // Most cycles are unfair, and that test does not evaluate the property again.
+      if (validator.starvedLabels(path, graph).length === 0 && validator.flawOf(path, graph) === undefined) return lasso
     }
     earlier.unshift(length)
   }

@@ -1,5 +1,6 @@
 /** Shrinks a failing run to a small counterexample. */
 export { type ShrinkProgress, shorterRuns } from './candidates.js'
+export { withoutDetours } from './detours.js'
 export { embeddings } from './embed.js'
 export {
   continueWith,
