@@ -219,6 +219,12 @@ export class Memoised<T> {
     return this.#answers[this.#last]!
   }
 
+  /** Whether the result for the state depends on this position of the state vector. */
+  reads(state: State, position: number): boolean {
+    this.of(state)
+    return this.#lastPositions.slice(0, this.#lastLength).includes(position)
+  }
+
   /**
    * Returns the index of the first state whose result is wanted, or -1. Skips steps that changed no slot that was read.
    */

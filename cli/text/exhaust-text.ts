@@ -150,7 +150,8 @@ function lassoText(trace: Trace | undefined, length: number): string {
   const steps = count(trace?.steps.length ?? length, 'step')
   if (trace?.lasso === undefined) return `${steps}, stem and cycle together`
   const cycle = trace.steps.length - trace.lasso.start
-  return cycle === 0 ? `${steps}, after which nothing changes` : `${steps}, of which the last ${cycle} repeat forever`
+  if (cycle === 0) return `${steps}, after which nothing changes`
+  return `${steps}, of which the last ${cycle === 1 ? 'repeats' : `${cycle} repeat`} forever`
 }
 
 const SEARCH_END_TEXTS: Readonly<Record<SearchReport['end'], (report: SearchReport) => string>> = {

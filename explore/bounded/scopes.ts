@@ -28,18 +28,20 @@ import { isWithinScope, ScopeOrder, type SmallerScope } from './scope-order.js'
 export interface ScopeSearch {
   readonly budgets: Budgets
   readonly isSymbolic: boolean
+  readonly properties: readonly string[]
 }
 
 export interface ProvedScope extends ScopeSearch {
   readonly states: number
-  readonly properties: readonly string[]
+  /** The `sometimes` properties that the declared scope reaches, and this one does not. */
+  readonly unreached: readonly string[]
 }
 
 /** Survives structured cloning. */
 export interface ScopeProofs {
   /** No scope here lies within another that proves the same properties. The largest come first. */
   readonly proved: readonly ProvedScope[]
-  /** The smallest scope that is left, with the search that did best, if that is likely to finish. */
+  /** The smallest scope that is left above a proved one, with the search that did best, if that is likely to finish. */
   readonly next: ScopeSearch | undefined
   /** Each of their traces was run in the declared scope. */
   readonly facts: readonly LedgerFact[]
@@ -62,6 +64,7 @@ const STATES_PER_CALL = 10
 /** An explicit search of this size takes about a minute. */
 const SUGGESTED_STATES_MAX = 10_000_000
 
+/** `properties` may include the `sometimes` properties that the declared scope reaches. */
 export const proveScopes = (
   protocol: AnyProtocol,
   properties: readonly AnyProperty[],
@@ -104,11 +107,13 @@ class ScopeProver {
       .filter((scope) => !this.#proved.some((larger) => covers(larger, scope)))
       .sort((a, b) => b.properties.length - a.properties.length || b.states - a.states)
     // The size of a scope with an unlimited budget cannot be estimated from the counted ones.
-    const next = this.#order.next().find(({ levels }) => !levels.includes(Infinity))
+    const baseOf = (scope: SmallerScope): ProvedScope | undefined =>
+      this.#proved.findLast((smaller) => isWithinScope(smaller, scope))
+    const next = this.#order.next().find((scope) => !scope.levels.includes(Infinity) && baseOf(scope) !== undefined)
     const isSymbolic = proved.some((each) => each.isSymbolic && each.states > SUGGESTED_STATES_MAX)
-    const mayFinish =
-      next !== undefined && proved.length > 0 && (isSymbolic || next.expectedStates < SUGGESTED_STATES_MAX)
-    return { proved, next: mayFinish ? { budgets: next.budgets, isSymbolic } : undefined, facts: this.#facts }
+    const mayFinish = next !== undefined && (isSymbolic || next.expectedStates < SUGGESTED_STATES_MAX)
+    const search = mayFinish ? { budgets: next.budgets, isSymbolic, properties: baseOf(next)!.properties } : undefined
+    return { proved, next: search, facts: this.#facts }
   }
 
   #climb(isSymbolic: boolean, isAffordable: (scope: SmallerScope) => boolean): void {
@@ -146,6 +151,7 @@ class ScopeProver {
       else this.#statesLeft -= SETUP_STATES + report.distinct + STATES_PER_CALL * report.handlerCalls
       if (report.failedAssertion) replayEnabled(this.#judge.system, report.failedAssertion.schedule)
       for (const [i, property] of this.properties.entries()) {
+        if (property.kind === 'sometimes') continue
         const { length, isStalled, undecided } = report.findings[i]!
         if (property.kind === 'history') this.#facts.push(...undecidedFacts(property, undecided))
         if (length !== undefined || isStalled)
@@ -194,9 +200,14 @@ class ScopeProver {
       { activity, isComplete: true, runs: 0 },
     )
     const verdicts = this.properties.map((property) => exhaustVerdictOf(property, report, 'holds', undefined))
-    const properties = withoutVacuousPasses(verdicts, unexercised).flatMap(({ name, verdict, probedStates }) =>
-      verdict === 'valid' && probedStates === undefined ? name : [],
+    const witnesses = verdicts.filter(({ kind }) => kind === 'sometimes')
+    const unreached = witnesses.flatMap(({ name, verdict }) => (verdict === 'valid' ? [] : name))
+    // A suite's `sometimes` properties say what a meaningful run does.
+    if (witnesses.length > 0 && unreached.length === witnesses.length) return
+    const properties = withoutVacuousPasses(verdicts, unexercised).flatMap(({ name, kind, verdict, probedStates }) =>
+      kind !== 'sometimes' && verdict === 'valid' && probedStates === undefined ? name : [],
     )
-    if (properties.length > 0) this.#proved.push({ ...scope, states, properties, isSymbolic: order === 'symbolic' })
+    if (properties.length > 0)
+      this.#proved.push({ ...scope, states, properties, unreached, isSymbolic: order === 'symbolic' })
   }
 }

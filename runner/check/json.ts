@@ -76,6 +76,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
       ...scopeLimits(scope.budgets, outcome.budgets!),
       states: scope.states,
       properties: scope.properties,
+      unreached: scope.unreached,
       ...commandJson(scopeCommand(scope, outcome, context.faults)),
     })),
     assumptions: checkAssumptions(outcome),

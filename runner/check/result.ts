@@ -189,6 +189,8 @@ export interface ProvedScopeOutput {
   readonly states: number
   /** The names of the properties that hold, not vacuously, in all of them. */
   readonly properties: readonly string[]
+  /** The `sometimes` properties that need a larger scope. */
+  readonly unreached: readonly string[]
   /** Repeats the search. */
   readonly command?: string
 }

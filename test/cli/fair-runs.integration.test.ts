@@ -258,3 +258,55 @@ test('a proof that may rest on redelivery says so', async () => {
   const source = timers("next(state, send(self, { type: 'go' }))", allDone(), "network: { delivery: 'repeated' }")
   expect((await results(source, 'exhaust')).text).toContain('sent once arrives again and again')
 })
+
+test('a view does not turn a search that a bound cut into a proof', async () => {
+  const source = `
+import { leadsTo, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, setTimer, protocol } = vocabulary()
+const Node = Record({ term: 0, leads: false })
+const node = role({
+  init: () => next(Node(), setTimer('flip')),
+  timeout: { flip: (state) => (state.term >= 6 ? next(state) : next(Node({ term: state.term + 1, leads: !state.leads }), setTimer('flip'))) },
+})
+const model = protocol({ name: 'tiring', roles: { node }, cluster: () => ({ node: 1 }), configs: { only: {} }, workload: () => [], bounds: { timeout: 3 } })
+const view = { name: 'relative', base: ({ nodes }) => nodes.node[0].term, node: (state) => state.set('term', 0), message: (body) => body }
+const leads = ({ nodes }) => nodes.node[0].leads
+export const checks = suite(model, [leadsTo('leads again', (state) => !leads(state), leads, { view })])`
+  for (const command of ['exhaust', 'check --runs 10'])
+    expect((await results(source, command)).text).toMatch(/leadsTo passed .*liveness beyond timeout ≤ 3/)
+})
+
+/** A sender whose greetings may all be lost. It gives up once `isLate` holds. */
+const timedBeacon = (isLate: string, goal = 'false') => `
+import { eventually, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, send, setTimer, protocol } = vocabulary()
+const Node = Record({ isDone: false })
+const sender = role({
+  init: () => next(Node(), setTimer('again')),
+  timeout: { again: (state, context) => (${isLate} ? next(state.set('isDone', true)) : next(state, send('receiver', { type: 'hello' }), setTimer('again'))) },
+})
+const receiver = role({ init: () => Node(), receive: { hello: (state) => next(state.set('isDone', true)) } })
+const model = protocol({
+  name: 'beacon', roles: { sender, receiver }, cluster: () => ({ sender: 1, receiver: 1 }), configs: { only: {} }, workload: () => [],
+  network: { delivery: 'repeated' }, faults: { loss: Infinity }, clock: { horizon: 2 },
+})
+export const checks = suite(model, [eventually('ends', (view) => view.nodes.sender[0].isDone || view.nodes.receiver[0].isDone || ${goal})])`
+
+test.each([
+  ['nothing', timedBeacon('false'), true],
+  ['a handler', timedBeacon('context.now > 50'), false],
+  ['the property', timedBeacon('false', 'view.time > 50'), false],
+])('a cycle at the horizon in which %s reads the clock is judged accordingly', async (_, source, isViolated) => {
+  for (const command of ['exhaust', 'check --quick']) {
+    const { code, text } = await results(source, command)
+    expect(code === 1, text).toBe(isViolated)
+    expect(text).not.toContain('Proved for')
+  }
+})
+
+test('an endless retry that a view hides is drawn as a step that repeats', async () => {
+  const source = retry('n + 1').replace("good: next(state.set('ok', true)), ", '')
+  expect((await results(source, 'exhaust')).text).toContain('step 1 repeats forever')
+})

@@ -54,11 +54,30 @@ test('a design that is too large gets its proved scopes, each with a command tha
   expect((await jsonOf('check model.ts --config large --quick', where)).targets[0].provedScopes).toEqual([])
 })
 
+const RETRIES_OFTEN = "sometimes('retries often', ({ nodes }) => nodes.reader[0].round > 5), "
+const withProperties = (added: string) => project(poll().replace('finallyHolds(', `${added}finallyHolds(`))
+
+test('a scope that reaches no sometimes is not reported', async () => {
+  expect((await jsonOf(LARGE, withProperties(RETRIES_OFTEN))).targets[0].provedScopes).toEqual([])
+})
+
+test('a scope beside a violation names the property that it proves', async () => {
+  const expectation = "{ expectation: { large: { type: 'violated', because: 'timers fire early' } } }"
+  const where = withProperties(`always('one round', ({ nodes }) => nodes.reader[0].round === 1, ${expectation}), `)
+  const { stdout } = await quickly(`${LARGE} --expected`, where)
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/Proved only with [^.(]*\(only 'has a quorum'\)/)
+})
+
+test('a bound of no timeouts states that probes still fire timers', async () => {
+  const { stdout } = await quickly('exhaust model.ts --bounds {"timeout":0}', project())
+  expect(stdout.replace(/\s+/g, ' ')).toContain('(timeout: 0); timers do fire where a run could not finish otherwise')
+})
+
 test('the command for a scope passes although the scope is too small for a sometimes', async () => {
-  const late = "sometimes('retries often', ({ nodes }) => nodes.reader[0].round > 5), finallyHolds("
-  const where = project(poll().replace('finallyHolds(', late))
-  const [{ command, bounds }] = (await jsonOf(LARGE, where)).targets[0].provedScopes
+  const where = withProperties(`${RETRIES_OFTEN}sometimes('hears', (view) => heard(view) > 0), `)
+  const [{ command, bounds, unreached }] = (await jsonOf(LARGE, where)).targets[0].provedScopes
   expect(bounds.timeout).toBeLessThan(5)
+  expect(unreached).toEqual(['retries often'])
   expect(await jsonOf(command, where)).toMatchObject({ verdict: 'valid', properties: [{ name: 'has a quorum' }] })
 })
 

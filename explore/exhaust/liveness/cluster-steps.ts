@@ -4,8 +4,8 @@ import { getOrInsert } from '../../../kernel/base/index.js'
 import {
   type AnyView,
   EVENT,
-  eventOf,
   kindOf,
+  type Memoised,
   ModelError,
   protocolName,
   type System,
@@ -13,9 +13,10 @@ import {
   viewOf,
 } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import type { ForEachScope, RelativeView } from '../../../properties/internal.js'
+import { type ForEachScope, instancesOf, type RelativeView } from '../../../properties/internal.js'
 import type { Judge } from '../../judge.js'
 import type { ClusterSpace } from '../cluster-space.js'
+import { isClockRead } from './clock-readers.js'
 import type { FairnessLabel } from './fairness.js'
 import { fairnessFlaw, fairnessOf } from './labels.js'
 import { StateEquivalence } from './state-equivalence.js'
@@ -37,6 +38,8 @@ export class ClusterSteps implements Steps {
   constructor(
     readonly space: ClusterSpace,
     readonly equivalence: StateEquivalence,
+    /** Those of the property, which may read the time. */
+    private readonly predicates: readonly Memoised<unknown>[] = [],
   ) {
     this.#recoveries = [...SPENT_BY.values()].map((name) => space.system.at.budgets[name]).filter((slot) => slot >= 0)
   }
@@ -63,8 +66,9 @@ export class ClusterSteps implements Steps {
     }
     if (system.budgetLeft(state, 'timeout') === 0) this.#fireTimersPastBudget(state, visitor)
     const { clock } = system.cluster
-    if (clock !== null && state[system.at.time]! >= clock.horizon)
-      visitor.blocked(equivalence.label(state, eventOf(EVENT.tick, 0)))
+    const isAtHorizon = clock !== null && state[system.at.time]! >= clock.horizon
+    if (isAtHorizon && isClockRead(system, state, this.#events, this.predicates))
+      visitor.blocked(equivalence.horizonLabel)
   }
 
   #take(state: readonly number[], event: number, label: number, visitor: StepVisitor): void {
@@ -107,12 +111,19 @@ export class ClusterSteps implements Steps {
 
 export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {
   const { system } = space
+  const [scope, hasClock] = [forEachScopeOf(system), system.cluster.clock !== null]
   return {
     name: protocolName(system.cluster.protocol),
-    scope: forEachScopeOf(system),
+    scope,
+    hasClock,
     fairness: fairnessOf({}, system.cluster),
     fairnessFlaw: (fairness) => fairnessFlaw(fairness, system),
-    stepsUnder: (view) => new ClusterSteps(space, new StateEquivalence(system, view as RelativeView<AnyView>)),
+    stepsFor: (property) => {
+      const predicates = (hasClock ? instancesOf(property, scope) : [])
+        .flatMap(({ from, holds }) => (from === null ? [holds] : [from, holds]))
+        .flatMap((holds) => judge.memosOf(asInvariant(property.name, holds as StatePredicate)))
+      return new ClusterSteps(space, new StateEquivalence(system, property.view as RelativeView<AnyView>), predicates)
+    },
     predicate: (name, holds) => {
       const property = asInvariant(name, holds as StatePredicate)
       return (state) => judge.answer(property, state)

@@ -75,13 +75,13 @@ function describeCycle(length: number, start: number, property: LivenessProperty
   const never = isPersistence
     ? `and '${title}' ${start === length ? 'does not hold' : 'is violated infinitely often'}`
     : `and '${title}' is never satisfied`
+  const viewNote = view === undefined ? '' : ` (states compared by the view '${view.name}')`
   if (start === length)
     return [
       ...(length === 0 ? ['From the start'] : ['After ', { step: length }]),
-      ` no step that fairness requires would change anything: it stays in this state forever, ${never}.`,
+      ` no step that fairness requires would change anything${viewNote}: it stays in this state forever, ${never}.`,
     ]
   const cycleText =
     start + 1 === length ? [{ step: length }, ' repeats'] : [{ step: start + 1 }, ' to ', { step: length }, ' repeat']
-  const viewNote = view === undefined ? '' : ` (states compared by the view '${view.name}')`
   return [...cycleText, ` forever${viewNote}, ${never}.`]
 }

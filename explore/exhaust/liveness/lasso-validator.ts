@@ -78,7 +78,7 @@ export class LassoValidator<View = never> {
 
 /** One for each instance of the property. They share their labels. */
 export function validatorsOf<View>(model: FairModel, property: LivenessProperty<View>): LassoValidator<View>[] {
-  const steps = model.stepsUnder(property.view as LivenessProperty<never>['view'])
+  const steps = model.stepsFor(property as LivenessProperty<never>)
   return instancesOf(property, model.scope).map((instance) => new LassoValidator(model, instance, steps))
 }
 

@@ -63,7 +63,13 @@ export function fairLasso(
   // Every cycle of one step was tried.
   const isShortest = sorted.every(({ entries: [first] }) => length <= product.distance(first!) + 2)
   const { start, steps } = product.pathTo(best.at)
-  return { start, stem: steps, cycle: best.cycle, isShortest }
+  const { at: target, cycle } = best
+  // A fair step that a view hides is taken again and again, so the run does not simply stay where it is.
+  const hidden =
+    cycle.length > 0 ? [] : hiddenLabelsAt(graph, target).filter((label) => strengths[label] !== STRENGTH.none)
+  if (hidden.length > 0)
+    return { start, stem: steps, cycle: hidden.map((label) => ({ label, target })), isShortest: false }
+  return { start, stem: steps, cycle, isShortest }
 }
 
 /** Returns the fair labels that a cycle in the component must either take or pass through a state that disables. */

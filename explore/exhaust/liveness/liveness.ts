@@ -114,11 +114,11 @@ export class LivenessChecker {
       return { finding: { property: property.name, nonVacuousStates: 0, undecided: undecidable } }
     let graph = this.#graphs.get(property.view)
     if (graph === undefined) {
-      graph = new StateGraph(set, this.model.stepsUnder(property.view))
+      graph = new StateGraph(set, this.model.stepsFor(property))
       const undecided = graph.build(initial, expanded, shouldStop)
       if (undecided !== undefined)
         return { finding: { property: property.name, nonVacuousStates: 0, undecided, isStopped: true } }
-      this.#graphs.set(property.view, graph)
+      if (!this.model.hasClock) this.#graphs.set(property.view, graph)
     }
     const { labels } = graph.steps
     const strengths = strengthsOf(property.fairness ?? this.model.fairness, labels)

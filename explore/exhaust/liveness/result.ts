@@ -59,6 +59,9 @@ export function livenessResult(
       if (isBounded || (strengths[label] !== STRENGTH.none && product.isPending(vertex))) cutBy.add(kinds[0]!)
     }
   }
+  // A view is verified only within the bound, so it cannot vouch for the runs beyond it.
+  for (const vertex of states.extrapolated)
+    if (property.kind === 'leadsTo' || product.isPending(vertex)) cutBy.add('timeout')
   const forcedOutcomes = [...states.partlyStuttering]
     .filter(([label, where]) => strengths[label] !== STRENGTH.none && where.some((vertex) => product.isPending(vertex)))
     .map(([label]) => labels[label]!.name)

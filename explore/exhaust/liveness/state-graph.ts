@@ -2,6 +2,7 @@
 
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { Int32Vector as Ints, Sequences } from '../../../kernel/base/integers/index.js'
+import { EVENT, kindOf } from '../../../kernel/index.js'
 import { stateFrom } from '../../../kernel/system/index.js'
 import type { States } from '../states.js'
 import { isStuttering, type Strengths } from './fairness.js'
@@ -29,6 +30,9 @@ export class StateGraph {
   graph: TransitionGraph | undefined
   /** By label, the vertices at which one of its outcomes changes the state, and another does not. */
   readonly partlyStuttering = new Map<number, number[]>()
+
+  /** Under a view, the vertices with a timeout that the bound forbids. Its outcome is assumed to behave like an explored state. */
+  readonly extrapolated = new Set<number>()
 
   readonly #isEquality: boolean
 
@@ -102,6 +106,7 @@ export class StateGraph {
         if (isHidden) builder.addChange(vertex, label, vertex)
         if (taken !== undefined) viewed.push({ label, event, target, after: stateFrom(words, length) })
         const stutters = isStuttering(vertex, target) && !isHidden
+        if (taken !== undefined && !stutters && this.#exceedsBound(state, event)) this.extrapolated.add(vertex)
         // The outcomes of one step follow each other.
         if (label === lastLabel && wasStuttering !== stutters)
           getOrInsert(this.partlyStuttering, label, () => []).push(vertex)
@@ -114,6 +119,10 @@ export class StateGraph {
     if (taken === undefined) return
     this.#expectBisimilar(vertex, index, taken)
     this.#addShifts(state, vertex, viewed)
+  }
+
+  #exceedsBound(state: readonly number[], event: number): boolean {
+    return kindOf(event) === EVENT.timeout && this.steps.equivalence!.system.budgetLeft(state, 'timeout') === 0
   }
 
   #addShifts(state: readonly number[], vertex: number, steps: readonly ViewedStep[]): void {

@@ -24,13 +24,15 @@ export interface FairModel {
   readonly name: string
   /** What the `forEach` of a property reads. */
   readonly scope: ForEachScope
+  readonly hasClock?: boolean
   /** The default for properties that declare no fairness. */
   readonly fairness: Fairness
   /** The reason why no liveness property of this model can be judged, if there is one. */
   readonly undecidable?: string | undefined
   /** Validates a fairness assumption. Returns the problem, if any. */
   fairnessFlaw(fairness: Fairness): string | undefined
-  stepsUnder(view: LivenessProperty<never>['view']): Steps
+  /** Without a clock, they depend only on the property's view. */
+  stepsFor(property: LivenessProperty<never>): Steps
   /** Returns an evaluator for a predicate. A string result describes an exception or a non-boolean value. */
   predicate(name: string, holds: LivenessProperty<never>['holds']): (state: readonly number[]) => boolean | string
 }

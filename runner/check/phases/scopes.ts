@@ -1,5 +1,6 @@
 /** Proves smaller scopes of a configuration that is too large for a proof. It adds violations to the ledger, but never a proof. */
 import { modelKind } from '../../../kernel/index.js'
+import type { AnyProperty } from '../../../properties/index.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import { hasUnexpectedViolation } from '../bail.js'
 import type { CheckPhase } from '../check-state.js'
@@ -14,10 +15,11 @@ export const proveSmallerScopes: CheckPhase = {
       return
     if (target.caughtBy !== null || !modelKind(target.protocol).hasFaults || hasUnexpectedViolation(state.verdicts()))
       return
-    const properties = state
-      .verdicts(promisedProperties(state))
-      .flatMap(({ name, verdict }) => (verdict === 'valid' ? name : []))
-    if (properties.length === 0) return
+    const passedAmong = (properties: readonly AnyProperty[]): string[] =>
+      state.verdicts(properties).flatMap(({ name, verdict }) => (verdict === 'valid' ? name : []))
+    const passed = passedAmong(promisedProperties(state))
+    if (passed.length === 0) return
+    const properties = [...passed, ...passedAmong(target.properties.filter(({ kind }) => kind === 'sometimes'))]
     state.announce('proofs of smaller scopes')
     const job = pool.run({ type: 'scopes', target: { ...wire, properties }, states })
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)

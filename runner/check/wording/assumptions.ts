@@ -14,6 +14,7 @@ const PHRASES: Readonly<Record<Assumption['kind'], (of: readonly string[]) => st
   horizon: (of) => `time ends at tick ${orList(of)} (horizon)`,
   clock: (of) => of.join(', '),
   'no-timeouts': () => 'no timer fires (timeout: 0)',
+  'probe-timeouts': () => 'timers do fire where a run could not finish otherwise',
   'reliable-roles': (of) => `${listText(of)} never ${of.length === 1 ? 'fails' : 'fail'} (reliable)`,
   network: (of) => `no message is ${orList(of)}`,
   constraint: () => "no state outside the machine's constraint",

@@ -33,7 +33,7 @@ export function scopeLimits(budgets: Budgets, declared: Budgets): Pick<ProvedSco
 
 /** `overrides` are the budgets that the check was given. */
 export function scopeCommand(
-  { budgets, isSymbolic }: ScopeSearch,
+  { budgets, isSymbolic, properties: names }: ScopeSearch,
   outcome: TargetOutcome,
   overrides: object = {},
 ): string {
@@ -45,7 +45,8 @@ export function scopeCommand(
     Object.keys(limits).length === 0 ? [] : [`--${flag}`, JSON.stringify(limits)],
   )
   // A smaller scope may be too small to reach a `sometimes`, or the goal of a liveness property.
-  if (!target.suite.properties.every(isSafety) && selectsAllSafety(target.suite, ALL_SAFETY))
+  if (names.length === 1 && target.suite.properties.length > 1) flags.push('--property', names[0]!)
+  else if (!target.suite.properties.every(isSafety) && selectsAllSafety(target.suite, ALL_SAFETY))
     flags.push('--property', ALL_SAFETY)
   if (isSymbolic) flags.push('--search', 'symbolic')
   if (properties.some(({ verdict }) => verdict === 'invalid')) flags.push('--all')
@@ -68,16 +69,25 @@ function scopeText(budgets: Budgets, declared: Budgets): string {
   return `with ${listText(parts) || 'no abandoned operation'}`
 }
 
+/** What a scope leaves out, besides faults and timeouts. `total` counts the properties that could be proved. */
+function qualifierOf({ properties, unreached }: ProvedScope, total: number): string {
+  const some =
+    properties.length === 1 ? `only '${properties[0]}'` : `${properties.length} of ${count(total, 'property')}`
+  const missed = unreached.length === 1 ? `'${unreached[0]}'` : count(unreached.length, 'sometimes property')
+  const parts = [
+    ...(properties.length < total ? [some] : []),
+    ...(unreached.length > 0 ? [`never reaching ${missed}`] : []),
+  ]
+  return parts.length === 0 ? '' : ` (${parts.join(', ')})`
+}
+
 /** Example: `only with 1 crash and no timeout, or with 1 lost message and 1 timeout`. */
 export function provedScopesText(outcome: TargetOutcome, isVerbose: boolean): string | undefined {
   const scopes = provedScopesOf(outcome)
   if (scopes.length === 0) return undefined
-  const passes = outcome.properties.filter(({ verdict, kind }) => verdict === 'valid' && kind !== 'sometimes').length
+  const total = outcome.properties.filter(({ kind }) => kind !== 'sometimes').length
   const shown = isVerbose ? scopes : scopes.slice(0, SHOWN_MAX)
-  const texts = shown.map(({ budgets, properties: { length } }) => {
-    const part = length === passes ? '' : ` (${length} of ${count(passes, 'property')})`
-    return scopeText(budgets, outcome.budgets!) + part
-  })
+  const texts = shown.map((scope) => scopeText(scope.budgets, outcome.budgets!) + qualifierOf(scope, total))
   const more = shown.length === scopes.length ? [] : [`in ${count(scopes.length - shown.length, 'more scope')}`]
   return `only ${[...texts, ...more].join(', or ')}`
 }
