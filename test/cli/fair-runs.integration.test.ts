@@ -310,3 +310,8 @@ test('an endless retry that a view hides is drawn as a step that repeats', async
   const source = retry('n + 1').replace("good: next(state.set('ok', true)), ", '')
   expect((await results(source, 'exhaust')).text).toContain('step 1 repeats forever')
 })
+
+test('a crash that leaves a run waiting names the timer that it cleared', async () => {
+  const source = retry('n').replace('bounds:', 'faults: { crash: 1 }, bounds:').replace('{ view, ', '{ ')
+  expect((await results(source, 'exhaust')).text).toContain('FAULT client crashes; loses its timer [retry]')
+})

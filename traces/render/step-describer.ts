@@ -7,7 +7,7 @@ import type { StepRow } from './rows.js'
 import { actorOf, isMarked, type Scene } from './scene.js'
 import { widthOf } from './text.js'
 import { codePhrases } from './words/code.js'
-import { changePhrases, lostPhrases, observerPhrases, sendPhrases } from './words/effects.js'
+import { changePhrases, lostPhrases, lostTimerPhrases, observerPhrases, sendPhrases } from './words/effects.js'
 import { firstLinePhrases } from './words/first-line.js'
 import { isMicroOperationList, outcomeWords, responsePhrase } from './words/operation.js'
 import { RepeatedRecords } from './words/repeated-records.js'
@@ -81,7 +81,7 @@ export class StepDescriber {
     const limit = isSummary ? this.limit.wide : this.limit.whole
     const changes = changePhrases(scene, step, limit)
     const synced = step.synced ? [phrase('syncs to disk', 'dim')] : []
-    const lost = lostPhrases(scene, step, limit)
+    const lost = [...lostPhrases(scene, step, limit), ...(isSummary ? lostTimerPhrases(scene, step) : [])]
     // The details of real code locate its calls, so the calls must be named.
     const showsSends = !isSummary || changes.length === 0 || step.details !== undefined
     const main = [...changes, ...synced, ...(showsSends ? sendPhrases(scene, step, limit) : []), ...lost]

@@ -2,6 +2,7 @@
 import { getOrInsert } from '../../../kernel/base/index.js'
 import type { StateChange, TraceStep } from '../../trace.js'
 import { actorOf, type Scene } from '../scene.js'
+import { escapeInvisible } from '../text.js'
 import { type Phrase, phrase } from '../wrap.js'
 import { differenceWords } from './difference.js'
 import { REFUSED_VERB, shapeOf } from './shape.js'
@@ -49,6 +50,15 @@ export const lostPhrases = ({ flights }: Scene, { lost }: TraceStep, limit: Widt
   lost
     .flatMap((id) => flights.get(id)?.message ?? [])
     .map(({ body, to }) => phrase(`${messageType(body, limit)} to ${to} can never arrive`, 'fault'))
+
+/** A run that never reaches its goal often lacks a timer, so name those that a crash clears and no later step sets. */
+export function lostTimerPhrases({ trace }: Scene, step: TraceStep): Phrase[] {
+  if (step.event.type !== 'crash' || trace.lasso === undefined) return []
+  const later = trace.steps.slice(trace.steps.indexOf(step) + 1).flatMap(({ timers }) => timers)
+  return step.timers
+    .filter(({ node, timer }) => !later.some((each) => each.node === node && each.timer === timer))
+    .map(({ timer }) => phrase(`loses its timer [${escapeInvisible(timer)}]`))
+}
 
 export function observerPhrases(scene: Scene, step: TraceStep, limit: WidthLimit, which: 'all' | 'read'): Phrase[] {
   const fieldOf = decidingFields(scene, step)
