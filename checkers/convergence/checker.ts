@@ -16,6 +16,7 @@ import {
   exampleText,
   type FinalValues,
   findFinalReadRules,
+  isCertain,
   mayHaveHappened,
   type ObjectKind,
 } from './final-reads.js'
@@ -41,10 +42,18 @@ export const convergenceChecker =
           const finalValues = collectFinalValues(operations, quiescence)
           const findings = new Findings()
           findPhantoms(finalValues, quiescence.kind, initial, findings)
-          return judge(finalValues, findings, quiescence.kind, initial)
+          const result = judge(finalValues, findings, quiescence.kind, initial)
+          if (quiescence.kind !== 'set' || result.vacuous !== undefined || !isReadOnlyAsNil(finalValues)) return result
+          return { ...result, unknown: 'every final read of the set returned nil, so there is no recorded result' }
         }
       },
     })
+
+/** Nil is the empty set of some encoders, but also what a client leaves that records no results. A pass cannot rest on it alone. */
+const isReadOnlyAsNil = ({ reads, updates }: FinalValues): boolean =>
+  reads.length > 0 &&
+  reads.every(({ operation }) => operation.output === null) &&
+  updates.some((update) => update.f === 'add' && isCertain(update))
 
 const phantomPhrases: FindingPhrases = {
   unexpected: {

@@ -8,6 +8,8 @@ const [INVOKE, OK] = [0, 1]
 /** Unlike a read or a dequeue, these never return nil. */
 const ALWAYS_WITH_RESULT: readonly Value[] = ['drain', 'generate']
 const ADDITIONS: readonly Value[] = ['add', 'broadcast', 'append']
+const WRITES: readonly Value[] = ['write', 'put']
+const DELIVERIES: readonly Value[] = ['dequeue', 'receive', 'deliver']
 const READS: readonly Value[] = ['read', 'get', 'final-read', 'contains']
 
 const valueAt = (table: EventTable, position: number): Value =>
@@ -71,6 +73,30 @@ export function findBlankReads(table: EventTable): BlankReads {
     nil: reads.filter(isNil),
     isLastNil: [...new Map(reads.map((at) => [keyAt(at), at])).values()].some(isNil),
   }
+}
+
+interface AmbiguousResults {
+  readonly positions: readonly number[]
+  /** Whether the last read of some register is among them. */
+  readonly hasLastRead: boolean
+}
+
+/**
+ * The deliveries, and the reads of a written register, that succeed without a value. Nil is a result of theirs, so the
+ * encoder may have left out a nil, or the client may have recorded nothing.
+ */
+export function findAmbiguousResults(table: EventTable): AmbiguousResults {
+  const written = new Set<number | undefined>()
+  const lastReads = new Map<number | undefined, number>()
+  const isAbsent = (at: number): boolean => table.values[at] === ABSENT
+  const positions = findCompletions(table, (_input, _output, at) => {
+    const [name, key] = [table.valueOf(table.names[at]!), table.keys?.[at]]
+    if (WRITES.includes(name)) written.add(key)
+    const readsRegister = READS.includes(name) && written.has(key)
+    if (readsRegister) lastReads.set(key, at)
+    return isAbsent(at) && (readsRegister || DELIVERIES.includes(name))
+  })
+  return { positions, hasLastRead: [...lastReads.values()].some(isAbsent) }
 }
 
 /** The positions of the `ok` events that may lack their result. That includes a final read of nil. */

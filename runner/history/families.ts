@@ -18,6 +18,7 @@ import {
   sessionCheckers,
 } from '../../checkers/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
+import { checkBothReadings } from './ambiguous-results.js'
 import { families } from './flags.js'
 
 type FamilyCheck = keyof typeof families
@@ -102,7 +103,8 @@ export function judgeFamily(recorded: Recorded, request: FamilyRequest, shouldSt
         hint,
       })
     }
-    const result = checker.check(recorded.history, limits)
+    const result =
+      check in sessionCheckers ? checker.check(recorded.history, limits) : checkBothReadings(checker, recorded, limits)
     return { operations: recorded.operations, result, ...explanationOf(checker, result, recorded.lines) }
   } catch (error) {
     throw error instanceof HistoryError ? locate(error, recorded) : error

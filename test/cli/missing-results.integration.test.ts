@@ -42,6 +42,17 @@ const DRAINED: Call[] = [
   ['enqueue', '1', '1'],
   ['drain', 'nil', 'nil'],
 ]
+const finalReads = (...outputs: string[]): Call[] =>
+  outputs.map((output, i) => ['read', 'nil', output, `:final? true, :node "n${i}"`])
+const REMOVED: Call[] = [...ADDED, ['remove', '1', '1']]
+const WRITTEN: Call = ['write', '1', '1']
+const ofKey = (key: number, calls: readonly Call[]): Call[] =>
+  calls.map(([f, input, output, marks = '']) => [f, input, output, `${marks} :key ${key}`])
+const dequeues = (...outputs: string[]): Call[] => [
+  ['enqueue', '1', '1'],
+  ['enqueue', '2', '2'],
+  ...outputs.map((output): Call => ['dequeue', 'nil', output]),
+]
 
 test.each<[string, string, Call[]]>([
   ['a final poll', 'kafka', [...SENT, poll(0), UNRECORDED]],
@@ -56,6 +67,17 @@ test.each<[string, string, Call[]]>([
   ['a final-read', 'replicas-agree', [...ADDED, ['final-read', 'nil', '']]],
   ['an earlier read', 'set-full', [...ADDED, ['read', 'nil', 'nil'], ['read', 'nil', '[1 2]']]],
   ['a last read', 'set', [...ADDED, ['read', 'nil', 'nil']]],
+  ['every final read of a set', 'replicas-agree', [...ADDED, ...finalReads('nil', 'nil')]],
+  ['every final read of a set', 'no-resurrections', [...REMOVED, ...finalReads('nil', 'nil')]],
+  ['every final read of a register', 'replicas-agree', [WRITTEN, ...finalReads('', '')]],
+  ['one final read of a register', 'replicas-agree', [WRITTEN, ...finalReads('', '1')]],
+  [
+    'every final read of one key',
+    'replicas-agree',
+    [...ofKey(1, [WRITTEN]), ...ofKey(2, [WRITTEN, ...finalReads('1', '1')]), ...ofKey(1, finalReads('', ''))],
+  ],
+  ['a dequeue', 'total-queue', dequeues('1', '')],
+  ['a dequeue', 'at-least-once', dequeues('1', '')],
   ['a drain', 'total-queue', DRAINED],
   ['a drain', 'at-least-once', DRAINED],
   [
@@ -86,6 +108,22 @@ test.each<[string, string, Call[]]>([
   const { code, stdout } = await judge(calls, `history.edn --check ${check}`)
   expect(code, stdout).toBe(2)
   expect(stdout).toContain('no recorded result')
+})
+
+test.each<[string, string, number, Call[]]>([
+  ['a final read of nil found no element', 'set-full', 1, [...ADDED, ...finalReads('[1 2]', 'nil')]],
+  ['a final read of nil found no element', 'replicas-agree', 1, [...ADDED, ...finalReads('[1 2]', 'nil')]],
+  ['a final read of nil found no element', 'no-lost-updates', 1, [...ADDED, ...finalReads('nil', 'nil')]],
+  ['an empty set is a result', 'no-resurrections', 0, [...REMOVED, ...finalReads('[]', 'nil')]],
+  ['a register can hold nil', 'replicas-agree', 0, [WRITTEN, ...finalReads('nil', 'nil')]],
+  ['the recorded reads differ', 'replicas-agree', 1, [WRITTEN, ...finalReads('1', 'nil', '')]],
+  ['a dequeue of nil found nothing', 'total-queue', 1, dequeues('1', 'nil')],
+  ['one dequeue cannot have taken two elements', 'total-queue', 1, dequeues('')],
+  ['the recorded dequeues have every element', 'total-queue', 0, dequeues('', '1', '2', '')],
+  ['the recorded dequeues have every element', 'exactly-once', 0, dequeues('', '1', '2', '')],
+])('%s, so %s exits with %i', async (_, check, expected, calls) => {
+  const { code, stdout } = await judge(calls, `history.edn --check ${check}`)
+  expect(code, stdout).toBe(expected)
 })
 
 test('a violation among the recorded polls is still found', async () => {
