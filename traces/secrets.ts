@@ -8,7 +8,7 @@ export function maskTrace(trace: Trace): Trace {
   rememberEnvironment()
   rememberSecretsIn(config, true)
   const changedFields = steps.flatMap(({ changes }) =>
-    changes.map(({ path, after }) => ({ [path.at(-1) ?? '']: after })),
+    changes.map(({ path, after }) => path.reduceRight<unknown>((inner, key) => ({ [String(key)]: inner }), after)),
   )
   rememberSecretsIn([nodes, initially, steps, changedFields], false)
   return maskData(trace)

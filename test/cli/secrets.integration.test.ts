@@ -115,6 +115,36 @@ test('the variables, requests and source of a simulation are masked', async () =
   expect(textIn('out').match(SECRET)).toBeNull()
 })
 
+const SETTINGS = `export const settings = { password: 's3cr3t-1', secrets: { mail: 's3cr3t-2', bank: 's3cr3t-3' } }`
+const IMPORT_SETTINGS = "import { settings } from './settings.ts'"
+
+test.each([
+  ['a model', { 'model.ts': model(IMPORT_SETTINGS, 'false', 'login: [settings.password, settings.secrets.bank]') }],
+  [
+    'a simulated program',
+    {
+      'program.ts': `${IMPORT_SETTINGS}
+        export const shop = ({ call }) => ({ pay: () => call('bank', 'login', settings.password, settings.secrets.bank) })
+        export const bank = () => ({ login() { throw new TypeError(JSON.stringify(process.env)) } })`,
+      'model.ts': `import { always, suite } from 'faultline'
+        import { simulation } from 'faultline/simulation'
+        const env = { DB_PASSWORD: ['s3', 'cr3t"a\\\\b'].join('') }
+        export const checks = suite(
+          simulation({ name: 'shop', file: 'program.ts', cluster: { shop: 1, bank: 1 }, workload: [[{ f: 'pay' }]], env }),
+          [always('no reply', ({ history }) => history.every(({ type }) => type === 'invoke'))],
+        )`,
+    },
+  ],
+])('the settings that %s imports are masked where they have no name, even with --no-source', async (_, files) => {
+  const { run, textIn } = project({ ...files, 'settings.ts': SETTINGS })
+  const { stdout, stderr } = await run(`${CHECK} ${FILES} --no-source --verbose`, 1)
+  expect(stdout).toContain('***')
+  expect(stderr).toContain('do not share or commit this file')
+  // No line of real code is ranked.
+  await run('explain TRACE', 'program.ts' in files ? 2 : 0)
+  expect(textIn('out').match(SECRET)).toBeNull()
+})
+
 test.each([
   ['a model', importing({}), ['// MARK', 'id="sources-gzip"', 'id="model-gzip"']],
   ['a simulation', SERVICE, ['// MARK', 'id="sources-gzip"']],

@@ -8,6 +8,7 @@ export {
   maskText,
   rememberEnvironment,
   rememberSecretsIn,
+  rememberSecretsInSource,
   setEnvironmentSecrets,
 } from './known.js'
 export {

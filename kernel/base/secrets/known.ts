@@ -3,7 +3,7 @@
  * place may have no name in the next, so it is remembered.
  */
 import { DISTINCTIVE_LENGTH_MIN, isDistinctive, secretsInData, secretsInSource } from './detect.js'
-import { createValueRedactor, MASK, type Redactor } from './redactor.js'
+import { createValueRedactor, MASK, type Redactor, spellingsOf } from './redactor.js'
 
 const known = new Set<string>()
 let listEnvironment = (): readonly string[] => []
@@ -32,10 +32,13 @@ export function setEnvironmentSecrets(list: () => readonly string[]): void {
 export const rememberSecretsIn = (data: unknown, isSettings: boolean): void =>
   declareSecrets(secretsInData(data, isSettings))
 
+/** Code may pass on a value of its settings under any name, or under none. */
+export const rememberSecretsInSource = (text: string): void => declareSecrets(secretsInSource(text))
+
 /** The text may have been shortened in the middle of a secret. */
-function maskCutSecrets(text: string): string {
+function maskCutSecrets(text: string, spellings: readonly string[]): string {
   return text.replace(/[^…]*…|.+/gs, (part) => {
-    for (const secret of part.endsWith('…') ? known : []) {
+    for (const secret of part.endsWith('…') ? spellings : []) {
       const start = part.lastIndexOf(secret.slice(0, DISTINCTIVE_LENGTH_MIN))
       if (start >= 0 && secret.startsWith(part.slice(start, -1))) return `${part.slice(0, start)}${MASK}…`
     }
@@ -47,7 +50,8 @@ function maskCutSecrets(text: string): string {
 function currentRedactor(): Redactor | undefined {
   if (known.size > 0 && redactor === undefined) {
     const maskWhole = createValueRedactor([...known])
-    redactor = (text) => (text.includes('…') ? maskCutSecrets(maskWhole(text)) : maskWhole(text))
+    const spellings = [...known].flatMap(spellingsOf)
+    redactor = (text) => (text.includes('…') ? maskCutSecrets(maskWhole(text), spellings) : maskWhole(text))
   }
   return redactor
 }

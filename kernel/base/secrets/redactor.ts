@@ -22,13 +22,29 @@ export function percentDecoded(text: string): string {
   }
 }
 
+const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
+
+/**
+ * A secret in its usual encodings. Escapes accumulate: a program quotes the secret in an error, and a report quotes the
+ * error. A secret that was found in source code has escapes that its value lacks.
+ */
+export function spellingsOf(secret: string): string[] {
+  const spellings = [secret, percentDecoded(secret), secret.replace(/\\([\\"'`])/g, '$1')]
+    .flatMap((text) => [
+      text,
+      encodeURIComponent(text),
+      inJson(text),
+      // `util.inspect` chooses its quotes by the rest of the string.
+      text.replace(/\\/g, '\\$&'),
+      text.replace(/[\\']/g, '\\$&'),
+    ])
+    .flatMap((text) => [text, inJson(text), inJson(inJson(text))])
+  return [...new Set(spellings)].filter((text) => text !== '')
+}
+
 /** Masks the given secrets in their usual encodings. */
 export function createValueRedactor(secrets: readonly string[]): Redactor {
-  const spellings = secrets
-    .flatMap((secret) => [secret, percentDecoded(secret)])
-    .flatMap((secret) => [secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1)])
-    .filter((secret) => secret !== '')
-  const patterns = [...new Set(spellings)]
+  const patterns = [...new Set(secrets.flatMap(spellingsOf))]
     .sort((a, b) => b.length - a.length)
     .map((secret) => {
       const literal = secret.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')

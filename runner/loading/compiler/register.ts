@@ -13,6 +13,7 @@ import { installRequireHooks, type ModuleExports, requireEntry } from './commonj
 import { initialize, synchronousHooks, threadGraph } from './hooks.js'
 import { isCompiled } from './module-graph.js'
 import { readJsonObject } from './paths.js'
+import { rememberSecretsInImports } from './source-secrets.js'
 import { evaluateModules, simpleModelFiles } from './without-hooks.js'
 
 /** By major version, the first release whose `registerHooks` works together with CommonJS and with other hooks. */
@@ -56,6 +57,7 @@ function registerImportHooks(): void {
 
 export async function importSource(path: string): Promise<ModuleExports> {
   const file = realpathSync(path)
+  rememberSecretsInImports(file)
   if (/(from|require\()\s*['"]immutable['"]/.test(readFileSync(file, 'utf8'))) expectSupportedImmutable(file)
   const simple = simpleModelFiles(file, threadGraph)
   if (simple !== undefined && !threadGraph.isModule(file)) return requireEntry(file)
