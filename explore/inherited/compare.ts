@@ -1,13 +1,16 @@
 /**
  * Decides whether an inherited expectation excuses a counterexample. It does only if the protocol for which it was written
  * has the same violation: it follows the schedule without reading a replaced rule, gives the clients the same responses,
- * and violates the property. No suite has to declare what its expectations depend on, and any doubt ends the excuse.
+ * and violates the property. If it has work left, it must violate a `finally` property however that work ends. No suite has to
+ * declare what its expectations depend on, and any doubt ends the excuse.
  */
 import { type AnyProtocol, canonicalText, ModelError, replayExactly, toJson } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { replacedRules } from '../../properties/internal.js'
 import { recordTrace, systemOf, type Trace } from '../../traces/index.js'
+import { Judge } from '../judge.js'
 import { toModel } from '../model/index.js'
+import { judgeContinuations } from './continuation.js'
 import type { InheritedExpectation } from './result.js'
 
 export type OriginComparison = Pick<InheritedExpectation, 'status' | 'rules'>
@@ -55,7 +58,12 @@ function hasViolation(protocol: AnyProtocol, property: AnyProperty, trace: Trace
     if (stuckAt !== undefined) return false
     const { modelFile, property: named, minimality, origin, lasso } = trace
     const own = recordTrace(run, { modelFile, property: named, minimality, origin, why: [], ...(lasso && { lasso }) })
-    return responsesOf(own) === responsesOf(trace) && toModel(protocol).replay(own, property)?.failsAt !== undefined
+    if (responsesOf(own) !== responsesOf(trace)) return false
+    const model = toModel(protocol)
+    if (model.replay(own, property)?.failsAt !== undefined) return true
+    if (property.kind !== 'finally' || lasso !== undefined) return false
+    const continued = judgeContinuations(new Judge(run.system), run.last, model.adopt(property))
+    return continued.type === 'violated' && !continued.answersClients
   } catch (error) {
     // The original roles reject the variant's configuration or one of its messages.
     if (error instanceof ModelError) return false
