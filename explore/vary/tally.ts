@@ -165,7 +165,7 @@ function tallyProperty(
   if (withOutcome('violated').length > 0) return conclude('violated')
   const excused = found.find(({ outcome }) => outcome === 'refuted' || outcome === 'undeclared')
   if (isUnverified && excused !== undefined) {
-    const advice = 'check that configuration with --config, or give the property its own `refuted`'
+    const advice = 'check that configuration with --config, or give the property its own `expectation`'
     const config = JSON.stringify(excused.scenario.config)
     return conclude('unknown', `violated with config ${config}, which only an inherited expectation excuses; ${advice}`)
   }

@@ -1,5 +1,9 @@
 /** The check of one target. It runs a list of phases round by round, and decides when the target needs no more work. */
 import { runPhases } from '../../explore/ledger/index.js'
+import { shownNames } from '../../kernel/base/index.js'
+import { propertyTitle } from '../../traces/index.js'
+import { configName } from '../loading/targets.js'
+import { announceFinding } from '../platform/activity/index.js'
 import { BAIL, hasUnexpectedViolation } from './bail.js'
 import { type CheckInputs, CheckState } from './check-state.js'
 import { type CheckPhases, checkPhases } from './phases/index.js'
@@ -53,7 +57,12 @@ export class TargetCheck {
     const { round, work, ledger, target } = state
     const begin = performance.now()
     state.rounds++
-    await runPhases([...(round.isFirst ? this.phases.opening : []), ...this.phases.round], state)
+    const withdraw = isBeyondQuick(state) ? announceFinding(extraRoundNotice(state)) : undefined
+    try {
+      await runPhases([...(round.isFirst ? this.phases.opening : []), ...this.phases.round], state)
+    } finally {
+      withdraw?.()
+    }
     work.seconds += (performance.now() - begin) / 1000
 
     const outcome = state.outcome()
@@ -77,6 +86,25 @@ function needsNoMoreWork(state: CheckState, outcome: TargetOutcome): boolean {
   if (isCaught(outcome)) return untilCaught || endsEarly
   if (outcome.searched?.requested.isComplete !== true && (lacksRuns(state) || searchesAssertions(state))) return false
   return endsEarly && isSafetySettled(outcome) && !outcome.unfinishedLiveness?.length
+}
+
+/** With `--bail`, a probe precedes the quick round. */
+const isBeyondQuick = ({ plan, rounds }: CheckState): boolean =>
+  plan.quick !== undefined && rounds > (plan.bail ? 2 : 1)
+
+/** Names what kept the last round from being a quick answer, since the next may take ten times as long. */
+function extraRoundNotice(state: CheckState): string {
+  const { target, rounds } = state
+  const goals = state.outcome().properties.flatMap((property) => {
+    const { verdict, expected, kind } = property
+    const title = `'${propertyTitle(property)}'`
+    if (verdict === 'valid') return expected === 'refuted' ? `the expected violation of ${title}` : []
+    if (verdict !== 'unknown') return []
+    return kind === 'sometimes' ? `a run that reaches ${title}` : `a verdict on ${title}`
+  })
+  if (withdrawsPass(state)) goals.push('what the model declares and no run has exercised')
+  const work = goals.length === 0 ? 'makes the runs that a pass needs' : `looks for ${shownNames(goals)}`
+  return `progress: round ${rounds} of ${target.name} (${configName(target)}) goes beyond --quick, and ${work}`
 }
 
 /** The first round of `--bail` is only a probe. A missing witness, or a fault that never occurred, may still come with more work. */

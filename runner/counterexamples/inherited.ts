@@ -93,12 +93,12 @@ function withinTimeLimit(compare: () => OriginComparison): OriginComparison {
 }
 
 /** One clause for a report. Example: `inherited from quorum-store`. */
-export function inheritedText({ from, status, rules }: InheritedExpectation): string {
+export function inheritedText({ from, status, because, rules }: InheritedExpectation): string {
   if (status === 'applies') return `inherited from ${from}`
   if (status === 'not-violated') return `the expected violation of ${from} was not found`
   const cause =
     rules === undefined
       ? `this counterexample was not reproduced in ${from}`
       : `this counterexample depends on the replaced ${rules.length === 1 ? 'rule' : 'rules'} ${rules.join(', ')}`
-  return `the expectation inherited from ${from} does not apply: ${cause}`
+  return because === undefined ? cause : `the expectation inherited from ${from} does not apply: ${cause}`
 }

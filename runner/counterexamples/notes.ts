@@ -33,7 +33,10 @@ function expectationNote(target: Target, trace: Trace): Note[] {
   const inherited = inheritedExpectation(target, name, trace.verdict === undefined ? 'invalid' : 'unknown', trace)
   if (inherited?.status === 'lapsed')
     return [
-      { label: 'NEW', text: `${inheritedText(inherited)}. If it is intended, give the property its own \`refuted\`` },
+      {
+        label: 'NEW',
+        text: `${inheritedText(inherited)}. If it is intended, give the property its own \`expectation\``,
+      },
     ]
   const because = expectedViolationReason(target, { name })
   if (because === undefined) return []

@@ -77,6 +77,8 @@ test('runs with late messages find a write-back that is too short, and --path re
   expect(found.lateRuns).toBeGreaterThan(0)
   const [again] = JSON.parse((await check(file, `--path ${run} --states 0 --json`)).stdout).targets
   expect(again.counterexample).toMatchObject({ run, length })
+  const { stdout } = await check(file, `--path ${run} --states 0`)
+  expect(oneLine(stdout)).toContain(`a run with late messages, --path ${run}`)
 })
 
 describe('a suite that lists its expected violations by name', () => {

@@ -2,6 +2,7 @@
 import { errorFact, type StallFact, type WitnessFact } from '../../../explore/ledger/index.js'
 import { isLiveness } from '../../../properties/index.js'
 import { levelsAmong } from '../../../properties/oracles/lattices/index.js'
+import { partsToProse, sentencesOf } from '../../../traces/explanation/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
@@ -103,5 +104,8 @@ async function shrink(
   ledger.add({ ...fact, trace })
 }
 
-const explanationOf = ({ property, steps, why }: Trace): string =>
-  [`found: '${property.name}' fails after ${steps.length} steps`, ...why.map((line) => `  ${line}`)].join('\n')
+const explanationOf = (trace: Trace): string =>
+  [
+    `found: '${trace.property.name}' fails after ${trace.steps.length} steps`,
+    ...sentencesOf(trace).map(({ parts }) => `  ${partsToProse(parts)}`),
+  ].join('\n')

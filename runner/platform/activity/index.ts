@@ -27,5 +27,5 @@ export const reportPhase = (phase: PhaseProgress): void => listener?.onPhase(pha
 
 export const reportActivity = (description: string): void => listener?.onBlockingWork(description)
 
-/** Announces a finding that is not ready for the report yet. Returns a function that withdraws the announcement. */
+/** Announces a finding that is not ready for the report yet, or the reason for more work. Returns a function that withdraws it. */
 export const announceFinding = (text: string): (() => void) => listener?.onFinding(text) ?? (() => {})
