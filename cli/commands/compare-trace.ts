@@ -2,10 +2,12 @@
 
 import type { Verdict } from '../../checkers/index.js'
 import { Judge } from '../../explore/index.js'
+import { type ContinuedOutcome, judgeContinuations } from '../../explore/inherited/index.js'
 import { toModel } from '../../explore/model/index.js'
 import type { Run, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { comparedSide, type SideNames, withVariant } from '../../runner/check/compare/index.js'
+import { describeNextStep } from '../../runner/causes/index.js'
+import { comparedSide, isReversed, type SideNames, withVariant } from '../../runner/check/compare/index.js'
 import { propertyOf, protocolOfTrace, replayOnModel } from '../../runner/counterexamples/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { exitCodeOf, readText, UsageError } from '../../runner/platform/index.js'
@@ -35,11 +37,18 @@ export async function compareTrace(file: string, against: string, flags: Flags):
   const outcome = judgeOnBoth(run, trace, pair.variant, property)
   const steps = trace.steps.length
   const verdict: Verdict = divergence ? 'invalid' : 'valid'
+  const sides = { names, isReversed: isReversed({ base, variant }) }
+  const next = divergence
+    ? undefined
+    : await describeNextStep(own, trace, variant.protocol, { own: base.name, other: variant.name })
   if (flags.json) {
     const config = trace.config.name ?? JSON.stringify(trace.config.value)
     const divergenceField = divergence === undefined ? {} : { divergence: divergenceJson(divergence, undefined) }
-    printJson({ verdict, ...names, config, steps, property: outcome ?? null, ...divergenceField }, flags)
-  } else print(text(divergence, outcome, names, steps, flags), flags)
+    printJson(
+      { verdict, ...names, config, steps, property: outcome ?? null, ...divergenceField, ...(next && { next }) },
+      flags,
+    )
+  } else print(text({ divergence, outcome, next, steps }, sides, flags), flags)
   return exitCodeOf(verdict)
 }
 
@@ -67,6 +76,8 @@ interface PropertyOutcome {
   readonly variant: number | null
   /** Steps that are not enabled in the variant, and were skipped there. */
   readonly skipped: readonly number[]
+  /** For a `finally` property, if the variant is not quiescent after these steps: what becomes of it there. */
+  readonly continued?: ContinuedOutcome['type']
 }
 
 function judgeOnBoth(
@@ -77,7 +88,9 @@ function judgeOnBoth(
 ): PropertyOutcome | undefined {
   if (!property) return undefined
   const { run: other, taken } = traceKind(trace).replayEnabled(trace, variant)
-  const failsAt = new Judge(variant).failsAt(other, toModel(variant.cluster.protocol).adopt(property))
+  const [judge, adopted] = [new Judge(variant), toModel(variant.cluster.protocol).adopt(property)]
+  const failsAt = judge.failsAt(other, adopted)
+  const isOpen = failsAt === undefined && property.kind === 'finally' && !judge.isQuiescent(other.last, adopted)
   const failsInBase = new Judge(run.system).failsAt(run, property)
   // A machine's choice of initial state is a step of the run but not of the trace.
   const setupSteps = run.length - trace.steps.length
@@ -86,30 +99,50 @@ function judgeOnBoth(
     base: failsInBase === undefined ? null : Math.max(0, failsInBase - setupSteps),
     variant: failsAt === undefined ? null : failsAt === 0 ? 0 : taken[failsAt - 1]!,
     skipped: trace.steps.map((_, i) => i + 1).filter((step) => !taken.includes(step)),
+    ...(isOpen && { continued: judgeContinuations(judge, other.last, adopted).type }),
   }
 }
 
-function text(
-  divergence: Divergence | undefined,
-  outcome: PropertyOutcome | undefined,
-  names: SideNames,
-  steps: number,
-  flags: Flags,
-): string {
-  const style = styleOf(flags)
-  const then = outcome === undefined ? [] : propertySentences(outcome)
-  const headline = divergence
-    ? `${style.mark('invalid')} ${names.base} and ${names.variant} differ ${divergence.step === 0 ? 'from the start' : `in step ${divergence.step} of ${steps}`}`
-    : `${style.mark('valid')} ${names.base} and ${names.variant} do the same in all ${steps} steps`
-  if (flags.quiet) return `${headline}\n`
-  if (divergence) return `${headline}\n${divergenceText(divergence, names, then, style, flags)}`
-  return `${[headline, ...then.map((sentence) => `  ${sentence}`)].join('\n')}\n`
+interface ComparedTrace {
+  readonly divergence: Divergence | undefined
+  readonly outcome: PropertyOutcome | undefined
+  /** How the two differ in a step that could follow the trace. */
+  readonly next: string | undefined
+  readonly steps: number
 }
 
-function propertySentences({ name, base, variant, skipped }: PropertyOutcome): string[] {
+function text(
+  { divergence, outcome, next, steps }: ComparedTrace,
+  sides: { readonly names: SideNames; readonly isReversed: boolean },
+  flags: Flags,
+): string {
+  const { names } = sides
+  const style = styleOf(flags)
+  const then = outcome === undefined ? [] : propertySentences(outcome, sides.isReversed)
+  const headline = divergence
+    ? `${style.mark('invalid')} ${names.base} and ${names.variant} differ ${divergence.step === 0 ? 'from the start' : `in step ${divergence.step} of ${steps}`}`
+    : `${style.mark('valid')} ${names.base} and ${names.variant} do the same in all ${steps} steps${next === undefined ? '' : ', but differ in the next'}`
+  if (flags.quiet) return `${headline}\n`
+  if (divergence) return `${headline}\n${divergenceText(divergence, sides, then, style, flags)}`
+  return `${[headline, ...[...(next === undefined ? [] : [next]), ...then].map((sentence) => `  ${sentence}`)].join('\n')}\n`
+}
+
+const CONTINUED_TEXTS = {
+  holds: (side: string) => `can hold in the ${side}, once that has run on to quiescence`,
+  violated: (side: string) => `is violated in the ${side}, once that has run on to quiescence`,
+  unknown: (side: string) => `is undecided in the ${side}, which is not yet quiescent`,
+}
+
+function propertySentences(
+  { name, base, variant, skipped, continued }: PropertyOutcome,
+  isReversed: boolean,
+): string[] {
+  const [own, other] = isReversed ? ['variant', 'base'] : ['base', 'variant']
   const resultText = (step: number | null) => (step === null ? 'holds' : `is violated after step ${step}`)
   const steps = skipped.map((step) => `@${step}`).join(', ')
   const without =
     skipped.length === 0 ? '' : `, where the schedule continues without ${steps}, which cannot happen there`
-  return [`'${name}' ${resultText(base)} in the base`, `'${name}' ${resultText(variant)} in the variant${without}`]
+  const otherText =
+    continued === undefined ? `${resultText(variant)} in the ${other}` : CONTINUED_TEXTS[continued](other)
+  return [`'${name}' ${resultText(base)} in the ${own}`, `'${name}' ${otherText}${without}`]
 }

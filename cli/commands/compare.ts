@@ -1,9 +1,8 @@
 /** `faultline check <base> --against <variant>`: searches for the first step at which two protocols differ. */
 import { join } from 'node:path'
-import { compareRuns, comparisonPlan } from '../../runner/check/compare/index.js'
+import { compareConfigs, comparisonPlan } from '../../runner/check/compare/index.js'
 import type { CheckFlags } from '../../runner/check/index.js'
 import { DEFAULT_TRACE_FOLDER, writeTrace } from '../../runner/counterexamples/index.js'
-import { configName } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { exitCodeOf, traceName } from '../../runner/platform/index.js'
 import { type WorkerPool, withinLimit } from '../../runner/workers/index.js'
@@ -20,16 +19,15 @@ export async function compareCommand(
   const begin = performance.now()
   const planned = () => comparisonPlan(words, against, flags)
   return withinLimit(pool, [...words, against], flags, planned, async (plan, stop) => {
-    const comparison = await compareRuns(pool, plan, stop)
-    const { divergence } = comparison
-    const config = configName(plan.pair)
+    const result = await compareConfigs(pool, plan, stop)
+    const { divergence, config, verdict } = result.decisive
     const name = traceName(plan.names.base, 'against', plan.names.variant, config)
     // Save the trace of the side that generated the schedule.
     const file =
       divergence && writeTrace(join(flags.out ?? DEFAULT_TRACE_FOLDER, `${name}.json`), divergence[divergence.foundIn])
-    const context = { config, file, seconds: Math.round(performance.now() - begin) / 1000 }
-    if (flags.json) printJson(comparisonJson(comparison, plan, context), flags)
-    else print(comparisonText(comparison, plan, context, styleOf(flags), flags), flags)
-    return exitCodeOf(comparison.verdict)
+    const context = { file, seconds: Math.round(performance.now() - begin) / 1000 }
+    if (flags.json) printJson(comparisonJson(result, plan, context), flags)
+    else print(comparisonText(result, plan, context, styleOf(flags), flags), flags)
+    return exitCodeOf(verdict)
   })
 }

@@ -18,7 +18,15 @@ import {
   type SyntaxNode,
   stringOf,
 } from '../../kernel/guards/index.js'
-import { type AnyProtocol, canonicalText, isShipped, ModelError, protocolName, toJson } from '../../kernel/index.js'
+import {
+  type AnyProtocol,
+  canonicalText,
+  isShipped,
+  ModelError,
+  protocolName,
+  type ScheduledEvent,
+  toJson,
+} from '../../kernel/index.js'
 import { baseOf } from '../../kernel/internal.js'
 import { findFirstDifference } from '../../traces/compare/index.js'
 import { ReplayMismatch, type Trace, type TraceEdit, traceKind } from '../../traces/index.js'
@@ -70,19 +78,39 @@ async function originalOf({ suite: { copiedFrom }, protocol }: Model): Promise<A
   return copiedFrom !== undefined || original.definition.source === protocol.definition.source ? original : undefined
 }
 
-function describeDifference(
+interface DescribedDifference extends Omit<TraceEdit, 'ranges'> {
+  /** Present if the difference is in an event that could follow the last step. */
+  readonly next?: ScheduledEvent
+}
+
+export function describeDifference(
   trace: Trace,
   protocol: AnyProtocol,
   base: AnyProtocol,
   names: { readonly base: string; readonly variant: string },
-): Omit<TraceEdit, 'ranges'> | undefined {
+): DescribedDifference | undefined {
   try {
     const difference = withinWatchdog(() => findFirstDifference(trace, protocol, base))
-    return difference && { step: difference.step, sentence: differenceSentence(trace, difference, names) }
+    if (difference === undefined) return undefined
+    const next = difference.type === 'next' && { next: difference.changed.event }
+    return { step: difference.step, sentence: differenceSentence(trace, difference, names), ...next }
   } catch (error) {
     if (error instanceof ModelError || error instanceof ReplayMismatch) return undefined
     throw error
   }
+}
+
+/** The changes that the differing step executes. */
+function changesAt(
+  changes: readonly SourceChange[],
+  { step, next }: DescribedDifference,
+  replayed: InstrumentedRun | undefined,
+): SourceChange[] {
+  if (replayed === undefined) return changesBehind(changes, [], step)
+  const run = replayed.run.prefix(replayed.run.length)
+  const choice = next && run.resolve(next)
+  if (choice) run.take(choice)
+  return changesBehind(changes, replayed.executions.of(run), next ? step + 1 : step)
 }
 
 /** Returns `undefined` if the model has no base, behaves like it in this run, or cannot be compared with it. */
@@ -97,7 +125,6 @@ export async function findEdit(
   if (!traceKind(trace).storesSchedule || (protocol.definition.runtime !== undefined && protocol.variant === null))
     return undefined
   const original = await originalOf(model)
-  const executions = replayed?.executions.of(replayed.run) ?? []
   for (const [i, base] of basesOf(model).entries()) {
     // What a copy builds on was copied with it.
     if (original !== undefined && base.name !== protocol.name && protocol.name === original.name) break
@@ -110,16 +137,21 @@ export async function findEdit(
     const copy = replayed && (protocol === suite.protocol ? basesOf(replayed)[i] : baseOf(replayed.protocol))
     const replaced =
       replayed && copy ? replacedFunctions(layersAbove(replayed.protocol, copy), copy, replayed.probes) : []
-    const executed = changesBehind(replaced, executions, found.step)
-    return { ...found, ranges: rangesOf(executed.length > 0 ? executed : variantCalls(protocol, replayed), nameOf) }
+    const executed = changesAt(replaced, found, replayed)
+    const ranges = rangesOf(executed.length > 0 ? executed : variantCalls(protocol, replayed), nameOf)
+    return { step: found.step, sentence: found.sentence, ranges }
   }
   if (original === undefined) return undefined
   const names = { base: `the shipped ${original.name}`, variant: 'your copy' }
   const found = describeDifference(trace, protocol, original, names) ?? describeConfigChange(trace, protocol, original)
   if (found === undefined) return undefined
   const changes = replayed?.probes.sources.flatMap(changesSinceCopy) ?? []
-  const executed = changesBehind(changes, executions, found.step)
-  return { ...found, ranges: rangesOf(executed.length > 0 ? executed : changes, nameOf) }
+  const executed = changesAt(changes, found, replayed)
+  return {
+    step: found.step,
+    sentence: found.sentence,
+    ranges: rangesOf(executed.length > 0 ? executed : changes, nameOf),
+  }
 }
 
 /** The entries in the calls of `variant` that made the protocol. They locate one that is not a function, or whose code is not known. */

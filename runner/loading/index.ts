@@ -23,6 +23,7 @@ export {
   configName,
   expected,
   expectedViolationReason,
+  isGeneral,
   lookUpTarget,
   namedTarget,
   suitesOf,

@@ -108,8 +108,8 @@ test("replaying a violation on another protocol shows the divergence and the pro
     property: { base: result.steps, variant: null },
     divergence: { kind: 'effects' },
   })
-  expect(text.stdout).toContain(`is violated after step ${result.steps} in the base`)
-  expect(text.stdout).toMatch(/THEN[\s\S]*holds in the variant\n/)
+  expect(text.stdout).toContain(`is violated after step ${result.steps} in the variant`)
+  expect(text.stdout).toMatch(/THEN[\s\S]*holds in the base\n/)
 })
 
 test('the result and the trace are the same with one worker and with three', async () => {

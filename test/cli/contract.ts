@@ -276,6 +276,8 @@ export const schemas = {
       seed: { type: 'integer' },
       scheduler: text,
       seconds,
+      configs: { type: 'array', items: object({ config: text, verdict, runs: count, steps: count }) },
+      notCompared: { type: 'array', items: object({ config: text, reason: text }) },
       'found?': object({ run: count, side }),
       'divergence?': divergence,
     }),

@@ -74,6 +74,16 @@ export function divergenceOf(found: Run, pair: ProtocolPair, { modelFiles, ...ab
   }
 }
 
+export const otherSide = (side: SideName): SideName => (side === 'base' ? 'variant' : 'base')
+
+/** The same divergence, in which the base is called the variant and the variant the base. */
+export const withSidesSwapped = (divergence: Divergence): Divergence => ({
+  ...divergence,
+  base: divergence.variant,
+  variant: divergence.base,
+  foundIn: otherSide(divergence.foundIn),
+})
+
 /** Returns a side's diverging step, or `undefined` if it cannot take it or the initial states differ. */
 export function lastStep(divergence: Divergence, side: SideName): TraceStep | undefined {
   const { step } = divergence

@@ -47,7 +47,7 @@ function hasPart(step: TraceStep, part: EffectPart): boolean {
   return part === 'synced' ? step.synced === true : step[part].length > 0
 }
 
-function withoutEffects({ synced: _, ...step }: TraceStep): TraceStep {
+export function withoutEffects({ synced: _, ...step }: TraceStep): TraceStep {
   return { ...step, client: [], sent: [], changes: [], timers: [], observed: [], lost: [] }
 }
 

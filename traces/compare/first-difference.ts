@@ -1,6 +1,7 @@
 /**
  * Finds the first step of a run at which the model's base behaves differently. Unlike `ProtocolPair`, it ignores observers and
- * the fields that only the changed model has: these matter only once they change something else.
+ * the fields that only the changed model has: these matter only once they change something else. A run that fails because nothing
+ * more happens may lack the step that differs, so the steps that could follow it are compared too.
  */
 import {
   type AnyProtocol,
@@ -13,10 +14,11 @@ import {
   type ScheduledEvent,
   System,
 } from '../../kernel/index.js'
+import { sendsNewMessage } from '../../kernel/system/index.js'
 import { recordStart, StepRecorder } from '../record.js'
 import { replayTrace, systemOf, systemOptionsOf } from '../replay.js'
 import type { SentMessage, StateChange, Trace, TraceStep } from '../trace.js'
-import { differingParts } from './effects.js'
+import { differingParts, withoutEffects } from './effects.js'
 
 export type FirstDifference =
   | { readonly type: 'start'; readonly step: 0; readonly node: string }
@@ -24,6 +26,8 @@ export type FirstDifference =
   | { readonly type: 'enabled'; readonly step: number }
   /** Both versions of the step have only the changes of the fields that differ. */
   | { readonly type: 'effects'; readonly step: number; readonly base: TraceStep; readonly changed: TraceStep }
+  /** The same for a step that could follow `step`, the last one. If the changed model cannot take it, it has no effects there. */
+  | { readonly type: 'next'; readonly step: number; readonly base: TraceStep; readonly changed: TraceStep }
 
 type Fields = { readonly [name: string]: Json }
 
@@ -50,17 +54,18 @@ function extendsValue(changed: Json | undefined, base: Json): boolean {
 function differingFields(changed: Run, base: Run): (readonly [node: string, field: string])[] {
   return changed.system.cluster.nodes.flatMap(({ id }, i) => {
     const [own, other] = [changed, base].map(
-      ({ system, states }) => localJson(system, states[base.length]![i]!) as Fields,
+      ({ system, states }) => localJson(system, states[Math.min(base.length, states.length - 1)]![i]!) as Fields,
     )
     const fields = Object.keys(other!).filter((name) => name in own! && !extendsValue(own![name], other![name]!))
     return fields.map((field) => [id, field] as const)
   })
 }
 
+const keyOf = (event: ScheduledEvent): string => canonicalText({ ...event, choice: null } as Json)
+
 /** A change may remove or rename the choices of a handler. That is no difference if one of the base's has the same result. */
 function equivalentChoice(wanted: ScheduledEvent, changed: Run, base: Run): ChosenEvent | undefined {
   const { system, last } = base
-  const keyOf = (event: ScheduledEvent): string => canonicalText({ ...event, choice: null } as Json)
   const enabled: number[] = []
   system.enabled(last, enabled, enabled)
   const event = enabled.find(
@@ -134,19 +139,78 @@ export function findFirstDifference(
     const choice = other.resolve(event) ?? equivalentChoice(event, run, other)
     if (!choice) return { type: 'enabled', step: i + 1 }
     other.take(choice)
-    const [theirs, fields] = [recorder.next(other, i), differingFields(run, other)]
-    const differs = ({ node, path }: StateChange): boolean =>
-      fields.some(([id, field]) => id === node && field === path[0])
-    const sides = {
-      base: { ...theirs, changes: theirs.changes.filter(differs) },
-      changed: {
-        ...own,
-        changes: own.changes.filter(differs),
-        sent: messages.match(own.sent, theirs.sent),
-        observed: [],
-      },
-    }
-    if (differingParts(sides.base, sides.changed).length > 0) return { type: 'effects', step: i + 1, ...sides }
+    const theirs = recorder.next(other, i)
+    const sides = contrastSteps({ base: theirs, changed: own }, differingFields(run, other), messages)
+    if (sides !== undefined) return { type: 'effects', step: i + 1, ...sides }
+  }
+  const lacksProgress = trace.property.kind === 'finally' || trace.lasso !== undefined
+  // Real programs are not run beyond their trace.
+  if (!lacksProgress || protocol.definition.runtime !== undefined) return undefined
+  const sides = findNextDifference(run, other, messages)
+  return sides && { type: 'next', step: trace.steps.length, ...sides }
+}
+
+interface StepSides {
+  readonly base: TraceStep
+  readonly changed: TraceStep
+}
+
+/** Keeps only the changes of the differing `fields`. Returns `undefined` if the two steps then have the same effects. */
+function contrastSteps(
+  { base, changed }: StepSides,
+  fields: ReturnType<typeof differingFields>,
+  messages: MessageTranslation,
+): StepSides | undefined {
+  const differs = ({ node, path }: StateChange): boolean =>
+    fields.some(([id, field]) => id === node && field === path[0])
+  const sides = {
+    base: { ...base, changes: base.changes.filter(differs) },
+    changed: {
+      ...changed,
+      changes: changed.changes.filter(differs),
+      sent: messages.match(changed.sent, base.sent),
+      observed: [],
+    },
+  }
+  return differingParts(sides.base, sides.changed).length > 0 ? sides : undefined
+}
+
+/** Each step that can follow the run, other than a fault, with the run that it leads to. */
+function nextSteps(run: Run): { readonly step: TraceStep; readonly run: Run }[] {
+  const { system, last, length } = run
+  const recorder = new StepRecorder(system)
+  for (let i = 0; i < length; i++) recorder.next(run, i)
+  const events: number[] = []
+  system.enabled(last, events, [])
+  return events.flatMap((event) =>
+    Array.from({ length: system.alternativeCount(last, event) }, (_, alternative) => {
+      const longer = run.prefix(length)
+      longer.take({ event, alternative })
+      return { step: new StepRecorder(system, recorder).next(longer, length), run: longer }
+    }),
+  )
+}
+
+function endsWithEffect({ system, states, reactions }: Run): boolean {
+  const id = reactions.at(-1)!
+  if (id < 0) return false
+  const reaction = system.reactions.reaction(id)
+  const { before, after, completions } = reaction
+  return after !== before || completions.length > 0 || sendsNewMessage(system, states.at(-2)!, reaction)
+}
+
+/** Finds a next step of the base that no next step of the changed model matches. */
+function findNextDifference(changed: Run, base: Run, messages: MessageTranslation): StepSides | undefined {
+  const own = nextSteps(changed)
+  for (const theirs of nextSteps(base)) {
+    const alike = own.filter(({ step }) => keyOf(messages.translate(step.event)) === keyOf(theirs.step.event))
+    // The changed model's network may hide a step that does nothing, which the base's here does not.
+    if (alike.length === 0 && !endsWithEffect(theirs.run)) continue
+    const candidates = alike.length > 0 ? alike : [{ step: withoutEffects(theirs.step), run: changed }]
+    const contrasts = candidates.map(({ step, run }) =>
+      contrastSteps({ base: theirs.step, changed: step }, differingFields(run, theirs.run), messages),
+    )
+    if (!contrasts.includes(undefined)) return contrasts[0]
   }
   return undefined
 }

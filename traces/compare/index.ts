@@ -5,8 +5,10 @@ export {
   type DivergenceContext,
   divergenceOf,
   lastStep,
+  otherSide,
   type SideName,
+  withSidesSwapped,
 } from './divergence.js'
 export { differingParts, type SplitEffects, splitEffects } from './effects.js'
 export { type FirstDifference, findFirstDifference } from './first-difference.js'
-export { ProtocolPair } from './pair.js'
+export { PairMismatch, ProtocolPair } from './pair.js'

@@ -25,11 +25,14 @@ export interface DivergencePoint {
   readonly other: Run
 }
 
+/** Two systems cannot be compared step by step. */
+export class PairMismatch extends ModelError {}
+
 export class ProtocolPair {
   readonly #fromBase: ScheduleReplayer
   readonly #fromVariant: ScheduleReplayer
 
-  /** Throws `ModelError` unless both have the same nodes, clients and configuration. */
+  /** Throws `PairMismatch` unless both have the same nodes, clients and configuration. */
   constructor(
     readonly base: System,
     readonly variant: System,
@@ -175,7 +178,7 @@ function expectSameNodes(base: System, variant: System): void {
   for (const [what, of] of parts) {
     const [left, right] = [textOf(of(base)), textOf(of(variant))]
     if (left !== right)
-      throw new ModelError(
+      throw new PairMismatch(
         protocolName(variant.cluster.protocol),
         `expected the ${what} of ${protocolName(base.cluster.protocol)}, with which it is compared: ${left}, got ${right}`,
       )

@@ -45,7 +45,22 @@ export interface ComparisonPlan extends ReturnType<typeof runsPlan> {
   /** The targets as typed on the command line. */
   readonly words: SideNames
   readonly hasFaults: boolean
+  /** See `isReversed`. */
+  readonly isReversed: boolean
+  /** The configurations that follow that of `pair`, and the runs of each. */
+  readonly further: { readonly configs: readonly string[]; readonly runs: number }
+  /** Empty if the user chose the configuration. */
+  readonly omitted: readonly OmittedConfig[]
 }
+
+export interface OmittedConfig {
+  readonly config: string
+  /** `not-selected`: `--config` compares it. `different`: only one side has it, or the two define it differently. */
+  readonly reason: 'not-selected' | 'different'
+}
+
+/** The further configurations share the default runs of one, and each gets at least this fraction. */
+const SHARE_MIN = 1 / 20
 
 export interface SideNames {
   readonly base: string
@@ -57,8 +72,8 @@ export async function comparisonPlan(
   against: string,
   flags: CheckFlags,
 ): Promise<ComparisonPlan> {
-  const [word, ...others] = words
-  if (word === undefined || others.length > 0)
+  const [word] = words
+  if (word === undefined || words.length > 1)
     throw new UsageError(`expected one target with --against, got ${words.length === 0 ? 'none' : words.join(', ')}`)
   if (flags.property !== undefined)
     throw new UsageError('expected no --property with --against, which compares all behaviour, got one')
@@ -70,6 +85,15 @@ export async function comparisonPlan(
   expectApplicableFaults([base], flags.faults)
   const config = commonConfig(sides, flags.config)
   const runs = runsPlan(flags)
+  const known = new Set([base, variant].flatMap(configsOf))
+  const others = flags.config === undefined ? [...known].filter((name) => name !== config) : []
+  const shared = others.filter((name) => [base, variant].every((side) => configsOf(side).includes(name)))
+  // As in a check, a file stands for all its configurations, and a planted bug for the one that catches it.
+  const isWholeSuite =
+    [word, against].some((each) => parseModelSpecifier(each) !== undefined) &&
+    [base, variant].every(({ reference }) => reference.variant === null)
+  const further = isWholeSuite ? shared : []
+  const share = flags.runs === undefined ? Math.max(SHARE_MIN, 1 / Math.max(1, further.length)) : 1
   return {
     ...runs,
     pair: { base: base.reference, variant: variant.reference, config, faults: flags.faults, scheduler: runs.scheduler },
@@ -77,7 +101,24 @@ export async function comparisonPlan(
     names: { base: base.name, variant: variant.name },
     words: { base: word, variant: against },
     hasFaults: modelKind(base.protocol).hasFaults,
+    isReversed: isReversed(sides),
+    further: { configs: further, runs: Math.ceil(runs.runs * share) },
+    omitted: others
+      .filter((name) => !further.includes(name))
+      .map((name) => ({ config: name, reason: shared.includes(name) ? 'not-selected' : 'different' })),
   }
+}
+
+const configsOf = ({ protocol }: ComparedSide): string[] => Object.keys(protocol.definition.configs)
+
+/**
+ * Whether the target is the changed model, as in `check mine.ts --against raft`. Text then calls it the variant. In JSON,
+ * `base` is always the target.
+ */
+export function isReversed({ base, variant }: ComparedSides): boolean {
+  const distanceFromShipped = ({ reference, protocol }: ComparedSide): number =>
+    (reference.file === null ? 0 : 2) + (protocol.variant === null ? 0 : 1)
+  return distanceFromShipped(base) > distanceFromShipped(variant)
 }
 
 /** Throws `UsageError` if a name is unknown or the two protocols are unrelated. */

@@ -2,16 +2,28 @@
 
 import type { Verdict } from '../../../checkers/index.js'
 import type { Budgets } from '../../../kernel/index.js'
-import type { Divergence, SideName } from '../../../traces/compare/index.js'
+import { type Divergence, type SideName, withSidesSwapped } from '../../../traces/compare/index.js'
 import { literalExplanation } from '../../../traces/explanation/index.js'
 import { divergenceSentence } from '../../../traces/render/compare/index.js'
+import { configName } from '../../loading/targets.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import type { ComparisonPlan } from './plan.js'
+import type { ComparisonPlan, OmittedConfig } from './plan.js'
 import type { CompareAnswers } from './worker.js'
 
+export interface ComparedConfigs {
+  /** The one that gives the verdict: that with a difference, else the first that is undecided, else the first. */
+  readonly decisive: Comparison
+  readonly compared: readonly Comparison[]
+  readonly omitted: readonly OmittedConfig[]
+}
+
+/** The result in one configuration. */
 export interface Comparison {
+  readonly config: string
+  /** The runs per protocol that were planned. */
+  readonly runsMax: number
   readonly verdict: Verdict
   /** Always present with `unknown`. */
   readonly reason?: string
@@ -31,7 +43,23 @@ type Batch = CompareAnswers['diverge']
 const BATCH_RUNS = 200
 const NO_STEP = 'vacuous: no run took a step, since nothing can happen at the start'
 
-export async function compareRuns(pool: WorkerPool, plan: ComparisonPlan, stop: Stop): Promise<Comparison> {
+/** Compares one configuration after another, up to the first with a difference. */
+export async function compareConfigs(pool: WorkerPool, plan: ComparisonPlan, stop: Stop): Promise<ComparedConfigs> {
+  const compared = [await compareRuns(pool, plan, stop)]
+  const omitted = [...plan.omitted]
+  for (const config of plan.further.configs) {
+    if (compared.at(-1)!.verdict === 'invalid') break
+    const pair = { ...plan.pair, config }
+    // After a stop, `compareRuns` starts nothing, and returns `unknown` with the reason.
+    const asked = stop.reason() === undefined && (await awaitJob(pool, pool.run({ type: 'comparable', pair }), stop))
+    if (asked && 'answer' in asked && !asked.answer.isComparable) omitted.push({ config, reason: 'different' })
+    else compared.push(await compareRuns(pool, { ...plan, pair, runs: plan.further.runs }, stop))
+  }
+  const firstWith = (wanted: Verdict) => compared.find(({ verdict }) => verdict === wanted)
+  return { decisive: firstWith('invalid') ?? firstWith('unknown') ?? compared[0]!, compared, omitted }
+}
+
+async function compareRuns(pool: WorkerPool, plan: ComparisonPlan, stop: Stop): Promise<Comparison> {
   const { pair, seed, depth } = plan
   const batches: Batch[] = []
   const begin = (start: number, left: number) => {
@@ -43,7 +71,13 @@ export async function compareRuns(pool: WorkerPool, plan: ComparisonPlan, stop: 
   const interrupted = await consumeBatches({ ...plan, begin, take }, stop)
   const sum = (of: (batch: Batch) => number) => batches.reduce((total, batch) => total + of(batch), 0)
   const found = batches.at(-1)?.found
-  const common = { runs: sum(({ runs }) => runs), steps: sum(({ steps }) => steps), budgets: batches[0]?.budgets }
+  const common = {
+    config: configName(pair),
+    runsMax: plan.runs,
+    runs: sum(({ runs }) => runs),
+    steps: sum(({ steps }) => steps),
+    budgets: batches[0]?.budgets,
+  }
   if (found) {
     const job = pool.run({ type: 'divergence', pair, request: { seed, depth, ...found } })
     const shrunk = await awaitJob(pool, job, stop, SHRINK_GRACE)
@@ -51,7 +85,7 @@ export async function compareRuns(pool: WorkerPool, plan: ComparisonPlan, stop: 
       ...common,
       verdict: 'invalid',
       found,
-      ...('answer' in shrunk ? { divergence: withExplanation(shrunk.answer) } : {}),
+      ...('answer' in shrunk ? { divergence: withExplanation(shrunk.answer, plan) } : {}),
     }
   }
   const reason = interrupted ?? (common.steps === 0 ? NO_STEP : undefined)
@@ -59,8 +93,8 @@ export async function compareRuns(pool: WorkerPool, plan: ComparisonPlan, stop: 
 }
 
 /** Stores the explanation in both traces, so that each is self-contained. */
-function withExplanation(divergence: Divergence): Divergence {
-  const explained = literalExplanation([divergenceSentence(divergence)])
+function withExplanation(divergence: Divergence, { isReversed }: ComparisonPlan): Divergence {
+  const explained = literalExplanation([divergenceSentence(isReversed ? withSidesSwapped(divergence) : divergence)])
   const { base, variant } = divergence
   return { ...divergence, base: { ...base, ...explained }, variant: { ...variant, ...explained } }
 }

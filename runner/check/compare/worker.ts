@@ -3,7 +3,7 @@
 import { type Scheduler, schedulerNamed } from '../../../explore/index.js'
 import { DivergenceSampler, type DivergeRequest, type DivergeResult } from '../../../explore/sample/index.js'
 import type { Budgets } from '../../../kernel/index.js'
-import type { Divergence, SideName } from '../../../traces/compare/index.js'
+import { type Divergence, PairMismatch, type SideName } from '../../../traces/compare/index.js'
 import { protocolIn } from '../../loading/find-protocol.js'
 import { suitesOf } from '../../loading/targets.js'
 import type { WirePair } from './plan.js'
@@ -15,18 +15,23 @@ interface DivergenceRequest {
   readonly depth: number
 }
 
-/** `diverge` searches for a run on which two protocols differ; `divergence` shrinks that run. */
+/**
+ * `comparable` asks whether two protocols have the same nodes, clients and configuration; `diverge` searches for a run on
+ * which they differ; `divergence` shrinks that run.
+ */
 export type CompareJob =
+  | { readonly type: 'comparable'; readonly pair: WirePair }
   | { readonly type: 'diverge'; readonly pair: WirePair; readonly request: DivergeRequest }
   | { readonly type: 'divergence'; readonly pair: WirePair; readonly request: DivergenceRequest }
 
 export interface CompareAnswers {
+  comparable: { readonly isComparable: boolean }
   diverge: DivergeResult & { readonly budgets: Budgets }
   divergence: Divergence
 }
 
 export const isCompareJob = (job: { readonly type: string }): job is CompareJob =>
-  job.type === 'diverge' || job.type === 'divergence'
+  job.type === 'comparable' || job.type === 'diverge' || job.type === 'divergence'
 
 let cachedDiverger: { readonly key: string; readonly diverger: DivergenceSampler } | undefined
 
@@ -35,12 +40,23 @@ export async function answerCompare(
   job: CompareJob,
   shouldStop: () => boolean,
 ): Promise<CompareAnswers[keyof CompareAnswers]> {
+  if (job.type === 'comparable') return { isComparable: await isComparable(job.pair) }
   const diverger = await divergerOf(job.pair)
   if (job.type === 'diverge') return { ...diverger.batch(job.request), budgets: diverger.pair.base.cluster.budgets }
   const { seed, run: index, side, depth } = job.request
   const run = diverger.runAt(side, seed, index, depth)
   const modelFiles = { base: job.pair.base.file, variant: job.pair.variant.file }
   return diverger.divergence(run, { modelFiles, origin: { seed, run: index, steps: run.length } }, shouldStop)
+}
+
+async function isComparable(pair: WirePair): Promise<boolean> {
+  try {
+    await divergerOf(pair)
+    return true
+  } catch (error) {
+    if (error instanceof PairMismatch) return false
+    throw error
+  }
 }
 
 async function divergerOf(pair: WirePair): Promise<DivergenceSampler> {

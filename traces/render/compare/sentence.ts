@@ -33,9 +33,11 @@ export function differenceSentence(trace: Trace, difference: FirstDifference, na
   if (difference.type === 'start')
     return `${escapeInvisible(difference.node)} starts in another state than in ${names.base}`
   if (difference.type === 'enabled') return `${names.base} cannot take this step`
+  const isNext = difference.type === 'next'
+  const before = isNext ? trace.steps : trace.steps.slice(0, step - 1)
   const scenes = {
-    base: sceneOf({ ...trace, steps: [...trace.steps.slice(0, step - 1), difference.base] }),
-    variant: sceneOf(trace),
+    base: sceneOf({ ...trace, steps: [...before, difference.base] }),
+    variant: sceneOf(isNext ? { ...trace, steps: [...before, difference.changed] } : trace),
   }
   const effects = splitEffects(difference.base, difference.changed)
   // A message that only one side sends is clearest beside the silence of the other.
@@ -45,7 +47,8 @@ export function differenceSentence(trace: Trace, difference: FirstDifference, na
   const { sent, client, changes } = effects.variant
   const hasOnlyChanges = unsaid && sent.length + client.length === 0 && changes.length > 0
   const instead = hasOnlyChanges ? `, and ${changeVerb(changes, effects.base.changes, false)}` : ''
-  return `${names.base} ${base}; ${names.variant} ${variant}${instead}`
+  const occasion = isNext ? `In the last state, ${describeTrigger(difference.base)}, ` : ''
+  return `${occasion}${names.base} ${base}; ${names.variant} ${variant}${instead}`
 }
 
 /** `when [decision] of participant2 fires, the base …, and the variant …`. Expects the same initial states. */

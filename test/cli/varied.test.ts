@@ -1,0 +1,105 @@
+/** What the reports say about a variant and its base. */
+import { readFileSync } from 'node:fs'
+import { expect, onTestFinished, test } from 'vitest'
+import { check } from '../../api/check.js'
+import { setActivityListener } from '../../runner/platform/activity/index.js'
+import { flowed } from '../traces/flowed.js'
+import { contract } from './contract.js'
+import { overcautious, secretive } from './models/varied.js'
+import { folder, model, quickly } from './run.js'
+
+const FILE = model('varied.ts')
+const against = (name: string, ...flags: string[]) =>
+  quickly(['check', `${FILE}/${name}`, '--against', `${FILE}/original`, '--runs', '20', ...flags])
+
+/** Checks a suite in one configuration, and replays its counterexample on the original. */
+async function checkAndReplay(name: string, config: string) {
+  const cwd = folder()
+  const checked = await quickly(['check', `${FILE}/${name}`, '--config', config, '--runs', '50', '--out', 'out'], {
+    cwd,
+  })
+  const [, trace] = /faultline replay (\S+)/.exec(checked.stdout)!
+  const replayed = await quickly(['replay', trace!, '--against', `${FILE}/original`], { cwd })
+  return { checked: flowed(checked.stdout), replayed: flowed(replayed.stdout) }
+}
+
+test('--against compares every configuration of a file, and calls the changed model the variant', async () => {
+  const { code, stdout } = await against('idle')
+  expect(code).toBe(1)
+  expect(flowed(stdout)).toMatch(/· plain ✓ no difference .* · reminding ✗ different/)
+  expect(flowed(stdout)).toContain('the base sends report to depot, and the variant sends nothing')
+  expect(contract(await against('idle', '--json'), 'compare')).toMatchObject({
+    base: 'parcels/idle',
+    config: 'reminding',
+    configs: [{ verdict: 'valid' }, { verdict: 'invalid' }],
+  })
+  expect((await against('idle', '--config', 'plain')).code).toBe(0)
+})
+
+test('--against names the configurations that it does not compare', async () => {
+  expect(await against('resized')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('since the two do not define them alike: reminding'),
+  })
+  const { stdout } = await quickly(['check', 'original', '--model-file', FILE, '--against', 'idle', '--runs', '20'])
+  expect(stdout).toContain('Configurations not compared: reminding')
+  const [, command] = /compare one: .*faultline (check .*)/.exec(stdout)!
+  expect((await quickly(command!)).code).toBe(1)
+})
+
+test('a finally property is judged in the base once that is quiescent', async () => {
+  const curt = await checkAndReplay('curt', 'plain')
+  expect(curt.checked).toContain('expected (inherited from parcels)')
+  expect(curt.replayed).toContain('is violated in the base, once that has run on to quiescence')
+  const silent = await checkAndReplay('silent', 'plain')
+  expect(silent.checked).toContain('was not reproduced in parcels')
+  expect(silent.checked).toContain('its own `expectation`')
+})
+
+test('a handler that does nothing is found among the steps that could follow the run', async () => {
+  const lines = readFileSync(FILE, 'utf8').split('\n')
+  const line = lines.findIndex((text) => text.includes("'idle'")) + 1
+  const { checked, replayed } = await checkAndReplay('idle', 'reminding')
+  const clue = new RegExp(
+    `In the last state, when timer \\[remind\\] of courier fires, parcels sends report to depot; [^;]* sends nothing\\. See \\S*varied\\.ts:${line}\\.`,
+  )
+  expect(checked).toMatch(clue)
+  expect(replayed).toMatch(clue)
+  expect(replayed).toContain('can hold in the base')
+})
+
+test('an expectation that the base does not have is not said to lapse', async () => {
+  const { checked } = await checkAndReplay('idle', '{"reminds":true,"route":2}')
+  expect(checked).toContain('this counterexample was not reproduced in parcels')
+  expect(checked).not.toContain('expectation inherited')
+})
+
+/** Collects the lines that precede a report. */
+function collectNotices(onNotice = () => {}): string[] {
+  const notices: string[] = []
+  const ignore = () => {}
+  setActivityListener({
+    onPhase: ignore,
+    onBlockingWork: ignore,
+    onFinding: (text) => {
+      notices.push(text)
+      onNotice()
+      return ignore
+    },
+  })
+  onTestFinished(() => setActivityListener(undefined))
+  return notices
+}
+
+test('a round beyond --quick names what it looks for', async () => {
+  const controller = new AbortController()
+  const notices = collectNotices(() => controller.abort())
+  await check(overcautious, { config: 'reminding', quick: true, states: 0, guided: 0, signal: controller.signal })
+  expect(notices[0]).toMatch(/round 2 .* looks for the expected violation of 'the depot is informed'/)
+})
+
+test('the early notice of a violation cites steps in words', async () => {
+  const notices = collectNotices()
+  await check(secretive, { config: 'plain', runs: 20 })
+  expect(notices.at(-1)).toMatch(/^found: .* fails after .*step 1/s)
+})
