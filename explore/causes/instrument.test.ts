@@ -59,7 +59,7 @@ describe.each(['values', 'branches'] as const)('probes of %s', (detail) => {
 })
 
 function codeOf(source: string, ...args: unknown[]) {
-  const trace = { steps: [{ changes: [] }] } as unknown as Trace
+  const trace = { steps: [{ event: { type: 'tick' }, changes: [] }] } as unknown as Trace
   return stepCodesOf(trace, [instrumented(source).record(...args)], () => 'model.ts')[0]!
 }
 

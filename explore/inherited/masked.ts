@@ -1,12 +1,13 @@
 /**
  * Finds a violation that a known anomaly masks. A search reports one counterexample per property, and that may be the
  * original's even if the variant has a second cause. The evidence for one is a run that violates the property, while the
- * original takes the same steps and satisfies it. A run that the original cannot follow proves nothing here.
+ * original takes the same steps and satisfies it. Its messages may have other contents, since a wrong one is a common bug.
+ * A run that the original cannot follow even so proves nothing here.
  */
-import { type AnyProtocol, catchModelError, type Run, replayExactly, System } from '../../kernel/index.js'
+import { type AnyProtocol, catchModelError, Run, replayExactly, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { type Trace, type TraceOrigin, type UnshrunkScenario, unshrunkScenarioOf } from '../../traces/index.js'
-import { shrinkRun } from '../../traces/shrink/index.js'
+import { continueWith, labelsOf, shrinkRun } from '../../traces/shrink/index.js'
 import { Judge } from '../judge.js'
 import { checkedTrace } from '../recorded.js'
 import { shrunkTrace } from '../sample/counterexample.js'
@@ -76,8 +77,9 @@ export function maskedTracer(judge: Judge, origin: AnyProtocol, property: AnyPro
 
 /** Whether the judge's protocol can take the steps of `other`, and then satisfies the property. */
 function holdsAlong(judge: Judge, other: Run, property: AnyProperty): boolean {
-  const { run, stuckAt } = replayExactly(judge.system, other.schedule())
-  if (stuckAt !== undefined) return false
+  const exact = replayExactly(judge.system, other.schedule())
+  const run = exact.stuckAt === undefined ? exact.run : continueWith(new Run(judge.system), labelsOf(other), 'same')
+  if (run.length < other.length) return false
   // The original may have work left, and violate a `finally` only after it.
   while (property.kind === 'finally' && !judge.isQuiescent(run.last, property)) {
     const steps: number[] = []

@@ -296,12 +296,28 @@ export const checks = suite(model, [eventually('ends', (view) => view.nodes.send
 
 test.each([
   ['nothing', timedBeacon('false'), true],
+  [
+    'a step that it avoids',
+    timedBeacon('false').replace(
+      "hello: (state) => next(state.set('isDone', true))",
+      "hello: (state, _, { now }) => next(state.set('isDone', now >= 0))",
+    ),
+    true,
+  ],
+  [
+    'the goal of another value',
+    timedBeacon('false', '(value === 1 && view.time > 50)')
+      .replace('(view) =>', '(view, value) =>')
+      .replace(/\)\]\)$/, ', { forEach: () => [1, 2] })])'),
+    true,
+  ],
   ['a handler', timedBeacon('context.now > 50'), false],
   ['the property', timedBeacon('false', 'view.time > 50'), false],
 ])('a cycle at the horizon in which %s reads the clock is judged accordingly', async (_, source, isViolated) => {
   for (const command of ['exhaust', 'check --quick']) {
-    const { code, text } = await results(source, command)
+    const { code, text, cwd } = await results(source, command)
     expect(code === 1, text).toBe(isViolated)
+    if (isViolated) expect((await quickly(['replay', 'faultline-traces/beacon.only.ends.json'], { cwd })).code).toBe(1)
     expect(text).not.toContain('Proved for')
   }
 })

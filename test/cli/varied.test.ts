@@ -6,7 +6,7 @@ import { setActivityListener } from '../../runner/platform/activity/index.js'
 import { flowed } from '../traces/flowed.js'
 import { contract } from './contract.js'
 import { overcautious, secretive } from './models/varied.js'
-import { folder, model, quickly } from './run.js'
+import { fileWith, folder, model, quickly } from './run.js'
 
 const FILE = model('varied.ts')
 const against = (name: string, ...flags: string[]) =>
@@ -102,4 +102,25 @@ test('the early notice of a violation cites steps in words', async () => {
   const notices = collectNotices()
   await check(secretive, { config: 'plain', runs: 20 })
   expect(notices.at(-1)).toMatch(/^found: .* fails after .*step 1/s)
+})
+
+test('an inherited expectation does not excuse a message with wrong contents', async () => {
+  const source = (yes: boolean) => `
+import { finallyHolds, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, send, protocol, variant } = vocabulary()
+const Node = Record({ isDone: false })
+const store = role({
+  init: () => next(Node(), send('client', { type: 'ask' })),
+  receive: { commit: (state, { yes }) => next(state.set('isDone', yes)) },
+})
+const answer = (yes, more) => ({ receive: { ask: (state) => next(state, send('store', { type: 'commit', yes, ...more })) } })
+const client = role({ init: () => Node(), ...answer(true) })
+const base = protocol({ name: 'base', roles: { store, client }, cluster: () => ({ store: 1, client: 1 }), configs: { lossy: {} }, workload: () => [], faults: { loss: 1 } })
+const expectation = { lossy: { type: 'violated', because: 'a message may be lost' } }
+const { properties } = suite(base, [finallyHolds('stored', ({ nodes }) => nodes.store[0].isDone, { expectation })])
+export const changed = suite(variant(base, 'changed', { client: answer(${yes}, { note: 1 }) }), properties)`
+  const exitCodeWith = async (yes: boolean) =>
+    (await quickly(['check', fileWith(source(yes), 'model.ts'), '--expected', '--runs', '50'], { cwd: folder() })).code
+  expect([await exitCodeWith(true), await exitCodeWith(false)]).toEqual([0, 1])
 })

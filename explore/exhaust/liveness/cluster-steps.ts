@@ -4,8 +4,8 @@ import { getOrInsert } from '../../../kernel/base/index.js'
 import {
   type AnyView,
   EVENT,
+  eventOf,
   kindOf,
-  type Memoised,
   ModelError,
   protocolName,
   type System,
@@ -13,11 +13,11 @@ import {
   viewOf,
 } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { type ForEachScope, instancesOf, type RelativeView } from '../../../properties/internal.js'
+import type { ForEachScope, RelativeView } from '../../../properties/internal.js'
 import type { Judge } from '../../judge.js'
 import type { ClusterSpace } from '../cluster-space.js'
-import { isClockRead } from './clock-readers.js'
 import type { FairnessLabel } from './fairness.js'
+import { type HorizonLabels, timedEvents } from './horizon.js'
 import { fairnessFlaw, fairnessOf } from './labels.js'
 import { StateEquivalence } from './state-equivalence.js'
 import type { FairModel, Steps, StepVisitor } from './steps.js'
@@ -38,8 +38,6 @@ export class ClusterSteps implements Steps {
   constructor(
     readonly space: ClusterSpace,
     readonly equivalence: StateEquivalence,
-    /** Those of the property, which may read the time. */
-    private readonly predicates: readonly Memoised<unknown>[] = [],
   ) {
     this.#recoveries = [...SPENT_BY.values()].map((name) => space.system.at.budgets[name]).filter((slot) => slot >= 0)
   }
@@ -66,9 +64,20 @@ export class ClusterSteps implements Steps {
     }
     if (system.budgetLeft(state, 'timeout') === 0) this.#fireTimersPastBudget(state, visitor)
     const { clock } = system.cluster
-    const isAtHorizon = clock !== null && state[system.at.time]! >= clock.horizon
-    if (isAtHorizon && isClockRead(system, state, this.#events, this.predicates))
-      visitor.blocked(equivalence.horizonLabel)
+    if (clock !== null && state[system.at.time]! >= clock.horizon)
+      visitor.blocked(equivalence.label(state, eventOf(EVENT.tick, 0)))
+  }
+
+  atHorizon(state: readonly number[]): HorizonLabels | undefined {
+    const { system } = this.space
+    const { clock, protocol } = system.cluster
+    // The timers of a program fall due with time, without a handler that reads it.
+    if (clock === null || state[system.at.time]! < clock.horizon || protocol.definition.runtime !== undefined)
+      return undefined
+    const [refilled, events] = [this.#withRecoveries(state), [] as number[]]
+    system.enabled(refilled, events, events)
+    const labelOf = (event: number): number => this.equivalence.label(state, event)
+    return { tick: labelOf(eventOf(EVENT.tick, 0)), timed: timedEvents(system, refilled, events).map(labelOf) }
   }
 
   #take(state: readonly number[], event: number, label: number, visitor: StepVisitor): void {
@@ -111,23 +120,20 @@ export class ClusterSteps implements Steps {
 
 export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {
   const { system } = space
-  const [scope, hasClock] = [forEachScopeOf(system), system.cluster.clock !== null]
   return {
     name: protocolName(system.cluster.protocol),
-    scope,
-    hasClock,
+    scope: forEachScopeOf(system),
     fairness: fairnessOf({}, system.cluster),
     fairnessFlaw: (fairness) => fairnessFlaw(fairness, system),
-    stepsFor: (property) => {
-      const predicates = (hasClock ? instancesOf(property, scope) : [])
-        .flatMap(({ from, holds }) => (from === null ? [holds] : [from, holds]))
-        .flatMap((holds) => judge.memosOf(asInvariant(property.name, holds as StatePredicate)))
-      return new ClusterSteps(space, new StateEquivalence(system, property.view as RelativeView<AnyView>), predicates)
-    },
+    stepsUnder: (view) => new ClusterSteps(space, new StateEquivalence(system, view as RelativeView<AnyView>)),
     predicate: (name, holds) => {
       const property = asInvariant(name, holds as StatePredicate)
       return (state) => judge.answer(property, state)
     },
+    ...(system.cluster.clock !== null && {
+      readsTime: (name, holds, state) =>
+        judge.memosOf(asInvariant(name, holds as StatePredicate)).some((memo) => memo.reads(state, system.at.time)),
+    }),
   }
 }
 

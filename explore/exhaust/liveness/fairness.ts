@@ -11,8 +11,7 @@
  * A step that gives a waiting message another label, by shifting the view's base, satisfies weak fairness for the old label, since
  * the next message to have that label is another one. Both rules may admit an unfair cycle, which `view-check.ts` rejects.
  *
- * Time goes on past a clock's horizon, where no search can follow it. A cycle there is fair to `tick` if none of its states reads
- * the clock, since ticks could then be inserted into it without effect.
+ * `horizon.ts` says which cycles at the end of a clock's time are fair to `tick`.
  */
 import type { Fairness } from '../../../properties/internal.js'
 
@@ -28,19 +27,15 @@ export interface FairnessLabel {
   readonly isFault?: boolean
   /** Set if it is fair under every assumption. */
   readonly isInevitable?: boolean
-  /** Set if it is really enabled in every state, but is listed only where it matters. Weak fairness then acts as strong fairness. */
-  readonly isListedSparsely?: boolean
 }
 
 export const STRENGTH = { none: 0, weak: 1, strong: 2 } as const
 /** The strength of each label, by its index. */
 export type Strengths = Uint8Array
 
-export function strengthOf({ weak = [], strong = [] }: Fairness, label: FairnessLabel): number {
-  const { kinds, isInevitable, isListedSparsely } = label
+export function strengthOf({ weak = [], strong = [] }: Fairness, { kinds, isInevitable }: FairnessLabel): number {
   if (kinds.some((kind) => strong.includes(kind))) return STRENGTH.strong
-  if (!isInevitable && !kinds.some((kind) => weak.includes(kind))) return STRENGTH.none
-  return isListedSparsely ? STRENGTH.strong : STRENGTH.weak
+  return isInevitable || kinds.some((kind) => weak.includes(kind)) ? STRENGTH.weak : STRENGTH.none
 }
 
 export const strengthsOf = (fairness: Fairness, labels: readonly FairnessLabel[]): Strengths =>

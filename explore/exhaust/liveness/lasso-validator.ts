@@ -1,7 +1,8 @@
 /** Validates a lasso of a protocol or a machine against the definition. Every finding of a run, and every replay, goes through it. */
 import { ModelError, type State } from '../../../kernel/index.js'
 import { type Fairness, instancesOf, type LivenessProperty } from '../../../properties/internal.js'
-import { strengthOf } from './fairness.js'
+import { STRENGTH, strengthOf } from './fairness.js'
+import type { HorizonLabels } from './horizon.js'
 import { type LassoPath, LazyGraph } from './lazy-graph.js'
 import type { FairModel, Steps } from './steps.js'
 
@@ -16,7 +17,7 @@ export class LassoValidator<View = never> {
 
   /** For a property with `forEach`, `property` is one of its instances. */
   constructor(
-    model: FairModel,
+    private readonly model: FairModel,
     readonly property: LivenessProperty<View>,
     readonly steps: Steps,
   ) {
@@ -63,7 +64,21 @@ export class LassoValidator<View = never> {
   }
 
   starvedLabels(path: LassoPath, graph: LazyGraph): number[] {
-    return graph.recurrentSetOf(path).starvedLabels(this.strengthAt)
+    return graph.recurrentSetOf(path, this.#timelessCycle(path)).starvedLabels(this.strengthAt)
+  }
+
+  /** The labels of each state, if the cycle lies at the horizon, and would be the same while fair ticks go on. */
+  #timelessCycle({ states, start, labelAt }: LassoPath): HorizonLabels[] | undefined {
+    const { name, holds } = this.property as LivenessProperty<never>
+    const cycle: HorizonLabels[] = []
+    for (let position = start; position < states.length; position++) {
+      const labels = this.steps.atHorizon?.(states[position]!)
+      if (labels === undefined || this.strengthAt(labels.tick) === STRENGTH.none) return undefined
+      if (this.model.readsTime!(name, holds, states[position]!)) return undefined
+      if (position < states.length - 1 && labels.timed.includes(labelAt(position))) return undefined
+      cycle.push(labels)
+    }
+    return cycle
   }
 
   #satisfactionOf({ states, start }: LassoPath): string | undefined {
@@ -78,7 +93,7 @@ export class LassoValidator<View = never> {
 
 /** One for each instance of the property. They share their labels. */
 export function validatorsOf<View>(model: FairModel, property: LivenessProperty<View>): LassoValidator<View>[] {
-  const steps = model.stepsFor(property as LivenessProperty<never>)
+  const steps = model.stepsUnder(property.view as LivenessProperty<never>['view'])
   return instancesOf(property, model.scope).map((instance) => new LassoValidator(model, instance, steps))
 }
 

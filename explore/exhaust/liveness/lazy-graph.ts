@@ -4,6 +4,7 @@ import type { State } from '../../../kernel/index.js'
 import { stateFrom } from '../../../kernel/system/index.js'
 import { normalise } from '../normal.js'
 import { isStuttering, RecurrentSet } from './fairness.js'
+import type { HorizonLabels } from './horizon.js'
 import type { Steps } from './steps.js'
 
 /** States, of which the last is equivalent to the one at `start`. If those two are the same position, the run stays there. */
@@ -45,12 +46,15 @@ export class LazyGraph {
     return successors
   }
 
-  recurrentSetOf({ states, start, labelAt }: LassoPath): RecurrentSet {
+  /** `horizon` has the labels of each state of the cycle, if time is to go on without ticks. */
+  recurrentSetOf({ states, start, labelAt }: LassoPath, horizon?: readonly HorizonLabels[]): RecurrentSet {
     const recurrent = new RecurrentSet()
     for (let position = start, previous = -1; position < states.length; position++) {
       const vertex = this.vertexOf(states[position]!)
       this.#enabled[vertex] ??= this.#enabledLabels(states[position]!, vertex)
-      recurrent.addState(this.#enabled[vertex])
+      const { tick, timed } = horizon?.[position - start] ?? {}
+      const enabled = this.#enabled[vertex]
+      recurrent.addState(timed ? new Set([...enabled.filter((label) => label !== tick), ...timed]) : enabled)
       if (
         position > start &&
         (!isStuttering(previous, vertex) || this.isHiddenStep(states[position - 1]!, states[position]!))

@@ -114,11 +114,11 @@ export class LivenessChecker {
       return { finding: { property: property.name, nonVacuousStates: 0, undecided: undecidable } }
     let graph = this.#graphs.get(property.view)
     if (graph === undefined) {
-      graph = new StateGraph(set, this.model.stepsFor(property))
+      graph = new StateGraph(set, this.model.stepsUnder(property.view))
       const undecided = graph.build(initial, expanded, shouldStop)
       if (undecided !== undefined)
         return { finding: { property: property.name, nonVacuousStates: 0, undecided, isStopped: true } }
-      if (!this.model.hasClock) this.#graphs.set(property.view, graph)
+      this.#graphs.set(property.view, graph)
     }
     const { labels } = graph.steps
     const strengths = strengthsOf(property.fairness ?? this.model.fairness, labels)
@@ -143,9 +143,20 @@ export class LivenessChecker {
   /** Evaluates the property at each vertex. Throws `ModelError` if it depends on something that its view omits. */
   #obligation(property: Property, graph: StateGraph): Obligation {
     const isFulfilled = this.#evaluate(property, property.holds, graph)
-    return property.from === null
-      ? { isFulfilled }
-      : { begins: this.#evaluate(property, property.from, graph), isFulfilled }
+    const timed = this.#timedVertices(property, graph)
+    const goal = { isFulfilled, readsTime: (vertex: number) => timed.has(vertex) }
+    return property.from === null ? goal : { ...goal, begins: this.#evaluate(property, property.from, graph) }
+  }
+
+  /** The vertices at the horizon in which the goal reads the time. */
+  #timedVertices({ name, holds }: Property, graph: StateGraph): Set<number> {
+    const [timed, state] = [new Set<number>(), [] as number[]]
+    for (let index = 0; graph.horizon.size > 0 && index < graph.set.size; index++) {
+      if (!graph.horizon.has(graph.vertexAt(index))) continue
+      graph.set.load(index, state)
+      if (this.model.readsTime!(name, holds, state)) timed.add(graph.vertexAt(index))
+    }
+    return timed
   }
 
   #evaluate({ name, view }: Property, holds: Property['holds'], graph: StateGraph) {

@@ -27,7 +27,7 @@ export function fairMachine(judge: MachineJudge): FairModel {
       const unknown = [...weak, ...strong].find((kind) => !labels.some(({ kinds }) => kinds.includes(kind)))
       return unknown && `expected fairness of actions (${fairness.weak!.join(', ')}), got ${unknown}`
     },
-    stepsFor: () => steps,
+    stepsUnder: () => steps,
     predicate: (name, holds) => {
       const property = { name, holds }
       return (state) => judge.answer(property, state)

@@ -8,6 +8,8 @@ export interface Obligation {
   /** Whether an obligation arises at the vertex. If absent, one arises at the initial vertices only. */
   readonly begins?: (vertex: number) => boolean
   readonly isFulfilled: (vertex: number) => boolean
+  /** Whether the goal at a vertex of the clock's horizon depends on the time. */
+  readonly readsTime?: (vertex: number) => boolean
 }
 
 export interface GraphStep {

@@ -3,6 +3,7 @@ import type { LivenessKind, LivenessProperty } from '../../../properties/interna
 import { canStutter, fairComponents } from './fair-components.js'
 import { STRENGTH, type Strengths } from './fairness.js'
 import { BEYOND_BOUND, type TransitionGraph } from './graph.js'
+import { withEndlessTime } from './horizon.js'
 import { fairLasso, type Lasso } from './lasso.js'
 import { type Obligation, ProductGraph } from './product-graph.js'
 import type { StateGraph } from './state-graph.js'
@@ -46,7 +47,10 @@ export function livenessResult(
   strengths: Strengths,
 ): LivenessResult {
   const [graph, { labels }] = [states.graphUnder(strengths), states.steps]
-  const { product, ...analysis } = analyse(property.kind, graph, obligation, strengths)
+  const [atHorizon] = states.horizon.values()
+  const isTimeEndless = atHorizon !== undefined && strengths[atHorizon.tick] !== STRENGTH.none
+  const cycles = isTimeEndless ? withEndlessTime(graph, states.horizon, obligation.readsTime!) : graph
+  const { product, ...analysis } = analyse(property.kind, { graph, cycles }, obligation, strengths)
   const vertices = product.truncatedVertices(strengths, (label) => labels[label]!.isBounded)
   const cutBy = new Set<string>()
   // A `leadsTo` may get a new obligation after any state, but an `eventually` that is satisfied stays so.
@@ -112,27 +116,33 @@ interface Analysis {
   readonly isTrivial?: boolean
 }
 
-function analyse(kind: LivenessKind, graph: TransitionGraph, obligation: Obligation, strengths: Strengths): Analysis {
-  if (kind === 'eventuallyAlways') return analysePersistence(graph, obligation, strengths)
-  const product = new ProductGraph(graph, obligation)
+/** A stem may take any step of `graph`, and a cycle only those of `cycles`. */
+interface Graphs {
+  readonly graph: TransitionGraph
+  readonly cycles: TransitionGraph
+}
+
+function analyse(kind: LivenessKind, graphs: Graphs, obligation: Obligation, strengths: Strengths): Analysis {
+  if (kind === 'eventuallyAlways') return analysePersistence(graphs, obligation, strengths)
+  const product = new ProductGraph(graphs.graph, obligation)
   return {
     product,
-    lasso: fairLasso(graph, product, strengths),
+    lasso: fairLasso(graphs.cycles, product, strengths),
     isTrivial: product.obligationCount === 0,
     ...vacuity({ kind }, product),
   }
 }
 
 /** A fair behaviour violates `eventuallyAlways` if it visits states that falsify the predicate infinitely often. */
-function analysePersistence(graph: TransitionGraph, { isFulfilled }: Obligation, strengths: Strengths): Analysis {
+function analysePersistence({ graph, cycles }: Graphs, { isFulfilled }: Obligation, strengths: Strengths): Analysis {
   const product = new ProductGraph(graph, { isFulfilled: () => false })
-  const lasso = fairLasso(graph, product, strengths, (vertex) => !isFulfilled(vertex))
+  const lasso = fairLasso(cycles, product, strengths, (vertex) => !isFulfilled(vertex))
   if (lasso !== undefined) return { product, lasso }
   if (product.vertices.every(isFulfilled))
     return { product, lasso, isTrivial: true, vacuous: 'it holds in every state, from the start' }
   const hasFairBehaviour =
-    product.vertices.some((vertex) => canStutter(graph, vertex, strengths)) ||
-    fairComponents(graph, product.vertices, strengths).length > 0
+    product.vertices.some((vertex) => canStutter(cycles, vertex, strengths)) ||
+    fairComponents(cycles, product.vertices, strengths).length > 0
   return hasFairBehaviour ? { product, lasso } : { product, lasso, vacuous: 'every behaviour ends at a bound' }
 }
 

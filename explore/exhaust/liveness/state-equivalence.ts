@@ -37,7 +37,6 @@ export class StateEquivalence {
   /** Dense ids of receiver states, by base and local state. */
   readonly #receivers = new Map<number, Map<number, number>>()
   #receiverCount = 0
-  #horizonLabel: number | undefined
   readonly #base: Memoised<number> | undefined
 
   constructor(
@@ -123,13 +122,6 @@ export class StateEquivalence {
     if (kind === EVENT.invoke) return this.#labelId(eventOf(kind, clientOf(event)), event)
     if (this.view === undefined || KINDS[kind]!.of !== 'message') return this.#labelId(event, event)
     return this.#labelId(eventOf(kind, this.#envelopeKey(state, operandOf(event), this.#base!.of(state))), event)
-  }
-
-  /** The label of a tick beyond the clock's horizon. */
-  get horizonLabel(): number {
-    this.#horizonLabel ??=
-      this.labels.push({ ...fairnessLabelOf(this.system, eventOf(EVENT.tick, 0)), isListedSparsely: true }) - 1
-    return this.#horizonLabel
   }
 
   #labelId(key: number, event: number): number {

@@ -7,6 +7,7 @@ import { stateFrom } from '../../../kernel/system/index.js'
 import type { States } from '../states.js'
 import { isStuttering, type Strengths } from './fairness.js'
 import { BEYOND_BOUND, BLOCKED, GraphBuilder, type TransitionGraph } from './graph.js'
+import type { HorizonLabels } from './horizon.js'
 import type { Steps } from './steps.js'
 
 const POLL_INTERVAL = 1024
@@ -33,6 +34,9 @@ export class StateGraph {
 
   /** Under a view, the vertices with a timeout that the bound forbids. Its outcome is assumed to behave like an explored state. */
   readonly extrapolated = new Set<number>()
+
+  /** The expanded vertices at the clock's horizon. */
+  readonly horizon = new Map<number, HorizonLabels>()
 
   readonly #isEquality: boolean
 
@@ -116,6 +120,11 @@ export class StateGraph {
       },
       blocked: (label) => builder.add(vertex, label, BLOCKED),
     })
+    const atHorizon = this.steps.atHorizon?.(state)
+    if (atHorizon !== undefined) {
+      const timed = new Set([...atHorizon.timed, ...(this.horizon.get(vertex)?.timed ?? [])])
+      this.horizon.set(vertex, { ...atHorizon, timed: [...timed] })
+    }
     if (taken === undefined) return
     this.#expectBisimilar(vertex, index, taken)
     this.#addShifts(state, vertex, viewed)

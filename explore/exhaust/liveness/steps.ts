@@ -1,6 +1,7 @@
 /** The interface through which liveness checking sees a model: labelled transitions and state predicates. */
 import type { Fairness, ForEachScope, LivenessProperty } from '../../../properties/internal.js'
 import type { FairnessLabel } from './fairness.js'
+import type { HorizonLabels } from './horizon.js'
 import type { StateEquivalence } from './state-equivalence.js'
 
 export interface StepVisitor {
@@ -18,21 +19,23 @@ export interface Steps {
   /** The equivalence on states; `null` for equality. */
   readonly equivalence: StateEquivalence | null
   of(state: readonly number[], visitor: StepVisitor): void
+  /** Returns `undefined` before the clock's horizon, and if the effect of time cannot be told. */
+  atHorizon?(state: readonly number[]): HorizonLabels | undefined
 }
 
 export interface FairModel {
   readonly name: string
   /** What the `forEach` of a property reads. */
   readonly scope: ForEachScope
-  readonly hasClock?: boolean
   /** The default for properties that declare no fairness. */
   readonly fairness: Fairness
   /** The reason why no liveness property of this model can be judged, if there is one. */
   readonly undecidable?: string | undefined
   /** Validates a fairness assumption. Returns the problem, if any. */
   fairnessFlaw(fairness: Fairness): string | undefined
-  /** Without a clock, they depend only on the property's view. */
-  stepsFor(property: LivenessProperty<never>): Steps
+  stepsUnder(view: LivenessProperty<never>['view']): Steps
   /** Returns an evaluator for a predicate. A string result describes an exception or a non-boolean value. */
   predicate(name: string, holds: LivenessProperty<never>['holds']): (state: readonly number[]) => boolean | string
+  /** Whether a predicate reads the time in this state. Absent in a model without a clock. */
+  readsTime?(name: string, holds: LivenessProperty<never>['holds'], state: readonly number[]): boolean
 }
