@@ -1,18 +1,18 @@
 /**
  * Finds a violation that a known anomaly masks. A search reports one counterexample per property, and that may be the
  * original's even if the variant has a second cause. The evidence for one is a run that violates the property, while the
- * original takes the same steps and satisfies it. Its messages may have other contents, since a wrong one is a common bug.
- * A run that the original cannot follow even so proves nothing here.
+ * original follows it as closely as it can and satisfies it.
  */
-import { type AnyProtocol, catchModelError, Run, replayExactly, System } from '../../kernel/index.js'
+import { type AnyProtocol, catchModelError, type Run, System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { type Trace, type TraceOrigin, type UnshrunkScenario, unshrunkScenarioOf } from '../../traces/index.js'
-import { continueWith, labelsOf, shrinkRun } from '../../traces/shrink/index.js'
+import { shrinkRun } from '../../traces/shrink/index.js'
 import { Judge } from '../judge.js'
 import { checkedTrace } from '../recorded.js'
 import { shrunkTrace } from '../sample/counterexample.js'
 import type { Sampler } from '../sample/sampler.js'
 import { compareWithOrigin, runsRealCode, withOriginalCode } from './compare.js'
+import { followLoosely } from './follow.js'
 
 /** Fixed, so that shards and `--path` find the same violation as the whole check. */
 const COMPARED_RUNS = 500
@@ -75,11 +75,9 @@ export function maskedTracer(judge: Judge, origin: AnyProtocol, property: AnyPro
   }
 }
 
-/** Whether the judge's protocol can take the steps of `other`, and then satisfies the property. */
+/** Whether the judge's protocol satisfies the property when it follows `other`. */
 function holdsAlong(judge: Judge, other: Run, property: AnyProperty): boolean {
-  const exact = replayExactly(judge.system, other.schedule())
-  const run = exact.stuckAt === undefined ? exact.run : continueWith(new Run(judge.system), labelsOf(other), 'same')
-  if (run.length < other.length) return false
+  const run = followLoosely(judge.system, other)
   // The original may have work left, and violate a `finally` only after it.
   while (property.kind === 'finally' && !judge.isQuiescent(run.last, property)) {
     const steps: number[] = []

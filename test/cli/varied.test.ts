@@ -104,22 +104,29 @@ test('the early notice of a violation cites steps in words', async () => {
   expect(notices.at(-1)).toMatch(/^found: .* fails after .*step 1/s)
 })
 
-test('an inherited expectation does not excuse a message with wrong contents', async () => {
+const atOnce = (yes: boolean) => `({ receive: { ask: (state) => commit(state, ${yes}, { note: 1 }) } })`
+const byChoice = (yes: boolean) =>
+  `({ receive: { ask: (state) => choose({ a: commit(state, true), b: commit(state, ${yes}) }) } })`
+
+test.each([
+  ['a message with other contents', atOnce],
+  ['a choice that the original lacks', byChoice],
+])('an inherited expectation does not excuse a bug behind %s', async (_, changeWith) => {
   const source = (yes: boolean) => `
 import { finallyHolds, suite, vocabulary } from 'faultline'
 import { Record } from 'immutable'
-const { role, next, send, protocol, variant } = vocabulary()
+const { role, next, send, choose, protocol, variant } = vocabulary()
 const Node = Record({ isDone: false })
 const store = role({
   init: () => next(Node(), send('client', { type: 'ask' })),
   receive: { commit: (state, { yes }) => next(state.set('isDone', yes)) },
 })
-const answer = (yes, more) => ({ receive: { ask: (state) => next(state, send('store', { type: 'commit', yes, ...more })) } })
-const client = role({ init: () => Node(), ...answer(true) })
+const commit = (state, yes, more) => next(state, send('store', { type: 'commit', yes, ...more }))
+const client = role({ init: () => Node(), receive: { ask: (state) => commit(state, true) } })
 const base = protocol({ name: 'base', roles: { store, client }, cluster: () => ({ store: 1, client: 1 }), configs: { lossy: {} }, workload: () => [], faults: { loss: 1 } })
 const expectation = { lossy: { type: 'violated', because: 'a message may be lost' } }
 const { properties } = suite(base, [finallyHolds('stored', ({ nodes }) => nodes.store[0].isDone, { expectation })])
-export const changed = suite(variant(base, 'changed', { client: answer(${yes}, { note: 1 }) }), properties)`
+export const changed = suite(variant(base, 'changed', { client: ${changeWith(yes)} }), properties)`
   const exitCodeWith = async (yes: boolean) =>
     (await quickly(['check', fileWith(source(yes), 'model.ts'), '--expected', '--runs', '50'], { cwd: folder() })).code
   expect([await exitCodeWith(true), await exitCodeWith(false)]).toEqual([0, 1])

@@ -7,6 +7,7 @@ export {
   ENCODINGS,
   type LabelledEvent,
   labelsOf,
+  participantsOf,
   resolveLabel,
 } from './labels.js'
 export { failingWithout } from './needs.js'
