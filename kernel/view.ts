@@ -219,7 +219,7 @@ export class Memoised<T> {
     return this.#answers[this.#last]!
   }
 
-  /** Whether the result for the state depends on this position of the state vector. */
+  /** @internal Whether the result for the state depends on this position of the state vector. */
   reads(state: State, position: number): boolean {
     this.of(state)
     return this.#lastPositions.slice(0, this.#lastLength).includes(position)

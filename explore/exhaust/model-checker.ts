@@ -124,6 +124,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
   #inspectedState: number | undefined
   readonly #growth: GrowthLog
   readonly #until: string | undefined
+  readonly #statesMax: number
   readonly #checkpoints: Checkpoints | undefined
   #isDecided = false
   #hasEnded = false
@@ -146,6 +147,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     this.order = order
     this.search =
       order === 'depth-first' ? new DepthFirst(rows, limits) : new BreadthFirst(rows, limits, searchWorkers, disk)
+    this.#statesMax = limits?.states ?? Infinity
     this.#until = untilDecided ? undefined : until
     this.#checkpoints = checkpoints
     this.#growth = new GrowthLog(rows)
@@ -282,7 +284,8 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     this.#hasEnded = false
     const { poll } = this.#searchedStates(shouldStop)
     const frontiers = this.#liveness.frontiers()
-    this.model.checkProgress({ set, limit: end === 'complete' ? undefined : end, frontiers, poll })
+    const limit = end === 'complete' ? undefined : end
+    this.model.checkProgress({ set, limit, statesMax: this.#statesMax, frontiers, poll })
     this.#hasEnded = true
   }
 

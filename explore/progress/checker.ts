@@ -59,8 +59,14 @@ const SAMPLE_SIZE = 200
 /** A search of very few states gets fewer runs, which would otherwise take most of its time. */
 const RUNS_PER_STATE = 0.4
 
-/** The budget of the walks past the bounds of a complete search, for each of its states and in all. */
-const WALK_STEPS = { perState: 50, max: 5_000 }
+/** The budget of the walks past the bounds of a complete search: for each of its states, for each state of its limit, and in all. */
+const WALK_STEPS = { perState: 50, perAllowedState: 0.5, max: 5_000 }
+
+interface SearchExtent {
+  readonly limit: 'depth' | 'states' | undefined
+  readonly states: number
+  readonly statesMax: number
+}
 
 export class ProgressChecker {
   readonly #lassos = new Map<string, { readonly lasso: LassoRun; readonly property: LivenessProperty<AnyView> }>()
@@ -97,7 +103,7 @@ export class ProgressChecker {
   checkLiveness(
     property: LivenessProperty<AnyView>,
     frontier: CandidateList,
-    { limit, states }: { readonly limit: 'depth' | 'states' | undefined; readonly states: number },
+    { limit, states, statesMax }: SearchExtent,
     poll: () => void,
   ): void {
     const isViolated = (): boolean => this.finding(property.name).length !== undefined
@@ -112,8 +118,9 @@ export class ProgressChecker {
       },
       poll,
     )
-    if (limit === undefined && frontier.size > 0 && !isViolated())
-      this.#walkPastBounds(property, frontier, Math.min(WALK_STEPS.max, WALK_STEPS.perState * states), poll)
+    if (limit !== undefined || frontier.size === 0 || isViolated()) return
+    const steps = Math.min(WALK_STEPS.max, WALK_STEPS.perState * states, WALK_STEPS.perAllowedState * statesMax)
+    this.#walkPastBounds(property, frontier, steps, poll)
   }
 
   /** A fair cycle may need more timeouts than the search had, although the goal stays within reach. Random runs would find it. */

@@ -9,7 +9,10 @@ const { next, setTimer } = toyWords
 const spinners = toy(
   {
     init: () => next(ToyState(), setTimer('tick')),
-    timeout: { tick: (state) => next(state.set('count', (state.count + 1) % 3), setTimer('tick')), tock: (state) => next(state) },
+    timeout: {
+      tick: (state) => next(state.set('count', (state.count + 1) % 3), setTimer('tick')),
+      tock: (state) => next(state),
+    },
   },
   { nodes: 3 },
 )
