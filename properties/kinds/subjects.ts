@@ -5,8 +5,12 @@ import type { LivenessProperty } from './liveness.js'
 import type { Predicate } from './property.js'
 
 /** With the option `forEach`, `subject` is one of its values. */
-// biome-ignore lint/suspicious/noExplicitAny: the compiler types the predicates before it reads the options that follow them.
-export type SubjectPredicate<View> = (view: View, subject?: any) => boolean
+export interface SubjectPredicate<View> {
+  // biome-ignore lint/suspicious/noExplicitAny: the compiler types the predicates before it reads the options that follow them.
+  (view: View, subject?: any): boolean
+  /** As in `Predicate`. */
+  readonly parts?: NonNullable<Predicate<View>['parts']>
+}
 
 /** A machine has no `ids`. */
 export interface ForEachScope {

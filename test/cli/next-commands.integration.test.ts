@@ -70,7 +70,7 @@ test('a scope beside a violation names the property that it proves', async () =>
 
 test('a bound of no timeouts states that probes still fire timers', async () => {
   const { stdout } = await quickly('exhaust model.ts --bounds {"timeout":0}', project())
-  expect(stdout.replace(/\s+/g, ' ')).toContain('(timeout: 0); timers do fire where a run could not finish otherwise')
+  expect(stdout.replace(/\s+/g, ' ')).toContain('no timer fires (timeout: 0), except to finish a run')
 })
 
 test('the command for a scope passes although the scope is too small for a sometimes', async () => {

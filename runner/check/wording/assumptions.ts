@@ -14,14 +14,21 @@ const PHRASES: Readonly<Record<Assumption['kind'], (of: readonly string[]) => st
   horizon: (of) => `time ends at tick ${orList(of)} (horizon)`,
   clock: (of) => of.join(', '),
   'no-timeouts': () => 'no timer fires (timeout: 0)',
-  'probe-timeouts': () => 'timers do fire where a run could not finish otherwise',
+  'probe-timeouts': () => 'no timer fires (timeout: 0), except to finish a run',
   'reliable-roles': (of) => `${listText(of)} never ${of.length === 1 ? 'fails' : 'fail'} (reliable)`,
   network: (of) => `no message is ${orList(of)}`,
   constraint: () => "no state outside the machine's constraint",
 }
 
-/** `byConfig` has the assumptions of each configuration. Those of only some configurations or properties are marked so. */
-export function assumptionPhrases(byConfig: readonly (readonly Assumption[])[]): string[] {
+/** The phrase for the exception of probes includes the rule. */
+const withoutRestated = (assumptions: readonly Assumption[]): readonly Assumption[] =>
+  assumptions.some(({ kind }) => kind === 'probe-timeouts')
+    ? assumptions.filter(({ kind }) => kind !== 'no-timeouts')
+    : assumptions
+
+/** `given` has the assumptions of each configuration. Those of only some configurations or properties are marked so. */
+export function assumptionPhrases(given: readonly (readonly Assumption[])[]): string[] {
+  const byConfig = given.map(withoutRestated)
   const all = byConfig.flat()
   const names = [...new Set(all.flatMap(({ property }) => property ?? []))]
   const byProperty = names.map((name) => all.filter(({ property }) => property === name))
