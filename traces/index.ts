@@ -28,6 +28,12 @@ export {
 } from './record.js'
 export { eventName, ReplayMismatch, replayTrace, systemOf, systemOptionsOf } from './replay.js'
 export { maskTrace } from './secrets.js'
-export { type FailingSystem, type OperationFreedom, type ScenarioChanges, shrinkRun, withoutDetours } from './shrink/index.js'
+export {
+  type FailingSystem,
+  type OperationFreedom,
+  type ScenarioChanges,
+  shrinkRun,
+  withoutDetours,
+} from './shrink/index.js'
 export type { Trace, TraceOrigin, TraceStep } from './trace.js'
 export { formatTrace, parseTraceOfAny, renderTrace, traceKind } from './trace-kind.js'

@@ -66,8 +66,9 @@ export class TargetCheck {
     work.seconds += (performance.now() - begin) / 1000
 
     const outcome = state.outcome()
-    const isSettled =
-      isSafetySettled(outcome) && (work.unfinishedLiveness ?? []).every((name) => ledger.hasWitness(name))
+    const isLivenessSettled = ({ name }: { readonly name: string }): boolean =>
+      ledger.hasWitness(name) || ledger.about(name).searched?.end === 'complete'
+    const isSettled = isSafetySettled(outcome) && (target.notSampled ?? []).every(isLivenessSettled)
     if (this.inputs.stop.reason() !== undefined && !isCaught(outcome) && !isSettled) work.isCutShort = true
     const isDone = round.isLast || needsNoMoreWork(state, outcome)
     if (!isDone && hasQuickAnswer(state, outcome)) work.hasEndedQuickly = true

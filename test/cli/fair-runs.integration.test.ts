@@ -217,7 +217,7 @@ test('a check says if its time limit cut the runs for liveness short', async () 
     'check model.ts --config a --states 100 --runs 10000000 --time-limit 3s --workers 1 --json',
     { cwd },
   )
-  expect(JSON.parse(stdout).targets[0].stoppedEarly).toBe(true)
+  expect(JSON.parse(stdout).targets[0].stoppedEarly, stdout).toBe(true)
 })
 
 /** One node numbers its messages, and the view shows each number relative to its own. */

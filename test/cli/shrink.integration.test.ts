@@ -146,7 +146,7 @@ test('Ctrl-C keeps the best trace so far, and does not claim minimality', async 
     `any at all', ({ nodes, inFlight, history }) => {
       asked += 1 + 0 * (inFlight.length + history.length)
       if (asked === 9) console.error('slow from here on')
-      if (asked > 8) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, asked === 9 ? 300 : 40)
+      if (asked > 8) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, asked === 9 ? 300 : 15)
       return nodes.b[0]!.pings < 3
     }`,
   )

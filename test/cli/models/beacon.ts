@@ -1,7 +1,7 @@
 /** Liveness properties over a lossy network: violated, valid, and wrongly declared. */
 import { suite } from 'faultline'
 import { eventually } from 'faultline/properties'
-import { pingWith } from './ping.js'
+import { answer, next, pingWith } from './ping.js'
 
 interface Seen {
   readonly nodes: { readonly b: readonly { readonly pings: number }[] }
@@ -17,8 +17,10 @@ export const crashing = suite(pingWith('crashing'), [
   eventually('a ping arrives', arrived, { fairness: { weak: ['crash'] } }),
 ])
 
-/** A view that wrongly merges states with different ping counts. */
-export const blurred = suite(pingWith('blurred'), [
+const answersFirst = pingWith('blurred', (state, ping) => (ping.n === 0 ? answer(state, ping) : next(state)))
+
+/** A view that wrongly merges the ping that is answered with the others. */
+export const blurred = suite(answersFirst, [
   eventually('a ping arrives', () => false, {
     view: { name: 'no numbers', base: () => 0, node: () => 'any', message: ({ type }) => type },
   }),
