@@ -59,8 +59,7 @@ beforeAll(async () => {
 
 test('the installed package works with only its own dependencies', { tags: ['commit'] }, async () => {
   expect(existsSync(join(empty, 'node_modules/vitest'))).toBe(false)
-  const command = 'npx faultline check two-phase-commit --runs 50 --workers 1 --verbose'
-  const { stdout, stderr } = await succeeds(sh(empty, command))
+  const { stdout, stderr } = await succeeds(sh(empty, 'npx faultline check two-phase-commit --runs 50 --verbose'))
   expect(stdout).toContain('✓ no participant commits while another aborts')
   expect(stderr).not.toMatch(/error|warning/)
   const planted = await sh(empty, 'npx faultline check two-phase-commit/impatient-participant --runs 50')
