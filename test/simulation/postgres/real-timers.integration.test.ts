@@ -38,6 +38,20 @@ test.for([
   expect(woken.step.activity[0]!.outcome).toMatch(/^1 row/)
 })
 
+test('the alarm of an earlier transaction does not fire a timer that has long to run', async () => {
+  const graph = graphOf('create table t as select 0 as n')
+  const send = senderTo(graph)
+  const script = [
+    `begin; set local statement_timeout = ${TIMEOUT_MS}; select 1`,
+    'commit',
+    "begin; set local idle_in_transaction_session_timeout = '1h'; update t set n = 1",
+  ]
+  const idle = script.reduce((from, sql) => send(from, 'a', sql).to, graph.initial)
+  expect(idle.actions).toEqual([])
+  await outlastTimeout()
+  expect(send(idle, 'b', 'update t set n = 2').step.activity.at(-1)!.outcome).toBe('waits for a')
+})
+
 test("the database's idle_session_timeout ends no session, spare connection or internal connection", async ({
   skip,
 }) => {

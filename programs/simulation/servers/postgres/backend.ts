@@ -102,7 +102,7 @@ export class Backend {
     return resultRowsOf(await this.receive(afterReady()))
   }
 
-  signal(name: 'SIGSTOP' | 'SIGCONT' | 'SIGINT'): void {
+  signal(name: 'SIGSTOP' | 'SIGCONT' | 'SIGINT' | 'SIGALRM'): void {
     // After its connection has closed, the process id may belong to another process.
     if (!this.link.isClosed) process.kill(this.pid, name)
   }

@@ -3,6 +3,7 @@
  * real time to a signal handler that interrupts a wait. Only the search may end a wait, so the step is repeated.
  */
 import { ServerRefusal } from '../driver.js'
+import type { Backend } from './backend.js'
 import type { TimeoutSettings } from './timeouts.js'
 import type { ErrorFields } from './wire.js'
 
@@ -19,6 +20,15 @@ export const isTimeoutError = ({ R: routine, C: code }: ErrorFields, isCancelled
 /** Treats a timeout as expired at half its duration, as a safety margin: a terminated session releases its locks silently. */
 export const isNearExpiry = (timeoutMs: number | undefined, startedAt: number): boolean =>
   2 * (performance.now() - startedAt) >= (timeoutMs || Infinity)
+
+/**
+ * The server leaves the alarm of a cancelled timer armed, such as that of `authentication_timeout` for the first minute
+ * (`schedule_alarm` in `timeout.c`). Its handler would see the real time, and fire every timer, even `deadlock_timeout`.
+ * After an early signal, the next timer replaces that alarm. The session must be idle, so that no timer is running.
+ */
+export function discardStaleAlarm(backend: Backend, timeouts: TimeoutSettings): void {
+  if (!timeouts.idle_session) backend.signal('SIGALRM')
+}
 
 export class RealTimers {
   private sentAt = performance.now()

@@ -8,7 +8,7 @@ import { settingValuesOf } from './fingerprint.js'
 import { announcesPreemption, type PreemptionPoint, readPreemption } from './gates.js'
 import { REFUSAL_STATE } from './instrumentation.js'
 import { holdsWriteLocks, replyUnlessBlocked } from './locks.js'
-import { isTimeoutError, RealTimers, realTimeout } from './real-timers.js'
+import { discardStaleAlarm, isTimeoutError, RealTimers, realTimeout } from './real-timers.js'
 import { commandTagOf, listsTypes, maskFrame, showOutcome, withoutNewTypes } from './replies.js'
 import { DO_BLOCK, rewriteRequest } from './rewrite.js'
 import { SessionState } from './session-state.js'
@@ -117,7 +117,10 @@ export class PostgresSession {
   }
 
   accept(request: readonly Frame[], isDivisible: boolean): void {
-    if (!this.isOpen) this.realTimers.noteTransactionStart()
+    if (!this.isOpen) {
+      this.realTimers.noteTransactionStart()
+      discardStaleAlarm(this.backend, this.state.timeouts)
+    }
     this.script = this.conversation.serve(request, isDivisible)
   }
 
