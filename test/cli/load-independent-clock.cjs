@@ -1,5 +1,6 @@
-// Preloaded into a command that has a time limit. It stops the process's clock while one of its threads waits for a core,
-// so that the command does the same work before its limit on a busy machine as on an idle one. Only Linux reports that wait.
+// Preloaded into a command that has a time limit, or gets a signal. It stops the process's clock while one of its threads
+// waits for a core, so that the command does the same work before its limit on a busy machine as on an idle one. Only Linux
+// reports that wait.
 const { existsSync, readdirSync, readFileSync } = require('node:fs')
 
 const SAMPLE_MS = 25

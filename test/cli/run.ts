@@ -46,15 +46,15 @@ function rejectInternalError(ended: Ended, isExpected = false): Ended {
 
 const CLOCK = fileURLToPath(new URL('./load-independent-clock.cjs', import.meta.url))
 
-/** Node's flags for a command line of Faultline. */
-export const nodeFlagsFor = (line: string): string[] => [
+/** Node's flags for a command line of Faultline. The grace period after a signal is a time limit too. */
+const nodeFlagsFor = (line: string, { meanwhile }: RunOptions): string[] => [
   ...V8_FLAGS,
-  ...(/--(time-limit|fuzz)\b/.test(line) ? ['--require', CLOCK] : []),
+  ...(meanwhile !== undefined || /--(time-limit|fuzz)\b/.test(line) ? ['--require', CLOCK] : []),
 ]
 
 /** Runs `faultline` with these arguments, given as a list or as one string without quotes. */
 export function faultline(args: string | readonly string[], options: RunOptions = {}): Promise<Ended> {
-  return run(process.execPath, [...nodeFlagsFor(words(args).join(' ')), MAIN, ...words(args)], options)
+  return run(process.execPath, [...nodeFlagsFor(words(args).join(' '), options), MAIN, ...words(args)], options)
 }
 
 const words = (args: string | readonly string[]): readonly string[] =>
@@ -111,7 +111,7 @@ async function callMain(argv: readonly string[], cwd: string, columns?: number):
 
 /** Runs a shell command line in which `faultline` is the command under test. */
 export function shell(command: string, options: RunOptions = {}): Promise<Ended> {
-  const defined = `faultline() { ${quote([process.execPath, ...nodeFlagsFor(command), MAIN])} "$@"; }; ${command}`
+  const defined = `faultline() { ${quote([process.execPath, ...nodeFlagsFor(command, options), MAIN])} "$@"; }; ${command}`
   return run('bash', ['-c', defined], options)
 }
 
