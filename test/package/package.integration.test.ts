@@ -27,7 +27,7 @@ import { describeAsyncGuide } from './async-guide.js'
 import { findGapInCopiedModel } from './copied-model.js'
 import { testEditLoops } from './edit-loop.js'
 import { followImplementationGuide } from './implementation-guide.js'
-import { INSTALL, npm, PACK, succeeds } from './npm.js'
+import { INSTALL, install, npm, PACK, succeeds } from './npm.js'
 import { describePostgresGuide } from './postgres-guide.js'
 import { followScalingOut } from './scaling-out.js'
 import { describeSpark } from './spark.js'
@@ -52,9 +52,9 @@ beforeAll(async () => {
   packed = join(top, stdout.trim())
   mkdirSync(empty)
   writeFileSync(join(empty, 'package.json'), '{"name":"empty","private":true,"type":"module"}')
-  await npm(empty, [...INSTALL, packed])
+  await install(empty, packed)
   await succeeds(sh(empty, 'npx faultline init "../my app"'))
-  await npm(app, [...INSTALL, packed])
+  await install(app, packed)
 }, LONG.testMs)
 
 test('the installed package works with only its own dependencies', { tags: ['commit'] }, async () => {
@@ -102,8 +102,8 @@ test('an install from a git URL has the same files as the tarball', { timeout: 3
   const cwd = join(top, 'from-git')
   mkdirSync(cwd)
   writeFileSync(join(cwd, 'package.json'), '{"name":"from-git","private":true}')
-  const install = [...INSTALL.filter((flag) => flag !== '--ignore-scripts'), `git+${pathToFileURL(snapshot)}`]
-  await succeeds(run('npm', install, { cwd, hangMs: 3 * LONG.hangMs }))
+  const args = [...INSTALL.filter((flag) => flag !== '--ignore-scripts'), `git+${pathToFileURL(snapshot)}`]
+  await succeeds(run('npm', args, { cwd, hangMs: 3 * LONG.hangMs }))
   // Equal files need no second comparison with the releases.
   const [fromGit, fromTarball] = [cwd, empty].map((project) => filesIn(join(project, 'node_modules/faultline')))
   expect(Object.keys(fromGit!)).toContain('dist/index.d.ts')
@@ -198,7 +198,7 @@ test('TypeScript 5.6 accepts all declarations without skipLibCheck, and they kee
   const old = join(top, 'old')
   mkdirSync(old)
   writeFileSync(join(old, 'package.json'), '{"name":"old","private":true}')
-  await npm(old, [...INSTALL, 'typescript@5.6'])
+  await install(old, 'typescript@5.6')
   const ts = createRequire(join(old, 'package.json'))('typescript')
   const declarations = new Declarations(ts, realpathSync(join(app, 'node_modules/faultline')))
   expect(declarations.errors()).toEqual([])
@@ -378,8 +378,8 @@ describe('the project that init makes', () => {
 })
 
 testEditLoops({ app, sh })
-describeAsyncGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
-describePostgresGuide({ app, sh, install: (cwd) => npm(cwd, INSTALL) })
+describeAsyncGuide({ app, sh, install })
+describePostgresGuide({ app, sh, install })
 
 test('mutate points to a property deleted from a copied model', () => findGapInCopiedModel({ app, sh }), LONG.testMs)
 
@@ -390,7 +390,7 @@ test('record finds write skew on a local PostgreSQL at REPEATABLE READ, and none
   const driverless = await sh(empty, `${command} serializable`)
   expect(driverless.code).toBe(254)
   expect(driverless.stderr).toBe('error: the PostgreSQL driver is not installed. Run: npm install --save-dev pg\n')
-  await npm(empty, [...INSTALL, '--save-dev', 'pg@8'])
+  await install(empty, '--save-dev', 'pg@8')
   const skewed = await sh(empty, `${command} repeatable-read`)
   expect(skewed.code, skewed.stdout + skewed.stderr).toBe(1)
   expect(skewed.stdout).toMatch(/write.skew/)

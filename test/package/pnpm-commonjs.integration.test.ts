@@ -8,21 +8,16 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Ended, LONG, run } from '../cli/run.js'
+import { install, npm, PACK, succeeds } from './npm.js'
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
 const top = mkdtempSync(join(tmpdir(), 'faultline-pnpm-'))
 afterAll(() => rmSync(top, { recursive: true, force: true }), LONG.testMs)
 const app = join(top, 'app')
 
-const exec = (command: string, args: readonly string[], cwd = app): Promise<Ended> =>
-  run(command, args, { cwd, env: { NO_COLOR: '1', CI: '1' }, ...LONG })
+const exec = (command: string, args: readonly string[]): Promise<Ended> =>
+  run(command, args, { cwd: app, env: { NO_COLOR: '1', CI: '1' }, ...LONG })
 const pnpm = (args: string) => exec(join(top, 'node_modules/.bin/pnpm'), args.split(' '))
-
-async function succeeds(ended: Promise<Ended>): Promise<Ended> {
-  const { code, stdout, stderr } = await ended
-  expect(code, `${stdout}\n${stderr}`).toBe(0)
-  return ended
-}
 
 function write(files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
@@ -78,12 +73,9 @@ export const elections = suite(withPolicy, propertiesOf(raft, 'election safety')
 const LIMITS = { runs: 300, states: 2000 }
 
 beforeAll(async () => {
-  const quiet = ['--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund']
-  const { stdout } = await succeeds(
-    exec('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', top], REPOSITORY),
-  )
+  const { stdout } = await npm(REPOSITORY, [...PACK, top])
   writeFileSync(join(top, 'package.json'), '{"private":true}')
-  await succeeds(exec('npm', ['install', ...quiet, 'pnpm@10'], top))
+  await install(top, 'pnpm@10')
   const compilerOptions = { target: 'es2021', module: 'commonjs', moduleResolution: 'node', strict: true }
   write({
     'package.json': '{"name":"app","private":true,"type":"commonjs"}',
