@@ -4,13 +4,14 @@
  * and violates the property. If it has work left, it must violate a `finally` property however that work ends. No suite has to
  * declare what its expectations depend on, and any doubt ends the excuse.
  */
-import { type AnyProtocol, canonicalText, ModelError, replayExactly, toJson } from '../../kernel/index.js'
+import { type AnyProtocol, canonicalText, ModelError, toJson } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { replacedRules } from '../../properties/internal.js'
 import { recordTrace, systemOf, type Trace } from '../../traces/index.js'
 import { Judge } from '../judge.js'
 import { toModel } from '../model/index.js'
 import { judgeContinuations } from './continuation.js'
+import { followSchedule } from './follow.js'
 import type { InheritedExpectation } from './result.js'
 
 export type OriginComparison = Pick<InheritedExpectation, 'status' | 'rules'>
@@ -54,8 +55,8 @@ function hasViolation(protocol: AnyProtocol, property: AnyProperty, trace: Trace
   if (runsRealCode(protocol)) return false
   try {
     const schedule = trace.steps.map(({ event }) => event)
-    const { run, stuckAt } = replayExactly(systemOf(trace, protocol), schedule)
-    if (stuckAt !== undefined) return false
+    const run = followSchedule(systemOf(trace, protocol), schedule)
+    if (run === undefined) return false
     const { modelFile, property: named, minimality, origin, lasso } = trace
     const own = recordTrace(run, { modelFile, property: named, minimality, origin, why: [], ...(lasso && { lasso }) })
     if (responsesOf(own) !== responsesOf(trace)) return false

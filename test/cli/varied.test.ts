@@ -131,3 +131,26 @@ export const changed = suite(variant(base, 'changed', { client: ${changeWith(yes
     (await quickly(['check', fileWith(source(yes), 'model.ts'), '--expected', '--runs', '50'], { cwd: folder() })).code
   expect([await exitCodeWith(true), await exitCodeWith(false)]).toEqual([0, 1])
 })
+
+test.each([
+  ['applies', 'adds a field', '{ items: [{ price: 1 }], note: 1 }'],
+  ['applies', 'adds a nested field', '{ items: [{ price: 1, note: 1 }] }'],
+  ['lapsed', 'changes a value', '{ items: [{ price: 0 }], note: 1 }'],
+  ['lapsed', 'lengthens a list', '{ items: [{ price: 1 }, { price: 0 }] }'],
+])('an inherited expectation has the status %s if a message %s', async (status, _, payload) => {
+  const source = `
+import { always, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, send, protocol, variant } = vocabulary()
+const Node = Record({ charges: 0 })
+const charging = (payload) => ({ init: () => next(Node(), send('bank', { type: 'charge', ...payload })) })
+const bank = role({ init: () => Node(), receive: { charge: (state) => next(state.set('charges', state.charges + 1)) } })
+const roles = { bank, shop: role(charging({ items: [{ price: 1 }] })) }
+const base = protocol({ name: 'base', roles, cluster: () => ({ bank: 1, shop: 1 }), configs: { echo: {} }, workload: () => [], faults: { duplication: 1 } })
+const expectation = { echo: { type: 'violated', because: 'a message may arrive twice' } }
+const { properties } = suite(base, [always('once', ({ nodes }) => nodes.bank[0].charges <= 1, { expectation })])
+export const changed = suite(variant(base, 'changed', { shop: charging(${payload}) }), properties)`
+  const ended = await quickly(['check', fileWith(source, 'model.ts'), '--expected', '--runs', '20', '--json'])
+  expect(ended.code, ended.stderr).toBe(status === 'applies' ? 0 : 1)
+  expect(JSON.parse(ended.stdout).targets[0].properties[0].inherited.status).toBe(status)
+})
