@@ -139,6 +139,7 @@ function violatedText(property: Property, { report, counterexamples }: ExhaustOu
   const { name, kind, verdict, reason, length } = property
   if (kind === 'sometimes') return `violated, ${reason}`
   const trace = counterexamples.get(name)
+  if (trace?.verdict === 'unknown') return 'violated and makes no progress in another run'
   if (isLiveness({ kind }) || trace?.lasso !== undefined) return `violated in ${lassoText(trace, length!)}`
   const threw = thrownText({ verdict, ...(reason === undefined ? {} : { reason }) })
   const isShortest = report?.order === 'breadth-first' && (trace === undefined || trace.minimality === 'shortest')

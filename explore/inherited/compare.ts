@@ -4,7 +4,7 @@
  * and violates the property. If it has work left, it must violate a `finally` property however that work ends. No suite has to
  * declare what its expectations depend on, and any doubt ends the excuse.
  */
-import { type AnyProtocol, canonicalText, ModelError, toJson } from '../../kernel/index.js'
+import { type AnyProtocol, canonicalText, catchModelError, ModelError, System, toJson } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { replacedRules } from '../../properties/internal.js'
 import { recordTrace, systemOf, type Trace } from '../../traces/index.js'
@@ -31,11 +31,21 @@ export function compareWithOrigin(
   return { status: isShared ? 'applies' : 'lapsed' }
 }
 
-export const runsRealCode = ({ definition: { runtime, roles } }: AnyProtocol): boolean =>
+/** Judges the code of `origin` in the scenario of a variant's system. Returns `undefined` if it cannot run there. */
+export function originalJudge({ cluster }: System, origin: AnyProtocol): Judge | undefined {
+  const { protocol, config, configName, budgets, workload, isWorkloadReplaced } = cluster
+  if (runsRealCode(origin) || runsRealCode(protocol)) return undefined
+  const operations = isWorkloadReplaced && workload !== null ? { workload } : {}
+  const options = { config: configName ?? config, faults: budgets, ...operations }
+  const system = catchModelError(() => new System(withOriginalCode(origin, protocol, new Set()), options))
+  return system instanceof System ? new Judge(system) : undefined
+}
+
+const runsRealCode = ({ definition: { runtime, roles } }: AnyProtocol): boolean =>
   runtime !== undefined || Object.values(roles).some(({ definition }) => definition.runtime !== undefined)
 
 /** Returns `protocol` with the roles and rules of `origin`. A handler that reads a replaced rule adds it to `read`. */
-export function withOriginalCode(origin: AnyProtocol, protocol: AnyProtocol, read: Set<string>): AnyProtocol {
+function withOriginalCode(origin: AnyProtocol, protocol: AnyProtocol, read: Set<string>): AnyProtocol {
   const original: Readonly<Record<string, unknown>> = { ...origin.definition.rules }
   // Without `formerBehaviour: false`, `systemOf` neither tries an earlier model nor copies, and so reads, every rule.
   const rules = { ...protocol.definition.rules, ...original, formerBehaviour: undefined }
@@ -52,7 +62,8 @@ export function withOriginalCode(origin: AnyProtocol, protocol: AnyProtocol, rea
 }
 
 function hasViolation(protocol: AnyProtocol, property: AnyProperty, trace: Trace): boolean {
-  if (runsRealCode(protocol)) return false
+  // Only a stall that the original does not share is compared without a proof.
+  if (runsRealCode(protocol) || trace.verdict === 'unknown') return false
   try {
     const schedule = trace.steps.map(({ event }) => event)
     const run = followSchedule(systemOf(trace, protocol), schedule)

@@ -3,16 +3,17 @@
  * original's even if the variant has a second cause. The evidence for one is a run that violates the property, while the
  * original follows it as closely as it can and satisfies it.
  */
-import { type AnyProtocol, catchModelError, type Run, System } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import { type AnyProtocol, catchModelError, type Run } from '../../kernel/index.js'
+import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import { type Trace, type TraceOrigin, type UnshrunkScenario, unshrunkScenarioOf } from '../../traces/index.js'
 import { shrinkRun } from '../../traces/shrink/index.js'
-import { Judge } from '../judge.js'
+import type { Judge } from '../judge.js'
 import { checkedTrace } from '../recorded.js'
 import { shrunkTrace } from '../sample/counterexample.js'
 import type { Sampler } from '../sample/sampler.js'
-import { compareWithOrigin, runsRealCode, withOriginalCode } from './compare.js'
+import { compareWithOrigin, originalJudge } from './compare.js'
 import { followLoosely } from './follow.js'
+import { maskedStallTracers } from './masked-stalls.js'
 
 /** Fixed, so that shards and `--path` find the same violation as the whole check. */
 const COMPARED_RUNS = 500
@@ -31,18 +32,23 @@ interface MaskedSearch {
   readonly shouldStop: () => boolean
 }
 
-/** `property` is a safety property of the sampler's protocol, whose expectation was written for `origin`. */
+/** `property` is a property of the sampler's protocol, whose expectation was written for `origin`. */
 export function findMaskedViolation(
   sampler: Sampler,
   origin: AnyProtocol,
   property: AnyProperty,
   { seed, depth, modelFile, shouldStop }: MaskedSearch,
 ): Trace | undefined {
-  const toTrace = maskedTracer(sampler.judge, origin, property, shouldStop)
-  for (let run = 0; toTrace !== undefined && run < COMPARED_RUNS && !shouldStop(); run++) {
+  const tracers = [
+    maskedTracer(sampler.judge, origin, property, shouldStop) ?? [],
+    maskedStallTracers(sampler.judge, origin, property, shouldStop),
+  ].flat()
+  for (let run = 0; tracers.length > 0 && run < COMPARED_RUNS && !shouldStop(); run++) {
     const found = sampler.runAt(seed, run, depth)
-    const trace = toTrace(found, { modelFile, origin: { seed, run, steps: found.length } })
-    if (trace !== undefined) return trace
+    for (const toTrace of tracers) {
+      const trace = toTrace(found, { modelFile, origin: { seed, run, steps: found.length } })
+      if (trace !== undefined) return trace
+    }
   }
   return undefined
 }
@@ -52,13 +58,9 @@ export function findMaskedViolation(
  * `undefined` if the two cannot be compared.
  */
 export function maskedTracer(judge: Judge, origin: AnyProtocol, property: AnyProperty, shouldStop: () => boolean) {
-  const { protocol, config, configName, budgets, workload, isWorkloadReplaced } = judge.system.cluster
-  if (runsRealCode(origin) || runsRealCode(protocol)) return undefined
-  const operations = isWorkloadReplaced && workload !== null ? { workload } : {}
-  const options = { config: configName ?? config, faults: budgets, ...operations }
-  const system = catchModelError(() => new System(withOriginalCode(origin, protocol, new Set()), options))
-  if (!(system instanceof System)) return undefined
-  const original = new Judge(system)
+  const { protocol } = judge.system.cluster
+  const original = originalJudge(judge.system, origin)
+  if (original === undefined || isLiveness(property)) return undefined
   const failsAloneAt = (run: Run): number | undefined => {
     const index = judge.failsAt(run, property)
     if (index === undefined) return undefined

@@ -6,8 +6,8 @@ import { type LassoRun, withoutTimeoutBound } from '../exhaust/liveness/concreti
 import { lassoFlaw } from '../exhaust/liveness/lasso-run.js'
 import { Judge } from '../judge.js'
 import { isTimeEvent } from './continuation.js'
-import { hasObligation, mayRelyOn, progressGoal, weakestGoal } from './goal.js'
-import { ProgressProbe } from './probe.js'
+import { hasObligation, mayRelyOn, progressGoal, terminationGoal, weakestGoal } from './goal.js'
+import { type ProbeEffort, ProgressProbe } from './probe.js'
 import { StateSet } from './state-set.js'
 
 export interface Stall {
@@ -33,11 +33,21 @@ const WORK_STEPS_MAX = 16
 
 /** Whether the run ends in a stalled state. */
 export const endsInStall = (run: Run, property: AnyProperty, judge: Judge): boolean =>
-  stallTest(property, judge, false)(run)
+  stallTest(property, judge, 'full')(run)
 
-function stallTest(property: AnyProperty, judge: Judge, isQuick: boolean): (run: Run) => boolean {
-  const probe = new ProgressProbe(judge, progressGoal([property]), isQuick ? 'quick' : 'full')
+function stallTest(
+  property: AnyProperty,
+  judge: Judge,
+  effort: ProbeEffort,
+  goalOf = progressGoal,
+): (run: Run) => boolean {
+  const probe = new ProgressProbe(judge, goalOf([property]), effort)
   return (run) => hasObligation(run, property, judge) && probe.probe(run.last) !== 'reachable'
+}
+
+/** Like `endsInStall` for many runs, except that a run may also finish in a quiescent state that violates a `finally`. */
+export function nonTerminationTest(property: AnyProperty, judge: Judge, effort: ProbeEffort): (run: Run) => boolean {
+  return stallTest(property, judge, effort, terminationGoal)
 }
 
 /** The result has a table of timers of its own, so that extending it does not affect the search. */
@@ -62,7 +72,7 @@ export function continueStall(stem: Run, property: AnyProperty): Stall {
 export function shrinkStall(found: Run, property: AnyProperty, shouldStop: () => boolean = () => false): Stall {
   const stem = withUnlimitedTimeouts(found)
   const judge = new Judge(stem.system)
-  const seemsStalled = stallTest(property, judge, true)
+  const seemsStalled = stallTest(property, judge, 'quick')
   const original = continueStall(stem, property)
   if (!seemsStalled(stem)) return original
   const shrunk = shrinkStem(stem, seemsStalled, shouldStop)

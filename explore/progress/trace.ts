@@ -16,17 +16,30 @@ import { citingSentences, guardedExplanation, pastOf } from '../past.js'
 import { violationSentences } from '../recorded.js'
 import { mayRelyOn, progressGoal } from './goal.js'
 import { ProgressProbe } from './probe.js'
-import { endlessRunFlaw, endsInStall, isProvedStall, isRecovery, type Stall, shrinkStall } from './stall.js'
+import {
+  continueStall,
+  endlessRunFlaw,
+  endsInStall,
+  isProvedStall,
+  isRecovery,
+  type Stall,
+  shrinkStall,
+} from './stall.js'
 
 type PredicateProperty = Exclude<AnyProperty, { readonly kind: 'history' }>
+
+interface StallTraceOptions extends ShortestOptions, Pick<Trace['origin'], 'seed' | 'run'> {
+  /** Set if the caller has shrunk the run by a stricter test, so that further shrinking could lead to another stall. */
+  readonly keepsStem?: boolean
+}
 
 /** `found` ends in a stalled state. The trace has the verdict `unknown` unless the violation is proved. */
 export function stallTrace(
   found: Run,
   property: AnyProperty,
-  { modelFile, unshrunk, shouldStop, seed, run: index }: ShortestOptions & Pick<Trace['origin'], 'seed' | 'run'>,
+  { modelFile, unshrunk, shouldStop, seed, run: index, keepsStem }: StallTraceOptions,
 ): Trace {
-  const stall = shrinkStall(found, property, shouldStop)
+  const stall = keepsStem ? continueStall(found, property) : shrinkStall(found, property, shouldStop)
   const { run, cycleStart } = stall
   if (cycleStart !== undefined && isLiveness(property))
     return lassoTrace({ run, start: cycleStart }, property, modelFile, { seed, run: index, steps: run.length })

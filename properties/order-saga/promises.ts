@@ -50,7 +50,7 @@ function describe(view: OrderSagaView, id: string): string {
 
 function explainUnreadEvents({ nodes }: OrderSagaView): string[] {
   const left = nodes.kafka[0]?.unread.filter((type) => type !== 'delivery.assigned').sort()
-  return left && !left.isEmpty() ? [`No service listens to ${left.join(', ')}.`] : []
+  return left && !left.isEmpty() ? [`No service listens to ${[...new Set(left)].join(', ')}.`] : []
 }
 
 const AS_WRITTEN = 'as the tutorial has it'

@@ -1,5 +1,4 @@
 /** Looks in random runs for violations that an inherited expectation does not excuse, behind one that it does. */
-import { isLiveness } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { wireTarget } from '../loading/wire-target.js'
 import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
@@ -21,8 +20,7 @@ export async function findMaskedViolations(
   stop: Stop,
 ): Promise<ReadonlyMap<string, Trace>> {
   const excused = properties.filter(
-    ({ name, kind, verdict }) =>
-      !isLiveness({ kind }) &&
+    ({ name, verdict }) =>
       needsComparison(target, name) &&
       inheritedExpectation(target, name, verdict, counterexamples.get(name))?.status === 'applies',
   )

@@ -29,8 +29,10 @@ function notesOnTarget(target: Target, trace: Trace, advice: RemedyAdvice | unde
 }
 
 function expectationNote(target: Target, trace: Trace): Note[] {
+  // No expectation excuses an unproved stall.
+  if (trace.verdict !== undefined) return []
   const { name } = trace.property
-  const inherited = inheritedExpectation(target, name, trace.verdict === undefined ? 'invalid' : 'unknown', trace)
+  const inherited = inheritedExpectation(target, name, 'invalid', trace)
   if (inherited?.status === 'lapsed')
     return [
       {

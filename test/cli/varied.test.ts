@@ -154,3 +154,36 @@ export const changed = suite(variant(base, 'changed', { shop: charging(${payload
   expect(ended.code, ended.stderr).toBe(status === 'applies' ? 0 : 1)
   expect(JSON.parse(ended.stdout).targets[0].properties[0].inherited.status).toBe(status)
 })
+
+const REQUEUES = {
+  forever: "next(state, send('store', { type: 'job' }))",
+  'forever, with a counter': "next(state, send('store', { type: 'job', attempt: (job.attempt ?? 0) + 1 }))",
+  once: "job.isLate ? finish(state) : next(state, send('store', { type: 'job', isLate: true }))",
+}
+
+test.each([
+  ['check --expected --runs 50 --states 200 --guided 0', 'finallyHolds', 'forever', 'lapsed'],
+  ['check --expected --runs 50 --states 200 --guided 0', 'finallyHolds', 'forever, with a counter', 'lapsed'],
+  ['check --expected --runs 50 --states 200 --guided 0', 'finallyHolds', 'once', 'applies'],
+  ['check --expected --runs 50 --states 200 --guided 0', 'eventually', 'forever', 'lapsed'],
+  ['exhaust', 'finallyHolds', 'forever', 'lapsed'],
+  ['exhaust', 'eventually', 'forever', 'lapsed'],
+  ['exhaust', 'eventually', 'once', 'applies'],
+] as const)('%s: the expectation of %s, if a job is requeued %s: %s', async (command, kind, requeue, status) => {
+  const source = `
+import { ${kind}, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, send, choose, protocol, variant } = vocabulary()
+const Node = Record({ isDone: false })
+const finish = (state) => next(state.set('isDone', true))
+const store = role({ init: () => next(Node(), send('client', { type: 'ask' })), receive: { job: finish } })
+const client = role({ init: () => Node(), receive: { ask: (state) => choose({ ignores: next(state), submits: next(state, send('store', { type: 'job' })) }) } })
+const base = protocol({ name: 'base', roles: { store, client }, cluster: () => ({ store: 1, client: 1 }), configs: { lazy: {} }, workload: () => [] })
+const expectation = { lazy: { type: 'violated', because: 'the client may ignore the request' } }
+const { properties } = suite(base, [${kind}('stored', ({ nodes }) => nodes.store[0].isDone, { expectation })])
+export const changed = suite(variant(base, 'changed', { store: { receive: { job: (state, job) => ${REQUEUES[requeue]} } } }), properties)`
+  const ended = await quickly([...command.split(' '), fileWith(source, 'model.ts'), '--json'])
+  const result = JSON.parse(ended.stdout)
+  expect(ended.stderr).not.toContain('error')
+  expect((result.targets?.[0] ?? result).properties[0].inherited.status).toBe(status)
+})
