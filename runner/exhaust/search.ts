@@ -51,7 +51,28 @@ const STOP_GRACE = { finishMs: 2_000 }
 /** `exhaust` has no seed, and must give the same result each time. */
 const COMPARISON_SEED = 1
 
+/** Searches the target, and then looks for the violations that an inherited expectation masks. */
 export async function exhaustTarget(
+  pool: WorkerPool,
+  plan: SearchPlan,
+  stop: Stop,
+  onProgress: (report: SearchReport) => void,
+): Promise<ExhaustOutcome> {
+  const { target, faults, request } = plan
+  const outcome = await searchTarget(pool, plan, stop, onProgress)
+  const runs = { wire: wireTarget(target, faults), seed: COMPARISON_SEED, depth: request.limits.depth ?? DEPTH_DEFAULT }
+  const masked = await findMaskedViolations(pool, outcome, runs, stop)
+  if (masked.size === 0) return outcome
+  const counterexamples = new Map([...outcome.counterexamples, ...masked])
+  const unmasked = outcome.properties.map((verdict): ExhaustVerdict => {
+    const trace = masked.get(verdict.name)
+    return trace === undefined ? verdict : { ...verdict, length: trace.steps.length }
+  })
+  const { properties } = settleInherited({ target, properties: unmasked, counterexamples })
+  return { ...outcome, ...summariseTarget(target, properties), properties, counterexamples }
+}
+
+export async function searchTarget(
   pool: WorkerPool,
   plan: SearchPlan,
   stop: Stop,
@@ -59,13 +80,12 @@ export async function exhaustTarget(
 ): Promise<ExhaustOutcome> {
   const begin = performance.now()
   const { target, isDeclared, request } = plan
-  const {
-    report,
-    counterexamples: first,
-    interrupted,
-    outline,
-    isOverMemoryLimit,
-  } = await search(pool, plan, stop, onProgress)
+  const { report, counterexamples, interrupted, outline, isOverMemoryLimit } = await search(
+    pool,
+    plan,
+    stop,
+    onProgress,
+  )
   const verdicts = target.properties.map((property) =>
     exhaustVerdictOf(
       property,
@@ -74,18 +94,7 @@ export async function exhaustTarget(
       interrupted,
     ),
   )
-  const runs = {
-    wire: wireTarget(target, plan.faults),
-    seed: COMPARISON_SEED,
-    depth: request.limits.depth ?? DEPTH_DEFAULT,
-  }
-  const masked = await findMaskedViolations(pool, { target, properties: verdicts, counterexamples: first }, runs, stop)
-  const counterexamples = new Map([...first, ...masked])
-  const unmasked = verdicts.map((verdict): ExhaustVerdict => {
-    const trace = masked.get(verdict.name)
-    return trace === undefined ? verdict : { ...verdict, length: trace.steps.length }
-  })
-  const { properties } = settleInherited({ target, properties: unmasked, counterexamples })
+  const { properties } = settleInherited({ target, properties: verdicts, counterexamples })
   return {
     target,
     ...summariseTarget(target, properties),

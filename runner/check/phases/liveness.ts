@@ -9,7 +9,7 @@ import { ASSERTIONS_HOLD, exhaustiveProperties, exhaustiveSystem } from '../../.
 import { count } from '../../../traces/render/index.js'
 import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { boundedSearchPlan } from '../../exhaust/plan.js'
-import { type ExhaustOutcome, exhaustTarget } from '../../exhaust/search.js'
+import { type ExhaustOutcome, searchTarget } from '../../exhaust/search.js'
 import { expected, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { awaitJob } from '../../workers/deadline.js'
@@ -132,7 +132,8 @@ async function search(
   const properties = wanted.filter((property) => skipReason(state, property) === undefined)
   if (properties.length === 0) return undefined
   state.announce(`liveness search of up to ${count(states, 'state')}`)
-  return exhaustTarget(pool, boundedSearchPlan({ ...target, properties }, faults, states), stop, () => {})
+  // A check looks for masked violations once, in its closing phases.
+  return searchTarget(pool, boundedSearchPlan({ ...target, properties }, faults, states), stop, () => {})
 }
 
 /** A search that hit its state limit always states the limit, and cannot show that an expected violation is absent. */
