@@ -14,7 +14,7 @@ import { walk } from '../sample/walk.js'
 import { alwaysDrains, alwaysSettles } from './draining.js'
 import { type FoundStall, findStalls, type StallCandidate } from './finder.js'
 import { hasObligation } from './goal.js'
-import { LassoFinder } from './lasso-finder.js'
+import { type CycleTables, cycleTablesFor, LassoFinder } from './lasso-finder.js'
 import { stallTrace } from './trace.js'
 
 /** Most probes end after a step or two, at a state that an earlier one has settled. */
@@ -74,6 +74,7 @@ export class ProgressChecker {
   readonly #probedStates = new Map<string, number>()
   /** The ends of random runs, which all liveness properties share. */
   #deeper: readonly StallCandidate[] | undefined
+  #cycleTables: CycleTables | undefined
 
   constructor(readonly judge: Judge) {}
 
@@ -125,7 +126,8 @@ export class ProgressChecker {
 
   /** A fair cycle may need more timeouts than the search had, although the goal stays within reach. Random runs would find it. */
   #walkPastBounds(property: LivenessProperty<AnyView>, frontier: CandidateList, steps: number, poll: () => void): void {
-    const finder = new LassoFinder(this.judge.system, property)
+    this.#cycleTables ??= cycleTablesFor(this.judge.system)
+    const finder = new LassoFinder(this.judge.system, property, this.#cycleTables)
     const random = seedrandom.alea('progress')
     const { stepCost = 1 } = this.judge.system.cluster.protocol.definition.runtime ?? {}
     for (let attempt = 0; finder.steps * stepCost < steps; attempt++) {

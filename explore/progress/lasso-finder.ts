@@ -42,7 +42,7 @@ const TABLE_MAX = 250_000
 type Property = LivenessProperty<AnyView>
 
 /** A system of its own, because a cycle may need more timeouts and timers than the runs have. */
-interface CycleTables {
+export interface CycleTables {
   judge: Judge
 }
 

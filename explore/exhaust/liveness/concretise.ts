@@ -30,8 +30,13 @@ export interface LassoRun {
 }
 
 /** Builds the run on a system without a timeout budget, because an infinite behaviour exceeds any bound. */
-export function concretiseLasso(system: System, { stem, cycle, isShortest }: Lasso, graph: StateGraph): LassoRun {
-  const run = new Run(withoutTimeoutBound(system))
+export function concretiseLasso(
+  system: System,
+  { stem, cycle, isShortest }: Lasso,
+  graph: StateGraph,
+  unbounded = withoutTimeoutBound(system),
+): LassoRun {
+  const run = new Run(unbounded)
   let state: readonly number[] = [...graph.set.read(0)]
   for (const [i, step] of [...stem, ...cycle].entries()) {
     const found = findStep(graph, state, step)

@@ -1,6 +1,6 @@
 /** Liveness checking on the explored state graph: fair cycles, and short lassos as counterexamples. */
 export { fairCluster } from './cluster-steps.js'
-export { concretiseLasso, type LassoRun } from './concretise.js'
+export { concretiseLasso, type LassoRun, withoutTimeoutBound } from './concretise.js'
 export { fairnessOf } from './labels.js'
 export { lassoFlaw, type RunValidator, runValidatorsOf } from './lasso-run.js'
 export { explainLasso, lassoTrace, subjectSentences } from './lasso-trace.js'
