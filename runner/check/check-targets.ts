@@ -84,14 +84,14 @@ export async function checkTargets(
       // Scaled budgets do not grow with the target's share.
       const budgets = check !== undefined && own === plan ? share : own
       check ??= new TargetCheck({ ...inputs, plan: budgets })
-      const { outcome, isFinished } = await check.nextRound(budgets, hasModelFailed)
-      if (usesDatabase && (isFinished || endsCheck({ outcome, isFinished })))
-        await storeUnshrunkRuns(pool, outcome, budgets, stop)
+      const result = await check.nextRound(budgets, hasModelFailed)
+      const { outcome, isFinished } = result
+      if (usesDatabase && (isFinished || endsCheck(result))) await storeUnshrunkRuns(pool, outcome, budgets, stop)
       const advised = { ...outcome, ...(queue.advice && { advice: queue.advice }) }
-      if (!isFinished) return { outcome: advised, isFinished }
+      if (!isFinished) return { ...result, outcome: advised }
       const final = await advise(advised)
       progress.addFinished()
-      return { outcome: final, isFinished }
+      return { ...result, outcome: final }
     }
     return { target, queue, nextRound }
   })
@@ -100,7 +100,7 @@ export async function checkTargets(
   // A general configuration is the likeliest to show a bug, so it goes first.
   const isFirst = ({ target }: Entry): boolean => target.caughtBy === null && isGeneral(target)
   for (let open = [...entries.filter(isFirst), ...entries.filter((each) => !isFirst(each))]; open.length > 0; ) {
-    redivideBudgets(checkPlan, open)
+    redivideBudgets(checkPlan, entries)
     markFailedModels(checkPlan, entries)
     if (await runRound(open, pool.size, endsCheck, onViolations)) break
     const failed = open.find(({ result }) => result!.outcome.error)
@@ -145,10 +145,11 @@ const showsViolation = ({ target, result }: Entry, { suite }: Target, property: 
 
 const isUnfinished = ({ result }: Entry): boolean => result?.isFinished !== true
 
-/** A finished configuration leaves its share to the others of its file. This happens only between rounds, so it is deterministic. */
-function redivideBudgets({ groups }: CheckPlan, open: readonly Entry[]): void {
+/** An unused share goes to the other configurations of its file. This happens only between rounds, so it is deterministic. */
+function redivideBudgets({ groups }: CheckPlan, entries: readonly Entry[]): void {
+  const holders = entries.filter(({ result }) => result?.leavesShare !== true)
   for (const { targets, shareOf } of groups) {
-    const sharing = open.filter(({ target }) => target.caughtBy === null && targets.includes(target))
+    const sharing = holders.filter(({ target }) => target.caughtBy === null && targets.includes(target))
     const configs = sharing.map(({ target }) => target)
     for (const entry of sharing) entry.share = shareOf?.(entry.target, configs)
   }

@@ -44,6 +44,11 @@ export class RoundSchedule {
   /** How many it has handed out. */
   rounds = 0
 
+  /** Whether it has handed out no more than the first two rounds, which use little of the budgets. */
+  get isEarly(): boolean {
+    return this.#scale <= ROUND_GROWTH ** 2
+  }
+
   next(plan: SamplingPlan): Round {
     return { ...this.#nextBudgets(plan), isFirst: this.rounds++ === 0 }
   }

@@ -142,7 +142,7 @@ export interface GroupPlans {
   readonly sampling: SamplingPlan
   /** For planted bugs. Each may need the whole budget, and leaves it unused once it is caught. */
   readonly planted: SamplingPlan
-  /** The budgets of `target`, given all configurations that still need work. Absent if budgets are not shared. */
+  /** The budgets of `target`, given all configurations that hold a share. Absent if budgets are not shared. */
   readonly shareOf?: (target: Target, open: readonly Target[]) => SamplingPlan
 }
 

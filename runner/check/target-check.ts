@@ -25,6 +25,8 @@ export interface RoundResult {
   /** Unless `isFinished`, its passes are provisional, and it lacks the counterexamples of expected violations. */
   readonly outcome: TargetOutcome
   readonly isFinished: boolean
+  /** Whether it finished with most of its budgets unused. */
+  readonly leavesShare: boolean
 }
 
 export class TargetCheck {
@@ -51,7 +53,9 @@ export class TargetCheck {
       this.#state = new CheckState(this.inputs, [...unsupported, found])
       this.#schedule = new RoundSchedule()
     }
-    return { outcome: this.#state.outcome(), isFinished: this.#state.isClosing }
+    const { isClosing: isFinished, round } = this.#state
+    const leavesShare = isFinished && !round.isLast && this.#schedule.isEarly
+    return { outcome: this.#state.outcome(), isFinished, leavesShare }
   }
 
   async run(): Promise<TargetOutcome> {

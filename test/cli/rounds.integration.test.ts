@@ -48,6 +48,13 @@ test('proved configurations leave their share to the open one', async () => {
   expect(code).toBe(1)
 })
 
+test('configurations that have used their searches leave no share', async () => {
+  const { stdout } = await quickly(`check ${MANY}/provedLate --guided 0 --no-database --json`)
+  const targets: TargetOutput[] = JSON.parse(stdout).targets
+  expect(targets.map(({ proved }) => proved)).toEqual([true, true, true, false])
+  expect(targets.at(-1)!.runs).toBe(20_000 / 4)
+})
+
 test('a report says when the runs were shared, with the command that gives all of them to one configuration', async () => {
   const flags = ['--states', '0', '--guided', '0', '--depth', '3', '--no-database']
   const { stdout } = await quickly(['check', `${MANY}/allOpen`, ...flags])

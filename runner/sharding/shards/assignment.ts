@@ -40,7 +40,7 @@ export function partsOfShard(planned: readonly PlannedTarget[], { index, count }
     const { target, plan } = each
     const range = rangeOfShard(plan.runs, BATCH_RUNS, weights, lead, index - 1)
     if (range.runs === 0) return []
-    // Only a shard with all runs can tell how many their work allows.
+    // Long runs lower the total, which only the merge knows. So a shard that has a part of the runs makes all of that part.
     const runsMin = range.runs === plan.runs ? plan.runsMin : plan.runsMin && range.runs
     return [{ target, isLead, plan: { ...(isLead ? plan : withoutSearches(plan)), ...range, runsMin } }]
   })

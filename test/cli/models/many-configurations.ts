@@ -36,6 +36,12 @@ export const oneOpen = machineSuite(
   [noRareHash],
 )
 
+/** Only the third round proves the medium configurations. */
+export const provedLate = machineSuite(
+  hashing('proved-late', { ...configsOf('medium', 3, 8), ...configsOf('large', 1, 30) }),
+  [isTimed],
+)
+
 export const allOpen = machineSuite(hashing('all-open', configsOf('large', 4, 30)), [isTimed])
 
 /** The second configuration throws long before the bug of the first shows. */
