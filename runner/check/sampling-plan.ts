@@ -170,14 +170,15 @@ export function groupPlans(
     const isCostly = isSampledOnly && target.protocol.definition.network?.delivery === 'repeated'
     const share = Math.max(SHARE_MIN, Math.min(1, runShareOf(target, open)) / (isCostly ? REPEATING_COST : 1))
     const isNarrow = !isGeneral(target) && open.some(isGeneral)
+    const isFirstGeneral = target === open.find(isGeneral)
     const plan = samplingPlan(flags, all, {
       ...effort,
       share,
       isSampledOnly,
       isNarrow,
       hasSiblings: countUnplanted(group.targets) > 1,
-      isGeneral: isGeneral(target),
-      sharingGuided: isGeneral(target) ? Math.min(open.length, SHARING_ALL_STRATEGIES_MAX) : open.length,
+      isFirstGeneral,
+      sharingGuided: isFirstGeneral ? Math.min(open.length, SHARING_ALL_STRATEGIES_MAX) : open.length,
     })
     const countsWork = plan.endsEarly && share < LARGE_SHARE_MIN
     return countsWork ? { ...plan, runsMin: isNarrow ? RUNS_MIN.narrow : RUNS_MIN.general } : plan
@@ -222,8 +223,8 @@ interface Effort {
   readonly isSampledOnly?: boolean
   /** Whether a general configuration is open beside it, and repeats much of its behaviour. */
   readonly isNarrow?: boolean
-  /** A general configuration is the likeliest to show a bug, so its guided search does not wait for the others. */
-  readonly isGeneral?: boolean
+  /** It is the likeliest to show a bug, so its guided search has all strategies, and does not wait for the others. */
+  readonly isFirstGeneral?: boolean
   /** Whether other configurations of its model are checked too. */
   readonly hasSiblings?: boolean
   readonly sharingGuided: number
@@ -253,7 +254,7 @@ function samplingPlan(flags: CheckFlags, targets: readonly Target[], effort: Eff
   // Even so, the larger searches wait for a second round, which a failure of another configuration makes needless.
   const defersSearches =
     effort.hasSiblings && flags.path === undefined && flags.states === undefined && !flags.bail && !flags.quick
-  const firstRound = firstRoundAt(cost, flags.guided === undefined && !effort.isGeneral ? effort.sharingGuided : 1)
+  const firstRound = firstRoundAt(cost, flags.guided === undefined && !effort.isFirstGeneral ? effort.sharingGuided : 1)
   const scopeStates = flags.quick ? PHASE_BUDGETS.scopes.quick : Math.ceil(limitOf('scopes') * statesShare ** 2)
   // A sampled configuration is too large even without faults.
   const skipsScopes = effort.isSampledOnly || (flags.states === undefined && scopeStates * cost < SCOPE_STATES_MIN)
