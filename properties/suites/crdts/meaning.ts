@@ -93,7 +93,7 @@ export const expectedRead = (type: TypeName, updates: Updates): Json => specific
  */
 export function withOwnEffects(type: TypeName, received: Updates, all: Updates): Updates {
   if (type !== 'add-wins-set' && type !== 'or-map') return received
-  const missing = all.filter((update) => !received.includes(update))
+  const missing = all.filter(({ id }) => !received.some((update) => update.id === id))
   return received.map((update) => {
     if (update.f !== 'remove') return update
     const removesSame = ({ f, key, value }: Accepted): boolean =>
