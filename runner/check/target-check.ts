@@ -1,24 +1,23 @@
 /** The check of one target. It runs a list of phases round by round, and decides when the target needs no more work. */
 
 import { runPhases } from '../../explore/verdicts/ledger/index.js'
-import { outgrownLemmas } from '../../explore/verdicts/unexercised/index.js'
 import { shownNames } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { configName } from '../loading/targets.js'
 import { announceFinding } from '../platform/activity/index.js'
 import { isHarmlessBug } from '../summary/index.js'
-import { BAIL, breaksContract, hasUnexpectedViolation } from './bail.js'
+import { BAIL, hasUnexpectedViolation } from './bail.js'
 import { type CheckInputs, CheckState } from './check-state.js'
+import { hasAnswer, isBeyondQuick } from './early-answer.js'
 import { type CheckPhases, checkPhases } from './phases/index.js'
 import { lacksRuns, searchesAssertions } from './phases/runs.js'
 import { withdrawsPass } from './phases/unexercised.js'
 import { isSafetySettled } from './proof.js'
-import type { CheckedProperty } from './result.js'
 import { RoundSchedule } from './rounds.js'
 import { withRunsByWork } from './run-work.js'
 import type { SamplingPlan } from './sampling-plan.js'
-import { isCaught, summariseTarget, type TargetOutcome } from './target-outcome.js'
+import { isCaught, type TargetOutcome } from './target-outcome.js'
 import { unsupportedBy } from './unsupported.js'
 
 export interface RoundResult {
@@ -117,10 +116,6 @@ function needsNoMoreWork(state: CheckState, outcome: TargetOutcome): boolean {
   return endsEarly && isSafetySettled(outcome) && !outcome.unfinishedLiveness?.length
 }
 
-/** With `--bail`, a probe precedes the quick round. */
-const isBeyondQuick = ({ plan, rounds }: CheckState): boolean =>
-  plan.quick !== undefined && rounds > (plan.bail ? 2 : 1)
-
 /** Names what kept the last round from being a quick answer, since the next may take ten times as long. */
 function extraRoundNotice(state: CheckState): string {
   const { target, rounds } = state
@@ -134,28 +129,4 @@ function extraRoundNotice(state: CheckState): string {
   if (withdrawsPass(state)) goals.push('what the model declares and no run has exercised')
   const work = goals.length === 0 ? 'makes the runs that a pass needs' : `looks for ${shownNames(goals)}`
   return `progress: round ${rounds} of ${target.name} (${configName(target)}) goes beyond --quick, and ${work}`
-}
-
-/** The first round of `--bail` is only a probe. A missing witness, or a fault that never occurred, may still come with more work. */
-function hasAnswer(state: CheckState, outcome: TargetOutcome): boolean {
-  if (state.plan.bail && state.round.isFirst) return false
-  const { target, properties } = outcome
-  if (state.plan.bail ? hasUnexpectedViolation(properties) : breaksContract(properties)) return true
-  // Further rounds do not repeat a comparison with the base.
-  if (properties.some(({ inherited }) => inherited?.status === 'unknown')) return true
-  if (isHarmlessBug(outcome)) return false
-  // The others get the same work as if the violated lemmas were waived.
-  const remarks = outgrownLemmas(target.suite, properties).flatMap(({ names }) => names)
-  const isUntestable = ({ name, cause }: CheckedProperty): boolean => cause === 'vacuous' && remarks.includes(name)
-  const others = properties.filter((each) => !hasUnexpectedViolation([each]) && !isUntestable(each))
-  if (target.caughtBy === null && others.some((each) => staysUnknown(state, each))) return true
-  const { verdict, asExpected } = summariseTarget(target, others)
-  return asExpected === true && verdict !== 'unknown' && !lacksRuns(state) && !withdrawsPass(state)
-}
-
-/** Whether no further work can make a promise pass: no reachable state tests it, or a complete search has left a stall open. */
-function staysUnknown({ ledger }: CheckState, { name, verdict, expected, cause }: CheckedProperty): boolean {
-  const { searched } = ledger.about(name)
-  if (verdict !== 'unknown' || expected !== 'holds' || searched?.end !== 'complete') return false
-  return cause === 'no-progress' || searched.gap?.cause === 'vacuous'
 }

@@ -52,6 +52,12 @@ test.each([
   expect(result.runs).toBeGreaterThan(100)
 })
 
+test('a further round has no guided search if its runs find what was missing', async () => {
+  const result = await check("sometimes('rare', isRare)", '--seed 3')
+  expect(result).toMatchObject({ code: 0, runs: 1_000 })
+  expect(result.guided.steps).toBeLessThan(2_100)
+})
+
 test('a violation ends it, also after the probe of --bail', async () => {
   const property = "always('no late seven', ({ digits }) => digits.get(10) !== 7 || digits.get(11) !== 7)"
   for (const flag of ['', '--bail']) expect(await check(property, flag)).toMatchObject({ code: 1, quick: true })

@@ -8,6 +8,7 @@ import { compareInherited } from './inherited.js'
 import { sampleLiveness } from './lassos.js'
 import { sampleLateRuns } from './late-runs.js'
 import { deepenLiveness, searchLiveness } from './liveness.js'
+import { shortenExtraRound } from './quick.js'
 import { reportViolations } from './report.js'
 import { finishRunsAfterError, sampleRuns } from './runs.js'
 import { addSavedFailures } from './saved.js'
@@ -36,6 +37,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       addStoredViolations,
       besideBoundedSearch(shrink),
       reportViolations,
+      shortenExtraRound,
       sampleLateRuns,
       guideSafety,
       finishRunsAfterError,

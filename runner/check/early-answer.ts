@@ -1,0 +1,37 @@
+/** Decides whether a target can end before its budgets are spent, without leaving a result unknown that more work might decide. */
+import { outgrownLemmas } from '../../explore/verdicts/unexercised/index.js'
+import { isHarmlessBug } from '../summary/index.js'
+import { breaksContract, hasUnexpectedViolation } from './bail.js'
+import type { CheckState } from './check-state.js'
+import { lacksRuns } from './phases/runs.js'
+import { withdrawsPass } from './phases/unexercised.js'
+import type { CheckedProperty } from './result.js'
+import { summariseTarget, type TargetOutcome } from './target-outcome.js'
+
+/** With `--bail`, a probe precedes the quick round. */
+export const isBeyondQuick = ({ plan, rounds }: CheckState): boolean =>
+  plan.quick !== undefined && rounds > (plan.bail ? 2 : 1)
+
+/** The first round of `--bail` is only a probe. A missing witness, or a fault that never occurred, may still come with more work. */
+export function hasAnswer(state: CheckState, outcome: TargetOutcome): boolean {
+  if (state.plan.bail && state.round.isFirst) return false
+  const { target, properties } = outcome
+  if (state.plan.bail ? hasUnexpectedViolation(properties) : breaksContract(properties)) return true
+  // Further rounds do not repeat a comparison with the base.
+  if (properties.some(({ inherited }) => inherited?.status === 'unknown')) return true
+  if (isHarmlessBug(outcome)) return false
+  // The others get the same work as if the violated lemmas were waived.
+  const remarks = outgrownLemmas(target.suite, properties).flatMap(({ names }) => names)
+  const isUntestable = ({ name, cause }: CheckedProperty): boolean => cause === 'vacuous' && remarks.includes(name)
+  const others = properties.filter((each) => !hasUnexpectedViolation([each]) && !isUntestable(each))
+  if (target.caughtBy === null && others.some((each) => staysUnknown(state, each))) return true
+  const { verdict, asExpected } = summariseTarget(target, others)
+  return asExpected === true && verdict !== 'unknown' && !lacksRuns(state) && !withdrawsPass(state)
+}
+
+/** Whether no further work can make a promise pass: no reachable state tests it, or a complete search has left a stall open. */
+function staysUnknown({ ledger }: CheckState, { name, verdict, expected, cause }: CheckedProperty): boolean {
+  const { searched } = ledger.about(name)
+  if (verdict !== 'unknown' || expected !== 'holds' || searched?.end !== 'complete') return false
+  return cause === 'no-progress' || searched.gap?.cause === 'vacuous'
+}
