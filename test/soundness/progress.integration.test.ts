@@ -1,7 +1,6 @@
 /**
  * Compares the verdicts on protocols that may never finish with a brute-force oracle, and `check` with `exhaust`.
  * SOUNDNESS_CASES and SOUNDNESS_SEED select a longer or different run.
- * @module-tag commit
  */
 
 import fc from 'fast-check'

@@ -2,7 +2,7 @@
 
 export const TIERS = [
   { name: 'quick', secondsMax: 0.03, description: 'run by `npm test`' },
-  { name: 'commit', secondsMax: 1, description: 'added by every `.ci/run`' },
+  { name: 'commit', secondsMax: 0.5, description: 'added by every `.ci/run`' },
   { name: 'slow', secondsMax: Infinity, description: 'run by `.ci/run --full`, and one slice by every `.ci/run`' },
 ] as const
 
