@@ -27,8 +27,8 @@ export const searchOf = (
   properties: readonly AnyProperty[],
   options: Options = {},
 ): ExplicitSearch =>
-  new ExplicitSearch(toModel(protocol), properties, options, (model, given) => {
-    return new ModelChecker(model.instantiate(properties, given), given)
+  new ExplicitSearch(toModel(protocol), properties, options, (model, judged, given) => {
+    return new ModelChecker(model.instantiate(judged, given), given)
   })
 
 /** The same with decision diagrams. Properties and models that it does not support end as unknown. */
@@ -37,7 +37,9 @@ export const symbolicSearchOf = (
   properties: readonly AnyProperty[],
   options: SymbolicOptions = {},
 ): Pick<SearchAttempt, 'run' | 'report' | 'counterexample' | 'outlineSource' | 'release' | 'unaccountedBytes'> =>
-  new SoundSearch(toModel(protocol), properties, options, (model, given) => model.searchSymbolically(properties, given))
+  new SoundSearch(toModel(protocol), properties, options, (model, judged, given) =>
+    model.searchSymbolically(judged, given),
+  )
 
 class SoundSearch<Attempt extends SearchAttempt> {
   #attempt: Attempt
@@ -49,9 +51,9 @@ class SoundSearch<Attempt extends SearchAttempt> {
 
   constructor(
     readonly model: Model,
-    readonly properties: readonly AnyProperty[],
-    readonly options: Options,
-    readonly createAttempt: (model: Model, options: Options) => Attempt,
+    protected properties: readonly AnyProperty[],
+    protected options: Options,
+    readonly createAttempt: (model: Model, properties: readonly AnyProperty[], options: Options) => Attempt,
   ) {
     const last = options.checkpoints?.last
     this.#restartReason = options.checkpoints?.restartReason
@@ -61,6 +63,10 @@ class SoundSearch<Attempt extends SearchAttempt> {
 
   protected get attempt(): Attempt {
     return this.#attempt
+  }
+
+  protected get hasDroppedReduction(): boolean {
+    return this.#dropped.length > 0
   }
 
   get unaccountedBytes(): number {
@@ -157,7 +163,7 @@ class SoundSearch<Attempt extends SearchAttempt> {
       reductions: { ...this.options.reductions, ...disabled },
       checkpoints: this.#checkpoints(last),
     }
-    return this.createAttempt(this.model, options)
+    return this.createAttempt(this.model, this.properties, options)
   }
 
   /** Records dropped declarations in each checkpoint, so that a resumed search uses the same reductions. */
@@ -174,6 +180,21 @@ class SoundSearch<Attempt extends SearchAttempt> {
 class ExplicitSearch extends SoundSearch<ModelChecker> {
   get search(): ModelChecker['search'] {
     return this.attempt.search
+  }
+
+  /** See `ModelChecker.extend`. Returns false, and changes nothing, if these properties need a new search. */
+  extend(properties: readonly AnyProperty[], options: Options): boolean {
+    const names = properties.map(({ name }) => name)
+    const { findings, reductions } = this.report()
+    const open = findings.filter(({ property, index }) => index === undefined && names.includes(property))
+    if (names.some((name, i) => open[i]?.property !== name)) return false
+    // A property that is left out may have ruled out a reduction, or may still turn out to be asymmetric.
+    const dependsOnProperties = this.hasDroppedReduction || reductions.symmetry !== null
+    if (names.length < findings.length && dependsOnProperties) return false
+    this.properties = properties
+    this.options = options
+    this.attempt.extend(names, options)
+    return true
   }
 }
 

@@ -223,7 +223,7 @@ interface Effort {
   readonly isSampledOnly?: boolean
   /** Whether a general configuration is open beside it, and repeats much of its behaviour. */
   readonly isNarrow?: boolean
-  /** It is the likeliest to show a bug, so its guided search has all strategies, and does not wait for the others. */
+  /** The first general configuration is the likeliest to show a bug, so it gets all guided strategies, and gets them early. */
   readonly isFirstGeneral?: boolean
   /** Whether other configurations of its model are checked too. */
   readonly hasSiblings?: boolean

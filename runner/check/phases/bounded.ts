@@ -28,12 +28,16 @@ const searchBounded: CheckPhase = {
     if (searchesAssertions(state)) open.push(assertionsPlaceholder)
     const properties = open.map(({ name }) => name).filter((name) => (target.caughtBy ?? name) === name)
     if (properties.length === 0 || states === 0 || stop.reason() !== undefined) return
-    if (open.every((property) => isSearchedOut(ledger, property))) return
+    // A complete breadth-first search would leave the same properties open again.
+    const isJudged = (name: string): boolean =>
+      work.searched?.requested.order === 'breadth-first' && ledger.about(name).searched?.end === 'complete'
+    if (open.every((property) => isSearchedOut(ledger, property) || isJudged(property.name))) return
     const extendedStates = extendedStatesOf(state)
     state.announce(`search of up to ${count(extendedStates ?? states, 'state')}`)
     const pastLemmas = target.caughtBy === null && !state.plan.bail
     const options = { states, ...(extendedStates && { extendedStates }), restrictionStates, skipsSymbolic, pastLemmas }
-    const job = pool.run({ type: 'bounded', target: { ...wire, properties }, ...options })
+    const hasNext = state.expectsLargerSearch(states, state.plan.searchStates)
+    const job = state.searchTurns.run(pool, { type: 'bounded', target: { ...wire, properties }, ...options }, hasNext)
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) {
       if (stop.reason() === undefined && state.verdicts(open).some(({ verdict }) => verdict === 'valid'))
