@@ -29,6 +29,12 @@ export interface SharedRun {
   readonly trace: Trace
 }
 
+/** The events of a machine name only its actions, which may have several outcomes, as may its start. */
+function runKeyOf({ config, verdict, machine, nodes, steps, lasso }: Trace): string {
+  const states = machine && [nodes.map(({ initial }) => initial), steps.map(({ changes }) => changes)]
+  return JSON.stringify([config, verdict, steps.map(({ event }) => event), states, lasso?.start ?? steps.length])
+}
+
 /** Groups counterexamples with the same configuration and schedule. Properties that satisfy `isFirst` come first. */
 export function groupBySchedule(
   counterexamples: TargetFindings['counterexamples'],
@@ -37,7 +43,7 @@ export function groupBySchedule(
   const groups = new Map<string, { names: string[]; trace: Trace }>()
   const all = [...counterexamples]
   for (const [name, trace] of [...all.filter(([name]) => isFirst(name)), ...all.filter(([name]) => !isFirst(name))]) {
-    const run = JSON.stringify([trace.config, trace.verdict, trace.steps.map(({ event }) => event)])
+    const run = runKeyOf(trace)
     const group = groups.get(run)
     if (group) group.names.push(name)
     else groups.set(run, { names: [name], trace })

@@ -46,6 +46,7 @@ import { type Extent, extentLines } from './extent-text.js'
 import { neverRanLine } from './never-ran-text.js'
 import { resumeStep, stepsThatCheck } from './next-commands.js'
 import { scopeSentence } from './scope-sentence.js'
+import { sampledProgress } from './scope-text.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
 import { targetHeading, verdictLines } from './verdict-rows.js'
@@ -107,7 +108,7 @@ function searchExtent(
   const probed = passes.find(({ probedStates }) => probedStates !== undefined)?.probedStates
   const gaps = [
     ...settings.map(({ what }) => what),
-    ...(describeLimitHit(report) === '' ? [] : [`the states beyond --${report.end}`]),
+    ...(describeLimitHit(report) === '' ? [] : [`the states beyond --${report.end}`, ...sampledProgress(passes)]),
     ...livenessGaps(passes.flatMap(({ name }) => livenessCutOf(name, report) ?? [])),
     ...(probed === undefined ? [] : [`that runs can finish, except from ${count(probed, 'state')}`]),
   ]

@@ -2,6 +2,7 @@
 
 import type { LivenessCut } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
+import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import type { WithUnreached } from '../../runner/causes/index.js'
@@ -216,8 +217,12 @@ function unsearchedStates(outcomes: readonly TargetOutcome[]): string[] {
   if (outcomes.length > 1) return [`all states of ${count(open.length, 'configuration')}`]
   const search = open[0]!.searched?.requested
   if (search?.isComplete) return [`all states for ${count(unprovedPasses(open[0]!).length, 'property')}`]
-  return [search === undefined ? 'all states' : 'deeper states']
+  return search === undefined ? ['all states'] : ['deeper states', ...sampledProgress(unprovedPasses(open[0]!))]
 }
+
+/** A search that hits its limit probes only some of its states for a run that can never become quiescent. */
+export const sampledProgress = (passes: readonly { readonly kind: string }[]): string[] =>
+  passes.some(isQuiescenceProperty) ? ['that runs can finish, except from a sample of states'] : []
 
 export function uncheckedSettings(
   outcomes: readonly TargetOutcome[],
