@@ -14,6 +14,9 @@ export function describeModelError({ message, place, schedule, machineSteps, han
     return [`${problem}${HEADING}:`, ...stepRows(machineSteps).map((row) => `  ${row}`)].join('\n')
   if (schedule.length === 0) return problem
   const blamed = place.includes(": property '") ? '' : ', the last of which is at fault'
-  const lines = schedule.map((event, i) => `  ${String(i + 1).padStart(3)}  ${eventName(event)}`)
+  const lines = schedule.map((event, i) => {
+    const choice = event.type !== 'act' && 'choice' in event && event.choice !== undefined ? ` [${event.choice}]` : ''
+    return `  ${String(i + 1).padStart(3)}  ${eventName(event)}${choice}`
+  })
   return [`${problem}${HEADING}${blamed}:`, ...lines].join('\n')
 }

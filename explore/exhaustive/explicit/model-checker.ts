@@ -194,8 +194,14 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     if (this.#hasEnded && this.#inspectedState === undefined) return error
     const { message } = error as Error
     const located = catchModelError(() => this.#withSchedule(error))
-    // A false declaration can make the path to its own refutation irreproducible.
-    return error instanceof ReductionError && (located as Error).message !== message ? error : located
+    if (!(error instanceof ReductionError) || (located as Error).message === message) return located
+    // A false declaration can make the path to its refutation irreproducible, or be refuted along that path.
+    const isRefutedOnPath =
+      located instanceof ReductionError &&
+      located.place === error.place &&
+      located.role !== undefined &&
+      located.schedule.length > 0
+    return isRefutedOnPath ? located : error
   }
 
   #withSchedule(error: unknown): unknown {

@@ -1,5 +1,5 @@
 /** Turns the path of a reduced search into a run of the unreduced protocol, with consistent node names. */
-import { type ChosenEvent, EVENT, eventOf, Run, type State } from '../../../../kernel/index.js'
+import { type ChosenEvent, catchModelError, EVENT, eventOf, Run, type State } from '../../../../kernel/index.js'
 import { isEnabled } from '../../../../kernel/system/index.js'
 import { normalise } from '../../../state-space/normal.js'
 import { pathTo } from '../../../state-space/path.js'
@@ -23,14 +23,14 @@ export function concreteRunAlong(space: ReducedSpace, path: readonly State[]): R
     // If `obsolete` is false, the real state still holds messages that the search dropped.
     const includesWanted = (found: State): boolean =>
       hasSamePrefix(found, wanted, network) && wanted.slice(network).every((each) => found.includes(each, network))
-    let choice = choiceTo(space, run.last, isWanted)
+    let choice = choiceTo(space, run, isWanted)
     while (choice === undefined) {
       const unblocking = deadDelivery(space, run.last)
       if (unblocking === undefined) break
       run.take(unblocking)
-      choice = choiceTo(space, run.last, isWanted)
+      choice = choiceTo(space, run, isWanted)
     }
-    if (space.dropsDead) choice ??= choiceTo(space, run.last, includesWanted)
+    if (space.dropsDead) choice ??= choiceTo(space, run, includesWanted)
     if (choice === undefined) throw space.irreproducible()
     run.take(choice)
   }
@@ -41,13 +41,15 @@ const hasSamePrefix = (a: State, b: State, length: number): boolean =>
   a.every((word, i) => i >= length || word === b[i])
 
 /** Returns the first choice whose successor's representative satisfies `isWanted`. */
-function choiceTo(space: ReducedSpace, state: State, isWanted: (found: State) => boolean): ChosenEvent | undefined {
-  const { system } = space
+function choiceTo(space: ReducedSpace, run: Run, isWanted: (found: State) => boolean): ChosenEvent | undefined {
+  const { system, last: state } = run
   const events: number[] = []
   system.enabled(state, events, events)
   for (const event of events)
     for (let alternative = 0; alternative < system.alternativeCount(state, event); alternative++) {
-      const found = representative(space, system.successor(state, event, alternative))
+      const after = system.successor(state, event, alternative)
+      const found = catchModelError(() => representative(space, after))
+      if (found instanceof Error) throw run.blame(found, { event, alternative })
       if (isWanted(found)) return { event, alternative }
     }
   return undefined

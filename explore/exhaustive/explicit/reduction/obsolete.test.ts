@@ -102,6 +102,16 @@ test('a dropped message that would have an effect later is an error, and the deb
   expect(error.schedule).toMatchObject([{ node: 'node1' }, { node: 'node2' }])
 })
 
+test('a declaration that still holds when the message has an effect again is refuted with its steps', () => {
+  const { roles } = untilStop.definition
+  const definition = { ...roles.node!.definition, obsolete: () => true }
+  const forever = {
+    ...untilStop,
+    definition: { ...untilStop.definition, roles: { node: { ...roles.node!, definition } } },
+  }
+  expect(errorOf(forever, dropping).schedule).toMatchObject([{ node: 'node1' }, { node: 'node2' }])
+})
+
 test('a true declaration passes the debug mode, which reduces nothing', () => {
   const plain = search(listening(pingsAreDead)).run()
   const checked = search(listening(pingsAreDead), { checkReductions: true, ...dropping }).run()
