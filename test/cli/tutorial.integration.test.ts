@@ -101,12 +101,14 @@ test('the page of the tutorial shows the copy in flight', async () => {
   expect([await page.locator('svg .message-label.flying').allTextContents(), complaints]).toEqual([['m1 copy'], []])
 })
 
-test.each([
-  ['docs/start/tutorial.md', 5],
-  ['README.md', 3],
-])(
-  'every command of %s runs, and prints what the page shows',
-  async (page, outputCount) => {
+for (const [page, outputCount, tier] of [
+  ['docs/start/tutorial.md', 5, 'commit'],
+  ['README.md', 3, 'slow'],
+] as const)
+  test(`every command of ${page} runs, and prints what the page shows`, {
+    tags: [tier],
+    timeout: 3 * LONG.testMs,
+  }, async () => {
     let cwd = createProject(page)
     const model = join(cwd, /^\/\/ (\S+)/.exec(blocks(page, 'ts')[0]!)![1]!)
     const steps = stepsOf(read(page), await subcommands())
@@ -132,6 +134,4 @@ test.each([
           expect(existsSync(join(cwd, file!)), command).toBe(true)
       }
     }
-  },
-  3 * LONG.testMs,
-)
+  })

@@ -77,36 +77,35 @@ export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): vo
       },
     )
 
-    test(
-      `a variant of ${name} that calls its original is explained by check, exhaust, Vitest and the page`,
-      options,
-      async () => {
-        const cwd = projectFolder()
-        const write = (input: string): void => writeFileSync(join(cwd, 'mine.ts'), variantSource(handler, input))
-        const target = `mine.ts --config ${handler.config} --workers 1`
-        const check = `npx faultline check ${target} --expected --quick`
-        write('state, message')
-        await succeeds(sh(cwd, check))
+    test(`a variant of ${name} that calls its original is explained by check, exhaust, Vitest and the page`, {
+      ...options,
+      tags: ['slow'],
+    }, async () => {
+      const cwd = projectFolder()
+      const write = (input: string): void => writeFileSync(join(cwd, 'mine.ts'), variantSource(handler, input))
+      const target = `mine.ts --config ${handler.config} --workers 1`
+      const check = `npx faultline check ${target} --expected --quick`
+      write('state, message')
+      await succeeds(sh(cwd, check))
 
-        write(handler.broken)
-        const failed = await sh(cwd, `${check} --bail --html page.html`)
-        const [, report] = /id="report-gzip">([^<]*)/.exec(readFileSync(join(cwd, 'page.html'), 'utf8'))!
-        expect(gunzipSync(Buffer.from(report!, 'base64')).toString()).toMatch(/"label":"DIFFERS".*?"step":\d/)
-        const property = /VIOLATED: (.*?) \((always|step|finally|history)\)/.exec(flowed(failed.stdout))![1]!
-        writeFileSync(
-          join(cwd, 'mine.test.ts'),
-          "import { testSuite } from 'faultline/vitest'\nimport { checks } from './mine.js'\ntestSuite(checks, { runs: 100, states: 0 })",
-        )
-        const searched = await sh(cwd, `npx faultline exhaust ${target} --property "${property}"`)
-        const tested = await sh(cwd, `npx vitest run mine -t ' ${handler.config}:'`)
-        for (const { code, stdout, stderr } of [failed, searched, tested]) {
-          expect(code, stdout + stderr).toBe(1)
-          expect(flowed(stdout + stderr)).toMatch(/\^ First difference: .*? See \S*mine\.ts:5\./)
-        }
+      write(handler.broken)
+      const failed = await sh(cwd, `${check} --bail --html page.html`)
+      const [, report] = /id="report-gzip">([^<]*)/.exec(readFileSync(join(cwd, 'page.html'), 'utf8'))!
+      expect(gunzipSync(Buffer.from(report!, 'base64')).toString()).toMatch(/"label":"DIFFERS".*?"step":\d/)
+      const property = /VIOLATED: (.*?) \((always|step|finally|history)\)/.exec(flowed(failed.stdout))![1]!
+      writeFileSync(
+        join(cwd, 'mine.test.ts'),
+        "import { testSuite } from 'faultline/vitest'\nimport { checks } from './mine.js'\ntestSuite(checks, { runs: 100, states: 0 })",
+      )
+      const searched = await sh(cwd, `npx faultline exhaust ${target} --property "${property}"`)
+      const tested = await sh(cwd, `npx vitest run mine -t ' ${handler.config}:'`)
+      for (const { code, stdout, stderr } of [failed, searched, tested]) {
+        expect(code, stdout + stderr).toBe(1)
+        expect(flowed(stdout + stderr)).toMatch(/\^ First difference: .*? See \S*mine\.ts:5\./)
+      }
 
-        write('state, message')
-        await succeeds(sh(cwd, check))
-      },
-    )
+      write('state, message')
+      await succeeds(sh(cwd, check))
+    })
   }
 }

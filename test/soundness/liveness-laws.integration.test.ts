@@ -167,7 +167,7 @@ test('whatever a run of a protocol refutes, a complete search refutes too', asyn
   expect(compared).toBeGreaterThan(5)
 })
 
-test('adding a true property never removes a violation', async () => {
+test('adding a true property never removes a violation', { tags: ['slow'] }, async () => {
   const truths = fc.subarray(
     [
       always('true', () => true),
