@@ -23,7 +23,7 @@ const safety = (bound: number) =>
     finallyHolds<View>('ends', (view) => sum(view) !== bound),
     everyStep<View>('step', (before, after) => sum(before) < bound - 1 || sum(after) >= sum(before)),
     everyStep<View>('grows', neverDecreases('peer', 'value')),
-  ] as AnyProperty[]
+  ] as unknown as AnyProperty[]
 
 const liveness = (bound: number) =>
   [
@@ -33,7 +33,7 @@ const liveness = (bound: number) =>
       (view) => sum(view) === bound,
       (view) => sum(view) !== bound,
     ),
-  ] as AnyProperty[]
+  ] as unknown as AnyProperty[]
 
 /** As in a check, a property is left out once it is decided, and `leftOut` after the first turn. */
 function searchInTurns(
