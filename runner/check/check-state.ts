@@ -19,7 +19,7 @@ import { type WireTarget, wireTarget } from '../loading/wire-target.js'
 import { reportPhase } from '../platform/activity/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import { TurnLog } from '../workers/turn-log.js'
+import { SearchTurnLog } from '../workers/turn-log.js'
 import { hasUnexpectedViolation } from './bail.js'
 import type { ViolationListener } from './early-violations.js'
 import { GuidedProgress } from './guided/progress.js'
@@ -76,7 +76,7 @@ export class CheckState implements PhaseContext {
   /** The number of runs that have been offered for continuation. */
   livenessRuns = 0
   readonly guidedProgress = { safety: new GuidedProgress(), liveness: new GuidedProgress() }
-  readonly searchTurns = new TurnLog()
+  readonly searchTurns = new SearchTurnLog()
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round

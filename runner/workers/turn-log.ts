@@ -3,7 +3,7 @@ import type { Answers, ProgressOf } from './messages.js'
 import type { WorkerPool } from './pool.js'
 import { type SearchJob, searchKeyOf } from './resumption.js'
 
-export class TurnLog {
+export class SearchTurnLog {
   readonly #turns = new Map<string, readonly SearchJob[]>()
 
   /** Runs the job as the next turn of its search. */
