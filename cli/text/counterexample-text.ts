@@ -30,8 +30,8 @@ export interface SharedRun {
 }
 
 /** The events of a machine name only its actions, which may have several outcomes, as may its start. */
-function runKeyOf({ config, verdict, machine, nodes, steps, lasso }: Trace): string {
-  const states = machine && [nodes.map(({ initial }) => initial), steps.map(({ changes }) => changes)]
+function runKeyOf({ config, verdict, nodes, steps, lasso }: Trace): string {
+  const states = [nodes.map(({ initial }) => initial), steps.map(({ changes }) => changes)]
   return JSON.stringify([config, verdict, steps.map(({ event }) => event), states, lasso?.start ?? steps.length])
 }
 
