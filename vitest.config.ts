@@ -5,7 +5,7 @@ import { defineConfig, type Plugin } from 'vitest/config'
 import { boundImports } from './test/bound-imports.js'
 import { listTestFiles } from './test/tiers/areas.js'
 import { readCosts } from './test/tiers/costs.js'
-import { GroupSequencer, groupedForks } from './test/tiers/scheduling.js'
+import { groupedForks, groupFiles, groupSequencer } from './test/tiers/scheduling.js'
 import { TEST_TAGS, TestSelection } from './test/tiers/selection.js'
 import { V8_FLAGS } from './test/v8-flags.js'
 
@@ -15,8 +15,12 @@ const paths: Record<string, [string]> = JSON.parse(readFileSync(at('tsconfig.jso
 function selectTests(mode: string) {
   const { FAULTLINE_TEST_AREA: area, FAULTLINE_TEST_SLICE: slice } = process.env
   const selection = new TestSelection({ mode, area, slice }, readCosts())
+  const files = listTestFiles().filter((file) => selection.loads(file))
+  const grouping = groupFiles(files, selection)
   return {
-    include: listTestFiles().filter((file) => selection.loads(file)),
+    include: files,
+    pool: groupedForks(grouping),
+    sequence: { sequencer: groupSequencer(grouping) },
     tags: TEST_TAGS,
     ...(selection.tagsFilter && { tagsFilter: [selection.tagsFilter] }),
     runner: './test/tiers/runner.ts',
@@ -48,8 +52,6 @@ export default defineConfig(({ mode }) => ({
     ...selectTests(mode),
     // Reloading the protocols and checkers for each file would take longer than most tests.
     isolate: false,
-    pool: groupedForks,
-    sequence: { sequencer: GroupSequencer },
     globalSetup: ['test/global-setup.ts'],
     setupFiles: ['test/setup.ts'],
     testTimeout: mode === 'thorough' ? 3_600_000 : 300_000,

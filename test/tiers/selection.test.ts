@@ -62,6 +62,19 @@ test('slices cost about the same', () => {
   expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.2)
 })
 
+test('the estimate for a file has only the slow tests that may run', () => {
+  const file = 'a.integration.test.ts'
+  const estimate = (options: SelectionOptions, source = '') =>
+    new TestSelection(options, { [file]: { tests: { first: 60, second: 40 }, others: 1 } }).estimatedSeconds(
+      file,
+      source,
+    )
+  expect(estimate({ mode: 'full' })).toBe(101)
+  expect(estimate({ mode: 'commit' })).toBe(1)
+  expect(estimate({ mode: 'commit', slice: '2/3' })).toBe(41)
+  expect(estimate({ mode: 'commit' }, "test('first', { tags: ['commit'] })")).toBe(101)
+})
+
 test('every file with recorded costs exists', () => {
   expect(Object.keys(costs).filter((file) => !files.includes(file))).toEqual([])
 })

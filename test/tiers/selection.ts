@@ -1,7 +1,7 @@
 /** Decides which files a run loads, which tags each test gets, and which tags run. */
 
 import { areaOf, checkArea } from './areas.js'
-import { fileSeconds, groupOf, type TestCosts, testKey } from './costs.js'
+import { fileSeconds, groupOf, sumSeconds, type TestCosts, testKey } from './costs.js'
 import { TestSlices } from './slices.js'
 import { declaredTier, isIntegrationFile, TIERS, tierByCost } from './tiers.js'
 
@@ -14,6 +14,7 @@ export interface SelectionOptions {
 }
 
 const IN_SLICE = 'in-slice'
+const DECLARES_COMMIT_TIER = /-tag commit|tags: \['commit'\]/
 
 export const TEST_TAGS = [
   ...TIERS.map(({ name, description }) => ({ name, description })),
@@ -71,6 +72,17 @@ export class TestSelection {
       throw new Error(`expected no tag quick in ${file}, because npm test does not load integration tests`)
     const isInSlice = this.#slice !== undefined && this.#slice.all.sliceOf(file, key) === this.#slice.index
     return isInSlice ? [tier.name, IN_SLICE] : [tier.name]
+  }
+
+  /** An estimate of what this run spends on a file. It orders the files, and never decides whether a test runs. */
+  estimatedSeconds(file: string, source: string): number {
+    // The costs do not say which tests declare their tier, so such a file counts whole.
+    if (this.options.mode !== 'commit' || DECLARES_COMMIT_TIER.test(source)) return fileSeconds(this.costs[file])
+    const { tests = {}, others = 0 } = this.costs[file] ?? {}
+    const selected = Object.entries(tests).filter(([name]) =>
+      this.tagsOf(file, name, []).some((tag) => tag === 'commit' || tag === IN_SLICE),
+    )
+    return others + sumSeconds(selected.map(([, seconds]) => seconds))
   }
 
   #isInArea(file: string): boolean {
