@@ -9,7 +9,6 @@ import { requiredOutcome } from '../properties/internal.js'
 import { expectationIn } from '../properties/kinds/suite.js'
 import { configurations } from './configurations.js'
 import { describeSuite, expected, type SuiteTraits, sample } from './sampling.js'
-import { isThorough } from './thorough.js'
 
 /** Some random configurations have more states than fit into memory. */
 const RANDOM_STATES_MAX = 1_000_000
@@ -33,7 +32,7 @@ function expectAsDeclared(suite: Suite, config: object, limits: { states?: numbe
 }
 
 /**
- * Each property holds or is refuted as the suite declares. Thorough mode adds random configurations, and random runs.
+ * Each property holds or is refuted as the suite declares. Long tests add random configurations, and random runs.
  * The shortest counterexamples of planted bugs are proved in `explore/exhaustive/explicit/agreement.integration.test.ts`.
  */
 export function describeDecided(suite: Suite, traits?: SuiteTraits): void {
@@ -49,12 +48,12 @@ export function describeDecided(suite: Suite, traits?: SuiteTraits): void {
         expect([...found.keys()].sort()).toEqual(expected(suite, config).refuted.sort())
       })
 
-    it.runIf(isThorough)('so are random configurations', () => {
+    it('so are random configurations', { tags: ['long'] }, () => {
       const drawn = fc.sample(configurations(protocol, Object.fromEntries(small)), { seed: 1, numRuns: 200 })
       const distinct = [...new Map(drawn.map((each) => [JSON.stringify(each), each])).values()]
       const decided = distinct.filter((config) => expectAsDeclared(suite, config, { states: RANDOM_STATES_MAX }))
       expect(decided.length).toBeGreaterThan(distinct.length / 2)
     })
   })
-  if (isThorough) describeSuite(suite, 2000, traits)
+  describe('in random runs', { tags: ['long'] }, () => describeSuite(suite, 2000, traits))
 }

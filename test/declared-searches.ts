@@ -2,24 +2,22 @@
 import { declaredSearch } from '../explore/exhaustive/declared.js'
 import type { ModelCheckerOptions } from '../explore/exhaustive/explicit/model-checker.js'
 import { catalogue } from '../properties/index.js'
-import { some } from './thorough.js'
+import { exhaustiveProperties } from '../properties/internal.js'
 
-/** The size limit, in states, of the declared searches that tests run outside thorough mode. */
+/** The size limit, in states, of the declared searches that tests compare in several modes. */
 export const SMALL_SEARCH_STATES = 20_000
 
-const small = catalogue.flatMap((suite) =>
+export const smallSearches = catalogue.flatMap((suite) =>
   [null, ...suite.variants].flatMap((bug) =>
     (bug ?? suite).exhaustive
       .filter(({ found }) => found!.distinct <= SMALL_SEARCH_STATES)
       .map((exhaustive) => ({
         name: `${suite.protocol.name}${bug === null ? '' : `/${bug.protocol.variant}`} ${exhaustive.name}`,
+        properties: exhaustiveProperties(suite, exhaustive),
         search: (options: ModelCheckerOptions) => declaredSearch(suite, bug, exhaustive, options),
       })),
   ),
 )
-
-/** Selects one in `oneOf` of the small searches, or all of them in thorough mode. */
-export const smallSearches = (oneOf: number) => some(small, oneOf)
 
 /** Returns the report and the counterexamples of a search, without measurements. */
 export function resultOf(search: ReturnType<typeof declaredSearch>) {

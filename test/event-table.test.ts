@@ -1,8 +1,4 @@
-/**
- * Checks the rules of the table of events that its type cannot state, and the files that cannot import it.
- *
- * @module-tag quick
- */
+/** Checks the rules of the table of events that its type cannot state, and the files that cannot import it. */
 import { readFileSync } from 'node:fs'
 import { expect, expectTypeOf, test } from 'vitest'
 import {

@@ -7,7 +7,6 @@ import { isLiveness, isReachability } from '../kernel/base/property-kinds/index.
 import { type AnyProtocol, type Run, System } from '../kernel/index.js'
 import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../properties/index.js'
 import { shrinkRun } from '../traces/shrink/index.js'
-import { some } from './thorough.js'
 
 export interface SamplingOptions {
   readonly config: string
@@ -107,11 +106,11 @@ export interface SuiteTraits {
 /**
  * Declares the standard tests of a suite. In each configuration, `runs` runs violate exactly the expected properties
  * and reach every `sometimes`. Each planted bug is caught by its property, in a run that shrinks to at most `shortest`
- * + 2 steps, or to its entry in `bounds`. Outside thorough mode, only every second configuration is tested.
+ * + 2 steps, or to its entry in `bounds`.
  */
 export function describeSuite(suite: Suite, runs: number, { bounds = {}, neverQuiescent }: SuiteTraits = {}): void {
   const { name, definition } = suite.protocol
-  describe.each(some(Object.keys(definition.configs), 2))(`${name}, %s`, (config) => {
+  describe.each(Object.keys(definition.configs))(`${name}, %s`, (config) => {
     let seen: Sample
     beforeAll(() => {
       seen = sample(suite, { config, runs })

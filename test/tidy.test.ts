@@ -1,7 +1,7 @@
 /** Enforces the coding conventions on the whole tree, and tests each guard on an example that violates it. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { isInJunkFolder, leavesTestsOut, namesMachine, sleeps, touchesWorld } from './tidy/never.js'
+import { isInJunkFolder, leavesTestsOut, namesMachine, sleeps, tagsUnitTest, touchesWorld } from './tidy/never.js'
 import {
   declaredTwice,
   isTooLong,
@@ -111,6 +111,7 @@ describe('never', () => {
   test.each<[string, (source: Source) => string[]]>([
     ['a clock, randomness, the process or the console in pure code', touchesWorld],
     ['a skipped or focused test', leavesTestsOut],
+    ['a long test among the unit tests', tagsUnitTest],
     ['a test that depends on the clock', sleeps],
     ['a folder or file called utils', isInJunkFolder],
     ['a machine-specific path', namesMachine],
@@ -140,6 +141,7 @@ describe('never', () => {
     [leavesTestsOut, 'x.test.ts', spelled('describe', ".skip('x', () => {})")],
     [leavesTestsOut, 'x.test.ts', spelled('test', ".each([1]).skip('x', () => {})").replace('([1])', '')],
     [leavesTestsOut, 'x.test.ts', spelled('test', ".todo('x')")],
+    [tagsUnitTest, 'x.test.ts', spelled("test('x', { tags: ['lo", "ng'] }, () => {})")],
     [sleeps, 'x.test.ts', 'await new Promise((done) => setTimeout(done, 10))'],
     [isInJunkFolder, 'kernel/utils/x.ts', ''],
     [isInJunkFolder, 'kernel/helpers.ts', ''],
@@ -156,6 +158,7 @@ describe('never', () => {
     [touchesWorld, 'history/x.ts', 'const n = process.value + event.process.on'],
     [leavesTestsOut, 'x.test.ts', "test.skipIf(isSlow)('x', () => {})"],
     [leavesTestsOut, 'x.test.ts', 'test.skip(reason)'],
+    [tagsUnitTest, 'x.integration.test.ts', spelled("test('x', { tags: ['lo", "ng'] }, () => {})")],
     [namesMachine, 'x.ts', "import { a } from './work/a.js'"],
   ])('accepts: %o at %s: %s', (guard, path, text) => {
     expect(guard(file(path, text))).toEqual([])

@@ -3,17 +3,17 @@ on: [push, pull_request]
 permissions:
   contents: read
 jobs:
-  areas:
+  checks:
     # Linux only, because `.ci/run` installs servers with apt-get. The conformance data is not part of the repository,
-    # so `real-systems` reports those tests as not run. `pages` builds and tests the site.
-    name: ${{ matrix.area }} (Node ${{ matrix.node }})
+    # so those tests are reported as not run.
+    name: Shard ${{ matrix.shard }} (Node ${{ matrix.node }})
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         node: [20, 24]
-        area: [static, package, pages, real-code, real-systems, catalogue, searches, commands]
+        shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -23,12 +23,11 @@ jobs:
           cache-dependency-path: |
             package-lock.json
             site/package-lock.json
-      - if: matrix.area == 'real-code'
-        uses: actions/setup-go@v7
+      - uses: actions/setup-go@v7
         with:
           go-version-file: examples/implementation/etcd/go.mod
           cache-dependency-path: examples/implementation/etcd/go.sum
-      - run: bash .ci/run ${{ matrix.area }}
+      - run: bash .ci/run --shard ${{ matrix.shard }}/4
   platforms:
     name: Installed package (${{ matrix.os }}, Node ${{ matrix.node }})
     runs-on: ${{ matrix.os }}

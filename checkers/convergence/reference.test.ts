@@ -112,25 +112,21 @@ const definitions: Readonly<Record<keyof typeof convergenceCheckers, Definition>
 }
 
 describe.each(['set', 'register'] as const)('for a %s', (kind) => {
-  test.each(Object.keys(definitions) as (keyof typeof definitions)[])(
-    '%s agrees with its definition',
-    { tags: ['quick'] },
-    (name) => {
-      const counts = { valid: 0, invalid: 0, unknown: 0 }
-      for (let i = 0; i < SEEDS; i += 1) {
-        const history = randomConvergence(`${name} ${kind} ${i}`, kind)
-        const expected = definitions[name](endsOf(history), kind) ? 'valid' : 'invalid'
-        const { verdict, evidence } = convergenceCheckers[name]().check(history)
-        counts[verdict] += 1
-        for (const alone of verdict === 'invalid' ? citedSubhistories(history, evidence!) : []) {
-          expect(definitions[name](endsOf(alone), kind), `${name} ${kind} ${i}\n${JSON.stringify(alone)}`).toBe(false)
-        }
-        const isExcused = verdict === 'unknown' && history.some(({ type }) => type === 'info')
-        if (!isExcused || expected === 'valid')
-          expect(verdict, `${name} ${kind} ${i}\n${JSON.stringify(history)}`).toBe(expected)
+  test.each(Object.keys(definitions) as (keyof typeof definitions)[])('%s agrees with its definition', (name) => {
+    const counts = { valid: 0, invalid: 0, unknown: 0 }
+    for (let i = 0; i < SEEDS; i += 1) {
+      const history = randomConvergence(`${name} ${kind} ${i}`, kind)
+      const expected = definitions[name](endsOf(history), kind) ? 'valid' : 'invalid'
+      const { verdict, evidence } = convergenceCheckers[name]().check(history)
+      counts[verdict] += 1
+      for (const alone of verdict === 'invalid' ? citedSubhistories(history, evidence!) : []) {
+        expect(definitions[name](endsOf(alone), kind), `${name} ${kind} ${i}\n${JSON.stringify(alone)}`).toBe(false)
       }
-      expect(counts.valid).toBeGreaterThan(SEEDS / 10)
-      expect(counts.invalid).toBeGreaterThan(SEEDS / 10)
-    },
-  )
+      const isExcused = verdict === 'unknown' && history.some(({ type }) => type === 'info')
+      if (!isExcused || expected === 'valid')
+        expect(verdict, `${name} ${kind} ${i}\n${JSON.stringify(history)}`).toBe(expected)
+    }
+    expect(counts.valid).toBeGreaterThan(SEEDS / 10)
+    expect(counts.invalid).toBeGreaterThan(SEEDS / 10)
+  })
 })

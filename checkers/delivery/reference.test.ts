@@ -124,7 +124,7 @@ const kinds: Readonly<Record<string, () => Kind>> = {
   'no-gaps': () => messages(definition.hasNoGaps, 'no-gaps'),
 }
 
-test.each(Object.keys(kinds))('%s agrees with its definition', { tags: ['quick'] }, (name) => {
+test.each(Object.keys(kinds))('%s agrees with its definition', (name) => {
   const counts = { valid: 0, invalid: 0, unknown: 0 }
   for (let i = 0; i < SEEDS; i += 1) {
     const { checker, holds, call, result, operationsMax = 8, excuses = false } = kinds[name]!()

@@ -135,7 +135,7 @@ const strange = [
 ]
 
 /**
- * Runs per reader. `npm run test:thorough` uses ten times as many. For longer runs:
+ * Runs per reader. FAULTLINE_THOROUGH uses ten times as many. For longer runs:
  * `FAULTLINE_FUZZ_RUNS=100000 npx vitest run history/fuzz`.
  */
 const runs = Number(process.env.FAULTLINE_FUZZ_RUNS ?? tries(1_000, 10_000))

@@ -20,9 +20,7 @@ function agrees(histories: number, decide: Decide): void {
     expect([held, failed, unknown]).toEqual([histories / 2, histories / 2, 0])
 }
 
-test(`verdicts agree with the definitions, on ${HISTORIES} histories for each level and definition`, {
-  tags: ['quick'],
-}, () => {
+test(`verdicts agree with the definitions, on ${HISTORIES} histories for each level and definition`, () => {
   agrees(HISTORIES, (history, level, definition) => {
     const { verdict } = decideLevel(observe(history), ruleOf(level, definition), {})
     return verdict === 'unknown' ? 'unknown' : verdict === 'valid'

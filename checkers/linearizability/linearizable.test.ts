@@ -27,7 +27,7 @@ function sample(model: Model, options: Partial<ReferenceOptions> & { initial: Re
 }
 
 describe.each(cases)('$shape.model with $options', ({ shape, options }) => {
-  test('agrees with the definition on random histories, with valid evidence', { tags: ['quick'] }, () => {
+  test('agrees with the definition on random histories, with valid evidence', () => {
     const specification = specificationNamed(shape.model, options)!
     const checker = linearizable(specification)
     const counts = { valid: 0, invalid: 0 }

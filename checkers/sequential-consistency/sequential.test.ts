@@ -13,9 +13,7 @@ import { sequential } from './sequential.js'
 const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(800, 10_000))
 
 describe.each(referenceObjects)('$name', (naive) => {
-  test('agrees with the definition on random histories, and allows more than linearizability', {
-    tags: ['quick'],
-  }, () => {
+  test('agrees with the definition on random histories, and allows more than linearizability', () => {
     const checker = sequential(specificationFor(naive.name))
     const counts = { valid: 0, invalid: 0, unknown: 0 }
     let weaker = 0

@@ -12,7 +12,7 @@ const changeBy = (transfers: readonly Transfer[]): number[] =>
     ),
   )
 
-test('agrees with trying every subset', { tags: ['quick'] }, () => {
+test('agrees with trying every subset', () => {
   const answers = new Set<boolean | undefined>()
   for (let seed = 0; seed < 500; seed += 1) {
     const rng = new TestRandom(`bank ${seed}`)

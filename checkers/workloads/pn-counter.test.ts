@@ -32,7 +32,7 @@ function isValidByEnumeration(history: readonly HistoryEvent[]): boolean {
     )
 }
 
-test('agrees with the enumeration on random histories', { tags: ['quick'] }, () => {
+test('agrees with the enumeration on random histories', () => {
   const rng = new TestRandom('pn-counter')
   const counts = { valid: 0, invalid: 0, unknown: 0 }
   for (let run = 0; run < 2000; run += 1) {

@@ -103,12 +103,12 @@ describe('Chord', () => {
     expect(violatedAfter(chord.fixed, actions)).toEqual([])
   })
 
-  it('is proved with the fix, including liveness', { tags: ['slow'] }, () => {
+  it('is proved with the fix, including liveness', () => {
     expect(exhaustMachine(chord.fixed).properties.map(({ verdict }) => verdict)).toEqual(Array(5).fill('valid'))
   })
 })
 
-it("proves BookKeeper's fix for three bookies, one reader and one entry", { tags: ['slow'] }, () => {
+it("proves BookKeeper's fix for three bookies, one reader and one entry", () => {
   const { protocol, properties } = bookkeeper.fixed
   const config = { ...protocol.definition.configs.general, bookies: 3, readers: 1, entries: 1 }
   const { verdicts } = runSymbolic(protocol, properties, { system: { config } })
@@ -209,7 +209,7 @@ describe('Zyzzyva, when the twins hide a certificate in one view change and show
 })
 
 // A smoke test: so few runs would probably miss the published errors too.
-describe('random runs', { tags: ['slow'] }, () => {
+describe('random runs', () => {
   it.each([
     ['BookKeeper', bookkeeper.fixed, 'general'],
     ['EPaxos', epaxos.fixed, 'general'],

@@ -2,7 +2,8 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { catalogue, type PlantedBug, type Suite } from '../../properties/index.js'
-import { isThorough, some, tries } from '../../test/thorough.js'
+import { splitCases } from '../../test/long-cases.js'
+import { isThorough, tries } from '../../test/thorough.js'
 import { expectSameMessages } from '../../test/traces/same-messages.js'
 import { formatTrace, parseTrace, replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { failingWithout } from '../../traces/shrink/index.js'
@@ -11,12 +12,10 @@ import { Judge } from '../judging/judge.js'
 import { Sampler } from '../random/sample/sampler.js'
 import { buildCounterexample } from './counterexample.js'
 
-/** One planted bug of each protocol. */
 const bugs = catalogue
-  .flatMap((suite) => {
-    const tried = some(suite.variants, suite.variants.length)
-    return tried.map((bug) => ({ suite, bug, name: `${suite.protocol.name}/${bug.protocol.variant}` }))
-  })
+  .flatMap((suite) =>
+    suite.variants.map((bug) => ({ suite, bug, name: `${suite.protocol.name}/${bug.protocol.variant}` })),
+  )
   // Slow to find and to shrink; `npm run bench` covers it.
   .filter(({ name }) => name !== 'raft/applies-retries')
 
@@ -61,70 +60,76 @@ type Failure = NonNullable<ReturnType<typeof findFailure>>
 const traceOf = ({ sampler, property, run, number }: Failure, seed: number): Trace =>
   buildCounterexample(run, property, sampler.judge, { seed, run: number, modelFile: null })
 
-describe.each(bugs)('$name', ({ suite, bug, name }) => {
-  const [seed, another] = SEEDS[name] ?? [1, 2]
-  /** The failing run and its trace, shared by the tests of this bug. */
-  let first: { readonly hit: Failure; readonly trace: Trace }
-  beforeAll(() => {
-    const hit = findFailure(suite, bug, seed)
-    if (hit === undefined) throw new Error(`expected seed ${seed} to find it`)
-    first = { hit, trace: traceOf(hit, seed) }
-  })
+splitCases(
+  bugs,
+  ({ suite, bug }) => bug === suite.variants[0],
+  (cases) => {
+    describe.each(cases)('$name', ({ suite, bug, name }) => {
+      const [seed, another] = SEEDS[name] ?? [1, 2]
+      /** The failing run and its trace, shared by the tests of this bug. */
+      let first: { readonly hit: Failure; readonly trace: Trace }
+      beforeAll(() => {
+        const hit = findFailure(suite, bug, seed)
+        if (hit === undefined) throw new Error(`expected seed ${seed} to find it`)
+        first = { hit, trace: traceOf(hit, seed) }
+      })
 
-  it('every rendering shows the same messages', () => expectSameMessages(first.trace))
+      it('every rendering shows the same messages', () => expectSameMessages(first.trace))
 
-  it('the trace fails at its last step, replays from its file, is 1-minimal, and is no longer than the run', () => {
-    const examine = (hit: Failure, trace: Trace) => {
-      expect(trace.minimality).toBe('1-minimal')
-      const isWhole = trace.workload === undefined && trace.config.instead === undefined
-      if (isWhole) expect(trace.steps.length).toBeGreaterThanOrEqual(bug.shortest!)
-      else if (trace.steps.length < bug.shortest!) expectCausedByBug(suite, bug, trace)
-      expect(trace.steps.length).toBeLessThanOrEqual(hit.sampler.judge.failsAt(hit.run, hit.property)!)
-      const read = parseTrace(formatTrace(trace), 'a.json')
-      expect(read).toEqual(trace)
-      const system = systemOf(read, bug.protocol)
-      const judge = new Judge(system)
-      const failsAt = (run: typeof hit.run) => judge.failsAt(run, hit.property)
-      const replayed = replayTrace(read, system)
-      expect(failsAt(replayed)).toBe(read.steps.length)
-      expect(read.needs).toEqual(read.steps.map((_, i) => i + 1))
-      expect(failingWithout(replayed, failsAt)).toEqual(read.steps.map(() => null))
-    }
-    const check = (seed: number) => {
-      const hit = findFailure(suite, bug, seed)
-      if (hit) examine(hit, traceOf(hit, seed))
-      return hit !== undefined
-    }
-    examine(first.hit, first.trace)
-    if (!isThorough) return
-    expect(check(another)).toBe(true)
-    fc.assert(
-      fc.property(fc.integer({ min: 1, max: 1000 }), (any) => void check(any)),
-      { numRuns: 10 },
-    )
-  })
+      it('the trace fails at its last step, replays from its file, is 1-minimal, and is no longer than the run', () => {
+        const examine = (hit: Failure, trace: Trace) => {
+          expect(trace.minimality).toBe('1-minimal')
+          const isWhole = trace.workload === undefined && trace.config.instead === undefined
+          if (isWhole) expect(trace.steps.length).toBeGreaterThanOrEqual(bug.shortest!)
+          else if (trace.steps.length < bug.shortest!) expectCausedByBug(suite, bug, trace)
+          expect(trace.steps.length).toBeLessThanOrEqual(hit.sampler.judge.failsAt(hit.run, hit.property)!)
+          const read = parseTrace(formatTrace(trace), 'a.json')
+          expect(read).toEqual(trace)
+          const system = systemOf(read, bug.protocol)
+          const judge = new Judge(system)
+          const failsAt = (run: typeof hit.run) => judge.failsAt(run, hit.property)
+          const replayed = replayTrace(read, system)
+          expect(failsAt(replayed)).toBe(read.steps.length)
+          expect(read.needs).toEqual(read.steps.map((_, i) => i + 1))
+          expect(failingWithout(replayed, failsAt)).toEqual(read.steps.map(() => null))
+        }
+        const check = (seed: number) => {
+          const hit = findFailure(suite, bug, seed)
+          if (hit) examine(hit, traceOf(hit, seed))
+          return hit !== undefined
+        }
+        examine(first.hit, first.trace)
+        if (!isThorough) return
+        expect(check(another)).toBe(true)
+        fc.assert(
+          fc.property(fc.integer({ min: 1, max: 1000 }), (any) => void check(any)),
+          { numRuns: 10 },
+        )
+      })
 
-  it('the unmodified protocol satisfies the property in the shrunk scenario', () => {
-    const { hit, trace } = first
-    const { cluster } = systemOf(trace, suite.protocol)
-    // Run the unmodified protocol in the scenario of the counterexample.
-    const sampler = new Sampler(suite.protocol, [hit.property], {
-      config: trace.config.value as object,
-      faults: cluster.budgets,
-      ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),
+      it('the unmodified protocol satisfies the property in the shrunk scenario', () => {
+        const { hit, trace } = first
+        const { cluster } = systemOf(trace, suite.protocol)
+        // Run the unmodified protocol in the scenario of the counterexample.
+        const sampler = new Sampler(suite.protocol, [hit.property], {
+          config: trace.config.value as object,
+          faults: cluster.budgets,
+          ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),
+        })
+        const request = { seed: 1, start: 0, count: tries(20, 100), depth: DEPTH, open: [hit.property.name] }
+        expect(cluster.nodes.length).toBe(trace.nodes.length)
+        const { findings } = sampler.batch(request)
+        expect(findings).toMatchObject([{ property: hit.property.name, nonVacuousRuns: expect.any(Number) }])
+        expect(findings[0]!.run).toBeUndefined()
+      })
+
+      it('the trace is the same with cold and warm caches', () => {
+        const { hit, trace: warm } = first
+        const cold = new Sampler(bug.protocol, [hit.property], { config: bug.config })
+        expect(formatTrace(traceOf({ ...hit, sampler: cold, run: cold.runAt(seed, hit.number, DEPTH) }, seed))).toBe(
+          formatTrace(warm),
+        )
+      })
     })
-    const request = { seed: 1, start: 0, count: tries(20, 100), depth: DEPTH, open: [hit.property.name] }
-    expect(cluster.nodes.length).toBe(trace.nodes.length)
-    const { findings } = sampler.batch(request)
-    expect(findings).toMatchObject([{ property: hit.property.name, nonVacuousRuns: expect.any(Number) }])
-    expect(findings[0]!.run).toBeUndefined()
-  })
-
-  it('the trace is the same with cold and warm caches', () => {
-    const { hit, trace: warm } = first
-    const cold = new Sampler(bug.protocol, [hit.property], { config: bug.config })
-    expect(formatTrace(traceOf({ ...hit, sampler: cold, run: cold.runAt(seed, hit.number, DEPTH) }, seed))).toBe(
-      formatTrace(warm),
-    )
-  })
-})
+  },
+)

@@ -1,7 +1,6 @@
 /**
  * Compares searches of generated narrow machines with a plain breadth-first search. They are large enough for the action
  * index and the watch cache to take effect.
- * @module-tag commit
  */
 import seedrandom from 'seedrandom'
 import { expect, test } from 'vitest'

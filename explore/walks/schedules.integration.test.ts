@@ -7,7 +7,7 @@ import { allModels } from '../../test/models.js'
 import { failing, planted } from '../../test/planted.js'
 import { counters, pingPong, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { randomRun, randomSource } from '../../test/runs.js'
-import { some, tries } from '../../test/thorough.js'
+import { isThorough, tries } from '../../test/thorough.js'
 import { schedulers } from './schedulers/index.js'
 import { Schedules, schedules } from './schedules.js'
 import { walk } from './walk.js'
@@ -110,7 +110,8 @@ test.each(schedulers.map((scheduler) => [scheduler.name, scheduler] as const))(
   'scheduler %s: a seed gives the same run with cold and warm caches',
   (_, scheduler) => {
     // Together, the schedulers cover every protocol.
-    for (const [, protocol] of some(protocols, schedulers.length, schedulers.indexOf(scheduler))) {
+    const share = protocols.filter((_, i) => i % schedulers.length === schedulers.indexOf(scheduler))
+    for (const [, protocol] of isThorough ? protocols : share) {
       const warm = new System(protocol)
       const run = (system: System, seed: number) => contentOf(walk(system, randomSource(seed), 40, scheduler))
       for (let other = 100; other < 105; other++) run(warm, other)

@@ -97,7 +97,7 @@ const textOf = (state: Plain) =>
     s: { $set: ELEMENTS.filter((_, i) => state[`s.${i}`]) },
   })
 
-test('a machine has the successors of a naive interpreter, in order and in every state', { tags: ['quick'] }, () => {
+test('a machine has the successors of a naive interpreter, in order and in every state', () => {
   const agree = (all: readonly Rule[], width: number) => {
     const system = new MachineSystem(randomMachine(all, width))
     const vectors = new Map<string, number[]>()

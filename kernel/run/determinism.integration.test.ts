@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { allModels } from '../../test/models.js'
 import { counters, erased, stream, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { randomRun, Steered } from '../../test/runs.js'
-import { some, tries } from '../../test/thorough.js'
+import { tries } from '../../test/thorough.js'
 import {
   type AnyProtocol,
   describe as named,
@@ -50,11 +50,11 @@ test.each<[string, AnyProtocol]>([
   ['counters', counters({ loss: 1, crash: 2, restart: 2, partition: 1 }, { giveUp: 1 })],
   ['stream', stream(4, { order: 'fifo' }, { loss: 1, duplication: 1, crash: 1, restart: 1 })],
 ])('%s: a seed leads to the same run in a fresh system and in one that has seen other runs', (_, protocol) => {
-  for (const config of some(Object.keys(protocol.definition.configs), 5)) expectSameRuns(protocol, { config })
+  for (const config of Object.keys(protocol.definition.configs)) expectSameRuns(protocol, { config })
 })
 
 test('runs of every variant are determined by their seed', () => {
-  for (const [, variant] of some(models.filter(isVariant), 6)) expectSameRuns(variant, {}, 1)
+  for (const [, variant] of models.filter(isVariant)) expectSameRuns(variant, {}, 1)
 })
 
 test('a handler that iterates a set of its state sees the same order in every system', () => {

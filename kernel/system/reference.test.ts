@@ -104,7 +104,7 @@ test.each<[string, AnyProtocol, Options]>([
   expect(isComplete).toBe(options.distinctMax === undefined)
 })
 
-test('agrees with the reference on random protocols', { tags: ['quick'] }, () => {
+test('agrees with the reference on random protocols', () => {
   fc.assert(
     fc.property(randomProtocols, (protocol) => void compare(protocol, { distinctMax: 150 })),
     { numRuns: tries(15, 100), seed: 1 },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { latencyOutcome } from '../../runner/claims/latency.js'
 import { modelPlan } from '../../runner/claims/plan.js'
 import { parseModelSpecifier } from '../../runner/loading/model-specifier.js'
-import { some, tries } from '../../test/thorough.js'
+import { tries } from '../../test/thorough.js'
 import { catalogue } from '../index.js'
 import { experiments } from './data/index.js'
 import { claims } from './index.js'
@@ -51,7 +51,7 @@ test('a textbook protocol never decides a claim that is only about products', ()
 
 test('every protocol, configuration and property that a claim names exists', async () => {
   for (const check of checks) {
-    // Model files are loaded by the built command line, in test/cli/claims.integration.test.ts.
+    // Model files are loaded by the built command line, in test/cli/systems/claims.integration.test.ts.
     if (check.kind !== 'model' || parseModelSpecifier(check.target)) continue
     const { plan, command } = await modelPlan(check, 1)
     expect(
@@ -75,7 +75,7 @@ test('every experiment is used by a claim', () => {
   expect([...onData.keys()].sort()).toEqual(Object.keys(experiments).sort())
 })
 
-test.each(some([...onData], 2))('the experiment %s: %s', (name, expected) => {
+test.each([...onData])('the experiment %s: %s', (name, expected) => {
   for (let seed = 1; seed <= tries(1, 20); seed++)
     expect(experiments[name](seed).holds, `seed ${seed}`).toBe(expected === 'holds')
 })

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest'
 import { DEPTH_DEFAULT, Sampler } from '../../explore/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
-import { some, tries } from '../../test/thorough.js'
+import { splitCases } from '../../test/long-cases.js'
+import { tries } from '../../test/thorough.js'
 import { suggestedFaults, withSuggestedFaults } from '../check/wording/unchecked.js'
 import { allTargets } from '../loading/targets.js'
 
@@ -21,16 +22,25 @@ const ALWAYS = [
 const targets = (await allTargets()).filter(({ caughtBy }) => caughtBy === null)
 const names = [...new Set(targets.map(({ name }) => name))]
 
-test.each([...new Set([...ALWAYS, ...some(names, 8)])])('%s', (name) => {
-  const own = targets.find((target) => target.name === name)!
-  const { protocol, suite } = own
-  const configs = [...Object.keys(protocol.definition.configs), ...(suite.exhaustive ?? []).map(({ config }) => config)]
-  for (const config of new Set(configs)) {
-    const { budgets } = buildCluster(protocol, { config })
-    const kinds = suggestedFaults([{ target: { ...own, config }, budgets, activity: { hasMessages: true } }])
-    if (kinds.length === 0) continue
-    const sampler = new Sampler(protocol, [], { config, faults: withSuggestedFaults({}, kinds) })
-    const request = { seed: 1, start: 0, count: tries(40, 200), depth: DEPTH_DEFAULT, open: [], statesBelow: 0 }
-    expect(() => sampler.batch(request), JSON.stringify(config)).not.toThrow()
-  }
-})
+splitCases(
+  names,
+  (name, index) => ALWAYS.includes(name) || index % 8 === 0,
+  (cases) => {
+    test.each(cases)('%s', (name) => {
+      const own = targets.find((target) => target.name === name)!
+      const { protocol, suite } = own
+      const configs = [
+        ...Object.keys(protocol.definition.configs),
+        ...(suite.exhaustive ?? []).map(({ config }) => config),
+      ]
+      for (const config of new Set(configs)) {
+        const { budgets } = buildCluster(protocol, { config })
+        const kinds = suggestedFaults([{ target: { ...own, config }, budgets, activity: { hasMessages: true } }])
+        if (kinds.length === 0) continue
+        const sampler = new Sampler(protocol, [], { config, faults: withSuggestedFaults({}, kinds) })
+        const request = { seed: 1, start: 0, count: tries(40, 200), depth: DEPTH_DEFAULT, open: [], statesBelow: 0 }
+        expect(() => sampler.batch(request), JSON.stringify(config)).not.toThrow()
+      }
+    })
+  },
+)

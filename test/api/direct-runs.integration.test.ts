@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { Map } from 'immutable'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'

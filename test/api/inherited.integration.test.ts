@@ -7,7 +7,7 @@ import { mutate } from '../../api/mutate.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { wrapAllHandlers } from '../../kernel/internal.js'
 import { always, catalogue, finallyHolds, propertiesFor, type Suite, suite } from '../../properties/index.js'
-import { some } from '../thorough.js'
+import { oneIn, splitCases } from '../long-cases.js'
 
 interface Orders {
   role: 'shop' | 'bank'
@@ -161,14 +161,19 @@ const knownViolations = catalogue.flatMap((shipped) =>
     .filter(({ kind }, i, all) => all.findIndex((each) => each.kind === kind) === i),
 )
 
-test.each(some(knownViolations, 20))('equivalent code inherits $name of $model in $config', async (known) => {
-  const { shipped, config, name, model } = known
-  const wrapped = wrapAllHandlers(
-    shipped.protocol,
-    (_, __, handler) =>
-      (...args) =>
-        handler(...args),
-  )
-  const { targets } = await check({ ...shipped, protocol: wrapped, variants: [] }, { config, property: name })
-  expect(targets[0]!.properties[0]).toMatchObject({ verdict: 'invalid', inherited: { from: model, status: 'applies' } })
+splitCases(knownViolations, oneIn(20), (cases) => {
+  test.each(cases)('equivalent code inherits $name of $model in $config', async (known) => {
+    const { shipped, config, name, model } = known
+    const wrapped = wrapAllHandlers(
+      shipped.protocol,
+      (_, __, handler) =>
+        (...args) =>
+          handler(...args),
+    )
+    const { targets } = await check({ ...shipped, protocol: wrapped, variants: [] }, { config, property: name })
+    expect(targets[0]!.properties[0]).toMatchObject({
+      verdict: 'invalid',
+      inherited: { from: model, status: 'applies' },
+    })
+  })
 })

@@ -20,49 +20,45 @@ const comparable = (json: string): unknown =>
     /^(seconds|memoHitRate|peakMemoryBytes|bytes|trace|file)$/.test(key) ? undefined : value,
   )
 
-test(
-  'every function returns what --json prints',
-  async () => {
-    const bug = 'two-phase-commit/impatient-participant'
-    const out = folder()
-    await quickly(['exhaust', bug, '--out', out])
-    const trace = join(out, Object.keys(filesIn(out))[0]!)
-    const events = [
-      ['invoke', 'write', 1],
-      ['ok', 'write', 1],
-      ['invoke', 'read', null],
-      ['ok', 'read', 2],
-    ]
-    const log = fileWith(
-      events.map(([type, f, value]) => JSON.stringify({ process: 0, type, f, value })).join('\n'),
-      'log.jsonl',
-    )
-    const calls: [command: string, argument: string, options: object][] = [
-      ['check', bug, { runs: 50, workers: 1 }],
-      ['exhaust', bug, {}],
-      ['replay', trace, {}],
-      ['shrink', trace, {}],
-      ['history', log, { check: 'linearizable' }],
-      ['audit', 'delta', { workers: 1 }],
-      ['claims', 'n-4', { workers: 1 }],
-      ['systems', 'crdt', { workers: 1 }],
-    ]
-    const printed = calls.map(async ([command, argument, options]) => {
-      const flags = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)])
-      return comparable((await quickly([command, argument, ...flags, '--json'])).stdout)
-    })
-    const expected = await Promise.all(printed)
-    const results = await evaluate(`
+test('every function returns what --json prints', { tags: ['long'], timeout: LONG.testMs }, async () => {
+  const bug = 'two-phase-commit/impatient-participant'
+  const out = folder()
+  await quickly(['exhaust', bug, '--out', out])
+  const trace = join(out, Object.keys(filesIn(out))[0]!)
+  const events = [
+    ['invoke', 'write', 1],
+    ['ok', 'write', 1],
+    ['invoke', 'read', null],
+    ['ok', 'read', 2],
+  ]
+  const log = fileWith(
+    events.map(([type, f, value]) => JSON.stringify({ process: 0, type, f, value })).join('\n'),
+    'log.jsonl',
+  )
+  const calls: [command: string, argument: string, options: object][] = [
+    ['check', bug, { runs: 50, workers: 1 }],
+    ['exhaust', bug, {}],
+    ['replay', trace, {}],
+    ['shrink', trace, {}],
+    ['history', log, { check: 'linearizable' }],
+    ['audit', 'delta', { workers: 1 }],
+    ['claims', 'n-4', { workers: 1 }],
+    ['systems', 'crdt', { workers: 1 }],
+  ]
+  const printed = calls.map(async ([command, argument, options]) => {
+    const flags = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)])
+    return comparable((await quickly([command, argument, ...flags, '--json'])).stdout)
+  })
+  const expected = await Promise.all(printed)
+  const results = await evaluate(`
     return Promise.all(${JSON.stringify(calls)}.map(async ([name, argument, options]) => {
       let progress
       const result = await api[name](argument, { ...options, timeLimit: '1h', onProgress: (now) => { progress = now } })
       if (progress.done !== progress.total) throw new Error(name + ' did not report its end')
       return result
     }))`)
-    expect(results).toEqual(expected)
-  },
-  LONG.testMs,
-)
+  expect(results).toEqual(expected)
+})
 
 test('a signal stops a handler that never returns', async () => {
   const file = fileWith(

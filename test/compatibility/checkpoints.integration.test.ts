@@ -1,7 +1,4 @@
-/**
- * Checkpoints whose properties or model have changed. `releases.ts` tests the others.
- * @module-tag commit
- */
+/** Checkpoints whose properties or model have changed. `releases.ts` tests the others. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

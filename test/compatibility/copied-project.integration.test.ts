@@ -1,7 +1,4 @@
-/**
- * The project that release 0a47937 wrote for `init --from two-phase-commit`, with the witnesses that it stored there.
- * @module-tag commit
- */
+/** The project that release 0a47937 wrote for `init --from two-phase-commit`, with the witnesses that it stored there. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

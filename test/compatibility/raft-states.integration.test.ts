@@ -1,7 +1,4 @@
-/**
- * The Raft models reach the same node states as in release 0846deb, before they shared one core.
- * @module-tag commit
- */
+/** The Raft models reach the same node states as in release 0846deb, before they shared one core. */
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { type AnyProtocol, canonicalText, type State, System, toJson } from '../../kernel/index.js'

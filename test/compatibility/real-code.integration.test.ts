@@ -1,7 +1,4 @@
-/**
- * What the releases stored for real servers, services and implementations, with their programs and adapters unchanged.
- * @module-tag commit
- */
+/** What the releases stored for real servers, services and implementations, with their programs and adapters unchanged. */
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

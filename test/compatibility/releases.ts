@@ -121,7 +121,7 @@ export function describeReleases(title: string, project: string): void {
     })
   }
 
-  describe(title, { tags: ['commit'] }, () => {
+  describe(title, () => {
     beforeAll(async () => {
       const scratch = unpack(project, {})
       const folders = new Map<Files | undefined, string>()

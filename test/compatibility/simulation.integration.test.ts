@@ -1,7 +1,4 @@
-/**
- * A checkpoint of a simulation that release 87eb26f wrote. Today's bundle of the same program has another digest.
- * @module-tag commit
- */
+/** A checkpoint of a simulation that release 87eb26f wrote. Today's bundle of the same program has another digest. */
 import { expect, test } from 'vitest'
 import { folder, quickly } from '../cli/run.js'
 import { unpack } from './calls.js'

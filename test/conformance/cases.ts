@@ -1,4 +1,4 @@
-/** Declares a test for each row of the `CASES.tsv` of a folder of inputs: a command line, and its right exit codes. */
+/** Declares a test for each row of the `CASES.tsv` of a folder of inputs: a command line, its right exit codes, and a pattern for its output. */
 import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -6,13 +6,6 @@ import { expect, test } from 'vitest'
 import { faultline, folder, LONG } from '../cli/run.js'
 import { data } from './data.js'
 import { reportMissing } from './missing.js'
-
-interface CaseOptions {
-  /** The cases to run, in a folder whose other cases do not pass yet. */
-  readonly only?: readonly string[]
-  /** Default: by the cost of each case. */
-  readonly tags?: string[]
-}
 
 /** Variants that call their original handler, as most of a user's do, and a migration that must not reach the user's database. */
 const IN_EVERY_RUN = [
@@ -35,24 +28,22 @@ function copyCase(source: string): string {
   return cwd
 }
 
-/** The table's patterns for the output are not compared, because the wording of reports may change. */
-export function testCases(inputs: string, { only, tags = [] }: CaseOptions = {}): void {
+export function testCases(inputs: string): void {
   const table = join(data, inputs, 'CASES.tsv')
   if (!existsSync(table)) {
     reportMissing(inputs)
     return
   }
   const [, ...lines] = readFileSync(table, 'utf8').trimEnd().split(/\r?\n/)
-  const rows = lines.map((line) => line.split('\t') as [name: string, command: string, codes: string])
-  const absent = only?.find((name) => !rows.some((row) => row[0] === name))
-  if (absent !== undefined) throw new Error(`expected the case ${absent} in ${table}`)
-  for (const [name, command, codes] of rows.filter(([each]) => only?.includes(each) ?? true))
+  const rows = lines.map((line) => line.split('\t') as [name: string, command: string, codes: string, pattern?: string])
+  for (const [name, command, codes, pattern = ''] of rows)
     test(`${inputs}/${name}: ${command}`, {
-      tags: IN_EVERY_RUN.includes(name) ? ['commit'] : tags,
+      tags: IN_EVERY_RUN.includes(name) ? [] : ['long'],
       timeout: LONG.testMs,
     }, async () => {
       const line = /^(check|exhaust) /.test(command) ? `${command} --no-database` : command
       const { code, stdout, stderr } = await faultline(line, { cwd: copyCase(join(data, inputs, name)), ...LONG })
       expect(codes.split('|'), stdout + stderr).toContain(String(code))
+      expect(stdout + stderr).toMatch(new RegExp(pattern, 's'))
     })
 }

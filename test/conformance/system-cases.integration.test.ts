@@ -16,5 +16,4 @@ const SUBJECTS = [
   'specifications',
 ]
 
-for (const inputs of ['inputs', ...SUBJECTS.map((subject) => `inputs-${subject}`)])
-  testCases(inputs, { tags: ['slow'] })
+for (const inputs of ['inputs', ...SUBJECTS.map((subject) => `inputs-${subject}`)]) testCases(inputs)

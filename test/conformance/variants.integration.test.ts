@@ -1,6 +1,6 @@
 /**
  * Published optimisations and bugs of the seven families, as variants and as edited copies, each with its right answer.
- * @module-tag slow
+ * @module-tag long
  */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,7 @@
-/** Published libraries and the examples, through the command line. They need Go, raftos and PySyncObj (see tools/). */
+/**
+ * Published libraries and the examples, through the command line. They need Go, raftos and PySyncObj (see tools/).
+ * @module-tag long
+ */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -35,11 +35,15 @@ const templates: Record<string, () => ImplementationAdapter<unknown, unknown>> =
   ...(process.env.FAULTLINE_RUST_TEMPLATE && { Rust: () => jsonLines(process.env.FAULTLINE_RUST_TEMPLATE!) }),
 }
 
-test.each(Object.keys(templates))('the %s template agrees with its model', { timeout: 300_000 }, (language) => {
-  const { found, reached } = sample(suite(comparedWith(templates[language]!()), []), { config: 'pair', runs: 50 })
-  expect([...found.keys()]).toEqual([])
-  expect(reached).toContain('the implementation of replica makes a visible step')
-})
+test.each(Object.keys(templates))(
+  'the %s template agrees with its model',
+  { tags: ['long'], timeout: 300_000 },
+  (language) => {
+    const { found, reached } = sample(suite(comparedWith(templates[language]!()), []), { config: 'pair', runs: 50 })
+    expect([...found.keys()]).toEqual([])
+    expect(reached).toContain('the implementation of replica makes a visible step')
+  },
+)
 
 test('events and replies match the schema', () => {
   const schema = JSON.parse(readFileSync(fromRoot('programs/implementation/adapter.schema.json'), 'utf8'))

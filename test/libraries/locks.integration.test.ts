@@ -1,6 +1,8 @@
-/** A default check of `distributedLock` on locks with textbook bugs, and on their correct originals. */
+/**
+ * A default check of `distributedLock` on locks with textbook bugs, and on their correct originals.
+ * @module-tag long
+ */
 import { expect, test } from 'vitest'
-import { isThorough, some } from '../thorough.js'
 import { project } from './project.js'
 
 const SHARED = 'at most one process holds the lock'
@@ -55,15 +57,15 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['pooled-advisory-lock', LEAK, /released.*a new process is refused/],
 ]
 
-test.each(some(BUGS, 5))('%s violates "%s"', async (name, property, evidence) => {
+test.each(BUGS)('%s violates "%s"', async (name, property, evidence) => {
   const { code, text } = await check(name)
   expect(code, text).toBe(1)
   expect(text).toContain(`VIOLATED: ${property}`)
   expect(text).toMatch(evidence)
 })
 
-// The ordinary tier has a short check of a correct lease in published.integration.test.ts.
-test.runIf(isThorough).each(['correct', 'renewal-correct', 'semaphore-correct'])('%s passes', async (name) => {
+// Every landing has a short check of a correct lease in published.integration.test.ts.
+test.each(['correct', 'renewal-correct', 'semaphore-correct'])('%s passes', async (name) => {
   const { code, text } = await check(name)
   expect(code, text).toBe(0)
 })

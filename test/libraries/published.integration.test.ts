@@ -1,7 +1,9 @@
-/** Bugs in published libraries, and libraries that pass. The ordinary tier runs a short check of a few. */
+/**
+ * Bugs in published libraries, and libraries that pass. The ordinary tier runs a short check of a few.
+ * @module-tag long
+ */
 import { expect, test } from 'vitest'
 import { blocks } from '../cli/docs-project.js'
-import { isThorough } from '../thorough.js'
 import { project } from './project.js'
 
 const LEAK = 'a lock that nobody holds is free'
@@ -36,7 +38,7 @@ test.each([
   ['valtio-yjs.check.ts', EXCEPTION, /then at once/],
   ['immer-yjs.check.ts', 'every value satisfies the invariant', /invariant returns false/],
   ['redis-lock.check.ts --config pause', "a late process leaves its successor's lock alone", /DEL lock\.job → 1/],
-])('a kit finds that %s violates "%s"', { tags: ['slow'] }, (target, property, evidence) =>
+])('a kit finds that %s violates "%s"', (target, property, evidence) =>
   expectViolation(`${target} ${SAMPLED}`, property, evidence),
 )
 
@@ -46,7 +48,7 @@ test('a correct lease passes, and its known limit is stated', async () => {
   expect(text).toContain('known limit: a holder that is paused')
 })
 
-test.runIf(isThorough).each([
+test.each([
   ['collabs.check.ts/text', DIVERGENCE, /send state/],
   ['redis-semaphore.check.ts', 'at most 2 processes hold the lock', /app1 and app2 and app3 hold the lock at once/],
   ['simple-redis-mutex.check.ts', LEAK, /app\d: refused.*a new process is refused/],
@@ -61,15 +63,12 @@ test.runIf(isThorough).each([
   ['groupmq.check.ts', 'no job runs before its time', /in an hour/],
 ])('%s violates "%s"', expectViolation)
 
-test.runIf(isThorough).each(['yjs', 'tinybase', 'correct-lease', 'advisory-lock'])(
-  '%s passes a default check',
-  async (name) => {
-    const { code, text } = await check(`${name}.check.ts`)
-    expect(code, text).toBe(0)
-  },
-)
+test.each(['yjs', 'tinybase', 'correct-lease', 'advisory-lock'])('%s passes a default check', async (name) => {
+  const { code, text } = await check(`${name}.check.ts`)
+  expect(code, text).toBe(0)
+})
 
-test.runIf(isThorough)('the examples of the guide pass', async () => {
+test('the examples of the guide pass', async () => {
   const page = 'docs/real-code/libraries.md'
   const run = project({
     files: Object.fromEntries(blocks(page, 'typescript').map((block) => [/^\/\/ (\S+)/.exec(block)![1]!, block])),

@@ -41,7 +41,9 @@ test('each planted bug is found, and no correct type is blamed', async () => {
   })
 })
 
-test('a counterexample of an asynchronous type has the labels and values, replays, and is the same on two workers', async () => {
+test('a counterexample of an asynchronous type has the labels and values, replays, and is the same on two workers', {
+  tags: ['long'],
+}, async () => {
   const run = project({ needsPackages: false })
   const command = `check planted.check.ts/async-batch-loses ${QUICK} --workers`
   const [one, two] = [await run(`${command} 1`), await run(`${command} 2`)]
@@ -52,7 +54,7 @@ test('a counterexample of an asynchronous type has the labels and values, replay
   expect(replayed.code, replayed.text).toBe(1)
 })
 
-test('an asynchronous type is not replaced by a later one of the same name', async () => {
+test('an asynchronous type is not replaced by a later one of the same name', { tags: ['long'] }, async () => {
   const text = `import { replicated } from 'faultline/implementation'
     const type = { name: 'twin', create: async () => [], updates: () => ({}), read: () => 0, apply() {} }
     export const first = replicated(type)

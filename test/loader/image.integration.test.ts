@@ -1,4 +1,7 @@
-/** The command line runs from the image, with a code cache, and loads simple models without module hooks. */
+/**
+ * The command line runs from the image, with a code cache, and loads simple models without module hooks.
+ * @module-tag long
+ */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -44,7 +44,7 @@ test('decorator metadata without TypeScript is refused by the name of the option
   expect(() => new ProjectBundler(cwd, new BuildInputs()).build(options)).toThrow(message)
 })
 
-test('decorator metadata follows an edit of an imported type', async () => {
+test('decorator metadata follows an edit of an imported type', { tags: ['long'] }, async () => {
   const cwd = writeProject({ ...METADATA, 'model.ts': PROBE_MODEL }, true)
   expect((await faultline(`${CHECK} --workers 1`, { cwd })).stdout).toContain('"Number","String"]')
   writeFileSync(join(cwd, 'types.ts'), String(METADATA['types.ts']).replace('Id = string', 'Id = boolean'))
@@ -113,7 +113,7 @@ test('the sources of a model include its configuration, and the aliases of refer
   expect(await modelFiles([join(cwd, 'probe.ts')])).toEqual(expect.arrayContaining(expected))
 })
 
-test('a page and a simulation follow tsconfig.json as the model does', async () => {
+test('a page and a simulation follow tsconfig.json as the model does', { tags: ['long'] }, async () => {
   const cwd = writeProject({
     ...PROBE_PROJECTS['a solution with references']!.files,
     'model.ts': PROBE_MODEL.replace(

@@ -1,7 +1,4 @@
-/**
- * A local PostgreSQL cluster: its faults, and the anomalies that the models predict for it.
- * @module-tag commit
- */
+/** A local PostgreSQL cluster: its faults, and the anomalies that the models predict for it. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'

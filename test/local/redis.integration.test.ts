@@ -1,7 +1,4 @@
-/**
- * A local Redis cluster with Sentinels: its faults, and the losses that the model predicts for it.
- * @module-tag commit
- */
+/** A local Redis cluster with Sentinels: its faults, and the losses that the model predicts for it. */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'

@@ -58,7 +58,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
   }
 
   // The later tests use the project of the first, so all need one tier.
-  describe('the guide to async code', { tags: ['slow'], timeout: 5 * LONG.testMs }, () => {
+  describe('the guide to async code', { tags: ['long'], timeout: 5 * LONG.testMs }, () => {
     beforeAll(() => void mkdirSync(parent))
     afterAll(() => rmSync(parent, { recursive: true, force: true }))
 

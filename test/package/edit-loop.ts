@@ -50,7 +50,7 @@ export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): vo
   }
 
   for (const [name, handler] of Object.entries(VARIANTS)) {
-    const options = { timeout: LONG.testMs, tags: [name === 'two-phase-commit' ? 'commit' : 'slow'] }
+    const options = { timeout: LONG.testMs, tags: name === 'two-phase-commit' ? [] : ['long'] }
 
     test(
       `a copy of ${name} passes, names the edit of its README, and passes once that is undone`,
@@ -79,7 +79,7 @@ export function testEditLoops({ app, sh }: Pick<Installation, 'app' | 'sh'>): vo
 
     test(`a variant of ${name} that calls its original is explained by check, exhaust, Vitest and the page`, {
       ...options,
-      tags: ['slow'],
+      tags: ['long'],
     }, async () => {
       const cwd = projectFolder()
       const write = (input: string): void => writeFileSync(join(cwd, 'mine.ts'), variantSource(handler, input))

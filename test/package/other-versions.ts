@@ -8,7 +8,7 @@ import { provideNewerNode } from './newer-node.js'
 import { install, succeeds } from './npm.js'
 
 const COUNTER = blocks('docs/start/checking-a-model.md', 'ts')[0]!
-const SLOW = { tags: ['slow'], timeout: 3 * LONG.testMs }
+const LONG_TEST = { tags: ['long'], timeout: 3 * LONG.testMs }
 
 /** Runs must keep their type, shrink and replay inside the user's own arbitraries. */
 const COMBINED = `import * as fc from 'fast-check'
@@ -37,7 +37,7 @@ test.each<fc.Arbitrary<Run>>([
 
 /** `installed` is a project that has the package, and `tarball` returns its file. */
 export function testOtherVersions(installed: string, tarball: () => string): void {
-  test.each([4, 5])('the scaffold and the examples work with fast-check %i', SLOW, async (version) => {
+  test.each([4, 5])('the scaffold and the examples work with fast-check %i', LONG_TEST, async (version) => {
     const cwd = join(folder(), 'app')
     const bin = version === 4 ? dirname(process.execPath) : await provideNewerNode(join(folder(), 'node'))
     const env = { NO_COLOR: '1', PATH: [bin, join(cwd, 'node_modules/.bin'), process.env.PATH].join(delimiter) }
@@ -67,7 +67,7 @@ export function testOtherVersions(installed: string, tarball: () => string): voi
     expect([varied.code, varied.stdout], varied.stderr).toEqual([1, expect.stringContaining('VIOLATED')])
   })
 
-  test('Immutable 6 is refused with the version to install', SLOW, async () => {
+  test('Immutable 6 is refused with the version to install', LONG_TEST, async () => {
     const cwd = folder()
     writeFileSync(join(cwd, 'package.json'), '{"private":true,"type":"module"}')
     writeFileSync(join(cwd, 'counter.ts'), COUNTER)

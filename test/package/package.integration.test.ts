@@ -54,7 +54,7 @@ beforeAll(async () => {
   await install(app, packed)
 }, LONG.testMs)
 
-test('the installed package works with only its own dependencies', { tags: ['commit'] }, async () => {
+test('the installed package works with only its own dependencies', async () => {
   expect(existsSync(join(empty, 'node_modules/vitest'))).toBe(false)
   const { stdout, stderr } = await succeeds(sh(empty, 'npx faultline check two-phase-commit --runs 50 --verbose'))
   expect(stdout).toContain('✓ no participant commits while another aborts')
@@ -75,7 +75,12 @@ test('the HCL parser is bundled with its licence, and no editor is installed', a
   expect((await sh(empty, 'npx faultline audit main.tf')).stderr).toMatch(/syntax error.*main\.tf:2/)
 })
 
-test('the commands of the page on scaling out work', () => followScalingOut(join(empty, 'sharded')), LONG.testMs)
+test(
+  'the commands of the page on scaling out work',
+  { tags: ['long'] },
+  () => followScalingOut(join(empty, 'sharded')),
+  LONG.testMs,
+)
 
 test('record runs an adapter without any driver, and says how to install a missing one', async () => {
   writeFileSync(join(empty, 'adapter.ts'), blocks('docs/real-systems/recording.md', 'ts')[0]!)
@@ -89,7 +94,10 @@ test('record runs an adapter without any driver, and says how to install a missi
   ])
 })
 
-test('an install from a git URL has the same files as the tarball', { timeout: 3 * LONG.testMs }, async () => {
+test('an install from a git URL has the same files as the tarball', {
+  tags: ['long'],
+  timeout: 3 * LONG.testMs,
+}, async () => {
   // A snapshot of the working tree, so that the test also covers uncommitted changes and source archives.
   const snapshot = join(top, 'snapshot.git')
   await succeeds(run('git', ['init', '--bare', snapshot], { cwd: top }))
@@ -190,9 +198,7 @@ ${last}
   for (const name of ['right.ts', 'wrong.ts']) rmSync(join(app, name))
 })
 
-test('TypeScript 5.6 accepts all declarations without skipLibCheck, and they keep compatibility with each release', {
-  tags: ['commit'],
-}, async () => {
+test('TypeScript 5.6 accepts all declarations without skipLibCheck, and they keep compatibility with each release', async () => {
   const old = join(top, 'old')
   mkdirSync(old)
   writeFileSync(join(old, 'package.json'), '{"name":"old","private":true}')
@@ -203,50 +209,45 @@ test('TypeScript 5.6 accepts all declarations without skipLibCheck, and they kee
   expectReleasedTypes(declarations)
 })
 
-test(
-  'a Raft variant without a cast has the same counterexample in the command line, the API and Vitest',
-  async () => {
-    const example = readFileSync(join(app, 'node_modules/faultline/examples/raft-stale-votes.ts'), 'utf8')
-    expect(example).not.toMatch(/\b(as|any)\b|@ts-/)
-    const files = {
-      'votes.ts': `${example}\nexport const broken = suite(staleVotes, propertiesOf(raft, 'election safety'))`,
-      'votes.test.ts': `import { testSuite } from 'faultline/vitest'
+test('a Raft variant without a cast has the same counterexample in the command line, the API and Vitest', {
+  tags: ['long'],
+  timeout: LONG.testMs,
+}, async () => {
+  const example = readFileSync(join(app, 'node_modules/faultline/examples/raft-stale-votes.ts'), 'utf8')
+  expect(example).not.toMatch(/\b(as|any)\b|@ts-/)
+  const files = {
+    'votes.ts': `${example}\nexport const broken = suite(staleVotes, propertiesOf(raft, 'election safety'))`,
+    'votes.test.ts': `import { testSuite } from 'faultline/vitest'
       import { broken } from './votes.js'
       testSuite(broken)`,
-      'votes-api.ts': `import { check, drawTrace } from 'faultline/api'
+    'votes-api.ts': `import { check, drawTrace } from 'faultline/api'
       import { broken } from './votes.js'
       await check('votes.ts/broken', { out: 'by-name', workers: 1 })
       const { traces } = await check(broken, { out: 'by-object' })
       console.log(drawTrace(traces[0]!))`,
-    }
-    const cwd = join(app, 'votes')
-    mkdirSync(cwd)
-    onTestFinished(() => rmSync(cwd, { recursive: true }))
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text)
-    await succeeds(
-      sh(cwd, 'npx tsc --strict --noEmit --skipLibCheck --module nodenext --ignoreConfig --checkers 1 *.ts'),
-    )
+  }
+  const cwd = join(app, 'votes')
+  mkdirSync(cwd)
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text)
+  await succeeds(sh(cwd, 'npx tsc --strict --noEmit --skipLibCheck --module nodenext --ignoreConfig --checkers 1 *.ts'))
 
-    // The last line says how to get the long form, which differs between the three.
-    const diagram = (await succeeds(sh(cwd, `node '${TSX}' votes-api.ts`))).stdout
-      .trim()
-      .replace(/(?<= 7 steps).*$/s, '')
-    expect(diagram).toMatch(/VIOLATED: [\s\S]* 7 steps/)
-    for (const command of ['faultline check votes.ts/broken --out by-cli', 'vitest run votes']) {
-      const { code, stdout, stderr } = await sh(cwd, `npx ${command}`)
-      expect(code, command).toBe(1)
-      // `drawTrace` has only the trace, and so neither the base protocol nor the source.
-      const steps = (text: string): string =>
-        flowed(text.replaceAll('▸', ' ')).replace(/ \^ First difference: .*? See \S+|; \S+\.ts:\d+/g, '')
-      expect(flowed(stdout + stderr), command).toMatch(/▸ 4 [^^]*\^ First difference: /)
-      expect(steps(stdout + stderr), command).toContain(steps(diagram))
-    }
-    const written = filesIn(join(cwd, 'by-cli'))
-    expect(Object.keys(written)).toHaveLength(1)
-    for (const folder of ['by-name', 'by-object']) expect(filesIn(join(cwd, folder))).toEqual(written)
-  },
-  LONG.testMs,
-)
+  // The last line says how to get the long form, which differs between the three.
+  const diagram = (await succeeds(sh(cwd, `node '${TSX}' votes-api.ts`))).stdout.trim().replace(/(?<= 7 steps).*$/s, '')
+  expect(diagram).toMatch(/VIOLATED: [\s\S]* 7 steps/)
+  for (const command of ['faultline check votes.ts/broken --out by-cli', 'vitest run votes']) {
+    const { code, stdout, stderr } = await sh(cwd, `npx ${command}`)
+    expect(code, command).toBe(1)
+    // `drawTrace` has only the trace, and so neither the base protocol nor the source.
+    const steps = (text: string): string =>
+      flowed(text.replaceAll('▸', ' ')).replace(/ \^ First difference: .*? See \S+|; \S+\.ts:\d+/g, '')
+    expect(flowed(stdout + stderr), command).toMatch(/▸ 4 [^^]*\^ First difference: /)
+    expect(steps(stdout + stderr), command).toContain(steps(diagram))
+  }
+  const written = filesIn(join(cwd, 'by-cli'))
+  expect(Object.keys(written)).toHaveLength(1)
+  for (const folder of ['by-name', 'by-object']) expect(filesIn(join(cwd, folder))).toEqual(written)
+})
 
 test('testSuite fails on violations that only a search finds, and on liveness that it did not check', async () => {
   const cwd = join(app, 'searched')
@@ -301,7 +302,7 @@ describe('the project that init makes', () => {
     await succeeds(sh(app, 'npx tsc --checkers 1'))
   })
 
-  test('every command of its README behaves as described', async () => {
+  test('every command of its README behaves as described', { tags: ['long'] }, async () => {
     const [before, after] = readme().split('```diff')
     const commands = (text: string) =>
       [...text.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block]) => block!.trim().split('\n'))
@@ -333,7 +334,9 @@ describe('the project that init makes', () => {
     expect(readdirSync(join(app, '.faultline'))).toEqual(['witnesses'])
   })
 
-  test('the command that a failing test prints works for names with special characters', async () => {
+  test('the command that a failing test prints works for names with special characters', {
+    tags: ['long'],
+  }, async () => {
     const broken = join(app, 'broken model.ts')
     const { from, to } = change()
     const text = readFileSync(model, 'utf8')
@@ -379,11 +382,23 @@ testEditLoops({ app, sh })
 describeAsyncGuide({ app, sh, install })
 describePostgresGuide({ app, sh, install })
 
-test('mutate points to a property deleted from a copied model', () => findGapInCopiedModel({ app, sh }), LONG.testMs)
+test(
+  'mutate points to a property deleted from a copied model',
+  { tags: ['long'] },
+  () => findGapInCopiedModel({ app, sh }),
+  LONG.testMs,
+)
 
-test('the Python example works by command and in Vitest', () => followImplementationGuide({ app, sh }), LONG.testMs)
+test(
+  'the Python example works by command and in Vitest',
+  { tags: ['long'] },
+  () => followImplementationGuide({ app, sh }),
+  LONG.testMs,
+)
 
-test('record finds write skew on a local PostgreSQL at REPEATABLE READ, and none at SERIALIZABLE', async () => {
+test('record finds write skew on a local PostgreSQL at REPEATABLE READ, and none at SERIALIZABLE', {
+  tags: ['long'],
+}, async () => {
   const command = 'npx faultline record --local postgresql --workload list-append --check serializable --isolation'
   const driverless = await sh(empty, `${command} serializable`)
   expect(driverless.code).toBe(254)

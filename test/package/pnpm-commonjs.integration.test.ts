@@ -1,6 +1,7 @@
 /**
  * Tests the packed package in a typical backend project: CommonJS, TypeScript 5, and pnpm's strict node_modules. pnpm
  * and the project's packages come from the npm registry; without one the tests fail rather than being skipped.
+ * @module-tag long
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

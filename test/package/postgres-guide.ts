@@ -37,7 +37,7 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
   }
 
   // The later tests use the project of the first, so all need one tier.
-  describe('the guide to PostgreSQL', { tags: ['slow'], timeout: 5 * LONG.testMs }, () => {
+  describe('the guide to PostgreSQL', { tags: ['long'], timeout: 5 * LONG.testMs }, () => {
     afterAll(() => rmSync(parent, { recursive: true, force: true }))
 
     test('each command ends as described, and the lost update fits in 30 lines', async () => {

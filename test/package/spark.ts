@@ -124,7 +124,7 @@ export function describeSpark(top: string, project: string): void {
       expect(commands).toEqual(['spark check', 'spark history events', 'spark history lake', 'worker'].map(documented))
     })
 
-    test('check equals a single run, although an executor is killed', async () => {
+    test('check equals a single run, although an executor is killed', { tags: ['long'] }, async () => {
       const command = documented('spark check')
       const ended = await interrupted(`${command} --json`, killExecutor)
       expect(ended).toMatchObject({
@@ -150,7 +150,9 @@ export function describeSpark(top: string, project: string): void {
       expect((await sh('npx faultline history faultline-traces/key-x.jsonl')).code).toBe(1)
     })
 
-    test('Parquet loses no precision and gets the verdict of history, although an executor is killed', async () => {
+    test('Parquet loses no precision and gets the verdict of history, although an executor is killed', {
+      tags: ['long'],
+    }, async () => {
       const command = `${documented('spark history lake')} --model cell.ts --master 'local-cluster[2,1,1024]'`
       const { code, stdout, stderr } = await interrupted(command, killExecutor)
       expect({ code, stderr }).toEqual({ code: 1, stderr: '' })
@@ -168,7 +170,7 @@ export function describeSpark(top: string, project: string): void {
       expect([operations, explained.length]).toEqual([rows.length / 2, 3])
     })
 
-    test('Ctrl-C leaves nothing running, and gives no verdict', async () => {
+    test('Ctrl-C leaves nothing running, and gives no verdict', { tags: ['long'] }, async () => {
       const command =
         'exec ../node_modules/.bin/faultline spark check model.ts --shards 1 --verbose --conf spark.x.y=hunter2'
       const { code, stdout, stderr } = await interrupted(command, ({ child }) => child.kill('SIGINT'))
@@ -177,7 +179,7 @@ export function describeSpark(top: string, project: string): void {
       expect(stderr).not.toContain('hunter2')
     })
 
-    test('the worker answers the jobs of the page', async () => {
+    test('the worker answers the jobs of the page', { tags: ['long'] }, async () => {
       expect(await sh(documented('worker'))).toMatchObject({ code: 0, stderr: '' })
       const answers = readFileSync(join(cwd, 'results.jsonl'), 'utf8')
         .trim()

@@ -78,26 +78,30 @@ export function describeTsxScripts(installed: string): void {
       expect(printed).toMatch(/^invalid\n✗ VIOLATED: nobody commits[\s\S]*\nfails at step [1-9]\d*\n$/)
     })
 
-    test('finds a bug in a suite of the script, and in a model file', async () => {
+    test('finds a bug in a suite of the script, and in a model file', { tags: ['long'] }, async () => {
       const printed = await tsx({ 'script.ts': script(PAYMENTS, 'payments.ts'), 'payments.ts': PAYMENTS })
       expect(printed).toBe('invalid\n'.repeat(4))
     })
 
-    test('checks a changed copy of a shipped suite, not the original', async () => {
+    test('checks a changed copy of a shipped suite, not the original', { tags: ['long'] }, async () => {
       expect(await tsx({ 'copy.ts': CHANGED_COPY })).toBe('invalid\n')
     })
 
-    test.each(MISTAKES)('refuses the %s model at its line', async (name, original, replacement, error) => {
-      const model = PAYMENTS.replace(original, replacement)
-      const line = model.split('\n').findIndex((text) => text.includes(replacement)) + 1
-      const [own, other] = [`${name}-script.ts`, `${name}.ts`]
-      const printed = await tsx({ [own]: script(model, other), [other]: model })
-      expect(printed.trimEnd().split('\n')).toEqual(
-        [own, own, other, other].map((file) => expect.stringMatching(`${error}.*\\(${file}:${line}\\)$`)),
-      )
-    })
+    test.each(MISTAKES)(
+      'refuses the %s model at its line',
+      { tags: ['long'] },
+      async (name, original, replacement, error) => {
+        const model = PAYMENTS.replace(original, replacement)
+        const line = model.split('\n').findIndex((text) => text.includes(replacement)) + 1
+        const [own, other] = [`${name}-script.ts`, `${name}.ts`]
+        const printed = await tsx({ [own]: script(model, other), [other]: model })
+        expect(printed.trimEnd().split('\n')).toEqual(
+          [own, own, other, other].map((file) => expect.stringMatching(`${error}.*\\(${file}:${line}\\)$`)),
+        )
+      },
+    )
 
-    test('checks plain machines, with assertions and liveness', async () => {
+    test('checks plain machines, with assertions and liveness', { tags: ['long'] }, async () => {
       expect(await tsx({ 'machines.ts': MACHINES })).toBe(`valid valid\n${'invalid invalid\n'.repeat(3)}`)
     })
 
@@ -108,18 +112,22 @@ export function describeTsxScripts(installed: string): void {
     const refused = (file: string, error: string) =>
       expect.stringMatching(`^${file}: cannot be checked for mistakes, because tsx hides|${located(file, error)}`)
 
-    test.each(MISTAKES)('refuses the %s model in an .mts script, with advice that works', async (name, ...mistake) => {
-      const [original, replacement, error] = mistake
-      async function importInto(own: string, file: string): Promise<string[]> {
-        const text = script(`import { checks } from './${file}'`, file)
-        return (await tsx({ [own]: text, [file]: PAYMENTS.replace(original, replacement) })).trimEnd().split('\n')
-      }
-      const [ts, mts] = [`${name}-imported.ts`, `${name}-imported.mts`]
-      const [inTs, inMts] = [ts, mts].map((file) => expect.stringMatching(located(file, error)))
-      expect(await importInto('mixed.mts', ts)).toEqual([refused(ts, error), refused(ts, error), inTs, inTs])
-      expect(await importInto('same.ts', ts)).toEqual(Array(4).fill(inTs))
-      expect(await importInto('same.mts', mts)).toEqual(Array(4).fill(inMts))
-    })
+    test.each(MISTAKES)(
+      'refuses the %s model in an .mts script, with advice that works',
+      { tags: ['long'] },
+      async (name, ...mistake) => {
+        const [original, replacement, error] = mistake
+        async function importInto(own: string, file: string): Promise<string[]> {
+          const text = script(`import { checks } from './${file}'`, file)
+          return (await tsx({ [own]: text, [file]: PAYMENTS.replace(original, replacement) })).trimEnd().split('\n')
+        }
+        const [ts, mts] = [`${name}-imported.ts`, `${name}-imported.mts`]
+        const [inTs, inMts] = [ts, mts].map((file) => expect.stringMatching(located(file, error)))
+        expect(await importInto('mixed.mts', ts)).toEqual([refused(ts, error), refused(ts, error), inTs, inTs])
+        expect(await importInto('same.ts', ts)).toEqual(Array(4).fill(inTs))
+        expect(await importInto('same.mts', mts)).toEqual(Array(4).fill(inMts))
+      },
+    )
 
     test('refuses a mistake in a CommonJS helper of a property, rather than report a violation', async () => {
       const model = PAYMENTS.replace(MISTAKES[0][1], 'isChargedOnce(nodes.bank[0]!)')

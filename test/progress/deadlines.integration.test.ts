@@ -94,17 +94,13 @@ describe('a lease that is never freed', () => {
     expect(await outcomesOf(lease('poll alone'))).toEqual(['invalid'])
   })
 
-  test.each(['timer', 'kept message'] as const)(
-    'is followed past the horizon with a %s',
-    { tags: ['slow'] },
-    async (wait) => {
-      const subject = lease(wait, { ticks: 4, frees: false })
-      expect(await outcomesOf(subject)).toEqual(['invalid'])
-      const trace = parseTrace(formatTrace((await exhaust(subject, { workers: 1 })).traces[0] as never), 'lease.json')
-      expect(trace.steps.at(-1)!.time).toBe(4)
-      expect((await replay(trace, { suite: subject })).verdict).toBe('invalid')
-    },
-  )
+  test.each(['timer', 'kept message'] as const)('is followed past the horizon with a %s', async (wait) => {
+    const subject = lease(wait, { ticks: 4, frees: false })
+    expect(await outcomesOf(subject)).toEqual(['invalid'])
+    const trace = parseTrace(formatTrace((await exhaust(subject, { workers: 1 })).traces[0] as never), 'lease.json')
+    expect(trace.steps.at(-1)!.time).toBe(4)
+    expect((await replay(trace, { suite: subject })).verdict).toBe('invalid')
+  })
 })
 
 test.each([true, false])('a trace that stops at the horizon fails unless waiting helps (%s)', async (frees) => {
@@ -124,7 +120,7 @@ test.each([true, false])('a trace that stops at the horizon fails unless waiting
   expect((await replay(trace, { suite: subject })).verdict === 'invalid').toBe(!frees)
 })
 
-test('a lease that renews itself forever is not blamed on messages', { tags: ['slow'] }, () => {
+test('a lease that renews itself forever is not blamed on messages', () => {
   const renew = (now: number) => next(Server({ isHeld: true, until: now + 1 }), setTimer('expire'))
   const server = role({
     init: () => Server(),

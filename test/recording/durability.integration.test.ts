@@ -1,4 +1,7 @@
-/** The default workload against a local PostgreSQL that is killed. */
+/**
+ * The default workload against a local PostgreSQL that is killed.
+ * @module-tag long
+ */
 import { expect, test } from 'vitest'
 import { faultline, LONG } from '../cli/run.js'
 

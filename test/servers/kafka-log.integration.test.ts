@@ -79,7 +79,7 @@ async function startProxy(port: number, brokerPort: number): Promise<ReadonlySet
   return marks
 }
 
-test('the log can do what Kafka does', { tags: ['slow'], timeout: 900_000 }, async () => {
+test('the log can do what Kafka does', { tags: ['long'], timeout: 900_000 }, async () => {
   const port = await allocatePort()
   const address = `${LOOPBACK}:${port}`
   const config = `${BROKER_CONFIG}\nadvertised.listeners=PLAINTEXT://${address}`

@@ -1,4 +1,7 @@
-/** Libraries for PostgreSQL and Redis run an operation, unmodified and with their default settings. */
+/**
+ * Libraries for PostgreSQL and Redis run an operation, unmodified and with their default settings.
+ * @module-tag long
+ */
 
 import { expect, test } from 'vitest'
 import { EVENT } from '../../kernel/base/events/index.js'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { faultline, folder, LONG } from '../cli/run.js'
-import { some } from '../thorough.js'
+import { splitCases } from '../long-cases.js'
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 let packages: string
@@ -34,19 +34,27 @@ async function expectProof(file: string, env: Record<string, string>) {
   expect(stdout).not.toContain('Never ran')
 }
 
-describe.each(['express', 'fastify', 'nest', 'hono', 'trpc', 'koa'])('%s', (APP) => {
-  const file = 'apps/wallet.check.mjs'
-  test('the lost update is found', () =>
-    expectViolation(file, { APP }, /db\.wallet: \{"balance":(5|10)\} here, but \{"balance":15\}/))
-  test('its fix is proved', () => expectProof(file, { APP, FIXED: 'true' }))
-})
+splitCases(
+  ['express', 'fastify', 'nest', 'hono', 'trpc', 'koa'],
+  (app) => app === 'hono',
+  (cases) => {
+    describe.each(cases)('%s', (APP) => {
+      const file = 'apps/wallet.check.mjs'
+      test('the lost update is found', () =>
+        expectViolation(file, { APP }, /db\.wallet: \{"balance":(5|10)\} here, but \{"balance":15\}/))
+      test('its fix is proved', () => expectProof(file, { APP, FIXED: 'true' }))
+    })
+  },
+)
 
-test('axios and the Stripe SDK reach a mock, where a retry without a key charges twice', async () => {
+test('axios and the Stripe SDK reach a mock, where a retry without a key charges twice', {
+  tags: ['long'],
+}, async () => {
   await expectViolation('clients/shop.check.mjs', {}, /db\.charges: .*"amount":900\} is only here/)
   await expectProof('clients/shop.check.mjs', { FIXED: 'true' })
 })
 
-describe('published bugs', () => {
+describe('published bugs', { tags: ['long'] }, () => {
   const file = 'published/published.check.mjs'
   const bugs: [string, RegExp][] = [
     ['connect-redis-285', /theme: "dark" is missing here/],
@@ -55,6 +63,6 @@ describe('published bugs', () => {
     ['sequelize-3931', /db\.tags: \{"id":2,"name":"new"\} is only here/],
     ['typeorm-3608', /"likes":1,"version":3\} here, but \{"id":1,"likes":2/],
   ]
-  test.each(some(bugs, 2))('%s is found', (CASE, difference) => expectViolation(file, { CASE }, difference))
+  test.each(bugs)('%s is found', (CASE, difference) => expectViolation(file, { CASE }, difference))
   test('the fix of connect-redis-285 is proved', () => expectProof(file, { CASE: 'connect-redis-285-fixed' }))
 })

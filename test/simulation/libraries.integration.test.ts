@@ -1,4 +1,7 @@
-/** Checks programs that use unmodified npm packages. Each search either finds the bug or covers every state. */
+/**
+ * Checks programs that use unmodified npm packages. Each search either finds the bug or covers every state.
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest'
 import { drawTrace } from '../../api/traces.js'
 import type { AnyProtocol, AnyView } from '../../kernel/index.js'

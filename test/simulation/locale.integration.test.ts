@@ -1,4 +1,7 @@
-/** Tests the sandbox in a process with another locale and time zone. A process cannot change its own locale. */
+/**
+ * Tests the sandbox in a process with another locale and time zone. A process cannot change its own locale.
+ * @module-tag long
+ */
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { useProgramFolders } from './sandbox-driver.js'

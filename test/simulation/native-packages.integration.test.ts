@@ -46,7 +46,7 @@ describe('a password hasher', () => {
     ])
   })
 
-  test("takes its salts from the node's random stream", () => {
+  test("takes its salts from the node's random stream", { tags: ['long'] }, () => {
     const hashesOf = (life: number) => run('bcrypt', BCRYPT, "return [it.hashSync('a'), it.hashSync('a')]", { life })
     const [first, again, restarted] = [0, 0, 1].map(hashesOf) as string[][]
     expect(again).toEqual(first)

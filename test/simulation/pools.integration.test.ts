@@ -1,4 +1,7 @@
-/** A pool of `pg` against a real server: its timeouts, and the source lines of the statements that wait in it. */
+/**
+ * A pool of `pg` against a real server: its timeouts, and the source lines of the statements that wait in it.
+ * @module-tag long
+ */
 import { expect, test } from 'vitest'
 import type { AnyProtocol, AnyView } from '../../kernel/index.js'
 import { postgres, simulation } from '../../programs/simulation/index.js'

@@ -7,7 +7,7 @@ import { faultline } from '../cli/run.js'
 import { simulateSource } from './inline-program.js'
 import { programPath } from './sandbox-driver.js'
 
-test('the default runs find the race between the handlers of two pg-boss workers', async () => {
+test('the default runs find the race between the handlers of two pg-boss workers', { tags: ['long'] }, async () => {
   const flags = ['--bail', '--states', '0', '--workers', '1']
   const ended = await faultline(['check', programPath('queue-workers.check.mjs'), ...flags], { hangMs: 290_000 })
   expect(ended.stdout, ended.stderr).toMatch(/every deposit counts +finally +violated/)

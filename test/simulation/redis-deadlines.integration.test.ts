@@ -113,32 +113,28 @@ describe('a missing tool', () => {
     expect(targets[0]).not.toHaveProperty('error')
   })
 
-  test(
-    'has its exit code and its message on the command line',
-    async () => {
-      const cwd = mkdtempSync(join(tmpdir(), 'faultline-'))
-      onTestFinished(() => rmSync(cwd, { recursive: true }))
-      const options = `name: 'timed', file: ${JSON.stringify(programPath('raw-redis.mjs'))}, cluster: { app: 1 }`
-      writeFileSync(
-        join(cwd, 'timed.ts'),
-        `import { suite } from 'faultline'
+  test('has its exit code and its message on the command line', { tags: ['long'], timeout: LONG.testMs }, async () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'faultline-'))
+    onTestFinished(() => rmSync(cwd, { recursive: true }))
+    const options = `name: 'timed', file: ${JSON.stringify(programPath('raw-redis.mjs'))}, cluster: { app: 1 }`
+    writeFileSync(
+      join(cwd, 'timed.ts'),
+      `import { suite } from 'faultline'
         import { redis, simulation } from 'faultline/simulation'
         const workload = [[{ f: 'run', value: [['TIME']] }]]
         export const timed = suite(simulation({ ${options}, roles: { cache: redis() }, workload }), [])`,
-      )
-      const run = (env: Record<string, string>, ...flags: string[]) =>
-        faultline(['check', 'timed.ts', '--workers', '1', ...flags], { cwd, env, ...LONG })
-      for (const flags of [[], ['--vary']]) {
-        const unknown = await run({ FAULTLINE_LIBFAKETIME: '' }, ...flags)
-        expect([unknown.code, unknown.stderr]).toEqual([2, ''])
-        expect(unknown.stdout).toContain("TIME depends on the server's clock")
-      }
-      expect((await run({ PATH: cwd })).stderr).toMatch(
-        /^error: \S*timed.ts: redis-server was not found on PATH. Install/,
-      )
-    },
-    LONG.testMs,
-  )
+    )
+    const run = (env: Record<string, string>, ...flags: string[]) =>
+      faultline(['check', 'timed.ts', '--workers', '1', ...flags], { cwd, env, ...LONG })
+    for (const flags of [[], ['--vary']]) {
+      const unknown = await run({ FAULTLINE_LIBFAKETIME: '' }, ...flags)
+      expect([unknown.code, unknown.stderr]).toEqual([2, ''])
+      expect(unknown.stdout).toContain("TIME depends on the server's clock")
+    }
+    expect((await run({ PATH: cwd })).stderr).toMatch(
+      /^error: \S*timed.ts: redis-server was not found on PATH. Install/,
+    )
+  })
 })
 
 describe('a transcript', () => {

@@ -1,4 +1,7 @@
-/** Compares the keys that can survive generated commands with those of trying every millisecond for every command. */
+/**
+ * Compares the keys that can survive generated commands with those of trying every millisecond for every command.
+ * @module-tag long
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { tries } from '../thorough.js'

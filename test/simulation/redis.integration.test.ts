@@ -105,7 +105,7 @@ describe('generated commands have the outcomes of a plain script that plays ever
     ['in a transaction', (command) => ['MULTI', command, 'EXEC']],
     ['in a script with RESP2', inScript(2)],
     ['in a script with RESP3', inScript(3)],
-  ])('and so has a replaced command %s', async (_, linesOf) => {
+  ])('and so has a replaced command %s', { tags: ['long'] }, async (_, linesOf) => {
     // The reply to SADD shows whether the member was removed.
     const lines = REPLACED.flatMap((command) => [...linesOf(command), 'SADD|one|a'])
     for (const protocol of [2, 3]) {
@@ -251,20 +251,16 @@ test('watch reads typed values, and must not write', () => {
 })
 
 describe('ioredis without resending leaves a command pending when its connection breaks', () => {
-  test(
-    'check finds it in 5.11.1 with default options, and the command that is run twice with resending',
-    async () => {
-      const { code, stdout } = await faultline(
-        ['check', programPath('ioredis-resend.check.mjs'), '--workers', '1'],
-        LONG,
-      )
-      expect(code).toBe(1)
-      expect(stdout).toMatch(/once .*violated: 'no operation hangs'/)
-      expect(stdout).toMatch(/resending .*violated: 'counts at most once'/)
-      expect(stdout).toContain('ioredis-resend.mjs:6')
-    },
-    LONG.testMs,
-  )
+  test('check finds it in 5.11.1 with default options, and the command that is run twice with resending', {
+    tags: ['long'],
+    timeout: LONG.testMs,
+  }, async () => {
+    const { code, stdout } = await faultline(['check', programPath('ioredis-resend.check.mjs'), '--workers', '1'], LONG)
+    expect(code).toBe(1)
+    expect(stdout).toMatch(/once .*violated: 'no operation hangs'/)
+    expect(stdout).toMatch(/resending .*violated: 'counts at most once'/)
+    expect(stdout).toContain('ioredis-resend.mjs:6')
+  })
 
   test('6.2.0 is proved', () => {
     const protocol = simulate('ioredis-resend.mjs', {
@@ -277,20 +273,16 @@ describe('ioredis without resending leaves a command pending when its connection
   })
 })
 
-test(
-  'the guide finds its race, and proves the fix',
-  async () => {
-    const page = 'docs/real-code/redis.md'
-    const cwd = createProject(page)
-    symlinkSync(join(REPOSITORY, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'))
-    for (const block of blocks(page, 'typescript')) writeFileSync(join(cwd, /^\/\/ (\S+)/.exec(block)![1]!), block)
-    const commands = blocks(page, 'sh').map((block) => block.trim())
-    const run = (line: string) => faultline([...line.split(' ').slice(2), '--workers', '1'], { cwd, ...LONG })
-    const found = await run(commands[0]!)
-    expect(found.code).toBe(1)
-    for (const line of blocks(page, 'text')[0]!.trim().split('\n')) expect(found.stdout).toContain(line)
-    expect(found.stdout).toMatch(/GET stock → 1 +stock.ts:10/)
-    expect((await run(commands[1]!)).code).toBe(0)
-  },
-  LONG.testMs,
-)
+test('the guide finds its race, and proves the fix', { tags: ['long'], timeout: LONG.testMs }, async () => {
+  const page = 'docs/real-code/redis.md'
+  const cwd = createProject(page)
+  symlinkSync(join(REPOSITORY, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'))
+  for (const block of blocks(page, 'typescript')) writeFileSync(join(cwd, /^\/\/ (\S+)/.exec(block)![1]!), block)
+  const commands = blocks(page, 'sh').map((block) => block.trim())
+  const run = (line: string) => faultline([...line.split(' ').slice(2), '--workers', '1'], { cwd, ...LONG })
+  const found = await run(commands[0]!)
+  expect(found.code).toBe(1)
+  for (const line of blocks(page, 'text')[0]!.trim().split('\n')) expect(found.stdout).toContain(line)
+  expect(found.stdout).toMatch(/GET stock → 1 +stock.ts:10/)
+  expect((await run(commands[1]!)).code).toBe(0)
+})

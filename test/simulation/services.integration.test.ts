@@ -138,7 +138,9 @@ test('a service that fails while it loads is reported before its database is set
   expect(properties[0]!.reason).toMatch(/api never listens.*no key/)
 })
 
-test('random runs find a race after work on the thread pool, among timers that never stop', async () => {
+test('random runs find a race after work on the thread pool, among timers that never stop', {
+  tags: ['long'],
+}, async () => {
   const before = `import { promisify } from 'node:util'; import { pbkdf2 } from 'node:crypto'; import Redis from '${createRequire(import.meta.url).resolve('ioredis')}'
     const cache = new Redis('redis://cache'); let beats = 0
     for (const ms of [1000, 2000, 3000]) setInterval(() => beats++, ms)`

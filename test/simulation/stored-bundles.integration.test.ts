@@ -81,7 +81,7 @@ test('a file that hides the replacement of an alias makes a new bundle', () => {
   expect(bundle().code).toContain('the new text')
 })
 
-test('a type that decorator metadata depends on makes a new bundle', () => {
+test('a type that decorator metadata depends on makes a new bundle', { tags: ['long'] }, () => {
   const { root, bundle } = project("require('./order')", {
     'tsconfig.json': '{"compilerOptions":{"experimentalDecorators":true,"emitDecoratorMetadata":true}}',
     'node_modules/typescript': `-> ${fileURLToPath(new URL('../../node_modules/typescript', import.meta.url))}`,

@@ -33,7 +33,7 @@ describe('a lease that renews itself', () => {
     ['invalid', timely, { faults: { pause: 1 } }],
     ['invalid', { synchronous: true }, {}],
     ['invalid', { punctual: true }, {}],
-  ])('is %s with %o and %o', (verdict, clock, more) => {
+  ])('is %s with %o and %o', { tags: ['long'] }, (verdict, clock, more) => {
     expect(searchSimulation(lease(clock, more), [oneLeader]).verdicts['one leader']).toBe(verdict)
   })
 
@@ -41,13 +41,17 @@ describe('a lease that renews itself', () => {
     expect(searchSimulation(lease(timely)).verdicts['no operation hangs']).toBe('valid')
   })
 
-  test.each([timely, { punctual: true }])('has the same states in the kernel and in both engines with %o', (clock) => {
-    const protocol = lease(clock)
-    const { length } = reachableStates(new System(protocol))
-    const anything = always<AnyView>('anything', (view) => view.time >= 0)
-    expect(searchSimulation(protocol, [anything]).states).toBe(length)
-    expect(new SymbolicChecker(protocol, [anything], {}).run(() => undefined).distinct).toBe(length)
-  })
+  test.each([timely, { punctual: true }])(
+    'has the same states in the kernel and in both engines with %o',
+    { tags: ['long'] },
+    (clock) => {
+      const protocol = lease(clock)
+      const { length } = reachableStates(new System(protocol))
+      const anything = always<AnyView>('anything', (view) => view.time >= 0)
+      expect(searchSimulation(protocol, [anything]).states).toBe(length)
+      expect(new SymbolicChecker(protocol, [anything], {}).run(() => undefined).distinct).toBe(length)
+    },
+  )
 })
 
 describe('an immediate', () => {

@@ -98,7 +98,7 @@ test.each([
   await expectLastStepShown(8)
 })
 
-describe('a mistake', () => {
+describe('a mistake', { tags: ['long'] }, () => {
   test.each([
     ['= =', 'Unexpected token', modelWith({ step: 'const seats: number = = 1' })],
     ['const after', "'after' has already been declared", modelWith({ step: 'const after = 1' })],
@@ -174,7 +174,7 @@ describe('a mistake', () => {
   })
 })
 
-test('TypeScript keeps its meaning', async () => {
+test('TypeScript keeps its meaning', { tags: ['long'] }, async () => {
   const top = `
     namespace Shapes { export type Count = number }
     enum Level { Low = 1, High, Other = 'other', None = -1 }
@@ -191,7 +191,7 @@ test('TypeScript keeps its meaning', async () => {
   expect((await press(page, 'Prove')).report).toContain('desk.tickets = 2')
 })
 
-describe('a run that cannot end', () => {
+describe('a run that cannot end', { tags: ['long'] }, () => {
   test.each([
     ['a handler', modelWith({ step: 'for (;;) {}' })],
     ['the top level', modelWith({ top: 'for (;;) {}' })],
@@ -238,7 +238,7 @@ describe('a run that cannot end', () => {
   })
 })
 
-test('flags have their meaning on the command line, and others are refused', async () => {
+test('flags have their meaning on the command line, and others are refused', { tags: ['long'] }, async () => {
   const { page } = await open(VIOLATED)
   const withOptions = async (options: string) => {
     await page.getByLabel('Options').fill(options)
@@ -250,7 +250,7 @@ test('flags have their meaning on the command line, and others are refused', asy
     expect(await withOptions(options)).toMatchObject({ status: 'error', report: expect.stringMatching(/^error: .*--/) })
 })
 
-test('the viewer takes other steps with the model, and shows a plain machine too', async () => {
+test('the viewer takes other steps with the model, and shows a plain machine too', { tags: ['long'] }, async () => {
   const { page, complaints } = await open(VIOLATED)
   await press(page, 'Check')
   const viewer = page.frameLocator('#diagram iframe')
@@ -263,7 +263,7 @@ test('the viewer takes other steps with the model, and shows a plain machine too
   expect(complaints).toEqual([])
 })
 
-test("markup in a model's strings stays text", async () => {
+test("markup in a model's strings stays text", { tags: ['long'] }, async () => {
   const name = '</script><img src=x><b>bold</b>'
   const { page, site, complaints } = await open(modelWith({ name, holds: 'desk.tickets < 2' }))
   const { headline, report } = await press(page, 'Check')
@@ -276,7 +276,7 @@ test("markup in a model's strings stays text", async () => {
   expect(complaints).toEqual([])
 })
 
-describe('a link', () => {
+describe('a link', { tags: ['long'] }, () => {
   test('holds the model and its options', async () => {
     const { page } = await open(CORRECT, { permissions: ['clipboard-read', 'clipboard-write'] })
     await replaceModel(page, modelWith({ name: 'moins de 2 – ✓', holds: 'desk.tickets < 2' }))
@@ -324,7 +324,7 @@ test('the first load, with the runner, is under 1 MB compressed', async () => {
 test.each([
   ['light', { width: 1440, height: 900 }],
   ['dark', { width: 390, height: 844 }],
-] as const)('in the %s theme, it fits the window and passes axe', async (colorScheme, viewport) => {
+] as const)('in the %s theme, it fits the window and passes axe', { tags: ['long'] }, async (colorScheme, viewport) => {
   const { page } = await open(VIOLATED, { colorScheme, viewport })
   const expectSound = async () => {
     expect(await violations(page)).toEqual([])

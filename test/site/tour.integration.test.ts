@@ -1,4 +1,7 @@
-/** Follows each page of the tour in a browser, and compares the playground's results with the command line's. */
+/**
+ * Follows each page of the tour in a browser, and compares the playground's results with the command line's.
+ * @module-tag long
+ */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'

@@ -1,7 +1,6 @@
 /**
  * Compares the automatic choice of search, and the restrictions, with a complete naive search. The state limits are so small
  * that breadth-first search rarely finishes. SOUNDNESS_CASES and SOUNDNESS_SEED select a longer or different run.
- * @module-tag commit
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

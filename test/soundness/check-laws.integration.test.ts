@@ -1,7 +1,4 @@
-/**
- * Laws of `check` as a whole, on generated models: its phases, rounds, shards and targets must combine without losing a finding.
- * @module-tag commit
- */
+/** Laws of `check` as a whole, on generated models: its phases, rounds, shards and targets must combine without losing a finding. */
 import fc from 'fast-check'
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'

@@ -1,7 +1,6 @@
 /**
  * Compares `check` with a complete `exhaust`, on generated quorum protocols whose smaller configurations and restrictions
  * behave differently: smaller quorums may fail to intersect, and without its operations nobody votes.
- * @module-tag commit
  */
 import fc from 'fast-check'
 import { Record, Set } from 'immutable'

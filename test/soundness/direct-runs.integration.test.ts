@@ -1,7 +1,4 @@
-/**
- * Checks make no direct runs of shipped code, so they are made here. A copy or a variant of it gets the same runs.
- * @module-tag slow
- */
+/** Checks make no direct runs of shipped code, so they are made here. A copy or a variant of it gets the same runs. */
 import { expect, test } from 'vitest'
 import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
 import { catalogue } from '../../properties/catalogue.js'

@@ -1,7 +1,4 @@
-/**
- * Liveness means the same in every search. Generated machines are tables of transitions, so that a brute-force oracle can judge them.
- * @module-tag commit
- */
+/** Liveness means the same in every search. Generated machines are tables of transitions, so that a brute-force oracle can judge them. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
@@ -167,7 +164,7 @@ test('whatever a run of a protocol refutes, a complete search refutes too', asyn
   expect(compared).toBeGreaterThan(5)
 })
 
-test('adding a true property never removes a violation', { tags: ['slow'] }, async () => {
+test('adding a true property never removes a violation', async () => {
   const truths = fc.subarray(
     [
       always('true', () => true),

@@ -1,8 +1,4 @@
-/**
- * Every engine decides a holding and a violated property of each kind correctly, or refuses the kind.
- *
- * @module-tag quick
- */
+/** Every engine decides a holding and a violated property of each kind correctly, or refuses the kind. */
 import { readFileSync } from 'node:fs'
 import { Record as ImmutableRecord } from 'immutable'
 import { describe, expect, expectTypeOf, test } from 'vitest'

@@ -1,7 +1,4 @@
-/**
- * Every smaller scope that a check reports is confirmed by the reference semantics.
- * @module-tag commit
- */
+/** Every smaller scope that a check reports is confirmed by the reference semantics. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { proveScopes } from '../../explore/analyses/bounded/index.js'

@@ -2,7 +2,6 @@
  * Compares `exhaust`, each reduction and `check` with a naive search, on generated protocols and mutants of shipped ones.
  * SOUNDNESS_CASES and SOUNDNESS_SEED select a longer or different run. SOUNDNESS_STATES deepens the naive search, which stops
  * after the level that exceeds this number of states.
- * @module-tag commit
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

@@ -1,8 +1,4 @@
-/**
- * Applies the guard on lists of faults to the whole tree, and to examples.
- *
- * @module-tag quick
- */
+/** Applies the guard on lists of faults to the whole tree, and to examples. */
 import { expect, test } from 'vitest'
 import { FAULT_LISTS, listsFaults } from './fault-lists.js'
 import { filesBelow } from './source.js'

@@ -1,8 +1,4 @@
-/**
- * Applies the guard on the kinds of properties to the whole tree, and to examples.
- *
- * @module-tag quick
- */
+/** Applies the guard on the kinds of properties to the whole tree, and to examples. */
 import { expect, test } from 'vitest'
 import { comparesPropertyKind, KIND_NAMERS } from './property-kind.js'
 import { filesBelow } from './source.js'

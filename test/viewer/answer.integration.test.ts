@@ -1,4 +1,7 @@
-/** A first-time reader's needs: the explanation, distinguishable names and a stable layout. */
+/**
+ * A first-time reader's needs: the explanation, distinguishable names and a stable layout.
+ * @module-tag long
+ */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'

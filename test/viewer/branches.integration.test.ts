@@ -1,4 +1,7 @@
-/** Branches in the page, on a toy model. */
+/**
+ * Branches in the page, on a toy model.
+ * @module-tag long
+ */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { type Opened, opened, pageOf } from './browser.js'

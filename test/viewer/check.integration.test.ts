@@ -17,7 +17,9 @@ let shared: ReturnType<typeof checked> | undefined
 const checkedOnce = () => (shared ??= checked())
 
 describe('check --report', () => {
-  test('writes an index with a link to the page of each counterexample, and the same bytes each time', async () => {
+  test('writes an index with a link to the page of each counterexample, and the same bytes each time', {
+    tags: ['long'],
+  }, async () => {
     const [first, second] = [await checkedOnce(), await checked()]
     expect(first.ended).toMatchObject({ code: 1 })
     expect(first.ended.stdout).toContain(join('pages', 'index.html'))

@@ -1,7 +1,4 @@
-/**
- * The explorer in the page, on a toy model.
- * @module-tag commit
- */
+/** The explorer in the page, on a toy model. */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'

@@ -1,4 +1,7 @@
-/** The page that `faultline explore` serves, in a real browser, with the model on the server. */
+/**
+ * The page that `faultline explore` serves, in a real browser, with the model on the server.
+ * @module-tag long
+ */
 import type { ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

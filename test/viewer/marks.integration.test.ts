@@ -1,11 +1,13 @@
-/** Exports, folding and markers of a page, in a real browser. */
+/**
+ * Exports, folding and markers of a page, in a real browser.
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { longTrace } from '../../tools/bench/long-trace.js'
 import { exportTrace } from '../../traces/export/index.js'
 import { folder, quickly } from '../cli/run.js'
-import { some } from '../thorough.js'
 import { failoverLosesWrite } from '../traces/fixtures.js'
 import { Story } from '../traces/story.js'
 import { opened, pageOf } from './browser.js'
@@ -100,7 +102,7 @@ describe('the history', () => {
     ['crdt-state', 'lww-register-roaming', 'monotonic-reads', 1],
     ['kafka-replication', 'retries', 'at most once', 0],
   ] as const
-  test.each(some(cases, 2))(
+  test.each(cases)(
     'of %s in %s hatches the operations that violate %s, and frames those that they contradict',
     async (name, config, property, rings) => {
       const cwd = folder()

@@ -1,4 +1,7 @@
-/** The page of a counterexample in a real browser. */
+/**
+ * The page of a counterexample in a real browser.
+ * @module-tag long
+ */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'

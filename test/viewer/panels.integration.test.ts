@@ -1,4 +1,7 @@
-/** The layout, typography and panels of a trace page. */
+/**
+ * The layout, typography and panels of a trace page.
+ * @module-tag long
+ */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../traces/index.js'

@@ -1,4 +1,7 @@
-/** Pages of recorded histories, state spaces and runs of machines in a real browser. */
+/**
+ * Pages of recorded histories, state spaces and runs of machines in a real browser.
+ * @module-tag long
+ */
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Page } from 'playwright-core'

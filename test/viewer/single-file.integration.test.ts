@@ -1,4 +1,7 @@
-/** `check --html`: one file for any number of counterexamples. */
+/**
+ * `check --html`: one file for any number of counterexamples.
+ * @module-tag long
+ */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { counter, FAILING, PASSING, projectWith } from '../cli/check-projects.js'

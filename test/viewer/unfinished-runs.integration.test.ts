@@ -8,7 +8,7 @@ import { opened } from './browser.js'
 
 const soon = <T>(ask: () => Promise<T>) => expect.poll(ask, { timeout: 20_000, interval: 50 })
 
-test('a branch has no verdict until it has finished', { tags: ['slow'] }, async () => {
+test('a branch has no verdict until it has finished', async () => {
   const cwd = createProject('docs/tour/sagas.md')
   await quickly('check sagas.ts --no-database --out traces', { cwd })
   await quickly(['show', join('traces', readdirSync(join(cwd, 'traces'))[0]!), '--html', 'page.html'], { cwd })

@@ -1,4 +1,7 @@
-/** Alternative events in pages that embed a real model. */
+/**
+ * Alternative events in pages that embed a real model.
+ * @module-tag long
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'

@@ -2,23 +2,21 @@ import { describe, expect, it } from 'vitest'
 import { canonicalText, type Json, Run, replayExactly, System, toJson, viewOf } from '../../kernel/index.js'
 import { catalogue } from '../../properties/catalogue.js'
 import { raftSuite } from '../../properties/suites/raft/suite.js'
+import { oneIn, splitCases } from '../../test/long-cases.js'
 import { counters, erased, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { randomRun } from '../../test/runs.js'
-import { some, tries } from '../../test/thorough.js'
+import { tries } from '../../test/thorough.js'
 import { ProtocolPair } from './index.js'
 
 const { next, send } = toyWords
 const suites = [...catalogue.filter(({ protocol }) => protocol.name !== 'raft'), raftSuite]
-const variants = some(
-  suites.flatMap(({ protocol, variants: bugs }) =>
-    bugs.map(({ protocol: variant, config }) => ({
-      name: `${protocol.name}/${variant.variant}`,
-      protocol,
-      variant,
-      config,
-    })),
-  ),
-  5,
+const variants = suites.flatMap(({ protocol, variants: bugs }) =>
+  bugs.map(({ protocol: variant, config }) => ({
+    name: `${protocol.name}/${variant.variant}`,
+    protocol,
+    variant,
+    config,
+  })),
 )
 
 /** The reference implementation: serialises everything that a property can observe, and every timer. */
@@ -40,25 +38,29 @@ function referenceDivergence(run: Run, to: System): number | undefined {
 
 describe('Pair', () => {
   const parted = new Set<string>()
-  it.each(variants)(
-    '$name diverges from its base exactly where the observable state does',
-    ({ name, protocol, variant, config }) => {
-      const pair = new ProtocolPair(new System(protocol, { config }), new System(variant, { config }))
-      const partings: (number | undefined)[] = Array.from({ length: tries(4, 12) }, (_, seed) => {
-        const run = randomRun(seed % 2 === 0 ? pair.base : pair.variant, seed)
-        const step = pair.findDivergence(run)?.step
-        // A message to a permanently crashed node is unobservable, so the reference may diverge later.
-        const reference = referenceDivergence(run, seed % 2 === 0 ? pair.variant : pair.base)
-        expect(step ?? Infinity).toBeLessThanOrEqual(reference ?? Infinity)
-        if (reference !== undefined && pair.base.cluster.budgets.restart > 0) expect(step).toBe(reference)
-        return step
-      })
-      if (partings.some((step) => step !== undefined)) parted.add(name)
-    },
-  )
+  let compared = 0
+  splitCases(variants, oneIn(5), (cases) => {
+    it.each(cases)(
+      '$name diverges from its base exactly where the observable state does',
+      ({ name, protocol, variant, config }) => {
+        const pair = new ProtocolPair(new System(protocol, { config }), new System(variant, { config }))
+        const partings: (number | undefined)[] = Array.from({ length: tries(4, 12) }, (_, seed) => {
+          const run = randomRun(seed % 2 === 0 ? pair.base : pair.variant, seed)
+          const step = pair.findDivergence(run)?.step
+          // A message to a permanently crashed node is unobservable, so the reference may diverge later.
+          const reference = referenceDivergence(run, seed % 2 === 0 ? pair.variant : pair.base)
+          expect(step ?? Infinity).toBeLessThanOrEqual(reference ?? Infinity)
+          if (reference !== undefined && pair.base.cluster.budgets.restart > 0) expect(step).toBe(reference)
+          return step
+        })
+        compared++
+        if (partings.some((step) => step !== undefined)) parted.add(name)
+      },
+    )
+  })
 
   it('the cases above include runs that diverge', () => {
-    expect(parted.size).toBeGreaterThan(variants.length / 2)
+    expect(parted.size).toBeGreaterThan(compared / 2)
   })
 
   it.each(suites.map(({ protocol }) => [protocol.name, protocol] as const))(

@@ -1,6 +1,7 @@
 /**
  * Checks the diagrams with Mermaid's own parser. This needs the full package, since `@mermaid-js/parser` does not
  * support sequence diagrams.
+ * @module-tag long
  */
 
 import { execFileSync } from 'node:child_process'

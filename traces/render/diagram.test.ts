@@ -132,7 +132,7 @@ test('a value is quoted once', () => {
   ])
 })
 
-test('a copy is called a repetition, even if it arrives right after the original', { tags: ['quick'] }, () => {
+test('a copy is called a repetition, even if it arrives right after the original', () => {
   const sent = story().timeout('server1', 'tell', { send: [['server2', NEWS]] })
   expect(draw(sent.duplicate('m1').deliver('m1').deliver('m2').trace())).toContain('AGAIN, as in step 3')
 })

@@ -4,7 +4,7 @@ import { pingPong } from '../../test/protocols.js'
 import { randomRun } from '../../test/runs.js'
 import { Rank } from './rank.js'
 
-test('a shorter run ranks first, and among equally long ones that with fewer faults', { tags: ['quick'] }, () => {
+test('a shorter run ranks first, and among equally long ones that with fewer faults', () => {
   const system = new System(pingPong(3), { faults: { loss: 1, duplication: 1 } })
   const runs = Array.from({ length: 30 }, (_, seed) => randomRun(system, seed, 3 + (seed % 2))).map((run) => ({
     rank: new Rank(run),

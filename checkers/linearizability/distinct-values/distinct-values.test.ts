@@ -19,7 +19,7 @@ const objects = referenceObjects.filter(({ name }) => names.includes(name))
 describe.each(objects)('$name with distinct values', (naive) => {
   const specification = specificationFor(naive.name)
 
-  test('the fast algorithm agrees with the search', { tags: ['quick'] }, () => {
+  test('the fast algorithm agrees with the search', () => {
     const counts = { legal: 0, illegal: 0, undecided: 0, unfinished: 0 }
     for (const [operationsMax, share] of [
       [8, 0.75],

@@ -4,9 +4,10 @@ import { expect, test } from 'vitest'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
 import { catalogue } from '../../../properties/index.js'
 import { actorSpecs } from '../../../properties/suites/specs/index.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { counters, pingPong, stream } from '../../../test/protocols.js'
 import { randomProtocols } from '../../../test/random-protocol.js'
-import { some, tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/thorough.js'
 import { BreadthFirst } from '../../exhaustive/explicit/breadth-first.js'
 import { ClusterSpace } from '../../state-space/cluster-space.js'
 import { ClusterRowModel } from './model.js'
@@ -70,9 +71,11 @@ const configured = [...actorSpecs, ...catalogue].flatMap(({ protocol }) =>
   Object.keys(protocol.definition.configs).map((config) => [`${protocol.name} ${config}`, protocol, config] as const),
 )
 
-test.each(some(configured, 4))('agrees with the kernel on %s', (name, protocol, config) => {
-  // The smallest ping-pong has only two transitions.
-  expect(compare(protocol, { config })).toBeGreaterThan(name === 'specs/ping-pong one' ? 1 : 5)
+splitCases(configured, oneIn(4), (cases) => {
+  test.each(cases)('agrees with the kernel on %s', (name, protocol, config) => {
+    // The smallest ping-pong has only two transitions.
+    expect(compare(protocol, { config })).toBeGreaterThan(name === 'specs/ping-pong one' ? 1 : 5)
+  })
 })
 
 test('agrees with the kernel on random protocols', () => {

@@ -8,14 +8,15 @@ import { requiredOutcome } from '../../../properties/internal.js'
 import type { Exhaustive } from '../../../properties/kinds/exhaustive.js'
 import { exhaustiveExpectation, exhaustiveProperties } from '../../../properties/kinds/suite.js'
 import { SMALL_SEARCH_STATES } from '../../../test/declared-searches.js'
-import { isThorough, tries } from '../../../test/thorough.js'
+import { splitCases } from '../../../test/long-cases.js'
+import { tries } from '../../../test/thorough.js'
 import { replayTrace } from '../../../traces/index.js'
 import { declaredSearch, recordedCountsOf } from '../declared.js'
 import type { ProtocolChecker, ProtocolSearchOptions } from '../model/protocol-instance.js'
 
-/** Larger searches run only in `npm run test:thorough`. A search that exceeds its recorded size fails. */
+/** A search that exceeds its recorded size fails. */
 const LARGEST = 1_000_000
-const LIMIT = { limits: { states: tries(SMALL_SEARCH_STATES, LARGEST) } }
+const LIMIT = { limits: { states: LARGEST } }
 /** The unreduced comparison has a low state limit, since it may have many times as many states. */
 const UNREDUCED = { limits: { states: tries(1_000, 4_000) }, checkReductions: true, reductions: {} }
 
@@ -40,12 +41,10 @@ const withinLimit = declared.filter(
   ({ exhaustive }) => !exhaustive.large && exhaustive.found!.distinct <= LIMIT.limits.states,
 )
 const sizeOf = ({ exhaustive }: Declared): number => exhaustive.found!.distinct
-/** By default the smallest configuration of each protocol and planted bug; all of them in thorough mode. */
-const tried = isThorough
-  ? withinLimit
-  : withinLimit.filter((one) =>
-      withinLimit.every((other) => other.bug !== one.bug || other.suite !== one.suite || sizeOf(other) >= sizeOf(one)),
-    )
+/** Every landing has the smallest configuration of each protocol and planted bug. */
+const isSmallest = ([, one]: readonly [string, Declared]): boolean =>
+  sizeOf(one) <= SMALL_SEARCH_STATES &&
+  withinLimit.every((other) => other.bug !== one.bug || other.suite !== one.suite || sizeOf(other) >= sizeOf(one))
 
 /** Without any reduction declaration, the reduced and unreduced searches are the same. */
 const isReducible = ({ suite, bug }: Declared): boolean =>
@@ -81,22 +80,24 @@ test('a recorded search of a protocol has a violation exactly if one is expected
 })
 
 const named = (ones: readonly Declared[]) => ones.map((one) => [one.name, one] as const)
-const bugs = named(tried.filter(({ bug }) => bug !== null))
-test.each(bugs)('%s: the shortest counterexample has the recorded length', (_, one) => {
-  const { bug, exhaustive } = one
-  const { search, report } = searched(one, LIMIT)
-  expect(report.end).toBe('violation')
-  expect(recordedCountsOf(report, search.model.properties)).toEqual(exhaustive.found)
-  const { length } = exhaustive.found!
-  if (exhaustive.name === bug!.config) expect(bug!.shortest).toBe(length)
-  // Fewer operations and faults cannot shorten a counterexample, but a lease of fewer ticks can.
-  else if (!('lease' in (exhaustive.fields ?? {}))) expect(length).toBeGreaterThanOrEqual(bug!.shortest!)
-  replays(search, bug!.caughtBy, length!)
-  if (!isReducible(one)) return
-  const unreduced = searched(one, UNREDUCED)
-  const found = unreduced.report.findings.find(({ property }) => property === bug!.caughtBy)!
-  if (found.length !== undefined) replays(unreduced.search, bug!.caughtBy, length!)
-  else expect(unreduced.report.distinct).toBeGreaterThanOrEqual(UNREDUCED.limits.states)
+const bugs = named(withinLimit.filter(({ bug }) => bug !== null))
+splitCases(bugs, isSmallest, (cases) => {
+  test.each(cases)('%s: the shortest counterexample has the recorded length', (_, one) => {
+    const { bug, exhaustive } = one
+    const { search, report } = searched(one, LIMIT)
+    expect(report.end).toBe('violation')
+    expect(recordedCountsOf(report, search.model.properties)).toEqual(exhaustive.found)
+    const { length } = exhaustive.found!
+    if (exhaustive.name === bug!.config) expect(bug!.shortest).toBe(length)
+    // Fewer operations and faults cannot shorten a counterexample, but a lease of fewer ticks can.
+    else if (!('lease' in (exhaustive.fields ?? {}))) expect(length).toBeGreaterThanOrEqual(bug!.shortest!)
+    replays(search, bug!.caughtBy, length!)
+    if (!isReducible(one)) return
+    const unreduced = searched(one, UNREDUCED)
+    const found = unreduced.report.findings.find(({ property }) => property === bug!.caughtBy)!
+    if (found.length !== undefined) replays(unreduced.search, bug!.caughtBy, length!)
+    else expect(unreduced.report.distinct).toBeGreaterThanOrEqual(UNREDUCED.limits.states)
+  })
 })
 
 function replays(search: ProtocolChecker, name: string, length: number): void {
@@ -107,30 +108,32 @@ function replays(search: ProtocolChecker, name: string, length: number): void {
   expect(search.model.judge.failsAt(replayTrace(trace, search.model.space.system), property)).toBe(length)
 }
 
-const protocols = named(tried.filter(({ bug }) => bug === null))
-test.each(protocols)('%s: matches the recorded counts and the expectation of each property', (_, one) => {
-  const { suite, exhaustive } = one
-  const properties = exhaustiveProperties(suite, exhaustive)
-  const expectations = properties.map(
-    (property) => requiredOutcome(exhaustiveExpectation(suite, property, exhaustive)) ?? undefined,
-  )
-  const { report } = searched(one, LIMIT)
-  const found = recordedCountsOf(report, properties)
-  expect(found).toEqual(exhaustive.found)
-  expect(report.end).toMatch(/^(complete|violation)$/)
-  const decided = properties.map(({ name, kind }, i) => {
-    const { length, undecided } = report.findings.find(({ property }) => property === name)!
-    // A search decides nothing after its first violation.
-    if (length === undefined && report.end === 'violation') return expectations[i]
-    return undecided ?? ((length === undefined) === (kind === 'sometimes') ? 'refuted' : 'holds')
+const protocols = named(withinLimit.filter(({ bug }) => bug === null))
+splitCases(protocols, isSmallest, (cases) => {
+  test.each(cases)('%s: matches the recorded counts and the expectation of each property', (_, one) => {
+    const { suite, exhaustive } = one
+    const properties = exhaustiveProperties(suite, exhaustive)
+    const expectations = properties.map(
+      (property) => requiredOutcome(exhaustiveExpectation(suite, property, exhaustive)) ?? undefined,
+    )
+    const { report } = searched(one, LIMIT)
+    const found = recordedCountsOf(report, properties)
+    expect(found).toEqual(exhaustive.found)
+    expect(report.end).toMatch(/^(complete|violation)$/)
+    const decided = properties.map(({ name, kind }, i) => {
+      const { length, undecided } = report.findings.find(({ property }) => property === name)!
+      // A search decides nothing after its first violation.
+      if (length === undefined && report.end === 'violation') return expectations[i]
+      return undecided ?? ((length === undefined) === (kind === 'sometimes') ? 'refuted' : 'holds')
+    })
+    expect(decided).toEqual(expectations)
+    if (!isReducible(one)) return
+    const unreduced = searched(one, UNREDUCED).report
+    for (const { property, length } of unreduced.findings) {
+      const known = report.findings.find((finding) => finding.property === property)!
+      if (length === undefined) continue
+      expect([property, length]).toEqual([property, known.length ?? length])
+    }
+    if (unreduced.end === 'complete') expect(unreduced.distinct).toBeGreaterThanOrEqual(report.distinct)
   })
-  expect(decided).toEqual(expectations)
-  if (!isReducible(one)) return
-  const unreduced = searched(one, UNREDUCED).report
-  for (const { property, length } of unreduced.findings) {
-    const known = report.findings.find((finding) => finding.property === property)!
-    if (length === undefined) continue
-    expect([property, length]).toEqual([property, known.length ?? length])
-  }
-  if (unreduced.end === 'complete') expect(unreduced.distinct).toBeGreaterThanOrEqual(report.distinct)
 })

@@ -36,7 +36,7 @@ test.each(small)('%s: as many states, successors and levels as a naive enumerati
   expect(counts(explore(protocol, options))).toEqual({ distinct, generated, depth })
 })
 
-test('agrees with a naive enumeration on random protocols', { tags: ['quick'] }, () => {
+test('agrees with a naive enumeration on random protocols', () => {
   const agrees = (protocol: AnyProtocol) => {
     const naive = reachable(new System(protocol), 2000)
     if (!naive.isComplete) return

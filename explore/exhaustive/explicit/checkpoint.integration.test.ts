@@ -5,30 +5,33 @@ import { anyValue, oneOf, range, variables } from '../../../kernel/machine/index
 import { catalogue, machineSuite } from '../../../properties/index.js'
 import { copyCheckpoint } from '../../../test/checkpoints.js'
 import { resultOf, smallSearches } from '../../../test/declared-searches.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { exhaustMachine } from '../../../test/machines.js'
 import { ModelMismatch } from '../../engine/query-log.js'
 import { declaredSearch } from '../declared.js'
 import type { Checkpoint } from './breadth-first.js'
 
-test.each(smallSearches(40))('$name', ({ search }) => {
-  const checkpoints: Checkpoint[] = []
-  let offers = 0
-  const offer = (take: () => Checkpoint) => {
-    if (offers++ % 7 === 3) checkpoints.push(copyCheckpoint(take()))
-  }
-  const undisturbed = search({ checkpoints: { offer } })
-  undisturbed.run()
-  const expected = resultOf(undisturbed)
-  expect(checkpoints.length).toBeGreaterThan(0)
-  for (const checkpoint of checkpoints.slice(-3)) {
-    const later = search({ checkpoints: { last: checkpoint, offer: () => {} } })
-    later.run()
-    expect(resultOf(later)).toEqual(expected)
-    expect(later.report().resumed).toEqual({
-      states: checkpoint.progress.judged,
-      levels: checkpoint.progress.levels.length - 1,
-    })
-  }
+splitCases(smallSearches, oneIn(40), (cases) => {
+  test.each(cases)('$name', ({ search }) => {
+    const checkpoints: Checkpoint[] = []
+    let offers = 0
+    const offer = (take: () => Checkpoint) => {
+      if (offers++ % 7 === 3) checkpoints.push(copyCheckpoint(take()))
+    }
+    const undisturbed = search({ checkpoints: { offer } })
+    undisturbed.run()
+    const expected = resultOf(undisturbed)
+    expect(checkpoints.length).toBeGreaterThan(0)
+    for (const checkpoint of checkpoints.slice(-3)) {
+      const later = search({ checkpoints: { last: checkpoint, offer: () => {} } })
+      later.run()
+      expect(resultOf(later)).toEqual(expected)
+      expect(later.report().resumed).toEqual({
+        states: checkpoint.progress.judged,
+        levels: checkpoint.progress.levels.length - 1,
+      })
+    }
+  })
 })
 
 test('a checkpoint of a different model is rejected', () => {

@@ -4,18 +4,21 @@ import { isLiveness } from '../../../properties/index.js'
 import { createSearchWorkers } from '../../../runner/exhaust/search-threads.js'
 import { resultOf, smallSearches } from '../../../test/declared-searches.js'
 import { diskInMemory } from '../../../test/disk.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
 
 // Liveness is not checked once states have been spilled.
-const ofSafety = smallSearches(36).filter(({ search }) => !search({}).model.properties.some(isLiveness))
+const ofSafety = smallSearches.filter(({ properties }) => !properties.some(isLiveness))
 
-test.each(ofSafety)('$name', ({ search }) => {
-  const inMemory = search({})
-  inMemory.run()
-  const expected = resultOf(inMemory)
-  const searchWorkers = { ...createSearchWorkers(2)!, from: 0, isForced: true }
-  for (const options of [{}, { searchWorkers }]) {
-    const onDisk = search({ ...options, disk: diskInMemory() })
-    expect(onDisk.run().storage.onDisk).toBeGreaterThan(0)
-    expect(resultOf(onDisk)).toEqual(expected)
-  }
+splitCases(ofSafety, oneIn(36), (cases) => {
+  test.each(cases)('$name', ({ search }) => {
+    const inMemory = search({})
+    inMemory.run()
+    const expected = resultOf(inMemory)
+    const searchWorkers = { ...createSearchWorkers(2)!, from: 0, isForced: true }
+    for (const options of [{}, { searchWorkers }]) {
+      const onDisk = search({ ...options, disk: diskInMemory() })
+      expect(onDisk.run().storage.onDisk).toBeGreaterThan(0)
+      expect(resultOf(onDisk)).toEqual(expected)
+    }
+  })
 })

@@ -1,8 +1,8 @@
-/** The searches that suites mark as `large`: each can fail, and the thorough tier repeats its proof. */
+/** The searches that suites mark as `large`: each can fail, and `npm run test:proofs` repeats its proof. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
-import { isThorough, some } from '../../../test/thorough.js'
+import { oneIn } from '../../../test/long-cases.js'
 import { declaredSearch, recordedCountsOf } from '../declared.js'
 import { exhaustVerdictOf } from './conclude.js'
 
@@ -27,7 +27,7 @@ const proofs = catalogue.flatMap((suite) =>
     .filter(({ large }) => large)
     .map((exhaustive) => [`${suite.protocol.name} ${exhaustive.name}`, suite, exhaustive] as const),
 )
-const sampled = some(proofs, 3).map(([name]) => name)
+const inEveryRun = proofs.filter(oneIn(3)).map(([name]) => name)
 
 describe.each(proofs)('%s', (name, suite, exhaustive) => {
   test('is in the manual, with its recorded number of states', () => {
@@ -35,14 +35,14 @@ describe.each(proofs)('%s', (name, suite, exhaustive) => {
     expect(row).toContain(`| ${exhaustive.found!.distinct.toLocaleString('en-US')} | \`${PLANTED_BUGS[name]}\` |`)
   })
 
-  test.runIf(sampled.includes(name))('fails on a planted bug', { timeout: 600_000 }, () => {
+  test('fails on a planted bug', { tags: inEveryRun.includes(name) ? [] : ['long'], timeout: 600_000 }, () => {
     const bug = suite.variants.find(({ protocol }) => protocol.variant === PLANTED_BUGS[name])!
     const search = declaredSearch(suite, bug, exhaustive, { limits: { states: 10_000_000 } })
     expect(search.run().findings.find(({ property }) => property === bug.caughtBy)!.length).toBeDefined()
     search.release()
   })
 
-  test.runIf(isThorough)('proves every property, and reaches every sometimes', { timeout: 900_000 }, () => {
+  test('proves every property, and reaches every sometimes', { tags: ['proof'], timeout: 900_000 }, () => {
     const search = declaredSearch(suite, null, exhaustive)
     const report = search.run()
     const { properties } = search.model

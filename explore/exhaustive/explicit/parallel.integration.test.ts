@@ -1,11 +1,9 @@
-/**
- * Compares parallel searches with sequential ones: counts, levels, verdicts and traces must be equal.
- * @module-tag commit
- */
+/** Compares parallel searches with sequential ones: counts, levels, verdicts and traces must be equal. */
 import { expect, test } from 'vitest'
 import { machineSpecs } from '../../../properties/index.js'
 import { createSearchWorkers } from '../../../runner/exhaust/search-threads.js'
 import { resultOf, smallSearches } from '../../../test/declared-searches.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { exhaustMachine } from '../../../test/machines.js'
 import type { SearchWorkers } from '../../engine/engine.js'
 
@@ -15,13 +13,15 @@ const forcedWorkers = (threads: number): SearchWorkers | undefined => {
   return searchWorkers && { ...searchWorkers, from: 0, isForced: true }
 }
 
-test.each(smallSearches(36))('$name', ({ search }) => {
-  const [alone, ...together] = [1, 2, 5].map((threads) => {
-    const searched = search({ searchWorkers: forcedWorkers(threads) })
-    searched.run()
-    return resultOf(searched)
+splitCases(smallSearches, oneIn(36), (cases) => {
+  test.each(cases)('$name', ({ search }) => {
+    const [alone, ...together] = [1, 2, 5].map((threads) => {
+      const searched = search({ searchWorkers: forcedWorkers(threads) })
+      searched.run()
+      return resultOf(searched)
+    })
+    for (const found of together) expect(found).toEqual(alone)
   })
-  for (const found of together) expect(found).toEqual(alone)
 })
 
 const machines = machineSpecs.filter(({ machine }) => machine.name !== 'specs/paxos')

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
 import { exhaustiveSystem } from '../../../properties/kinds/exhaustive.js'
 import { exhaustiveProperties } from '../../../properties/kinds/suite.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { expectSameAsExplicit, runSymbolic } from '../../../test/symbolic.js'
-import { some } from '../../../test/thorough.js'
 import { reductionsFor } from '../index.js'
 
 /** Larger state spaces are compared with their records instead of a new explicit search. */
@@ -24,37 +24,39 @@ const searches = catalogue.flatMap((suite) =>
   ),
 )
 
-test.for(some(searches, ONE_IN))('$name', { timeout: 600_000 }, ({ suite, bug, exhaustive }) => {
-  const protocol = bug?.protocol ?? suite.protocol
-  const properties = exhaustiveProperties(suite, exhaustive)
-  const { obsolete = false } = reductionsFor(properties, exhaustive)
-  const options = { system: exhaustiveSystem(suite.protocol, exhaustive), reductions: { obsolete } }
-  const record = exhaustive.found!
-  const compared =
-    record.distinct <= EXPLICIT_STATES_MAX
-      ? expectSameAsExplicit(protocol, properties, options, EXPLICIT_STATES_MAX)
-      : undefined
-  const isViolated = record.length !== undefined
-  const { search, report, verdicts } =
-    compared ??
-    runSymbolic(
-      protocol,
-      properties,
-      { ...options, until: bug?.caughtBy },
-      isViolated ? BUG_POLLS_MAX : PROOF_POLLS_MAX,
-    )
-  const isReducedAlike = !exhaustive.symmetry && report.declarations.every(({ status }) => status !== 'dropped')
-  if (!isViolated) {
-    expect(report.end).toBe('complete')
-    expect(verdicts.filter(({ verdict }) => verdict === 'invalid')).toEqual([])
-    if (isReducedAlike) expect(report.distinct).toBe(record.distinct)
-    else expect(report.distinct).toBeGreaterThanOrEqual(record.distinct)
-  }
-  const caught = verdicts.find(({ name }) => name === bug?.caughtBy)
-  expect(caught?.verdict).not.toBe('valid')
-  // Building a trace replays it twice.
-  if (caught?.verdict === 'invalid') {
-    const trace = search.counterexample(caught.name, { modelFile: null })
-    expect(trace.minimality).toBe('1-minimal')
-  }
+splitCases(searches, oneIn(ONE_IN), (cases) => {
+  test.for(cases)('$name', { timeout: 600_000 }, ({ suite, bug, exhaustive }) => {
+    const protocol = bug?.protocol ?? suite.protocol
+    const properties = exhaustiveProperties(suite, exhaustive)
+    const { obsolete = false } = reductionsFor(properties, exhaustive)
+    const options = { system: exhaustiveSystem(suite.protocol, exhaustive), reductions: { obsolete } }
+    const record = exhaustive.found!
+    const compared =
+      record.distinct <= EXPLICIT_STATES_MAX
+        ? expectSameAsExplicit(protocol, properties, options, EXPLICIT_STATES_MAX)
+        : undefined
+    const isViolated = record.length !== undefined
+    const { search, report, verdicts } =
+      compared ??
+      runSymbolic(
+        protocol,
+        properties,
+        { ...options, until: bug?.caughtBy },
+        isViolated ? BUG_POLLS_MAX : PROOF_POLLS_MAX,
+      )
+    const isReducedAlike = !exhaustive.symmetry && report.declarations.every(({ status }) => status !== 'dropped')
+    if (!isViolated) {
+      expect(report.end).toBe('complete')
+      expect(verdicts.filter(({ verdict }) => verdict === 'invalid')).toEqual([])
+      if (isReducedAlike) expect(report.distinct).toBe(record.distinct)
+      else expect(report.distinct).toBeGreaterThanOrEqual(record.distinct)
+    }
+    const caught = verdicts.find(({ name }) => name === bug?.caughtBy)
+    expect(caught?.verdict).not.toBe('valid')
+    // Building a trace replays it twice.
+    if (caught?.verdict === 'invalid') {
+      const trace = search.counterexample(caught.name, { modelFile: null })
+      expect(trace.minimality).toBe('1-minimal')
+    }
+  })
 })

@@ -49,7 +49,7 @@ const sample: fc.Arbitrary<Sample> = fc.integer({ min: 1, max: 7 }).chain((size)
 })
 
 describe('fair lasso detection', () => {
-  it('finds a valid lasso exactly if the reference does', { tags: ['quick'] }, () => {
+  it('finds a valid lasso exactly if the reference does', () => {
     const seen = { cycles: 0, stays: 0, none: 0 }
     fc.assert(
       fc.property(sample, ({ graph, obligation, strengths }) => {

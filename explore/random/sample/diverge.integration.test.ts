@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { replayExactly, System } from '../../../kernel/index.js'
 import { catalogue } from '../../../properties/catalogue.js'
 import { raftSuite } from '../../../properties/suites/raft/suite.js'
-import { some } from '../../../test/thorough.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { lastStep } from '../../../traces/compare/index.js'
 import { schedulerDefault } from '../../walks/schedulers/index.js'
 import { DivergenceSampler } from './diverge.js'
@@ -22,43 +22,40 @@ const CANNOT_FOLLOW = [
 /** Bugs that about one run in a hundred reaches. */
 const RARE = ['order-saga/no-outbox', 'consumer-group/pending-offsets']
 const suites = [...catalogue.filter(({ protocol }) => protocol.name !== 'raft'), raftSuite]
-const bugs = some(
-  suites.flatMap(({ protocol: base, variants }) =>
-    variants.map(
-      ({ protocol: variant, config }) => [`${base.name}/${variant.variant}`, base, variant, config] as const,
-    ),
-  ),
-  5,
+const bugs = suites.flatMap(({ protocol: base, variants }) =>
+  variants.map(({ protocol: variant, config }) => [`${base.name}/${variant.variant}`, base, variant, config] as const),
 )
 
 describe('DivergenceSampler', () => {
-  it.each(bugs)('finds a 1-minimal schedule on which %s diverges from its base', (...bug) => {
-    const [name, base, variant, config] = bug
-    const diverger = new DivergenceSampler({ base, variant }, { config }, schedulerDefault)
-    const { found } = diverger.batch({ seed: SEED, start: 0, count: RARE.includes(name) ? 2000 : 100, depth: DEPTH })
-    const run = diverger.runAt(found!.side, SEED, found!.run, DEPTH)
-    const origin = { seed: SEED, run: found!.run, steps: run.length }
-    const divergence = diverger.divergence(run, { modelFiles: { base: null, variant: null }, origin })
-    const { step, kind, differsIn, foundIn } = divergence
-    const cannotFollow = CANNOT_FOLLOW.includes(name)
-    expect([kind, differsIn.length > 0, foundIn]).toEqual([
-      cannotFollow ? 'enabled' : 'effects',
-      !cannotFollow,
-      found!.side,
-    ])
-    if (!cannotFollow) expect(lastStep(divergence, 'base')!.event).toEqual(lastStep(divergence, 'variant')!.event)
+  splitCases(bugs, oneIn(5), (cases) => {
+    it.each(cases)('finds a 1-minimal schedule on which %s diverges from its base', (...bug) => {
+      const [name, base, variant, config] = bug
+      const diverger = new DivergenceSampler({ base, variant }, { config }, schedulerDefault)
+      const { found } = diverger.batch({ seed: SEED, start: 0, count: RARE.includes(name) ? 2000 : 100, depth: DEPTH })
+      const run = diverger.runAt(found!.side, SEED, found!.run, DEPTH)
+      const origin = { seed: SEED, run: found!.run, steps: run.length }
+      const divergence = diverger.divergence(run, { modelFiles: { base: null, variant: null }, origin })
+      const { step, kind, differsIn, foundIn } = divergence
+      const cannotFollow = CANNOT_FOLLOW.includes(name)
+      expect([kind, differsIn.length > 0, foundIn]).toEqual([
+        cannotFollow ? 'enabled' : 'effects',
+        !cannotFollow,
+        found!.side,
+      ])
+      if (!cannotFollow) expect(lastStep(divergence, 'base')!.event).toEqual(lastStep(divergence, 'variant')!.event)
 
-    // Fresh systems diverge at the same step, and not at all once any step is removed.
-    const again = new DivergenceSampler({ base, variant }, { config }, schedulerDefault)
-    const schedule = divergence[foundIn].steps.map(({ event }) => event)
-    expect(schedule).toHaveLength(step)
-    const divergesAt = (events: typeof schedule) =>
-      again.pair.findDivergence(replayExactly(again.pair[foundIn], events).run)?.step
-    expect(divergesAt(schedule)).toBe(step)
-    for (const i of schedule.keys()) {
-      const shorter = replayExactly(again.pair[foundIn], schedule.toSpliced(i, 1))
-      if (shorter.stuckAt === undefined) expect(again.pair.findDivergence(shorter.run)).toBeUndefined()
-    }
+      // Fresh systems diverge at the same step, and not at all once any step is removed.
+      const again = new DivergenceSampler({ base, variant }, { config }, schedulerDefault)
+      const schedule = divergence[foundIn].steps.map(({ event }) => event)
+      expect(schedule).toHaveLength(step)
+      const divergesAt = (events: typeof schedule) =>
+        again.pair.findDivergence(replayExactly(again.pair[foundIn], events).run)?.step
+      expect(divergesAt(schedule)).toBe(step)
+      for (const i of schedule.keys()) {
+        const shorter = replayExactly(again.pair[foundIn], schedule.toSpliced(i, 1))
+        if (shorter.stuckAt === undefined) expect(again.pair.findDivergence(shorter.run)).toBeUndefined()
+      }
+    })
   })
 
   it('finds no difference between a protocol and itself, and reports its runs and steps', () => {

@@ -1,4 +1,3 @@
-/** @module-tag quick */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ModelError } from '../../../kernel/index.js'

@@ -2,8 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { listRemedies } from '../../../explore/analyses/advice/advisor.js'
 import { advise, Rechecker, type RemedyAdvice } from '../../../explore/analyses/advice/index.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { findCounterexample } from '../../../test/remedies.js'
-import { isThorough, some } from '../../../test/thorough.js'
+import { isThorough } from '../../../test/thorough.js'
 import { type AnyProperty, catalogue, expectationOf, propertiesFor, type Suite } from '../../index.js'
 
 /** Lowers only the minimum for remedies that the suite predicts to work. Each recheck still scales to its violation. */
@@ -38,9 +39,11 @@ const failing = catalogue.flatMap((suite) =>
     .map((config) => [suite.protocol.name, config, suite] as const),
 )
 
-test.each(some(failing, 6))('%s %s: each violation has a verified fix or a stated limitation', (_, config, suite) => {
-  for (const [name, { text }] of adviseOn(suite, config))
-    expect.soft(text, name).toMatch(/^Set .* Rechecked |^No known setting fixes this: /)
+splitCases(failing, oneIn(6), (cases) => {
+  test.each(cases)('%s %s: each violation has a verified fix or a stated limitation', (_, config, suite) => {
+    for (const [name, { text }] of adviseOn(suite, config))
+      expect.soft(text, name).toMatch(/^Set .* Rechecked |^No known setting fixes this: /)
+  })
 })
 
 describe('violations that the obvious remedy does not fix', () => {

@@ -8,7 +8,8 @@ import {
   summariseScenarios,
 } from '../../../explore/analyses/vary/index.js'
 import { Sampler } from '../../../explore/index.js'
-import { isThorough, some } from '../../../test/thorough.js'
+import { oneIn, splitCases } from '../../../test/long-cases.js'
+import { isThorough } from '../../../test/thorough.js'
 import { catalogue } from '../../catalogue.js'
 import { requiredOutcome } from '../../internal.js'
 import { expectationIn } from '../../kinds/suite.js'
@@ -18,17 +19,19 @@ const SEED = 1
 const SCENARIOS = isThorough ? 100 : 15
 const RUNS = isThorough ? 50 : 20
 
-test.each(some(catalogue, 3).map((suite) => [suite.protocol.name, suite] as const))('%s', (_, suite) => {
-  const checker = new ScenarioChecker(new ScenarioSpace(suite, suite.protocol, suite.properties))
-  const results = Array.from({ length: SCENARIOS }, (_, index) =>
-    checker.check({ seed: SEED, index, runs: RUNS, depth: 200 }),
-  )
-  const failures = results
-    .filter(hasFailed)
-    .map(({ scenario, error, verdicts }) => ({ scenario, error, violated: verdicts.filter(isUnexpected) }))
-  expect(failures).toEqual([])
-  const { counts } = summariseScenarios(suite.properties, results)
-  expect(counts.passed + counts.refuted + counts.undeclared).toBeGreaterThan(SCENARIOS / 3)
+splitCases(catalogue, oneIn(3), (cases) => {
+  test.each(cases.map((suite) => [suite.protocol.name, suite] as const))('%s', (_, suite) => {
+    const checker = new ScenarioChecker(new ScenarioSpace(suite, suite.protocol, suite.properties))
+    const results = Array.from({ length: SCENARIOS }, (_, index) =>
+      checker.check({ seed: SEED, index, runs: RUNS, depth: 200 }),
+    )
+    const failures = results
+      .filter(hasFailed)
+      .map(({ scenario, error, verdicts }) => ({ scenario, error, violated: verdicts.filter(isUnexpected) }))
+    expect(failures).toEqual([])
+    const { counts } = summariseScenarios(suite.properties, results)
+    expect(counts.passed + counts.refuted + counts.undeclared).toBeGreaterThan(SCENARIOS / 3)
+  })
 })
 
 const write = (value: number, at?: string) => ({ f: 'write', key: 'x', value, at })

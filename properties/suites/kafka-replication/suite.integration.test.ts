@@ -5,13 +5,10 @@
 import { expect, test } from 'vitest'
 import { check } from '../../../api/check.js'
 import { testSuite } from '../../../api/vitest.js'
-import { some, tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/thorough.js'
 import { kafkaReplicationSuite } from './suite.js'
 
-testSuite(
-  { ...kafkaReplicationSuite, variants: some(kafkaReplicationSuite.variants, 3) },
-  { seed: 3, runs: tries(400, 5_000) },
-)
+testSuite(kafkaReplicationSuite, { seed: 3, runs: tries(400, 5_000) })
 
 test.each(['acks-1', 'acks-0'])(
   '%s does not promise monotonic reads, since a deposed leader serves polls',

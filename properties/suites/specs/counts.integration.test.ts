@@ -9,9 +9,7 @@ import type { StateProperty } from '../../kinds/property-types.js'
 import { expectationOf, propertiesFor } from '../../kinds/suite.js'
 import { actorSpecs, machineSpecs } from './index.js'
 
-/** `FAULTLINE_LARGE=1` adds those that take seconds or a minute each, `FAULTLINE_LARGE=2` those that take longer. */
-const SIZE_MAX = Number(process.env.FAULTLINE_LARGE ?? 0)
-const TIMEOUT_MS = SIZE_MAX > 0 ? 1_800_000 : 120_000
+const TIMEOUT_MS = 1_800_000
 
 interface Counts {
   readonly name: string
@@ -19,6 +17,7 @@ interface Counts {
   readonly distinct: number
   readonly generated?: number
   readonly depth?: number
+  /** 1 if the search takes seconds or a minute, and 2 if it takes longer. */
   readonly large?: 1 | 2
 }
 const counts = (
@@ -64,10 +63,15 @@ const actors = [
   counts('ping-pong', 'five', 11, 11),
 ] satisfies Counts[]
 
-const chosen = (all: readonly Counts[]) => all.filter(({ large: size = 0 }) => size <= SIZE_MAX)
+const TAGS_BY_SIZE = [[], ['long'], ['proof']]
+
+function testCounts(all: readonly Counts[], check: (counts: Counts) => void): void {
+  for (const [size, tags] of TAGS_BY_SIZE.entries())
+    test.each(all.filter(({ large = 0 }) => large === size))('$name, $config: $distinct states', { tags }, check)
+}
 
 describe('plain machines', { timeout: TIMEOUT_MS }, () => {
-  test.each(chosen(machines))('$name, $config: $distinct states', ({ name, config, distinct, generated, depth }) => {
+  testCounts(machines, ({ name, config, distinct, generated, depth }) => {
     const suite = machineSpecs.find(({ machine }) => machine.name === name)!
     const result = exhaustMachine(suite, { config })
     expect(result.report.end).toBe('complete')
@@ -96,7 +100,7 @@ describe('plain machines', { timeout: TIMEOUT_MS }, () => {
 })
 
 describe('actor systems', { timeout: TIMEOUT_MS }, () => {
-  test.each(chosen(actors))('$name, $config: $distinct states', ({ name, config, distinct, generated }) => {
+  testCounts(actors, ({ name, config, distinct, generated }) => {
     const { search } = searched(name, config)
     expect(search.set.size).toBe(distinct)
     if (generated !== undefined) expect(search.generated).toBe(generated)

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { fileWith } from '../../../test/cli/run.js'
 import { cachedOnDisk } from './disk-cache.js'
 
-test('a value is reused until a file that it depends on changes', { tags: ['quick'] }, () => {
+test('a value is reused until a file that it depends on changes', () => {
   const file = fileWith('first', 'dependency.txt')
   // A value is stored only if its files are older than its computation.
   const later = statSync(file).ctimeMs + 1000

@@ -3,7 +3,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { searchOf } from '../../../explore/exhaustive/index.js'
 import { shippedSuite } from '../../../runner/loading/index.js'
-import { isThorough } from '../../../test/thorough.js'
+import { splitCases } from '../../../test/long-cases.js'
+import { tries } from '../../../test/thorough.js'
 import { replayTrace, systemOf } from '../../../traces/index.js'
 import { type Question, setupOf, systems } from '../index.js'
 import { type DecideOptions, decideQuestion } from './decide.js'
@@ -19,7 +20,9 @@ const decide = async (question: Question, options?: DecideOptions) =>
   decideQuestion((await shippedSuite(question.protocol))!, question, options)
 const DURABLE = { 'replication.factor': '3', 'min.insync.replicas': '2' }
 
-test('a violation within a budget is a violation within every larger one, wherever the search is truncated', async () => {
+test('a violation within a budget is a violation within every larger one, wherever the search is truncated', {
+  tags: ['long'],
+}, async () => {
   const questions = fc.constantFrom(
     questionFor('kafka@4.1', 'no-loss', { ...DURABLE, 'replication.factor': '2' }),
     questionFor('kafka@4.1', 'no-skips', { 'retention.ms': '1000' }),
@@ -46,7 +49,7 @@ test('a violation within a budget is a violation within every larger one, wherev
       expect((await decide(question, { faults: larger, states })).verdict).toBe('invalid')
     },
   )
-  await fc.assert(isMonotonic, { seed: 1, numRuns: isThorough ? 600 : 60 })
+  await fc.assert(isMonotonic, { seed: 1, numRuns: tries(60, 600) })
   expect(violations).toBeGreaterThan(15)
 })
 
@@ -54,14 +57,18 @@ test.each([
   ['4.1', 2],
   ['4.1', 3],
   ['3.9', 3],
-])('Kafka %s loses a record with %i power losses, in a trace that replays', async (version, limit) => {
-  const question = questionFor(`kafka@${version}`, 'no-loss', DURABLE)
-  const { verdict, trace } = await decide(question, { faults: { crash: limit, restart: limit, unsynced: limit } })
-  expect(verdict).toBe('invalid')
-  expect(trace!.config.value).toMatchObject({ brokers: 3 })
-  const { protocol } = (await shippedSuite(question.protocol))!
-  expect(replayTrace(trace!, systemOf(trace!, protocol)).length).toBe(trace!.steps.length)
-})
+])(
+  'Kafka %s loses a record with %i power losses, in a trace that replays',
+  { tags: ['long'] },
+  async (version, limit) => {
+    const question = questionFor(`kafka@${version}`, 'no-loss', DURABLE)
+    const { verdict, trace } = await decide(question, { faults: { crash: limit, restart: limit, unsynced: limit } })
+    expect(verdict).toBe('invalid')
+    expect(trace!.config.value).toMatchObject({ brokers: 3 })
+    const { protocol } = (await shippedSuite(question.protocol))!
+    expect(replayTrace(trace!, systemOf(trace!, protocol)).length).toBe(trace!.steps.length)
+  },
+)
 
 test('a truncated pass is bounded, and undecided if more faults make it shallower', async () => {
   const question = questionFor('mongodb@8.0', 'no-loss')
@@ -97,23 +104,30 @@ const lossy = durability.filter(({ minInsync, isUnclean, eligible, flush }) =>
 )
 const deepest = lossy.filter(({ minInsync, eligible }) => minInsync === 3 && eligible === 1)
 
-test.each(isThorough ? lossy : deepest)(
-  'the reduced search finds as short a loss as the full model with %j',
-  async (given) => {
-    const question = questionFor('kafka@4.1', 'no-loss', {
-      'replication.factor': '3',
-      'min.insync.replicas': `${given.minInsync}`,
-      'unclean.leader.election.enable': `${given.isUnclean}`,
-      'eligible.leader.replicas.version': `${given.eligible}`,
-      'flush.messages': `${given.flush}`,
+splitCases(
+  lossy,
+  (given) => deepest.includes(given),
+  (cases) => {
+    test.each(cases)('the reduced search finds as short a loss as the full model with %j', async (given) => {
+      const question = questionFor('kafka@4.1', 'no-loss', {
+        'replication.factor': '3',
+        'min.insync.replicas': `${given.minInsync}`,
+        'unclean.leader.election.enable': `${given.isUnclean}`,
+        'eligible.leader.replicas.version': `${given.eligible}`,
+        'flush.messages': `${given.flush}`,
+      })
+      const { protocol, properties } = (await shippedSuite(question.protocol))!
+      const system = { config: { ...question.config, sharesHighWatermark: true, failsWhenDeposed: false } }
+      const full = searchOf(
+        protocol,
+        properties.filter(({ name }) => name === question.property),
+        { system, limits: { states: 2_000_000 } },
+      ).run()
+      expect(await decide(question)).toMatchObject({
+        verdict: 'invalid',
+        randomRuns: 0,
+        steps: full.findings[0]!.length,
+      })
     })
-    const { protocol, properties } = (await shippedSuite(question.protocol))!
-    const system = { config: { ...question.config, sharesHighWatermark: true, failsWhenDeposed: false } }
-    const full = searchOf(
-      protocol,
-      properties.filter(({ name }) => name === question.property),
-      { system, limits: { states: 2_000_000 } },
-    ).run()
-    expect(await decide(question)).toMatchObject({ verdict: 'invalid', randomRuns: 0, steps: full.findings[0]!.length })
   },
 )

@@ -1,7 +1,6 @@
 /**
  * Published designs on the log, through the command line and with its default budgets.
- *
- * @module-tag slow
+ * @module-tag long
  */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

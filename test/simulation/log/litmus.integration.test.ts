@@ -46,7 +46,7 @@ test.each<[string, Litmus, string[]]>([
   ['a loop that never waits', { handler: 'upsertPairs', poll: { wait: false }, input: [['a']] }, ['no loss']],
   ['lone, without an eviction', { handler: 'append', faults: { eviction: 0 } }, []],
   ['gone, without an eviction', { handler: 'upsert', tasks: 2, faults: { crash: 1, eviction: 0 } }, []],
-])('%s', { tags: ['commit'] }, (_, litmus, violated) => {
+])('%s', (_, litmus, violated) => {
   const { verdicts, isComplete } = searchSimulation(protocolOf(litmus), PROPERTIES)
   expect(isComplete).toBe(true)
   expect(Object.entries(verdicts).filter(([, verdict]) => verdict !== 'valid')).toEqual(

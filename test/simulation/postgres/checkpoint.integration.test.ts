@@ -1,4 +1,7 @@
-/** After a program has changed the schema, a branch of the search starts from a checkpoint, and must not be able to tell. */
+/**
+ * After a program has changed the schema, a branch of the search starts from a checkpoint, and must not be able to tell.
+ * @module-tag long
+ */
 import { expect, test } from 'vitest'
 import { postgres } from '../../../programs/simulation/index.js'
 import { encodeQuery, encodeStartup } from '../../../programs/simulation/servers/postgres/wire.js'

@@ -27,7 +27,7 @@ test.each([
   [{ port: 5433 }, 'db is reached at several hosts or ports'],
   [{ host: 'localhost' }, 'db is reached at several hosts or ports'],
   [{ user: 'web' }, 'ran the user "web" as the superuser, which bypasses row-level security'],
-])('a second connection with %j gets a note', async (settings, note) => {
+])('a second connection with %j gets a note', { tags: ['long'] }, async (settings, note) => {
   expect(await notesOf({}, settings)).toContain(note)
 })
 

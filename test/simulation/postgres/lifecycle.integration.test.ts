@@ -1,4 +1,7 @@
-/** The private server: what is missing for it, and that nothing of it remains. */
+/**
+ * The private server: what is missing for it, and that nothing of it remains.
+ * @module-tag long
+ */
 import { chmodSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'

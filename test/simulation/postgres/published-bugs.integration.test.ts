@@ -1,4 +1,7 @@
-/** Published bugs of real libraries and the bugs of the examples, through the command line. */
+/**
+ * Published bugs of real libraries and the bugs of the examples, through the command line.
+ * @module-tag long
+ */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { REPOSITORY } from '../../cli/docs-project.js'

@@ -1,4 +1,7 @@
-/** Compares the outcomes of generated pairs of transactions with those of playing every statement order on a plain server. */
+/**
+ * Compares the outcomes of generated pairs of transactions with those of playing every statement order on a plain server.
+ * @module-tag long
+ */
 import fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -241,7 +241,7 @@ describe('a session', () => {
     ])
   })
 
-  test('that listens gets a notification once, whether it comes before or after its BEGIN', () => {
+  test('that listens gets a notification once, whether it comes before or after its BEGIN', { tags: ['long'] }, () => {
     const read = `select ${READ(1)}`
     const listener = [`listen c; commit; ${read}`, 'begin', 'commit', read, { received: true as const }]
     // The transaction that stays open keeps the states from merging by their contents.

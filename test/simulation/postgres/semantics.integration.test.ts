@@ -4,7 +4,6 @@ import { exhaust } from '../../../api/index.js'
 import { suite } from '../../../index.js'
 import { describe as describeEvent, EVENT, kindOf, type State, System } from '../../../kernel/index.js'
 import { postgres } from '../../../programs/simulation/index.js'
-import { some } from '../../thorough.js'
 import { reachableStates } from '../inline-program.js'
 import {
   majorVersion,
@@ -54,7 +53,7 @@ describe('the choices of the search', () => {
     expect(outcomes([[update], reader])).toEqual(['1 | ', '1 | 0', '1 | 1'])
   })
 
-  test('the waiters that one rollback releases wake in any order', () => {
+  test('the waiters that one rollback releases wake in any order', { tags: ['long'] }, () => {
     const insert = (n: number) => `insert into t values (3, ${n}) on conflict do nothing`
     const system = new System(protocol, {
       config: { scripts: [['begin', insert(1), 'rollback'], [insert(2)], [insert(3)]] },
@@ -171,20 +170,6 @@ describe('states stay apart', () => {
       'select pg_advisory_unlock(0) and pg_advisory_unlock(0)',
       ['false', 'true'],
     ],
-    // A change of the schema makes each reset copy the database.
-    ...some<[string, string, string, string[]]>(
-      [
-        ['a temporary table', 'create temp table mine as select sum(n) from t', 'table mine', ['0', '1']],
-        ['a new table', 'create table ours as select sum(n) from t', 'table ours', ['0', '1']],
-        [
-          'a definition',
-          `do $$ begin execute format('create view v as select %s', (select sum(n) from t)); end $$`,
-          'table v',
-          ['0', '1'],
-        ],
-      ],
-      3,
-    ),
     [
       'a setting that no reply shows',
       `select set_config('a.b', sum(n)::text, false) is null from t`,
@@ -199,13 +184,27 @@ describe('states stay apart', () => {
     ],
     ['a cursor', 'declare c cursor with hold for select sum(n) from t', 'fetch c', ['0', '1']],
     ['the order of rows', 'update t set n = 0 where id = 2', `select string_agg(id::text, '') from t`, ['12', '21']],
-  ])('by %s', (_, first, last, expected) => {
+  ])('by %s', expectOutcomes)
+
+  // A change of the schema makes each reset copy the database.
+  test.each([
+    ['a temporary table', 'create temp table mine as select sum(n) from t', 'table mine', ['0', '1']],
+    ['a new table', 'create table ours as select sum(n) from t', 'table ours', ['0', '1']],
+    [
+      'a definition',
+      `do $$ begin execute format('create view v as select %s', (select sum(n) from t)); end $$`,
+      'table v',
+      ['0', '1'],
+    ],
+  ])('by %s', { tags: ['long'] }, expectOutcomes)
+
+  function expectOutcomes(_: string, first: string, last: string, expected: string[]): void {
     const scripts = [
       ['listen c', first, { notification: true as const }, last],
       ['update t set n = 1 where id = 1', 'notify c'],
     ]
     expect(outcomes(scripts, ({ results }) => results[0]!.at(-1)!)).toEqual(expected)
-  })
+  }
 
   test('by the value of currval', () => {
     const scripts = [[write('a'), 'select lastval()'], [write('a')]]

@@ -1,4 +1,7 @@
-/** The trace of a simulation with a real server: its bytes, its replay on another server, and its page. */
+/**
+ * The trace of a simulation with a real server: its bytes, its replay on another server, and its page.
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

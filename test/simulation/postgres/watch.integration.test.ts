@@ -1,4 +1,7 @@
-/** When the queries of `watch` run, and which columns they may have. */
+/**
+ * When the queries of `watch` run, and which columns they may have.
+ * @module-tag long
+ */
 import { expect, test } from 'vitest'
 import { exhaust } from '../../../api/index.js'
 import { suite } from '../../../index.js'

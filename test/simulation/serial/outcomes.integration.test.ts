@@ -1,4 +1,7 @@
-/** Which differences from a serial run count: generated values, later timers, retries and refusals. */
+/**
+ * Which differences from a serial run count: generated values, later timers, retries and refusals.
+ * @module-tag long
+ */
 import { createRequire } from 'node:module'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'

@@ -1,9 +1,11 @@
-/** The serial properties on programs that use a real PostgreSQL, without `watch`. */
+/**
+ * The serial properties on programs that use a real PostgreSQL, without `watch`.
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest'
 import { exhaust } from '../../../api/index.js'
 import { suite } from '../../../index.js'
 import { behavesSerially, postgres, retriesAreIdempotent, simulation } from '../../../programs/simulation/index.js'
-import { some } from '../../thorough.js'
 
 const SETUP = `create table accounts (id int primary key, balance int); insert into accounts values (1, 10), (2, 0);
   create table doctors (name text primary key, on_call bool); insert into doctors values ('ann', true), ('bob', true);
@@ -40,7 +42,7 @@ const verdictOf = async (given: Case) => (await search(given)).properties[0]!.ve
 
 describe('programs with a bug', () => {
   test.each(
-    some<Case>(
+    (
       [
         ['withdrawAfterCheck', [[7], [8]]],
         ['leaveInSnapshot', [['ann'], ['bob']]],
@@ -51,8 +53,7 @@ describe('programs with a bug', () => {
         ['payThenRecordKey', [['k', 'k']], CRASH],
         ['recordKeyThenPay', [['k', 'k']], CRASH],
         ['payWhateverTheKey', [['k', 'k']]],
-      ],
-      3,
+      ] satisfies Case[]
     ).map((each) => [each[0], each] as const),
   )('%s is a violation', async (_, given) => expect(await verdictOf(given)).toBe('invalid'))
 
@@ -83,7 +84,7 @@ describe('correct programs', () => {
   })
 
   test.each(
-    some<Case>(
+    (
       [
         ['withdrawAtomically', [[7], [8]]],
         ['leaveSerializably', [['ann'], ['bob']]],
@@ -93,8 +94,7 @@ describe('correct programs', () => {
         ['payWithKeyInOneCommit', [['k', 'k']], CRASH],
         ['depositOrConflict', [[1], [2]]],
         ['insertUuidAndTime', [['ann'], ['bob']]],
-      ],
-      4,
+      ] satisfies Case[]
     ).map((each) => [each[0], each] as const),
   )('%s passes', async (_, given) => expect(await verdictOf(given)).toBe('valid'))
 

@@ -1,7 +1,6 @@
 /**
  * Compares `exhaust`, `check` and `replay` with the reference, on protocols that mix features at random.
  * SOUNDNESS_CASES and SOUNDNESS_SEED select a longer or different run.
- * @module-tag commit
  */
 import { expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../../api/index.js'

@@ -16,7 +16,6 @@ import {
 import { catalogue } from '../../../../properties/index.js'
 import { decoded, sorted, successorsOf } from '../../../../test/breadth-first.js'
 import { erased, ToyState, toyWords } from '../../../../test/protocols.js'
-import { some } from '../../../../test/thorough.js'
 import { permutations } from '../../../state-space/permutations.js'
 import { protocolChecker } from '../../model/protocol-instance.js'
 
@@ -123,7 +122,7 @@ const small: readonly (readonly [string, SystemOptions, readonly string[]])[] = 
   ['raft', { config: { ...twoWrites, preVote: true, clients: [] }, faults: { timeout: 1, pause: 1 } }, three('server')],
 ]
 
-test.each(some(small, 2))('%s: one state per orbit', (name, options, ids) => {
+test.each(small)('%s: one state per orbit', (name, options, ids) => {
   const counted = classes(protocolOf(name), options, ids)
   const { distinct, end } = reduced(protocolOf(name), options)
   expect(end).toBe('complete')

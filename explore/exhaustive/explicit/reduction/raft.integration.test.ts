@@ -1,5 +1,5 @@
 /** The savings from reductions in Raft, where most states differ only in dead messages or node names. */
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { catalogue, isLiveness, propertiesFor } from '../../../../properties/index.js'
 import { protocolChecker } from '../../model/protocol-instance.js'
 import type { Reductions } from './reduced-space.js'
@@ -29,11 +29,10 @@ test('two writes and one election: symmetry saves five states of six, dead messa
   expect(distinct(fields, both)).toBe(8_570)
 })
 
-/** The unreduced count, 65 times as large, is checked only with FAULTLINE_LARGE. */
-test('a write and two elections: 23,619 states of 1,525,814', () => {
+describe('a write and two elections', () => {
   const fields = { clients: [write(1)], timeouts: 2 }
-  expect(distinct(fields, both)).toBe(23_619)
-  if (process.env.FAULTLINE_LARGE) expect(distinct(fields, {})).toBe(1_525_814)
+  test('have 23,619 reduced states', () => expect(distinct(fields, both)).toBe(23_619))
+  test('have 1,525,814 states', { tags: ['long'] }, () => expect(distinct(fields, {})).toBe(1_525_814))
 })
 
 test('without refusals, requests of earlier terms are dead too, and the debug mode confirms it', () => {

@@ -1,0 +1,86 @@
+/** Lemmas and planted bugs in the reports on a changed model. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { flowed } from '../../traces/flowed.js'
+import { createProject, vitest } from '../docs-project.js'
+import { faultline, LONG, quickly } from '../run.js'
+
+const PAGE = 'docs/modelling/contracts.md'
+
+const replaceIn = (file: string, from: string, to: string): void =>
+  writeFileSync(file, readFileSync(file, 'utf8').replace(from, to))
+
+test(
+  'a copy passes with the printed waiver',
+  async () => {
+    const cwd = createProject(PAGE)
+    await quickly('init copy --from two-phase-commit', { cwd })
+    const [model, suite] = ['copy/models/two-phase-commit/model.ts', 'copy/two-phase-commit.check.ts']
+    replaceIn(
+      join(cwd, model),
+      "state.set('decision', state.decision ?? decision)",
+      'state.decision ? state : state.merge({ decision, vote: null })',
+    )
+    const flags = '--expected --quick --workers 1 --junit report.xml'
+    const failed = await faultline(`check ${suite} --config coordinator-lost ${flags}`, { cwd, ...LONG })
+    expect(flowed(failed.stdout)).toMatch(/only lemmas are violated.* The contract passed/)
+    expect(failed.code).toBe(1)
+    expect(readFileSync(join(cwd, 'report.xml'), 'utf8')).toMatch(/violated lemma: .*waived: \{/s)
+
+    replaceIn(join(cwd, suite), 'copiedFrom:', `${/waived: \{[^}]*\},/.exec(failed.stdout)![0]} $&`)
+    const passed = await faultline(`check ${suite} --config coordinator-lost ${flags}`, { cwd, ...LONG })
+    expect(passed).toMatchObject({ code: 0, stdout: expect.stringContaining('2 waived lemmas') })
+  },
+  LONG.testMs,
+)
+
+test(
+  'the failing test of a lemma shows the waiver for all of them',
+  async () => {
+    const cwd = createProject(PAGE)
+    const names = [
+      'a vote is never changed',
+      'a commit needs the yes of every participant',
+      'no participant commits while another aborts',
+    ]
+    replaceIn(
+      join(cwd, 'tidy.ts'),
+      'propertiesOf(twoPhaseCommit)',
+      `propertiesOf(twoPhaseCommit, ...${JSON.stringify(names)})`,
+    )
+    writeFileSync(
+      join(cwd, 'tidy.test.ts'),
+      `import { testSuite } from 'faultline/vitest'
+    import { checks } from './tidy.js'
+    testSuite(checks, { runs: 20, states: 0, guided: 0 })`,
+    )
+    const { code, stdout, stderr } = await vitest(cwd, './tidy', '-t', 'one-unwilling: .a vote')
+    expect(`${stdout}${stderr}`).toMatch(
+      /only lemmas are violated: 2 of them.*'a commit needs the yes of every participant': /s,
+    )
+    expect(code).toBe(1)
+  },
+  LONG.testMs,
+)
+
+test(
+  'a planted bug that an edit has made harmless is a remark',
+  async () => {
+    const cwd = createProject(PAGE)
+    await quickly('init copy --from order-saga', { cwd })
+    // Events are published at once, so none is lost with the outbox.
+    replaceIn(
+      join(cwd, 'copy/models/order-saga/events.ts'),
+      "context.config.publishing === 'at once'",
+      'events.length > 0',
+    )
+    const { code, stdout } = await faultline(
+      'check copy/order-saga.check.ts/no-outbox --expected --quick --workers 1',
+      { cwd, ...LONG },
+    )
+    expect(flowed(stdout)).toContain('no-outbox is no longer caught')
+    expect(code).toBe(0)
+  },
+  LONG.testMs,
+)

@@ -1,0 +1,112 @@
+/** How wide a pass is: general configurations, late messages, raised bounds, and the lines that state all this. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { folder, model, quickly } from '../run.js'
+
+const RETRY_WINDOW = model('retry-window.ts')
+const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ')
+const check = (file: string, flags = '', cwd = folder()) =>
+  quickly(['check', file, '--workers', '1', ...flags.split(' ').filter(Boolean)], { cwd })
+
+describe('beyond the declared bounds', () => {
+  test('a violation is drawn and named in the last line, does not count, and its command fails', async () => {
+    const cwd = folder()
+    const { code, stdout } = await check(`${RETRY_WINDOW}/oneRetry`, '', cwd)
+    expect(code).toBe(0)
+    expect(stdout).toContain('VIOLATED: charged at most once')
+    expect(oneLine(stdout)).toMatch(
+      /Passed\. Proved for this scope: all 5 states\. The model passes, but fails beyond the declared bounds: with 2 timeouts, [^.]*\. $/,
+    )
+    expect(oneLine(stdout)).toContain('Scope 1 shop, 1 bank; no faults, at most 1 timeout ')
+    const [, target, faults] = /^To check it there: faultline check (\S+) --config default --faults '(.*)'$/m.exec(
+      stdout,
+    )!
+    expect((await check(target!, `--config default --faults ${faults} --no-database`, cwd)).code).toBe(1)
+    // It is no saved failure.
+    expect((await check(`${RETRY_WINDOW}/oneRetry`, '', cwd)).stdout).not.toContain('.faultline')
+  })
+
+  test('JSON and --vary report it too', async () => {
+    const cwd = folder()
+    const { verdict, targets } = JSON.parse((await check(`${RETRY_WINDOW}/oneRetry`, '--json', cwd)).stdout)
+    const { proved, beyondBounds } = targets[0]
+    expect({ verdict, proved, raised: beyondBounds.raised }).toEqual({
+      verdict: 'valid',
+      proved: true,
+      raised: { timeout: 2 },
+    })
+    expect(JSON.parse(readFileSync(join(cwd, beyondBounds.counterexamples[0].trace), 'utf8')).steps).toHaveLength(5)
+    const { varied } = JSON.parse((await check(`${RETRY_WINDOW}/oneRetry`, '--vary --scenarios 2 --json')).stdout)
+    expect(varied[0].beyondBounds).toMatchObject([{ config: 'default', raised: { timeout: 2 } }])
+  })
+
+  test('so is a handler that throws', async () => {
+    const { code, stdout } = await check(`${RETRY_WINDOW}/throwing`)
+    expect(code).toBe(0)
+    expect(stdout).toContain('too many copies')
+    expect(oneLine(stdout)).toContain(
+      'beyond the declared bounds: with 2 timeouts, throwing (default) stops with an error.',
+    )
+  })
+
+  test.each(['noRetry', 'oneCopy'])('%s: a bound of zero and a fault budget stay as they are', async (name) => {
+    const { code, stdout } = await check(`${RETRY_WINDOW}/${name}`)
+    expect(code).toBe(0)
+    expect(stdout).not.toMatch(/beyond the declared bounds/i)
+  })
+})
+
+test.each(['--reductions all', '--search symbolic'])(
+  'exhaust %s names the progress that it leaves to check, and proves the rest',
+  async (flags) => {
+    const config = '{"first":null,"clients":[],"timeouts":1,"faults":{}}'
+    const { code, stdout } = await quickly(`exhaust raft --config ${config} --workers 1 ${flags}`)
+    expect(code).toBe(0)
+    expect(oneLine(stdout)).toMatch(
+      /'a cluster without a leader elects one'[^:]* not checked: too costly to search here/,
+    )
+  },
+)
+
+test('runs with late messages find a write-back that is too short, and --path repeats the run', async () => {
+  const file = model('late-repair.ts')
+  const [found] = JSON.parse((await check(file, '--bail --states 0 --guided 0 --json')).stdout).targets
+  const { run, length } = found.counterexample
+  expect(run).toBeGreaterThanOrEqual(1_000_000_000)
+  expect(found.lateRuns).toBeGreaterThan(0)
+  const [again] = JSON.parse((await check(file, `--path ${run} --states 0 --json`)).stdout).targets
+  expect(again.counterexample).toMatchObject({ run, length })
+  const { stdout } = await check(file, `--path ${run} --states 0`)
+  expect(oneLine(stdout)).toContain(`a run with late messages, --path ${run}`)
+})
+
+describe('a suite that lists its expected violations by name', () => {
+  const file = model('listed-by-name.ts')
+
+  test('has no expectation in a configuration that was added later', async () => {
+    const { code, stdout } = await check(`${file}/released`, '--expected --runs 100 --states 0')
+    expect(code).toBe(0)
+    expect(stdout).toMatch(
+      /· general +violated, with no expectation: 'never aborts'|· general\n +violated, with no expectation/,
+    )
+    expect(oneLine(stdout)).toContain('No expectation, so not counted: two-phase-commit (general) and')
+    expect(stdout).toContain('Passed, with 5 expected violations, where the suite has an expectation.')
+    expect(stdout).toMatch(/^Next +see a violation with no expectation: faultline check \S+ --config general$/m)
+  })
+
+  test('still expects the property to hold in its own configuration of that name', async () => {
+    const { code, stdout } = await check(`${file}/own`, '--expected --runs 100 --states 0')
+    expect(code).toBe(1)
+    expect(stdout).toContain("Failed: own (general) violates 'never aborts'.")
+  })
+
+  test('gets its known violations and its new ones in separate sentences, the general one first', async () => {
+    const { stdout } = await check(`${file}/own`, '--runs 100 --states 0')
+    expect(oneLine(stdout)).toContain(
+      "Failed: own (general) violates 'never aborts'. Expected: own (willing) violates 'never aborts'.",
+    )
+    const bailed = await check(`${file}/unaware`, '--bail')
+    expect(bailed.stdout).toContain("Failed: two-phase-commit (general) violates 'never aborts'.")
+  })
+})
