@@ -38,6 +38,14 @@ export function isOpenEnd(end: string | undefined, start: string | undefined): b
   return end === undefined || NEVER.test(end) || (end === '-1' && !start?.startsWith('-'))
 }
 
+/** Operation `n` has the events `2n`, its start, and `2n + 1`, its end. */
+const operationIndexOf = (event: number): number => event >> 1
+const isStartEvent = (event: number): boolean => (event & 1) === 0
+
+/** The table stores a small integer `n` inline, as the odd code `2n + 1`. Even codes refer to its pool of values. */
+const codeOfClientNumber = (number: number): number => number * 2 + 1
+const isClientNumberCode = (code: number): boolean => (code & 1) === 1 && code > 0
+
 /** Columnar storage for operations. At about 30 bytes each, it scales to millions. */
 export class TimedOperations {
   length = 0
@@ -103,10 +111,10 @@ export class TimedOperations {
       if (code === ABSENT || isNemesis(showValue(this.table.valueOf(code)))) clients.delete(code)
     const lanes = new ClientLanes(this.table, clients, allowsOverlap)
     for (const event of this.#order(ties)) {
-      const at = event >> 1
-      const isStart = (event & 1) === 0
+      const at = operationIndexOf(event)
+      const isStart = isStartEvent(event)
       const given = this.#processes?.[at] ?? ABSENT
-      let process = given === ABSENT ? (isStart ? processes.take(at) : processes.release(at)) * 2 + 1 : given
+      let process = given === ABSENT ? codeOfClientNumber(isStart ? processes.take(at) : processes.release(at)) : given
       const value = isStart ? this.#inputs[at]! : this.#outputs[at]!
       const ended = this.#types?.[at] ?? ABSENT
       if (given !== ABSENT && clients.has(given)) {
@@ -118,7 +126,8 @@ export class TimedOperations {
       const time = isStart ? this.#starts[at]! : this.#ends[at]!
       if (time === Number.POSITIVE_INFINITY) continue
       const error = isStart ? ABSENT : (this.#errors?.[at] ?? ABSENT)
-      if (process & 1 && process > 0) {
+      // Any other process may be a name or the nemesis, which the collector tells apart.
+      if (isClientNumberCode(process)) {
         this.table.push(type, process, name, value, key, ABSENT, error, line)
         this.table.setTime(time)
         continue
@@ -137,7 +146,7 @@ export class TimedOperations {
     collector.note(`a client with an operation still open continues under a new number (first ${example})`)
   }
 
-  /** Sorts events by time, rank and operation. An event is twice its operation's index, plus one for the end. */
+  /** Sorts events by time, rank and operation. */
   #order(ties: 'concurrent' | 'sequential'): Uint32Array {
     const count = 2 * this.length
     let [least, greatest, isWhole] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, true]
@@ -150,10 +159,10 @@ export class TimedOperations {
     const keysMax = (greatest - least + 1) * RANKS
     if (count > COUNTED_MIN && isWhole && keysMax <= Number.MAX_SAFE_INTEGER)
       return radixSort(this.#keys(least, ties), keysMax)
-    const time = (event: number) => ((event & 1) === 0 ? this.#starts[event >> 1]! : this.#ends[event >> 1]!)
+    const time = (event: number) => (isStartEvent(event) ? this.#starts : this.#ends)[operationIndexOf(event)]!
     const rank = (event: number) => {
-      const at = event >> 1
-      return rankOf(this.#starts[at] === this.#ends[at], (event & 1) === 0, ties)
+      const at = operationIndexOf(event)
+      return rankOf(this.#starts[at] === this.#ends[at], isStartEvent(event), ties)
     }
     return identity(count).sort((a, b) => time(a) - time(b) || rank(a) - rank(b) || a - b)
   }

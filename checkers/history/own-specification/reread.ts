@@ -13,6 +13,10 @@ import { sampleOf } from './sample.js'
 
 type Reread = (specification: SequentialSpecification<unknown>) => RecordedHistory
 
+/**
+ * How to read each table again. A checker is given only events, so `readHistory` leaves this here, and the checker finds
+ * it through the table behind those events.
+ */
 const origins = new WeakMap<EventTable, Reread>()
 
 export function rememberOrigin(table: EventTable, reread: Reread): void {
@@ -33,15 +37,34 @@ export function checkAsRecorded<
   check: (events: Events) => Result,
 ): Result | { readonly verdict: 'unknown'; readonly reason: string } {
   if (isBuiltInSpecification(specification)) return check(events)
-  const table = events instanceof EventTable ? events : EventTable.behind(events)
-  const reread = table && origins.get(table)
-  const isAsRead = reread !== undefined && (events instanceof EventTable || !isEdited(events, table!))
-  const recorded = isAsRead ? reread(specification) : undefined
-  const result = check(recorded ? ((events === table ? recorded.table : recorded.history) as Events) : events)
+  const recorded = readAgain(events, specification)
+  const result = check(recorded === undefined ? events : inSameForm(events, recorded))
   if (result?.verdict !== 'valid') return result
-  let doubt = recorded?.own?.findDoubt() ?? recorded?.defaults.ambiguousOutcome
-  if (typeof FAULTLINE_PAGE === 'undefined' && recorded === undefined) doubt = findFlaw(specification, events)
+  const doubt = findDoubt(specification, events, recorded)
   return doubt === undefined ? result : { verdict: 'unknown', reason: `no violation was found, but ${doubt}` }
+}
+
+/** Returns `undefined` unless the events come from `readHistory`, and the caller has not changed them. */
+function readAgain(
+  events: History | EventTable,
+  specification: SequentialSpecification<unknown>,
+): RecordedHistory | undefined {
+  if (events instanceof EventTable) return origins.get(events)?.(specification)
+  const table = EventTable.behind(events)
+  if (table === undefined || !origins.has(table) || isEdited(events, table)) return undefined
+  return origins.get(table)!(specification)
+}
+
+const inSameForm = <Events extends History | EventTable>(events: Events, recorded: RecordedHistory): Events =>
+  (events instanceof EventTable ? recorded.table : recorded.history) as Events
+
+function findDoubt(
+  specification: SequentialSpecification<unknown>,
+  events: History | EventTable,
+  recorded: RecordedHistory | undefined,
+): string | undefined {
+  if (recorded !== undefined) return recorded.own?.findDoubt() ?? recorded.defaults.ambiguousOutcome
+  return typeof FAULTLINE_PAGE === 'undefined' ? findFlaw(specification, events) : undefined
 }
 
 /** Defined in the bundle of a page, which reports no passes and should stay small. */

@@ -58,9 +58,9 @@ export class Pruner {
     const { nodes, edges, layout, chains, slotNode, openReads } = polygraph
     const poller = new StopPoller(limits)
     this.#poller = poller
-    this.reach = new Reachability(nodes, edges, false, chains, poller)
+    this.reach = new Reachability(nodes, edges, 'order', chains, poller)
     const hasOther = layout.rw === CLOSES && layout.ww === ORDERS
-    this.visible = hasOther ? new Reachability(nodes, edges, true, chains, poller) : this.reach
+    this.visible = hasOther ? new Reachability(nodes, edges, 'visibility', chains, poller) : this.reach
     this.#successorHead = new Int32Array(slotNode.length).fill(NONE)
     this.#reads =
       openReads.length > 0 ? new ReadPruner(polygraph, this.reach, this.visible, this.inferences, poller) : undefined

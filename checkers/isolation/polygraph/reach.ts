@@ -30,11 +30,15 @@ export class Reachability {
   #start: Int32Array = new Int32Array(0)
   #ends: Int32Array = new Int32Array(0)
 
-  /** @param known an existing chain decomposition, if any */
+  /**
+   * @param relation the paths that count. `order`: those that order their ends, along `ORDERS` and `SHOWS` edges.
+   * `visibility`: those by which the last node sees the writes of the first, along `SHOWS` edges alone
+   * @param known an existing chain decomposition, if any
+   */
   constructor(
     private readonly nodes: number,
     private readonly edges: EdgeList,
-    private readonly onlyShowing: boolean,
+    private readonly relation: 'order' | 'visibility',
     private readonly known: Chains | undefined,
     private readonly poller?: StopPoller,
   ) {
@@ -80,8 +84,7 @@ export class Reachability {
 
   #loadEdges(): void {
     const { from, to, kind, count } = this.edges
-    const { onlyShowing } = this
-    const has = onlyShowing ? (e: number) => kind[e] === SHOWS : (e: number) => kind[e] !== CLOSES
+    const has = this.relation === 'visibility' ? (e: number) => kind[e] === SHOWS : (e: number) => kind[e] !== CLOSES
     const { start, items: edges } = adjacencyOf(this.nodes, from, count, has)
     this.#start = start
     for (let i = 0; i < edges.length; i += 1) edges[i] = to[edges[i]!]!

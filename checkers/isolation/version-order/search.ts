@@ -95,7 +95,7 @@ function decideReads(polygraph: Polygraph, order: ExtraOrder, limits: Limits): D
 }
 
 function refuteCycle(polygraph: Polygraph, reasons: () => RefutationTracer): Decision | undefined {
-  if (new Reachability(polygraph.nodes, polygraph.edges, false, undefined).isAcyclic()) return undefined
+  if (new Reachability(polygraph.nodes, polygraph.edges, 'order', undefined).isAcyclic()) return undefined
   const core = reasons()
   core.addRefutation({ type: 'cycle', round: 1 })
   return { verdict: 'invalid', algorithm: PRUNING, nodes: core.nodes() }
