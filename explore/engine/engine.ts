@@ -60,8 +60,6 @@ export interface SearchWorkers {
 
 /** Engines that used more memory than this are not pooled. */
 const POOLED_BYTES_MAX = 2 ** 26
-/** A job uses at most this many at once. The further ones were those of paused searches. */
-const POOLED_ENGINES_MAX = 3
 
 const PARALLEL_FRONTIER_MIN = 1024
 const SLEEP = new Int32Array(new SharedArrayBuffer(4))
@@ -261,7 +259,7 @@ export class Engine {
 
   /** Returns the engine to the pool. Its states must not be read afterwards. */
   release(): void {
-    if (this.wasm.bytes() >= POOLED_BYTES_MAX || this.#isParallel || idle.length >= POOLED_ENGINES_MAX) return
+    if (this.wasm.bytes() >= POOLED_BYTES_MAX || this.#isParallel) return
     // A pooled engine must not keep the tables of its last model alive.
     this.#model = undefined as never
     this.#functions = []

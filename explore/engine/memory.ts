@@ -9,14 +9,9 @@ const BYTES_MIN = 2 ** 28
 const BYTES_MAX = 2 ** 32
 
 let reservedBytes = BYTES_MAX
-let isLimited = false
-
-/** Whether this thread may hold engines that it is not using. */
-export const hasSpareAddressSpace = (): boolean => !isLimited
 
 /** Limits the address space of each engine that this thread creates from now on. */
 export function limitEngineMemory(bytes: number): void {
-  isLimited = bytes < Infinity
   reservedBytes = Math.min(BYTES_MAX, Math.max(BYTES_MIN, 2 ** Math.floor(Math.log2(bytes))))
 }
 

@@ -18,7 +18,6 @@ import type { SearchLimits } from './explicit/breadth-first.js'
 import type { OutlineSource } from './explicit/outline/index.js'
 import type { SearchReport } from './explicit/search-report.js'
 import type { ProtocolSearchOptions } from './model/protocol-instance.js'
-import type { SearchSlot } from './search-slot.js'
 import { searchOf, symbolicSearchOf } from './sound-search.js'
 import type { SymbolicBudget, SymbolicOptions } from './symbolic/index.js'
 
@@ -36,8 +35,6 @@ export interface AutomaticOptions
   readonly hasBudget: boolean
   /** With a budget: end with the breadth-first search. */
   readonly skipsSymbolic?: boolean
-  /** With a budget: holds the breadth-first search between turns. */
-  readonly slot?: SearchSlot | undefined
 }
 
 /** The symbolic budget, per state of the breadth-first limit. */
@@ -143,9 +140,7 @@ export class AutomaticSearch {
   }
 
   #breadthFirst(limits: SearchLimits): Search {
-    const { protocol, properties } = this
-    const options = { ...this.options, order: 'breadth-first' as const, limits }
-    return options.slot?.open(protocol, properties, options) ?? searchOf(protocol, properties, options)
+    return searchOf(this.protocol, this.properties, { ...this.options, order: 'breadth-first', limits })
   }
 
   /** Whether a search that hit its limit has nevertheless found the violation or stall that it was to end at. */

@@ -1,7 +1,7 @@
 /** Explicit-state model checking: visits every reachable state of a bounded configuration, without hash collisions. */
 
 export { type Disk, IMAGE_VERSION, type SearchWorkers } from '../engine/engine.js'
-export { hasSpareAddressSpace, limitEngineMemory, OutOfSpace } from '../engine/memory.js'
+export { limitEngineMemory, OutOfSpace } from '../engine/memory.js'
 export { CannotRejudge, ModelMismatch } from '../engine/query-log.js'
 export { AutomaticSearch, symbolicBudgetFor } from './automatic.js'
 export { recordedCountsOf, reductionsFor } from './declared.js'
@@ -20,5 +20,4 @@ export type { SearchOrder } from './explicit/depth-first.js'
 export type { ComponentGrowth } from './explicit/growth.js'
 export type { Reductions } from './explicit/reduction/index.js'
 export type { SearchReport } from './explicit/search-report.js'
-export { SearchSlot } from './search-slot.js'
 export { searchOf, symbolicSearchOf } from './sound-search.js'

@@ -27,8 +27,8 @@ export const searchOf = (
   properties: readonly AnyProperty[],
   options: Options = {},
 ): ExplicitSearch =>
-  new ExplicitSearch(toModel(protocol), properties, options, (model, judged, given) => {
-    return new ModelChecker(model.instantiate(judged, given), given)
+  new ExplicitSearch(toModel(protocol), properties, options, (model, given) => {
+    return new ModelChecker(model.instantiate(properties, given), given)
   })
 
 /** The same with decision diagrams. Properties and models that it does not support end as unknown. */
@@ -37,9 +37,7 @@ export const symbolicSearchOf = (
   properties: readonly AnyProperty[],
   options: SymbolicOptions = {},
 ): Pick<SearchAttempt, 'run' | 'report' | 'counterexample' | 'outlineSource' | 'release' | 'unaccountedBytes'> =>
-  new SoundSearch(toModel(protocol), properties, options, (model, judged, given) =>
-    model.searchSymbolically(judged, given),
-  )
+  new SoundSearch(toModel(protocol), properties, options, (model, given) => model.searchSymbolically(properties, given))
 
 class SoundSearch<Attempt extends SearchAttempt> {
   #attempt: Attempt
@@ -51,9 +49,9 @@ class SoundSearch<Attempt extends SearchAttempt> {
 
   constructor(
     readonly model: Model,
-    protected properties: readonly AnyProperty[],
-    protected options: Options,
-    readonly createAttempt: (model: Model, properties: readonly AnyProperty[], options: Options) => Attempt,
+    readonly properties: readonly AnyProperty[],
+    readonly options: Options,
+    readonly createAttempt: (model: Model, options: Options) => Attempt,
   ) {
     const last = options.checkpoints?.last
     this.#restartReason = options.checkpoints?.restartReason
@@ -63,10 +61,6 @@ class SoundSearch<Attempt extends SearchAttempt> {
 
   protected get attempt(): Attempt {
     return this.#attempt
-  }
-
-  protected get hasDroppedReduction(): boolean {
-    return this.#dropped.length > 0
   }
 
   get unaccountedBytes(): number {
@@ -163,7 +157,7 @@ class SoundSearch<Attempt extends SearchAttempt> {
       reductions: { ...this.options.reductions, ...disabled },
       checkpoints: this.#checkpoints(last),
     }
-    return this.createAttempt(this.model, this.properties, options)
+    return this.createAttempt(this.model, options)
   }
 
   /** Records dropped declarations in each checkpoint, so that a resumed search uses the same reductions. */
@@ -180,21 +174,6 @@ class SoundSearch<Attempt extends SearchAttempt> {
 class ExplicitSearch extends SoundSearch<ModelChecker> {
   get search(): ModelChecker['search'] {
     return this.attempt.search
-  }
-
-  /** See `ModelChecker.extend`. Returns false, and changes nothing, if these properties need a new search. */
-  extend(properties: readonly AnyProperty[], options: Options): boolean {
-    const names = properties.map(({ name }) => name)
-    const { findings, reductions } = this.report()
-    const open = findings.filter(({ property, index }) => index === undefined && names.includes(property))
-    if (names.some((name, i) => open[i]?.property !== name)) return false
-    // A property that is left out may have ruled out a reduction, or may still turn out to be asymmetric.
-    const dependsOnProperties = this.hasDroppedReduction || reductions.symmetry !== null
-    if (names.length < findings.length && dependsOnProperties) return false
-    this.properties = properties
-    this.options = options
-    this.attempt.extend(names, options)
-    return true
   }
 }
 

@@ -19,7 +19,6 @@ import { type WireTarget, wireTarget } from '../loading/wire-target.js'
 import { reportPhase } from '../platform/activity/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import { SearchTurnLog } from '../workers/turn-log.js'
 import { hasUnexpectedViolation } from './bail.js'
 import type { ViolationListener } from './early-violations.js'
 import { GuidedProgress } from './guided/progress.js'
@@ -76,7 +75,6 @@ export class CheckState implements PhaseContext {
   /** The number of runs that have been offered for continuation. */
   livenessRuns = 0
   readonly guidedProgress = { safety: new GuidedProgress(), liveness: new GuidedProgress() }
-  readonly searchTurns = new SearchTurnLog()
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round
@@ -103,12 +101,6 @@ export class CheckState implements PhaseContext {
     this.wire = wireTarget(target, this.plan.faults, this.plan.scheduler)
     this.runs = new PropertyFindings(target.properties)
     this.work.checked = allProperties(target)
-  }
-
-  /** Whether a search with a limit of `states` is worth keeping for a round that raises the limit towards `whole`. */
-  expectsLargerSearch(states: number, whole: number): boolean {
-    const isQuickRound = this.plan.quick !== undefined && this.rounds === 1
-    return states < whole && !this.round.isLast && !isQuickRound
   }
 
   /** Only `--bail` ends a check before its budgets are spent. */

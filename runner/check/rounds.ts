@@ -1,7 +1,9 @@
 /**
  * Divides the budgets of a target into rounds, so that every phase gets a small share before any gets a large one.
  *
- * Runs and searches continue from one round to the next. The limits are counts, so the rounds are the same on any number of workers.
+ * Random runs and guided searches continue from one round to the next. A breadth-first search starts again with ten times the
+ * limit, which repeats about a ninth of its work: keeping the states of every open configuration would take too much memory.
+ * The limits are counts, so the rounds are the same on any number of workers.
  */
 
 import { PHASE_BUDGETS } from './budgets.js'
@@ -29,7 +31,7 @@ export const FIRST_ROUND: RoundLimits = {
 /** With `--bail`, every target first gets this fraction of those runs, which find most bugs before any search starts. */
 const PROBE_DIVISOR = 5
 export const ROUND_GROWTH = 10
-/** A phase whose whole budget is within this factor of a round's limit gets all of it, rather than take another turn for little more. */
+/** A phase whose whole budget is within this factor of a round's limit gets all of it, rather than start again for little more. */
 const ROUNDING_FACTOR = 2
 
 const NO_WORK: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
@@ -92,7 +94,7 @@ export class RoundSchedule {
       limits.runs = Math.max(earlier.runs, Math.min(limits.runs, (scale * firstRound.runs) / ROUND_GROWTH))
     const isLast =
       limits.runs >= whole.runs && limits.states === whole.states && limits.guidedSteps === whole.guidedSteps
-    // Every turn verifies all states again, which is too much for the little that a share has grown, or may still grow.
+    // The whole search would be repeated for the little that its share has grown, or may still grow.
     const gainsLittle = limits.states < ROUNDING_FACTOR * earlier.states || (!isLast && limits.states === whole.states)
     if (plan.sharesSearch && scale > 1 && gainsLittle) limits.states = earlier.states
     this.#earlier = limits

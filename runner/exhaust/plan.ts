@@ -12,7 +12,6 @@ import { namedTarget, type Target } from '../loading/targets.js'
 import { inapplicableOptions } from '../options/modes.js'
 import { UsageError } from '../platform/errors.js'
 import { expectWritableFolder } from '../platform/files.js'
-import type { SearchTurnLog } from '../workers/turn-log.js'
 import { EXHAUST_MODES } from './modes.js'
 import type { ExhaustFlags } from './options.js'
 
@@ -57,8 +56,6 @@ export interface SearchPlan {
   readonly notInCheckpoint?: Target['properties']
   /** Properties that apply, but whose `searchedIn` excludes the configuration. */
   readonly leftToCheck?: Target['properties']
-  /** Present if the search continues from one round of a check to the next. */
-  readonly turn?: { readonly log: SearchTurnLog; readonly hasNext: boolean }
 }
 
 /** Default share of the machine's memory that a search may use. */

@@ -1,7 +1,7 @@
 /** Runs an exhaustive search in a worker, with progress reports, a memory limit and cancellation. */
 
 import { type Outline, outlineOf } from '../../explore/exhaustive/explicit/outline/index.js'
-import { AutomaticSearch, type SearchReport, SearchSlot, symbolicSearchOf } from '../../explore/exhaustive/index.js'
+import { AutomaticSearch, type SearchReport, searchOf, symbolicSearchOf } from '../../explore/exhaustive/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { protocolName } from '../../kernel/index.js'
@@ -18,12 +18,7 @@ import { createSearchWorkers } from './search-threads.js'
 
 declare module '../workers/messages.js' {
   interface CommandJobs {
-    exhaust: {
-      readonly type: 'exhaust'
-      readonly target: WireTarget
-      readonly request: SearchRequest
-      readonly turns?: SearchTurns
-    }
+    exhaust: { readonly type: 'exhaust'; readonly target: WireTarget; readonly request: SearchRequest }
   }
   interface Answers {
     /** One trace per violated property, by its name. */
@@ -53,7 +48,6 @@ export async function searchStates(
   { memoryLimitBytes, outline: isOutlined, showsReached, workers, checkpoint, disk: folder, ...request }: SearchRequest,
   shouldStop: () => boolean,
   onProgress: (report: SearchReport) => void,
-  slot = new SearchSlot(),
 ): Promise<Answers['exhaust']> {
   const { protocol, properties, options } = await loadWireTarget(target)
   const { pastLemmas: _, ...identity } = request
@@ -77,7 +71,7 @@ export async function searchStates(
             ...{ ...request, system: options, memoryLimitBytes, searchWorkers: createSearchWorkers(workers) },
             ...{ states: PROOF_STATES, hasBudget: false },
           })
-        : slot.open(protocol, properties, {
+        : searchOf(protocol, properties, {
             ...{ system: options, searchWorkers: createSearchWorkers(workers), checkpoints, disk },
             ...{ ...request, order },
           })

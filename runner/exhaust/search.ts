@@ -130,17 +130,15 @@ export async function searchTarget(
 
 async function search(
   pool: WorkerPool,
-  { target, faults, request, turn }: SearchPlan,
+  { target, faults, request }: SearchPlan,
   stop: Stop,
   onProgress: (report: SearchReport) => void,
 ): Promise<Pick<ExhaustOutcome, 'report' | 'counterexamples' | 'interrupted' | 'outline' | 'isOverMemoryLimit'>> {
   let last: SearchReport | undefined
-  const onReport = (report: SearchReport): void => {
+  const job = pool.run({ type: 'exhaust', target: wireTarget(target, faults), request }, (report) => {
     last = report
     onProgress(report)
-  }
-  const wanted = { type: 'exhaust' as const, target: wireTarget(target, faults), request }
-  const job = turn?.log.run(pool, wanted, turn.hasNext, onReport) ?? pool.run(wanted, onReport)
+  })
   const result = await awaitJob(pool, job, stop, STOP_GRACE).catch((error: unknown) => {
     const lost = missingToolOf(error)
     if (lost === undefined) throw error

@@ -3,7 +3,6 @@
 import { reproduceAssertion } from '../../explore/analyses/assertions/index.js'
 import { findIdleDeliveries, proveScopes, searchBounded } from '../../explore/analyses/bounded/index.js'
 import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
-import type { SearchSlot } from '../../explore/exhaustive/index.js'
 import {
   backgroundCostOf,
   buildCounterexample,
@@ -38,7 +37,6 @@ import type { JobAnswer, JobContext, JobHandler } from '../workers/executor.js'
 import type { Answers, CounterexampleRequest, Job, ShrinkRequest, WitnessRequest } from '../workers/messages.js'
 import { resumptionKeyOf } from '../workers/resumption.js'
 import { withSearchLimits } from '../workers/search-limits.js'
-import { PausedSlots } from './paused-slots.js'
 import { salvageBatch, withSalvage } from './salvage.js'
 
 /** Samplers hold large tables, so only the most recently used ones are cached. */
@@ -49,9 +47,8 @@ type SamplerCache = Map<string, Sampler>
 export function createModelJobHandler(): JobHandler {
   const samplers: SamplerCache = new Map()
   const searches = new PausedSearches()
-  const slots = new PausedSlots()
   const answerWithLines: JobHandler = async (job, context) => {
-    const run = () => answer(job, context, samplers, searches, slots)
+    const run = () => answer(job, context, samplers, searches)
     if (!('watchesLines' in job) || !isWatchedJob(job)) return run()
     return (await import('../causes/watch-worker.js')).withReachedSites(job.target.reference, run)
   }
@@ -92,7 +89,6 @@ async function answer(
   context: JobContext,
   samplers: SamplerCache,
   searches: PausedSearches,
-  slots: PausedSlots,
 ): Promise<JobAnswer> {
   const { shouldStop, onProgress } = context
   if (job.type === 'load') return loadSignature(job.file)
@@ -103,11 +99,8 @@ async function answer(
   if (job.type === 'code' || job.type === 'unreached' || job.type === 'explain')
     return (await import('../causes/worker.js')).answerCauseJob(job)
   if (isCompareJob(job)) return answerCompare(job, shouldStop)
-  if (job.type === 'exhaust')
-    return slots.run(job, (turn, slot) =>
-      searchStates(turn.target, turn.request, shouldStop, turn === job ? onProgress : () => {}, slot),
-    )
-  if (job.type === 'bounded') return slots.run(job, (turn, slot) => boundedSearch(turn, slot, context))
+  if (job.type === 'exhaust') return searchStates(job.target, job.request, shouldStop, onProgress)
+  if (job.type === 'bounded') return boundedSearch(job, context)
   if (job.type === 'scopes') {
     const { protocol, properties, options } = await loadWireTarget(job.target)
     const proofs = proveScopes(protocol, properties, options, {
@@ -182,12 +175,11 @@ async function answer(
 
 async function boundedSearch(
   { type: _, target, ...limits }: Extract<Job, { type: 'bounded' }>,
-  slot: SearchSlot,
   { shouldStop }: JobContext,
 ): Promise<Answers['bounded']> {
   const { suite, protocol, properties, options } = await loadWireTarget(target)
   const { file: modelFile } = target.reference
-  return searchBounded(suite, protocol, properties, options, { ...limits, slot, modelFile, shouldStop }) ?? null
+  return searchBounded(suite, protocol, properties, options, { ...limits, modelFile, shouldStop }) ?? null
 }
 
 async function shrinkAssertion(

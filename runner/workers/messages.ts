@@ -77,13 +77,6 @@ export interface ShrinkRequest extends ReplayRequest {
 // biome-ignore lint/suspicious/noEmptyInterface: only an interface can be augmented
 export interface CommandJobs {}
 
-/** Makes a job one turn of a breadth-first search whose limit grows. */
-export interface SearchTurns {
-  /** Jobs of the same type. */
-  readonly earlier: readonly Job[]
-  readonly hasNext: boolean
-}
-
 /** All user code runs in jobs, including `cluster` and a file's top level, because it may never return. */
 export type Job =
   | { readonly type: 'load'; readonly file: string }
@@ -125,7 +118,6 @@ export type Job =
       readonly restrictionStates: number
       readonly skipsSymbolic: boolean
       readonly pastLemmas?: boolean
-      readonly turns?: SearchTurns
     }
   | { readonly type: 'scopes'; readonly target: WireTarget; readonly states: number }
   | { readonly type: 'advice'; readonly target: WireTarget; readonly traces: readonly Trace[] }

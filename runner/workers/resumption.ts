@@ -1,13 +1,7 @@
 /** Identifies work that a worker can resume, if it ran the last job with the same key. The answer is the same on any other worker. */
 import type { Job } from './messages.js'
 
-export type SearchJob = Extract<Job, { type: 'bounded' | 'exhaust' }>
-
-export const searchKeyOf = ({ type, target }: SearchJob): string =>
-  JSON.stringify([type, { ...target, properties: [] }])
-
 export function resumptionKeyOf(job: Job): string | undefined {
-  if (job.type === 'bounded' || job.type === 'exhaust') return job.turns && searchKeyOf(job)
   if (job.type !== 'guided') return undefined
   const { strategy, seed, depth } = job.request
   return JSON.stringify([job.target, strategy, seed, depth])

@@ -21,7 +21,6 @@ import { reductionsFor } from '../../exhaustive/declared.js'
 import { coveredSteps, exhaustVerdictOf } from '../../exhaustive/explicit/conclude.js'
 import type { Reductions } from '../../exhaustive/explicit/reduction/index.js'
 import type { SearchReport } from '../../exhaustive/explicit/search-report.js'
-import type { SearchSlot } from '../../exhaustive/search-slot.js'
 import { searchOf } from '../../exhaustive/sound-search.js'
 import { confirmViolation } from '../../following/confirm.js'
 import { Judge } from '../../judging/judge.js'
@@ -72,8 +71,6 @@ interface BoundedOptions {
   readonly skipsSymbolic?: boolean
   /** Continue while only lemmas are violated. Default: false. */
   readonly pastLemmas?: boolean
-  /** Holds the breadth-first search of the requested configuration between turns. Default: none. */
-  readonly slot?: SearchSlot | undefined
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }
@@ -102,7 +99,6 @@ export function searchBounded(
     restrictionStates = states,
     skipsSymbolic = false,
     pastLemmas = false,
-    slot,
     modelFile,
     shouldStop = () => false,
   }: BoundedOptions,
@@ -110,7 +106,7 @@ export function searchBounded(
   const declared = suite.exhaustive?.find(({ name }) => name === given.config)
   const judged = properties.filter(({ name }) => !declared?.without?.includes(name))
   if (states < STATES_MIN || judged.length === 0) return undefined
-  const options = { states, extendedStates, restrictionStates, skipsSymbolic, pastLemmas, slot, modelFile, shouldStop }
+  const options = { states, extendedStates, restrictionStates, skipsSymbolic, pastLemmas, modelFile, shouldStop }
   const searcher = new Searcher(protocol, given, options)
   // An expected violation must not keep the other properties from being proved.
   const untilDecided = judged.some((each) => expectedReason(expectationIn(suite, each, given.config)) !== undefined)
@@ -177,16 +173,15 @@ class Searcher {
     properties: readonly AnyProperty[],
     reductions: Reductions,
     untilDecided: boolean,
-    limits: Pick<BoundedOptions, 'states' | 'extendedStates' | 'skipsSymbolic' | 'slot'> = this.options,
+    limits: Pick<BoundedOptions, 'states' | 'extendedStates' | 'skipsSymbolic'> = this.options,
   ): RequestedSearch {
-    const { states, extendedStates, skipsSymbolic = false, slot } = limits
+    const { states, extendedStates, skipsSymbolic = false } = limits
     const options = {
       system: this.given,
       states,
       extendedStates,
       hasBudget: true,
       skipsSymbolic,
-      slot,
       reductions,
       untilDecided,
     }

@@ -117,8 +117,6 @@ export class BreadthFirst implements SearchState {
   resumed: ResumeInfo | undefined
   #initial = 0
   #level: Level | undefined
-  /** The level whose expansion the state limit interrupted, and its distance. */
-  #interrupted: { readonly level: Level; readonly depth: number } | undefined
   #heldAfterDeduplication = 0
   /** The states before this one were judged by other properties; 0 once they have been judged again. */
   #rejudgeEnd = 0
@@ -127,7 +125,7 @@ export class BreadthFirst implements SearchState {
 
   constructor(
     readonly model: RowModel,
-    private limits: SearchLimits = {},
+    readonly limits: SearchLimits = {},
     /** Worker threads for large searches. They do not affect the result. Default: none. */
     readonly searchWorkers?: SearchWorkers | undefined,
     disk?: Disk | undefined,
@@ -197,25 +195,13 @@ export class BreadthFirst implements SearchState {
       if (this.cut === undefined)
         this.#inBatches(level, level.decidedAt, shouldStop, (first, last) => {
           this.expanded = wasm.expand(first, last, this.#stateLimit()) >>> 0
-          if (this.expanded < last) {
-            this.cut = { by: 'states' }
-            this.#interrupted = { level, depth: this.depth }
-          }
+          if (this.expanded < last) this.cut = { by: 'states' }
           return this.expanded
         })
       wasm.deduplicate()
       if (level.decidedAt < level.to || this.cut?.by === 'stop') break
       this.#startWorkersIfLarge()
     }
-  }
-
-  /** Lets `run` continue an undecided search that has hit its state limit. */
-  raiseLimits(limits: SearchLimits): void {
-    const { level, depth } = this.#interrupted!
-    this.limits = limits
-    this.cut = undefined
-    this.#level = level
-    this.levels.length = depth + 1
   }
 
   #stateLimit(): number {
@@ -259,11 +245,11 @@ export class BreadthFirst implements SearchState {
     })
   }
 
-  /** Starts the level that consists of all states from `from` on. It may be empty, or partly judged under a lower limit. */
+  /** Starts the level that consists of all states from `from` on. It may be empty. */
   #levelFrom(from: number): Level {
     const to = this.set.size
     if (to > from) this.levels.push(to - from)
-    return { from, to, decidedAt: to, next: Math.max(from, this.judged), isJudged: false }
+    return { from, to, decidedAt: to, next: from, isJudged: false }
   }
 
   /** Applies `act` to the level up to `to` in batches, checking for a stop before each. Returns whether it finished. */

@@ -16,7 +16,7 @@ import { DepthFirst, type SearchOrder } from './depth-first.js'
 import { GrowthLog } from './growth.js'
 import type { ModelInstance } from './model-instance.js'
 import type { OutlineSource } from './outline/index.js'
-import { type StateFinding, stopConditionOf } from './property-monitor.js'
+import type { StateFinding } from './property-monitor.js'
 import type { Reductions, SearchedStates } from './reduction/index.js'
 import type { SearchEnd, SearchReport } from './search-report.js'
 
@@ -42,27 +42,20 @@ export interface ModelCheckerOptions {
   readonly disk?: Disk | undefined
   /** Checkpoint storage for breadth-first search. Default: none. */
   readonly checkpoints?: Checkpoints | undefined
-  /** If the search can be extended, its first `release` calls this instead of discarding the states. Default: none. */
-  readonly onPause?: (() => void) | undefined
 }
 
 export class ModelChecker<M extends ModelInstance = ModelInstance> {
   readonly search: BreadthFirst | DepthFirst
   readonly order: SearchOrder
-  #liveness: LivenessChecker
+  readonly #liveness: LivenessChecker
   /** Index of the state being inspected outside the engine, to which errors are attributed. */
   #inspectedState: number | undefined
   readonly #growth: GrowthLog
   readonly #until: string | undefined
-  #statesMax: number
-  #onPause: (() => void) | undefined
-  /** The steps that programs took in the checks after earlier turns. They are not part of the search. */
-  #probedSteps = 0
-  #searchedSteps = 0
+  readonly #statesMax: number
   readonly #checkpoints: Checkpoints | undefined
   #isDecided = false
   #hasEnded = false
-  #isExtensible = false
   #stopReason: string | undefined
   #error: SearchError | undefined
 
@@ -76,7 +69,6 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       searchWorkers,
       disk,
       checkpoints,
-      onPause,
     }: ModelCheckerOptions,
   ) {
     const { rows } = model
@@ -84,11 +76,10 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     this.search =
       order === 'depth-first'
         ? new DepthFirst(rows, limits)
-        : new BreadthFirst(rows, limits, searchWorkers, disk, () => this.#countProgramSteps())
+        : new BreadthFirst(rows, limits, searchWorkers, disk, () => model.countProgramSteps?.() ?? 0)
     this.#statesMax = limits?.states ?? Infinity
     this.#until = untilDecided ? undefined : until
     this.#checkpoints = checkpoints
-    this.#onPause = onPause
     this.#growth = new GrowthLog(rows)
     this.#liveness = new LivenessChecker(model.fair, model.livenessProperties)
     rows.engine.visitor = (from, to) => this.#validate(from, to)
@@ -126,8 +117,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
           return shouldStop()
         },
       )
-      if (this.#onPause === undefined || this.#isDecided || search.cut?.by !== 'states') this.model.monitor.endSteps()
-      else this.#searchedSteps = this.#countProgramSteps()
+      this.model.monitor.endSteps()
       auditSearch(search, this.#isDecided)
       // Progress reports must not say `complete` before this has passed.
       if (search.cut?.by !== 'stop' && this.model.declarations().length > 0)
@@ -139,28 +129,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       this.#handle(error)
     }
     for (const violation of this.model.monitor.violations()) this.model.confirm(violation, this.search.set)
-    this.#isExtensible = !this.#isDecided && this.#end() === 'states'
     return this.report()
-  }
-
-  /**
-   * Lets `run` continue a paused search under new limits, for the named ones of its properties. Declarations, cycles and progress
-   * depend on the whole graph, so `run` checks them again.
-   */
-  extend(properties: readonly string[], options: ModelCheckerOptions): void {
-    const { model } = this
-    ;(this.search as BreadthFirst).raiseLimits(options.limits ?? {})
-    model.reopen(properties, stopConditionOf(options))
-    this.#liveness = new LivenessChecker(model.fair, model.livenessProperties)
-    this.#probedSteps += this.#countProgramSteps() - this.#searchedSteps
-    this.#statesMax = options.limits?.states ?? Infinity
-    this.#onPause = options.onPause
-    this.#inspectedState = undefined
-    this.#hasEnded = false
-  }
-
-  #countProgramSteps(): number {
-    return (this.model.countProgramSteps?.() ?? 0) - this.#probedSteps
   }
 
   /** Ends the search because of a model error. Violations stand; all other properties become unknown. */
@@ -335,15 +304,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
 
   /** Discards the states, so that the next search can reuse their memory. */
   release(): void {
-    const onPause = this.#isExtensible ? this.#onPause : undefined
-    this.#isExtensible = false
-    if (onPause === undefined) {
-      this.model.rows.engine.release()
-      return
-    }
-    // The graphs of liveness take much more memory than the states.
-    this.#liveness = new LivenessChecker(this.model.fair, this.model.livenessProperties)
-    onPause()
+    this.model.rows.engine.release()
   }
 
   #end(): SearchEnd {

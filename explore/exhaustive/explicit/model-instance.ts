@@ -13,7 +13,7 @@ import type { TraceBuilder } from './counterexample.js'
 import type { SearchOrder } from './depth-first.js'
 import type { OutlineSource } from './outline/index.js'
 import type { EndedSearch } from './progress.js'
-import type { StateFinding, StopCondition } from './property-monitor.js'
+import type { StateFinding } from './property-monitor.js'
 import type { ReductionDeclaration, ReductionValidator, SearchedStates } from './reduction/index.js'
 import type { ModelStatistics } from './search-report.js'
 
@@ -40,8 +40,6 @@ export interface ModelInstance {
   readonly progress: Pick<ProgressChecker, 'finding'>
   /** Looks for states from which a `finally` cannot be judged, or a liveness goal cannot be reached. */
   checkProgress(search: EndedSearch): void
-  /** Keeps only the named properties, and forgets the results of `checkProgress` and `verifyDeclarations`. */
-  reopen(properties: readonly string[], stopCondition: StopCondition): void
   statistics(search: SearchState): ModelStatistics
   /** The declarations that the result relies on. */
   declarations(): ReductionDeclaration[]

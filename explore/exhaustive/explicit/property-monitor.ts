@@ -66,7 +66,7 @@ export class PropertyProgress<P extends NamedProperty> {
 
 /** Subclasses supply the predicates of one kind of model, and call `watch` at the end of their constructor. */
 export abstract class PropertyMonitor<P extends NamedProperty> {
-  protected progresses: readonly PropertyProgress<P>[]
+  protected readonly progresses: readonly PropertyProgress<P>[]
   #isViolated = false
   #isContractViolated = false
   /** Whether a violating step has decided the search. It may stop at the next state that it judges. */
@@ -76,7 +76,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
   constructor(
     readonly model: RowModel,
     properties: readonly P[],
-    private stopCondition: StopCondition,
+    readonly stopCondition: StopCondition,
   ) {
     this.progresses = properties.map((property) => new PropertyProgress(property))
   }
@@ -130,22 +130,6 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     progress.stepWatch?.end()
     this.#addViolation(progress.property)
     this.isDecidedByStep = this.canStop
-  }
-
-  /** Goes on as if the search had only the named properties, none of which may be decided. */
-  retain(names: readonly string[], stopCondition: StopCondition): void {
-    const isRetained = ({ property }: PropertyProgress<P>): boolean => names.includes(property.name)
-    for (const progress of this.progresses.filter((each) => !isRetained(each))) {
-      // The watches that several properties share skip a decided one.
-      progress.index ??= 0
-      progress.stepWatch?.end()
-      for (const watch of progress.watches) this.model.engine.wasm.endWatch(watch)
-    }
-    this.progresses = this.progresses.filter(isRetained)
-    this.stopCondition = stopCondition
-    this.#isViolated = false
-    this.#isContractViolated = false
-    this.isDecidedByStep = false
   }
 
   /** Call it when the search has ended. Transitions that are generated later are not part of it. */

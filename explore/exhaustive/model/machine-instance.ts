@@ -61,7 +61,7 @@ import type { ModelInstance, SearchEvidence } from '../explicit/model-instance.j
 import type { OutlineSource } from '../explicit/outline/index.js'
 import { machineOutline } from '../explicit/outline/machine.js'
 import type { EndedSearch } from '../explicit/progress.js'
-import { type StateFinding, type StopCondition, stopConditionOf } from '../explicit/property-monitor.js'
+import { type StateFinding, stopConditionOf } from '../explicit/property-monitor.js'
 import {
   MachineReduction,
   ORBIT_STATES_MAX,
@@ -98,16 +98,16 @@ export class MachineInstance implements ModelInstance {
   readonly reduction: MachineReduction | undefined
   readonly monitor: MachineMonitor
   readonly fair: FairModel
-  livenessProperties: readonly LivenessProperty<never>[]
+  readonly livenessProperties: readonly LivenessProperty<never>[]
   readonly validator: ReductionValidator | undefined
-  progress: MachineProgress
+  readonly progress: MachineProgress
   readonly #verdicts: VerdictSymmetry<Property>
   #verification: Pick<ReductionDeclaration, 'status' | 'reason'> = { status: 'assumed' }
 
   /** Throws `ModelError` if the machine is inconsistent, or cannot be checked with these options. */
   constructor(
     machine: AnyMachine,
-    public properties: readonly Property[],
+    readonly properties: readonly Property[],
     options: MachineCheckerOptions = {},
   ) {
     const { reductions: { symmetry = false } = {}, checkReductions = false } = options
@@ -152,14 +152,6 @@ export class MachineInstance implements ModelInstance {
     // An action may fail in a state that the search did not expand.
     const violating = catchModelError(() => violatingAction(this.rows.system, this.judge.stepsOf(property), state))
     return violating === undefined || violating instanceof ModelError
-  }
-
-  reopen(names: readonly string[], stopCondition: StopCondition): void {
-    this.properties = this.properties.filter(({ name }) => names.includes(name))
-    this.livenessProperties = this.properties.filter(isLiveness)
-    this.monitor.retain(names, stopCondition)
-    this.#verification = { status: 'assumed' }
-    this.progress = new MachineProgress(this.rows.system, this.fair)
   }
 
   checkProgress({ frontiers, poll }: EndedSearch): void {

@@ -36,7 +36,7 @@ import type { ModelInstance, SearchEvidence } from '../explicit/model-instance.j
 import { clusterOutline } from '../explicit/outline/cluster.js'
 import type { OutlineSource } from '../explicit/outline/index.js'
 import { checkProgress, type EndedSearch } from '../explicit/progress.js'
-import { type StateFinding, type StopCondition, stopConditionOf } from '../explicit/property-monitor.js'
+import { type StateFinding, stopConditionOf } from '../explicit/property-monitor.js'
 import { deadDelivery } from '../explicit/reduction/concrete-run.js'
 import {
   ClusterDeclarations,
@@ -83,18 +83,18 @@ export class ProtocolInstance implements ModelInstance {
   readonly reduced: ReducedSpace
   readonly monitor: ClusterMonitor
   readonly fair: FairModel
-  livenessProperties: readonly LivenessProperty<never>[]
+  readonly livenessProperties: readonly LivenessProperty<never>[]
   readonly validator: ReductionValidator | undefined
-  progress: ProgressChecker
+  readonly progress: ProgressChecker
   readonly #skipsProgress: boolean
   readonly #isRestricted: boolean
   readonly #check: ReductionCheck | undefined
-  #declarations: ClusterDeclarations
+  readonly #declarations: ClusterDeclarations
 
   /** Throws `ModelError` if the protocol cannot be set up. */
   constructor(
     protocol: AnyProtocol,
-    public properties: readonly AnyProperty[],
+    readonly properties: readonly AnyProperty[],
     options: ProtocolSearchOptions = {},
   ) {
     const { checkReductions = false, restriction } = options
@@ -142,14 +142,6 @@ export class ProtocolInstance implements ModelInstance {
     for (let first = 0; first < reactions.size; first += reactions.countFrom(first))
       if (isProgram[locals.nodeOf(reactions.reaction(first).before)]) count++
     return count
-  }
-
-  reopen(names: readonly string[], stopCondition: StopCondition): void {
-    this.properties = this.properties.filter(({ name }) => names.includes(name))
-    this.livenessProperties = this.properties.filter(isLiveness)
-    this.monitor.retain(names, stopCondition)
-    this.#declarations = new ClusterDeclarations(this.reduced, this.judge, this.properties)
-    this.progress = new ProgressChecker(this.judge)
   }
 
   checkProgress(search: EndedSearch): void {

@@ -36,8 +36,7 @@ const searchBounded: CheckPhase = {
     state.announce(`search of up to ${count(extendedStates ?? states, 'state')}`)
     const pastLemmas = target.caughtBy === null && !state.plan.bail
     const options = { states, ...(extendedStates && { extendedStates }), restrictionStates, skipsSymbolic, pastLemmas }
-    const hasNext = state.expectsLargerSearch(states, state.plan.searchStates)
-    const job = state.searchTurns.run(pool, { type: 'bounded', target: { ...wire, properties }, ...options }, hasNext)
+    const job = pool.run({ type: 'bounded', target: { ...wire, properties }, ...options })
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) {
       if (stop.reason() === undefined && state.verdicts(open).some(({ verdict }) => verdict === 'valid'))

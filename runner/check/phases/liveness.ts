@@ -45,12 +45,15 @@ async function stateLimitOf(state: CheckState, open: readonly AnyProperty[]): Pr
 }
 
 /** The search for safety, for a configuration without such properties. Its reductions make it much cheaper than that for liveness. */
-async function countStates(state: CheckState): Promise<RequestedSearch | undefined> {
-  const { pool, stop } = state.inputs
-  const target = { ...state.wire, properties: [ASSERTIONS_HOLD] }
-  const limits = { states: state.round.searchStates, restrictionStates: 0, skipsSymbolic: true }
-  const hasNext = state.expectsLargerSearch(limits.states, state.plan.searchStates)
-  const job = state.searchTurns.run(pool, { type: 'bounded', target, ...limits }, hasNext)
+async function countStates({ inputs: { pool, stop }, wire, round }: CheckState): Promise<RequestedSearch | undefined> {
+  const target = { ...wire, properties: [ASSERTIONS_HOLD] }
+  const job = pool.run({
+    type: 'bounded',
+    target,
+    states: round.searchStates,
+    restrictionStates: 0,
+    skipsSymbolic: true,
+  })
   // The liveness search reports the errors that concern it.
   const result = await awaitJob(
     pool,
@@ -129,12 +132,8 @@ async function search(
   const properties = wanted.filter((property) => skipReason(state, property) === undefined)
   if (properties.length === 0) return undefined
   state.announce(`liveness search of up to ${count(states, 'state')}`)
-  const { initial, shared } = state.plan.livenessStates
-  // Few configurations turn out to be small enough for more than their share.
-  const hasNext = states !== shared && state.expectsLargerSearch(states, initial)
-  const turn = { log: state.searchTurns, hasNext }
   // A check compares violations with the base in a phase of its own.
-  return searchTarget(pool, { ...boundedSearchPlan({ ...target, properties }, faults, states), turn }, stop, () => {})
+  return searchTarget(pool, boundedSearchPlan({ ...target, properties }, faults, states), stop, () => {})
 }
 
 /** A search that hit its state limit always states the limit, and cannot show that an expected violation is absent. */

@@ -24,14 +24,8 @@ function jobIdentity(job: Job): object {
       return { ...job, request: { ...job.request, open: undefined, statesBelow: undefined } }
     case 'counterexample':
       return { ...job, request: { ...job.request, workers: undefined } }
-    case 'bounded':
-      return { ...job, turns: job.turns?.earlier }
     case 'exhaust':
-      return {
-        ...job,
-        turns: job.turns?.earlier.map(jobIdentity),
-        request: { ...job.request, workers: undefined, memoryLimitBytes: undefined },
-      }
+      return { ...job, request: { ...job.request, workers: undefined, memoryLimitBytes: undefined } }
     case 'guided':
       return { ...job, cancel: undefined, hasNextTurn: undefined }
     default:
