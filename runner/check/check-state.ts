@@ -1,5 +1,6 @@
 /** The state that the phases share while they check one target. */
 
+import type { DirectReport } from '../../explore/analyses/direct/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { type BatchResult, PropertyFindings } from '../../explore/index.js'
 import {
@@ -50,6 +51,8 @@ export interface CheckInputs {
   readonly storesWitnesses?: boolean
   /** Whether another configuration already has the counterexample that the report shows for this property. */
   readonly isShownElsewhere?: ((property: string) => Promise<boolean>) | undefined
+  /** Makes the direct runs that start the check, or returns nothing if they can wait. Default: they cannot. */
+  readonly openDirectly?: () => Promise<DirectReport | undefined>
   readonly shardFindings?: ShardFindings | undefined
   readonly onBatch?: (batch: BatchResult) => void
   readonly onGuided?: GuidedListener
@@ -75,6 +78,10 @@ export class CheckState implements PhaseContext {
   /** The number of runs that have been offered for continuation. */
   livenessRuns = 0
   readonly guidedProgress = { safety: new GuidedProgress(), liveness: new GuidedProgress() }
+  /** The budget of the longest direct runs so far; undefined if the check makes none. */
+  directSteps: number | undefined
+  /** Set if direct runs that were put off show that searches misjudge a property. The check must start again without it. */
+  hasSearchedMisjudged = false
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round
@@ -103,8 +110,17 @@ export class CheckState implements PhaseContext {
     this.work.checked = allProperties(target)
   }
 
-  /** Only `--bail` ends a check before its budgets are spent. */
+  /** Keeps only the direct runs, so that the check can start again without the properties that they found to be misjudged. */
+  restarted(): CheckState {
+    const state = new CheckState(this.inputs, this.unsupported)
+    state.work.direct = this.work.direct
+    state.directSteps = this.directSteps
+    return state
+  }
+
+  /** Only `--bail` ends a check before its budgets are spent, unless it is to start again. */
   get isAnswered(): boolean {
+    if (this.hasSearchedMisjudged) return true
     if (this.plan.bail !== true) return false
     const failsAgain = this.ledger.about(ASSERTIONS_HOLD).witness?.source === 'saved'
     return failsAgain || hasUnexpectedViolation(this.verdicts())

@@ -19,7 +19,11 @@ declare module '../workers/messages.js' {
   }
 }
 
-/** Returns nothing for shipped code, also in a copy, and after a stop, which the report states. */
+/** Shipped code needs none, also in a copy. */
+export const needsDirectRuns = (target: Target): boolean =>
+  hasOwnCode(target.protocol, allProperties(target)) && !isUntouchedCopy(target.suite, target.reference.file)
+
+/** Returns nothing if the target needs none, and after a stop. */
 export async function runDirectly(
   { pool, stop }: { readonly pool: WorkerPool; readonly stop: Stop },
   target: Target,
@@ -27,17 +31,21 @@ export async function runDirectly(
   steps: number,
 ): Promise<DirectReport | undefined> {
   const properties = allProperties(target)
-  if (!hasOwnCode(target.protocol, properties) || stop.reason() !== undefined) return undefined
-  if (isUntouchedCopy(target.suite, target.reference.file)) return undefined
+  if (!needsDirectRuns(target) || stop.reason() !== undefined) return undefined
   const job = pool.run({ type: 'direct', target: wireTarget({ ...target, properties }, faults), steps })
   const result = await awaitJob(pool, job, stop)
   if ('answer' in result) return result.answer
-  if (stop.reason() !== undefined) return undefined
-  const gap = { verdict: 'unknown', cause: 'interrupted', reason: result.lost } as const
+  return stop.reason() === undefined ? interruptedReport(properties, result.lost) : undefined
+}
+
+/** Withdraws the passes of properties whose direct runs did not finish. */
+export function interruptedReport(properties: readonly { readonly name: string }[], reason: string): DirectReport {
+  const gap = { verdict: 'unknown', cause: 'interrupted', reason } as const
   return {
     doubts: properties.map(({ name }) => ({ property: name, gap, isMisjudged: false })),
     divergent: [],
     warnings: [],
+    mayRemember: false,
   }
 }
 

@@ -2,7 +2,7 @@
 import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
-import { addDirectDoubts, extendDirectRuns, startDirectRuns } from './direct.js'
+import { addDirectDoubts, finishDirectRuns, startDirectRuns } from './direct.js'
 import { guideSafety } from './guided.js'
 import { compareInherited } from './inherited.js'
 import { sampleLiveness } from './lassos.js'
@@ -54,7 +54,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       shrink,
       reportViolations,
       addShardFindings,
-      extendDirectRuns,
+      finishDirectRuns,
       addDirectDoubts,
       listUnexercised,
       traceFailedAssertion,

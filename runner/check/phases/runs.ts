@@ -7,11 +7,12 @@ import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { isShipped, modelKind } from '../../../kernel/index.js'
 import { type AnyProperty, propertiesFor } from '../../../properties/index.js'
 import { expected } from '../../loading/targets.js'
-import { awaitJob, consumeBatches } from '../../workers/deadline.js'
+import { consumeBatches } from '../../workers/deadline.js'
 import { WorkerLost } from '../../workers/pool.js'
 import { BAIL } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import type { SamplingPlan } from '../sampling-plan.js'
+import { findBudgets } from './fault-budgets.js'
 import { earlyReporter } from './report.js'
 
 export const BATCH_RUNS = 500
@@ -47,13 +48,6 @@ export const finishRunsAfterError: CheckPhase = {
     const { error } = state.ledger
     if (error !== undefined && !state.isAnswered && error.source !== 'run') await runBatches(state, state.plan.runs)
   },
-}
-
-export async function findBudgets({ inputs: { pool, stop }, wire, work }: CheckState): Promise<void> {
-  // The first batch or search reports the same error.
-  const job = pool.run({ type: 'budgets', target: wire }).catch(() => undefined)
-  const result = await awaitJob(pool, job, stop)
-  if ('answer' in result) work.budgets = result.answer
 }
 
 export const promisedProperties = ({ target }: CheckState): AnyProperty[] =>

@@ -1,0 +1,128 @@
+import { Map, Record } from 'immutable'
+import { expect, test } from 'vitest'
+import { type NodeId, type ViewOf, vocabulary } from '../../../kernel/index.js'
+import { always, finallyHolds, type Property } from '../../../properties/index.js'
+import { suite } from '../../../properties/kinds/suite.js'
+import { createModelPool } from '../../model-worker/index.js'
+import { withDefaults } from '../../options/library-call.js'
+import { withEnvironment } from '../../platform/environment.js'
+import { PHASE_BUDGETS } from '../budgets.js'
+import { CHECK_OPTIONS, type CheckFlags } from '../options.js'
+import { runCheck } from '../run.js'
+
+const { role, next, send, complete, protocol } = vocabulary<{
+  role: 'replica'
+  message: { type: 'put'; at: number }
+  operation: { f: 'write' }
+  config: { writers: NodeId[][] }
+}>()
+const Replica = Record({ versions: Map<NodeId, number>() })
+
+const store = protocol({
+  name: 'store',
+  roles: {
+    replica: role({
+      init: () => Replica(),
+      invoke: {
+        write(state, { id }, { self, nodes }) {
+          const at = (state.versions.max() ?? 0) + 1
+          const puts = nodes.replica.filter((to) => to !== self).map((to) => send(to, { type: 'put', at }))
+          return next(state.setIn(['versions', self], at), complete(id), ...puts)
+        },
+      },
+      receive: { put: (state, { from, at }) => next(state.setIn(['versions', from], at)) },
+    }),
+  },
+  cluster: () => ({ replica: 3 }),
+  network: { order: 'fifo' },
+  configs: {
+    alone: { writers: [['replica1']] },
+    tied: { writers: [['replica1', 'replica1'], ['replica2']] },
+  },
+  workload: ({ writers }) => writers.map((client) => client.map((at) => ({ f: 'write' as const, at }))),
+})
+type View = ViewOf<typeof store>
+
+const versionsAreSmall = always<View>('versions are small', ({ nodes }) =>
+  nodes.replica.every(({ versions }) => versions.every((version) => version <= 3)),
+)
+
+/** The check is interrupted once a job of the type `stopAfter` has finished. */
+async function checkStore(properties: Property<View>[], flags: Partial<CheckFlags> = {}, stopAfter?: string) {
+  const interruption = new AbortController()
+  const directRuns: string[] = []
+  const shown: string[] = []
+  const inMemory = { suite: suite(store, properties as never) as never, file: null }
+  const { outcomes } = await withEnvironment({ inProcess: true, inMemory, signal: interruption.signal }, () =>
+    createModelPool(1).use((pool) => {
+      pool.intercept(async (job, execute) => {
+        if (job.type === 'direct') directRuns.push(`${job.target.config} ${job.steps}`)
+        const answer = await execute()
+        if (job.type === stopAfter) interruption.abort()
+        return answer
+      })
+      return runCheck(['store'], withDefaults(CHECK_OPTIONS, { database: false, ...flags }), pool, {
+        onViolations: ({ counterexamples }) => shown.push(...counterexamples.keys()),
+      })
+    }),
+  )
+  const verdicts = outcomes.map((outcome) => outcome.properties.map(({ verdict }) => verdict))
+  return { directRuns, shown, verdicts, outcomes }
+}
+
+const { quick: QUICK, default: FULL } = PHASE_BUDGETS.direct
+
+test('only the first configuration starts with direct runs, and each proof gets the full ones, even with --quick', async () => {
+  const { directRuns, verdicts } = await checkStore([versionsAreSmall], { quick: true })
+  expect(verdicts).toEqual([['valid'], ['valid']])
+  expect(directRuns).toEqual([`alone ${QUICK}`, `alone ${FULL}`, `tied ${FULL}`])
+})
+
+test('a quick pass without a proof gets the quick direct runs', async () => {
+  const { directRuns, verdicts } = await checkStore([versionsAreSmall], { quick: true, states: 0 })
+  expect(verdicts).toEqual([['valid'], ['valid']])
+  expect(directRuns).toEqual([`alone ${QUICK}`, `tied ${QUICK}`])
+})
+
+test('a proof is withdrawn if a stop leaves no time for its direct runs', async () => {
+  const { directRuns, outcomes } = await checkStore([versionsAreSmall], {}, 'bounded')
+  expect(directRuns).toEqual([`alone ${QUICK}`])
+  expect(outcomes[0]!.searched!.requested.isComplete).toBe(true)
+  expect(outcomes[0]!.properties[0]).toMatchObject({ verdict: 'unknown', cause: 'interrupted' })
+})
+
+test('a tie that few runs show is not proved away', async () => {
+  const winnerOf = ({ versions }: View['nodes']['replica'][number]) => versions.keySeq().maxBy((id) => versions.get(id))
+  const agree = finallyHolds<View>('replicas agree', ({ nodes }) => new Set(nodes.replica.map(winnerOf)).size === 1)
+  const { verdicts } = await checkStore([agree])
+  expect(verdicts).toEqual([['valid'], ['unknown']])
+})
+
+test('a real violation in a later configuration is shown after quick direct runs', async () => {
+  const single = always<View>('one writer', ({ nodes }) => nodes.replica.every(({ versions }) => versions.size < 2))
+  const { directRuns, shown, verdicts } = await checkStore([single], { bail: true })
+  expect(verdicts).toEqual([['unknown'], ['invalid']])
+  expect(shown).toEqual(['one writer'])
+  expect(directRuns).toEqual([`alone ${QUICK}`, `tied ${QUICK}`])
+})
+
+test.each([false, true])('a violation that only searches have is not shown, with bail: %s', async (bail) => {
+  const ownComesFirst = always<View>('a first write keeps its place', ({ nodes }) => {
+    const { versions } = nodes.replica[1]!
+    return versions.get('replica2') !== 1 || versions.keySeq().first() === 'replica2'
+  })
+  const { shown, verdicts } = await checkStore([ownComesFirst, versionsAreSmall], { bail })
+  expect(shown).toEqual([])
+  expect(verdicts[1]).toEqual(['unknown', 'valid'])
+})
+
+test('a predicate that collects something only in a later configuration gets direct runs before it is searched there', async () => {
+  const seen = new Set<number>()
+  const collects = always<View>('collects', ({ nodes }) => {
+    const version = nodes.replica[1]!.versions.get('replica2')
+    return (version === undefined ? seen : seen.add(version)).size < 2
+  })
+  const { shown, outcomes } = await checkStore([collects])
+  expect(shown).toEqual([])
+  expect(outcomes[1]!.properties[0]).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining("'seen'") })
+})
