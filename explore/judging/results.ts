@@ -24,7 +24,7 @@ export interface InheritedExpectation {
   readonly compared?: number
   /** Why that protocol is expected to violate the property. Absent if its suite has no expectation in this configuration. */
   readonly because?: string
-  /** @deprecated Never set: a replaced rule does not decide the status. */
+  /** With `lapsed`: the replaced rules on which the counterexample depends. Absent if there are none. */
   readonly rules?: readonly string[]
 }
 

@@ -13,7 +13,7 @@ import { expectedReason, hasStrictExpectation, requiredOutcome } from '../../pro
 import { baseOfProperty, hasSameCode, type PropertyBase } from '../../properties/kinds/origin/index.js'
 import { expectationAt, expectedViolationReason, type Target } from '../loading/targets.js'
 
-type Comparison = Pick<BaseComparison, 'status' | 'reason' | 'compared'>
+type Comparison = Pick<BaseComparison, 'status' | 'reason' | 'compared' | 'rules'>
 
 const NOT_COMPARED: Comparison = { status: 'unknown', reason: 'the check ended before the comparison', compared: 0 }
 
@@ -86,7 +86,7 @@ export function settleExpectation<Verdict extends PropertyVerdict>(
 function inheritedExpectation(
   target: Target,
   { name, verdict }: PropertyVerdict,
-  { status, reason, compared }: Comparison,
+  { status, reason, compared, rules }: Comparison,
 ): InheritedExpectation | undefined {
   const base = excusingBase(target, name)
   if (base === undefined || verdict === 'unknown') return undefined
@@ -95,7 +95,7 @@ function inheritedExpectation(
   const common = { from: protocolName(base.protocol), ...(because !== undefined && { because }) }
   if (verdict === 'valid') return requiredOutcome(declared) === null ? undefined : { ...common, status: 'not-violated' }
   if (!needsComparison(target, name)) return { ...common, status: 'applies' }
-  return { ...common, status, compared, ...(reason !== undefined && { reason }) }
+  return { ...common, status, compared, ...(reason !== undefined && { reason }), ...(rules && { rules }) }
 }
 
 /** One clause for a report. Example: `inherited from quorum-store`. */

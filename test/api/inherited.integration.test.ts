@@ -84,6 +84,15 @@ test.each<[string, Suite, string, boolean | null]>([
   expect([checked.asExpected, (await exhaust(changed)).asExpected]).toEqual([asExpected, asExpected])
 })
 
+test('a new anomaly lists the replaced rules that its run reads', async () => {
+  const both = reusing(variant(orders, 'both', { rules: { amount: 2, auditLimit: 2 } }))
+  const checked = (await check(both, { runs: 50 })).targets[0]!
+  for (const { properties } of [checked, await exhaust(both)])
+    expect(properties[0]!.inherited).toMatchObject({ status: 'lapsed', rules: ['amount'] })
+  for (const other of [charging('constant', () => 2, otherAudit), otherAudit])
+    expect((await exhaust(reusing(other))).properties[0]!.inherited).not.toHaveProperty('rules')
+})
+
 test('an expectation that the variant states itself is its own, and must be met', async () => {
   const restated = original.properties.map((each) => ({ ...each, refuted: { naive: 'the fee is double' } }))
   const { targets, asExpected } = await check(suite(doubled, restated as never), { runs: 50 })

@@ -17,6 +17,7 @@ import type { Sampler } from '../../random/sample/sampler.js'
 import { BaseModel, runsRealCode } from './base-model.js'
 import { BaseSearch, type BaseSearchLimits, CONTINUED_RUN_COST } from './base-search.js'
 import { ChangedModel } from './changed-model.js'
+import { replacedRulesReadBy } from './replaced-rules.js'
 import { ignoredAmong, settingsBehind } from './settings.js'
 import { conditionsOfViolation, type ViolatingRun } from './violations.js'
 
@@ -37,6 +38,8 @@ export interface BaseComparison {
   readonly compared: number
   /** The counterexample of a new anomaly. */
   readonly trace?: Trace
+  /** The replaced rules on which that counterexample depends, if there are any. */
+  readonly rules?: readonly string[]
 }
 
 interface ComparisonOptions extends BaseSearchLimits {
@@ -117,11 +120,9 @@ class Comparer {
       if (answer.status === 'unknown') reason ??= answer.reason
       if (answer.status !== 'lapsed') continue
       const isRecorded = trace !== undefined && shrunk.run.length === violation.run.length
-      return {
-        ...result,
-        status: 'lapsed',
-        trace: isRecorded ? trace : this.#changed.traceOf(shrunk, origin, options.modelFile),
-      }
+      const shown = isRecorded ? trace : this.#changed.traceOf(shrunk, origin, options.modelFile)
+      const rules = this.#isRealCode ? [] : replacedRulesReadBy(shown, this.sampler.protocol, base.protocol)
+      return { ...result, status: 'lapsed', trace: shown, ...(rules.length > 0 && { rules }) }
     }
     if (options.shouldStop()) reason = 'the comparison was interrupted'
     return reason === undefined ? { ...result, status: 'applies' } : { ...result, status: 'unknown', reason }

@@ -100,6 +100,8 @@ export interface ComparisonFact {
   readonly compared: number
   /** The counterexample of a new anomaly. It takes the place of the property's other witnesses. */
   readonly witness?: WitnessFact
+  /** The replaced rules on which that counterexample depends, if there are any. */
+  readonly rules?: readonly string[]
 }
 
 /** The work on the property ended before its budget was spent. */

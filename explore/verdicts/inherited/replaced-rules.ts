@@ -1,0 +1,24 @@
+/** Finds the rules of a variant on which one of its counterexamples depends. */
+import { type AnyProtocol, catchModelError, replayExactly, System } from '../../../kernel/index.js'
+import { replacedRules } from '../../../properties/kinds/origin/index.js'
+import { systemOptionsOf, type Trace } from '../../../traces/index.js'
+
+/** Returns the sorted names of the rules that `changed` replaces, and that its handlers read in the steps of `trace`. */
+export function replacedRulesReadBy(trace: Trace, changed: AnyProtocol, base: AnyProtocol): string[] {
+  const replaced = replacedRules(base, changed)
+  if (replaced.length === 0) return []
+  const read = new Set<string>()
+  const values: Readonly<Record<string, unknown>> = { ...changed.definition.rules }
+  const rules = { ...values }
+  for (const name of replaced)
+    Object.defineProperty(rules, name, {
+      get: () => {
+        read.add(name)
+        return values[name]
+      },
+    })
+  const recording = { ...changed, definition: { ...changed.definition, rules } }
+  const schedule = trace.steps.map(({ event }) => event)
+  catchModelError(() => replayExactly(new System(recording, systemOptionsOf(trace, changed)), schedule))
+  return [...read].sort()
+}
