@@ -25,7 +25,10 @@ export function requestMessageOf(
   }
   if (program.servers.has(role))
     throw refuse(`${to} is a real server; connect to it with a driver, using the host ${to}`)
-  const { receive = {}, invoke = {} } = program.roles.get(role) ?? { receive: { [method]: true } }
+  const handlers = program.roles.get(role)
+  // A role that was added to the protocol after `simulation` is unknown here. The kernel checks its messages on delivery.
+  if (handlers === undefined) return callMessageOf(request)
+  const { receive = {}, invoke = {} } = handlers
   const isModel = program.modelRoles.has(role)
   const methods = Object.keys(isModel && id !== undefined ? invoke : receive)
   if (!methods.includes(method))
