@@ -127,6 +127,20 @@ test('a fixed failure is reported and removed; the others stay', async () => {
   expect(savedOf(again)).toMatchObject([{ file: ZERO_FIRST, status: 'fails' }])
 })
 
+test('a failure that no longer fails is kept until a check has decided its property', async () => {
+  const cwd = withFailures()
+  // The saved run passes, but the predicate ignores the state, so a pass would be vacuous.
+  change(cwd, "({ nodes }) => nodes.b[0]!.seen.join() !== '3,2,1,0'", '() => true')
+  const undecided = await quickly(`${ONE} --json`, { cwd })
+  expect(targetOf(undecided).properties).toContainEqual(
+    expect.objectContaining({ name: 'never backwards', verdict: 'unknown' }),
+  )
+  expect(savedOf(undecided)).toContainEqual(
+    expect.objectContaining({ file: BACKWARDS, status: 'kept', reason: 'the check did not decide the property' }),
+  )
+  expect(entriesOf(cwd)).toEqual([ZERO_FIRST, BACKWARDS])
+})
+
 test('a failure whose trace has changed is saved again', async () => {
   const cwd = withFailures()
   change(cwd, 'Record({ seen: List<number>() })', 'Record({ seen: List<number>(), colour: "red" })')
