@@ -1,3 +1,4 @@
+/** What direct runs find reaches the verdicts of `check` and `exhaust`. */
 import { Map } from 'immutable'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'

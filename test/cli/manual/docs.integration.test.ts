@@ -134,12 +134,7 @@ test.each([
   'docs/modelling/steps.md',
   'docs/real-systems/specifications.md',
   'docs/reference/api-reference.md',
-])(
-  '%s: each command prints what the page shows after it',
-  { tags: ['long'], timeout: LONG.testMs },
-  follow,
-  LONG.testMs,
-)
+])('%s: each command prints what the page shows after it', { tags: ['long'], timeout: LONG.testMs }, follow)
 
 const STALE_READ = `{"process":0,"type":"invoke","f":"write","value":1,"time":0}
 {"process":0,"type":"ok","f":"write","value":1,"time":14}
