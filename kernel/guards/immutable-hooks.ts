@@ -1,20 +1,17 @@
 /** Hooks into Immutable, which silently ignores unknown Record fields. They rely on its `RecordInternals`, which are tested first. */
-import { isImmutable, type RecordOf } from 'immutable'
+import { is, isImmutable, isRecord, type RecordOf } from 'immutable'
 import { ModelError } from '../base/errors.js'
 import { makeWarning } from '../user-code/diagnostics.js'
 import { type Callee, captureStack, findUserCaller } from '../user-code/location.js'
 import { guardState, inspectUnguarded } from '../user-code/scope.js'
+import { FieldTable, FLAT_FIELDS_MAX, hasFlatValues, type RecordValues } from './record-fields.js'
 import { createTrapPrototype, reportCollectionMisuse, reportUnknownRead, reportUnknownWrite } from './unknown-fields.js'
 
-/** Key of a class's field table, which replaces Immutable's two look-ups per read by one and so pays for the hook. */
-const FIELDS = Symbol('fields')
-
-interface RecordInternals {
-  /** Absent for a class that was first used before the hooks were installed. */
-  readonly [FIELDS]?: ReadonlyMap<string, number>
+interface RecordInternals extends RecordValues {
+  /** Absent for a class that was first used before the hooks were installed. A symbol would be slower to look up. */
+  readonly __faultlineFields?: FieldTable
   readonly _defaultValues: Readonly<Record<string, unknown>>
   readonly _keys: readonly string[]
-  readonly _values: { get(index: number): unknown }
   /** Set while the Record is mutable, as inside `merge`. */
   readonly __ownerID: unknown
   has(field: string): boolean
@@ -54,7 +51,7 @@ export function findImmutableCopies(): object[] {
   return records
 }
 
-/** Throws `ModelError` if a guard would have no effect. Returns whether fields can be read from `_values` directly. */
+/** Throws `ModelError` if a guard would have no effect. Returns whether a `FieldTable` can read the fields. */
 function checkInternals(prototype: object): boolean {
   const createClass = prototype.constructor as (defaults: object) => () => RecordInternals & RecordOf<{ probe: number }>
   // In version 6, this is a class that only Immutable itself can use.
@@ -66,8 +63,7 @@ function checkInternals(prototype: object): boolean {
   if (probe.asMutable().__ownerID === undefined) throw unsupportedImmutable('its Records have no __ownerID')
   if (Object.create(probe, { get: { value: () => 2 } }).probe !== 2)
     throw unsupportedImmutable('the fields of its Records are not read through get()')
-  const { _values, _defaultValues } = probe.set('probe', 2) as Partial<RecordInternals>
-  return _values?.get?.(0) === 2 && _defaultValues?.probe === 1
+  return hasFlatValues(createClass)
 }
 
 /**
@@ -82,16 +78,11 @@ export function hookImmutable(record: object): void {
 function hookRecords(record: object): object {
   const prototype = findOwner(record, '@@__IMMUTABLE_RECORD__@@') as RecordInternals
   if (guardState.hooked.has(prototype)) return prototype
-  const hasValueList = checkInternals(prototype)
+  const allowsTables = checkInternals(prototype)
   guardState.hooked.add(prototype)
   hookMethods(prototype)
-  Object.defineProperty(prototype, FIELDS, { value: undefined })
-  if (hasValueList)
-    watchAssignment(prototype, '_keys', (classPrototype, keys) =>
-      Object.defineProperty(classPrototype, FIELDS, {
-        value: new Map((keys as string[]).map((key, index) => [key, index])),
-      }),
-    )
+  Object.defineProperty(prototype, '__faultlineFields', { value: undefined })
+  if (allowsTables) watchAssignment(prototype, '_defaultValues', addFieldTable)
   const report = ({ _keys }: RecordInternals, name: string, hook: Callee): void =>
     reportUnknownRead(name, _keys ?? [], hook, 1)
   Object.setPrototypeOf(prototype, createTrapPrototype(report, INTERNALS))
@@ -113,15 +104,22 @@ function hookRecords(record: object): object {
   return prototype
 }
 
+function addFieldTable(classPrototype: object): void {
+  const { _keys, _defaultValues } = classPrototype as Partial<RecordInternals>
+  if (_keys === undefined || _keys.length > FLAT_FIELDS_MAX) return
+  Object.defineProperty(classPrototype, '__faultlineFields', { value: new FieldTable(_keys, _defaultValues!) })
+}
+
 function hookMethods(prototype: RecordInternals): void {
   const { get, set, equals } = prototype
   prototype.get = function guardedGet(field, fallback) {
-    const index = this[FIELDS]?.get(field)
-    let value = index === undefined ? get.call(this, field, fallback) : this._values.get(index)
-    if (value === undefined && index !== undefined) value = this._defaultValues[field]
     const { scope } = guardState
+    const table = this.__faultlineFields
+    const index = table?.indexOf(field)
+    if (index !== undefined) return table!.read(this, index, scope)
+    const value = get.call(this, field, fallback)
     if (scope === undefined) return value
-    if (index === undefined && !this.has(field)) reportUnknownRead(String(field), this._keys, guardedGet)
+    if (!this.has(field)) reportUnknownRead(String(field), this._keys, guardedGet)
     else if (scope.reads !== undefined) scope.noteRead(this._keys, field)
     return value
   }
@@ -136,11 +134,26 @@ function hookMethods(prototype: RecordInternals): void {
     return result
   }
   prototype.equals = function guardedEquals(other) {
-    const isEqual = equals.call(this, other)
+    if (this === other) return true
+    const table = this.__faultlineFields
+    const hasSameTable =
+      table !== undefined && isRecord(other) && (other as never as RecordInternals).__faultlineFields === table
+    const isEqual = hasSameTable ? haveEqualFields(this, other as never, table.names) : equals.call(this, other)
     if (isEqual && guardState.scope !== undefined && !isSameClass(this, other as object))
       reportEqualClasses(this, other as object, guardedEquals)
     return isEqual
   }
+}
+
+/** Like Immutable's comparison, this reads every field of both Records, but it does not list them first. */
+function haveEqualFields(a: RecordInternals, b: RecordInternals, fields: readonly string[]): boolean {
+  let isEqual = true
+  for (const field of fields) {
+    const own = a.get(field)
+    const other = b.get(field)
+    isEqual &&= is(own, other)
+  }
+  return isEqual
 }
 
 function reportEqualClasses(a: object, b: object, hook: Callee): void {

@@ -34,6 +34,8 @@ describe.each<[string, string, ((source: string) => string) | undefined]>([
   ['a second copy', CURRENT, undefined],
   ['version 4', VERSION_4, undefined],
   ['a version without _values', CURRENT, (source) => source.replace(/\b_values\b/g, '_slots')],
+  ['a version without _tail', CURRENT, (source) => source.replace(/\b_tail\b/g, '_end')],
+  ['a version with smaller nodes', CURRENT, (source) => source.replace('SHIFT = 5', 'SHIFT = 4')],
   ['a version without _defaultValues', CURRENT, (source) => source.replaceAll('_defaultValues', '_defaults')],
 ])('%s', (name, file, edit) => {
   test('is guarded, although no state holds its values', () => {
@@ -57,6 +59,11 @@ describe.each<[string, string, ((source: string) => string) | undefined]>([
       expect(() => evaluate(slip)).toThrow(/immutable-copies\.integration\.test\.ts:\d+\)$/)
     }
     expect(evaluate(() => [row().total, row({ total: 2 }).total, rows.toSet().size])).toEqual([1, 2, 1])
+    const values = Array.from({ length: 20 }, (_, index) => index + 1)
+    const wide = Record(Object.fromEntries(values.map((value) => [`field${value}`, 0])))
+    const filled = values.reduce((record, value) => record.set(`field${value}`, value), wide())
+    expect(evaluate(() => values.map((value) => filled.get(`field${value}`)))).toEqual(values)
+    expect([filled.equals(wide()), filled.equals(wide(filled.toObject()))]).toEqual([false, true])
   })
 })
 
