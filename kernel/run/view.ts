@@ -249,7 +249,9 @@ export class Memoised<T> {
     const slots: number[] = []
     this.#cursor.state = state
     this.#cursor.onRead = (slot) => {
-      if (!slots.includes(slot)) slots.push(slot)
+      // Not `includes`, which is hooked while a property runs.
+      for (const known of slots) if (known === slot) return
+      slots.push(slot)
     }
     this.calls++
     this.#last = NONE // in case the function throws

@@ -26,8 +26,8 @@ export class GuardScope {
   readonly acceptedReads = new Set<string>()
   /** @internal Set for the user's properties and observers, where a slip would hide a violation. */
   slips: SlipListener | undefined = undefined
-  /** @internal Returns the field names that a file and the model's other files declare. */
-  declare indexSource: (file: string) => DeclaredNames
+  /** @internal Returns the field names that the model's files declare, together with `file` if one is given. */
+  declare indexSource: (file?: string) => DeclaredNames
   /** @internal The name of the property that runs in this scope, if one does. */
   property: string | undefined = undefined
 

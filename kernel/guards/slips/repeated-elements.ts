@@ -20,9 +20,18 @@ const copyShallow = (value: object): object =>
 /** The nth repeat of a value is always the same copy, so two reads of an array agree. */
 const copiesByValue = new WeakMap<object, object[]>()
 
+/** Up to this length, comparing all pairs is faster than filling a Set whose methods are hooked. */
+const PAIRWISE_MAX = 32
+
+function hasRepeats(array: readonly unknown[]): boolean {
+  if (array.length > PAIRWISE_MAX) return new Set(array).size < array.length
+  for (let i = 1; i < array.length; i++) for (let j = 0; j < i; j++) if (array[i] === array[j]) return true
+  return false
+}
+
 /** Returns `array` itself if no object occurs twice in it. Call it with the hooks off. */
 export function separateRepeats<T>(array: readonly T[]): readonly T[] {
-  if (array.length < 2 || new Set(array).size === array.length) return array
+  if (!hasRepeats(array)) return array
   const counts = new Map<unknown, number>()
   return array.map((value) => {
     const count = counts.get(value) ?? 0

@@ -3,7 +3,7 @@ import { Set as ImmutableSet, List } from 'immutable'
 import { expect, test } from 'vitest'
 import { ModelGuards } from '../model-guards.js'
 import { runGuarded } from '../run-guarded.js'
-import { neverReturnsValue } from './missing-return.js'
+import { neverReturnsValue, PREDICATE_METHODS } from './missing-return.js'
 
 const returnsNothing = (): void => {}
 const newScope = () => new ModelGuards('toy').propertyScope('tested')
@@ -46,14 +46,25 @@ test('a deliberate read does not hide a later slip, however often it runs', () =
   expect(() => runGuarded(scope, () => list.length, [])).toThrow('use .size')
 })
 
-test('the built-in methods are restored after a refusal', () => {
+test('a slip is refused in whichever call it first occurs', () => {
+  const scope = newScope()
+  const count = (calls: number) => new Set([[0], [1000 - calls]]).size
+  for (let calls = 0; calls < 1000; calls++) runGuarded(scope, count, [calls])
+  expect(() => runGuarded(scope, count, [1000])).toThrow('an array as a key')
+})
+
+test('the built-in methods are replaced during a call, and restored after a refusal', () => {
+  const methodsOf = (owner: object, names: readonly string[]): unknown[] =>
+    names.flatMap((name) => Reflect.get(owner, name) ?? [])
   const methods = (): unknown[] => [
-    Array.prototype.some,
-    Array.prototype.includes,
-    Set.prototype.add,
-    Map.prototype.get,
+    ...methodsOf(Array.prototype, [...PREDICATE_METHODS, 'includes', 'indexOf', 'lastIndexOf']),
+    ...methodsOf(Set.prototype, ['add', 'has', 'delete']),
+    ...methodsOf(Map.prototype, ['get', 'set', 'has', 'delete']),
+    ...methodsOf(Map, ['groupBy']),
   ]
   const before = methods()
+  const during = runGuarded(newScope(), methods, []) as unknown[]
+  expect(during.filter((method) => before.includes(method))).toEqual([])
   expect(() => runGuarded(newScope(), () => [1].some(returnsNothing), [])).toThrow('returns nothing')
   expect(methods()).toEqual(before)
   expect([List([1]).toSeq().filter(Boolean).size, ImmutableSet([[1], [1]]).size]).toEqual([undefined, 2])

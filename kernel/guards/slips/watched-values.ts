@@ -5,7 +5,7 @@
 
 import { isList, isMap, type List } from 'immutable'
 import { getOrInsert } from '../../base/lookup.js'
-import { hasPlainPrototype } from '../../base/value.js'
+import { copyObject, hasPlainPrototype } from '../../base/value.js'
 import type { Callee } from '../../user-code/location.js'
 import { guardState } from '../../user-code/scope.js'
 import { LIST, type Shape } from '../../user-code/shapes.js'
@@ -19,6 +19,7 @@ export const isPlain = (value: unknown): value is object =>
 export class WatchedValues {
   /** One proxy per value, so that `===` between two values of a view is unaffected. */
   readonly #proxies = new WeakMap<object, object>()
+  #eventProxies = new WeakMap<object, object>()
 
   /** Returns a watched deep copy of a value that never changes. */
   watch<T>(value: T, shape: Shape): T {
@@ -27,11 +28,21 @@ export class WatchedValues {
       (isPlain(value) ? this.#copy(value, shape) : this.#watchParts(value, shape))) as T
   }
 
-  #copy(value: object, shape: Shape): object {
-    const copy = (Array.isArray(value) ? [...value] : { ...value }) as Record<string, unknown>
+  /** Like `watch`, for an event of a history. */
+  watchEvent<T extends object>(event: T, shape: Shape): T {
+    return (this.#eventProxies.get(event) ?? this.#copy(event, shape, this.#eventProxies)) as T
+  }
+
+  /** Gives every event a new proxy from now on. Their parts keep theirs. */
+  forgetEvents(): void {
+    this.#eventProxies = new WeakMap()
+  }
+
+  #copy(value: object, shape: Shape, proxies = this.#proxies): object {
+    const copy = (Array.isArray(value) ? [...value] : copyObject(value)) as Record<string, unknown>
     if (Object.getPrototypeOf(value) === null) Object.setPrototypeOf(copy, null)
     const proxy = watchShallow(copy, shape)
-    this.#proxies.set(value, proxy)
+    proxies.set(value, proxy)
     const { members, rest = shape } = shape
     for (const key in copy) {
       const part = copy[key]

@@ -99,6 +99,7 @@ describe('an invariant is refused', () => {
     ['{ const { limt } = config; return !(bank.charges > limt) }', 'did you mean limit?'],
     ['{ return config.most === bank.charges + 9 || true }', "the field 'most' of config"],
     ['!(bank.charges > config.retries)', 'did you mean policy.retries?'],
+    ['(config.retries ? false : true) && !(bank.charges > config.retries)', 'did you mean policy.retries?'],
     ['!(bank.charges > config.policy.retrys)', 'did you mean retries?'],
     ["!inFlight.some((each) => each.type === 'paid')", 'did you mean message.type?'],
     ['!inFlight.some(({ message }) => message.amount > 1)', 'no message has it'],
