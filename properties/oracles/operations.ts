@@ -2,6 +2,7 @@
 import { type History, pairOperations } from '../../checkers/history/index.js'
 import type { NodeId } from '../../kernel/index.js'
 import type { Past } from '../kinds/past.js'
+import { derivedFromHistory } from './derived.js'
 
 interface HasHistory {
   readonly history: History
@@ -11,15 +12,34 @@ interface HasHistory {
 export const countPending = ({ history }: HasHistory): number =>
   history.filter(({ type }) => type === 'invoke').length - history.filter(({ type }) => type !== 'invoke').length
 
+type HistoryEvent = History[number]
+
+interface Span extends Pick<HistoryEvent, 'f' | 'process'> {
+  readonly key: HistoryEvent['key'] | undefined
+  /** The result of a completed read, and otherwise the argument. */
+  readonly value: HistoryEvent['value'] | undefined
+  readonly begin: number
+  readonly end: number
+  readonly isOk: boolean
+}
+
+const spansOf = derivedFromHistory((history): readonly Span[] => {
+  const events = [...history]
+  const spans: Span[] = []
+  for (const [begin, invocation] of events.entries()) {
+    if (invocation.type !== 'invoke') continue
+    const { f, process, key, value } = invocation
+    let next = begin + 1
+    while (next < events.length && events[next]!.process !== process) next++
+    const isOk = events[next]?.type === 'ok'
+    const end = isOk ? next : Number.POSITIVE_INFINITY
+    spans.push({ f, process, key, begin, end, isOk, value: f === 'read' && isOk ? events[next]!.value : value })
+  }
+  return spans
+})
+
 /** Operations with their start and end positions. `end` is infinite for indeterminate ones. */
-export const operationSpans = ({ history }: HasHistory) =>
-  history.flatMap(({ type, f, key, process, value }, begin) => {
-    if (type !== 'invoke') return []
-    const after = history.findIndex((event, i) => i > begin && event.process === process)
-    const isOk = after >= 0 && history[after]!.type === 'ok'
-    const end = isOk ? after : Number.POSITIVE_INFINITY
-    return [{ f, process, key, begin, end, isOk, value: f === 'read' && isOk ? history[after]!.value : value }]
-  })
+export const operationSpans = ({ history }: HasHistory): Span[] => [...spansOf(history)]
 
 interface Replicated extends HasHistory {
   readonly ids: { readonly replica: readonly NodeId[] }

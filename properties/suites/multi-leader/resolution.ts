@@ -5,6 +5,7 @@ import type { Known, multiLeader, Revision } from '../../../models/multi-leader/
 import { neverDecreases } from '../../kinds/node-steps.js'
 import { always, finallyHolds, forEachNode, forEachPair, none } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
+import { derived, derivedFromHistory } from '../../oracles/derived.js'
 import { operationSpans } from '../../oracles/operations.js'
 import { unlessWiped } from '../../oracles/wipes.js'
 import { onSomeKey } from '../../oracles/workload.js'
@@ -23,13 +24,16 @@ function supersedes(winner: Revision, loser: Revision, { conflicts }: MultiLeade
   return decisive !== undefined && winner[decisive] > loser[decisive]
 }
 
+const heldWrites = derived((rows: Leader['rows']): readonly { key: string; write: Revision }[] =>
+  [...rows].flatMap(([key, revisions]) => [...revisions].map((write) => ({ key, write }))),
+)
+
 /** The writes that `witness` holds and that `leader` has applied, but dropped for no write that supersedes them. */
 const wronglyDropped = (leader: Leader, witness: Leader, { config }: View) =>
-  [...witness.rows].flatMap(([key, revisions]) =>
-    [...revisions]
-      .filter((write) => isCovered(write, leader.applied))
-      .filter((write) => !leader.rows.get(key)?.some((kept) => kept.equals(write) || supersedes(kept, write, config)))
-      .map((write) => ({ key, write })),
+  heldWrites(witness.rows).filter(
+    ({ key, write }) =>
+      isCovered(write, leader.applied) &&
+      !leader.rows.get(key)?.some((kept) => kept.equals(write) || supersedes(kept, write, config)),
   )
 
 export const revisionText = ({ value, by, clock }: Revision): string =>
@@ -62,8 +66,10 @@ export const vectorsOnlyGrow = everyStep<View>(
 )
 
 /** The timestamp, origin and number of each key's only revision. */
-const winnersOf = ({ rows }: Leader) =>
-  rows.map((revisions) => [...revisions].map(({ clock, by, number }) => [clock, by, number])[0])
+const winnersIn = derived((rows: Leader['rows']) =>
+  rows.map((revisions) => [...revisions].map(({ clock, by, number }) => [clock, by, number])[0]),
+)
+const winnersOf = ({ rows }: Leader) => winnersIn(rows)
 
 /** This holds even if a clock is set back: the write with the lower timestamp is the one that is dropped. */
 export const timestampsOnlyGrow = everyStep<View>(
@@ -74,20 +80,30 @@ export const timestampsOnlyGrow = everyStep<View>(
 
 /** Pairs of writes that a leader holds under one origin and number, which version vectors cannot tell apart. */
 function sharedNumbers({ rows }: Leader): (readonly [Revision, Revision])[] {
-  const held = [...rows.values()].flatMap((revisions) => [...revisions])
+  const held = heldWrites(rows).map(({ write }) => write)
   return held.flatMap((a, i) =>
     held.slice(i + 1).flatMap((b) => (a.by === b.by && a.number === b.number ? [[a, b] as const] : [])),
   )
 }
 
+/** By leader, the values that the clients send to no other. */
+const exclusiveValues = derived(({ clients }: MultiLeaderConfig): ReadonlyMap<unknown, readonly unknown[]> => {
+  const writes = clients.flat().flatMap((request) => (request.f === 'read' ? [] : [request]))
+  const byLeader = new Map<unknown, unknown[]>()
+  for (const { value, at } of writes)
+    if (writes.every((other) => other.value !== value || other.at === at))
+      byLeader.set(at, [...(byLeader.get(at) ?? []), value])
+  return byLeader
+})
+
+const acknowledgedValues = derivedFromHistory((history): readonly unknown[] =>
+  [...history].filter(({ type, f }) => type === 'ok' && f !== 'read').map(({ value }) => value),
+)
+
 /** The number of acknowledged writes whose value the clients send to this leader only. */
-function countWritesAt(id: NodeId, { history, config }: View): number {
-  const requests = config.clients.flat().flatMap((request) => (request.f === 'read' ? [] : [request]))
-  return history.filter(({ f, type, value }) => {
-    if (f === 'read' || type !== 'ok') return false
-    const matching = requests.filter((request) => request.value === value)
-    return matching.length > 0 && matching.every(({ at }) => at === id)
-  }).length
+function countWritesAt(id: NodeId, view: View): number {
+  const own = exclusiveValues(view.config).get(id)
+  return own === undefined ? 0 : acknowledgedValues(view.history).filter((value) => own.includes(value)).length
 }
 
 /** A write may be overwritten before its number is reused, so the acknowledged writes are counted too. */

@@ -58,7 +58,8 @@ function explainRows(view: View): string[] {
   return leaders.map(({ id }, i) => `${id} holds ${texts[i]}.`)
 }
 
-const operations = (view: View) => operationSpans(view).map((span) => ({ ...span, key: String(span.key ?? 'cart') }))
+const operations = (view: View) =>
+  operationSpans(view).map(({ key, ...span }) => ({ key: String(key ?? 'cart'), ...span }))
 
 /** Acknowledged writes missing from some leader, although no later write to the key could have replaced them. */
 const lostWrites = (view: View) => {

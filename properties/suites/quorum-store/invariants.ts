@@ -8,11 +8,13 @@ import type { Copy, quorumStore } from '../../../models/quorum-store/index.js'
 import { forEachNodeStep } from '../../kinds/node-steps.js'
 import { always, none } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
+import { derivedFromHistory } from '../../oracles/derived.js'
 import { operationSpans } from '../../oracles/operations.js'
 import { canReadWritten, onSomeKey } from '../../oracles/workload.js'
 import { hasQuorums, isWritten, type QuorumStoreConfig, versionsFollowRealTime } from './levels.js'
 
 type View = ViewOf<typeof quorumStore>
+type Replica = View['nodes']['replica'][number]
 type Span = ReturnType<typeof operationSpans>[number]
 
 /** The order of versions, stated without the model's `isNewer`. */
@@ -30,11 +32,13 @@ export const versionsNeverDecrease = always<View>(
 )
 
 /** Keys for which two replicas hold different values under one version. */
-const conflictingKeys = ({ nodes }: View) => {
-  const copies = nodes.replica.map((replica) => replica.copies)
-  return copies.flatMap((some) =>
-    [...some].flatMap(([key, copy]) => (copies.some((other) => isConflict(copy, other.get(key))) ? [key] : [])),
-  )
+function conflictingKeys({ nodes }: View): string[] {
+  const replicas = [...nodes.replica]
+  const keys: string[] = []
+  for (const { copies } of replicas)
+    for (const [key, copy] of copies)
+      if (replicas.some((other) => isConflict(copy, other.copies.get(key)))) keys.push(key)
+  return keys
 }
 
 export const oneValuePerVersion = always<View>('a version names one value', none(conflictingKeys), {
@@ -62,30 +66,44 @@ function hasIdentifiableWrite({ clients }: QuorumStoreConfig): boolean {
   return writes.some((write) => writes.indexOf(write) === writes.lastIndexOf(write))
 }
 
-const copiesOf = ({ nodes }: View, key: unknown): Copy[] =>
-  nodes.replica.flatMap(({ copies }) => {
-    const copy = copies.get(String(key))
-    return copy === undefined ? [] : [copy]
-  })
-
 /** The copy that an operation wrote or read, while a replica holds it or a coordinator is storing it. */
-function copyOf(view: View, { key, value }: Span): Copy | undefined {
-  const tasks = view.nodes.replica.flatMap(({ tasks }) => [...tasks.values()].filter((task) => task.key === key))
-  return [...copiesOf(view, key), ...tasks.map(({ copy }) => copy)].find((copy) => copy.value === value)
+function copyOf(replicas: readonly Replica[], { key, value }: Span): Copy | undefined {
+  for (const { copies } of replicas) {
+    const copy = copies.get(String(key))
+    if (copy !== undefined && copy.value === value) return copy
+  }
+  for (const { tasks } of replicas)
+    for (const task of tasks.values()) if (task.key === key && task.copy.value === value) return task.copy
+  return undefined
+}
+
+/** The completed operations, each with all values that were written to its key. */
+const completedOperations = derivedFromHistory((history) => {
+  const spans = operationSpans({ history })
+  return identifiedOperations(spans)
+    .filter(({ isOk }) => isOk)
+    .map((span) => ({ span, written: writesOf(spans, span.key).map(({ value }) => value) }))
+})
+
+/** The number of replicas that hold an operation's copy, or that of a later write. */
+function countHolders(replicas: readonly Replica[], span: Span, written: readonly unknown[]): number {
+  const own = copyOf(replicas, span)
+  let holders = 0
+  for (const { copies } of replicas) {
+    const copy = copies.get(String(span.key))
+    // If the copy is gone, its version is unknown, and any write may have replaced it.
+    if (copy !== undefined && written.includes(copy.value) && !(own && isOlder(copy, own))) holders++
+  }
+  return holders
 }
 
 /** Completed operations whose copy, or that of a later write, is on fewer than W replicas. */
 function underReplicated(view: View, f: 'read' | 'write') {
-  const spans = operationSpans(view)
-  return identifiedOperations(spans)
-    .filter((span) => span.f === f && span.isOk)
-    .map((span) => {
-      const own = copyOf(view, span)
-      // If the copy is gone, its version is unknown, and any write may have replaced it.
-      const covers = (copy: Copy) =>
-        writesOf(spans, span.key).some(({ value }) => value === copy.value) && !(own && isOlder(copy, own))
-      return { ...span, holders: copiesOf(view, span.key).filter(covers).length }
-    })
+  const completed = completedOperations(view.history).filter(({ span }) => span.f === f)
+  if (completed.length === 0) return []
+  const replicas = [...view.nodes.replica]
+  return completed
+    .map(({ span, written }) => ({ key: span.key, value: span.value, holders: countHolders(replicas, span, written) }))
     .filter(({ holders }) => holders < view.config.writeQuorum)
 }
 
@@ -119,18 +137,26 @@ export const readsAreOnQuorum = always<View>(
   },
 )
 
+/** The pairs of writes of one key of which the earlier ended before the later began. */
+const successiveWrites = derivedFromHistory((history) => {
+  const writes = identifiedOperations(operationSpans({ history })).filter(({ f }) => f === 'write')
+  return writes.flatMap((earlier) =>
+    writesOf(writes, earlier.key).flatMap((later) => (later.begin < earlier.end ? [] : [{ earlier, later }])),
+  )
+})
+
+const versionText = ({ counter, write }: Copy): string => `(${counter}, ${write})`
+
 /** One sentence for each write whose version does not exceed that of a write which ended before it began. */
 function staleVersions(view: View): string[] {
-  const writes = identifiedOperations(operationSpans(view)).filter(({ f }) => f === 'write')
-  const versionText = ({ counter, write }: Copy) => `(${counter}, ${write})`
-  return writes.flatMap((earlier) =>
-    writesOf(writes, earlier.key).flatMap((later) => {
-      if (later.begin < earlier.end) return []
-      const [first, second] = [copyOf(view, earlier), copyOf(view, later)]
-      if (first === undefined || second === undefined || isOlder(first, second)) return []
-      return `The write of ${later.key}=${later.value} began after that of ${earlier.value} was acknowledged, but its version ${versionText(second)} is not newer than ${versionText(first)}.`
-    }),
-  )
+  const pairs = successiveWrites(view.history)
+  if (pairs.length === 0) return []
+  const replicas = [...view.nodes.replica]
+  return pairs.flatMap(({ earlier, later }) => {
+    const [first, second] = [copyOf(replicas, earlier), copyOf(replicas, later)]
+    if (first === undefined || second === undefined || isOlder(first, second)) return []
+    return `The write of ${later.key}=${later.value} began after that of ${earlier.value} was acknowledged, but its version ${versionText(second)} is not newer than ${versionText(first)}.`
+  })
 }
 
 export const laterWritesAreNewer = always<View>('a later write gets a newer version', none(staleVersions), {

@@ -3,7 +3,7 @@ import type { ViewOf } from '../../../kernel/index.js'
 import type { quorumStore } from '../../../models/quorum-store/index.js'
 import { always, none } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
-import { derived } from '../../oracles/derived.js'
+import { derivedFromHistory } from '../../oracles/derived.js'
 import { operationSpans } from '../../oracles/operations.js'
 import { canReadWritten } from '../../oracles/workload.js'
 import {
@@ -27,7 +27,7 @@ interface Read {
 const precedes = (a: Span, b: Span): boolean => a.end < b.begin
 const readText = ({ key, value }: Span): string => `A read of ${key} returned ${value ?? 'nothing'}`
 
-const completedReads = derived((history: View['history']): Read[] => {
+const completedReads = derivedFromHistory((history): readonly Read[] => {
   const spans = operationSpans({ history })
   return spans
     .filter(({ f, isOk }) => f === 'read' && isOk)
