@@ -16,7 +16,7 @@ import { lassoTrace } from '../graph/lasso-trace.js'
 import { alwaysDrains, alwaysSettles } from './draining.js'
 import { type FoundStall, findStalls, type StallCandidate } from './finder.js'
 import { hasObligation } from './goal.js'
-import { type CycleTables, cycleTablesFor, LassoFinder } from './lasso-finder.js'
+import { CycleTables, LassoFinder } from './lasso-finder.js'
 import { stallTrace } from './trace.js'
 
 /** Most probes end after a step or two, at a state that an earlier one has settled. */
@@ -128,7 +128,7 @@ export class ProgressChecker {
 
   /** A fair cycle may need more timeouts than the search had, although the goal stays within reach. Random runs would find it. */
   #walkPastBounds(property: LivenessProperty<AnyView>, frontier: CandidateList, steps: number, poll: () => void): void {
-    this.#cycleTables ??= cycleTablesFor(this.judge.system)
+    this.#cycleTables ??= new CycleTables(this.judge.system)
     const finder = new LassoFinder(this.judge.system, property, this.#cycleTables)
     const random = seedrandom.alea('progress')
     const { stepCost = 1 } = this.judge.system.cluster.protocol.definition.runtime ?? {}

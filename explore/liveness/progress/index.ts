@@ -1,7 +1,7 @@
 /** Finds reachable states from which a protocol never finishes, or a liveness goal stays out of reach. */
 export { type CandidateList, ProgressChecker, type ProgressFinding } from './checker.js'
 export { findStalls } from './finder.js'
-export { cycleTablesFor, LassoFinder } from './lasso-finder.js'
+export { CycleTables, LassoFinder } from './lasso-finder.js'
 export { isSameState } from './lasso-repair.js'
 export { MachineProgress } from './machine-probe.js'
 export { extendedLassoTrace, PendingRun } from './pending-run.js'

@@ -44,13 +44,17 @@ const TABLE_MAX = 250_000
 type Property = LivenessProperty<AnyView>
 
 /** A system of its own, because a cycle may need more timeouts than the runs have. */
-export interface CycleTables {
+export class CycleTables {
   judge: Judge
-}
 
-export function cycleTablesFor(system: System): CycleTables {
-  const unbounded = withoutTimeoutBound(system)
-  return { judge: new Judge(unbounded === system ? system.copy() : unbounded) }
+  constructor(system: System) {
+    const unbounded = withoutTimeoutBound(system)
+    this.judge = new Judge(unbounded === system ? system.copy() : unbounded)
+  }
+
+  release(): void {
+    this.judge = new Judge(this.judge.system.copy())
+  }
 }
 
 export class LassoFinder {
@@ -67,13 +71,13 @@ export class LassoFinder {
   constructor(
     system: System,
     readonly property: Property,
-    private readonly tables = cycleTablesFor(system),
+    private readonly tables = new CycleTables(system),
   ) {
     this.#allowsTimeouts = system.cluster.budgets.timeout > 0
   }
 
   /** One for each instance of the property. */
-  static allOf(system: System, property: Property, tables = cycleTablesFor(system)): LassoFinder[] {
+  static allOf(system: System, property: Property, tables = new CycleTables(system)): LassoFinder[] {
     return instancesOf(property, forEachScopeOf(system)).map((instance) => new LassoFinder(system, instance, tables))
   }
 
@@ -154,7 +158,7 @@ export class LassoFinder {
 
   /** Calls `find` with a copy of the stem on this finder's system. */
   #search(stem: Run, find: (stem: Run, random: () => number) => LassoRun | undefined): LassoRun | undefined {
-    if (this.tables.judge.system.size > TABLE_MAX) this.releaseTables()
+    if (this.tables.judge.system.size > TABLE_MAX) this.tables.release()
     const [{ judge }, validator] = [this.tables, this.#validator]
     const result = catchModelError(() => {
       const schedule = stem.schedule()
@@ -206,10 +210,6 @@ export class LassoFinder {
   /** A positive bound on timeouts limits only the search, but a bound of zero is an assumption. */
   #isReachable({ run }: LassoRun): boolean {
     return this.#allowsTimeouts || run.choices.every(({ event }) => kindOf(event) !== EVENT.timeout)
-  }
-
-  releaseTables(): void {
-    this.tables.judge = new Judge(this.tables.judge.system.copy())
   }
 }
 

@@ -10,7 +10,7 @@ import {
 import { mayBeQuiescent, type State } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type Judge, needsEveryPrefix, type PropertyAnswer } from '../../judging/judge.js'
-import { isSameState, LassoFinder } from '../../liveness/progress/index.js'
+import { CycleTables, isSameState, LassoFinder } from '../../liveness/progress/index.js'
 import { InvariantCache } from './invariant-cache.js'
 import { type Path, type PathStep, pathToArray, replayPath } from './path.js'
 
@@ -41,6 +41,8 @@ export class Monitor {
   /** By property: the reason why its checker returned `unknown` on some history. */
   readonly undecided = new Map<string, string>()
   readonly #lassos = new Map<string, { readonly finder: LassoFinder; repairSteps: number }[]>()
+  /** All liveness properties continue the same rollouts, so they share the results of handlers. */
+  #cycleTables: CycleTables | undefined
   #open: readonly AnyProperty[]
   /** The open properties again, so that no step looks up their kinds. */
   #classified: readonly OpenProperty[]
@@ -68,7 +70,7 @@ export class Monitor {
 
   releaseSystem(): void {
     this.#invariants = undefined
-    for (const searches of this.#lassos.values()) for (const { finder } of searches) finder.releaseTables()
+    this.#cycleTables?.release()
   }
 
   /** Call for every state. `step` leads to it, unless it is the initial state. */
@@ -131,8 +133,9 @@ export class Monitor {
   checkLiveness(judge: Judge, state: State, path: Path, steps: number, visited: readonly State[]): void {
     for (const property of this.#open) {
       if (!isLiveness(property)) continue
+      this.#cycleTables ??= new CycleTables(judge.system)
       const searches = getOrInsert(this.#lassos, property.name, () =>
-        LassoFinder.allOf(judge.system, property).map((finder) => ({ finder, repairSteps: 0 })),
+        LassoFinder.allOf(judge.system, property, this.#cycleTables).map((finder) => ({ finder, repairSteps: 0 })),
       )
       // The instances of a property take turns.
       const search = searches.shift()!

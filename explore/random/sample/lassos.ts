@@ -5,8 +5,8 @@ import type { LivenessProperty } from '../../../properties/internal.js'
 import type { Judge } from '../../judging/judge.js'
 import { type RunValidator, runValidatorsOf } from '../../liveness/graph/index.js'
 import {
+  CycleTables,
   continueStall,
-  cycleTablesFor,
   endsInStall,
   isProvedStall,
   LassoFinder,
@@ -54,7 +54,7 @@ export function findLassoRuns(
   request: LassoRequest,
   shouldStop: () => boolean,
 ): LassoResult {
-  const tables = cycleTablesFor(sampler.system)
+  const tables = new CycleTables(sampler.system)
   const tallies = properties
     .filter(isLiveness)
     .map((each) => new LassoTally(each, LassoFinder.allOf(sampler.system, each, tables), sampler.judge, request))
