@@ -14,6 +14,8 @@ const MODELS_BY_RELEASE = {
   '093e52b': ['buggy'],
   // The lock kit, on Redis.
   '795cd54': ['no-lease'],
+  // A consumer of the partitioned log that is evicted.
+  '714009e': ['s3-sink'],
 }
 
 function project(release: string, more = {}): string {
@@ -33,6 +35,11 @@ describe.each(Object.entries(MODELS_BY_RELEASE))('release %s', (release, models)
     const replayed = await faultline(['replay', path], { cwd: project(release) })
     expect(replayed).toMatchObject({ code: 1, stdout: expect.stringMatching(/✗ reproduced/) })
   })
+})
+
+test('the traces of release 714009e have an eviction', () => {
+  const { files } = readSnapshot('714009e')
+  expect(files['real-code-traces/s3-sink.buggy.no-loss.json']).toMatch(/"type": ?"eviction"/)
 })
 
 test('resumes the checkpoint of a simulation', async () => {
