@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm'
 import { gunzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { describe, expect, test } from 'vitest'
+import { oneIn } from '../long-cases.js'
 import { BuildInputs } from '../../runner/loading/compiler/build-inputs.js'
 import { ProjectBundler } from '../../runner/loading/compiler/bundle-sync.js'
 import { projectPlugin } from '../../runner/loading/compiler/bundler-plugin.js'
@@ -14,8 +15,11 @@ import { FIELDS, METADATA, PROBE_MODEL, PROBE_PROJECTS, writeProject } from './p
 
 const CHECK = 'check model.ts --runs 5 --no-database'
 
-describe.each(Object.entries(PROBE_PROJECTS))('%s', (_, { files, observed, needsNode, hasTypeScript }) => {
-  test('in a model', async () => {
+/** Loading a model starts a process, so a landing does it only in these projects. */
+const SAMPLED = Object.keys(PROBE_PROJECTS).filter(oneIn(4))
+
+describe.each(Object.entries(PROBE_PROJECTS))('%s', (name, { files, observed, needsNode, hasTypeScript }) => {
+  test('in a model', { tags: SAMPLED.includes(name) ? [] : ['long'] }, async () => {
     const cwd = writeProject({ ...files, 'model.ts': PROBE_MODEL }, hasTypeScript)
     const { code, stdout, stderr } = await faultline(`${CHECK} --workers 1`, { cwd })
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })

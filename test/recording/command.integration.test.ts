@@ -1,4 +1,7 @@
-/** `faultline record ./adapter.ts` as a process: reports, signals and adapters that misbehave. */
+/**
+ * `faultline record ./adapter.ts` as a process: reports, signals and adapters that misbehave.
+ * @module-tag long
+ */
 import type { ChildProcess } from 'node:child_process'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,7 @@
-/** `record` against a real PostgreSQL. */
+/**
+ * `record` against a real PostgreSQL.
+ * @module-tag long
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest'

@@ -1,4 +1,7 @@
-/** The audit's advice, applied to a real PostgreSQL. */
+/**
+ * The audit's advice, applied to a real PostgreSQL.
+ * @module-tag long
+ */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createTestServers, expectPromiseKept, followAdvice, readAdvice, waitForOutput } from './advice.js'

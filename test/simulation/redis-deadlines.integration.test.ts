@@ -1,4 +1,7 @@
-/** The order of deadlines in `redis()`, a missing tool, and the words of its transcripts. */
+/**
+ * The order of deadlines in `redis()`, a missing tool, and the words of its transcripts.
+ * @module-tag long
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,7 @@
-/** The playground's compiler accepts the TypeScript of our own models, so its comparison of syntax trees raises no false alarm. */
+/**
+ * The playground's compiler accepts the TypeScript of our own models, so its comparison of syntax trees raises no false alarm.
+ * @module-tag long
+ */
 import { beforeAll, expect, test } from 'vitest'
 import { filesBelow } from '../tidy/source.js'
 import { builtSite } from './serve.js'

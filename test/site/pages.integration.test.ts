@@ -162,7 +162,7 @@ function overflows(page: Page): Promise<string[]> {
 describe.each([
   ['light', DESKTOP, PHONE],
   ['dark', PHONE, DESKTOP],
-] as const)('in the %s theme', (colorScheme, viewport, otherViewport) => {
+] as const)('in the %s theme', { tags: ['long'] }, (colorScheme, viewport, otherViewport) => {
   test.each(['', 'docs/', EDITABLE, DIAGRAM, TABLES])('/%s fits both screens and passes axe', async (path) => {
     const { page, problems } = await visit(path, { colorScheme, viewport })
     expect(await overflows(page)).toEqual([])

@@ -19,7 +19,7 @@ const SEED = 1
 const SCENARIOS = isThorough ? 100 : 15
 const RUNS = isThorough ? 50 : 20
 
-splitCases(catalogue, oneIn(3), (cases) => {
+splitCases(catalogue, oneIn(6), (cases) => {
   test.each(cases.map((suite) => [suite.protocol.name, suite] as const))('%s', (_, suite) => {
     const checker = new ScenarioChecker(new ScenarioSpace(suite, suite.protocol, suite.properties))
     const results = Array.from({ length: SCENARIOS }, (_, index) =>

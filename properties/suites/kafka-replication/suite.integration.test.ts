@@ -1,5 +1,6 @@
 /**
  * Kafka's replication: the guarantees hold under safe settings, every planted bug is caught, and nothing is vacuous.
+ * @module-tag long
  */
 
 import { expect, test } from 'vitest'

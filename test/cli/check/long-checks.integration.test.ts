@@ -1,4 +1,7 @@
-/** What a check writes to a redirected standard error while it takes long. */
+/**
+ * What a check writes to a redirected standard error while it takes long.
+ * @module-tag long
+ */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -50,7 +50,9 @@ test('a vacuous pass is not a proof, although the search is complete', async () 
   expect([search.settings[0].complete, proved]).toEqual([true, false])
 })
 
-test('a restriction finds two leaders of one term among four servers, twelve steps deep', async () => {
+test('a restriction finds two leaders of one term among four servers, twelve steps deep', {
+  tags: ['long'],
+}, async () => {
   const cwd = folder()
   const model = `
     import { suite, vocabularyOf } from 'faultline'

@@ -2,6 +2,7 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { oneIn, splitCases } from '../../long-cases.js'
 import type { CheckOutput, ShardOutput } from '../../../api/index.js'
 import { filesIn, LONG, quickly, run } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
@@ -24,7 +25,7 @@ async function expectEqualMerge(command: string, counts: readonly number[], outp
   return wanted
 }
 
-test.each<[string, string, number[], string[]]>([
+const CHECKS: [string, string, number[], string[]][] = [
   ['a file with a planted bug', 'coins.ts/passing --runs 2100', [1, 3], ['--json', '--verbose']],
   ['violations in late runs', 'coins.ts/failing --config long --runs 3000 --seed 2', [2, 7], ['--json', '']],
   [
@@ -42,13 +43,17 @@ test.each<[string, string, number[], string[]]>([
   ['a finding of guided search', 'lock.ts --runs 1000 --states 500 --guided 20000', [2], ['--json']],
   ['several shipped targets', 'idempotent-sink two-phase-commit/impatient-participant --runs 1000', [3], ['--json']],
   ['generated scenarios', 'counters.ts coins.ts/failing --vary --scenarios 7 --runs 100', [3, 9], ['--json', '']],
-])(
-  'the merge equals the unsharded check: %s',
-  async (_, command, counts, outputs) => {
-    await expectEqualMerge(`check ${command}`, counts, outputs, projectWith(...MODELS))
-  },
-  LONG.testMs,
-)
+]
+
+splitCases(CHECKS, oneIn(2), (cases) => {
+  test.each(cases)(
+    'the merge equals the unsharded check: %s',
+    async (_, command, counts, outputs) => {
+      await expectEqualMerge(`check ${command}`, counts, outputs, projectWith(...MODELS))
+    },
+    LONG.testMs,
+  )
+})
 
 test('the merge replays and updates saved failures as the unsharded check does', async () => {
   const cwd = projectWith('coins.ts')

@@ -72,40 +72,39 @@ test('--faults replaces budgets one by one, and the bounds say what was allowed'
   expect(targetOf(given).bounds).toEqual({ runs: 200, depth: 200, restart: 1, loss: null, duplication: 2, timeout: 2 })
 })
 
-test(
-  'without a target, every configuration and planted bug is checked, and the exit code reflects expectations',
-  async () => {
-    const cwd = folder()
-    const [all, list] = await Promise.all([
-      quickly('check --runs 1 --depth 20 --states 0 --json', { cwd }),
-      quickly('list --json'),
-    ])
-    const output = JSON.parse(all.stdout) as CheckOutput
-    const { protocols } = JSON.parse(list.stdout) as {
-      protocols: { name: string; configs: { name: string }[]; variants: { name: string }[] }[]
-    }
-    const wanted = protocols.flatMap(({ name, configs, variants }) => [
-      ...configs.map((config) => `${name} ${config.name}`),
-      ...variants.map((variant) => `${name}/${variant.name}`),
-    ])
-    const got = output.targets.map(({ target, config }) => (target.includes('/') ? target : `${target} ${config}`))
-    expect(got).toEqual(wanted)
-    // One run leaves some planted bugs uncaught, but must find no unexpected violation in a correct protocol. The tests
-    // of the suites use more runs.
-    const surprises = output.targets.filter(({ asExpected }) => asExpected === false)
-    const isPlanted = ({ target }: { readonly target: string }) => target.includes('/')
-    const isBroken = ({ properties }: (typeof surprises)[number]) =>
-      properties.some(({ expected, verdict }) => expected === 'holds' && verdict === 'invalid')
-    expect(surprises.filter((one) => isBroken(one) && !isPlanted(one))).toEqual([])
-    expect(output.targets.filter(({ asExpected }) => asExpected === true).length).toBeGreaterThan(10)
-    expect(all.code).toBe(1)
-    // Expected violations still make the verdict invalid.
-    expect(output).toMatchObject({ verdict: 'invalid', asExpected: false })
-    // No trace is written, because no violation was unexpected or requested.
-    expect(filesIn(cwd)).toEqual({})
-  },
-  LONG.testMs,
-)
+test('without a target, every configuration and planted bug is checked, and the exit code reflects expectations', {
+  tags: ['long'],
+  timeout: LONG.testMs,
+}, async () => {
+  const cwd = folder()
+  const [all, list] = await Promise.all([
+    quickly('check --runs 1 --depth 20 --states 0 --json', { cwd }),
+    quickly('list --json'),
+  ])
+  const output = JSON.parse(all.stdout) as CheckOutput
+  const { protocols } = JSON.parse(list.stdout) as {
+    protocols: { name: string; configs: { name: string }[]; variants: { name: string }[] }[]
+  }
+  const wanted = protocols.flatMap(({ name, configs, variants }) => [
+    ...configs.map((config) => `${name} ${config.name}`),
+    ...variants.map((variant) => `${name}/${variant.name}`),
+  ])
+  const got = output.targets.map(({ target, config }) => (target.includes('/') ? target : `${target} ${config}`))
+  expect(got).toEqual(wanted)
+  // One run leaves some planted bugs uncaught, but must find no unexpected violation in a correct protocol. The tests
+  // of the suites use more runs.
+  const surprises = output.targets.filter(({ asExpected }) => asExpected === false)
+  const isPlanted = ({ target }: { readonly target: string }) => target.includes('/')
+  const isBroken = ({ properties }: (typeof surprises)[number]) =>
+    properties.some(({ expected, verdict }) => expected === 'holds' && verdict === 'invalid')
+  expect(surprises.filter((one) => isBroken(one) && !isPlanted(one))).toEqual([])
+  expect(output.targets.filter(({ asExpected }) => asExpected === true).length).toBeGreaterThan(10)
+  expect(all.code).toBe(1)
+  // Expected violations still make the verdict invalid.
+  expect(output).toMatchObject({ verdict: 'invalid', asExpected: false })
+  // No trace is written, because no violation was unexpected or requested.
+  expect(filesIn(cwd)).toEqual({})
+})
 
 test('without a target, an undecided result exits with 2', async () => {
   const short = await faultline('check --time-limit 1ms --json')

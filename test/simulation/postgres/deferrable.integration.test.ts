@@ -1,4 +1,7 @@
-/** A read-only deferrable transaction waits for serializable writers, without a lock. */
+/**
+ * A read-only deferrable transaction waits for serializable writers, without a lock.
+ * @module-tag long
+ */
 import { expect, test } from 'vitest'
 import { postgres } from '../../../programs/simulation/index.js'
 import { scriptOutcomes, scriptSimulation } from './scripts.js'
