@@ -102,7 +102,7 @@ describe('a run with faults', () => {
   })
 })
 
-describe('nothing is left', () => {
+describe('nothing is left', { tags: ['long'] }, () => {
   const PAUSED = '--nodes 1 --nemesis pause --nemesis-interval 2s --duration 10m --rate 50'
 
   test('after kill -9 while PostgreSQL is paused, and the history can be checked', async () => {

@@ -250,7 +250,7 @@ test('watch reads typed values, and must not write', () => {
   expect(() => outcomesOf([[['GET|n']]], { roles: roles({ n: 'INCR n' }) })).toThrow('only reads keys, got INCR')
 })
 
-describe('ioredis without resending leaves a command pending when its connection breaks', () => {
+describe('ioredis without resending leaves a command pending when its connection breaks', { tags: ['long'] }, () => {
   test('check finds it in 5.11.1 with default options, and the command that is run twice with resending', {
     tags: ['long'],
     timeout: LONG.testMs,

@@ -93,8 +93,12 @@ describe('a bug', TIMEOUT, () => {
   )
 })
 
-test.each(withAnswer('trade'))('$file fails, but not for a guarantee that its base lacks', TIMEOUT, async (design) => {
-  const conclusion = await expectCounterexample(design, '--quick')
-  expect(conclusion).toMatch(/^✗ Failed: /)
-  expect(conclusion).not.toContain('linearizable')
-})
+test.each(withAnswer('trade'))(
+  '$file fails, but not for a guarantee that its base lacks',
+  { ...TIMEOUT, tags: ['long'] },
+  async (design) => {
+    const conclusion = await expectCounterexample(design, '--quick')
+    expect(conclusion).toMatch(/^✗ Failed: /)
+    expect(conclusion).not.toContain('linearizable')
+  },
+)

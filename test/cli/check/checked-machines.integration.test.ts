@@ -60,7 +60,7 @@ export const darts = machineSuite(
 )
 `
 
-test('samples, shrinks and replays a late action with a thousand successors', async () => {
+test('samples, shrinks and replays a late action with a thousand successors', { tags: ['long'] }, async () => {
   const file = fileWith(DARTS, 'darts.ts')
   const cwd = join(file, '..')
   const found = targetOf(await quickly(['check', file, '--runs', '100', '--out', 'found', '--json'], { cwd }))
@@ -139,7 +139,7 @@ test('shrink minimises a depth-first counterexample', async () => {
     expect((await quickly([command, trace], { cwd })).stdout).toContain('✗  6 BigToSmall     big 5→4; small 2→3')
 })
 
-test('each counterexample has its page', async () => {
+test('each counterexample has its page', { tags: ['long'] }, async () => {
   const cwd = folder()
   await quickly(['check', BASKET, '--report', 'pages', '--no-database', '--runs', '500'], { cwd })
   const pages = filesIn(join(cwd, 'pages'))

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { splitCases } from '../../long-cases.js'
 import { faultline, folder, quickly } from '../run.js'
 
 const QUICK = '--workers 1 --runs 1500'
@@ -87,9 +88,12 @@ test('`exhaust --search auto` uses symbolic search only where breadth-first sear
   expect(await exhaust(`${large} --depth 3`)).toMatchObject({ search: 'breadth-first', proved: false })
 })
 
-test.each(['two-phase-commit --config three-willing', 'orchestrated-saga --config trouble'])(
-  'a step property that the first search leaves out is proved by a second: %s',
-  async (target) => {
-    expect(JSON.parse((await quickly(`check ${target} --json`)).stdout).targets[0].proved).toBe(true)
+splitCases(
+  ['two-phase-commit --config three-willing', 'orchestrated-saga --config trouble'],
+  (target) => target.startsWith('orchestrated-saga'),
+  (cases) => {
+    test.each(cases)('a step property that the first search leaves out is proved by a second: %s', async (target) => {
+      expect(JSON.parse((await quickly(`check ${target} --json`)).stdout).targets[0].proved).toBe(true)
+    })
   },
 )

@@ -1,5 +1,6 @@
 /** `check` works in rounds: where the effort goes, and what is kept when it stops early. */
 import { expect, test } from 'vitest'
+import { splitCases } from '../../long-cases.js'
 import type { TargetOutput } from '../../../runner/check/result.js'
 import { wordsOf } from '../printed-command.js'
 import { faultline, LONG, model, quickly } from '../run.js'
@@ -16,7 +17,9 @@ async function targetsOf(flags: string): Promise<Record<string, TargetOutput>> {
   return Object.fromEntries(targets.map((each) => [each.target.includes('/') ? 'planted' : each.config, each]))
 }
 
-test('the open configurations share the default runs, and a proved one or a caught bug gets only the first', async () => {
+test('the open configurations share the default runs, and a proved one or a caught bug gets only the first', {
+  tags: ['long'],
+}, async () => {
   const { large, larger, small, planted } = await targetsOf(`${SMALL} --faults {"duplication":0}`)
   expect([large, larger]).toMatchObject([
     { runs: 10_000, proved: false },
@@ -79,11 +82,17 @@ test('a stop during the searches is stated in JSON', async () => {
   expect(JSON.parse(stdout).targets).toMatchObject([{ stoppedEarly: true }])
 })
 
-test.each(['', '--config large0'])('a stop during the searches is reported, also with --quiet: %s', async (config) => {
-  const flags = `--runs 1 --states 0 --guided 1000000000 --time-limit 10s --quiet --no-database ${config}`
-  const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`.trim())
-  expect(stdout).toContain(' The check was stopped early.')
-})
+splitCases(
+  ['', '--config large0'],
+  (config) => config !== '',
+  (cases) => {
+    test.each(cases)('a stop during the searches is reported, also with --quiet: %s', async (config) => {
+      const flags = `--runs 1 --states 0 --guided 1000000000 --time-limit 10s --quiet --no-database ${config}`
+      const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`.trim())
+      expect(stdout).toContain(' The check was stopped early.')
+    })
+  },
+)
 
 test('the error of an early search does not hide a violation that later runs find', async () => {
   const check = (flags: string) => faultline(`check ${model('stale-declaration.ts')} ${flags}`)

@@ -42,7 +42,7 @@ test('a wrong design gets no credit for its speed', async () => {
   expect([verdict, change]).toEqual(['invalid', undefined])
 })
 
-test('the result is the same for other seeds, workers and shards', async () => {
+test('the result is the same for other seeds, workers and shards', { tags: ['long'] }, async () => {
   const cwd = folder()
   const check = ['check', ...TO_ALL, '--runs', '100', '--json']
   const { change } = resultOf(await quickly(check, { cwd }))

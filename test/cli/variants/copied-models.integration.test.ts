@@ -27,7 +27,7 @@ const FLAGSHIPS = NAMES.filter((name) =>
 const isSmall = (name: string): boolean => name === 'two-phase-commit'
 const BRIEFLY = '--runs 5 --states 0 --no-database --json'
 
-splitCases(catalogue, oneIn(3), (cases) => {
+splitCases(catalogue, oneIn(12), (cases) => {
   test.each(cases.map(({ protocol }) => [protocol.name, Object.keys(protocol.definition.configs)[0]]))(
     'the copy of %s has the runs and verdicts of the original',
     async (name, config) => {
@@ -72,29 +72,28 @@ splitCases(FLAGSHIPS, isSmall, (cases) => {
   })
 })
 
-splitCases(FLAGSHIPS, isSmall, (cases) => {
-  test.each(cases)(
-    'with equal budgets, the copy of %s has the same verdicts, and no longer counterexamples',
-    async (name) => {
-      const cwd = await copyOf(name)
-      const bugs = catalogue[NAMES.indexOf(name)]!.variants.map(({ protocol }) => `/${protocol.variant}`)
-      for (const selection of [' --config general', ...bugs]) {
-        const resultOf = async (target: string): Promise<TargetOutput['properties']> => {
-          const { stdout } = await quickly(`check ${target}${selection} --runs 30 --states 500 --no-database --json`, {
-            cwd,
-          })
-          return JSON.parse(stdout).targets[0].properties
-        }
-        const [copy, original] = [await resultOf(`${name}.check.ts`), await resultOf(name)]
-        expect(copy).toMatchObject(original.map(({ name, verdict, expected }) => ({ name, verdict, expected })))
-        for (const [i, { counterexample, name: property }] of original.entries())
-          expect(copy[i]!.counterexample?.length ?? 0, `${selection}: ${property}`).toBeLessThanOrEqual(
-            counterexample?.length ?? 0,
-          )
+test.each(FLAGSHIPS)(
+  'with equal budgets, the copy of %s has the same verdicts, and no longer counterexamples',
+  { tags: ['long'] },
+  async (name) => {
+    const cwd = await copyOf(name)
+    const bugs = catalogue[NAMES.indexOf(name)]!.variants.map(({ protocol }) => `/${protocol.variant}`)
+    for (const selection of [' --config general', ...bugs]) {
+      const resultOf = async (target: string): Promise<TargetOutput['properties']> => {
+        const { stdout } = await quickly(`check ${target}${selection} --runs 30 --states 500 --no-database --json`, {
+          cwd,
+        })
+        return JSON.parse(stdout).targets[0].properties
       }
-    },
-  )
-})
+      const [copy, original] = [await resultOf(`${name}.check.ts`), await resultOf(name)]
+      expect(copy).toMatchObject(original.map(({ name, verdict, expected }) => ({ name, verdict, expected })))
+      for (const [i, { counterexample, name: property }] of original.entries())
+        expect(copy[i]!.counterexample?.length ?? 0, `${selection}: ${property}`).toBeLessThanOrEqual(
+          counterexample?.length ?? 0,
+        )
+    }
+  },
+)
 
 function edit(file: string, ...changes: readonly (readonly [string | RegExp, string])[]): void {
   for (const [from, to] of changes) {

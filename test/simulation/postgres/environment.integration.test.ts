@@ -35,13 +35,15 @@ test('one address and database, and a user from setup, get no note', async () =>
   expect(await notesOf({}, { host: 'DB', port: '5432', user: 'tenant' })).not.toMatch(/is reached|superuser/)
 })
 
-test('SQL that setup runs after an unknown reverse marker gets a note', async () => {
+test('SQL that setup runs after an unknown reverse marker gets a note', { tags: ['long'] }, async () => {
   const setup = '-- !Ups\ncreate table t (n int);\n-- !Downs\ndrop table t'
   const { warnings } = await exhaust(suite(scriptSimulation(postgres({ setup })) as never, []), { workers: 1 })
   expect(warnings!.map(({ message }) => message).join()).toContain('ran the SQL after the comment "-- !Downs" in setup')
 })
 
-test("a driver's list of types is the same in each replay after the program has created a table", () => {
+test("a driver's list of types is the same in each replay after the program has created a table", {
+  tags: ['long'],
+}, () => {
   const list = "select oid, typarray from pg_type where typtype = 'c' and typnamespace = 'public'::regnamespace"
   const lookUp = "select count(typarray) from pg_type where typname = 'later'"
   const scripts = [['create table later (n int)', list, lookUp]]
@@ -68,7 +70,7 @@ test.each([
   expect(warnings.some(({ message }) => message.includes(`has no database "${database}"`))).toBe(isNoted)
 })
 
-test('a watched query with two columns of one name is refused, even if it has no rows', () => {
+test('a watched query with two columns of one name is refused, even if it has no rows', { tags: ['long'] }, () => {
   const joined = postgres({ setup: 'create table t (n int)', watch: { pairs: 'select * from t, t as u -- all' } })
   expect(() => scriptOutcomes(scriptSimulation(joined), { scripts: [['select 1']] }, String)).toThrow(
     'the query watch.pairs has several columns named "n"',

@@ -100,7 +100,7 @@ const drizzleFolder = fc
   .tuple(fc.shuffledSubarray(['1_a', '9_b', '10_c'], { minLength: 1 }), drizzleFile, drizzleFile, drizzleFile)
   .map(([tags, a, b, c]) => ({ 'meta/_journal.json': journal(...tags), '1_a.sql': a, '9_b.sql': b, '10_c.sql': c }))
 
-test("generated folders give the same rows as Drizzle's migrator", async () => {
+test("generated folders give the same rows as Drizzle's migrator", { tags: ['long'] }, async () => {
   for (const files of fc.sample(drizzleFolder, { seed: 1, numRuns: tries(15, 300) })) {
     const folder = writeFolder(files)
     expect(await setupResultOf(folder), JSON.stringify(files)).toBe(await drizzleResultOf(folder))
@@ -162,7 +162,7 @@ test('dbmate cannot run a concurrent index among other statements, even without 
   await expect(setupResultOf(writeFolder(files))).rejects.toThrow('cannot run inside a transaction block')
 })
 
-test('a dump with --create loads, and later files get the settings of its database', async () => {
+test('a dump with --create loads, and later files get the settings of its database', { tags: ['long'] }, async () => {
   await withBackend(async (backend) => {
     await backend.run('create database "my-shop"')
     await backend.run('alter database "my-shop" set search_path = shop')
