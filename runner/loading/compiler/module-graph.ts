@@ -49,7 +49,8 @@ export class ModuleGraph {
   compiled(file: string): CompiledModule {
     if (!this.#modules.has(file)) {
       const code = compileFile(file, this.keepNames)
-      this.#modules.set(file, { code, ...readSyntax(code) })
+      const syntax = readSyntax(code)
+      this.#modules.set(file, { code: syntax.redundantNames.reduce(blank, code), ...syntax })
     }
     return this.#modules.get(file)!
   }
@@ -135,11 +136,12 @@ export class ModuleGraph {
   }
 }
 
-/** Replaces a specifier and its comma with spaces, which keeps the source map valid. */
-function blankSpecifier(code: string, { start, end }: TextRange): string {
-  const stop = code[end] === ',' ? end + 1 : end
-  return code.slice(0, start) + ' '.repeat(stop - start) + code.slice(stop)
-}
+/** Replaces a range with spaces, which keeps the source map valid. */
+const blank = (code: string, { start, end }: TextRange): string =>
+  code.slice(0, start) + code.slice(start, end).replace(/[^\n]/g, ' ') + code.slice(end)
+
+const blankSpecifier = (code: string, { start, end }: TextRange): string =>
+  blank(code, { start, end: code[end] === ',' ? end + 1 : end })
 
 function resolveWithNode(specifier: string, importer: string): string | undefined {
   try {

@@ -3,6 +3,7 @@ import type { AnyNode, Identifier, Literal, Program } from 'acorn'
 import { forEachChild } from './child-nodes.js'
 import { cachedPerBuild } from './disk-cache.js'
 import { requireDependency } from './esbuild.js'
+import { findRedundantNames } from './redundant-names.js'
 
 export interface TextRange {
   readonly start: number
@@ -37,6 +38,8 @@ export interface ModuleSyntax {
   readonly namespaces: readonly string[]
   /** Expressions that may assign to an exported variable. */
   readonly exportAssignments: readonly TextRange[]
+  /** Code in functions that only gives another function the name that it has anyway. */
+  readonly redundantNames: readonly TextRange[]
 }
 
 function parseCode(code: string): Program {
@@ -91,6 +94,7 @@ export const readSyntax = (code: string): ModuleSyntax => cachedPerBuild(code, (
 function parseSyntax(code: string): ModuleSyntax {
   const program = parseCode(code)
   const nodes = [...descendants(program)]
+  const topLevel = new Set(descendants(program, false))
   const { exportedVariables, ownExports, ...statements } = readStatements(program)
   const assignedExports = nodes.flatMap((node) => commonJsExports(node, code) ?? [])
   const isAwait = (node: AnyNode) => node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await)
@@ -98,13 +102,16 @@ function parseSyntax(code: string): ModuleSyntax {
     ...statements,
     hasModuleSyntax: program.body.some(({ type }) => /^(Import|Export)/.test(type)),
     isModuleOnly:
-      nodes.some((node) => node.type === 'MetaProperty' && node.meta.name === 'import') ||
-      [...descendants(program, false)].some(isAwait),
+      nodes.some((node) => node.type === 'MetaProperty' && node.meta.name === 'import') || [...topLevel].some(isAwait),
     assignsExports: assignedExports.length > 0 && !program.body.some(({ type }) => type.startsWith('Export')),
     ownExports: program.body.some(({ type }) => type.startsWith('Export')) ? ownExports : assignedExports,
     exportAssignments: nodes
       .filter((node) => assignedNames(node).some((name) => exportedVariables.has(name)))
       .map(({ start, end }) => ({ start, end })),
+    redundantNames: findRedundantNames(
+      code,
+      nodes.filter((node) => !topLevel.has(node)),
+    ),
   }
 }
 
