@@ -52,7 +52,7 @@ export function registerCluster<S extends RaftState>(
     const applied = state.merge({ commitIndex, waiting: waiting.deleteAll(due.map(({ op }) => op)) })
     return next(applied, ...due.map(({ response }) => response))
   }
-  return { ...fixedCluster(self, servers, rules), commit }
+  return { commit, ...fixedCluster(self, servers, rules) }
 }
 
 /** Appends a command to the leader's log and starts replication. The response is sent when the entry is applied. */

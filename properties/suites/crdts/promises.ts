@@ -207,8 +207,8 @@ export function crdtProperties<R extends { readonly content: unknown }, C extend
     const finalRead = (view: View, node: NodeId): HistoryEvent[] => {
       const read = { process: FIRST_READER + view.ids.replica.indexOf(node), f: 'final-read', node }
       return [
-        { ...read, type: 'invoke', value: null },
-        { ...read, type: 'ok', value: shownAt(view, node) },
+        { type: 'invoke', value: null, ...read },
+        { type: 'ok', value: shownAt(view, node), ...read },
       ]
     }
     const checkFinalReads = (view: View) =>

@@ -73,8 +73,8 @@ const findUnfinishedReplication: Find = (leader, view, id) => {
 /** Leaves out the compacted entries, because a snapshot does not say which requests it contains. */
 const appliedEntries = ({ log, lastApplied, compacted }: Peer) => log.take(lastApplied - compacted.index)
 
-const pendingAt = (id: NodeId, { history, config, ids }: CombinedView) =>
-  pendingOperations(history, config.clients, ids.server).filter(({ servers }) => servers.every((each) => each === id))
+const pendingAt = (id: NodeId, view: CombinedView) =>
+  pendingOperations(view).filter(({ servers }) => servers.every((each) => each === id))
 
 /** An entry of an earlier leadership may have been overwritten, and an unavailable learner cannot be promoted. */
 const findUnanswered: Find = (server, view, id) => {
@@ -94,7 +94,7 @@ const findUnanswered: Find = (server, view, id) => {
     ({ f, value }) =>
       f === 'reset' ||
       isErased(f) ||
-      isAppliedWrite({ f, value }, applied, view.config.clients) ||
+      isAppliedWrite({ f, value }, applied, view.config) ||
       (isServed && !((f === 'add' || f === 'reconfigure') && isBlocked(value))),
   )
   return due && `${id} never responds to a ${due.f} operation.`
@@ -275,7 +275,7 @@ const findSilentApplier = (view: CombinedView): string | undefined =>
   findAtServers(view, (server, _, id) => {
     const applied = appliedEntries(server)
     if (!applied.some(({ type }) => type === 'write')) return undefined
-    const due = pendingAt(id, view).find((each) => isAppliedWrite(each, applied, view.config.clients))
+    const due = pendingAt(id, view).find((each) => isAppliedWrite(each, applied, view.config))
     return due && `${id} has applied the write of ${due.value}, and has not responded to it.`
   })
 

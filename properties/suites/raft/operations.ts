@@ -2,25 +2,46 @@
 import type { History } from '../../../checkers/history/index.js'
 import type { NodeId } from '../../../kernel/index.js'
 import type { Log } from '../../../models/raft/index.js'
+import { derived, derivedFromHistory } from '../../oracles/derived.js'
 
-type Workload = readonly (readonly { readonly f: string; readonly value?: unknown; readonly at?: NodeId }[])[]
+interface Operation {
+  readonly f: string
+  readonly value?: unknown
+}
+interface Config {
+  readonly clients: readonly (readonly (Operation & { readonly at?: NodeId })[])[]
+}
+interface View {
+  readonly history: History
+  readonly config: Config
+  readonly ids: { readonly server: readonly NodeId[] }
+}
+
+/** Copied once, because the guards call a predicate twice whenever it reads an object of the configuration. */
+const requestsOf = derived(({ clients }: Config) =>
+  Array.from(clients.flat(), ({ f, value, at }) => ({ f, value, at })),
+)
+
+const invocationsOf = derivedFromHistory((history): readonly Operation[] => {
+  const pending = new Map<unknown, Operation>()
+  for (const { process, type, f, value } of history) {
+    pending.delete(process)
+    if (type === 'invoke') pending.set(process, { f, value })
+  }
+  return [...pending.values()]
+})
 
 /** The operations in progress. A history does not name their servers, so each lists those of all equal requests. */
-export function pendingOperations(history: History, clients: Workload, servers: readonly NodeId[]) {
-  const lastEvents = history.filter(
-    ({ process }, i) => history.findLastIndex((event) => event.process === process) === i,
-  )
-  return lastEvents
-    .filter(({ type }) => type === 'invoke')
-    .map(({ f, value }) => {
-      const equal = clients.flat().filter((each) => each.f === f && `${each.value ?? ''}` === `${value ?? ''}`)
-      return { f, value, servers: equal.length === 0 ? servers : equal.flatMap(({ at }) => at ?? servers) }
-    })
+export function pendingOperations({ history, config, ids }: View) {
+  return invocationsOf(history).map(({ f, value }) => {
+    const equal = requestsOf(config).filter((each) => each.f === f && `${each.value ?? ''}` === `${value ?? ''}`)
+    return { f, value, servers: equal.length === 0 ? ids.server : equal.flatMap(({ at }) => at ?? ids.server) }
+  })
 }
 
 /** Whether the entries contain the operation. A history names no entry, so they must contain every write of its value. */
-export function isAppliedWrite({ f, value }: Workload[number][number], applied: Log, clients: Workload): boolean {
+export function isAppliedWrite({ f, value }: Operation, applied: Log, config: Config): boolean {
   if (f !== 'write') return false
-  const requests = clients.flat().filter((each) => each.f === f && each.value === value)
+  const requests = requestsOf(config).filter((each) => each.f === f && each.value === value)
   return applied.count((entry) => entry.type === 'write' && entry.value === value) >= Math.max(1, requests.length)
 }

@@ -55,7 +55,7 @@ const ends = (
   )
 
 const running = ({ nodes, ids, isUp }: RaftView) =>
-  nodes.server.flatMap((server, i) => (isUp(ids.server[i]!) ? [{ id: ids.server[i]!, server }] : []))
+  [...nodes.server].map((server, i) => ({ id: ids.server[i]!, server })).filter(({ id }) => isUp(id))
 const isMajority = (servers: readonly unknown[], { ids }: RaftView): boolean => servers.length * 2 > ids.server.length
 const hasLeader = ({ nodes }: RaftView): boolean => nodes.server.some(({ role }) => role === 'leader')
 const hasLatestTerm = ({ currentTerm }: Server, { nodes }: RaftView): boolean =>
@@ -111,13 +111,12 @@ function findLaggingServer(view: RaftView): string | undefined {
 function findUnanswered(view: RaftView): string | undefined {
   const { config, history, observers } = view
   const leader = stableLeader(view)
-  const pending = pendingOperations(history, config.clients, view.ids.server).find(({ f, value, servers }) => {
+  const pending = pendingOperations({ history, config, ids: view.ids }).find(({ f, value, servers }) => {
     const isLogged = f === 'write' || config.reads === 'log'
     // Without a no-op, ReadIndex waits for a write.
     const isServed = leader !== undefined && (isLogged || config.noOp)
     if (config.access === 'clerk') return isServed
-    const hasApplied = ({ log, commitIndex }: Server) =>
-      isAppliedWrite({ f, value }, log.take(commitIndex), config.clients)
+    const hasApplied = ({ log, commitIndex }: Server) => isAppliedWrite({ f, value }, log.take(commitIndex), config)
     if (view.nodes.server.every((server, i) => !servers.includes(view.ids.server[i]!) || hasApplied(server)))
       return true
     // Unless it is lost, a vote request tells a deposed leader of the later term.
