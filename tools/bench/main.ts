@@ -12,6 +12,7 @@ import { benchImplementation, IMPLEMENTATION_USAGE } from './implementation.js'
 import { isolation } from './isolation-report.js'
 import { watchLoad } from './load.js'
 import { benchLong } from './long.js'
+import { benchNaive } from './naive.js'
 import { benchPages } from './pages.js'
 import { fromRoot } from './paths.js'
 import { benchPhaseCosts } from './phase-costs.js'
@@ -149,6 +150,7 @@ else if (what === 'pages') await benchPages(only)
 else if (what === 'playground') await (await import('./playground.js')).benchPlayground()
 else if (what === 'record') await benchRecord(process.argv.slice(3))
 else if (what === 'random') benchRandomRuns()
+else if (what === 'naive') await benchNaive(process.argv.slice(3))
 else if (what === 'threads') benchThreads()
 else if (what === 'provable') benchProvable(process.argv.slice(3))
 else if (what === 'spark') await benchSpark(process.argv.slice(3))
@@ -156,7 +158,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], playground, replicated, peers [peer …] [small|full|long], random, threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], playground, replicated, peers [peer …] [small|full|long], random, naive, threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }
