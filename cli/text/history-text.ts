@@ -9,6 +9,8 @@ import { lanesText } from './lanes-text.js'
 import { type Style, styleOf } from './style.js'
 
 const INDENT = '    '
+/** A longer diagram would bury the explanation. The saved core has every operation. */
+const DRAWN_OPERATIONS_MAX = 500
 
 export function historyText(outcome: FileOutcome, core: string | undefined, flags: OutputFlags): string {
   const style = styleOf(flags)
@@ -65,7 +67,11 @@ function bodyOf({ result, core, operations, isolation, why: extraLines = [] }: F
   const title = colors.bold(titleOf(core.operations.length, operations))
   const indented = (line: string) => (line === '' ? '' : `${INDENT}${line}`)
   const why = core.why.flatMap((line) => wrapped(line, width, pen))
-  return ['', title, '', ...lanesText(core, { ...render, width }), '', ...why, ''].map(indented)
+  const diagram =
+    core.operations.length > DRAWN_OPERATIONS_MAX
+      ? ['They are too many to draw.']
+      : lanesText(core, { ...render, width })
+  return ['', title, '', ...diagram, '', ...why, ''].map(indented)
 }
 
 function titleOf(part: number, all: number): string {

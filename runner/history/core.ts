@@ -92,12 +92,16 @@ export function historyCore(
   }
 }
 
+/** A core that shrinking left longer than this would cost as much to check again as the verdict did. */
+const RECHECKED_EVENTS_MAX = 10_000
+
 /** Rechecking the core gives the simplest explanation. If the recheck does not finish, the core is still invalid. */
 export function recheckCore(
   { checker, specification }: Pick<CheckerAndSpecification, 'checker' | 'specification'>,
   core: History,
   shouldStop: () => boolean = () => false,
 ): NotLinearizableEvidence | undefined {
+  if (core.length > RECHECKED_EVENTS_MAX) return undefined
   const evidence = tryExplaining(specification, () => checker.check(core, { shouldStop }))?.evidence
   return evidence !== undefined && 'core' in evidence ? evidence : undefined
 }

@@ -46,9 +46,10 @@ export function reduceToCore<State>(
 ): readonly Operation[] {
   let current = operations
   let left = TOTAL_BUDGET
+  const isSpent = (): boolean => left <= 0 || shouldStop()
   const attempt = (candidate: readonly Operation[]): boolean => {
     if (candidate.length >= current.length && candidate.every((operation, i) => operation === current[i])) return false
-    if (left <= 0 || shouldStop()) return false
+    if (isSpent()) return false
     const budget = Math.min(left, BUDGET_PER_ATTEMPT)
     const { isIllegal: isBad = false, cost = budget } =
       tryExplaining(specification, () => isIllegal(candidate, budget)) ?? {}
@@ -64,17 +65,18 @@ export function reduceToCore<State>(
     const unsuspected = units().filter((unit) => unit.every(({ index }) => !isSuspect.has(index)))
     attempt(withoutOperations(current, unsuspected.flat()))
   }
-  for (let before = -1; before !== current.length && left > 0 && !shouldStop(); ) {
+  for (let before = -1; before !== current.length && !isSpent(); ) {
     before = current.length
     if (isTimed) {
-      shortestIllegalPrefix(current, cut, attempt)
+      shortestIllegalPrefix(current, cut, attempt, isSpent)
+      if (isSpent()) break
       tryExplaining(specification, () => {
         const unsettled = dropIneffectiveSegments(problemOf(specification, undefined, current, () => false))
         // Keep the origin of every remaining value, so that the explanation is accurate.
         if (!isSuppliedBy(specification, unsettled, withoutOperations(current, unsettled))) attempt(unsettled)
       })
     }
-    removeByParts(units, () => current, attempt)
+    removeByParts(units, () => current, attempt, isSpent)
   }
   if (isBuiltIn) return current
   // Giving the open operations their ends back only adds constraints, so the core stays invalid.
@@ -88,10 +90,11 @@ function shortestIllegalPrefix(
   operations: readonly Operation[],
   cut: Cut,
   attempt: (candidate: readonly Operation[]) => boolean,
+  isSpent: () => boolean,
 ): void {
   const ends = operations.filter(isCompleted).map(({ completed }) => completed!)
   ends.sort((a, b) => a - b)
-  firstIndexWhere(ends.length - 1, (i) => attempt(cut(operations, ends[i]!)))
+  firstIndexWhere(ends.length - 1, (i) => !isSpent() && attempt(cut(operations, ends[i]!)))
 }
 
 /** The operations invoked before a position. Those still open there become pending. */
@@ -123,14 +126,17 @@ function recordedBefore<State>(
   })
 }
 
+/** Building a candidate takes time in proportion to the history, so none is built once the budget is spent. */
 function removeByParts(
   units: () => readonly (readonly Operation[])[],
   current: () => readonly Operation[],
   attempt: (candidate: readonly Operation[]) => boolean,
+  isSpent: () => boolean,
 ): void {
   for (let size = Math.ceil(units().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     const parts = units()
     for (let at = 0; at < parts.length; at += size) {
+      if (isSpent()) return
       attempt(withoutOperations(current(), parts.slice(at, at + size).flat()))
     }
   }
